@@ -11,6 +11,7 @@ import { statusLine } from "../controls/status-line.js";
 import type { Controller } from "../core/controller.js";
 import { isInstrument, type StageMode } from "../core/state.js";
 import type { GuidedController } from "../guide/controller.js";
+import { LESSON_STYLE } from "../guide/stage/style.js";
 import type { StageParts } from "../picture/look.js";
 import { isClientMessage } from "../picture/spotlight.js";
 import { focusPanel } from "../ui/cluster-root.js";
@@ -91,7 +92,7 @@ export function guided(
     <raft-stage
       part="stage"
       .controller=${controller}
-      .shown=${stable({ ...subjectParts(layout, show.includes("logs")), client, requests, isLesson: true })}
+      .shown=${stable({ ...subjectParts(layout, show.includes("logs")), client, requests, style: LESSON_STYLE })}
       .bare=${true}
       .plain=${{ timers: show.includes("timers"), terms: show.includes("terms") }}
     ></raft-stage>

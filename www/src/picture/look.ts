@@ -1,5 +1,6 @@
 /** The reader's side of a picture: the parts that are wanted, and the things that are pointed at. */
 import type { StepLayout } from "../../pkg/raftarium.js";
+import type { Style } from "../stage/paint/style.js";
 import type { Slot } from "./scene.js";
 import type { Spotlight } from "./spotlight.js";
 import type { Name, Subject } from "./subject.js";
@@ -12,8 +13,7 @@ export interface StageParts {
   readonly stores: boolean;
   /** The arrangement. The default is the ring. */
   readonly layout?: StepLayout | undefined;
-  /** True for a lesson, whose text replaces the legends, and whose messages need room for sentences. */
-  readonly isLesson?: boolean | undefined;
+  readonly style?: Style | undefined;
   /** True if a lesson's ring keeps room for the user's client below it. */
   readonly client?: boolean | undefined;
   /** True if a lesson's rows keep room for the labels of two messages of that client. */

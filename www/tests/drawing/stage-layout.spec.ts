@@ -1,5 +1,6 @@
 /** The stage's plan, without a browser: for every cluster and many sizes nothing overlaps. */
 import { expect, test } from "@playwright/test";
+import { LESSON_STYLE } from "../../src/guide/stage/style.js";
 import { boxAround, type Disc, gapBetween, NAMED_INSIDE } from "../../src/stage/paint/layout.js";
 import { heightFor, planStage } from "../../src/stage/paint/layouts/plan.js";
 
@@ -45,7 +46,7 @@ for (const [width, height] of SIZES) {
   });
 
   test(`in rows on ${width} × ${height}, a harm's evidence covers no replica, log or store`, () => {
-    const shown = { ...ALL, isLesson: true, layout: "rows" } as const;
+    const shown = { ...ALL, style: LESSON_STYLE, layout: "rows" } as const;
     const { evidence, replicas } = planStage({ width, height }, 3, 1, shown);
     const left = Math.min(...replicas.map(({ x, r }) => x - r));
     expect(evidence?.map(({ x, w }) => x >= 0 && x + w <= left)).toEqual([true, true, true]);

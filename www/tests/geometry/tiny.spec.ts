@@ -1,7 +1,9 @@
 /** A host may squeeze the stage to any size. A canvas throws on a negative radius, so none may occur. */
 import { expect, test } from "@playwright/test";
 import { SketchBrush } from "../../src/canvas/sketch-brush.js";
+import { LESSON_STYLE } from "../../src/guide/stage/style.js";
 import { paintStill } from "../../src/stage/paint/painter.js";
+import { DEFAULT_STYLE } from "../../src/stage/paint/style.js";
 import { MOMENTS, sceneNow } from "./moments.js";
 import { ARRANGEMENTS, THEME } from "./pictures.js";
 import { DEJAVU } from "./ruler.js";
@@ -34,12 +36,12 @@ test("a stage that is far too small is drawn without a negative radius", () => {
     };
     const scene = { ...moment, regions, harm: { kind: "two_leaders" } } as const;
     for (const name of ["ring", "rows", "disk", "regions", "logs and stores"] as const) {
-      for (const isLesson of [false, true]) {
+      for (const [styleName, style] of Object.entries({ DEFAULT_STYLE, LESSON_STYLE })) {
         for (const size of sizes) {
           const brush = new RadiusWatch(DEJAVU, THEME);
-          paintStill(brush, size, { ...ARRANGEMENTS[name], isLesson }, scene);
+          paintStill(brush, size, { ...ARRANGEMENTS[name], style }, scene);
           if (brush.least !== 0) {
-            faults.push(`${count}, ${name}, ${size.width}x${size.height}, lesson: ${isLesson}`);
+            faults.push(`${count}, ${name}, ${size.width}x${size.height}, ${styleName}`);
           }
         }
       }

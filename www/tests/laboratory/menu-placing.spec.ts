@@ -1,5 +1,6 @@
 /** The places of menus, computed for every layout without a browser. */
 
+import { LESSON_STYLE } from "../../src/guide/stage/style.js";
 import type { StageParts } from "../../src/picture/look.js";
 import { gutterOf, placeMenu, placeNextTo, tetherOf } from "../../src/stage/menu/placing.js";
 import {
@@ -19,7 +20,7 @@ const PARTS: Record<string, StageParts> = {
   rows: { ...ALL, layout: "rows" },
   disk: { ...ALL, layout: "disk" },
   regions: { ...ALL, layout: "regions" },
-  lesson: { ...ALL, isLesson: true, client: true },
+  lesson: { ...ALL, style: LESSON_STYLE, client: true },
 };
 const WIDTHS = [360, 390, 560, 700, 784, 1050, 1216, 1920];
 

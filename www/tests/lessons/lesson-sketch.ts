@@ -1,5 +1,6 @@
 /** Draws a lesson's stage again as data, so that the checks of `../geometry` apply to it. */
 import type { Locator } from "@playwright/test";
+import { LESSON_STYLE } from "../../src/guide/stage/style.js";
 import { evidenceOf } from "../../src/picture/harm.js";
 import { Spotlight } from "../../src/picture/spotlight.js";
 import { boxAround, contains } from "../../src/stage/paint/layout.js";
@@ -26,8 +27,9 @@ export async function sketchOf(cluster: Locator): Promise<Drawn | undefined> {
     return undefined;
   }
   const { scene, look, size, parts } = JSON.parse(json);
+  // JSON has dropped the functions of the spotlight and the style.
   const spotlight = new Spotlight(look.spotlight.about, look.spotlight.strength);
-  return draw("lesson", size, parts, scene, { ...look, spotlight });
+  return draw("lesson", size, { ...parts, style: LESSON_STYLE }, scene, { ...look, spotlight });
 }
 
 /** Returns the illegible texts, except those that are struck out or replaced on purpose. */

@@ -3,6 +3,7 @@ import type { Locator, Page } from "@playwright/test";
 import type { Notice, StepSubject } from "../../pkg/raftarium.js";
 import { gapToLine } from "../../src/canvas/hit.js";
 import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import { LESSON_STYLE } from "../../src/guide/stage/style.js";
 import { boxAround, type Disc } from "../../src/stage/paint/layout.js";
 import { planLessonRing } from "../../src/stage/paint/layouts/lesson-ring.js";
 import { spotOnTrack, trackBetween } from "../../src/stage/paint/world/tracks.js";
@@ -12,7 +13,7 @@ import { boxOf, textsOf } from "../looks.js";
 
 test.use({ everyFrame: true, reducedMotion: "reduce" });
 
-const WITH_LOGS = { ring: true, logs: true, stores: true, isLesson: true };
+const WITH_LOGS = { ring: true, logs: true, stores: true, style: LESSON_STYLE };
 const SHOW = ["logs", "terms"];
 const put = (at_us: number, value: string) => ({
   at_us,

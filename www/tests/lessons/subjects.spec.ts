@@ -3,6 +3,7 @@ import type { Lesson, Simulation } from "../../pkg/raftarium.js";
 import { goOn, inCopy } from "../../src/core/world/copies.js";
 import { DetailCache } from "../../src/core/world/detail-cache.js";
 import { SLOWNESS, tryClock } from "../../src/guide/clock-trial/trial.js";
+import { LESSON_STYLE } from "../../src/guide/stage/style.js";
 import type { Look } from "../../src/picture/look.js";
 import { Spotlight } from "../../src/picture/spotlight.js";
 import { withSubjects } from "../../src/stage/scene/lesson-subjects.js";
@@ -15,7 +16,7 @@ import { ARRANGEMENTS, type Drawn, draw, inEverySize, THEME } from "../geometry/
 import { CHAPTERS } from "./lesson-files.js";
 import { openScreen } from "./lesson-screens.js";
 
-const ROWS = { ...ARRANGEMENTS.rows, isLesson: true };
+const ROWS = { ...ARRANGEMENTS.rows, style: LESSON_STYLE };
 const DESKTOP = { width: 870, height: 740 };
 const partOf = (lesson: number, part: number) => CHAPTERS[lesson - 1]?.parts[part - 1] as Lesson;
 const textsOf = ({ texts }: Drawn) => texts.map(({ mark }) => mark.text);

@@ -10,9 +10,16 @@ import { replicaName } from "../../text/names.js";
 import { say } from "../../text/say.js";
 import { NARROW } from "../panel/column.css.js";
 import { SliderPictures } from "../slider-pictures.js";
+import { LESSON_STYLE } from "../stage/style.js";
 import { SLOWNESS, type Trial, tryClock } from "./trial.js";
 
-const PARTS = { ring: true, logs: true, stores: true, layout: "rows", isLesson: true } as const;
+const PARTS = {
+  ring: true,
+  logs: true,
+  stores: true,
+  layout: "rows",
+  style: LESSON_STYLE,
+} as const;
 
 export class RaftClockTrial extends SliderPictures {
   static override properties = { lesson: { attribute: false }, percent: { state: true } };

@@ -2,12 +2,13 @@
 import words from "../../../../src/text/en/harm.json" with { type: "json" };
 import stage from "../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../canvas/brush.js";
+import { wrapped } from "../../canvas/brush.js";
 import { termPaint } from "../../canvas/palette.js";
 import { drawSign } from "../../stage/paint/harm/signs.js";
 import { type Disc, type Rect, type Seat, sized } from "../../stage/paint/layout.js";
-import { wrapped } from "../../stage/paint/lesson/tags.js";
 import { drawCell } from "../../stage/paint/logs/cells.js";
 import { CROSS } from "../../stage/paint/marks/shapes.js";
+import { DEFAULT_STYLE } from "../../stage/paint/style.js";
 import { drawCutOneWay } from "../../stage/paint/world/links.js";
 import { islandsOf } from "../../stage/paint/world/partitions.js";
 import { drawReplicas } from "../../stage/paint/world/replicas.js";
@@ -71,7 +72,7 @@ export function drawCluster(brush: Brush, area: Rect, ending: Ending, unit: numb
   const layout = {
     ...field,
     field,
-    isLesson: false,
+    style: DEFAULT_STYLE,
     count: seats.length,
     replicas: seats,
     clients: [],

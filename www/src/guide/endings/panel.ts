@@ -2,11 +2,11 @@
 import words from "../../../../src/text/en/harm.json" with { type: "json" };
 import stage from "../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../canvas/brush.js";
+import { wrapped } from "../../canvas/brush.js";
 import { harmText } from "../../picture/harm.js";
 import type { Replica } from "../../picture/scene.js";
 import { drawStamp, drawTorn, stampSize } from "../../stage/paint/harm/signs.js";
 import { type Disc, discIn, type Rect, sized } from "../../stage/paint/layout.js";
-import { wrapped } from "../../stage/paint/lesson/tags.js";
 import { drawVerdictBadge } from "../../stage/paint/marks/badges.js";
 import { PERSON_SHAPE } from "../../stage/paint/marks/shapes.js";
 import { replicaNames } from "../../text/names.js";

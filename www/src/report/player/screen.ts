@@ -143,7 +143,7 @@ export class Screen implements ReactiveController {
 
   #arrange(): void {
     if (this.stage) {
-      this.stage.shown = { ring: true, logs: this.#rows.logs, stores: false, isLesson: false };
+      this.stage.shown = { ring: true, logs: this.#rows.logs, stores: false };
       this.#reserveHeight();
     }
   }

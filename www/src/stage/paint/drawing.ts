@@ -22,8 +22,8 @@ export interface Drawing extends Picture {
 }
 
 /** Returns the stage's background, and the colour that shades a group of replicas on it. */
-export function groundsOf({ ground, panel, soil, faint }: Theme, { isLesson }: Layout) {
-  return isLesson ? { ground, group: soil } : { ground: panel, group: faint };
+export function groundsOf(theme: Theme, { style }: Layout) {
+  return { ground: theme[style.grounds.ground], group: theme[style.grounds.group] };
 }
 
 /** True if the replica is selected or has the focus. */

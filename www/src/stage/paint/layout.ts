@@ -1,6 +1,7 @@
 /** The positions of the things on the stage, in layout units. `layouts/plan.ts` computes them. */
 import type { StepLayout } from "../../../pkg/raftarium.js";
 import { TEXT_MIN } from "../../canvas/canvas-text.js";
+import type { Style } from "./style.js";
 
 export interface Size {
   readonly width: number;
@@ -33,8 +34,7 @@ export interface Seat extends Disc {
 }
 
 export interface Layout extends Size {
-  /** See `StageParts.isLesson`. */
-  readonly isLesson: boolean;
+  readonly style: Style;
   /** The arrangement, if it is not a ring. */
   readonly kind?: Exclude<StepLayout, "ring">;
   /** The number of replicas, whether they are shown as discs or only as rows. */

@@ -16,13 +16,8 @@ import { drawHarm, placeHarm, signsOf } from "./harm/on-stage.js";
 import { gapBetween, type Size } from "./layout.js";
 import { needsOf } from "./layouts/needs.js";
 import { planStage } from "./layouts/plan.js";
-import { drawAskedCells, drawNamed, drawOutlines } from "./lesson/highlights.js";
-import { drawLeases } from "./lesson/leases.js";
 import { drawMachines, placeMachines } from "./lesson/machines.js";
-import { drawReadIndex, drawReadTimes } from "./lesson/reads.js";
 import { drawRegions, regionHeadings } from "./lesson/regions.js";
-import { drawVoteComparison } from "./lesson/rows.js";
-import { drawRequestNumbers, drawSlowLinks, drawTags, placeTags } from "./lesson/tags.js";
 import { drawStoreTable } from "./logs/stores.js";
 import { LogTable } from "./logs/table.js";
 import { badgePlaces } from "./marks/badges.js";
@@ -38,7 +33,7 @@ import { cutMarks } from "./world/links.js";
 import { drawDirections, drawDots, drawPlates, drawWays } from "./world/messages.js";
 import { PlateArranger } from "./world/plates.js";
 import { drawReplicas, outsideLabels } from "./world/replicas.js";
-import { drawRingLegend, drawRunningCount, placeRingLegend } from "./world/ring-notes.js";
+import { drawRingLegend, placeRingLegend } from "./world/ring-notes.js";
 import { drawFocus, drawSelected } from "./world/selection.js";
 
 /** Draws a complete picture with one brush. */
@@ -71,6 +66,7 @@ export class Painter {
   /** Draws a frame. `back` must still hold the last frame, and `brush` must be empty. */
   paint(back: Brush, brush: Brush, picture: Picture): Drawing {
     const { scene, look, layout } = picture;
+    const { overlays, rows } = layout.style;
     const show = this.#backdrop.begin(back, picture);
     const grid = layout.logs
       ? this.#table.draw(back, layout.logs, picture, show)
@@ -87,19 +83,19 @@ export class Painter {
           ...regionHeadings(layout),
         ];
     const allPills = placePills(brush, picture);
-    const allTags = placeTags(brush, picture, allPills);
+    const allNotes = overlays?.placeNotes(brush, picture, allPills) ?? [];
     const harm =
       scene.harm &&
-      placeHarm(brush, layout, grid, scene.harm, cards, [...marks, ...allPills, ...allTags]);
+      placeHarm(brush, layout, grid, scene.harm, cards, [...marks, ...allPills, ...allNotes]);
     // The evidence of a harm matters more than a note that it would half cover.
     const signs = harm ? signsOf(harm) : [];
     const pills = allPills.filter((pill) => signs.every((sign) => gapBetween(pill, sign) >= 0));
-    const tags = allTags.filter((tag) => signs.every((sign) => gapBetween(tag, sign) >= 0));
+    const notes = allNotes.filter((note) => signs.every((sign) => gapBetween(note, sign) >= 0));
     const texts = [
       ...layout.replicas,
       ...cards,
       ...pills,
-      ...tags,
+      ...notes,
       ...signs,
       ...outsideLabels(picture),
       ...regionHeadings(layout),
@@ -109,14 +105,13 @@ export class Painter {
       ...layout.replicas,
       ...cards,
       ...pills,
-      ...tags,
+      ...notes,
       ...signs,
       ...marks,
       ...counters,
     ];
     const legend = placeRingLegend(brush, picture, taken);
-    // In a lesson, a label may reach in between the rows of logs.
-    const bands = layout.isLesson ? logBands(layout) : [];
+    const bands = rows.hasWideLabels ? logBands(layout) : [];
     const plates = this.#arranger.arrange(
       labelMessages(brush, picture, placeMessages(scene, layout)),
       [...taken, ...bands, ...voterColumn(picture), ...(legend ? [legend] : [])],
@@ -126,8 +121,7 @@ export class Painter {
     const drawing = { ...picture, grid, plates, legend };
 
     drawVoterOutlines(brush, picture);
-    drawLeases(brush, picture);
-    drawSlowLinks(brush, picture);
+    overlays?.behindMessages(brush, drawing);
     drawClientTies(brush, picture);
     drawElections(brush, picture);
     // At high speed the stage draws the density of the traffic instead.
@@ -139,17 +133,14 @@ export class Painter {
     drawMachines(brush, picture);
     drawRegions(brush, picture);
     drawRingLegend(brush, legend);
-    drawRunningCount(brush, drawing);
-    drawVoteComparison(brush, drawing);
-    drawOutlines(brush, drawing);
-    drawRequestNumbers(brush, drawing);
-    drawReadIndex(brush, drawing);
-    drawReadTimes(brush, picture);
+    overlays?.behindReplicas(brush, drawing);
     drawCounters(brush, picture, counters);
     drawSelected(brush, drawing);
     drawClients(brush, picture);
     drawReplicas(brush, picture, harm?.covered ?? []);
-    drawTags(brush, tags);
+    for (const note of notes) {
+      note.draw();
+    }
     drawFlashes(brush, drawing);
     if (harm) {
       drawHarm(brush, layout, grid, harm, scene.replicas);
@@ -159,8 +150,7 @@ export class Painter {
     }
     // The items that the user acts on come last, so that nothing covers them.
     drawPlates(brush, drawing);
-    drawAskedCells(brush, drawing);
-    drawNamed(brush, drawing);
+    overlays?.inFront(brush, drawing);
     drawFocus(brush, drawing);
     return drawing;
   }

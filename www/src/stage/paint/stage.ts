@@ -19,27 +19,15 @@ import { goodHeightFor, heightFor, planStage, ringHeightIn, SIZE_MIN } from "./l
 import { namesOf, outlinesNamed, outlinesOf } from "./lesson/highlights.js";
 import type { AtLogs, LogGrid } from "./logs/grid.js";
 import { Painter } from "./painter.js";
+import { DEFAULT_STYLE } from "./style.js";
 import { placeOf } from "./world/selection.js";
 import { TrafficDensity } from "./world/traffic-density.js";
 
 /** The minimum width and height at which the stage is drawn. */
 const SIDE_MIN = 60;
-/** On a canvas larger than this, the drawing is scaled up to use the space. */
-const FULL = { width: 1280, height: 580 };
-const FULL_LESSON = { width: 900, height: 680 };
 const ZOOM_MAX = 1.75;
-/**
- * A larger font scales the drawing up, but only as long as the layout keeps at least `LEAST_WIDTH`.
- * A lesson without logs must also keep `LEAST_HEIGHT`.
- */
+/** A larger font scales the drawing up, but only as long as the layout keeps this width. */
 const LEAST_WIDTH = 320;
-const LEAST_HEIGHT = 200;
-/**
- * The heights of a lesson with logs, in layout units. With a larger font, the stage requests the
- * first height, and scales the drawing up only as long as the layout keeps the second.
- */
-const LEAST_HEIGHT_WITH_LOGS = 300;
-const GOOD_HEIGHT_WITH_LOGS = 410;
 
 export class Stage {
   readonly #canvas: HTMLCanvasElement;
@@ -91,15 +79,10 @@ export class Stage {
   resize(): void {
     const { clientWidth, clientHeight } = this.#canvas;
     this.#size = { width: clientWidth, height: clientHeight };
-    const full = this.#shown.isLesson ? FULL_LESSON : FULL;
-    const roomy = Math.min(clientWidth / full.width, clientHeight / full.height);
-    // In the guide the ring must fit the given height. Elsewhere the stage grows as needed.
-    const legible = Math.min(
-      this.#fontZoom(),
-      this.#shown.isLesson
-        ? clientHeight / (this.#shown.logs ? GOOD_HEIGHT_WITH_LOGS : LEAST_HEIGHT)
-        : Number.POSITIVE_INFINITY,
-    );
+    const { fullSize, largeFontHeights } = this.#shown.style ?? DEFAULT_STYLE;
+    const roomy = Math.min(clientWidth / fullSize.width, clientHeight / fullSize.height);
+    const kept = largeFontHeights?.(this.#shown).kept;
+    const legible = kept ? Math.min(this.#fontZoom(), clientHeight / kept) : this.#fontZoom();
     // A stage that is narrower than any layout shows a smaller picture.
     const fitting = clientWidth < SIDE_MIN ? 1 : clientWidth / SIZE_MIN.width;
     this.#zoom = Math.min(fitting, Math.max(1, Math.min(ZOOM_MAX, roomy), legible));
@@ -125,8 +108,7 @@ export class Stage {
    */
   heightFor(replicaCount: number): number {
     const zoom = this.#fontZoom();
-    // With the usual font a lesson fits on one screen. With a larger font the page scrolls.
-    const least = zoom > 1 && this.#shown.isLesson && this.#shown.logs ? LEAST_HEIGHT_WITH_LOGS : 0;
+    const least = zoom > 1 ? (this.#shown.style?.largeFontHeights?.(this.#shown).least ?? 0) : 0;
     const size = { width: this.#canvas.clientWidth / zoom, height: this.#size.height / zoom };
     const needed =
       this.#keepsKind && !this.#layout.kind

@@ -58,7 +58,7 @@ export function placeHarm(
   const chips = new Map<Evidence, Disc>();
   for (const fact of evidenceOf(harm)) {
     const cell =
-      isInOneLog && layout.isLesson && fact.index
+      isInOneLog && layout.style.harm.coversEntries && fact.index
         ? grid?.cell(fact.replica, fact.index)
         : undefined;
     const place = cell

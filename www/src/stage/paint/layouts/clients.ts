@@ -1,9 +1,9 @@
 /** Places the clients: as cards in the corners of a ring, on a shelf below it, or in a band at the top. */
 import { TEXT_MIN } from "../../../canvas/canvas-text.js";
 import { clamp, type Disc, gapBetween, PHONE_WIDTH, type Rect, type Size } from "../layout.js";
+import { DEFAULT_STYLE, type Style } from "../style.js";
 
-const CARD = { r: 17, halfWidth: 72 };
-const LARGE_CARD = { r: 29, halfWidth: 108 };
+const CARD = DEFAULT_STYLE.card;
 const CARD_WIDTH_MIN = 104;
 const GAP = 5;
 /** A card keeps this distance from a disc, for the disc's timer and badges. */
@@ -13,14 +13,10 @@ const CORNER_REACH = 50;
 const SQUARE = { least: 6, most: 28, inRows: 15 };
 const SQUARES_IN_ROW = 14;
 const SHELF_ROWS_MAX = 4;
-const BAND = {
-  phone: { margin: 6, top: 4, labelSize: TEXT_MIN },
-  figure: { margin: 12, top: 6, labelSize: 13 },
-  lesson: { margin: 24, top: 12, labelSize: 14 },
-};
+const PHONE_BAND = { margin: 6, top: 4, labelSize: TEXT_MIN };
 
-export function cardSize(width: number, isLesson: boolean) {
-  return isLesson && width >= PHONE_WIDTH ? LARGE_CARD : CARD;
+export function cardSize(width: number, style: Style) {
+  return width < PHONE_WIDTH ? CARD : style.card;
 }
 
 /** Returns the places for cards beside the top of a ring. The upper left is last, as it holds the legend. */
@@ -79,13 +75,12 @@ function planShelf(width: number, count: number) {
 }
 
 /** Lays out a band at the top, with the user's card, and room for a harm's stamp beside it. */
-export function planBand({ width }: Pick<Size, "width">, isLesson: boolean) {
-  const card = cardSize(width, isLesson);
-  const { margin, top, labelSize } =
-    BAND[width < PHONE_WIDTH ? "phone" : isLesson ? "lesson" : "figure"];
+export function planBand({ width }: Pick<Size, "width">, style: Style) {
+  const card = cardSize(width, style);
+  const { margin, top, labelSize } = width < PHONE_WIDTH ? PHONE_BAND : style.band;
   const x = 2 * (margin + card.halfWidth);
   const band = {
-    isLesson,
+    style,
     labelSize,
     clients: [{ ...card, x: margin + card.halfWidth, y: top + card.r }],
     banner: { x, y: top, w: width - x - margin, h: 2 * card.r },

@@ -1,5 +1,6 @@
 /** The layout `disk`: the replicas in a line, each above its memory and its disk. */
 import { clamp, type Layout, PHONE_WIDTH, type Size } from "../layout.js";
+import type { Style } from "../style.js";
 import { planBand } from "./clients.js";
 
 export const DISK_HEIGHTS = { least: 330, good: 520 };
@@ -19,9 +20,9 @@ export function fitsDisks(width: number, count: number): boolean {
   return width / count >= COLUMN.least;
 }
 
-export function planDisks(size: Size, count: number, isLesson: boolean): Layout {
+export function planDisks(size: Size, count: number, style: Style): Layout {
   const { width, height } = size;
-  const { band, margin, top } = planBand(size, isLesson);
+  const { band, margin, top } = planBand(size, style);
   const pitch = Math.min(COLUMN.pitchMax, (width - 2 * margin) / count);
   const w = Math.min(COLUMN.widthMax, pitch - (width < PHONE_WIDTH ? COLUMN.phoneGap : COLUMN.gap));
   const room = Math.min(COLUMN.heightMax, height - top - margin);

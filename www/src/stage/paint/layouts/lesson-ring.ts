@@ -1,6 +1,7 @@
 /** A lesson's ring. Its links are longer than a figure's, because its messages speak in sentences. */
 import type { StageParts } from "../../../picture/look.js";
 import { clamp, type Disc, HEADER, type Layout, MARGIN, type Rect, type Size } from "../layout.js";
+import { DEFAULT_STYLE, type Style } from "../style.js";
 import { cardSize } from "./clients.js";
 import { labelSizeFor, STORE_RADIUS_MIN, seatPolygon } from "./polygon.js";
 import { planLogRows, withStoreColumn } from "./tables.js";
@@ -36,6 +37,7 @@ export function planLessonRing(
   parts: StageParts,
 ): Layout {
   const { width, height } = size;
+  const { style = DEFAULT_STYLE } = parts;
   const most = parts.logs ? { w: width, h: height } : RING_MAX;
   const [w, h] = [Math.min(most.w, width - 2 * MARGIN), Math.min(most.h, height - 2 * MARGIN)];
   const inside = { x: (width - w) / 2, y: (height - h) / 2, w, h };
@@ -49,13 +51,13 @@ export function planLessonRing(
     r,
     both ? (count > 3 ? WIDE.withLogs : WIDE.triangle) : WIDE.alone,
   );
-  const card = cardSize(width, true);
-  const corners = seatClients(ring, seats.replicas);
+  const card = cardSize(width, style);
+  const corners = seatClients(ring, seats.replicas, style);
   const layout = {
     ...size,
     ...seats,
     count,
-    isLesson: true,
+    style,
     // With more clients than corners, only the user's client is drawn.
     clients: isBelow
       ? [{ ...card, x: width / 2, y: inside.y + h - card.r }]
@@ -95,8 +97,8 @@ function radiusIn({ w, h }: Rect, count: number): number {
 }
 
 /** Returns two cards, in the upper corners. On a large stage they stay near the ring. */
-function seatClients(rect: Rect, replicas: readonly Disc[]): Disc[] {
-  const size = cardSize(rect.w, true);
+function seatClients(rect: Rect, replicas: readonly Disc[], style: Style): Disc[] {
+  const size = cardSize(rect.w, style);
   const { y = 0, r = 0 } = replicas[0] ?? {};
   const halfWidth = clamp(
     CARD.least,

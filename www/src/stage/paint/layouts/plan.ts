@@ -4,16 +4,13 @@
  */
 import type { StageParts } from "../../../picture/look.js";
 import { type Layout, LINKED_MAX, type Size } from "../layout.js";
+import { DEFAULT_STYLE } from "../style.js";
 import { DISK_HEIGHTS, fitsDisks, planDisks } from "./disks.js";
-import { planLessonRing } from "./lesson-ring.js";
 import type { Needs } from "./needs.js";
 import { planRegions, REGIONS_HEIGHTS, REGIONS_MAX } from "./regions.js";
 import { planRing, ringHeights } from "./ring.js";
 import { planRows, rowsHeights } from "./rows.js";
 
-/** A lesson whose ring would have smaller discs beside its logs shows rows instead. */
-const LESSON_RADIUS_MIN = 22;
-const LESSON_HEIGHT_MIN = 200;
 export const SIZE_MIN = { width: 240, height: 200 };
 
 /** Returns the wanted layout, or the nearest one that has room. */
@@ -30,34 +27,26 @@ export function planStage(
     width: Math.max(SIZE_MIN.width, room.width),
     height: Math.max(parts.ring ? SIZE_MIN.height : 0, room.height),
   };
-  const { isLesson = false } = parts;
+  const { style = DEFAULT_STYLE } = parts;
   const kind = kindOf(size.width, count, parts);
   if (kind === "regions" && regions && regions.groups.length <= REGIONS_MAX) {
-    return planRegions(size, count, isLesson, regions);
+    return planRegions(size, count, style, regions);
   }
   if (kind === "disk") {
-    return planDisks(size, count, isLesson);
+    return planDisks(size, count, style);
   }
   if (kind === "rows") {
     return planRows(size, count, parts, needs);
   }
-  if (!isLesson || !parts.ring || count > LINKED_MAX || count === 0) {
-    return planRing(size, count, clients, parts);
-  }
-  const ring = planLessonRing(size, count, clients, parts);
-  const isCramped = !ring.logs || (ring.replicas[0]?.r ?? 0) < LESSON_RADIUS_MIN;
-  return parts.logs && isCramped ? planRows(size, count, parts, needs) : ring;
+  return (style.planRing ?? planRing)(size, count, clients, parts, needs);
 }
 
 /** Returns the least height at which all wanted parts are shown. */
 export function heightFor(width: number, count: number, parts: StageParts): number {
-  if (parts.isLesson && count <= LINKED_MAX && parts.layout !== "disk") {
-    return parts.logs ? rowsHeights(width, count, true).least : LESSON_HEIGHT_MIN;
-  }
-  return heightsOf(width, count, parts).least;
+  return parts.style?.leastHeight?.(width, count, parts) ?? heightsOf(width, count, parts).least;
 }
 
-/** Returns the least height, up to that of `size`, at which a lesson's ring does not give way to rows. */
+/** Returns the least height, up to that of `size`, at which a style's ring does not give way to rows. */
 export function ringHeightIn({ width, height }: Size, count: number, parts: StageParts): number {
   let least = heightFor(width, count, parts);
   while (least < height && planStage({ width, height: least }, count, 1, parts).kind) {

@@ -1,6 +1,7 @@
 /** The layout `regions`: regions side by side, in which the replicas zigzag down to the client. */
 import type { Regions } from "../../../picture/scene.js";
 import { clamp, type Layout, type Seat, type Size } from "../layout.js";
+import type { Style } from "../style.js";
 import { cardSize, planBand } from "./clients.js";
 import { seatPolygon } from "./polygon.js";
 
@@ -20,15 +21,15 @@ const CARD_INSET = 6;
 export function planRegions(
   size: Size,
   count: number,
-  isLesson: boolean,
+  style: Style,
   { groups, client }: Regions,
 ): Layout {
   const { width, height } = size;
-  const { band, margin } = planBand(size, isLesson);
+  const { band, margin } = planBand(size, style);
   const gap = groups.length > 1 ? (SHARES.gaps * width) / (groups.length - 1) : 0;
   const w = (width - 2 * margin - gap * (groups.length - 1)) / groups.length;
   const leftOf = (region: number) => margin + region * (w + gap);
-  const card = cardSize(width, isLesson);
+  const card = cardSize(width, style);
   const y = margin + SHARES.names * height;
   const h = height - margin - 2 * (card.r + CARD_INSET) - y;
   const rows = Math.max(...groups.map((ids) => ids.length));
@@ -61,7 +62,7 @@ export function planRegions(
   return {
     ...size,
     kind: "regions",
-    isLesson,
+    style,
     count,
     replicas,
     clients: [{ x, y: y + h + CARD_INSET + card.r, r: card.r, halfWidth }],

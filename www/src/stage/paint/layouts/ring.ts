@@ -1,6 +1,7 @@
 /** The default layout: the ring beside the logs, or above them on a narrow stage. */
 import type { StageParts } from "../../../picture/look.js";
 import { clamp, type Layout, LINKED_MAX, MARGIN, type Rect, type Size } from "../layout.js";
+import { DEFAULT_STYLE } from "../style.js";
 import { seatInCorners, seatOnShelf, shelfHeight } from "./clients.js";
 import { seatCrowd } from "./crowd.js";
 import { labelSizeFor, STORE_RADIUS_MIN, seatPolygon } from "./polygon.js";
@@ -26,7 +27,7 @@ const OBLONG_MAX = 1.3;
 export const GUTTER = { width: 208, from: 1050 };
 
 export function planRing(size: Size, count: number, clients: number, parts: StageParts): Layout {
-  const common = { ...size, count, isLesson: false };
+  const common = { ...size, count, style: parts.style ?? DEFAULT_STYLE };
   if (!parts.ring) {
     const inside = {
       x: MARGIN,

@@ -10,6 +10,7 @@ import {
   PHONE_WIDTH,
   type Size,
 } from "../layout.js";
+import { DEFAULT_STYLE } from "../style.js";
 import { planBand } from "./clients.js";
 import type { Needs } from "./needs.js";
 import { STORE_RADIUS_MIN } from "./polygon.js";
@@ -52,8 +53,6 @@ const ROW_AIRY = 74;
 /** The least height of everything but the rows. */
 const SURROUNDINGS = 92;
 const HEIGHT_MIN = 270;
-/** A disc's radius and a cell's height, as shares of the row. A lesson writes between its rows. */
-const SHARES = { lesson: { radius: 0.36, cell: 0.62 }, figure: { radius: 0.45, cell: 0.68 } };
 const BOARD = { least: 92, share: 0.3, bottom: 6 };
 /** The least disc that holds its name and its term. */
 const RADIUS_MIN = 15.5;
@@ -67,9 +66,9 @@ const CHIP = { least: 40, most: 60, width: 112 };
 /** The gutter of a phone whose chips touch, and the room at its left for the sign between them. */
 const CROWDED = { gutter: 0.27, chipInset: 16, rowBelow: CHIP.least + 6 };
 
-export function rowsHeights(width: number, count: number, isLesson = false) {
+export function rowsHeights(width: number, count: number, style = DEFAULT_STYLE) {
   const { rowGood, bottom } = width < PHONE_WIDTH ? PHONE : WIDE;
-  const { top } = planBand({ width }, isLesson);
+  const { top } = planBand({ width }, style);
   const around = Math.max(SURROUNDINGS, top + HEADER + FOOTER + bottom);
   return {
     least: Math.max(HEIGHT_MIN, around + ROW_MIN * count),
@@ -80,17 +79,17 @@ export function rowsHeights(width: number, count: number, isLesson = false) {
 export function planRows(
   size: Size,
   count: number,
-  { isLesson = false, stores, requests }: StageParts,
+  { style = DEFAULT_STYLE, stores, requests }: StageParts,
   { order, hasBoard, hasAxis, hasEvidence }: Needs,
 ): Layout {
   const { width, height } = size;
-  const { band, margin, top } = planBand(size, isLesson);
+  const { band, margin, top } = planBand(size, style);
   const measures = width < PHONE_WIDTH ? PHONE : WIDE;
-  const shares = SHARES[isLesson ? "lesson" : "figure"];
+  const { shares, roomFor } = style.rows;
   const whole = height - top - HEADER - FOOTER - measures.bottom;
   const spare = Math.min(measures.board, BOARD.share * height, whole - count * ROW_MIN);
   // The evidence of a harm and its entries need high rows, which a phone has only without the board.
-  const wantsBoard = isLesson && hasBoard && !(hasEvidence && measures === PHONE);
+  const wantsBoard = roomFor.includes("board") && hasBoard && !(hasEvidence && measures === PHONE);
   const boardHeight = wantsBoard && spare >= BOARD.least ? Math.floor(spare) : 0;
   const room = whole - boardHeight;
   const lead = requests ? clamp(0, room - count * ROW_AIRY, measures.requests) : 0;
@@ -102,14 +101,18 @@ export function planRows(
     hasAxis ? Math.max(measures.radiusMax, AXIS_RADIUS) : measures.radiusMax,
   );
   // Menus open over the messages' gutter, so a large stage makes it wide enough for them.
-  const hasMenus = !isLesson && width >= GUTTER.from;
-  const isCrowded = isLesson && hasEvidence && measures === PHONE && rowHeight < CROWDED.rowBelow;
+  const hasMenus = roomFor.includes("menus") && width >= GUTTER.from;
+  const isCrowded =
+    roomFor.includes("evidence") &&
+    hasEvidence &&
+    measures === PHONE &&
+    rowHeight < CROWDED.rowBelow;
   const { gutter: share, chipInset } = isCrowded ? CROWDED : measures;
   const gutter = hasMenus ? GUTTER.width : Math.min(GUTTER_MAX, share * width);
   const x = Math.round(margin + gutter + 2 * r + measures.afterDisc);
   const y = Math.round(top + Math.max(lead, (room - count * rowHeight) / 2));
   const cellHeight = Math.round(Math.min(measures.cellMax, shares.cell * rowHeight));
-  const hasRoles = !isLesson && width >= ROLE.from;
+  const hasRoles = roomFor.includes("roles") && width >= ROLE.from;
   const area = { x, y, w: width - x - margin - measures.end, h: HEADER + count * rowHeight };
   const footerX = width < ROLE.from ? 2 * margin : x;
   const logs: LogsPlan = {
@@ -161,7 +164,7 @@ export function planRows(
   if (!stores) {
     return layout;
   }
-  return !isLesson && r >= STORE_RADIUS_MIN
+  return roomFor.includes("stores in discs") && r >= STORE_RADIUS_MIN
     ? { ...layout, hasStoresInDiscs: true }
     : withStoreColumn(layout);
 }

@@ -1,6 +1,7 @@
 /** Draws each replica's memory above its disk, and the write that is on its way from one to the other. */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../../canvas/brush.js";
+import { wrapped } from "../../../canvas/brush.js";
 import { TEXT_MIN } from "../../../canvas/canvas-text.js";
 import { termPaint } from "../../../canvas/palette.js";
 import { lastIndexOf, slotsOf } from "../../../picture/logs.js";
@@ -15,7 +16,6 @@ import { cellOf, drawCell, drawSnapshot } from "../logs/cells.js";
 import type { Column } from "../logs/columns.js";
 import { type GridRow, LogGrid } from "../logs/grid.js";
 import { KEY_ORDER } from "../world/store-box.js";
-import { wrapped } from "./tags.js";
 
 const ARROW = "M0,0 L-.6,-1.1 H.6 z";
 const BOLT = "M.2,-1 L-.7,.2 H0 L-.2,1 L.7,-.2 H0 z";
@@ -78,7 +78,7 @@ export function drawMachines(brush: Brush, picture: Picture): void {
     brush.line(x, y, x, memory.y).stroke(brush.theme.line, 2);
     drawMemory(brush, machine);
     drawDisk(brush, machine);
-    if (stored.holdsReply && layout.isLesson) {
+    if (stored.holdsReply && layout.style.notesHeldReplies) {
       const lines = wrapped(brush.font("center", 600, size), words.reply_waits, memory.w);
       for (const [at, text] of lines.toReversed().entries()) {
         brush.text(text, x, y - r - (at + 1) * (size + 2), brush.theme.muted);

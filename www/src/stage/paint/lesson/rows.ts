@@ -1,13 +1,10 @@
-/** Draws what surrounds the rows of logs: the sides of a split network, and a voter's comparison of two logs. */
+/** Draws the sides of a split network around the rows of logs. */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../../canvas/brush.js";
 import { TEXT_MIN } from "../../../canvas/canvas-text.js";
-import { termPaint } from "../../../canvas/palette.js";
-import { lastTermOf } from "../../../picture/logs.js";
-import { replicaName } from "../../../text/names.js";
 import { say } from "../../../text/say.js";
-import { type Drawing, groundsOf } from "../drawing.js";
-import type { Layout, Rect } from "../layout.js";
+import { groundsOf } from "../drawing.js";
+import type { Layout } from "../layout.js";
 import { orderOf, PHONE_WIDTH } from "../layout.js";
 
 /** The middle of the text between two sides, as a share of the width. */
@@ -24,7 +21,7 @@ export function drawRowGroups(
 ): void {
   const { replicas, spacing, width, logs } = layout;
   const { danger } = brush.theme;
-  const { ground, group } = groundsOf(brush.theme, layout);
+  const { ground } = groundsOf(brush.theme, layout);
   const isPhone = width < PHONE_WIDTH;
   const margin = isPhone ? 4 : 24;
   const order = orderOf(layout);
@@ -46,7 +43,7 @@ export function drawRowGroups(
         rows * spacing - above - below,
         isPhone ? 12 : 20,
       )
-      .fill(layout.isLesson ? group : ground);
+      .fill(brush.theme[layout.style.grounds.rows]);
     if (at > 0) {
       const [alone] = [islandOf(row), islandOf(row - 1)].find((ids) => ids?.length === 1) ?? [];
       const sides = islands.map((ids) => ids.map(nameOf).join(" ")).join(" | ");
@@ -79,75 +76,4 @@ export function drawRowGroups(
       lastAlone = alone;
     }
   }
-}
-
-/** Draws the comparison of two logs, if the step is about a vote. */
-export function drawVoteComparison(brush: Brush, drawing: Drawing): void {
-  const { scene, look, layout } = drawing;
-  const compared = layout.kind === "rows" && look.explains && !scene.harm && comparisonIn(drawing);
-  if (compared && layout.banner) {
-    drawComparison(brush, layout.banner, compared);
-  }
-}
-
-interface LogEnd {
-  readonly id: number;
-  readonly term: number;
-  readonly index: number;
-}
-
-/** Returns the ends of a candidate's and a voter's logs, the more up-to-date one first. */
-function comparisonIn({ plates, scene, look }: Drawing): LogEnd[] | undefined {
-  const vote = plates.find(
-    ({ message }) =>
-      look.spotlight?.lights(message) &&
-      (message.kind === "vote_granted" || message.kind === "vote_denied"),
-  )?.message;
-  const ends = scene.replicas
-    .filter(({ id }) => id === vote?.from || id === vote?.to)
-    .map((replica) => ({
-      id: replica.id,
-      term: lastTermOf(replica) ?? 0,
-      index: replica.log?.last ?? 0,
-    }))
-    .filter(({ term }) => term > 0);
-  return ends.length === 2 ? ends.sort((a, b) => b.term - a.term || b.index - a.index) : undefined;
-}
-
-function drawComparison(
-  brush: Brush,
-  { x, y, w, h }: Rect,
-  [ahead, behind]: readonly LogEnd[],
-): void {
-  if (!ahead || !behind) {
-    return;
-  }
-  const { ink, muted } = brush.theme;
-  const by = ahead.term === behind.term ? "index" : "term";
-  const isEqual = ahead[by] === behind[by];
-  const [tile, middle, size] = [0.8 * h, y + h / 2, h > 40 ? 16 : TEXT_MIN];
-  const left = x + Math.max(0, (w - 8 * h) / 2);
-  brush.font("center", 700, Math.round(0.66 * h));
-  for (const [at, end] of [ahead, behind].entries()) {
-    const paint = by === "term" ? termPaint(brush.theme, end.term) : brush.theme.client;
-    brush.box(left + at * 1.8 * tile, y, tile, h, h / 6).fill(paint.fill);
-    brush.squeezed(String(end[by]), left + (at * 1.8 + 0.5) * tile, middle, paint.ink, tile - 4);
-  }
-  brush
-    .font("center", 700, Math.round(0.5 * h))
-    .text(isEqual ? "=" : ">", left + 1.4 * tile, middle, ink);
-  const [textX, room] = [left + 3.05 * tile, x + w - left - 3.05 * tile];
-  const verdict = isEqual
-    ? words.equally_up_to_date
-    : say(words.more_up_to_date, { replica: replicaName(ahead.id) });
-  brush
-    .font("left", 400, size)
-    .squeezed(
-      by === "term" ? words.last_term : words.last_index,
-      textX,
-      middle - 0.7 * size,
-      muted,
-      room,
-    );
-  brush.font("left", 700, size).squeezed(verdict, textX, middle + 0.7 * size, ink, room);
 }

@@ -118,19 +118,17 @@ export function drawSlowLinks(brush: Brush, { scene, layout }: Picture): void {
   }
 }
 
-export function drawTags(brush: Brush, tags: readonly Tag[]): void {
+export function drawTag(brush: Brush, tag: Tag): void {
   const { danger, surface, ink, rim, muted } = brush.theme;
-  for (const tag of tags) {
-    const { lines, boldLines, size, kind } = tag;
-    const { x, y, w, h } = boxAround(tag);
-    const isRed = kind === "alarm";
-    brush.box(x, y, w, h, 5).fill(isRed ? danger.tint : surface);
-    brush.stroke(isRed ? danger.edge : kind === "link" ? rim : muted);
-    for (const [place, line] of lines.entries()) {
-      const middle = tag.y + (place - (lines.length - 1) / 2) * (size + 3);
-      brush.font("center", place < boldLines ? 700 : 400, size);
-      brush.text(line, tag.x, middle, isRed && place < boldLines ? danger.edge : ink);
-    }
+  const { lines, boldLines, size, kind } = tag;
+  const { x, y, w, h } = boxAround(tag);
+  const isRed = kind === "alarm";
+  brush.box(x, y, w, h, 5).fill(isRed ? danger.tint : surface);
+  brush.stroke(isRed ? danger.edge : kind === "link" ? rim : muted);
+  for (const [place, line] of lines.entries()) {
+    const middle = tag.y + (place - (lines.length - 1) / 2) * (size + 3);
+    brush.font("center", place < boldLines ? 700 : 400, size);
+    brush.text(line, tag.x, middle, isRed && place < boldLines ? danger.edge : ink);
   }
 }
 
@@ -193,20 +191,6 @@ function measure(
   const halfWidth = Math.max(...widths) / 2 + padding + 3;
   const r = (lines.length * (size + 3)) / 2 + padding;
   return { x: 0, y: 0, r, halfWidth, lines, boldLines, size, kind };
-}
-
-/** Breaks a text into lines that are no wider than `room`, as far as its words allow. */
-export function wrapped(brush: Brush, text: string, room: number): string[] {
-  const lines: string[] = [];
-  for (const word of text.split(" ")) {
-    const longer = `${lines.at(-1)} ${word}`;
-    if (lines.length > 0 && brush.width(longer) <= room) {
-      lines[lines.length - 1] = longer;
-    } else {
-      lines.push(word);
-    }
-  }
-  return lines;
 }
 
 function placesInRows(layout: Layout, seat: Disc, tag: Tag): Point[] {

@@ -48,10 +48,10 @@ export function ownRow(
   const slots = panes.flatMap(({ first, count }) =>
     slotsOf(replica, look, first, count, withCommands),
   );
-  const isWatched = watchedIn(look.inspected) === id && !layout.isLesson;
+  const isWatched = watchedIn(look.inspected) === id && layout.style.logs.marksInspected;
   const termStyle: TermStyle = look.hidesTerms
     ? "hidden"
-    : layout.isLesson || layout.kind === "rows"
+    : layout.style.logs.hasTermTabs || layout.kind === "rows"
       ? "on tab"
       : "plain";
   const storeBox = layout.storeBoxes?.[id - 1];

@@ -133,7 +133,9 @@ export class LogTable {
     const isPartial =
       folds.length > 0 || rowsAway > 0 || window.first !== undefined || window.zoom !== 1;
     const map =
-      isPartial && !layout.isLesson && !isStamped(plan, picture) ? placeMap(plan) : undefined;
+      isPartial && layout.style.logs.hasMap && !isStamped(plan, picture)
+        ? placeMap(plan)
+        : undefined;
     return new LogGrid(rows, panes, heads.last, { folds, rowsAway, map });
   }
 }

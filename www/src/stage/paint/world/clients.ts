@@ -41,7 +41,9 @@ export function drawClientTies(brush: Brush, { scene, layout }: Picture): void {
         ? undefined
         : trackBetween(layout, { cuts: [] }, { from: -id, to: asked });
     if (track && (layout.kind || detour(layout, track.from, track.to) !== undefined)) {
-      brush.path(pathOf(track), "round").stroke(brush.theme.rim, layout.isLesson ? 2 : 1, [1, 5]);
+      brush
+        .path(pathOf(track), "round")
+        .stroke(brush.theme.rim, layout.style.hasBoldClients ? 2 : 1, [1, 5]);
     }
   }
 }
@@ -54,7 +56,13 @@ export function drawClients(brush: Brush, picture: Picture): void {
     } else if (harm?.lost?.client === client.id) {
       drawTornCard(brush, picture.layout, seat, client.name, harm.lost.command);
     } else {
-      drawCard(brush, seat, client, isBroken || harm !== undefined, picture.layout.isLesson);
+      drawCard(
+        brush,
+        seat,
+        client,
+        isBroken || harm !== undefined,
+        picture.layout.style.hasBoldClients,
+      );
     }
   }
 }

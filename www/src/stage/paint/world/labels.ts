@@ -1,10 +1,10 @@
 /** Chooses and measures the text of each message: its sentences, its brief label, or none. */
 import type { Brush } from "../../../canvas/brush.js";
+import { wrapped } from "../../../canvas/brush.js";
 import { halves } from "../../../canvas/canvas-text.js";
 import type { Message } from "../../../picture/scene.js";
 import type { Picture } from "../drawing.js";
 import { type Layout, LINKED_MAX, PHONE_WIDTH } from "../layout.js";
-import { wrapped } from "../lesson/tags.js";
 import { hasArrow, type PlacedMessage } from "./flight.js";
 import { gutterWidth } from "./gutter.js";
 import type { Label, PlateRequest } from "./plates.js";
@@ -78,7 +78,7 @@ export function labelMessages(
       labelled += Math.min(1, labels.length);
       const dot = message.label?.length === 0 && !isLit(message) ? QUIET_DOT : DOT_RADIUS;
       const isNeeded = isLit(message) && sentences.length > 0;
-      const mayRepeat = isLit(message) || !isRows || !layout.isLesson;
+      const mayRepeat = isLit(message) || !isRows || !layout.style.rows.sharesLabels;
       return { placed, labels, dot, isNeeded, mayRepeat, hasArrow: hasArrow(placed, look) };
     });
 }
@@ -152,7 +152,10 @@ function formsOf(
     parts.flatMap((part) => wrapped(brush, part, room));
   // The way from the client to the first row is short, but has room at its side.
   const flat = isClientLink(message) ? [lines.join(" ")] : lines;
-  return [...(layout.isLesson ? [wrap(flat, wide)] : []), wrap(lines, IN_ROWS.narrow * gutter)]
+  return [
+    ...(layout.style.rows.hasWideLabels ? [wrap(flat, wide)] : []),
+    wrap(lines, IN_ROWS.narrow * gutter),
+  ]
     .filter((form, at, forms) => form.length !== forms[at - 1]?.length)
     .map((form) => measured(brush, form, size));
 }

@@ -14,9 +14,6 @@ import { linkTrack, pathOf, sideTrack, spotOnTrack, trackBetween } from "./track
  */
 const CUTS_MAX = 120;
 
-/** The opacity of working links in a figure, where they must not compete with the messages. */
-const IDLE_OPACITY = 0.7;
-
 /** The opacity of the cut links between two sides, whose split is already obvious. */
 const QUIET_OPACITY = 0.3;
 
@@ -60,7 +57,7 @@ export function drawNetwork(
     drawIslands(
       brush,
       layout,
-      islands.length > 1 || (!showsIdle && layout.isLesson) ? islands : [],
+      islands.length > 1 || (!showsIdle && layout.style.shadesWholeRing) ? islands : [],
     );
   }
   for (const { x, y, w, h } of layout.regions ?? []) {
@@ -72,7 +69,7 @@ export function drawNetwork(
   // A link that works in at least one direction is a line. A single cut direction is a curve beside it.
   each(crowded || !showsIdle ? [] : pairsOf(ids.length), (_a, _b, { from, to }) => {
     if (!isCut(from, to) || !isCut(to, from)) {
-      brush.faded(layout.isLesson ? 1 : IDLE_OPACITY, () => line({ from, to }).stroke(theme.rim));
+      brush.faded(layout.style.idleLinkOpacity, () => line({ from, to }).stroke(theme.rim));
     }
   });
   const once = cuts.filter(({ from, to }) => from < to || !isCut(to, from));

@@ -35,14 +35,15 @@ export function drawWays(brush: Brush, { plates, look, layout }: Drawing): void 
     const { message, track, spot, lines } = plate;
     const { edge } = paintOf(brush, message);
     const isLit = look.spotlight?.lights(message);
-    // A lesson draws no links between its rows, so a dot alone would not show its sender.
-    const isInLane = layout.isLesson && layout.kind === "rows" && Boolean(message.label?.length);
+    // A message that shares a label is a dot, which alone would not show its sender.
+    const isInLane =
+      layout.style.rows.sharesLabels && layout.kind === "rows" && Boolean(message.label?.length);
     const hasLine = isLit || lines.length > 0 || isInLane;
     if (hasArrow(plate, look)) {
       const tip = spotOnTrack(track, 1);
       brush.path(pathOf(track, tip)).stroke(edge, 2.5);
       brush.shape(ARROWHEAD, tip.x, tip.y, 8, tip.angle).fill(edge);
-    } else if (hasLine && (!track.isCut || layout.isLesson)) {
+    } else if (hasLine && (!track.isCut || layout.style.tracesCutMessages)) {
       brush.path(pathOf(track, spot)).stroke(edge, isLit ? 2.5 : isClientLink(message) ? 1 : 2);
     } else if (hasTails && !message.isHeld) {
       const { x, y, angle } = spot;

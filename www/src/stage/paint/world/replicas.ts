@@ -48,7 +48,7 @@ export function drawReplicas(brush: Brush, picture: Picture, covered: readonly n
   const { scene, look, layout } = picture;
   const { theme } = brush;
   // Beside a harm the replicas are grey, so that only the harm has a colour.
-  const isGrey = scene.harm !== undefined && (layout.isLesson || !look.playing);
+  const isGrey = scene.harm !== undefined && (layout.style.harm.greysWhilePlaying || !look.playing);
   for (const replica of scene.replicas) {
     const seat = layout.replicas[replica.id - 1];
     if (!seat) {
@@ -90,9 +90,10 @@ function drawTexts(
   const storeFrom = layout.kind === "rows" ? NAMED_INSIDE : 0;
   const store = layout.hasStoresInDiscs && !isCrashed && r >= storeFrom ? replica.store : undefined;
   const storeRoom = Math.max(2 * LINE_HEIGHT_MIN, SHARES.storeHeight * r);
-  // A lesson does not speak of stores before they hold something.
   const lines =
-    store && (store.keys > 0 || !layout.isLesson) ? storeLines(replica, storeRoom) : undefined;
+    store && (store.keys > 0 || layout.style.showsEmptyStores)
+      ? storeLines(replica, storeRoom)
+      : undefined;
   const lineHeight = Math.max(LINE_HEIGHT_MIN, SHARES.storeLine * r);
   const storeHeight = lines ? Math.min(storeRoom, lineCount(lines) * lineHeight + LEADING) : 0;
   const nameSize = Math.round(
