@@ -60,9 +60,8 @@ export class Store {
   }
 
   /**
-   * Updates the state and notifies the observers. Only `core` and the guide call this, except that
-   * the stage sets `pointing`. For other changes, parts call the controller's methods, which keep
-   * the fields consistent.
+   * Updates the state and notifies the observers. Only `core` and the guide call this. Parts call the
+   * controller's methods, which keep the fields consistent.
    */
   set(change: Partial<State>): void {
     const before = this.#state;

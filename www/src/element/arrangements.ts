@@ -11,6 +11,7 @@ import { statusLine } from "../controls/status-line.js";
 import type { Controller } from "../core/controller.js";
 import { isInstrument, type StageMode } from "../core/state.js";
 import type { GuidedController } from "../guide/controller.js";
+import { StepLink } from "../guide/stage/step-link.js";
 import { LESSON_STYLE } from "../guide/stage/style.js";
 import type { StageParts } from "../picture/look.js";
 import { isClientMessage } from "../picture/spotlight.js";
@@ -94,7 +95,8 @@ export function guided(
       .controller=${controller}
       .shown=${stable({ ...subjectParts(layout, show.includes("logs")), client, requests, style: LESSON_STYLE })}
       .bare=${true}
-      .plain=${{ timers: show.includes("timers"), terms: show.includes("terms") }}
+      .plain=${true}
+      .director=${guard([], () => new StepLink(controller))}
     ></raft-stage>
     <raft-guide-bar part="form" .controller=${controller}></raft-guide-bar>
     <raft-guide part="guide" .controller=${controller} @explore=${explore}></raft-guide>

@@ -5,7 +5,6 @@ import { asSvgElement, type Still, themeAt } from "../canvas/still.js";
 import type { Controller } from "../core/controller.js";
 import type { StageMode } from "../core/state.js";
 import type { StageParts } from "../picture/look.js";
-import { Spotlight } from "../picture/spotlight.js";
 import { clamp } from "../stage/paint/layout.js";
 import { COLUMN_WIDTH, stillOfRun } from "../stage/picture.js";
 import { Printout } from "../ui/printout.js";
@@ -71,19 +70,16 @@ export class Figure implements ReactiveController {
     if (isReplaced || !stage || stage.hidden || !this.#hasCore) {
       return undefined;
     }
-    const step = stage.plain && {
-      ...stage.plain,
-      spotlight: stage.drawing?.look.spotlight ?? new Spotlight(),
-    };
+    const describe = stage.director?.still(stage.drawing?.look);
     // The paper's width is not known yet. An element keeps its own only if the page has made it narrow.
     const isNarrow = host.clientWidth > 0 && host.clientWidth < NARROW_SHARE * innerWidth;
     const width = isNarrow ? clamp(WIDTH_MIN, host.clientWidth, COLUMN_WIDTH) : COLUMN_WIDTH;
     try {
       return session.peek((run, isNew) => {
         const shown = { ...state, ...(isNew && sharing.stageAsLinked(state.source)) };
-        const parts = (step && stage.shown) || this.#partsIn(shown.sight);
+        const parts = (describe && stage.shown) || this.#partsIn(shown.sight);
         return asSvgElement(
-          stillOfRun(run, shown, { parts, step, width, theme: this.#paperTheme() }),
+          stillOfRun(run, shown, { parts, describe, width, theme: this.#paperTheme() }),
         );
       });
     } catch (error) {

@@ -7,21 +7,21 @@ import { recentAfterJump } from "../core/time/recent-notices.js";
 import type { RunningWorld } from "../core/world/running-world.js";
 import { seconds } from "../text/names.js";
 import { say } from "../text/say.js";
-import { framePicture, type Setting } from "./scene/frame-picture.js";
+import { type DescribeFrame, framePicture } from "./scene/frame-picture.js";
 import { type Format, stillOf } from "./still.js";
 
 /** The width of a column of text, on screen and on paper. */
 export const COLUMN_WIDTH = 700;
 
 interface Options extends Format {
-  readonly step?: Setting["step"];
+  readonly describe?: DescribeFrame | undefined;
   /** The default is the scenario's title. */
   readonly title?: string | undefined;
 }
 
 /** Returns the picture that the stage would show if it were paused, without flashes or selection. */
 export function stillOfRun(run: RunningWorld, state: State, options: Options): Still {
-  const { parts, step, title = run.scenario.title } = options;
+  const { parts, describe = framePicture, title = run.scenario.title } = options;
   // The last frame may be out of date, because an element draws nothing while it is out of view.
   const frame = run.enter((world) => ({
     view: world.view(),
@@ -30,7 +30,7 @@ export function stillOfRun(run: RunningWorld, state: State, options: Options): S
     recent: recentAfterJump(world, { now: run.now, done: true }),
   }));
   const paused = { state: { ...state, playing: false, selected: [] }, tempo: state.speed };
-  const { scene, look } = framePicture(paused, run, frame, { parts, step, reducedMotion: false });
+  const { scene, look } = describe(paused, run, frame, { parts, reducedMotion: false });
   const caption = say(words.picture_of, {
     title: title || words.a_cluster,
     time: seconds(frame.nowUs),

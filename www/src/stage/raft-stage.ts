@@ -19,6 +19,7 @@ import { hasModifier, PANELS_KEY, switchFocus } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 import { tooltip, tooltipStyle } from "../ui/tooltip.js";
+import type { Director } from "./director.js";
 import { entryItems } from "./entry-items.js";
 import { hoverText } from "./hover-text.js";
 import { LogDrag } from "./log-drag.js";
@@ -26,14 +27,12 @@ import { logTools, placeLogTools } from "./log-tools.js";
 import { LongPress } from "./long-press.js";
 import { StageMenu } from "./menu/stage-menu.js";
 import type { Disc, Layout, Rect } from "./paint/layout.js";
-import { leasesText } from "./paint/lesson/leases.js";
 import { Stage } from "./paint/stage.js";
 import { storeLines } from "./paint/world/store-box.js";
 import { PartitionPlace } from "./partition-place.js";
 import { stageStyles } from "./raft-stage.css.js";
 import type { Item } from "./raft-stage-a11y.js";
-import { framePicture, harmShown } from "./scene/frame-picture.js";
-import { StepLink } from "./step-link.js";
+import { framePicture, harmAt } from "./scene/frame-picture.js";
 
 /** With reduced motion, the stage shows a series of still pictures, each for this long. */
 const STILL_MS = 500;
@@ -45,6 +44,7 @@ export class RaftStage extends Part {
     buttonless: { attribute: false },
     explains: { attribute: false },
     plain: { attribute: false },
+    director: { attribute: false },
     hovered: { state: true },
     pointed: { state: true },
     drawn: { state: true },
@@ -61,11 +61,9 @@ export class RaftStage extends Part {
   declare buttonless: boolean | undefined;
   /** True if the element has a side panel, in which a menu's “Why?” can be answered. */
   declare explains: boolean | undefined;
-  /**
-   * The display options of a lesson's step. If set, a click inspects an item instead of opening its
-   * menu.
-   */
-  declare plain: { readonly timers: boolean; readonly terms: boolean } | undefined;
+  /** True if a click only inspects an item. The stage then has no menus, selection or shortcuts. */
+  declare plain: boolean | undefined;
+  declare director: Director | undefined;
   /** The subject under the pointer. */
   declare private hovered: Subject | undefined;
   /** The subject that has the keyboard focus. */
@@ -80,7 +78,6 @@ export class RaftStage extends Part {
     this.#stage && this.#partition.update(this.renderRoot, this.#stage);
   readonly #menu = new StageMenu(this);
   #swallowClick = false;
-  readonly #step = new StepLink(() => this.controller);
   readonly #logDrag = new LogDrag({
     stage: () => this.#stage,
     logs: () => this.controller.logs,
@@ -124,15 +121,9 @@ export class RaftStage extends Part {
     this.controller.redraw();
   }
 
-  /** A verdict takes room from the stage, but the outcome must be shown in the picture that was asked about. */
-  #keepKind(was: State["guide"], is: State["guide"]): void {
-    const isSameStep = was?.lesson === is?.lesson && was?.at === is?.at;
-    if (
-      this.#stage &&
-      (was?.guessed || is?.guessed) &&
-      !(isSameStep && was?.guessed === is?.guessed)
-    ) {
-      this.#stage.keepsKind = isSameStep && Boolean(is?.guessed);
+  keepKind(keeps: boolean): void {
+    if (this.#stage) {
+      this.#stage.keepsKind = keeps;
       this.#fit();
     }
   }
@@ -166,18 +157,14 @@ export class RaftStage extends Part {
     this.#placePartition();
     // Redraw when the hovered or focused item changes, because the stage draws a ring around it.
     if (changed.has("hovered") || changed.has("pointed")) {
-      const subject = this.plain && (this.hovered ?? this.pointed);
-      this.#pointAt(subject);
+      this.director?.pointAt(this.drawing, this.hovered ?? this.pointed);
       this.controller.redraw();
     }
   }
 
   override stateChanged(before: State, after: State): void {
     super.stateChanged(before, after);
-    this.#keepKind(before.guide, after.guide);
-    if (this.plain) {
-      this.#step.stateChanged(before, after);
-    }
+    this.director?.stateChanged(before, after, this);
     if (before.run !== after.run) {
       this.hovered = undefined;
     }
@@ -209,17 +196,12 @@ export class RaftStage extends Part {
     if (frame.view.replicas.length !== this.#fitted) {
       this.#fit();
     }
-    const reducedMotion = this.#motion.matches;
-    const step = this.plain && { ...this.plain, spotlight: this.#step.spotlight(reducedMotion) };
-    const { scene, look } = framePicture(this.controller, run, frame, {
-      parts: this.shown,
-      step,
-      reducedMotion,
-    });
+    const describe = this.director?.describe ?? framePicture;
+    const setting = { parts: this.shown, reducedMotion: this.#motion.matches };
+    const { scene, look } = describe(this.controller, run, frame, setting);
     this.#stage?.draw(scene, {
       ...look,
       focus: this.pointed ?? this.hovered ?? state.opened ?? state.inspected,
-      named: this.#step.named,
     });
 
     // A message's menu needs the message's position, which is known only after drawing.
@@ -245,9 +227,11 @@ export class RaftStage extends Part {
   }
 
   override render() {
-    const { frame, playing, selected, run, guide } = this.controller.state;
-    const { majorities, leases } = this.drawing?.scene ?? {};
-    const harm = frame && harmShown(run, frame.view, this.plain && guide);
+    const { frame, playing, selected, run } = this.controller.state;
+    const { director, drawing } = this;
+    const majorities = drawing?.scene.majorities;
+    const overlays = drawing && director?.overlayText(drawing.scene);
+    const harm = frame && (director ? director.harm(frame.view) : harmAt(run, frame.view));
     return html`
       <canvas class="back" aria-hidden="true"></canvas>
       <canvas class="between" aria-hidden="true"></canvas>
@@ -278,19 +262,18 @@ export class RaftStage extends Part {
       ></raft-stage-a11y>
       <p class="unseen harm" aria-live="polite">${harm && harmText(harm)}</p>
       ${majorities ? html`<p class="unseen">${majoritiesText(majorities)}</p>` : nothing}
-      ${leases ? html`<p class="unseen">${leasesText(leases)}</p>` : nothing}
+      ${overlays ? html`<p class="unseen">${overlays}</p>` : nothing}
       ${this.#tooltip()} ${this.#menu.render(this.#stage)}
       ${this.bare || this.buttonless ? nothing : html`<raft-partition .controller=${this.controller} .changed=${this.#placePartition}></raft-partition>`}
       ${this.buttonless ? nothing : logTools(this.controller, this.#stage, this.bare)}
     `;
   }
 
-  /**
-   * Returns the boxes at which the last frame drew a lesson step's subject. With `"named"`, returns
-   * the boxes of the items that the user points at in the step's text.
-   */
+  /** Returns `Director.boxesOf` for the last frame, in CSS pixels. */
   boxesOf(subject: StepSubject | "named"): Rect[] {
-    return this.#stage?.boxesOf(subject) ?? [];
+    const { drawing, zoom = 1 } = this.#stage ?? {};
+    const boxes = (drawing && this.director?.boxesOf(drawing, subject)) ?? [];
+    return boxes.map(({ x, y, w, h }) => ({ x: x * zoom, y: y * zoom, w: w * zoom, h: h * zoom }));
   }
 
   /** The scene of the last frame, with the places at which it was drawn. */
@@ -346,11 +329,11 @@ export class RaftStage extends Part {
     }
   };
   /**
-   * Handles a press anywhere on the page: clears the highlight of a name in the lesson's text, and
+   * Handles a press anywhere on the page: clears the highlight of a name in the director's text, and
    * closes the menu if the press is outside the menu.
    */
   readonly #lookElsewhere = (event: Event) => {
-    this.#step.release();
+    this.director?.release();
     this.#menu.pressed(event);
   };
   readonly #freeze = () => {
@@ -404,10 +387,6 @@ export class RaftStage extends Part {
   #at(event: MouseEvent): Subject | undefined {
     const { x, y } = this.#onCanvas(event);
     return this.#stage?.at(x, y);
-  }
-
-  #pointAt(subject: Subject | undefined) {
-    this.#step.pointAt((subject && this.#stage?.namesOf(subject)) ?? []);
   }
 
   #hover(subject: Subject | undefined) {
@@ -466,8 +445,8 @@ export class RaftStage extends Part {
       return;
     }
     const subject = this.#at(event);
-    // A finger cannot hover, so a tap on an item highlights its names in the lesson's text.
-    this.#pointAt(this.plain && subject);
+    // A finger cannot hover, so a tap on an item highlights its names in the director's text.
+    this.director?.pointAt(this.drawing, subject);
     if (!subject) {
       this.controller.closeMenu();
       this.controller.inspect(undefined);

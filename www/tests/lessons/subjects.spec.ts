@@ -3,6 +3,7 @@ import type { Lesson, Simulation } from "../../pkg/raftarium.js";
 import { goOn, inCopy } from "../../src/core/world/copies.js";
 import { DetailCache } from "../../src/core/world/detail-cache.js";
 import { SLOWNESS, tryClock } from "../../src/guide/clock-trial/trial.js";
+import { filterOf } from "../../src/guide/stage/filter.js";
 import { LESSON_STYLE } from "../../src/guide/stage/style.js";
 import type { Look } from "../../src/picture/look.js";
 import { Spotlight } from "../../src/picture/spotlight.js";
@@ -34,7 +35,7 @@ function lessonScene(world: Simulation, { show = [], about }: Lesson["steps"][nu
     messages: "named",
     notes: undefined,
   } as const;
-  return withSubjects(sceneOf(frame, details, { lesson }), frame, details, {
+  return withSubjects(sceneOf(frame, details, filterOf(lesson, frame.view)), frame, details, {
     show,
     actions: 0,
     isMoving: true,

@@ -3,20 +3,18 @@
  * moving content at the front, and between them the messages that are too fast to follow. It knows
  * the position of everything, has no loop or clock of its own, and keeps only the last frame.
  */
-import type { StepSubject } from "../../../pkg/raftarium.js";
 import { CanvasBrush } from "../../canvas/canvas-brush.js";
 import { forgetTexts } from "../../canvas/canvas-text.js";
 import { readTheme, type Theme } from "../../canvas/palette.js";
 import { fontScale, pixelRatio, sizeCanvas } from "../../canvas/pixels.js";
 import type { Look, StageParts } from "../../picture/look.js";
 import type { Scene } from "../../picture/scene.js";
-import type { Name, Subject } from "../../picture/subject.js";
+import type { Subject } from "../../picture/subject.js";
 import type { Drawing } from "./drawing.js";
 import { hit } from "./hit.js";
-import type { Layout, Rect } from "./layout.js";
+import type { Layout } from "./layout.js";
 import { type Needs, needsOf } from "./layouts/needs.js";
 import { goodHeightFor, heightFor, planStage, ringHeightIn, SIZE_MIN } from "./layouts/plan.js";
-import { namesOf, outlinesNamed, outlinesOf } from "./lesson/highlights.js";
 import type { AtLogs, LogGrid } from "./logs/grid.js";
 import { Painter } from "./painter.js";
 import { DEFAULT_STYLE } from "./style.js";
@@ -176,32 +174,6 @@ export class Stage {
   /** Returns the subject at a point, given in CSS pixels from the canvas's upper left corner. */
   at(x: number, y: number): Subject | undefined {
     return this.#drawing && hit(this.#drawing, x / this.#zoom, y / this.#zoom);
-  }
-
-  /** Returns the names by which a step's text may refer to the subject. */
-  namesOf(subject: Subject): Name[] {
-    return this.#drawing ? namesOf(this.#drawing, subject) : [];
-  }
-
-  /**
-   * Returns the boxes, in CSS pixels, at which the last frame drew a lesson step's subject. With
-   * `"named"`, returns the boxes of the items that the user points at in the step's text.
-   */
-  boxesOf(subject: StepSubject | "named"): Rect[] {
-    const [drawing, zoom] = [this.#drawing, this.#zoom];
-    if (!drawing) {
-      return [];
-    }
-    const outlines =
-      subject === "named"
-        ? outlinesNamed(drawing, drawing.look.named ?? [])
-        : outlinesOf(drawing, subject);
-    return outlines.map(({ x, y, w, h }) => ({
-      x: x * zoom,
-      y: y * zoom,
-      w: w * zoom,
-      h: h * zoom,
-    }));
   }
 
   /**

@@ -1,7 +1,6 @@
 /** Makes the scene and the look of a frame, from the running cluster and the state of the page. */
 import type { View } from "../../../pkg/raftarium.js";
 import type { Controller } from "../../core/controller.js";
-import type { GuideState } from "../../core/guide-state.js";
 import type { Frame } from "../../core/session.js";
 import { isFollowable } from "../../core/speed.js";
 import type { RunningWorld } from "../../core/world/running-world.js";
@@ -9,30 +8,41 @@ import type { Harm } from "../../picture/harm.js";
 import type { Look, StageParts } from "../../picture/look.js";
 import type { Scene } from "../../picture/scene.js";
 import { watchedIn } from "../../picture/subject.js";
-import { harmIn, stallIn } from "./find-harm.js";
-import { factsOf, regionsOf } from "./lesson-facts.js";
-import { withSubjects } from "./lesson-subjects.js";
-import type { LessonOptions } from "./options.js";
+import { harmIn } from "./find-harm.js";
+import type { SceneFilter } from "./options.js";
+import { regionsOf } from "./regions.js";
 import { entryReader, sceneOf } from "./simulated.js";
 
-export interface Setting {
+type Playback = Pick<Controller, "state" | "tempo">;
+
+interface Setting {
   readonly parts: StageParts | undefined;
-  /** The concepts and the subjects of a lesson's step. It is `undefined` in the laboratory. */
-  readonly step: Pick<LessonOptions, "timers" | "terms" | "spotlight"> | undefined;
   readonly reducedMotion: boolean;
 }
 
-export function framePicture(
-  { state, tempo }: Pick<Controller, "state" | "tempo">,
+interface Contents {
+  readonly harm: Harm | undefined;
+  readonly filter?: SceneFilter;
+  readonly regionNames?: readonly string[] | undefined;
+}
+
+/** `framePicture`, or a function that builds on it. */
+export type DescribeFrame = (
+  playback: Playback,
   run: RunningWorld,
   frame: Frame,
-  { parts, step, reducedMotion }: Setting,
+  setting: Setting,
+) => { scene: Scene; look: Look };
+
+export function framePicture(
+  { state, tempo }: Playback,
+  run: RunningWorld,
+  frame: Frame,
+  { parts, reducedMotion }: Setting,
+  { harm, filter, regionNames }: Contents = { harm: harmAt(run, frame.view) },
 ): { scene: Scene; look: Look } {
   const { view } = frame;
   const { inspected, playing, selected } = state;
-  const guide = step && state.guide;
-  const { facts, notes } = guide ? factsOf(guide, run, view) : {};
-  const lesson = step && { ...step, ...optionsOf(guide, playing), notes };
   const isFast = playing && !reducedMotion && !isFollowable(tempo);
   const scene = sceneOf(frame, run.details, {
     parts,
@@ -40,23 +50,11 @@ export function framePicture(
     isFast,
     nowMs: run.clock.nowMs(),
     watched: watchedIn(inspected),
-    lesson,
+    ...filter,
   });
-  const moment = guide && {
-    show: guide.lesson.steps[guide.at]?.show ?? [],
-    actions: run.actionsUntil(view.now_us).length,
-    isMoving: playing && !reducedMotion,
-  };
+  const regions = parts?.layout === "regions" ? regionsOf(run, view, regionNames) : undefined;
   return {
-    scene: {
-      ...(moment ? withSubjects(scene, frame, run.details, moment) : scene),
-      facts,
-      regions:
-        parts?.layout === "regions"
-          ? regionsOf(run, view, guide?.lesson.steps[guide.at]?.regions)
-          : undefined,
-      harm: harmShown(run, view, guide),
-    },
+    scene: { ...scene, regions, harm },
     look: {
       playing,
       isFast,
@@ -64,61 +62,12 @@ export function framePicture(
       selected,
       inspected,
       window: state.logs,
-      spotlight: step?.spotlight,
-      hidesTerms: step?.terms === false,
-      hidesIdleLinks: lesson ? !lesson.links : (parts?.layout ?? "ring") !== "ring",
-      explains: lesson && !isAsking(guide),
+      hidesIdleLinks: (parts?.layout ?? "ring") !== "ring",
       readEntries: entryReader(view, run.details),
     },
   };
 }
 
-/**
- * Returns the harm at the shown moment, unless it would give away the answer to an open question, or
- * the step that is playing ends with another harm.
- */
-export function harmShown(
-  run: RunningWorld | undefined,
-  view: View,
-  guide: GuideState | undefined,
-): Harm | undefined {
-  const harm = isAsking(guide)
-    ? undefined
-    : run?.look(() => run.details.derived("harm", view, harmIn));
-  const isOnTheWay = guide?.phase === "moving" || (guide?.phase === "showing" && guide.guessed);
-  if (isOnTheWay && harm?.kind !== guide.stamp) {
-    return undefined;
-  }
-  // A task's goal may be a stall that is shorter than the checkers wait for.
-  return harm ?? (guide?.reached && view.leader === undefined ? stallIn(view) : undefined);
-}
-
-function isAsking(guide: GuideState | undefined): boolean {
-  return guide?.lesson.steps[guide.at]?.task?.guess !== undefined && !guide.guessed;
-}
-
-/** Decides what a step's stage leaves out. Whatever the learner may act on stays. */
-function optionsOf(guide: GuideState | undefined, playing: boolean) {
-  const step = guide?.lesson.steps[guide.at];
-  const may = (...names: string[]) => names.some((name) => step?.may.includes(name));
-  const about = step?.about ?? [];
-  const isFree =
-    !guide ||
-    guide.phase === "left" ||
-    about.length === 0 ||
-    may("drop", "duplicate", "deliver", "hold", "release");
-  const isOver = guide !== undefined && !playing && guide.phase === "waiting" && !guide.rests;
-  const messages: LessonOptions["messages"] = isFree
-    ? "all"
-    : isOver
-      ? "named"
-      : step?.show.includes("timers") && playing
-        ? "all"
-        : "notable";
-  return {
-    playsReplica: step?.ruling !== undefined,
-    links: !guide?.reached && may("links", "cut", "heal", "hold_next"),
-    client: about.includes("client") || may("leave", "return", "mislead"),
-    messages,
-  };
+export function harmAt(run: RunningWorld | undefined, view: View): Harm | undefined {
+  return run?.look(() => run.details.derived("harm", view, harmIn));
 }

@@ -4,20 +4,26 @@
  */
 import glossary from "../../../../src/text/en/glossary.json" with { type: "json" };
 import words from "../../../../src/text/en/stage.json" with { type: "json" };
-import type { EntryView, ReplicaView, View } from "../../../pkg/raftarium.js";
+import type { EntryView, MessageDetail, ReplicaView, View } from "../../../pkg/raftarium.js";
 import type { GuideState } from "../../core/guide-state.js";
 import { EXAM } from "../../core/guide-state.js";
 import { type Latencies, latenciesAfter, SLOW_US, timesOf } from "../../core/world/latencies.js";
 import type { RunningWorld } from "../../core/world/running-world.js";
-import type { Facts, NumberedCell, Regions, Remark } from "../../picture/scene.js";
+import type { Facts, NumberedCell, Remark } from "../../picture/scene.js";
 import { duration, replicaName } from "../../text/names.js";
 import { say } from "../../text/say.js";
 import { PERSON } from "../../wasm/person.js";
 import { LINKED_MAX } from "../paint/layout.js";
 import { pairsOf } from "../paint/world/links.js";
-import { groupsOf } from "../paint/world/partitions.js";
 import { endOf } from "../paint/world/tracks.js";
-import type { MessageNotes } from "./options.js";
+import { timeOn } from "./regions.js";
+
+export interface MessageNotes {
+  /** True if client requests are labelled with their sequence numbers. */
+  readonly numbersRequests: boolean;
+  /** True if the message is held, or takes much longer than the maximum latency of its link. */
+  isDelayed(message: MessageDetail): boolean;
+}
 
 export function factsOf(
   guide: GuideState,
@@ -120,14 +126,6 @@ function numberedCells(
   return cells;
 }
 
-function timeOn(latencies: Latencies, from: number, to: number) {
-  const latency = latencies(from, to);
-  const { usualUs, mostUs } = latency ? timesOf(latency) : { usualUs: 0, mostUs: 0 };
-  const time = duration(usualUs);
-  const text = usualUs === mostUs ? time : say(words.about_time, { time });
-  return { text, isSlow: usualUs >= SLOW_US };
-}
-
 /** Returns a label for each slow link. It names the direction if the two directions differ. */
 function slowLinks(latencies: Latencies, count: number): Facts["slowLinks"] {
   return pairsOf(count).flatMap((pair) => {
@@ -160,25 +158,4 @@ function distances(latencies: Latencies, replicas: readonly ReplicaView[]) {
     });
   };
   return { far: linesOf(true), near: linesOf(false) };
-}
-
-/** Groups the replicas into regions: replicas with a fast link between them share one. */
-export function regionsOf(run: RunningWorld, view: View, names: readonly string[] = []): Regions {
-  const latencies = latenciesAfter(run.scenario, run.actionsUntil(view.now_us));
-  const isNear = (from: number, to: number) => !timeOn(latencies, from, to).isSlow;
-  const groups = groupsOf(
-    view.replicas.map(({ id }) => id),
-    (a, b) => isNear(a, b) && isNear(b, a),
-  );
-  const heads = groups.map(([head = 1]) => head);
-  return {
-    groups,
-    // The names no longer fit if the learner has changed the distances.
-    names: names.length === groups.length ? names : [],
-    client: Math.max(
-      0,
-      heads.findIndex((head) => isNear(-PERSON, head)),
-    ),
-    distances: heads.slice(1).map((head, at) => timeOn(latencies, heads[at] ?? head, head).text),
-  };
 }

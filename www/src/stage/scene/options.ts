@@ -1,9 +1,11 @@
 /** The choices that decide how much of the simulator's state a scene holds. */
-import type { MessageDetail } from "../../../pkg/raftarium.js";
+import type { ClientView, MessageDetail, MessageKind, Notice } from "../../../pkg/raftarium.js";
 import type { StageParts } from "../../picture/look.js";
+import type { Message } from "../../picture/scene.js";
 import type { Spotlight } from "../../picture/spotlight.js";
+import type { InFlight } from "../../wasm/in-flight.js";
 
-export interface SceneOptions {
+export interface SceneOptions extends SceneFilter {
   /** The parts that will be drawn. Details that only other parts need are not fetched. The default is everything. */
   readonly parts?: StageParts | undefined;
   /** The ratio of virtual time to wall time, by which flashes fade. Without it there are none. */
@@ -14,31 +16,34 @@ export interface SceneOptions {
   readonly nowMs?: number;
   /** The replica that the reader inspects. */
   readonly watched?: number | undefined;
-  readonly lesson?: LessonOptions | undefined;
 }
 
-/** A lesson's step shows only the concepts that have been explained. */
-export interface LessonOptions {
-  readonly timers: boolean;
-  readonly terms: boolean;
-  readonly spotlight: Spotlight;
-  /** True if the task is "Be a replica", so that the client is not the user. */
-  readonly playsReplica: boolean;
-  /** True if the client is drawn even before its first request. */
-  readonly client: boolean;
-  /** The messages that are drawn: all, all but heartbeats and their replies, or only those that the step names. */
-  readonly messages: "all" | "notable" | "named";
-  readonly notes: MessageNotes | undefined;
+/** The details that a scene omits or adds, so that it suits an accompanying text. */
+export interface SceneFilter {
+  readonly hidesTimers?: boolean;
+  readonly hidesTerms?: boolean;
+  /** True to omit what a leader knows of its followers, and unfinished writes unless the disks are drawn. */
+  readonly hidesProgress?: boolean;
+  /** True to omit the flashes of elections and commits. */
+  readonly hidesSuccess?: boolean;
+  /** True if each replica has the standing that it believes in, instead of the newest. */
+  readonly showsOwnStanding?: boolean;
+  /** True if a store shows its newest write before applying it. */
+  readonly showsPending?: boolean;
+  /** The name on the card of the user's client. */
+  readonly personName?: string;
+  /** The messages that stay in the scene for a while after they are lost. */
+  readonly spotlight?: Spotlight;
+  /** `ending` is the notice with which the client's latest request ended. */
+  showsClient?(client: ClientView, ending: Notice | undefined): boolean;
+  showsMessage?(message: InFlight): boolean;
+  /** True if a message that is lost at this share of its way gets no flash. */
+  hidesLoss?(kind: MessageKind, share: number): boolean;
+  /** Replaces the usual labels. It is called for every shown message, even a heartbeat. */
+  wordsOf?(message: MessageDetail): Partial<Message>;
 }
 
-export interface MessageNotes {
-  /** True if client requests are labelled with their sequence numbers. */
-  readonly numbersRequests: boolean;
-  /** True if the message is held, or takes much longer than the maximum latency of its link. */
-  isDelayed(message: MessageDetail): boolean;
-}
-
-/** Before a lesson has explained terms, all look like the first, because a change of colour would mean nothing. */
-export function termShown(term: number, lesson: Pick<LessonOptions, "terms"> | undefined): number {
-  return lesson?.terms === false ? Math.min(1, term) : term;
+/** While terms are hidden, all look like the first, because a change of colour would mean nothing. */
+export function termShown(term: number, hidesTerms = false): number {
+  return hidesTerms ? Math.min(1, term) : term;
 }

@@ -16,12 +16,12 @@ const COMMITS_MAX = 2;
 
 export function flashesOf(
   { view, recent, nowUs }: Omit<Frame, "messages">,
-  { speed, lesson }: SceneOptions,
+  { speed, hidesSuccess, hidesLoss }: SceneOptions,
 ): Flash[] {
   if (speed === undefined) {
     return [];
   }
-  const showsSuccess = !lesson && !isBroken(view);
+  const showsSuccess = !hidesSuccess && !isBroken(view);
   const [flashes, commits]: [Flash[], Flash[]] = [[], []];
   // Only the latest loss on each link is shown, so that losses don't pile up.
   const losses = new Map<string, Flash>();
@@ -61,10 +61,8 @@ export function flashesOf(
     } else if ("message_lost" in what) {
       const lost = what.message_lost;
       const [from, to, share] = [endOf(lost.from), endOf(lost.to), lost.way_ppm / 1e6];
-      const distracts =
-        lesson && (lesson.spotlight.strength > 0 || lost.kind === "heartbeat" || share === 1);
       // A cut's own mark shows where its messages end.
-      if (lost.cause !== "cut" && !distracts) {
+      if (lost.cause !== "cut" && !hidesLoss?.(lost.kind, share)) {
         losses.set(`${from} ${to}`, { kind: "lost", age, from, to, share });
       }
     }

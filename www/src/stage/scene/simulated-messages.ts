@@ -3,18 +3,11 @@ import { type MessageDetail, MessageField, type View } from "../../../pkg/raftar
 import type { Frame } from "../../core/session.js";
 import type { DetailCache } from "../../core/world/detail-cache.js";
 import type { Message } from "../../picture/scene.js";
-import {
-  annotated,
-  briefWords,
-  figureWords,
-  fullWords,
-  lostWords,
-  type Words,
-} from "../../text/message-words.js";
+import { figureWords, lostWords } from "../../text/message-words.js";
 import { IS_REPLY } from "../../text/messages.js";
 import { countMessages, type InFlight, readMessages } from "../../wasm/in-flight.js";
 import { LINKED_MAX } from "../paint/layout.js";
-import { type LessonOptions, type SceneOptions, termShown } from "./options.js";
+import { type SceneOptions, termShown } from "./options.js";
 
 /** The greatest number of messages in a scene. A healthy cluster never has more in flight. */
 const SHOWN_MAX = 4096;
@@ -26,14 +19,14 @@ const FADES_FROM = 0.6;
 export function messagesOf(
   frame: Frame,
   details: DetailCache,
-  { lesson, parts, isFast }: SceneOptions,
+  { isFast, hidesTerms, spotlight, showsMessage, wordsOf }: SceneOptions,
 ): Message[] {
   const { view, messages: rows, nowUs } = frame;
   const isWorded =
-    !isFast && view.replicas.length <= LINKED_MAX && (lesson || countMessages(rows) <= WORDED_MAX);
+    !isFast && view.replicas.length <= LINKED_MAX && (wordsOf || countMessages(rows) <= WORDED_MAX);
   const messages: Message[] = [];
   for (const [row, message] of readMessages(rows, SHOWN_MAX).entries()) {
-    if (lesson && !isTaught(message, view, lesson)) {
+    if (showsMessage && !showsMessage(message)) {
       continue;
     }
     const { id, from, to, kind, term } = message;
@@ -43,7 +36,7 @@ export function messagesOf(
       from,
       to,
       kind,
-      term: termShown(term, lesson),
+      term: termShown(term, hidesTerms),
       share,
       opacity,
       isReply: IS_REPLY[kind],
@@ -51,11 +44,11 @@ export function messagesOf(
       isDuplicate: message.duplicate,
       label: kind === "heartbeat" ? [] : undefined,
     };
-    const detail = isWorded && (lesson || kind !== "heartbeat") ? details.message(id) : undefined;
+    const detail = isWorded && (wordsOf || kind !== "heartbeat") ? details.message(id) : undefined;
     if (!detail) {
       messages.push(bare);
-    } else if (lesson) {
-      messages.push({ ...bare, ...lessonWords(detail, view, lesson, parts?.logs ?? true) });
+    } else if (wordsOf) {
+      messages.push({ ...bare, ...wordsOf(detail) });
     } else {
       messages.push({
         ...bare,
@@ -65,7 +58,7 @@ export function messagesOf(
       });
     }
   }
-  const losses = lesson?.spotlight.losses(frame.recent, messages, nowUs) ?? [];
+  const losses = spotlight?.losses(frame.recent, messages, nowUs) ?? [];
   return [
     ...losses.map(({ atUs: _, ...loss }) => ({
       ...loss,
@@ -92,44 +85,6 @@ function answersHeartbeat(
     body.append_accepted.match_index <= (known ?? Number.POSITIVE_INFINITY) &&
     view.replicas[to - 1]?.waiting_reads === 0
   );
-}
-
-function lessonWords(
-  detail: MessageDetail,
-  view: View,
-  { terms, spotlight, notes }: LessonOptions,
-  logs: boolean,
-): Partial<Message> {
-  const { kind } = detail.view;
-  const taught = { logs, terms, cells: spotlight.cells() };
-  const isRoutine = kind === "heartbeat" || kind === "append_accepted";
-  const noted = (said: Words) =>
-    notes && !isRoutine && said.lines.length > 0
-      ? annotated(said, detail, notes.numbersRequests, notes.isDelayed(detail))
-      : said;
-  return {
-    label: noted(briefWords(kind, detail, taught)).lines,
-    speech: {
-      ...noted(fullWords(detail, view, taught)),
-      roomy: noted(fullWords(detail, view, { ...taught, isRoomy: true })).lines,
-    },
-    carries: detail.short,
-  };
-}
-
-/** True unless a lesson leaves the message out, because it would distract from the step. */
-function isTaught(message: InFlight, view: View, { messages, spotlight }: LessonOptions): boolean {
-  if (messages === "all" || message.held || spotlight.lights(message)) {
-    return true;
-  }
-  // A write that left the picture on its way would look lost, although it is only slow.
-  if (message.kind === "append_entries" || message.kind === "client_request") {
-    return true;
-  }
-  const leader = view.replicas[message.to - 1];
-  const isIdleReply =
-    message.kind === "append_accepted" && leader?.commit_index === leader?.log.last_index;
-  return messages === "notable" && message.kind !== "heartbeat" && !isIdleReply;
 }
 
 function progressOf(rows: Float64Array, row: number, nowUs: number) {

@@ -20,24 +20,24 @@ export function replicasOf(
   details: DetailCache,
   options: SceneOptions,
 ): Replica[] {
-  const { lesson, parts } = options;
+  const { parts, hidesTerms, hidesTimers, hidesProgress, showsOwnStanding } = options;
   const newest = configurationOf(view);
   const stores = storesOf(view, details, options);
   const showsDisks = (!parts || parts.layout === "disk") && view.replicas.length <= LINKED_MAX;
   return view.replicas.map((replica) => {
     const { id, status, role, voted_for: vote, receiving, lease_until_us: leaseUs = 0 } = replica;
     const isDown = status === "crashed";
-    // A lesson shows what each replica itself believes, unless its log is empty.
+    // A replica that is down or has an empty log believes in no configuration.
     const membership =
-      lesson && replica.log.last_index > 0 && !isDown ? replica.membership : newest;
-    const showsVote = lesson?.terms !== false && replica.leader === undefined && vote !== id;
+      showsOwnStanding && replica.log.last_index > 0 && !isDown ? replica.membership : newest;
+    const showsVote = !hidesTerms && replica.leader === undefined && vote !== id;
     const rate = replica.stalled_until_us === undefined ? replica.clock_rate_ppm / 1e6 : 0;
     return {
       id,
       name: replicaName(id),
       status,
       role,
-      term: termShown(replica.term, lesson),
+      term: termShown(replica.term, hidesTerms),
       log: logOf(view, replica, details, options),
       store: stores[id - 1],
       disk: showsDisks ? diskOf(view, replica, details) : undefined,
@@ -46,14 +46,14 @@ export function replicasOf(
         role === "candidate" || role === "pre_candidate"
           ? talliesOf(replica.membership, replica.votes)
           : undefined,
-      timer: lesson?.timers === false ? undefined : timerOf(replica, nowUs),
+      timer: hidesTimers ? undefined : timerOf(replica, nowUs),
       clockRate: rate === 1 || status !== "running" ? undefined : rate,
       standing: standingIn(membership, id),
       leaseLeftUs: leaseUs > nowUs ? leaseUs - nowUs : undefined,
       successor: nameOf(replica.handing_over_to),
       receiving: receiving && receiving.received / Math.max(1, receiving.total),
       waiting: replica.waiting_reads + replica.waiting_requests,
-      isWriting: replica.writing && !lesson && !options.isFast,
+      isWriting: replica.writing && !hidesProgress && !options.isFast,
       isCorrupt: replica.corrupt,
     };
   });
@@ -106,7 +106,7 @@ function logOf(
   view: View,
   replica: ReplicaView,
   details: DetailCache,
-  { lesson, parts, watched, isFast }: SceneOptions,
+  { hidesProgress, parts, watched, isFast }: SceneOptions,
 ): Log {
   const { id, status, log, snapshot_index: snapshot } = replica;
   const [last, lastTerm] = [log.last_index, log.terms.at(-1)];
@@ -117,7 +117,7 @@ function logOf(
     entryReader(view, details)(id, 1, COPIED_MAX, true).filter((slot) => typeof slot === "object");
   const isDisk = parts?.layout === "disk";
   const progress =
-    watched !== undefined && watched === view.leader && !lesson
+    watched !== undefined && watched === view.leader && !hidesProgress
       ? details.followers(view, watched).find((follower) => follower.id === id)
       : undefined;
   return {
@@ -127,10 +127,9 @@ function logOf(
     entries: isShort ? details.derived(`entries ${id}`, view, copy) : undefined,
     commit:
       status === "crashed" ? Math.min(last, details.commitAtCrash(view, id)) : replica.commit_index,
-    // A lesson speaks of unwritten entries only where it shows the disks.
-    durable: lesson && !isDisk ? undefined : replica.durable_index,
+    durable: hidesProgress && !isDisk ? undefined : replica.durable_index,
     snapshot,
-    copies: lesson || isFast ? undefined : copiesOf(view, replica, details),
+    copies: hidesProgress || isFast ? undefined : copiesOf(view, replica, details),
     progress: progress && { match: progress.match_index, next: progress.next_index },
   };
 }
@@ -160,7 +159,7 @@ function copiesOf(view: View, replica: ReplicaView, details: DetailCache): Log["
 function storesOf(
   view: View,
   details: DetailCache,
-  { parts, lesson, isFast, nowMs = 0 }: SceneOptions,
+  { parts, showsPending, isFast, nowMs = 0 }: SceneOptions,
 ): (Store | undefined)[] {
   const { replicas } = view;
   const read = () => {
@@ -186,7 +185,8 @@ function storesOf(
         .store(replica)
         .toSorted((a, b) => written.lastIndexOf(b.key) - written.lastIndexOf(a.key));
       // Where the logs are shown, they show the pending value.
-      const newest = lesson && !parts?.logs ? (details.writes(replica).at(-1)?.index ?? 0) : 0;
+      const newest =
+        showsPending && !parts?.logs ? (details.writes(replica).at(-1)?.index ?? 0) : 0;
       const [slot] = newest > applied ? entryReader(view, details)(id, newest, 1, true) : [];
       return { pairs, keys, applied, pending: typeof slot === "object" ? slot.command : undefined };
     });

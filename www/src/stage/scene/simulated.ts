@@ -75,26 +75,26 @@ export function seatedClients({ clients, workload }: View): ClientView[] {
 function clientOf(
   client: ClientView,
   ending: Notice | undefined,
-  { lesson }: SceneOptions,
+  { personName = words.card_you, showsClient = hasTakenPart }: SceneOptions,
 ): Client {
   const { id, current, away, queued } = client;
-  // A lesson shows a request that was given up only in a step about the client.
-  const hasNews =
-    current || (ending ? "answered" in ending.what || !lesson?.spotlight.about.length : away);
-  const isWanted = lesson
-    ? lesson.client && id === PERSON
-    : id === PERSON || client.believed_leader !== undefined;
   return {
     id,
-    name:
-      id !== PERSON ? clientName(id) : lesson?.playsReplica ? words.card_client : words.card_you,
+    name: id === PERSON ? personName : clientName(id),
     state: stateOf(client, ending),
     attempts: current?.attempts,
     asked: current?.asked,
     queued,
     isAway: away,
-    isHidden: !hasNews && !isWanted,
+    isHidden: !showsClient(client, ending),
   };
+}
+
+function hasTakenPart(
+  { id, current, away, believed_leader }: ClientView,
+  ending?: Notice,
+): boolean {
+  return id === PERSON || believed_leader !== undefined || Boolean(current || ending || away);
 }
 
 function stateOf({ current }: ClientView, ending: Notice | undefined): Client["state"] {
