@@ -8,7 +8,7 @@ import { env } from "node:process";
 import type { Locator, Page } from "@playwright/test";
 import type { RaftCluster } from "../../src/element/raft-cluster.js";
 import { boxAround, type Rect } from "../../src/stage/paint/layout.js";
-import { regionHeadings } from "../../src/stage/paint/lesson/regions.js";
+import { regionHeadings } from "../../src/stage/paint/world/regions.js";
 import { call, expect, laidOut, openPage, test } from "../cluster.js";
 import { common } from "../geometry/ink.js";
 import { untraceable } from "../geometry/routes.js";

@@ -4,12 +4,12 @@ import words from "../../../../src/text/en/reads.json" with { type: "json" };
 import type { Lesson } from "../../../pkg/raftarium.js";
 import type { Brush } from "../../canvas/brush.js";
 import type { Size } from "../../stage/paint/layout.js";
-import { leasesText } from "../../stage/paint/lesson/leases.js";
 import { paintStill } from "../../stage/paint/painter.js";
 import { replicaName } from "../../text/names.js";
 import { say } from "../../text/say.js";
 import { NARROW } from "../panel/column.css.js";
 import { SliderPictures } from "../slider-pictures.js";
+import { leasesText } from "../stage/overlays/leases.js";
 import { LESSON_STYLE } from "../stage/style.js";
 import { SLOWNESS, type Trial, tryClock } from "./trial.js";
 

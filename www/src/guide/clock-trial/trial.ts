@@ -3,8 +3,8 @@ import type { Lesson } from "../../../pkg/raftarium.js";
 import { goOn, inCopy } from "../../core/world/copies.js";
 import type { Scene } from "../../picture/scene.js";
 import { harmIn } from "../../stage/scene/find-harm.js";
-import { leaseHistory, leasesAt } from "../../stage/scene/leases.js";
 import { sceneNow } from "../../stage/scene/simulated.js";
+import { leaseHistory, leasesAt } from "../stage/leases.js";
 
 /** The slider's range, in per cent by which the clock is slow. */
 export const SLOWNESS = { step: 5, most: 60 };

@@ -3,11 +3,11 @@ import words from "../../../../src/text/en/stage.json" with { type: "json" };
 import type { MessageDetail, View } from "../../../pkg/raftarium.js";
 import type { Message } from "../../picture/scene.js";
 import type { Spotlight } from "../../picture/spotlight.js";
-import type { MessageNotes } from "../../stage/scene/lesson-facts.js";
 import type { SceneFilter } from "../../stage/scene/options.js";
 import { annotated, briefWords, fullWords, type Words } from "../../text/message-words.js";
 import type { InFlight } from "../../wasm/in-flight.js";
 import { PERSON } from "../../wasm/person.js";
+import type { MessageNotes } from "./facts.js";
 
 /** A lesson's step shows only the concepts that have been explained. */
 export interface LessonOptions {

@@ -13,9 +13,9 @@ import { Spotlight } from "../../picture/spotlight.js";
 import type { Subject } from "../../picture/subject.js";
 import type { DirectedStage, Director } from "../../stage/director.js";
 import type { Drawing } from "../../stage/paint/drawing.js";
-import { namesOf, outlinesNamed, outlinesOf } from "../../stage/paint/lesson/highlights.js";
-import { leasesText } from "../../stage/paint/lesson/leases.js";
 import type { DescribeFrame } from "../../stage/scene/frame-picture.js";
+import { namesOf, outlinesNamed, outlinesOf } from "./overlays/highlights.js";
+import { leasesText } from "./overlays/leases.js";
 import { harmShown, stepPicture } from "./step-picture.js";
 
 /** The duration of the fade that dims the rest of the stage once the step's moment is reached. */

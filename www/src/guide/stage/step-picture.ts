@@ -7,9 +7,9 @@ import type { Spotlight } from "../../picture/spotlight.js";
 import type { Name } from "../../picture/subject.js";
 import { stallIn } from "../../stage/scene/find-harm.js";
 import { type DescribeFrame, framePicture, harmAt } from "../../stage/scene/frame-picture.js";
-import { factsOf } from "../../stage/scene/lesson-facts.js";
-import { withSubjects } from "../../stage/scene/lesson-subjects.js";
+import { factsOf } from "./facts.js";
 import { filterOf, type LessonOptions } from "./filter.js";
+import { withSubjects } from "./subjects.js";
 
 /** Returns a function that describes frames with these highlights. */
 export function stepPicture(spotlight: Spotlight, named?: readonly Name[]): DescribeFrame {

@@ -1,21 +1,16 @@
 /** The style of a lesson's stage. The step's text replaces the legends, and messages need room for sentences. */
 
 import { LINKED_MAX } from "../../stage/paint/layout.js";
-import { planLessonRing } from "../../stage/paint/layouts/lesson-ring.js";
 import { planRing } from "../../stage/paint/layouts/ring.js";
 import { planRows, rowsHeights } from "../../stage/paint/layouts/rows.js";
-import { drawAskedCells, drawNamed, drawOutlines } from "../../stage/paint/lesson/highlights.js";
-import { drawLeases } from "../../stage/paint/lesson/leases.js";
-import { drawReadIndex, drawReadTimes } from "../../stage/paint/lesson/reads.js";
-import {
-  drawRequestNumbers,
-  drawSlowLinks,
-  drawTag,
-  placeTags,
-} from "../../stage/paint/lesson/tags.js";
 import { DEFAULT_STYLE, type Overlays, type Style } from "../../stage/paint/style.js";
+import { drawAskedCells, drawNamed, drawOutlines } from "./overlays/highlights.js";
+import { drawLeases } from "./overlays/leases.js";
+import { drawReadIndex, drawReadTimes } from "./overlays/reads.js";
 import { drawRunningCount } from "./overlays/running-count.js";
+import { drawRequestNumbers, drawSlowLinks, drawTag, placeTags } from "./overlays/tags.js";
 import { drawVoteComparison } from "./overlays/votes.js";
+import { planLessonRing } from "./ring.js";
 
 /** A ring that would have smaller discs beside its logs gives way to rows. */
 const RADIUS_MIN = 22;

@@ -16,8 +16,7 @@ import { drawHarm, placeHarm, signsOf } from "./harm/on-stage.js";
 import { gapBetween, type Size } from "./layout.js";
 import { needsOf } from "./layouts/needs.js";
 import { planStage } from "./layouts/plan.js";
-import { drawMachines, placeMachines } from "./lesson/machines.js";
-import { drawRegions, regionHeadings } from "./lesson/regions.js";
+import { drawMachines, placeMachines } from "./logs/machines.js";
 import { drawStoreTable } from "./logs/stores.js";
 import { LogTable } from "./logs/table.js";
 import { badgePlaces } from "./marks/badges.js";
@@ -32,8 +31,9 @@ import { labelMessages } from "./world/labels.js";
 import { cutMarks } from "./world/links.js";
 import { drawDirections, drawDots, drawPlates, drawWays } from "./world/messages.js";
 import { PlateArranger } from "./world/plates.js";
+import { drawRegions, regionHeadings } from "./world/regions.js";
 import { drawReplicas, outsideLabels } from "./world/replicas.js";
-import { drawRingLegend, placeRingLegend } from "./world/ring-notes.js";
+import { drawRingLegend, placeRingLegend } from "./world/ring-legend.js";
 import { drawFocus, drawSelected } from "./world/selection.js";
 
 /** Draws a complete picture with one brush. */

@@ -4,8 +4,8 @@ import { type Brush, DOT } from "../../../canvas/brush.js";
 import type { Link } from "../../../picture/scene.js";
 import { groundsOf, type Picture } from "../drawing.js";
 import { type Disc, type Layout, LINKED_MAX } from "../layout.js";
-import { drawRowGroups } from "../lesson/rows.js";
 import { convexHull, cutsIn, islandsOf } from "./partitions.js";
+import { drawRowGroups } from "./row-groups.js";
 import { linkTrack, pathOf, sideTrack, spotOnTrack, trackBetween } from "./tracks.js";
 
 /**

@@ -4,13 +4,13 @@ import type { Brush } from "../../../canvas/brush.js";
 import { TEXT_MIN } from "../../../canvas/canvas-text.js";
 import { type Paint, termPaint } from "../../../canvas/palette.js";
 import type { Leases, TimeBar } from "../../../picture/scene.js";
+import type { Picture } from "../../../stage/paint/drawing.js";
+import { clamp, HEADER, PHONE_WIDTH, type Rect } from "../../../stage/paint/layout.js";
+import { measured } from "../../../stage/paint/world/labels.js";
+import { drawPlate } from "../../../stage/paint/world/messages.js";
 import { spaced } from "../../../text/message-words.js";
 import { duration, replicaName } from "../../../text/names.js";
 import { say } from "../../../text/say.js";
-import type { Picture } from "../drawing.js";
-import { clamp, HEADER, PHONE_WIDTH, type Rect } from "../layout.js";
-import { measured } from "../world/labels.js";
-import { drawPlate } from "../world/messages.js";
 
 /** The axis is at least this many true leases long, and leaves room after the last event. */
 const SPAN = { leases: 2.1, afterEvents: 1.3 };

@@ -1,11 +1,11 @@
 /** Marks a read index on its entry, and draws the times that reads took. */
 import words from "../../../../../src/text/en/reads.json" with { type: "json" };
 import type { Brush } from "../../../canvas/brush.js";
+import type { Drawing, Picture } from "../../../stage/paint/drawing.js";
+import { sized } from "../../../stage/paint/layout.js";
+import { measured } from "../../../stage/paint/world/labels.js";
+import { drawPlate } from "../../../stage/paint/world/messages.js";
 import { duration } from "../../../text/names.js";
-import type { Drawing, Picture } from "../drawing.js";
-import { sized } from "../layout.js";
-import { measured } from "../world/labels.js";
-import { drawPlate } from "../world/messages.js";
 
 const READS_MAX = 3;
 /** The bars' start and greatest length as shares of the board, and their measures as shares of a line. */

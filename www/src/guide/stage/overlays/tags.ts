@@ -8,15 +8,22 @@ import { TEXT_MIN } from "../../../canvas/canvas-text.js";
 import type { Point } from "../../../canvas/hit.js";
 import { termPaint } from "../../../canvas/palette.js";
 import type { Look } from "../../../picture/look.js";
+import type { Drawing, Picture } from "../../../stage/paint/drawing.js";
+import {
+  boxAround,
+  type Disc,
+  gapBetween,
+  type Layout,
+  LINKED_MAX,
+  orderOf,
+} from "../../../stage/paint/layout.js";
+import { STACKED_HEIGHT } from "../../../stage/paint/logs/cells.js";
+import { badgePlaces } from "../../../stage/paint/marks/badges.js";
+import { inGutter } from "../../../stage/paint/world/gutter.js";
+import { pairsOf } from "../../../stage/paint/world/links.js";
+import { linkTrack, pathOf, spotAt, type Track } from "../../../stage/paint/world/tracks.js";
 import { say } from "../../../text/say.js";
 import { PERSON } from "../../../wasm/person.js";
-import type { Drawing, Picture } from "../drawing.js";
-import { boxAround, type Disc, gapBetween, type Layout, LINKED_MAX, orderOf } from "../layout.js";
-import { STACKED_HEIGHT } from "../logs/cells.js";
-import { badgePlaces } from "../marks/badges.js";
-import { inGutter } from "../world/gutter.js";
-import { pairsOf } from "../world/links.js";
-import { linkTrack, pathOf, spotAt, type Track } from "../world/tracks.js";
 
 /** A small box with a few lines of text. `r` is half its height. */
 export interface Tag extends Disc {

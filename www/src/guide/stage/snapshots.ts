@@ -2,7 +2,7 @@
 import type { Simulation, View } from "../../../pkg/raftarium.js";
 import { inCopy, playedTo } from "../../core/world/copies.js";
 import type { Snapshot } from "../../picture/scene.js";
-import { slotOf } from "./simulated-replicas.js";
+import { slotOf } from "../../stage/scene/simulated-replicas.js";
 
 const NOTICES = 200;
 /** A larger snapshot, or one late in a long run, is drawn as a plain block. */

@@ -13,9 +13,9 @@ import {
 } from "../../../pkg/raftarium.js";
 import { inCopy } from "../../core/world/copies.js";
 import type { Leases, TimeBar } from "../../picture/scene.js";
+import { endOf } from "../../stage/paint/world/tracks.js";
 import { outcomeText } from "../../text/message-words.js";
 import { majorityOf } from "../../wasm/membership.js";
-import { endOf } from "../paint/world/tracks.js";
 
 const NOTICES = 200;
 

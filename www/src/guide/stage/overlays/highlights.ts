@@ -7,13 +7,13 @@ import type { Brush } from "../../../canvas/brush.js";
 import { slotsOf } from "../../../picture/logs.js";
 import { isOn } from "../../../picture/spotlight.js";
 import { hasName, type Name, type Subject } from "../../../picture/subject.js";
+import type { Drawing } from "../../../stage/paint/drawing.js";
+import type { Rect } from "../../../stage/paint/layout.js";
+import { boxAround, type Disc, PHONE_WIDTH } from "../../../stage/paint/layout.js";
+import { groupsOf } from "../../../stage/paint/world/partitions.js";
+import type { Plate } from "../../../stage/paint/world/plates.js";
+import { placeOf } from "../../../stage/paint/world/selection.js";
 import { PERSON } from "../../../wasm/person.js";
-import type { Drawing } from "../drawing.js";
-import type { Rect } from "../layout.js";
-import { boxAround, type Disc, PHONE_WIDTH } from "../layout.js";
-import { groupsOf } from "../world/partitions.js";
-import type { Plate } from "../world/plates.js";
-import { placeOf } from "../world/selection.js";
 
 /** The rounded rectangle around an item on the stage. */
 export interface Outline extends Rect {

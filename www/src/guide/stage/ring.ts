@@ -1,10 +1,18 @@
 /** A lesson's ring. Its links are longer than a figure's, because its messages speak in sentences. */
-import type { StageParts } from "../../../picture/look.js";
-import { clamp, type Disc, HEADER, type Layout, MARGIN, type Rect, type Size } from "../layout.js";
-import { DEFAULT_STYLE, type Style } from "../style.js";
-import { cardSize } from "./clients.js";
-import { labelSizeFor, STORE_RADIUS_MIN, seatPolygon } from "./polygon.js";
-import { planLogRows, withStoreColumn } from "./tables.js";
+import type { StageParts } from "../../picture/look.js";
+import {
+  clamp,
+  type Disc,
+  HEADER,
+  type Layout,
+  MARGIN,
+  type Rect,
+  type Size,
+} from "../../stage/paint/layout.js";
+import { cardSize } from "../../stage/paint/layouts/clients.js";
+import { labelSizeFor, STORE_RADIUS_MIN, seatPolygon } from "../../stage/paint/layouts/polygon.js";
+import { planLogRows, withStoreColumn } from "../../stage/paint/layouts/tables.js";
+import { DEFAULT_STYLE, type Style } from "../../stage/paint/style.js";
 
 /** A disc's radius, as a share of the ring's height, for 0 to 9 replicas. */
 const DISC_SHARES = [0.145, 0.145, 0.145, 0.145, 0.125, 0.125, 0.107, 0.091, 0.08, 0.071];

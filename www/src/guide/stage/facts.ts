@@ -10,13 +10,13 @@ import { EXAM } from "../../core/guide-state.js";
 import { type Latencies, latenciesAfter, SLOW_US, timesOf } from "../../core/world/latencies.js";
 import type { RunningWorld } from "../../core/world/running-world.js";
 import type { Facts, NumberedCell, Remark } from "../../picture/scene.js";
+import { LINKED_MAX } from "../../stage/paint/layout.js";
+import { pairsOf } from "../../stage/paint/world/links.js";
+import { endOf } from "../../stage/paint/world/tracks.js";
+import { timeOn } from "../../stage/scene/regions.js";
 import { duration, replicaName } from "../../text/names.js";
 import { say } from "../../text/say.js";
 import { PERSON } from "../../wasm/person.js";
-import { LINKED_MAX } from "../paint/layout.js";
-import { pairsOf } from "../paint/world/links.js";
-import { endOf } from "../paint/world/tracks.js";
-import { timeOn } from "./regions.js";
 
 export interface MessageNotes {
   /** True if client requests are labelled with their sequence numbers. */

@@ -12,10 +12,10 @@ import { duration } from "../../../text/names.js";
 import { say } from "../../../text/say.js";
 import type { Picture } from "../drawing.js";
 import type { Rect } from "../layout.js";
-import { cellOf, drawCell, drawSnapshot } from "../logs/cells.js";
-import type { Column } from "../logs/columns.js";
-import { type GridRow, LogGrid } from "../logs/grid.js";
 import { KEY_ORDER } from "../world/store-box.js";
+import { cellOf, drawCell, drawSnapshot } from "./cells.js";
+import type { Column } from "./columns.js";
+import { type GridRow, LogGrid } from "./grid.js";
 
 const ARROW = "M0,0 L-.6,-1.1 H.6 z";
 const BOLT = "M.2,-1 L-.7,.2 H0 L-.2,1 L.7,-.2 H0 z";
