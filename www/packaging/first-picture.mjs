@@ -13,7 +13,7 @@ const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const MARKER = "<!-- first picture -->";
 const SCRIPT = "first-picture.js";
 
-/** The learner's sign, as in `stage/paint/lesson/client-card.ts`. */
+/** The learner's sign, as in `stage/paint/marks/shapes.ts`. */
 const PERSON = "M-.45,-.5 a.45,.45 0 0 0 .9,0 a.45,.45 0 0 0 -.9,0 M-.9,.95 a.9,.8 0 0 1 1.8,0 z";
 
 /**

@@ -149,6 +149,3 @@ export interface Exercise {
   /** The result of saving the solutions as a file, or of opening such a file. */
   readonly fileStatus?: string | undefined;
 }
-
-/** The index of the exam, which follows the ten lessons. */
-export const EXAM = 10;

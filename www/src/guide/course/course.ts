@@ -1,7 +1,6 @@
 /** The types and addresses of the ten lessons and the exam. */
 import type { Goal } from "../../../pkg/raftarium.js";
 import type { CoursePage, Place } from "../../core/guide-state.js";
-import { EXAM } from "../../core/guide-state.js";
 import type { GuidedController } from "../controller.js";
 import type { School } from "./school.js";
 
@@ -112,7 +111,8 @@ export interface Stop {
   readonly step: number;
 }
 
-export { EXAM };
+/** The index of the exam, which follows the ten lessons. */
+export const EXAM = 10;
 /** The number of lessons, counted from the first, that cover the essentials. */
 export const ESSENTIALS = 4;
 

@@ -6,7 +6,6 @@ import glossary from "../../../../src/text/en/glossary.json" with { type: "json"
 import words from "../../../../src/text/en/stage.json" with { type: "json" };
 import type { EntryView, MessageDetail, ReplicaView, View } from "../../../pkg/raftarium.js";
 import type { GuideState } from "../../core/guide-state.js";
-import { EXAM } from "../../core/guide-state.js";
 import { type Latencies, latenciesAfter, SLOW_US, timesOf } from "../../core/world/latencies.js";
 import type { RunningWorld } from "../../core/world/running-world.js";
 import type { Facts, NumberedCell, Remark } from "../../picture/scene.js";
@@ -17,6 +16,7 @@ import { timeOn } from "../../stage/scene/regions.js";
 import { duration, replicaName } from "../../text/names.js";
 import { say } from "../../text/say.js";
 import { PERSON } from "../../wasm/person.js";
+import { EXAM } from "../course/course.js";
 
 export interface MessageNotes {
   /** True if client requests are labelled with their sequence numbers. */
