@@ -74,7 +74,7 @@ fn a_missing_program_skips_only_its_checks_and_fails_the_run() {
 }
 
 #[test]
-fn without_firefox_the_other_sites_are_tested_after_their_input_from_the_other_lane() {
+fn without_firefox_the_other_sites_are_tested_after_their_input() {
     let finished = in_lanes(&chosen(&["embeds"]), &[&FIREFOX], |_| true);
     let names: Vec<&str> = finished.iter().map(|check| check.name).collect();
     assert_eq!(
