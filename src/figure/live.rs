@@ -1,7 +1,7 @@
 //! Brings an ordinary cluster to a table's logs, for the laboratory and its links.
 //!
-//! A story's director would record each delivery, and needs further rules. This recording has neither, so the largest
-//! tables fit into a link, which every reader of links opens.
+//! A story's director would record each delivery, and needs further rules. This recording has neither, so its link
+//! has fewer actions, and every reader of links opens it.
 //!
 //! Between moves all links are cut, and election timeouts are too long to expire. A move opens the links that it needs.
 //! A message carries one entry, so cutting a link stops a follower at any prefix. Each command has its own client,
