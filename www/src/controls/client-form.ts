@@ -6,6 +6,7 @@ import { html, nothing } from "lit";
 import controls from "../../../src/text/en/controls.json" with { type: "json" };
 import words from "../../../src/text/en/form.json" with { type: "json" };
 import type { Operation, ReadMode } from "../../pkg/raftarium.js";
+import { aimAtLeader, misledTo } from "../core/requests.js";
 import type { State } from "../core/state.js";
 import { menuStyle } from "../menus/menu.css.js";
 import { menu, menuLine } from "../menus/menu.js";
@@ -37,7 +38,7 @@ export class RaftClientForm extends Part {
   declare private key: string;
   /** The read mode for a get. */
   declare private reads: Reads;
-  /** The replica that gets the requests. By default, the client looks for the leader. */
+  /** The replica that gets the requests. By default, the leader gets them. */
   declare private target: number | undefined;
   declare private latest: RequestState | undefined;
 
@@ -45,6 +46,8 @@ export class RaftClientForm extends Part {
   #asked = 0;
   /** The virtual time at which the latest request was sent. */
   #askedUs = 0;
+  /** True until the user types a value. Each put then offers the next number, so that entries differ. */
+  #counts = true;
 
   constructor() {
     super();
@@ -55,7 +58,7 @@ export class RaftClientForm extends Part {
   override render() {
     const { key } = this;
     const request = this.#request();
-    const put = () => this.#submit({ put: { key: this.key, value: this.#field("value").value } });
+    const put = () => this.#put();
     const adjusted = this.target !== undefined || this.reads !== "as_set";
     // A <form> would treat the menu's buttons as submit buttons.
     return html`<div role="form" aria-label=${controls.ask_the_cluster} ?data-adjusted=${adjusted} @input=${fitToText}>
@@ -65,7 +68,8 @@ export class RaftClientForm extends Part {
         @input=${this.#keyTyped} @keydown=${onEnter(put)} />
       <b aria-hidden="true">=</b>
       <input name="value" aria-label=${controls.value} title=${controls.value} value="1"
-        autocomplete="off" autocapitalize="off" spellcheck="false" @keydown=${onEnter(put)} />
+        autocomplete="off" autocapitalize="off" spellcheck="false"
+        @input=${this.#valueTyped} @keydown=${onEnter(put)} />
       <button class="verb" title=${words.put_about} @click=${put}><span>${words.put_button}</span></button>
       <button class="verb" title=${words.get_about} @click=${() => this.#submit({ get: { key } })}>
         <span>${say(words.get_button, { key: datum(key) })}</span>
@@ -126,9 +130,16 @@ export class RaftClientForm extends Part {
       <hr />
       <label title=${controls.at_about} @keydown=${keepKeys}>
         <span>${words.send_to}</span>
-        ${select(this.target, [[undefined, controls.at_any], ...targets], (target) => {
-          this.target = target;
-        })}
+        ${select(
+          this.target ?? misledTo(this.controller),
+          [[undefined, controls.at_any], ...targets],
+          (target) => {
+            this.target = target;
+            if (target === undefined && misledTo(this.controller)) {
+              aimAtLeader(this.controller);
+            }
+          },
+        )}
       </label>
       <div title=${controls.read_about} @keydown=${keepKeys}>
         ${choiceField(words.read_mode, this.reads, modes, (reads) => {
@@ -145,6 +156,18 @@ export class RaftClientForm extends Part {
     this.key = this.#field("key").value;
   }
 
+  #valueTyped() {
+    this.#counts = false;
+  }
+
+  #put() {
+    const field = this.#field("value");
+    void this.#submit({ put: { key: this.key, value: field.value } });
+    if (this.#counts && this.key && /^\d+$/.test(field.value)) {
+      field.value = String(Number(field.value) + 1);
+    }
+  }
+
   /** Returns the read mode chosen for a get, or `undefined` if the cluster's settings decide. */
   #chosenReads(): ReadMode | undefined {
     const set = this.controller.frame?.view.protocol.reads ?? { log: {} };
@@ -157,6 +180,8 @@ export class RaftClientForm extends Part {
     }
     if (this.target !== undefined) {
       this.controller.attempt({ mislead: { client: PERSON, replica: this.target } });
+    } else if (!misledTo(this.controller)) {
+      aimAtLeader(this.controller);
     }
     this.#asked += 1;
     const asked = this.#asked;

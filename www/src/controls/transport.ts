@@ -7,15 +7,15 @@ import { commandButton } from "../ui/command-button.js";
 import { pauseIcon, playIcon, stepBackIcon, stepIcon } from "../ui/icons.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
-import { PHONE, WINDOW } from "../ui/widths.css.js";
+import { PHONE, WINDOW, type WidthKind } from "../ui/widths.css.js";
 
 export class RaftTransport extends Part {
-  static override properties = { steps: { attribute: false }, timed: { attribute: false } };
+  static override properties = { steps: { attribute: false }, width: { attribute: false } };
   static override readonly draws = ["frame", "playing"] as const;
   /** True to offer single steps. */
   declare steps: boolean | undefined;
-  /** True if there is room for the time beside the timeline. */
-  declare timed: boolean | undefined;
+  /** A phone has no room for the time beside the timeline. */
+  declare width: WidthKind | undefined;
 
   static override styles = [
     shared,
@@ -83,9 +83,9 @@ export class RaftTransport extends Part {
     }
     return html`
       <div class="buttons" role="group" aria-label=${words.run}>
-        ${button(COMMANDS.stepBack, stepBackIcon)} ${play} ${button(COMMANDS.step, stepIcon)}
+        ${button(COMMANDS.previousChange, stepBackIcon)} ${play} ${button(COMMANDS.nextChange, stepIcon)}
       </div>
-      ${this.timed ? html`<raft-time-menu class="pace" .controller=${controller}></raft-time-menu>` : nothing}
+      ${this.width !== "phone" ? html`<raft-time-menu class="pace" .controller=${controller} .showsSpeed=${this.width === "column"}></raft-time-menu>` : nothing}
     `;
   }
 }

@@ -12,7 +12,7 @@ import type { Controller } from "./controller.js";
 import { ZOOM_MAX, ZOOM_MIN } from "./log-window.js";
 import { nextSpeed } from "./speed.js";
 import type { State } from "./state.js";
-import { stepBack } from "./time/steps.js";
+import { stepBack, stepBackVisibly, stepForwards } from "./time/steps.js";
 
 export interface Command {
   /**
@@ -47,6 +47,14 @@ export const COMMANDS = {
       }
       controller.playing = !controller.playing;
     },
+  },
+  nextChange: {
+    ...named(words.next_change, words.next_change_help),
+    run: (controller) => stepForwards(controller, "visible"),
+  },
+  previousChange: {
+    ...named(words.previous_change, words.previous_change_help),
+    run: stepBackVisibly,
   },
   step: {
     ...named(words.step, words.step_help, "."),

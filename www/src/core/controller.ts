@@ -137,12 +137,12 @@ export class Controller extends Store {
 
   /** Pauses, and runs the next event of any kind. */
   step(): void {
-    stepForwards(this, { overTicks: false });
+    stepForwards(this, "event");
   }
 
   /** Pauses, and runs up to and including the next event that is not a clock tick. */
   stepOverTicks(): void {
-    stepForwards(this, { overTicks: true });
+    stepForwards(this, "no_tick");
   }
 
   /**

@@ -157,7 +157,7 @@ function messageRows(controller: Controller, { controls, parts, full, tabbed, wi
 function timeRow(controller: Controller, plan: Plan) {
   const { controls, steps, tabbed, width } = plan;
   return html`<div class="time">
-    <raft-transport part="transport" .controller=${controller} .steps=${steps} .timed=${width !== "phone"}></raft-transport>
+    <raft-transport part="transport" .controller=${controller} .steps=${steps} .width=${width}></raft-transport>
     ${steps ? html`<raft-timeline part="timeline" .controller=${controller} .reasons=${tabbed}></raft-timeline>` : nothing}
     ${controls === "steps" ? moreMenu(controller, plan) : nothing}
   </div>`;

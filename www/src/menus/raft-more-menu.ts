@@ -25,7 +25,7 @@ import { type Equipment, toolLines } from "./tools-menu.js";
 
 export class RaftMoreMenu extends Part {
   static override properties = { has: { attribute: false }, alone: { attribute: false } };
-  static override readonly draws = ["run", "sight", "logs", "speed", "slipping"] as const;
+  static override readonly draws = ["run", "sight", "logs"] as const;
   declare has: Equipment;
   /** True if this is the only menu, which then also stands for “Scenario”, “Explain” and the time. */
   declare alone: boolean;
@@ -84,7 +84,7 @@ export class RaftMoreMenu extends Part {
     const time = say(words.time_now, { time: seconds(controller.state.frame?.nowUs ?? 0) });
     const lines = html`
       ${has.full && has.tabbed ? html`<raft-how-dialog .controller=${controller}></raft-how-dialog>` : nothing}
-      ${speedLine(controller)}
+      ${alone ? speedLine(controller) : nothing}
       ${alone && has.full ? this.#scenario() : nothing}
       ${alone && has.full && has.tabbed ? this.#tabs() : nothing}
       ${has.full ? section(words.view_short, viewLines(controller)) : nothing}

@@ -55,13 +55,39 @@ export const timeLinesStyle = css`
 export const TIME_FIELDS = ["frame", "span", "markKind", "speed", "slipping"] as const;
 
 export class RaftTimeMenu extends Part {
+  static override properties = { showsSpeed: { attribute: false } };
   static override readonly draws = TIME_FIELDS;
+  /** True to show the speed's slider beside the time, and not in the menu. */
+  declare showsSpeed: boolean | undefined;
 
   static override styles = [
     shared,
     menuStyle,
     timeLinesStyle,
     css`
+      :host {
+        display: flex;
+        align-items: center;
+      }
+      :host > .speed {
+        flex-wrap: wrap;
+        gap: 0 0.25rem;
+        justify-content: center;
+        width: 7.5rem;
+        padding: 0;
+        color: var(--_muted);
+        font-size: 0.75rem;
+        line-height: 1;
+      }
+      :host > .speed input {
+        flex-basis: 100%;
+        order: 1;
+        min-height: 1.5rem;
+        margin: 0;
+      }
+      :host > .speed output {
+        min-width: 0;
+      }
       /* Reserve room for more digits, so that the timeline keeps its length. */
       .opener.quiet {
         justify-content: end;
@@ -76,13 +102,15 @@ export class RaftTimeMenu extends Part {
   ];
 
   override render() {
-    const { controller } = this;
+    const { controller, showsSpeed } = this;
     const time = seconds(controller.state.frame?.nowUs ?? 0);
-    return menu(
+    const speed = speedLine(controller);
+    const opener = menu(
       say(words.time_now, { time }),
-      html`${speedLine(controller)}<hr />${timeLines(controller)}`,
+      html`${showsSpeed ? nothing : html`${speed}<hr />`}${timeLines(controller)}`,
       html`<b>${time}</b>${downIcon}`,
     );
+    return html`${showsSpeed ? speed : nothing}${opener}`;
   }
 }
 

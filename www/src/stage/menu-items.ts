@@ -2,8 +2,9 @@
 import actions from "../../../src/text/en/actions.json" with { type: "json" };
 import words from "../../../src/text/en/stage.json" with { type: "json" };
 import menuWords from "../../../src/text/en/stage-menus.json" with { type: "json" };
-import type { ReplicaView, View } from "../../pkg/raftarium.js";
+import type { Action, ReplicaView, View } from "../../pkg/raftarium.js";
 import { COMMANDS, type Command } from "../core/commands.js";
+import { requestAt } from "../core/requests.js";
 import type { Frame } from "../core/session.js";
 import type { State } from "../core/state.js";
 import type { Subject } from "../picture/subject.js";
@@ -23,7 +24,18 @@ import { configurationOf, standingIn } from "../wasm/membership.js";
 /** One line of a menu: an action on the world, or a command. */
 export type MenuItem = (
   | ActionItem
-  | { label: string; command: Command; group: string; what: string }
+  | {
+      label: string;
+      command: Pick<Command, "run">;
+      group: string;
+      what: string;
+      /** The name by which `Menu.first` lists the command. */
+      name?: string;
+      /** True if the menu stays open, so that the command can be repeated. */
+      repeats?: boolean;
+      /** An action that is refused whenever the command is impossible. */
+      needs?: Action;
+    }
 ) & {
   /** The reason why the action is refused now, or `undefined` if it is possible. */
   refused?: string | undefined;
@@ -46,8 +58,10 @@ export interface Menu {
  */
 export function menuFor(subject: Subject, frame: Frame, state: State): Menu | undefined {
   const menu = wholeMenu(subject, frame, state);
-  const refused = (item: MenuItem) =>
-    "action" in item ? state.run?.look((world) => world.refusal(item.action)) : undefined;
+  const refused = (item: MenuItem) => {
+    const action = "action" in item ? item.action : item.needs;
+    return action && state.run?.look((world) => world.refusal(action));
+  };
   return (
     menu && { ...menu, items: menu.items.map((item) => ({ ...item, refused: refused(item) })) }
   );
@@ -61,9 +75,21 @@ function wholeMenu(subject: Subject, { view, messages }: Frame, state: State): M
       return (
         replica && {
           title: replicaTitle(replica, view),
-          first: ["crash", "restart", "isolate", "rejoin", "pause", "resume", "partition"],
+          first: [
+            "crash",
+            "restart",
+            "isolate",
+            "rejoin",
+            "pause",
+            "resume",
+            "reboot",
+            "time_out",
+            "request",
+            "partition",
+          ],
           items: [
             ...withSelection(replicaActions(replica, view, selected), state, subject),
+            ...shortcuts(replica),
             ...healAll(view),
           ],
         }
@@ -106,6 +132,26 @@ function wholeMenu(subject: Subject, { view, messages }: Frame, state: State): M
 function countBetween(messages: Frame["messages"], ends: readonly number[]): number {
   const all = readMessages(messages, Number.POSITIVE_INFINITY);
   return all.filter(({ from, to }) => ends.includes(from) && ends.includes(to)).length;
+}
+
+/** Returns the items that apply several actions to a running replica. A deposed leader also takes requests. */
+function shortcuts({ id: replica, status, role }: ReplicaView): MenuItem[] {
+  const item = (name: "reboot" | "request", run: Command["run"]) => ({
+    name,
+    label: menuWords[name],
+    what: menuWords[`${name}_what`],
+    group: actions.group_machine,
+    command: { run },
+    needs: { crash: { replica } },
+    repeats: name === "request",
+  });
+  const reboot = item("reboot", (controller) => {
+    if (controller.attempt({ crash: { replica } })) {
+      controller.attempt({ restart: { replica } });
+    }
+  });
+  const request = item("request", (controller) => requestAt(controller, replica));
+  return status !== "running" ? [] : role === "leader" ? [reboot, request] : [reboot];
 }
 
 /** Returns the item that heals all links, if any is faulty. A stage without buttons relies on it. */

@@ -4,13 +4,15 @@ import words from "../../../src/text/en/stage.json" with { type: "json" };
 import menuWords from "../../../src/text/en/stage-menus.json" with { type: "json" };
 import { replicaName } from "../text/names.js";
 import { say } from "../text/say.js";
+import { clusterRoot } from "../ui/cluster-root.js";
 import { closeButton } from "../ui/dialog.js";
 import { itemAfter } from "../ui/keys.js";
 import { shared } from "../ui/shared.css.js";
 import { tagOf } from "../wasm/match.js";
 import { actionMenuStyle } from "./menu/action-menu.css.js";
 import { iconOf } from "./menu/icons.js";
-import { placeMenu, type Shape, type Surroundings, tetherOf } from "./menu/placing.js";
+import { placeBar, placeMenu, type Shape, type Surroundings, tetherOf } from "./menu/placing.js";
+import type { Variables } from "./menu/variables.js";
 import type { Menu, MenuItem } from "./menu-items.js";
 
 /** A line that opens more about the subject, and does not change the world. */
@@ -26,6 +28,7 @@ const LEAST_HEIGHT: Record<Shape, number> = { column: 280, row: 230 };
 export class RaftActionMenu extends LitElement {
   static override properties = {
     menu: { attribute: false },
+    variables: { attribute: false },
     openers: { attribute: false },
     around: { attribute: false },
     choose: { attribute: false },
@@ -36,6 +39,7 @@ export class RaftActionMenu extends LitElement {
   };
   static override styles = [shared, actionMenuStyle];
   declare menu: Menu;
+  declare variables: readonly Variables[];
   declare openers: readonly Opener[];
   declare around: Surroundings;
   declare choose: (item: MenuItem) => void;
@@ -88,6 +92,7 @@ export class RaftActionMenu extends LitElement {
           ${openers.map(({ name, label, open }) => html`<button role="menuitem" tabindex="-1" @click=${open}>${iconOf(name)}${label}</button>`)}
         </div>
       </div>
+      ${expanded ? nothing : this.variables.map(variableList)}
       ${expanded || this.explained ? html`<p class="what">${this.#explanation()}</p>` : nothing}
     `;
   }
@@ -158,7 +163,14 @@ export class RaftActionMenu extends LitElement {
   #place(): void {
     const { around, style, expanded } = this;
     const lines = this.renderRoot.querySelector("[role=menu]")?.textContent;
-    const placedFor = JSON.stringify([around, this.menu.title, lines, expanded || this.explained]);
+    // Longer values may need another line.
+    const letters = JSON.stringify(this.variables).length;
+    const placedFor = JSON.stringify([
+      around,
+      this.menu.title,
+      lines,
+      expanded || this.explained || letters,
+    ]);
     if (placedFor === this.#placedFor) {
       return;
     }
@@ -171,8 +183,11 @@ export class RaftActionMenu extends LitElement {
       const h = this.offsetHeight + 1;
       return { w: this.offsetWidth, h, leastH: expanded ? LEAST_HEIGHT[shape] : h };
     };
-    const place = placeMenu({ column: measure("column"), row: measure("row") }, around);
-    this.setAttribute("shape", place.shape);
+    const beside = placeMenu({ column: measure("column"), row: measure("row") }, around);
+    const isInGutter = around.gutter && beside.x + beside.w <= around.gutter.x + around.gutter.w;
+    const bar = around.sparesLogs && !expanded && !isInGutter ? this.#placeAsBar() : undefined;
+    const place = bar ?? beside;
+    this.setAttribute("shape", bar ? "bar" : beside.shape);
     style.left = `${place.x}px`;
     style.top = `${place.y}px`;
     style.maxHeight = `${place.h}px`;
@@ -182,10 +197,25 @@ export class RaftActionMenu extends LitElement {
     line?.setAttribute("d", dots.join(""));
     end?.setAttribute("d", dots.at(-1) ?? "");
   }
+
+  /** Measures the bar, and the room below the stage that is within both the element and the window. */
+  #placeAsBar() {
+    this.setAttribute("shape", "bar");
+    const stage = (this.getRootNode() as ShadowRoot).host.getBoundingClientRect();
+    const { bottom } = clusterRoot(this)?.host.getBoundingClientRect() ?? stage;
+    // A slide may scale the element.
+    const scale = stage.height / this.around.height;
+    const room = (Math.min(bottom, innerHeight) - stage.bottom) / scale;
+    return placeBar(this.offsetHeight + 1, room, this.around);
+  }
+}
+
+function variableList(variables: Variables) {
+  return html`<dl>${Object.entries(variables).map(([name, value]) => html`<div><dt>${name}</dt> <dd>${value}</dd></div> `)}</dl>`;
 }
 
 function nameOf(item: MenuItem): string {
-  return "action" in item ? tagOf(item.action) : "";
+  return "action" in item ? tagOf(item.action) : (item.name ?? "");
 }
 
 /** Returns the description of an item's effect, or the reason why it is unavailable. */

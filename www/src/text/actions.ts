@@ -164,7 +164,9 @@ const ACTIONS: Cases<Action, string> = {
       ? words.set_no_snapshots
       : say(words.set_snapshots, { entries: counted(counts.entries, every_entries) }),
   set_workload: ({ workload: { operations_per_second } }) =>
-    say(words.set_workload, { requests: counted(counts.requests, operations_per_second ?? 0) }),
+    operations_per_second
+      ? say(words.set_workload, { requests: counted(counts.requests, operations_per_second) })
+      : words.set_no_workload,
   break_rule: ({ flaw }) => say(words.break_rule, { flaw: flawTitle(flaw) }),
   mend_rule: ({ flaw }) =>
     flaw === NO_OPENING_NO_OP

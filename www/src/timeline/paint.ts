@@ -250,4 +250,4 @@ const MENDED = /^(heal|restart|resume|rejoin|unclog|return|replace|release|mend)
  * their first leader with a timeout.
  */
 const HARMLESS =
-  /^(time_out|tick|deliver|persist|wake|offer|change_|transfer_|take_|reseed|set_(protocol|timing|snapshots|workload))/;
+  /^(time_out|tick|deliver|persist|wake|offer|leave|change_|transfer_|take_|reseed|set_(protocol|timing|snapshots|workload))/;

@@ -61,7 +61,7 @@ test("in a text column the stage is most of the element, and a phone has one men
   expect((await boxOf(cluster.locator("raft-stage"))).height / height).toBeGreaterThan(0.7);
   await page.setViewportSize({ width: 390, height: 844 });
   await expect(cluster.locator(".top").getByRole("button")).toHaveCount(1);
-  for (const name of ["More controls", "Put", "One event back", "Play", "One event"]) {
+  for (const name of ["More controls", "Put", "Step back", "Play", "Step forward"]) {
     const box = await boxOf(button(cluster, name));
     expect(Math.min(box.width, box.height), name).toBeGreaterThanOrEqual(44);
   }
@@ -85,7 +85,7 @@ test("the sentence counts down the yeses, and each step names its event", async 
   await expect(sentence).toHaveText("R2 leads term 1.");
   await expect(status).toHaveText(/^Just now: A message arrives: .* to R2.* commit/);
   const event = await status.innerText();
-  await button(cluster, "One event back").click();
+  await button(cluster, "Step back").click();
   await expect(status).toHaveText(event.replace("Just now:", "Undone:"));
   await expect(sentence).toContainText("one more yes");
 });
@@ -93,7 +93,7 @@ test("the sentence counts down the yeses, and each step names its event", async 
 test("the laboratory keeps the story in sight beside a named step", async ({ page }) => {
   const cluster = await openAsVisitor(page);
   await goTo(cluster, 500_000);
-  await button(cluster, "One event").click();
+  await button(cluster, "Step forward").click();
   await expect(cluster.locator("p.status")).toContainText("Just now:");
   await expect(cluster.locator("raft-now .story")).toBeVisible();
 });
@@ -106,12 +106,12 @@ test("at the level steps, a step over the user's action names it, and the future
   const undone = cluster.locator("raft-scrubber .undone");
   await expect(undone).toBeHidden();
   await call(cluster, (element) => element.apply({ crash: { replica: 3 } }));
-  await button(cluster, "One event back").click();
+  await button(cluster, "Step back").click();
   await expect(status).toHaveText("Undone: R3 crashes.");
-  await button(cluster, "One event").click();
+  await button(cluster, "Step forward").click();
   await expect(status).toHaveText("Just now: R3 crashes.");
   await call(cluster, (element) => void element.put("x", "3").catch(() => undefined));
-  await button(cluster, "One event back").click();
+  await button(cluster, "Step back").click();
   await expect(status).toHaveText(/^Undone: .*x = 3/);
   await goTo(cluster, 250_000);
   const [whole, dashed] = [await boxOf(cluster.locator("raft-scrubber")), await boxOf(undone)];

@@ -11,7 +11,7 @@ const CONTROLS = [
     .flat()
     .filter((name) => name !== "Copy link"),
   ...["Scenario:", "How do I…?", "Story", "Why?", "Events"],
-  ...["Put", "Get", "One event back", "Play", "One event", "Speed", "Virtual time"],
+  ...["Put", "Get", "Step back", "Play", "Step forward", "Speed", "Virtual time"],
 ];
 
 /** Presses a key until the focus returns to a control, and returns the names that it has passed. */
@@ -97,7 +97,7 @@ test("on a phone, two presses show the stories, the seed, “How do I…?” or 
 test("the speed starts at a tenth, and its slider takes the arrow keys inside a menu", async ({
   page,
 }) => {
-  const cluster = await embed(page, "frame");
+  const cluster = await embed(page, "window");
   expect(await call(cluster, ({ speed }) => speed)).toBe(0.1);
   await (await openMenu(cluster, "Time:")).getByRole("slider").press("ArrowRight");
   expect(await call(cluster, ({ speed }) => speed)).toBe(0.2);

@@ -157,6 +157,8 @@ test("the menu has the main verbs first, explains the others, and leads to the s
     "Crash",
     "Cut off",
     "Pause",
+    "Reboot",
+    "Request",
     "Stored keys",
     "Why?",
     "More",

@@ -130,7 +130,7 @@ test("the built-in table is the command line's, and a row is watched as it was r
   await crash.getByRole("button").click();
   await expect.poll(async () => (await view(cluster)).now_us).toBeGreaterThan(14_900_000);
   const before = await view(cluster);
-  await cluster.getByRole("button", { name: "One event", exact: true }).click();
+  await cluster.getByRole("button", { name: "Step forward", exact: true }).click();
   await showTab(cluster, "Events");
   await expect(cluster.locator("raft-narration li").getByText(/^R\d crashes\.$/)).toBeVisible();
   expect((await view(cluster)).replicas.filter(({ status }) => status === "crashed")).toHaveLength(

@@ -43,7 +43,7 @@ function foreignLines(text: string, known: readonly string[] = []): string[] {
     }
   }
   const lines = rest.split("\n").filter((line) => {
-    const words = line.match(/[\p{L}\d]{2,}/gu) ?? [];
+    const words = line.replaceAll("log[]", "").match(/[\p{L}\d]{2,}/gu) ?? [];
     return words.some((word) => !SAME_EVERYWHERE.test(word));
   });
   return [...new Set(lines.map((line) => line.trim()))];

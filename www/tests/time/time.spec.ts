@@ -17,20 +17,15 @@ test("steps forth and back to the very same world", { tag: "@journey" }, async (
   await speedUp(cluster, 1);
   await leaderOf(cluster);
   await cluster.getByRole("button", { name: "Pause" }).click();
-  const { events } = await view(cluster);
-  const digest = () => call(cluster, (element) => element.simulation?.digest());
-  const before = await digest();
-
-  await cluster.getByRole("button", { name: "One event", exact: true }).click();
-  await expect.poll(async () => (await view(cluster)).events).toBe(events + 1);
-  const after = await digest();
-  expect(after).not.toBe(before);
-  await cluster.getByRole("button", { name: "One event back" }).click();
-  await expect.poll(async () => (await view(cluster)).events).toBe(events);
-  expect(await digest()).toBe(before);
-  await cluster.getByRole("button", { name: "One event", exact: true }).click();
-  await expect.poll(async () => (await view(cluster)).events).toBe(events + 1);
-  expect(await digest()).toBe(after);
+  const step = async (name: string) => {
+    await cluster.getByRole("button", { name }).click();
+    return call(cluster, (element) => element.simulation?.digest());
+  };
+  const after = await step("Step forward");
+  const before = await step("Step back");
+  expect(before).not.toBe(after);
+  expect(await step("Step forward")).toBe(after);
+  expect(await step("Step back")).toBe(before);
 });
 
 test("goes back to a moment of the narration", async ({ page }) => {

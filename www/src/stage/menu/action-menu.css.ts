@@ -1,4 +1,5 @@
 import { css } from "lit";
+import { PHONE } from "../../ui/widths.css.js";
 
 export const actionMenuStyle = css`
   :host {
@@ -200,5 +201,107 @@ export const actionMenuStyle = css`
   }
   :host([shape="row"]) .what {
     min-height: calc(2lh + 0.5rem);
+  }
+  dl,
+  dl div {
+    display: flex;
+    flex-wrap: wrap;
+    column-gap: 0.3125rem;
+  }
+  dl {
+    column-gap: 0.875rem;
+    margin: 0;
+    padding-inline: 0.5rem;
+    font-size: 0.75rem;
+    font-variant-numeric: tabular-nums;
+  }
+  dt {
+    color: var(--_muted);
+  }
+  dd {
+    margin: 0;
+    font-weight: 650;
+  }
+  /* The verbs make room for the variables. */
+  [role="menu"]:has(+ dl) {
+    --_verb: var(--_target);
+  }
+  :host([shape="column"]) dl div {
+    justify-content: space-between;
+    width: 100%;
+  }
+  /* In a frame, the bar hides the form and the status line, and ends above “Play”. */
+  :host([shape="bar"]) {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr) auto;
+    align-content: start;
+    align-items: center;
+    width: 100%;
+    min-height: 4.25rem;
+    padding-block: 0 0.125rem;
+  }
+  :host([shape="bar"]) :is(header, .verbs, .quiet) {
+    display: contents;
+  }
+  :host([shape="bar"]) b {
+    padding-inline: 0.5rem;
+  }
+  :host([shape="bar"]) header button {
+    grid-area: 1 / 3;
+    align-self: center;
+  }
+  :host([shape="bar"]) [role="menu"] {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0.125rem 0.25rem;
+    background: none;
+  }
+  :host([shape="bar"]) [role="menu"] button {
+    flex: auto;
+    justify-content: center;
+    padding-inline: 0.25rem;
+    font-size: 0.8125rem;
+  }
+  :host([shape="bar"]) [role="menu"] svg {
+    display: none;
+  }
+  :host([shape="bar"]) :is(dl, .what) {
+    grid-column: 1 / -1;
+    min-height: 0;
+  }
+  /* The verbs take the first row, and the title shares the second. */
+  @container ${PHONE} {
+    :host([shape="bar"]) {
+      grid-template-columns: minmax(0, 1fr) auto auto;
+    }
+    :host([shape="bar"]) [role="menu"] {
+      display: grid;
+      grid-area: 1 / 1 / 3 / 4;
+      grid-template: subgrid / subgrid;
+      gap: 0;
+      padding: 0.25rem 0 0;
+      overflow: visible;
+    }
+    :host([shape="bar"]) :is(.verbs, .quiet) {
+      display: flex;
+      flex-flow: row wrap;
+      grid-column: 1 / -1;
+      gap: 0.125rem;
+    }
+    :host([shape="bar"]) .quiet {
+      grid-area: 2 / 2;
+      max-width: 55cqi;
+    }
+    :host([shape="bar"]) b {
+      grid-area: 2 / 1;
+      padding-inline-end: 0;
+    }
+    :host([shape="bar"]) header button {
+      z-index: 1;
+      grid-area: 2 / 3;
+    }
+    :host([shape="bar"]) .tether {
+      display: none;
+    }
   }
 `;

@@ -10,6 +10,9 @@ const JOINED_LINE = "M3 12h18M7 8l-4 4 4 4M17 8l4 4-4 4";
 const PATHS: Record<string, string> = {
   crash: "M13 3 5 14h6l-1 7 9-11h-6z",
   restart: "M12 3v8M7 6.5a7.5 7.5 0 1 0 10 0",
+  reboot: "M19 12a7 7 0 1 1-2.5-5.4M17 2.5V7h-4.5",
+  time_out: "M12 4a8 8 0 1 0 .01 0M12 8v4l3 2",
+  request: "M12 5v14M5 12h14",
   pause: BARS,
   hold: BARS,
   hold_next: BARS,

@@ -23,6 +23,8 @@ export interface Surroundings {
   readonly replicas: readonly Disc[];
   /** The room that the layout keeps free for menus. */
   readonly gutter?: Rect | undefined;
+  /** True if the menu should leave the logs in view, because its values are read beside them. */
+  readonly sparesLogs?: boolean;
 }
 
 /** A menu lists its verbs in a column, or side by side where the free room is low and wide. */
@@ -66,6 +68,19 @@ export function placeMenu(
     }
   }
   return { ...hanging(sizes.row, around), shape: "row" };
+}
+
+/**
+ * Places a menu as a bar below the stage, where the controls take `room` pixels. A higher bar reaches into
+ * the stage. Returns `undefined` if it would then cover a replica.
+ */
+export function placeBar(
+  h: number,
+  room: number,
+  { width, height, replicas }: Surroundings,
+): Rect | undefined {
+  const y = height + Math.min(0, room - h);
+  return replicas.every((disc) => disc.y + disc.r < y) ? { x: 0, y, w: width, h } : undefined;
 }
 
 /** Places a small box next to its subject, preferably on the side that faces away from the middle. */

@@ -9,6 +9,7 @@ import type { Stage } from "../paint/stage.js";
 import type { Opener } from "../raft-action-menu.js";
 import type { RaftStage } from "../raft-stage.js";
 import { gutterOf, type Surroundings } from "./placing.js";
+import { type Variables, variablesOf } from "./variables.js";
 
 export class StageMenu {
   readonly #host: RaftStage;
@@ -43,6 +44,7 @@ export class StageMenu {
       subjectKey(opened),
       html`<raft-action-menu
         .menu=${menu}
+        .variables=${this.#variables(opened)}
         .openers=${this.#openers(opened)}
         .around=${this.#around(stage, opened)}
         .choose=${(item: MenuItem) => this.#choose(item, opened)}
@@ -53,6 +55,14 @@ export class StageMenu {
     );
   }
 
+  #variables(subject: Subject): Variables[] {
+    const { frame, run } = this.#host.controller.state;
+    const replica = subject.kind === "replica" && frame?.view.replicas[subject.id - 1];
+    return frame && replica
+      ? variablesOf(replica, run?.look(() => run.details.followers(frame.view, replica.id)) ?? [])
+      : [];
+  }
+
   #around(stage: Stage, subject: Subject): Surroundings {
     const { clientWidth: width, clientHeight: height, controller } = this.#host;
     const replicas = controller.state.frame?.view.replicas ?? [];
@@ -60,6 +70,7 @@ export class StageMenu {
       width,
       height,
       gutter: gutterOf(stage.layout, stage.zoom),
+      sparesLogs: subject.kind === "replica" && stage.layout.logs !== undefined,
       subject: stage.place(subject) ?? { x: 0, y: height, r: 0 },
       replicas: replicas.flatMap(({ id }) => stage.place({ kind: "replica", id }) ?? []),
     };
@@ -108,6 +119,9 @@ export class StageMenu {
     const { controller } = this.#host;
     if ("command" in item) {
       item.command.run(controller, subject);
+      if (item.repeats) {
+        return;
+      }
     } else if (controller.attempt(item.action)) {
       if (item.reverse) {
         controller.attempt(item.reverse);

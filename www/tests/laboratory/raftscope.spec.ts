@@ -1,0 +1,179 @@
+/** The moves and exercises of a lab that was written for RaftScope. */
+import { COMMANDS } from "../../src/core/commands.js";
+import { aimAtLeader, misledTo } from "../../src/core/requests.js";
+import { menuFor } from "../../src/stage/menu-items.js";
+import { button, embed } from "../arrangement/embed.js";
+import { call, clickOnStage, expect, view } from "../cluster.js";
+import { boxOf, overlap } from "../looks.js";
+import { type Laboratory, test } from "./model.js";
+
+function press(lab: Laboratory, id: number, label: string, times = 1): void {
+  const { frame, state } = lab.controller;
+  const menu = frame && menuFor({ kind: "replica", id }, frame, state);
+  const item = menu?.items.find((it) => it.label === label);
+  if (!item || !("command" in item)) {
+    throw new Error(`The menu has no command “${label}”.`);
+  }
+  for (let left = times; left > 0; left -= 1) {
+    void item.command.run(lab.controller);
+  }
+  lab.drawFrame();
+}
+
+const commands = (lab: Laboratory, id: number) =>
+  lab.simulation.logCommands(id, 2, 20).filter(Boolean);
+const commits = (lab: Laboratory) => lab.view.replicas.map((it) => it.commit_index);
+const terms = (lab: Laboratory) => lab.view.replicas.map(({ log }) => log.terms.join(""));
+const wait = (lab: Laboratory, us = 500_000) => lab.goTo(lab.view.now_us + us);
+
+test("three requests without a majority give three entries, which commit once it is back", ({
+  lab,
+}) => {
+  wait(lab);
+  for (const id of [1, 3, 4]) {
+    lab.choose(id, "Crash");
+  }
+  press(lab, 2, "Request", 3);
+  expect(commands(lab, 2)).toEqual(["n=1", "n=2", "n=3"]);
+  wait(lab, 5_000_000);
+  expect(terms(lab)).toEqual(["1", "1111", "1", "1", "1111"]);
+  expect(commits(lab)).toEqual([0, 1, 0, 0, 1]);
+  for (const id of [1, 3, 4]) {
+    lab.choose(id, "Restart");
+  }
+  wait(lab, 5_000_000);
+  expect(commits(lab)).toEqual([4, 4, 4, 4, 4]);
+});
+
+test("a deposed leader takes a request, and a link replays it and counts on", ({ lab }) => {
+  wait(lab);
+  lab.choose(2, "Cut off");
+  wait(lab, 1_000_000);
+  const { leader = 0 } = lab.view;
+  press(lab, leader, "Request", 12);
+  press(lab, 2, "Request");
+  const { digest } = lab;
+  expect(lab.controller.open(lab.simulation.link({}).fragment ?? "")).toBe(true);
+  lab.drawFrame();
+  expect(lab.digest).toBe(digest);
+  press(lab, 2, "Request");
+  expect(commands(lab, 2)).toEqual(["n=13", "n=14"]);
+  lab.choose(2, "Rejoin");
+  wait(lab, 2_000_000);
+  expect(commands(lab, 2).at(-1)).toBe("n=12");
+});
+
+test("the menus build logs of three terms, and a stopped follower catches up", ({ lab }) => {
+  lab.goTo(0);
+  lab.choose(1, "Time out now");
+  for (const [id, requests] of [
+    [1, 4],
+    [2, 2],
+  ] as const) {
+    lab.choose(id, "Time out now");
+    wait(lab);
+    press(lab, id, "Request", requests);
+    wait(lab);
+  }
+  lab.choose(3, "Crash");
+  press(lab, 2, "Request");
+  wait(lab);
+  press(lab, 2, "Reboot");
+  wait(lab);
+  const full = "2222233334";
+  expect(terms(lab)).toEqual([full, full, "22222333", full, full]);
+  lab.choose(3, "Restart");
+  wait(lab);
+  expect(commits(lab)).toEqual([10, 10, 10, 10, 10]);
+});
+
+test("each step changes the picture, and steps back undo the same events", ({ lab }) => {
+  lab.goTo(0);
+  const picture = () =>
+    JSON.stringify([
+      lab.simulation.messages(),
+      lab.view.replicas.map(({ role, term, commit_index }) => [role, term, commit_index]),
+    ]);
+  const stops: number[] = [];
+  while (lab.view.now_us < 300_000) {
+    const before = picture();
+    COMMANDS.nextChange.run(lab.controller);
+    expect(picture(), lab.controller.state.status).not.toBe(before);
+    stops.push(lab.view.events);
+  }
+  for (const events of stops.reverse()) {
+    COMMANDS.previousChange.run(lab.controller);
+    lab.drawFrame();
+    expect(lab.view.events).toBe(events - 1);
+  }
+});
+
+test("steps show that followers commit only at the leader's second visit", ({ lab }) => {
+  wait(lab);
+  press(lab, 2, "Request");
+  const seen: string[] = [];
+  while (commits(lab)[0] === 1 && seen.length < 30) {
+    COMMANDS.nextChange.run(lab.controller);
+    seen.push(`${terms(lab)[0]}: ${commits(lab).slice(0, 2)}`);
+  }
+  expect([...new Set(seen)]).toEqual(["1: 1,1", "11: 1,1", "11: 1,2", "11: 2,2"]);
+});
+
+test("each request is one step", ({ lab }) => {
+  wait(lab);
+  press(lab, 2, "Request", 2);
+  const { previousChange: back, nextChange: on } = COMMANDS;
+  const lengths = [back, back, on, on].map((step) => {
+    step.run(lab.controller);
+    lab.drawFrame();
+    return commands(lab, 2).length;
+  });
+  expect(lengths).toEqual([1, 0, 1, 2]);
+});
+
+test("a step back keeps an earlier request waiting for its answer", async ({ lab }) => {
+  wait(lab);
+  const answer = lab.controller.ask({ put: { key: "x", value: "1" } });
+  COMMANDS.nextChange.run(lab.controller);
+  COMMANDS.previousChange.run(lab.controller);
+  lab.playUntil(() => !lab.controller.session.awaited);
+  expect(await answer).toBe("written");
+});
+
+test("the client's own menu overrides the form's choice of the leader", ({ lab }) => {
+  wait(lab);
+  lab.apply({ mislead: { client: 1, replica: 4 } });
+  expect(misledTo(lab.controller)).toBe(4);
+  aimAtLeader(lab.controller);
+  lab.drawFrame();
+  expect(misledTo(lab.controller)).toBeUndefined();
+});
+
+test("a frame shows the speed, and one press shows Figure 2's variables beside the logs", async ({
+  page,
+}) => {
+  const cluster = await embed(page, "frame");
+  await cluster.getByRole("slider", { name: "Speed" }).click({ position: { x: 4, y: 12 } });
+  expect(await call(cluster, ({ speed }) => speed)).toBe(0.01);
+  await button(cluster, "Put").click();
+  await expect.poll(async () => (await view(cluster)).clients[0]?.current?.asked).toBe(2);
+  await expect(cluster.getByLabel("value", { exact: true })).toHaveValue("2");
+
+  const menu = cluster.locator("raft-action-menu");
+  await clickOnStage(cluster, 1);
+  await expect(menu.getByRole("menuitem", { name: "Time out now" })).toBeVisible();
+  await clickOnStage(cluster, 2);
+  await menu.getByRole("menuitem", { name: "Request" }).dblclick();
+  await expect(menu.locator("dl div")).toHaveText([
+    "currentTerm 1",
+    "votedFor R2",
+    "log[] 3 entries",
+    "commitIndex 1",
+    "lastApplied 1",
+    /^nextIndex\[\] R1:\d R3/,
+    "matchIndex[] R1:1 R3:1 R4:1 R5:1",
+  ]);
+  for (const part of [cluster.locator("raft-stage"), button(cluster, "Play")]) {
+    expect(overlap(await boxOf(menu), await boxOf(part))).toBe(false);
+  }
+});
