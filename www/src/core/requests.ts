@@ -8,6 +8,8 @@ import type { RunningWorld } from "./world/running-world.js";
 const KEY = "n";
 /** Clients are added in batches, because each addition restarts the workload. */
 const BATCH = 50;
+/** The clients up to this one are kept for a later workload, which has no use for a client that has left. */
+const RESERVED = PERSON + 100;
 
 /**
  * Hands a new command to a replica at once. Its client is outside the workload and leaves after sending,
@@ -16,7 +18,7 @@ const BATCH = 50;
 export function requestAt(controller: Controller, replica: number): void {
   controller.withWorld((run) => {
     const { clients, workload } = run.call("view");
-    const last = clients.at(-1)?.id ?? PERSON;
+    const last = Math.max(clients.at(-1)?.id ?? PERSON, RESERVED);
     const client = last + 1;
     const aim = { mislead: { client, replica } };
     if (run.call("refusal", aim) !== undefined) {

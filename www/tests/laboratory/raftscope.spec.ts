@@ -63,6 +63,16 @@ test("a deposed leader takes a request, and a link replays it and counts on", ({
   expect(commands(lab, 2).at(-1)).toBe("n=12");
 });
 
+test("clients that are started after some requests do their work", ({ lab }) => {
+  lab.controller.attempt({ set_workload: { workload: { clients: 0 } } });
+  wait(lab);
+  press(lab, 2, "Request", 3);
+  const workload = { clients: 3, operations_per_second: 40 };
+  lab.controller.attempt({ set_workload: { workload } });
+  wait(lab);
+  expect(commands(lab, 2).length).toBeGreaterThan(6);
+});
+
 test("the menus build logs of three terms, and a stopped follower catches up", ({ lab }) => {
   lab.goTo(0);
   lab.choose(1, "Time out now");
