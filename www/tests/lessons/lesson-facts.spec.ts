@@ -91,9 +91,9 @@ test("sessions, delays and skipped entries are shown where the steps are about t
   );
   expect(broken.join(" ")).not.toMatch(/session|skipped|#/);
   expect(await textsAt(cluster, 7, "Gone for too long")).toContain("kept for 2 s");
-  const expired = await textsAt(cluster, 7, "Gone for too long", 2);
-  expect(expired).toEqual(including("Session timed out", "#2: Put x=2"));
-  expect(expired).not.toContain("(delayed)");
+  const idle = await textsAt(cluster, 7, "Gone for too long", 2);
+  expect(idle).toEqual(including("kept for 2 s", "#2: Put x=2"));
+  expect(idle).not.toContain("(delayed)");
   expect(await textsAt(cluster, 7, "No reply, but saved")).toContain("Never retries");
 });
 

@@ -115,6 +115,8 @@ function harmAhead(controller: Controller): Consequence {
   let stoppedUs: number | undefined;
   let seen: string | undefined;
   let changedUs: number | undefined;
+  const before = controller.run?.look((world) => world.view().replicas) ?? [];
+  let emptied: string[] = [];
   firstTime(controller, (world) => {
     const view = world.view();
     const harm = harmIn(world, view);
@@ -126,11 +128,15 @@ function harmAhead(controller: Controller): Consequence {
       JSON.stringify([harm, view.replicas.map(({ log }) => log.terms)]);
     if (now && now !== seen) {
       [seen, changedUs] = [now, world.nowUs];
+      // A store that a restart has emptied would look like a part of the harm.
+      emptied = view.replicas
+        .filter(({ status, last_applied }, at) => status === "running" && last_applied === 0 && before[at]?.last_applied)
+        .map(({ id }) => say(words.store_emptied, { replica: replicaName(id) }));
     }
     return view.violation !== undefined || world.nowUs >= (changedUs ?? world.nowUs) + SETTLED_US;
   });
   if (changedUs !== undefined) {
-    return { endUs: changedUs, text: words.harm_followed };
+    return { endUs: changedUs, text: [words.harm_followed, ...emptied].join(" ") };
   }
   return {
     endUs: stoppedUs,

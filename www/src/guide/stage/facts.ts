@@ -49,10 +49,13 @@ export function factsOf(
       remarks.push({ end: replica.id, lines: [words.slow_disk, time] });
     }
     const session = hasSessions ? sessions.find(({ client }) => client === PERSON) : undefined;
-    if (session) {
-      const idleUs = view.now_us - session.used_us;
-      const expiryUs = scenario.store.session_expiry_us;
-      remarks.push({ end: replica.id, ...sessionWords(session.sequence, idleUs, expiryUs) });
+    const expiryUs = scenario.store.session_expiry_us;
+    // Only an applied entry ends a session, never the replica's own clock (thesis §6.3).
+    const hadSession = entries.some(
+      ({ index, command }) => command?.client === PERSON && index <= replica.last_applied,
+    );
+    if (session || (hasSessions && hadSession && expiryUs > 0)) {
+      remarks.push({ end: replica.id, ...sessionWords(session?.sequence, expiryUs) });
     }
     if (hasSessions) {
       // An entry does not name its session, so duplicates can be identified only in the first
@@ -92,10 +95,10 @@ function isAboutSessions({ lesson, place }: GuideState, { flaws }: View): boolea
     .some((text) => forms.some((form) => text.toLowerCase().includes(form)));
 }
 
-function sessionWords(sequence: number, idleUs: number, expiryUs: number): Omit<Remark, "end"> {
+/** Describes a session by its last request. An expired session has none. */
+function sessionWords(sequence: number | undefined, expiryUs: number): Omit<Remark, "end"> {
   const limit = { time: `${Number((expiryUs / 1e6).toFixed(2))}` };
-  if (expiryUs > 0 && idleUs > expiryUs) {
-    // The replica deletes the expired session when it applies its next entry.
+  if (sequence === undefined) {
     return {
       lines: [words.session_timed_out, say(words.session_idle, limit)],
       brief: [words.session_short, words.session_expired],
