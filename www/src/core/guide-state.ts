@@ -104,6 +104,8 @@ export interface GuideState {
   readonly made: readonly core.Action[];
   /** True if time is paused until the user continues the attempt. */
   readonly rests: boolean;
+  /** True if the user has just taken back a move, and may want to take back the one before it. */
+  readonly undone?: boolean;
   /** The position in the lessons, or `undefined` for a standalone story. */
   readonly place: Place | undefined;
   /** The indexes of the answers that the user has chosen. */

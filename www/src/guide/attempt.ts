@@ -26,7 +26,7 @@ import { moveText } from "./moves.js";
 import { limitIn, outcomeOf } from "./outcome.js";
 import { stampAt } from "./outlook.js";
 import type { Playback } from "./playback.js";
-import { goalsOf, lossAhead, lossIn, lossWithoutMoves, type Rest, verdictAt } from "./standing.js";
+import { goalsOf, lossAhead, lossIn, lossWithoutMoves, type Rest, verdictAt, withWayOut } from "./standing.js";
 import { changeGuide, questionOf, wrongIn } from "./state.js";
 
 /**
@@ -37,7 +37,7 @@ const DECIDED_MS = 2500;
 /** The same for an attempt that is certain to fail. */
 const LOST_MS = 1000;
 
-const NO_VERDICT = { rests: false, notYet: undefined, missing: undefined, outcome: undefined };
+const NO_VERDICT = { rests: false, undone: false, notYet: undefined, missing: undefined, outcome: undefined };
 
 export class Attempt {
   /** The learner's moves in the task, with their times. */
@@ -51,6 +51,8 @@ export class Attempt {
   #rest: Rest | undefined;
   /** The time at which the outcome of an answer has been shown. */
   #verdictUs = 0;
+  /** The advice after each wrong move of this try, including the moves that were taken back. */
+  #advice: (string | undefined)[] = [];
 
   constructor(controller: Controller, playback: Playback, homework: Homework, school: School) {
     this.#controller = controller;
@@ -121,6 +123,9 @@ export class Attempt {
       return;
     }
     this.stop();
+    if (state.made.length === 0) {
+      this.#advice = [];
+    }
     const { task } = step;
     const counts = "acted" in did && !isCalled(did.acted.action, "request");
     const used = state.used + (counts ? 1 : 0);
@@ -170,7 +175,7 @@ export class Attempt {
     }
     this.#runTo(last.at_us);
     const made = this.moves.map((move) => move.do);
-    this.#change({ made, used: made.filter((move) => !("request" in move)).length });
+    this.#change({ made, undone: true, used: made.filter((move) => !("request" in move)).length });
     this.#pause(task, { us: last.at_us, miss: -1 });
   }
 
@@ -434,12 +439,9 @@ export class Attempt {
     const timing = this.#playback.run?.scenario.timing;
     const timerUs = timing ? timing.election_timeout_ticks_min * timing.tick_us : 0;
     if (state) {
-      this.#change({
-        phase: "waiting",
-        rests: true,
-        outcome,
-        ...verdictAt(rest, this.#miss, task, state, timerUs),
-      });
+      const verdict = verdictAt(rest, this.#miss, task, state, timerUs);
+      const advice = rest.hasWaited ? verdict : withWayOut(verdict, this.#advice, task, state);
+      this.#change({ phase: "waiting", rests: true, outcome, ...advice });
     }
   }
 

@@ -10,6 +10,8 @@ import { hasForm } from "./state.js";
 
 /** A dead end may have to hold for a while, until the last messages have arrived. A pause waits this long for it. */
 const CERTAIN_US = 100_000;
+/** Advice that comes this many times in one try has not helped. */
+const CIRCLE_TIMES = 3;
 
 /** A moment from which a task can no longer be won, and the reason. */
 export interface Loss {
@@ -63,6 +65,25 @@ export function verdictAt(
   }
   // The cases of the ten lessons are true at any pause. A teacher's may describe only a finished try.
   return { missing: ((state.place && text) ?? words.not_reached) + advice };
+}
+
+/**
+ * Adds a verdict's advice to `given`. If the learner keeps getting that advice without getting closer, appends
+ * a way out: the hints lead to the goal from a fresh start. A teacher's task may have none.
+ */
+export function withWayOut(
+  verdict: Partial<GuideState>,
+  given: (string | undefined)[],
+  task: Task,
+  state: GuideState,
+): Partial<GuideState> {
+  if (!state.place || isOnTheWay(task, state)) {
+    return verdict;
+  }
+  const kind = verdict.notYet === undefined ? "missing" : "notYet";
+  given.push(verdict[kind]);
+  const times = given.filter((advice) => advice === verdict[kind]).length;
+  return times < CIRCLE_TIMES ? verdict : { [kind]: `${verdict[kind]} ${words.way_out}` };
 }
 
 /** True if a dead end applies after the moves `made`. */

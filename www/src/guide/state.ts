@@ -57,6 +57,7 @@ export const FRESH = {
   used: 0,
   made: [],
   rests: false,
+  undone: false,
   chosen: [],
   shown: false,
   guessed: false,

@@ -87,14 +87,13 @@ function success({ shown, reached, made, outcome }: GuideState, task: Task) {
 }
 
 /** Renders a note that tells the learner either to watch the cluster or to make the next move. */
-function turn(
-  guide: Guide,
-  { rests, phase, notYet, solved, guessed, made, lesson, at }: GuideState,
-) {
+function turn(guide: Guide, state: GuideState) {
+  const { rests, phase, notYet, undone, solved, guessed, made, lesson, at } = state;
+  const isAstray = notYet !== undefined || undone;
   if (rests && phase === "waiting" && !(notYet && lesson.steps[at]?.task?.reads)) {
     return html`<div class="turn">
-      <span>${notYet === undefined ? words.paused : words.go_on_or_again}</span>
-      ${notYet !== undefined && made.length > 0 ? undoButton(guide) : nothing}
+      <span>${isAstray ? words.go_on_or_again : words.paused}</span>
+      ${isAstray && made.length > 0 ? undoButton(guide) : nothing}
       <button @click=${() => guide.letRun()}>${playIcon} ${words.let_time_run}</button>
     </div>`;
   }
