@@ -123,14 +123,14 @@ fn what_a_lesson_says_is_so() {
     faults.tell();
 }
 
-/// There are ten lessons with at least three tasks each, and an exam of 22 questions on ten themes.
+/// There are ten lessons with at least three tasks each, and an exam of 25 questions on 13 themes.
 #[test]
 fn the_course_is_whole() {
     let chapters = course();
     let (exam, lessons) = chapters.split_last().expect("there are some");
     assert_eq!(exam.name, "exam");
     let themes: BTreeSet<&str> = exam.lessons.iter().map(|(_, it)| &*it.title).collect();
-    assert_eq!((exam.lessons.len(), themes.len()), (22, 10));
+    assert_eq!((exam.lessons.len(), themes.len()), (25, 13));
     assert_eq!(lessons.len(), 10);
     for lesson in lessons {
         assert!(lesson.lessons.len() >= 3, "{}", lesson.name);

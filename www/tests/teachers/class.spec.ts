@@ -29,7 +29,7 @@ async function study(page: Page, before: string, after: string) {
   await page.goto("./#learn.exam-before");
   const cluster = page.locator("raft-cluster");
   await ready(cluster);
-  await expect(cluster.getByTitle("All lessons")).toHaveText(/Question 1 of 22/);
+  await expect(cluster.getByTitle("All lessons")).toHaveText(/Question 1 of 25/);
   await answer(page, "exam-before.2", before);
   await answer(page, "exam-after.2", after);
   return call(cluster, ({ controller: { guide, sharing } }) => {

@@ -100,16 +100,16 @@ export function themesOf({ parts, lessons = {} }: Chapter): Theme[] {
   });
 }
 
-/** The length of the exam's first edition. A saved sitting of that length is complete. */
-export const FIRST_EDITION_QUESTIONS = 20;
+/** The lengths of the exam's earlier editions. A saved sitting of such a length is complete. */
+export const EARLIER_EDITIONS = [20, 22];
 
 /** Leaves out the questions that were added later, if the sitting has not reached any of them. */
 export function questionsAsked(
   sitting: readonly unknown[],
   questions: readonly number[],
 ): number[] {
-  const isFirstEdition = sitting.length <= FIRST_EDITION_QUESTIONS;
-  return questions.filter((question) => !isFirstEdition || question < FIRST_EDITION_QUESTIONS);
+  const edition = EARLIER_EDITIONS.find((length) => sitting.length <= length);
+  return questions.filter((question) => edition === undefined || question < edition);
 }
 
 /** Returns the themes that were asked in at least one sitting. */

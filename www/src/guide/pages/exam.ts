@@ -5,7 +5,7 @@ import { counted, say } from "../../text/say.js";
 import { nextIcon } from "../../ui/icons.js";
 import { EXAM } from "../course/course.js";
 import type { Theme } from "../course/outline.js";
-import { FIRST_EDITION_QUESTIONS, questionsAsked } from "../course/outline.js";
+import { EARLIER_EDITIONS, questionsAsked } from "../course/outline.js";
 import type { Answers, Sitting } from "../course/progress.js";
 import type { School } from "../course/school.js";
 import { bigButton } from "../panel/big-button.js";
@@ -75,7 +75,7 @@ function resultsOf(school: School): Result[] {
     .map((sitting) => ({ sitting, answers: school.progress.answers(sitting) }))
     .filter(({ sitting, answers }) =>
       sitting === "before"
-        ? answers[last] !== undefined || answers.length === FIRST_EDITION_QUESTIONS
+        ? answers[last] !== undefined || EARLIER_EDITIONS.includes(answers.length)
         : answers.length > 0,
     );
 }
