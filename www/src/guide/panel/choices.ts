@@ -28,8 +28,7 @@ export function choices(guide: Guide, state: GuideState, question: Question | un
   const isOpen = questionOf(state) !== undefined;
   const isLong = question.answers.some(({ say }) => say.length > SHORT_MAX);
   const order = place?.chapter === EXAM ? examOrder(question) : [...question.answers.keys()];
-  // The state and the saved results use each choice's index in the lesson file, in whatever order
-  // the choices are shown.
+  // The state uses each choice's index in the lesson file, in whatever order the choices are shown.
   const button = (index: number) => {
     const { say, right } = question.answers[index] ?? {};
     const isChosen = chosen.includes(index);
