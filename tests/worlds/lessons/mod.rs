@@ -12,6 +12,7 @@
 //! - Each step has `about`, and a `so` that checks its text. A text has at most 40 words, and never says “click”.
 //! - The cluster has `"candidates_catch_up": false`, no workload, only the keys `x` and `y`, and logs of at most eight
 //!   entries.
+//! - The file's `watch` and `watch_task` say where to look while a step or its task plays.
 //! - The learner must act or answer on one of any four screens in a row.
 //! - To shorten a part, list steps in `skipped` instead of deleting them, so that their addresses keep working.
 //! - `endings` pairs a part without a rule and a part with it. Each of its `causes` has a goal, `so`, which a test

@@ -15,7 +15,7 @@ import { Attempt } from "./attempt.js";
 import { School } from "./course/school.js";
 import { lessonOf } from "./lesson.js";
 import { lastChangeUs, stampAt } from "./outlook.js";
-import { type Haste, Playback } from "./playback.js";
+import { HASTES, type Haste, Playback } from "./playback.js";
 import { answersAtOnce, changeGuide, FRESH } from "./state.js";
 import { StepChecks } from "./step-checks.js";
 
@@ -23,6 +23,8 @@ export type { Haste };
 
 /** The delay before a step starts to play, which gives the learner time to read. */
 const STILL_MS = 800;
+/** The further delay in which the learner reads where to look, at the normal pace. */
+const LOOK_MS = 1000;
 
 export class Guide implements GuideListener {
   readonly #controller: Controller;
@@ -240,11 +242,14 @@ export class Guide implements GuideListener {
       this.#arrive(at);
     } else {
       const holdsText = this.#state?.place && !keepsText;
+      const textUs = holdsText ? lastChangeUs(this.#controller, pace.endUs) : undefined;
+      const lookMs = textUs === undefined ? 0 : LOOK_MS * HASTES[this.haste];
       this.#change({
-        textUs: holdsText ? lastChangeUs(this.#controller, pace.endUs) : undefined,
+        textUs,
+        wholeMs: pace.wholeMs + lookMs,
         stamp: stampAt(this.#controller, pace.endUs),
       });
-      playback.later(() => playback.follow(pace), STILL_MS);
+      playback.later(() => playback.follow(pace), STILL_MS + lookMs);
     }
   }
 

@@ -16,6 +16,13 @@ export interface Chapter {
   readonly practice?: readonly number[];
   /** The steps that Next and Back pass over, such as "8.2" for part 8, step 2. Their addresses still open them. */
   readonly skipped?: readonly string[];
+  /**
+   * For a step such as "8.2", the sentence that is shown while the run plays towards it. It may say what is done
+   * to the cluster, and says where to look, but not what the replicas will do.
+   */
+  readonly watch?: Readonly<Record<string, string>>;
+  /** The same for the run that follows a move or an answer in the step's task. */
+  readonly watch_task?: Readonly<Record<string, string>>;
   readonly endings?: readonly Endings[];
   /** The number of a part whose reader sets the rate in its action `set_clock` with a slider. */
   readonly clock_trial?: number;

@@ -13,6 +13,7 @@ import type { Guide } from "../guide.js";
 import { solutionText } from "../moves.js";
 import { wrongIn } from "../state.js";
 import { unbroken } from "../step-text.js";
+import { watchText } from "../watch.js";
 
 export function feedback(guide: Guide, state: GuideState) {
   return html`${verdict(state)}${soFar(state)}${codeField(state)}${undo(guide, state)}${again(guide, state)}${turn(guide, state)}`;
@@ -98,7 +99,7 @@ function turn(guide: Guide, state: GuideState) {
     </div>`;
   }
   const runs = (phase === "trying" && !solved) || (phase === "showing" && guessed);
-  return runs ? html`<div class="turn">${words.watch}</div>` : nothing;
+  return runs ? html`<div class="turn"><span>${unbroken(watchText(guide.school, state))}</span></div>` : nothing;
 }
 
 /** Renders “Undo” after an answer in “Be a replica”, and in a lost exercise, whose big button has other uses. */

@@ -13,6 +13,7 @@ import type { GuidedController } from "../controller.js";
 import { factsOf } from "../decide/facts.js";
 import { hasForm } from "../state.js";
 import { stepText, unbroken } from "../step-text.js";
+import { watchText } from "../watch.js";
 import { choices } from "./choices.js";
 import { meansText } from "./means.js";
 
@@ -35,7 +36,7 @@ export function stepWords(controller: GuidedController, state: GuideState) {
   }
   if (state.textUs !== undefined) {
     return html`<h2 class="muted">${unbroken(lesson.title)}</h2>
-      <p class="muted">${words.watch}</p>`;
+      <p>${unbroken(watchText(controller.guide.school, state))}</p>`;
   }
   if (state.reached) {
     return html`<h2>${state.shown ? lessons.what_happened : lessons.you_did_it}</h2>
