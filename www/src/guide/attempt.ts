@@ -26,7 +26,15 @@ import { moveText } from "./moves.js";
 import { limitIn, outcomeOf } from "./outcome.js";
 import { stampAt } from "./outlook.js";
 import type { Playback } from "./playback.js";
-import { goalsOf, lossAhead, lossIn, lossWithoutMoves, type Rest, verdictAt, withWayOut } from "./standing.js";
+import {
+  goalsOf,
+  lossAhead,
+  lossIn,
+  lossWithoutMoves,
+  type Rest,
+  verdictAt,
+  withWayOut,
+} from "./standing.js";
 import { changeGuide, questionOf, wrongIn } from "./state.js";
 
 /**
@@ -37,7 +45,13 @@ const DECIDED_MS = 2500;
 /** The same for an attempt that is certain to fail. */
 const LOST_MS = 1000;
 
-const NO_VERDICT = { rests: false, undone: false, notYet: undefined, missing: undefined, outcome: undefined };
+const NO_VERDICT = {
+  rests: false,
+  undone: false,
+  notYet: undefined,
+  missing: undefined,
+  outcome: undefined,
+};
 
 export class Attempt {
   /** The learner's moves in the task, with their times. */

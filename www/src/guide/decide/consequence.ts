@@ -130,7 +130,10 @@ function harmAhead(controller: Controller): Consequence {
       [seen, changedUs] = [now, world.nowUs];
       // A store that a restart has emptied would look like a part of the harm.
       emptied = view.replicas
-        .filter(({ status, last_applied }, at) => status === "running" && last_applied === 0 && before[at]?.last_applied)
+        .filter(
+          ({ status, last_applied }, at) =>
+            status === "running" && last_applied === 0 && before[at]?.last_applied,
+        )
         .map(({ id }) => say(words.store_emptied, { replica: replicaName(id) }));
     }
     return view.violation !== undefined || world.nowUs >= (changedUs ?? world.nowUs) + SETTLED_US;

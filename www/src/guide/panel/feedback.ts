@@ -99,7 +99,9 @@ function turn(guide: Guide, state: GuideState) {
     </div>`;
   }
   const runs = (phase === "trying" && !solved) || (phase === "showing" && guessed);
-  return runs ? html`<div class="turn"><span>${unbroken(watchText(guide.school, state))}</span></div>` : nothing;
+  return runs
+    ? html`<div class="turn"><span>${unbroken(watchText(guide.school, state))}</span></div>`
+    : nothing;
 }
 
 /** Renders “Undo” after an answer in “Be a replica”, and in a lost exercise, whose big button has other uses. */
