@@ -140,6 +140,31 @@ impl<'a> Code<'a> {
         Some(format!("{before}_wrapped{after}\n{signature} {body} }}\n"))
     }
 
+    /// Replaces each statement such as `a.b.method()` with `template`, in which `$0` is `a.b` and `$call` the statement.
+    pub(in crate::cli) fn surround(&self, method: &str, template: &str) -> String {
+        let (mut edited, mut copied) = (String::new(), 0);
+        for (last, words) in self.words.windows(6).enumerate() {
+            if words[1..5] != [".", method, "(", ")"] {
+                continue;
+            }
+            let mut first = last;
+            while matches!(self.words[..first], [.., _, "."]) {
+                first -= 2;
+            }
+            let begins =
+                matches!(self.words[..first], [.., "{" | ":"]) || self.follows_semicolon(first);
+            let ends = matches!(words[5], ";" | "}") || self.follows_semicolon(last + 5);
+            if begins && ends && self.words[first].starts_with(is_of_name) {
+                let (start, end) = (self.places[first].start, self.places[last + 4].end);
+                let filled = template.replace("$0", &self.words[first..=last].concat());
+                edited.push_str(&self.text[copied..start]);
+                edited.push_str(&filled.replace("$call", &self.text[start..end]));
+                copied = end;
+            }
+        }
+        edited + &self.text[copied..]
+    }
+
     fn function(&self, receiver: &str, wanted: &str) -> Option<Function<'a>> {
         let (start, name, variable) = self.statements(0).into_iter().find_map(|start| {
             let (owner, name, variable) = match self.words[start..] {
@@ -243,6 +268,16 @@ mod tests {
                 .starts_with("func F() {new;}")
         );
         assert_eq!(code.wrap("U", "F", ""), None);
+    }
+
+    #[test]
+    fn only_a_whole_statement_with_a_plain_receiver_is_surrounded() {
+        let others = "defer a.M()\nx = a.M()\na[0].b.M()\nf().M()\nif x; a.M() {}\ng(\na.M(),\n)";
+        let text = format!("{{ a.b.M(); c.M()\n{others} }}");
+        assert_eq!(
+            Code::new(&text).surround("M", "$call; f($0)"),
+            format!("{{ a.b.M(); f(a.b); c.M(); f(c)\n{others} }}")
+        );
     }
 
     #[test]

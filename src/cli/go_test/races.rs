@@ -38,6 +38,15 @@ impl Race {
         self.places() == other.places()
     }
 
+    /// Returns the other side, if one side is at the line of `access`.
+    pub(super) fn opposite(&self, access: &Access) -> Option<&Access> {
+        let side = self
+            .0
+            .iter()
+            .position(|own| own.lines.first() == access.lines.first())?;
+        Some(&self.0[1 - side])
+    }
+
     fn places(&self) -> [Option<&String>; 2] {
         let mut places = self.0.each_ref().map(|access| access.lines.first());
         places.sort();

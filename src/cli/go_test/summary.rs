@@ -31,6 +31,9 @@ pub(super) struct Summary {
     /// The different data races, if the runs looked for them.
     pub(super) races: Option<Vec<FoundRace>>,
     pub(super) report: Option<Written>,
+    /// True if the package is a solution of the Raft lab.
+    #[serde(skip)]
+    pub(super) is_raft: bool,
 }
 
 /// A data race, with the first run that has it.

@@ -3,12 +3,13 @@
 use std::io::{self, Write};
 
 use super::daemons::sharing;
-use super::races::Race;
+use super::races::Access;
 use super::recording;
 use super::runner::{Obstacle, Run, SLOWDOWN};
 use super::settings::Ignored;
 use super::summary::{Diagnosis, EXAMPLES_MAX, FoundRace, Summary, Written};
 use crate::cli::Exit;
+use crate::cli::judge::quoted;
 
 pub(super) const OUTSIDE: &str = "the tests use processes, sockets, pipes or signals, which virtual time does not cover, so they need `go test`";
 
@@ -61,6 +62,7 @@ pub(super) fn print(summary: &Summary, out: &mut impl Write) -> io::Result<()> {
         .chain(passed)
         .take(EXAMPLES_MAX)
         .collect();
+    let mut earlier = Vec::new();
     for (name, verb, example) in &examples {
         let (seed, fingerprint) = (example.seed, example.fingerprint);
         writeln!(
@@ -71,7 +73,8 @@ pub(super) fn print(summary: &Summary, out: &mut impl Write) -> io::Result<()> {
             writeln!(out, "    {line}")?;
         }
         if let Some(diagnosis) = &example.diagnosis {
-            recording::text::print(diagnosis, out)?;
+            recording::text::print(diagnosis, &earlier, out)?;
+            earlier.push((name.as_str(), diagnosis));
         }
         writeln!(out)?;
     }
@@ -106,24 +109,47 @@ pub(super) fn print(summary: &Summary, out: &mut impl Write) -> io::Result<()> {
     Ok(())
 }
 
+/// Prints the races, and joins those that share a line, because one missing lock causes them all.
 fn print_races(races: &[FoundRace], out: &mut impl Write) -> io::Result<()> {
-    for race in races.iter().take(EXAMPLES_MAX) {
-        writeln!(out, "Data race in {}:", counted(race.runs, "run"))?;
-        let Race(accesses) = &race.accesses;
-        for (goroutine, access) in ["one goroutine", "another"].iter().zip(accesses) {
-            let verb = if access.is_write { "writes" } else { "reads" };
-            let place = match &access.lines[..] {
-                [] => "a line that the detector has forgotten".into(),
-                lines => lines.join(", from "),
-            };
-            writeln!(out, "    {goroutine} {verb} at {place}")?;
+    let mut rest: Vec<_> = races.iter().collect();
+    for _ in 0..EXAMPLES_MAX {
+        let Some(&first) = rest.first() else { break };
+        let opposites = |access| -> Vec<_> {
+            rest.iter()
+                .filter_map(|race| race.accesses.opposite(access))
+                .collect()
+        };
+        let [one, other] = &first.accesses.0;
+        let shared = if opposites(other).len() > opposites(one).len() {
+            other
+        } else {
+            one
+        };
+        let others = opposites(shared);
+        match others.len() {
+            1 => writeln!(out, "Data race in {}:", counted(first.runs, "run")),
+            count => writeln!(out, "{count} data races share one line:"),
+        }?;
+        print_access("one goroutine", shared, out)?;
+        for access in others {
+            print_access("another", access, out)?;
         }
-        writeln!(out, "    Repeat it: {}\n", race.command)?;
+        writeln!(out, "    Repeat it: {}\n", first.command)?;
+        rest.retain(|race| race.accesses.opposite(shared).is_none());
     }
-    if races.len() > EXAMPLES_MAX {
+    if !rest.is_empty() {
         writeln!(out, "`--json` lists all {} data races.\n", races.len())?;
     }
     Ok(())
+}
+
+fn print_access(goroutine: &str, access: &Access, out: &mut impl Write) -> io::Result<()> {
+    let verb = if access.is_write { "writes" } else { "reads" };
+    let place = match &access.lines[..] {
+        [] => "a line that the detector has forgotten".into(),
+        lines => lines.join(", from "),
+    };
+    writeln!(out, "    {goroutine} {verb} at {place}")
 }
 
 /// Prints the limits of the result.
@@ -175,6 +201,13 @@ fn print_remarks(summary: &Summary, out: &mut impl Write) -> io::Result<()> {
             out,
             "`--seeds {more}` looks for rarer failures. {races} Unlike `go test`, this has not run `go vet`."
         )?;
+        if summary.is_raft {
+            let package = quoted(&[summary.package.as_str().into()]);
+            writeln!(
+                out,
+                "The lab's tests miss some bugs. For further tests, run: raftarium judge --protocol mit {package}"
+            )?;
+        }
     }
     Ok(())
 }
@@ -236,4 +269,34 @@ pub(super) fn seconds(time_us: u64) -> String {
         "{:.1} s",
         std::time::Duration::from_micros(time_us).as_secs_f64()
     )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::races::Race;
+    use super::*;
+
+    #[test]
+    fn races_that_share_a_line_are_shown_together() {
+        let race = |lines: [&str; 2]| FoundRace {
+            accesses: Race(lines.map(|line| Access {
+                is_write: line != "get",
+                lines: vec![line.into()],
+            })),
+            runs: 1,
+            test: String::new(),
+            seed: 1,
+            command: String::new(),
+        };
+        let mut out = Vec::new();
+        print_races(
+            &[["a", "get"], ["c", "d"], ["get", "b"]].map(race),
+            &mut out,
+        )
+        .unwrap();
+        let text = String::from_utf8(out).unwrap();
+        let joined = "2 data races share one line:\n    one goroutine reads at get\n    another writes at a\n    another writes at b\n";
+        assert!(text.starts_with(joined), "{text}");
+        assert_eq!(text.matches("Data race in").count(), 1, "{text}");
+    }
 }

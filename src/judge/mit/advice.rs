@@ -119,7 +119,7 @@ impl Watch {
                     .map(Clue::Lab),
             );
             failure.causes = stuck.causes.to_vec();
-        } else if commands > 0 && self.applies.highest() == 0 {
+        } else if self.given.is_none() && commands > 0 && self.applies.highest() == 0 {
             failure
                 .clues
                 .insert(0, Clue::Lab(LabClue::NothingApplied { commands }));

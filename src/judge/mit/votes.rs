@@ -90,6 +90,11 @@ impl Votes {
         self.campaigns.get(&campaign).copied()
     }
 
+    /// Returns the highest term that is known to have a leader.
+    pub(super) fn last_led_term(&self) -> Option<i64> {
+        self.leaders.keys().next_back().copied()
+    }
+
     pub(super) fn leader_of(&self, term: i64) -> Option<usize> {
         self.leaders.get(&term).map(|leader| leader.when.node)
     }

@@ -23,6 +23,12 @@ impl fmt::Display for LabAct {
             Self::Persisted { bytes, index, limit } => write!(out, "has {bytes} bytes of persisted Raft state at index {index}, though Snapshot was called every 10 entries; the lab allows less than {limit}"),
             Self::AppliedOutOfOrder { index, after, due } => write!(out, "applied index {index} {after}, where index {due} was due"),
             Self::Promised { index, command, applier, applied } => write!(out, "returned index {index} from Start for {command}, but {applier} applied that command at index {applied}"),
+            Self::Returned { command, index, term } => write!(out, "returned index {index} and term {term} from Start for {command}"),
+            Self::AppliedRefused { command, index } => write!(out, "applied {command} at index {index}, though every call of Start with that command returned false"),
+            Self::Unsent { index, since } => write!(out, "returned index {index} from Start, but has sent only heartbeats since {since}"),
+            Self::Uncommitted { index, since } => write!(out, "has known since {since} that a majority has index {index} from its own term, but still sends a lower LeaderCommit"),
+            Self::Unapplied { index, leads, since } => write!(out, "has not applied index {index}, though it has {} a LeaderCommit of at least {index} since {since}", if *leads { "led, and sent" } else { "accepted that entry, and" }),
+            Self::HeldLock { taken, wanted, since } => write!(out, "has not released the lock that it took in {taken}. Since {since}, a goroutine has waited for it in {wanted}"),
             Self::RestartedInTerm(term) => write!(out, "came back from a kill in term {term}"),
             Self::VotedInTerm(term) => write!(out, "voted in term {term}"),
             Self::Led { term, source } => write!(out, "acted as the leader of term {term} (in {source})"),
@@ -87,6 +93,7 @@ impl fmt::Display for LabClue {
             Self::Blocked { node, at, call } => write!(out, "At {at}, {node} had not returned from {call} for over a second:"),
             Self::Goroutines { count, wait, place } => write!(out, "{} in {place}.", goroutines(*count, *wait)),
             Self::NothingApplied { commands } => write!(out, "Start accepted {}, and no peer applied any.", counted(*commands, "command", "commands")),
+            Self::NeverShrank { calls } => write!(out, "Snapshot was called {}, and no call made the persisted Raft state smaller.", counted(*calls, "time", "times")),
             Self::Warning(warning) => write!(out, "{warning}"),
         }
     }
@@ -97,7 +104,7 @@ impl fmt::Display for LabWarning {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Resumes => write!(out, "After a restart, a peer did not apply its log again from index 1. The lab's tester allows that, but a real service has lost those commands: lastApplied is volatile in Figure 2."),
-            Self::OwnCommand(index) => write!(out, "Index {index} has a command that the tester never gave to Start. A new leader's no-op is safe, but several of the lab's tests expect their commands at exact indices."),
+            Self::OwnCommand(index) => write!(out, "Index {index} has a command that the tester never gave to Start. If that is a new leader's no-op, it is safe, but several of the lab's tests expect their commands at exact indices."),
             Self::OldSnapshot => write!(out, "A snapshot on applyCh moved a service back to an earlier index. The lab's tester allows that, but its handout does not."),
             Self::PostponedElection { node, refusals, since, wait } => write!(out, "{node} heard from no leader and granted no vote for {wait} from {since} on, yet started no election. It refused {refusals} votes in that time, which seems to reset its timer."),
             Self::SlowBackup { leader, follower, rejections, from, to, since, took } => write!(out, "{leader} needed {rejections} rejections and {took} to back up from index {from} to {to} for {follower}, from {since} on."),

@@ -46,6 +46,8 @@ impl fmt::Display for Breach {
             Self::KeepsLog => write!(out, "does not trim its log"),
             Self::AppliesOutOfOrder => write!(out, "applied out of order"),
             Self::PromisesOtherIndex => write!(out, "promised another index"),
+            Self::AppliesRefused => write!(out, "applied a command that Start had refused"),
+            Self::HoldsUp => write!(out, "holds up a command"),
             Self::ForgetsCommitted => write!(out, "forgot a committed entry"),
             Self::LosesCommitted => write!(out, "lost a committed entry"),
             Self::ForgetsAccepted => write!(out, "forgot an entry that it had accepted"),

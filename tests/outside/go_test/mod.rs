@@ -1,5 +1,6 @@
 //! `raftarium go-test`, with the Go tests in `cases`.
 
+mod advice;
 pub(crate) mod with_go;
 
 use std::fs;

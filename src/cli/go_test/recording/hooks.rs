@@ -27,9 +27,18 @@ const FORWARD: &str =
 const UNPACK: &str = "_call := $2.(*recordedCall); $2 = _call.args;";
 #[rustfmt::skip]
 const SOLUTION: [(&str, &str, &str); 3] = [
-    ("", "Make", "_peer := _recordBoot($1, $2, $3, $4); _raft := $call; _peer.Owns(_raft); return _raft"),
+    ("", "Make", "_peer := _recordBoot($1, $2, $3, $4); _raft := $call; _peer.Owns(_raft); _peer.OwnsLock(_raft); return _raft"),
     ("Raft", "GetState", "return _recorded($0).State($call)"),
-    ("Raft", "Start", "_index, _term, _leads := $call; return _recorded($0).Started($1, _index, _term, _leads)"),
+    ("Raft", "Start", "_recorded($0).Offered($1); _index, _term, _leads := $call; return _recorded($0).Started($1, _index, _term, _leads)"),
+];
+/// The methods of locks and conditions, as [`Code::surround`] takes them.
+const LOCKS: [(&str, &str); 3] = [
+    ("Lock", "_recordWanted(&$0); $call; _recordTaken(&$0, true)"),
+    (
+        "RLock",
+        "_recordWanted(&$0); $call; _recordTaken(&$0, false)",
+    ),
+    ("Wait", "$call; _recordTaken(&$0, true)"),
 ];
 const APPLY_LOOP: &str = "for m := range applyCh {";
 const PARTITION: &str = "Partition: func(history []porcupine.Operation) [][]porcupine.Operation {";
@@ -75,16 +84,26 @@ pub(super) fn add_to_raft(
     let asks_first = tester.contains(".CondInstallSnapshot(");
     let is_of_2021 = asks_first && !tester.contains("ingestSnap");
     let takes_snapshots = tester.contains(".Snapshot(");
+    let applied = if tester.contains("m.Index") && !tester.contains("m.CommandIndex") {
+        "AppliedOlder(m)".into()
+    } else {
+        format!("Applied(m, {asks_first})")
+    };
     let name = tester.package().to_owned();
 
     let mut raft = Package { files, folder };
+    raft.watch_locks(&name);
     raft.wrap(&SOLUTION)?;
     raft.replace(
         APPLY_LOOP,
-        &format!("{APPLY_LOOP} _recorded(applyCh).Applied(m, {asks_first});"),
+        &format!("{APPLY_LOOP} _recorded(applyCh).{applied};"),
     )?;
     if takes_snapshots {
-        raft.prepend("Raft", "Snapshot", "_recorded($0).Snapshot($1, $2);")?;
+        raft.prepend(
+            "Raft",
+            "Snapshot",
+            "defer _recorded($0).Snapshot($1, $2)();",
+        )?;
         let mut mark = |tester| raft.prepend(tester, "applierSnap", "*_recordsSnapshots = true;");
         mark("config").or_else(|_| mark("rfsrv"))?;
     }
@@ -96,7 +115,8 @@ pub(super) fn add_to_raft(
         )])?;
     }
     // The edited files may not import `labrpc` themselves.
-    let aliases = "var _recorded, _recordBoot, _recordsSnapshots = labrpc.Recorded, labrpc.RecordBoot, &labrpc.RecordsSnapshots";
+    let aliases = "var _recorded, _recordBoot, _recordsSnapshots = labrpc.Recorded, labrpc.RecordBoot, &labrpc.RecordsSnapshots
+        var _recordWanted, _recordTaken = labrpc.RecordWanted, labrpc.RecordTaken";
     raft.add(
         "recording",
         &format!("package {name}\nimport \"{import}\"\n{aliases}\n"),
@@ -130,6 +150,7 @@ fn add_to_network(network: &mut Package) -> Result<(), RecordingError> {
     };
     network.replace(encoded, &format!("_call.sent({encoded})"))?;
     network.add("calls", include_str!("go/calls.go"));
+    network.add("locks", include_str!("go/locks.go"));
     network.add("peers", include_str!("go/peers.go"));
     let render = include_str!("../../judge/mit/go/wire/render.go");
     network.add(
@@ -176,17 +197,32 @@ impl Package<'_> {
         })
     }
 
+    fn watch_locks(&mut self, package: &str) {
+        for text in self
+            .texts()
+            .filter(|text| Code::new(text).package() == package)
+        {
+            for (method, template) in LOCKS {
+                *text = Code::new(text).surround(method, template);
+            }
+        }
+    }
+
+    fn texts(&mut self) -> impl Iterator<Item = &mut String> {
+        let own = self
+            .files
+            .iter_mut()
+            .filter(|(path, _)| path.parent() == Some(self.folder));
+        own.filter_map(|(_, text)| text.as_mut())
+    }
+
     /// Edits the first file that has the `wanted` code.
     fn edit(
         &mut self,
         wanted: &str,
         change: impl Fn(Code) -> Option<String>,
     ) -> Result<(), RecordingError> {
-        let own = self
-            .files
-            .iter_mut()
-            .filter(|(path, _)| path.parent() == Some(self.folder));
-        for text in own.filter_map(|(_, text)| text.as_mut()) {
+        for text in self.texts() {
             if let Some(edited) = change(Code::new(text)) {
                 *text = edited;
                 return Ok(());

@@ -45,6 +45,8 @@ enum RecordingError {
     Unreadable,
     #[error("the test does not run exactly one cluster on the lab's network")]
     NoCluster,
+    #[error("the test ended without calling Make")]
+    NoPeer,
     #[error("Raftarium's checker found no contradicting operations; see the lab's visualization")]
     NoContradiction,
 }
@@ -72,6 +74,7 @@ pub(super) fn explain(
     file: Option<&Path>,
 ) {
     let network = hooks::network_of_raft(&builder.overlay.files, &runner.folder);
+    summary.is_raft = network.is_some();
     let rows = tests.iter().zip(&mut summary.tests);
     let chosen = rows.filter_map(|(test, row)| Some((test, choose(row, network.is_some())?)));
     let chosen: Vec<_> = chosen
@@ -210,12 +213,19 @@ impl Repeat<'_> {
             Ending::Passed
         } else if report.has(Event::Panicked) {
             Ending::Panicked(message)
+        } else if report.stop.is_some() && !report.has(Event::Failed) {
+            Ending::Stopped(message)
         } else {
             Ending::Failed(message)
         };
+        let reason = if recording.is_empty() {
+            RecordingError::NoPeer
+        } else {
+            RecordingError::NoCluster
+        };
         let run = recording
-            .check(lab.clone(), ending, report.elapsed_us)
-            .ok_or(RecordingError::NoCluster)?;
+            .check(lab.clone(), &ending, report.elapsed_us)
+            .ok_or(reason)?;
         Ok(Run {
             source: self.test.name.clone(),
             seed: Some(self.example.seed),

@@ -9,8 +9,10 @@ use raftarium::judge::wording::possibilities;
 use super::Diagnosis;
 use crate::cli::terminal::{LABEL, Text};
 
+/// Prints a diagnosis. It refers to the test in `earlier` that has the same advice, if there is one.
 pub(in crate::cli::go_test) fn print(
     diagnosis: &Diagnosis,
+    earlier: &[(&str, &Diagnosis)],
     out: &mut impl Write,
 ) -> io::Result<()> {
     let text = &mut Text::for_stdout();
@@ -39,7 +41,20 @@ pub(in crate::cli::go_test) fn print(
         }
         Diagnosis::Unexplained { reason } => labelled(text, "no explanation:", reason),
     }
+    if let Some(failure) = diagnosis.failure() {
+        add_advice(text, failure, earlier);
+    }
     text.print(out)
+}
+
+impl Diagnosis {
+    fn failure(&self) -> Option<&Failure> {
+        match self {
+            Self::Broken { failure, .. } => Some(failure),
+            Self::Unbroken { failure, .. } => failure.as_deref(),
+            _ => None,
+        }
+    }
 }
 
 fn add_evidence(text: &mut Text, failure: Option<&Failure>, notes: &[String]) {
@@ -55,10 +70,21 @@ fn add_evidence(text: &mut Text, failure: Option<&Failure>, notes: &[String]) {
     for note in failure.map(Failure::hints).iter().flatten().chain(notes) {
         labelled(text, "note:", note);
     }
-    match &failure.map(Failure::advice).unwrap_or_default()[..] {
-        [] => {}
-        [one] => labelled(text, "what to check:", one),
-        several => {
+}
+
+fn add_advice(text: &mut Text, failure: &Failure, earlier: &[(&str, &Diagnosis)]) {
+    let same = earlier.iter().find(|(_, other)| {
+        other
+            .failure()
+            .is_some_and(|other| other.causes == failure.causes)
+    });
+    match (&failure.advice()[..], same) {
+        ([], _) => text.line("  The recording does not show the cause."),
+        (_, Some((test, _))) => {
+            labelled(text, "what to check:", &format!("the same as for {test}."))
+        }
+        ([one], _) => labelled(text, "what to check:", one),
+        (several, _) => {
             labelled(text, "what to check:", &possibilities(several.len()));
             for (number, advice) in (1..).zip(several) {
                 text.wrap(7, &format!("    {number}. {advice}"));

@@ -314,6 +314,20 @@ causes! {
     GetStateUnlocked,
     /// `Start` returns the wrong index.
     StartIndex,
+    /// `Start` returns one index for two commands.
+    IndexReused,
+    /// `Start` appends a command but returns false.
+    StartRefuses,
+    /// The value on `applyCh` is not the one that `Start` got.
+    CommandChanged,
+    /// A leader does not commit an entry that a majority has.
+    CommitStands,
+    /// A leader does not apply what it has committed.
+    CommitNotApplied,
+    /// A peer's lock is never released.
+    LockHeld,
+    /// An RPC's handler does not return.
+    HandlerWaits,
     /// The first command has the wrong index.
     FirstIndex,
     /// Commands overtake each other on `applyCh`.

@@ -41,6 +41,33 @@ pub enum LabAct {
         applier: String,
         applied: i64,
     },
+    Returned {
+        command: Command,
+        index: i64,
+        term: i64,
+    },
+    AppliedRefused {
+        command: Command,
+        index: i64,
+    },
+    Unsent {
+        index: i64,
+        since: Seconds,
+    },
+    Uncommitted {
+        index: i64,
+        since: Seconds,
+    },
+    Unapplied {
+        index: i64,
+        leads: bool,
+        since: Seconds,
+    },
+    HeldLock {
+        taken: Frames,
+        wanted: Frames,
+        since: Seconds,
+    },
     RestartedInTerm(i64),
     VotedInTerm(i64),
     Led {
@@ -150,6 +177,9 @@ pub enum LabClue {
     },
     NothingApplied {
         commands: usize,
+    },
+    NeverShrank {
+        calls: usize,
     },
     Warning(LabWarning),
 }
@@ -288,6 +318,10 @@ pub enum RpcEvent {
     ShortAcceptance {
         end: i64,
         index: i64,
+    },
+    Panicked {
+        method: String,
+        args: String,
     },
     EndlessRejection {
         previous: i64,

@@ -48,6 +48,8 @@ pub enum Breach {
     KeepsLog,
     AppliesOutOfOrder,
     PromisesOtherIndex,
+    AppliesRefused,
+    HoldsUp,
     ForgetsCommitted,
     LosesCommitted,
     ForgetsAccepted,

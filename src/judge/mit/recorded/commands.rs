@@ -14,6 +14,8 @@ pub(in crate::mit) struct Commands {
     /// The identities by value, as JSON, and by index.
     ids: BTreeMap<String, BTreeMap<i64, i64>>,
     count: i64,
+    /// By value: the number of calls of `Start` that have not been seen to return.
+    unreturned: BTreeMap<String, i64>,
 }
 
 impl Commands {
@@ -27,6 +29,27 @@ impl Commands {
                 .entry(index)
                 .or_insert(self.count);
         }
+    }
+
+    /// Counts a call of `Start` with 1, and its return with -1.
+    pub(super) fn count_call(&mut self, value: &Json, change: i64) {
+        if !value.is_null() {
+            *self.unreturned.entry(value.to_string()).or_default() += change;
+        }
+    }
+
+    pub(super) fn was_offered(&self, value: &Json) -> bool {
+        self.unreturned.contains_key(&value.to_string())
+    }
+
+    /// True if `Start` has returned this index for the value, or if a kill or a hang has hidden its result.
+    pub(super) fn may_be_at(&self, value: &Json, index: i64) -> bool {
+        let text = value.to_string();
+        self.unreturned.get(&text) > Some(&0)
+            || self
+                .ids
+                .get(&text)
+                .is_some_and(|ids| ids.contains_key(&index))
     }
 
     pub(super) fn at(&self, value: &Json, index: i64) -> Command {

@@ -4,6 +4,10 @@
 
 mod commands;
 mod replay;
+mod standstill;
+mod starts;
+
+use std::collections::BTreeMap;
 
 pub(super) use commands::Commands;
 use replay::Replay;
@@ -11,6 +15,7 @@ use serde::Deserialize;
 use serde_json::Value as Json;
 
 use super::{Lab, Watch};
+use crate::data::failure::Frames;
 use crate::{Run, Settings};
 
 /// The limits of a recording. With fewer lines than this, a run has room for all its messages.
@@ -28,6 +33,8 @@ pub struct Recording {
     nodes: usize,
     networks: usize,
     commands: Commands,
+    /// By peer: its lock, while a goroutine waits for it.
+    locks: BTreeMap<usize, Contention>,
     /// The time of the first line that was left out.
     end_us: Option<u64>,
     is_full: bool,
@@ -40,8 +47,18 @@ pub enum Ending {
     Passed,
     /// The test failed with this message.
     Failed(String),
+    /// The test was stopped with this message. A peer may be blocked, so missing elections explain nothing.
+    Stopped(String),
     /// The program panicked with this message, so a lack of progress explains nothing.
     Panicked(String),
+}
+
+/// The places at which a lock was taken and is wanted.
+#[derive(Debug)]
+struct Contention {
+    since_us: u64,
+    taken: Frames,
+    wanted: Frames,
 }
 
 /// One line of a recording.
@@ -52,7 +69,7 @@ struct Record {
     fact: Fact,
 }
 
-/// An observation about one peer. `peers.go` and `calls.go` print these.
+/// An observation about one peer. `peers.go`, `calls.go` and `locks.go` print these.
 #[derive(Deserialize)]
 #[serde(rename_all = "snake_case")]
 enum Fact {
@@ -69,6 +86,28 @@ enum Fact {
     },
     Reliable {
         is_on: bool,
+    },
+    /// `Start` is about to be called.
+    Offered {
+        command: Json,
+    },
+    /// `Start` has returned false.
+    Refused {
+        command: Json,
+    },
+    /// `Snapshot` has returned.
+    Trimmed {
+        has_shrunk: bool,
+    },
+    Contended {
+        taken: Vec<String>,
+        wanted: Vec<String>,
+    },
+    Released {},
+    /// A handler has ended without returning.
+    Panicked {
+        id: u64,
+        args: Json,
     },
     Start {
         command: Json,
@@ -118,9 +157,33 @@ impl Recording {
         }
         // An RPC may carry a command before `Start` has returned, so the checks need all commands in advance.
         let mut highest = record.node;
+        // These facts are frequent, and only their sum matters.
+        let is_summed = matches!(
+            record.fact,
+            Fact::Offered { .. }
+                | Fact::Refused { .. }
+                | Fact::Contended { .. }
+                | Fact::Released {}
+        );
         match record.fact {
-            Fact::Start { command, index, .. } => self.commands.add(&command, index),
+            Fact::Start { command, index, .. } => {
+                self.commands.add(&command, index);
+                self.commands.count_call(&command, -1);
+            }
+            Fact::Offered { command } => self.commands.count_call(&command, 1),
+            Fact::Refused { command } => self.commands.count_call(&command, -1),
+            Fact::Contended { taken, wanted } => {
+                let lock = Contention {
+                    since_us: record.at_us,
+                    taken: Frames(taken),
+                    wanted: Frames(wanted),
+                };
+                self.locks.insert(record.node, lock);
+            }
             Fact::Boot { peers, .. } if self.nodes == 0 && peers <= NODES_MAX => self.nodes = peers,
+            Fact::Released {} | Fact::Killed {} | Fact::Boot { .. } => {
+                _ = self.locks.remove(&record.node)
+            }
             Fact::Request { to, .. } => highest = highest.max(to),
             Fact::Network {} => self.networks += 1,
             _ => {}
@@ -128,16 +191,26 @@ impl Recording {
         if highest >= self.nodes {
             return Err(serde::de::Error::custom("the peer is unknown"));
         }
-        self.bytes += line.len();
-        self.lines.push(line.into());
+        if !is_summed {
+            self.bytes += line.len();
+            self.lines.push(line.into());
+        }
         Ok(())
+    }
+
+    /// True if no peer was started.
+    pub fn is_empty(&self) -> bool {
+        self.nodes == 0
     }
 
     /// Returns the run up to its first broken rule, or `None` unless it has one cluster. If no rule is broken, the
     /// run's failure is that of the test, with any clues.
-    pub fn check(self, lab: Lab, ending: Ending, elapsed_us: u64) -> Option<Run> {
+    pub fn check(self, lab: Lab, ending: &Ending, elapsed_us: u64) -> Option<Run> {
         // A student's own test may set a peer's state by hand, or start a second cluster with empty logs.
-        if self.networks != 1 {
+        let is_cut_short = self.networks == 0
+            && self.nodes > 0
+            && matches!(ending, Ending::Panicked(_) | Ending::Stopped(_));
+        if self.networks != 1 && !is_cut_short {
             return None;
         }
         let settings = Settings {
@@ -148,13 +221,17 @@ impl Recording {
         };
         let mut watch = Watch::new(&settings, lab);
         watch.given = Some(self.commands);
-        let mut replay = Replay::new(watch);
+        let mut replay = Replay::new(watch, self.locks);
         for line in &self.lines {
             replay.take(serde_json::from_str(line).ok()?);
             if replay.is_over() {
                 break;
             }
         }
-        Some(replay.finish(ending, self.end_us.unwrap_or(elapsed_us), self.is_full))
+        let mut run = replay.finish(ending, self.end_us.unwrap_or(elapsed_us), self.is_full);
+        if is_cut_short {
+            run.note("The tester had not connected any peer yet, so look at Make and the goroutines that it starts.");
+        }
+        Some(run)
     }
 }

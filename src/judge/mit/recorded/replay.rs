@@ -4,11 +4,14 @@ use std::collections::BTreeMap;
 
 use serde_json::Value as Json;
 
-use super::{Ending, Fact, Record};
+use super::standstill::{self, OVERDUE_US};
+use super::starts::{Accepted, Starts};
+use super::{Commands, Contention, Ending, Fact, Record};
 use crate::checks::inferred;
-use crate::data::command::Command;
-use crate::data::failure::{Breach, Cause, Failure, Kind, LabAct, LabWarning, Seconds};
-use crate::data::run::{Clock, FaultKind, Lost, Message};
+use crate::data::failure::{
+    Breach, Cause, Clue, Failure, Kind, LabAct, LabClue, LabWarning, RpcEvent, RpcStep, Seconds,
+};
+use crate::data::run::{Clock, FaultKind, Lost, Message, Step};
 use crate::mit::event::Event;
 use crate::mit::{Watch, When};
 use crate::{Recorder, Run, Said, seconds};
@@ -31,11 +34,20 @@ pub(super) struct Replay {
     latest: BTreeMap<u64, usize>,
     /// The calls whose handlers are running.
     handlers: BTreeMap<u64, When>,
+    /// The locks for which a goroutine still waits at the end of the recording.
+    locks: BTreeMap<usize, Contention>,
+    starts: Starts,
+    /// For each call of `Snapshot`: true if the persisted state has shrunk.
+    trims: Vec<bool>,
+    /// The RPC whose handler has panicked.
+    panic: Option<Step>,
+    /// By peer: the last time at which `GetState` or `Start` said that it leads.
+    claims_us: BTreeMap<usize, u64>,
     now_us: u64,
 }
 
 impl Replay {
-    pub(super) fn new(watch: Watch) -> Self {
+    pub(super) fn new(watch: Watch, locks: BTreeMap<usize, Contention>) -> Self {
         let mut recorder = Recorder::new(watch.names.clone(), Vec::new());
         recorder.run.clock = Clock::Virtual;
         Self {
@@ -43,6 +55,11 @@ impl Replay {
             recorder,
             latest: BTreeMap::new(),
             handlers: BTreeMap::new(),
+            locks,
+            starts: Starts::default(),
+            trims: Vec::new(),
+            panic: None,
+            claims_us: BTreeMap::new(),
             now_us: 0,
         }
     }
@@ -75,7 +92,13 @@ impl Replay {
                     },
                 );
             }
-            Fact::Network {} => {}
+            Fact::Network {}
+            | Fact::Offered { .. }
+            | Fact::Refused { .. }
+            | Fact::Contended { .. }
+            | Fact::Released {} => {}
+            Fact::Trimmed { has_shrunk } => self.trims.push(has_shrunk),
+            Fact::Panicked { id, args } => self.panic = self.panic_step(id, &args),
             Fact::Killed {} => {
                 self.set_fault(FaultKind::Cut, vec![node], false);
                 self.set_fault(FaultKind::Kill, vec![node], true);
@@ -92,21 +115,8 @@ impl Replay {
                 command,
                 index,
                 term,
-            } => {
-                let command = self.command(&command, index);
-                self.event(
-                    when,
-                    Event::Start {
-                        command,
-                        index,
-                        term,
-                    },
-                );
-            }
-            Fact::Apply { command, index } => {
-                let command = self.command(&command, index);
-                self.event(when, Event::Apply { index, command });
-            }
+            } => self.start(when, command, index, term),
+            Fact::Apply { command, index } => self.apply(when, &command, index),
             Fact::Event(event) => self.event(when, event),
             Fact::Request {
                 id,
@@ -142,33 +152,33 @@ impl Replay {
     }
 
     /// Ends the run. If the recording `is_full`, the test went on after `end_us`.
-    pub(super) fn finish(mut self, ending: Ending, end_us: u64, is_full: bool) -> Run {
+    pub(super) fn finish(mut self, ending: &Ending, end_us: u64, is_full: bool) -> Run {
         if !self.is_over() {
             self.now_us = end_us.max(self.now_us);
         }
+        // The replay has gone on after a reused index, in case it shows where the entry really is.
+        if !self
+            .watch
+            .failure
+            .as_ref()
+            .is_some_and(|failure| failure.causes == [Cause::StartIndex])
+        {
+            self.watch.failure = self.starts.reuse.take().or(self.watch.failure.take());
+        }
         let is_partial =
             self.watch.failure.is_none() && (self.watch.doubt.take().is_some() || is_full);
-        let failure = match ending {
-            Ending::Passed => None,
-            Ending::Failed(text) if !is_partial => Some((Kind::Silent, text)),
-            Ending::Failed(text) | Ending::Panicked(text) => Some((Kind::Test, text)),
-        };
-        // A peer that hangs also lags, and keeps the others from making progress.
-        let may_stall = matches!(failure, Some((Kind::Silent, _)));
-        if may_stall && self.watch.failure.as_ref().is_none_or(Failure::is_outage) {
-            self.watch.failure = self.hang().or(self.watch.failure.take());
+        if let Ending::Failed(text) | Ending::Stopped(text) | Ending::Panicked(text) = ending {
+            let mut failure = Failure::new(Kind::Test, "The test failed".into(), text.clone());
+            if matches!(ending, Ending::Panicked(_)) {
+                failure.steps.extend(self.panic.take());
+            } else if !is_partial {
+                self.explain(&mut failure);
+            }
+            self.recorder.fail(None, self.now_us, failure);
         }
-        if may_stall && self.watch.failure.is_none() {
-            self.warn_of_own_command();
-        }
-        if let Some((kind, text)) = failure {
-            self.recorder.fail(
-                None,
-                self.now_us,
-                Failure::new(kind, "The test failed".into(), text),
-            );
-        }
-        let leaderless_us = self.leaderless_since().filter(|_| may_stall);
+        let leaderless_us = self
+            .leaderless_since()
+            .filter(|_| !is_partial && matches!(ending, Ending::Failed(_)));
         let mut run = self.recorder.finish(self.now_us);
         name_losses(&mut run);
         run.faults.retain(|fault| {
@@ -196,12 +206,52 @@ impl Replay {
         run
     }
 
-    fn command(&self, value: &Json, index: i64) -> Command {
-        self.watch
-            .given
-            .as_ref()
-            .expect("a recording has its commands")
-            .at(value, index)
+    fn start(&mut self, when: When, value: Json, index: i64, term: i64) {
+        let command = commands(&self.watch).at(&value, index);
+        self.starts.add(
+            &self.watch,
+            Accepted {
+                when,
+                value,
+                index,
+                term,
+            },
+        );
+        self.event(
+            when,
+            Event::Start {
+                command,
+                index,
+                term,
+            },
+        );
+    }
+
+    fn apply(&mut self, when: When, value: &Json, index: i64) {
+        let commands = commands(&self.watch);
+        let command = commands.at(value, index);
+        let verdict = self
+            .starts
+            .check_apply(&self.watch, commands, when, value, index);
+        self.watch.record(verdict);
+        self.event(when, Event::Apply { index, command });
+    }
+
+    fn panic_step(&self, id: u64, args: &Json) -> Option<Step> {
+        let (request, names) = (self.message(id)?, &self.watch.names);
+        let step = RpcStep {
+            caller: names[request.from].clone(),
+            receiver: names[request.to].clone(),
+            event: RpcEvent::Panicked {
+                method: request.kind.clone(),
+                args: args.to_string(),
+            },
+        };
+        Some(Step {
+            is_culprit: true,
+            message: self.latest.get(&id).copied(),
+            ..Step::of(self.now_us, Some(request.to), &step)
+        })
     }
 
     fn message(&self, id: u64) -> Option<&Message> {
@@ -209,6 +259,16 @@ impl Replay {
     }
 
     fn event(&mut self, when: When, event: Event) {
+        if matches!(
+            event,
+            Event::Start { .. }
+                | Event::State {
+                    is_leader: true,
+                    ..
+                }
+        ) {
+            self.claims_us.insert(when.node, when.at_us);
+        }
         if let Some(sentence) = event.sentence() {
             self.recorder.line(when.node, when.at_us, &sentence);
         }
@@ -260,20 +320,67 @@ impl Replay {
         }
     }
 
-    /// Notes a no-op. The tests that kill peers expect no exact indices, and a kill can hide a call of `Start`.
-    fn warn_of_own_command(&mut self) {
-        let applies = &self.watch.applies;
-        if self
-            .recorder
-            .run
-            .faults
-            .iter()
-            .all(|fault| fault.kind != FaultKind::Kill)
-            && let Some(index) =
-                (1..=applies.highest()).find(|&index| applies.command_at(index).is_none())
+    /// Looks for the reason of the tester's own failure, unless a safety rule is broken.
+    fn explain(&mut self, failure: &mut Failure) {
+        // These are the words of the lab's tester, whose limit differs between the years.
+        if failure.what.contains("size too large")
+            && !self.trims.is_empty()
+            && !self.trims.contains(&true)
+        {
+            failure.clues.push(Clue::Lab(LabClue::NeverShrank {
+                calls: self.trims.len(),
+            }));
+            failure.causes.push(Cause::LogNotCompacted);
+            return;
+        }
+        failure.kind = Kind::Silent;
+        // A peer that hangs also lags, and keeps the others from making progress.
+        if self.watch.failure.as_ref().is_none_or(Failure::is_outage) {
+            self.watch.calls.link(&self.recorder.run);
+            self.watch.failure = self
+                .held_lock()
+                .or_else(|| self.hang())
+                .or_else(|| standstill::find(&self.watch, &self.starts.pending, self.now_us))
+                .or(self.watch.failure.take());
+        }
+        let pending = &self.starts.pending;
+        if self.watch.applies.highest() == 0
+            && pending
+                .first()
+                .is_some_and(|call| call.when.at_us + OVERDUE_US <= self.now_us)
+        {
+            failure.clues.push(Clue::Lab(LabClue::NothingApplied {
+                commands: pending.len(),
+            }));
+            // With several leaders, the elections may be at fault.
+            failure
+                .causes
+                .extend((self.watch.tally.leaders == 1).then_some(Cause::NeverApplies));
+        }
+        // The tests that kill peers expect no exact indices.
+        if let Some(index) = self.starts.own_index
+            && self.watch.failure.is_none()
+            && self
+                .recorder
+                .run
+                .faults
+                .iter()
+                .all(|fault| fault.kind != FaultKind::Kill)
         {
             self.watch.warn(LabWarning::OwnCommand(index));
         }
+    }
+
+    /// Blames the lock that was the first to be held for too long.
+    fn held_lock(&self) -> Option<Failure> {
+        let (&node, lock) = self.locks.iter().min_by_key(|(_, lock)| lock.since_us)?;
+        let did = LabAct::HeldLock {
+            taken: lock.taken.clone(),
+            wanted: lock.wanted.clone(),
+            since: Seconds(lock.since_us),
+        };
+        (lock.since_us + OVERDUE_US <= self.now_us)
+            .then(|| self.hangs(node, did, &[Cause::LockHeld]))
     }
 
     /// Blames the oldest handler that is still running, if it has taken too long.
@@ -286,15 +393,17 @@ impl Replay {
             call: self.message(id)?.kind.clone(),
             wait: Seconds(self.now_us - since.at_us),
         };
-        let causes = &[Cause::Deadlock, Cause::SendUnderLock, Cause::CallUnderLock];
-        let when = When {
-            at_us: self.now_us,
-            ..since
-        };
-        Some(Failure {
+        Some(self.hangs(since.node, did, &[Cause::HandlerWaits]))
+    }
+
+    fn hangs(&self, node: usize, did: LabAct, causes: &'static [Cause]) -> Failure {
+        let at_us = self.now_us;
+        Failure {
             kind: Kind::Hang,
-            ..*self.watch.blame(when, Breach::Hangs, did, causes)
-        })
+            ..*self
+                .watch
+                .blame(When { node, at_us }, Breach::Hangs, did, causes)
+        }
     }
 
     /// Returns the time since which a connected majority has sent nothing but requests for votes, if that is long ago.
@@ -318,10 +427,22 @@ impl Replay {
             .history
             .iter()
             .rfind(|call| call.vote().is_none() && !absent.contains(&&call.caller));
-        let since_us = changes.chain(led.map(|call| call.out.sent_us)).max()?;
+        // A leader that sends no heartbeats has still counted its votes.
+        let claims = self
+            .claims_us
+            .iter()
+            .filter(|(node, _)| !absent.contains(node));
+        let since_us = changes
+            .chain(claims.map(|(_, &us)| us))
+            .chain(led.map(|call| call.out.sent_us))
+            .max()?;
         (absent.len() * 2 < run.nodes.len() && since_us + LEADERLESS_US <= self.now_us)
             .then_some(since_us)
     }
+}
+
+fn commands(watch: &Watch) -> &Commands {
+    watch.given.as_ref().expect("a recording has its commands")
 }
 
 /// Attributes the messages that never arrived to the faults during which they were sent.

@@ -4,11 +4,13 @@
 //! therefore starts from the broken rule and searches the calls for the one that did the damage, with the help of
 //! `elections`, `commits` and `stalls`. If it finds none, the failure stays as it is. `picture` labels the messages and
 //! adds the implied logs, and `warnings` finds habits that are safe but too slow for the lab's tests.
+//! `premises` removes the advice that the run does not support.
 
 mod commits;
 mod culprit;
 mod elections;
 mod picture;
+mod premises;
 mod stalls;
 mod warnings;
 
@@ -26,6 +28,7 @@ impl Watch {
         run.part = run.stage.and_then(|stage| self.lab.part(stage));
         if let Some(failure) = &mut run.failure {
             self.add_culprit(failure);
+            self.drop_unsupported_causes(failure);
         }
         self.label_messages(run);
         if self.tally.obstacles.commits.is_none() {

@@ -44,7 +44,11 @@ impl Watch {
         }
         let stuck = rounds
             .into_iter()
-            .filter(|(_, calls)| calls.len() >= ROUNDS_MIN);
+            .filter(|(_, calls)| calls.len() >= ROUNDS_MIN)
+            // Some followers never set `Success` for a heartbeat, which does no harm while the logs match.
+            .filter(|((_, previous), calls)| {
+                !self.logs_match(calls[0]) || calls.iter().any(|call| call.end() > Some(*previous))
+            });
         let ((_, previous), calls) = stuck.max_by_key(|(_, calls)| calls.len())?;
         let event = RpcEvent::EndlessRejection {
             previous,
@@ -60,8 +64,25 @@ impl Watch {
             Cause::SnapshotIgnored
         } else if self.applies.may_be_compacted(previous.max(1)) {
             Cause::SnapshotNotSent
+        } else if self.logs_match(calls[0]) {
+            Cause::AppendRejected
         } else {
             Cause::LogNotRepaired
         }))
+    }
+
+    /// True if the receiver of an `AppendEntries` is known to have had the entry before the new ones.
+    fn logs_match(&self, call: &Call) -> bool {
+        call.append()
+            .zip(call.reply.as_ref())
+            .is_some_and(|(append, reply)| {
+                let log = self.logs.ending(reply.log);
+                let is_at_start = append.previous <= 0 && append.previous_term <= Some(0);
+                is_at_start
+                    || log.is_current()
+                        && log
+                            .term_at(append.previous)
+                            .is_some_and(|term| Some(term) == append.previous_term)
+            })
     }
 }

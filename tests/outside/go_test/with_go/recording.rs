@@ -103,7 +103,7 @@ fn one_message_of_the_tester_has_different_causes() {
             "rf.commitTo(args.LastIndex)",
             "rf.GetState()",
             "Snapshots",
-            "Deadlock",
+            "LockHeld",
         ),
     ] {
         let edits = [
@@ -116,6 +116,46 @@ fn one_message_of_the_tester_has_different_causes() {
         let found = diagnosis(&lab_with("recorded causes", &edits), test);
         assert_eq!(found["failure"]["causes"][0], cause, "{found}");
     }
+}
+
+#[test]
+#[ignore = "needs Go 1.22 or later"]
+fn a_lock_that_start_keeps_is_named_with_its_line_and_advised_on_once() {
+    let edit = (
+        "defer rf.mu.Unlock()\n\tif rf.isLeader {",
+        "if rf.isLeader { defer rf.mu.Unlock()",
+    );
+    let lab = lab_with("recorded lock", &[edit]);
+    let text = printed(go_test(&lab, "--seeds 1").current_dir(&lab), 1);
+    let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
+    let line = LAB[3]
+        .1
+        .lines()
+        .position(|line| line.contains(") Start("))
+        .unwrap()
+        + 2;
+    assert!(
+        text.contains(&format!("took in Start (raft.go:{line}).")),
+        "{text}"
+    );
+    assert!(text.contains("the same as for TestRestarts"), "{text}");
+}
+
+#[test]
+#[ignore = "needs Go 1.22 or later"]
+fn the_older_apply_message_is_recorded_and_a_pass_names_the_judge() {
+    let lab = lab_with(
+        "recorded older",
+        &[("CommandIndex", "Index"), ("CommandValid", "IsCommand")],
+    );
+    let options = "--run Restarts --seeds 1 --report run.html";
+    let text = printed(go_test(&lab, options).current_dir(&lab), 0);
+    assert!(text.contains("raftarium judge --protocol mit "), "{text}");
+    assert!(
+        fs::read_to_string(lab.join("run.html"))
+            .unwrap()
+            .contains("applies index 12: 1")
+    );
 }
 
 #[test]

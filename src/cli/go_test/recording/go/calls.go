@@ -102,7 +102,14 @@ func recordHandler(encoded []byte, handler reflect.Value, values []reflect.Value
 	}
 	id, peer := recordedCalls[&encoded[0]].id, Recorded(values[0].Interface())
 	peer.record(`"arrived":{"id":%d}`, id)
+	hasReturned := false
+	defer func() {
+		if !hasReturned {
+			peer.record(`"panicked":{"id":%d,"args":%s}`, id, Render(values[1]))
+		}
+	}()
 	handler.Call(values)
+	hasReturned = true
 	peer.record(`"reply":{"id":%d,"reply":%s}`, id, Render(values[2]))
 }
 

@@ -15,6 +15,8 @@ type RecordedPeer struct {
 	me       int
 	ownEnd   interface{}
 	isKilled bool
+	// The Raft state in the persister.
+	state reflect.Value
 	// The last index that was applied in this life, and the commands that were applied in any.
 	last    int
 	applied map[int]string
@@ -55,7 +57,8 @@ func RecordBoot(ends []*ClientEnd, me int, persister, applyCh interface{}) *Reco
 	if len(recordedSnapshots) > 0 {
 		snapshot = recordedIndex(saved.FieldByName("snapshot").Bytes(), 0)
 	}
-	peer.record(`"boot":{"peers":%d,"state_bytes":%d,"snapshot":%d}`, len(ends), saved.FieldByName("raftstate").Len(), snapshot)
+	peer.state = saved.FieldByName("raftstate")
+	peer.record(`"boot":{"peers":%d,"state_bytes":%d,"snapshot":%d}`, len(ends), peer.state.Len(), snapshot)
 	recordReliable(!recordedUnreliable)
 	return peer
 }
@@ -70,18 +73,32 @@ func (peer *RecordedPeer) State(term int, isLeader bool) (int, bool) {
 	return term, isLeader
 }
 
+// Offered precedes Start. It also records a killed peer, which may still save the command.
+func (peer *RecordedPeer) Offered(command interface{}) {
+	if peer != nil {
+		recordFact(peer.me, `"offered":{"command":%s}`, Render(reflect.ValueOf(command)))
+	}
+}
+
 func (peer *RecordedPeer) Started(command interface{}, index, term int, isLeader bool) (int, int, bool) {
 	if isLeader {
 		peer.record(`"start":{"command":%s,"index":%d,"term":%d}`, Render(reflect.ValueOf(command)), index, term)
+	} else {
+		peer.record(`"refused":{"command":%s}`, Render(reflect.ValueOf(command)))
 	}
 	return index, term, isLeader
 }
 
-// Snapshot reports no size of the state, because the tester checks that itself.
-func (peer *RecordedPeer) Snapshot(index int, snapshot []byte) {
+// Snapshot reports no size of the state, because the tester checks that itself. Its result runs when Snapshot returns.
+func (peer *RecordedPeer) Snapshot(index int, snapshot []byte) func() {
 	hash := recordedHash(snapshot)
 	recordedSnapshots[hash] = append(recordedSnapshots[hash], index)
 	peer.record(`"event":{"snapshot":{"index":%d,"state_bytes":0}}`, index)
+	if peer == nil {
+		return func() {}
+	}
+	before := peer.state.Len()
+	return func() { peer.record(`"trimmed":{"has_shrunk":%t}`, peer.state.Len() < before) }
 }
 
 func (peer *RecordedPeer) Installed(index int, snapshot []byte, isTaken bool) bool {
@@ -103,6 +120,14 @@ func (peer *RecordedPeer) Applied(message interface{}, asksFirst bool) {
 		peer.Installed(int(field("SnapshotIndex").Int()), field("Snapshot").Bytes(), !asksFirst)
 	} else if field("CommandValid").Bool() {
 		peer.apply(int(field("CommandIndex").Int()), string(Render(field("Command"))))
+	}
+}
+
+// AppliedOlder takes the ApplyMsg of older labs, which has no CommandValid.
+func (peer *RecordedPeer) AppliedOlder(message interface{}) {
+	field := reflect.ValueOf(message).FieldByName
+	if flag := field("UseSnapshot"); !flag.IsValid() || !flag.Bool() {
+		peer.apply(int(field("Index").Int()), string(Render(field("Command"))))
 	}
 }
 

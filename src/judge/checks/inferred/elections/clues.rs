@@ -101,7 +101,10 @@ impl Elections<'_> {
             .replies
             .iter()
             .filter(|(_, reply)| reply.rpc.accepted == Some(false));
-        let count = refusers.clone().count();
+        let count = election
+            .timely()
+            .filter(|reply| reply.rpc.accepted == Some(false))
+            .count();
         let idle: Names = refusers
             .filter(|(voter, _)| !self.latest.contains_key(voter))
             .map(|(&voter, _)| self.outage.run.name(voter))

@@ -1,0 +1,139 @@
+//! Checks the results of `Start` against the applied commands. A wrong result makes the tester submit a command
+//! again, which Raft's rules would take for an entry that has moved, so these checks come first.
+
+use std::collections::BTreeMap;
+
+use serde_json::Value as Json;
+
+use super::Commands;
+use crate::data::command::Command;
+use crate::data::failure::{Breach, Cause, Failure, LabAct};
+use crate::mit::{Verdict, Watch, When};
+
+/// A call of `Start` that has returned true.
+pub(super) struct Accepted {
+    pub(super) when: When,
+    pub(super) value: Json,
+    pub(super) index: i64,
+    pub(super) term: i64,
+}
+
+#[derive(Default)]
+pub(super) struct Starts {
+    /// The calls whose commands no peer has applied yet, oldest first.
+    pub(super) pending: Vec<Accepted>,
+    /// The first index that a leader has returned for two commands.
+    pub(super) reuse: Option<Failure>,
+    /// The first applied index whose command was never given to `Start`.
+    pub(super) own_index: Option<i64>,
+    /// The latest command by term and index.
+    values: BTreeMap<(i64, i64), (When, Json)>,
+}
+
+impl Starts {
+    pub(super) fn add(&mut self, watch: &Watch, call: Accepted) {
+        let Accepted {
+            when, index, term, ..
+        } = call;
+        // The tester ignores the term that `Start` returns, so it may be any number.
+        if watch.votes.leader_of(term) == Some(when.node)
+            && let Some((first, value)) = self
+                .values
+                .insert((term, index), (when, call.value.clone()))
+            && value != call.value
+            && watch.restart_since(when.node, first.at_us).is_none()
+            && self.reuse.is_none()
+        {
+            let did = returned(&call.value, index, term);
+            let failure = watch.blame(when, Breach::InvalidIndex, did, &[Cause::IndexReused]);
+            self.reuse = Some(*watch.though(failure, first, returned(&value, index, term)));
+        }
+        self.pending.push(call);
+    }
+
+    pub(super) fn check_apply(
+        &mut self,
+        watch: &Watch,
+        commands: &Commands,
+        when: When,
+        value: &Json,
+        index: i64,
+    ) -> Verdict {
+        let is_new =
+            index == watch.applies.highest() + 1 && index == watch.applies.index_of(when.node) + 1;
+        if commands.may_be_at(value, index) {
+            let place = self
+                .pending
+                .iter()
+                .position(|call| call.index == index && call.value == *value);
+            if let Some(place) = place.filter(|_| is_new) {
+                self.pending.remove(place);
+            }
+            return Ok(());
+        }
+        let command = commands.at(value, index);
+        // No RPC can have changed the log of a peer that still leads.
+        let is_own = |call: &Accepted| {
+            call.when.node == when.node && watch.votes.last_led_term() == Some(call.term)
+        };
+        let same = self
+            .pending
+            .iter()
+            .filter(|call| call.value == *value && !value.is_null());
+        if let Some(call) = same
+            .min_by_key(|call| !is_own(call))
+            .filter(|call| is_new || is_own(call))
+        {
+            let did = LabAct::Promised {
+                index: call.index,
+                command,
+                applier: watch.names[when.node].clone(),
+                applied: index,
+            };
+            let causes: &[Cause] = if is_own(call) {
+                &[Cause::StartIndex]
+            } else {
+                &[Cause::StartIndex, Cause::EntryMisplaced]
+            };
+            let when = When {
+                node: call.when.node,
+                ..when
+            };
+            return Err(watch.blame(when, Breach::PromisesOtherIndex, did, causes));
+        }
+        if !is_new || command.id().is_some() {
+            return Ok(());
+        }
+        if commands.was_offered(value) {
+            let did = LabAct::AppliedRefused { command, index };
+            return Err(watch.blame(when, Breach::AppliesRefused, did, &[Cause::StartRefuses]));
+        }
+        // If the RPCs can't be read, a later leader may have put its no-op there unseen.
+        if let Some(call) = self
+            .pending
+            .iter()
+            .find(|call| call.index == index && is_own(call) && !call.value.is_null())
+            && watch.tally.obstacles.commits.is_none()
+        {
+            let did = LabAct::Applied { command, index };
+            let failure = watch.blame(
+                when,
+                Breach::AppliesOtherCommand,
+                did,
+                &[Cause::CommandChanged],
+            );
+            return Err(watch.though(failure, call.when, returned(&call.value, index, call.term)));
+        }
+        self.own_index.get_or_insert(index);
+        Ok(())
+    }
+}
+
+fn returned(value: &Json, index: i64, term: i64) -> LabAct {
+    let command = Command::Other(value.to_string());
+    LabAct::Returned {
+        command,
+        index,
+        term,
+    }
+}

@@ -1,0 +1,278 @@
+//! The explanations of recordings, which are written here as data.
+
+use raftarium::judge::failure::{Cause, Failure};
+use raftarium::judge::mit::Lab;
+use raftarium::judge::mit::recorded::{Ending, Recording};
+use serde_json::{Value, json};
+
+#[derive(Default)]
+struct Scene {
+    recording: Recording,
+    now_us: u64,
+}
+
+impl Scene {
+    fn unconnected() -> Self {
+        let mut scene = Self::default();
+        for node in 0..3 {
+            scene.add(
+                node,
+                "boot",
+                &json!({ "peers": 3, "state_bytes": 0, "snapshot": 0 }),
+            );
+        }
+        scene
+    }
+
+    fn connected() -> Self {
+        let mut scene = Self::unconnected();
+        scene.add(0, "network", &json!({}));
+        for node in 0..3 {
+            scene.add(node, "connected", &json!({ "is_on": true }));
+        }
+        scene
+    }
+
+    /// Returns a cluster in which n0 leads term 1.
+    fn led() -> Self {
+        let mut scene = Self::connected();
+        scene.append(0, &[], 0, true);
+        scene
+    }
+
+    /// Returns a cluster in which all peers have the command 100 at index 1.
+    fn replicated() -> Self {
+        let mut scene = Self::led();
+        scene.start(100, 1);
+        scene.append(0, &[100], 0, true);
+        scene
+    }
+
+    fn add(&mut self, node: usize, fact: &str, fields: &Value) {
+        self.now_us += 10;
+        let line = json!({ "at_us": self.now_us, "node": node, "fact": { fact: fields } });
+        self.recording.add(&line.to_string(), false).unwrap();
+    }
+
+    fn request(&mut self, to: usize, method: &str, args: &Value) -> u64 {
+        let id = self.now_us;
+        self.add(
+            0,
+            "request",
+            &json!({ "id": id, "to": to, "method": method, "args": args }),
+        );
+        self.add(to, "arrived", &json!({ "id": id }));
+        id
+    }
+
+    fn broadcast(&mut self, method: &str, args: &Value, reply: &Value) {
+        for to in 1..3 {
+            let id = self.request(to, method, args);
+            self.add(to, "reply", &json!({ "id": id, "reply": reply }));
+            self.add(0, "returned", &json!({ "id": id, "is_answered": true }));
+        }
+        self.now_us += 100_000;
+    }
+
+    fn append(&mut self, previous: i64, commands: &[i64], commit: i64, success: bool) {
+        let entries: Vec<_> = commands
+            .iter()
+            .map(|command| json!({ "Term": 1, "Command": command }))
+            .collect();
+        let args = json!({ "Term": 1, "PrevLogIndex": previous, "PrevLogTerm": previous.min(1), "Entries": entries, "LeaderCommit": commit });
+        self.broadcast(
+            "AppendEntries",
+            &args,
+            &json!({ "Term": 1, "Success": success }),
+        );
+    }
+
+    /// Sends heartbeats for 2 s.
+    fn idle(mut self, previous: i64, commit: i64) -> Self {
+        (0..20).for_each(|_| self.append(previous, &[], commit, true));
+        self
+    }
+
+    fn start(&mut self, command: i64, index: i64) {
+        self.add(0, "offered", &json!({ "command": command }));
+        self.add(
+            0,
+            "start",
+            &json!({ "command": command, "index": index, "term": 1 }),
+        );
+    }
+
+    fn apply(&mut self, node: usize, command: i64, index: i64) {
+        self.add(
+            node,
+            "apply",
+            &json!({ "command": command, "index": index }),
+        );
+    }
+
+    fn end(self, ending: &Ending) -> Failure {
+        let run = self.recording.check(Lab::default(), ending, self.now_us);
+        run.expect("it has a cluster")
+            .failure
+            .expect("it has failed")
+    }
+
+    #[track_caller]
+    fn fails(self, words: &str, causes: &[Cause]) {
+        let failure = self.end(&Ending::Failed("no agreement".into()));
+        let text = format!("{} {:?}", failure.what, failure.hints());
+        assert!(text.contains(words), "{text}");
+        assert_eq!(failure.causes, causes, "{text}");
+    }
+}
+
+#[test]
+fn a_retry_after_a_wrong_index_is_not_an_entry_that_has_moved() {
+    let mut scene = Scene::led();
+    for (command, returned, index) in [(100, 1, 1), (101, 2, 2), (102, 1, 3), (102, 2, 4)] {
+        scene.start(command, returned);
+        scene.append(index - 1, &[command], 0, true);
+        scene.apply(0, command, index);
+    }
+    scene.fails(
+        "index 1 from Start for 102, but n0 applied that command at index 3",
+        &[Cause::StartIndex],
+    );
+}
+
+#[test]
+fn an_index_may_be_returned_twice_only_for_one_command() {
+    for (command, words, causes) in [
+        (101, "from Start for 101, though", &[Cause::IndexReused][..]),
+        (100, "no agreement []", &[]),
+    ] {
+        let mut scene = Scene::replicated();
+        scene.start(command, 1);
+        scene.fails(words, causes);
+    }
+}
+
+#[test]
+fn an_applied_command_is_called_refused_only_if_every_start_has_returned() {
+    for (calls, words, causes) in [
+        (1, "returned false", &[Cause::StartRefuses][..]),
+        (2, "no agreement []", &[]),
+    ] {
+        let (mut scene, fields) = (Scene::led(), json!({ "command": 100 }));
+        (0..calls).for_each(|node| scene.add(node, "offered", &fields));
+        scene.add(0, "refused", &fields);
+        scene.apply(0, 100, 1);
+        scene.fails(words, causes);
+    }
+}
+
+#[test]
+fn another_value_in_the_place_of_a_command_is_not_a_no_op() {
+    let mut scene = Scene::replicated();
+    scene.apply(0, 0, 1);
+    scene.fails("applied 0 at index 1", &[Cause::CommandChanged]);
+}
+
+#[test]
+fn a_stuck_command_is_followed_to_the_step_that_is_missing() {
+    let mut scene = Scene::led();
+    scene.start(100, 1);
+    scene
+        .idle(0, 0)
+        .fails("only heartbeats", &[Cause::EntriesNotSent]);
+    Scene::replicated()
+        .idle(1, 0)
+        .fails("lower LeaderCommit", &[Cause::CommitStands]);
+    for (appliers, words, causes) in [
+        (
+            1..3,
+            "n0 has not applied index 1",
+            &[Cause::CommitNotApplied][..],
+        ),
+        (
+            0..2,
+            "n2 has not applied index 1",
+            &[Cause::CommitNotLearned],
+        ),
+        (0..3, "no agreement []", &[]),
+    ] {
+        let mut scene = Scene::replicated();
+        appliers.for_each(|node| scene.apply(node, 100, 1));
+        scene.idle(1, 1).fails(words, causes);
+    }
+}
+
+#[test]
+fn advice_about_rejections_needs_a_rejection() {
+    let mut scene = Scene::replicated();
+    (1..3).for_each(|node| scene.apply(node, 100, 1));
+    scene.now_us += 9_000_000;
+    scene.start(101, 2);
+    scene.fails("n0 has applied nothing", &[]);
+}
+
+#[test]
+fn a_leader_is_not_told_to_back_up_from_the_start_of_the_log() {
+    for (commands, causes) in [(&[100][..], &[Cause::AppendRejected][..]), (&[], &[])] {
+        let mut scene = Scene::led();
+        (0..20).for_each(|_| scene.append(0, commands, 0, false));
+        scene.fails("no agreement", causes);
+    }
+}
+
+#[test]
+fn advice_about_timers_needs_peers_that_are_not_blocked() {
+    for (is_released, words, cause) in [
+        (false, "took in Start", Cause::LockHeld),
+        (true, "No election", Cause::NoElection),
+    ] {
+        let mut scene = Scene::connected();
+        scene.add(
+            1,
+            "contended",
+            &json!({ "taken": ["Start"], "wanted": ["ticker"] }),
+        );
+        if is_released {
+            scene.add(1, "released", &json!({}));
+        }
+        scene.now_us += 5_000_000;
+        scene.fails(words, &[cause]);
+    }
+}
+
+#[test]
+fn refusals_are_counted_among_the_replies_that_came_in_time() {
+    let mut scene = Scene::connected();
+    let args = json!({ "Term": 1, "LastLogIndex": 0, "LastLogTerm": 0 });
+    scene.broadcast(
+        "RequestVote",
+        &args,
+        &json!({ "Term": 2, "VoteGranted": false }),
+    );
+    scene.now_us += 5_000_000;
+    scene.fails("of which 1 refused", &[Cause::IdleVoter]);
+}
+
+#[test]
+fn a_panic_names_its_rpc_and_may_precede_the_network() {
+    let ending = Ending::Panicked("panic".into());
+    assert_eq!(Scene::unconnected().end(&ending).causes, []);
+    let (mut scene, args) = (Scene::led(), json!({ "Term": 1 }));
+    let id = scene.request(2, "InstallSnapshot", &args);
+    scene.add(2, "panicked", &json!({ "id": id, "args": args }));
+    let step = &scene.end(&ending).steps[0];
+    assert!(
+        step.is_culprit && step.text.contains("n0's InstallSnapshot"),
+        "{step:?}"
+    );
+}
+
+#[test]
+fn a_large_state_is_blamed_on_snapshot_only_if_that_never_shrinks_it() {
+    for has_shrunk in [false, true] {
+        let mut scene = Scene::led();
+        scene.add(0, "trimmed", &json!({ "has_shrunk": has_shrunk }));
+        let failure = scene.end(&Ending::Failed("Raft size too large".into()));
+        assert_eq!(failure.may_be(Cause::LogNotCompacted), !has_shrunk);
+    }
+}
