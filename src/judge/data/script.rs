@@ -90,6 +90,12 @@ pub enum Step {
     /// Delivers the held messages of a link after the receiver's next timer has fired, but before the goroutines that
     /// the timer starts. Only a peer of MIT's lab can take this step.
     DeliverAtTimer(usize, usize),
+    /// Makes the service of a peer of MIT's lab pause after its next message on `applyCh`.
+    PauseReader(usize),
+    /// Makes that service pause before its next call of `Snapshot`.
+    PauseBeforeSnapshot(usize),
+    /// Lets that service go on. It can pause only once.
+    EndPause(usize),
     /// Lets only this replica's election timer expire, again and again, until the condition holds.
     TimeOut(usize, Condition),
     /// Lets all timers run. From here on, a step that waits in vain fails the test. Before, the test is not reached.

@@ -58,6 +58,8 @@ pub(super) enum Event {
     Resume { index: i64 },
     /// `Snapshot` is about to be called.
     Snapshot { index: i64, state_bytes: usize },
+    /// The service has begun or ended the pause that a named test asked for.
+    Pause { is_on: bool },
     /// A snapshot arrived on `applyCh`. `holds` is the last index according to its bytes, or -1.
     Install { index: i64, holds: i64 },
     /// A call into the solution has been blocked for a long time.
@@ -118,6 +120,8 @@ impl Event {
             }
             Self::Apply { index, command } => format!("applies index {index}: {command}"),
             Self::Snapshot { index, .. } => format!("Snapshot is called with index {index}"),
+            Self::Pause { is_on: true } => "the service pauses".into(),
+            Self::Pause { is_on: false } => "the service goes on".into(),
             Self::Install { index, .. } => format!("applies a snapshot through index {index}"),
             Self::Resume { index } => {
                 format!("goes on after index {index}, which it had applied before")

@@ -107,10 +107,14 @@ impl Watch {
     pub(super) fn check_stuck(&mut self, when: When, blocked: &Blocked) -> Verdict {
         let goroutines = read(blocked.goroutines.lines(), &self.lab.root);
         let is_any = |wait| goroutines.iter().any(|goroutine| goroutine.wait == wait);
-        let causes = if is_any(Wait::Send) {
+        // All three causes are about a lock. Without one, the places have to speak for themselves.
+        let causes: &[Cause] = if !is_any(Wait::Lock) {
+            &[]
+        } else if is_any(Wait::Send) {
             &[Cause::SendUnderLock]
         } else if is_any(Wait::Call) {
-            &[Cause::CallUnderLock]
+            // A peer has calls under way whether or not one of them holds the lock.
+            &[Cause::CallUnderLock, Cause::Deadlock]
         } else {
             &[Cause::Deadlock]
         };

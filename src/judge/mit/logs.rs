@@ -112,6 +112,15 @@ impl Logs {
         }
     }
 
+    /// Returns true if an empty log has had the `LastLogIndex` -1. The caller must then add 1 to each later one.
+    pub(super) fn renumber_votes(&mut self) -> bool {
+        let is_from_zero = self.empty_index == Some(-1);
+        if is_from_zero {
+            self.empty_index = Some(0);
+        }
+        is_from_zero
+    }
+
     pub(super) fn note_restart(&mut self, node: usize) {
         self.peers[node].end.is_current = false;
     }

@@ -10,8 +10,8 @@
 //!
 //! | step | modules |
 //! |---|---|
-//! | read the lines, the structs and the tracebacks | `event`, `fields`, `rpc`, `replies`, `goroutines` |
-//! | follow the calls, and the states that they imply | `calls`, `logs`, `views` |
+//! | read the lines, the structs and the tracebacks | `event`, `fields`, `rpc`, `numbering`, `replies`, `goroutines` |
+//! | follow the calls, and the states that they imply | `calls`, `logs`, `views`, `service` |
 //! | check them | `votes`, `replication`, `applies`, `catch_up` |
 //! | explain a failure | `report`, `advice` |
 //! | say what was checked, and what was not | `tally`, `obstacles` |
@@ -26,12 +26,14 @@ mod fields;
 mod goroutines;
 pub mod lock_step;
 mod logs;
+mod numbering;
 mod obstacles;
 pub mod recorded;
 mod replication;
 mod replies;
 mod report;
 mod rpc;
+mod service;
 mod tally;
 #[cfg(test)]
 mod tests;
@@ -46,9 +48,11 @@ use fields::Fields;
 use goroutines::Stuck;
 pub use logs::ImpliedLog;
 use logs::Logs;
+use numbering::Numbering;
 use replication::Replication;
 use replies::Meaning;
 use rpc::Request;
+use service::Service;
 pub use tally::Tally;
 use views::Views;
 use votes::Votes;
@@ -133,6 +137,8 @@ pub struct Watch {
     calls: Calls,
     catch_up: CatchUp,
     logs: Logs,
+    numbering: Numbering,
+    service: Service,
     replication: Replication,
     votes: Votes,
     views: Views,
@@ -164,6 +170,8 @@ impl Watch {
             calls: Calls::default(),
             catch_up: CatchUp::default(),
             logs: Logs::new(nodes),
+            numbering: Numbering::Unknown,
+            service: Service::default(),
             replication: Replication::new(nodes),
             votes: Votes::new(nodes),
             views: Views::new(nodes),
@@ -259,6 +267,8 @@ impl Watch {
         }
         self.explain(run);
         self.advise(run);
+        self.explain_by_service(run);
+        self.tally.pauses_with_snapshot = self.has_snapshot_in_pause().into();
         self.tally.knows_acceptance = self.replication.replies.is_binding();
         self.tally.knows_votes = self.tally.knows_campaigns && self.votes.replies.is_binding();
         self.tally
@@ -315,8 +325,10 @@ impl Watch {
             }
             Event::Apply { index, command } => return self.check_apply(when, index, &command),
             Event::Snapshot { index, state_bytes } => {
+                self.service.snapshots.push((when, index));
                 return self.check_size(when, index, state_bytes);
             }
+            Event::Pause { .. } => self.service.pause.push(when),
             Event::Install { index, holds } => return self.check_install(when, index, holds),
             Event::Resume { index } => {
                 self.applies.resume(when.node, index);
@@ -336,10 +348,7 @@ impl Watch {
         };
         let body = &message.body;
         if let Some(id) = body.msg_id {
-            let mut request = Request::read(&body.r#type, &body.args, when.at_us);
-            if let Some(commands) = &self.given {
-                commands.identify(&mut request, &body.args);
-            }
+            let request = self.read_request(body, when.at_us);
             self.logs.note_request(when, &request);
             self.views.note_request(when.node, &request);
             self.calls.open(when, id, peer, request.clone());

@@ -18,6 +18,7 @@ pub(super) const LONG_LOG: i64 = 199;
 const NO_VOTE_REQUEST: &str =
     "no RPC asked for a vote, as far as the judge can tell. Name that RPC `RequestVote`";
 const NO_LATE_SNAPSHOT: &str = "no InstallSnapshot was seen to arrive after later entries";
+const NO_SNAPSHOT_IN_PAUSE: &str = "no InstallSnapshot was seen to arrive while the service paused";
 const NO_COMMAND: &str = "no applied command was seen in an AppendEntries. Keep the command in a field of its entry, as Start got it";
 
 /// The counts of what was checked in one or more runs of MIT's lab.
@@ -41,6 +42,8 @@ pub struct Tally {
     pub(super) installs: usize,
     /// The number of snapshots that reached a peer whose log went beyond them.
     pub(super) late_snapshots: usize,
+    /// The number of pauses of a service during which a snapshot reached its peer.
+    pub(super) pauses_with_snapshot: usize,
     /// The highest index at which the size of the state was measured.
     pub(super) measured_index: i64,
     /// The largest measured size of the persisted Raft state, in bytes.
@@ -69,6 +72,7 @@ impl Tally {
         }
         self.installs += other.installs;
         self.late_snapshots += other.late_snapshots;
+        self.pauses_with_snapshot += other.pauses_with_snapshot;
         self.measured_index = self.measured_index.max(other.measured_index);
         self.state_bytes = self.state_bytes.max(other.state_bytes);
     }
@@ -126,6 +130,9 @@ impl Tally {
         let unbound = || described(if_no_votes).unwrap_or_else(|| NO_VOTE_REQUEST.into());
         match fact {
             Fact::LateSnapshot => (self.late_snapshots == 0).then(|| NO_LATE_SNAPSHOT.into()),
+            Fact::SnapshotInPause => {
+                (self.pauses_with_snapshot == 0).then(|| NO_SNAPSHOT_IN_PAUSE.into())
+            }
             Fact::Vote => described(votes).or((!self.knows_votes).then(unbound)),
             Fact::Copy => described(commits).or((self.commits == 0).then(|| NO_COMMAND.into())),
             Fact::LogEnd => described(logs)

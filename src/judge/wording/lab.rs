@@ -89,6 +89,8 @@ impl fmt::Display for LabClue {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Origins { node, own, other } => write!(out, "Start accepted the command that {node} applied on {own}, and the other on {other}."),
+            Self::LateSnapshotCall { at, index, end } => write!(out, "At {at}, Snapshot was called with index {index}, after an InstallSnapshot through index {end} had arrived."),
+            Self::NeverAccepted(index) => write!(out, "A command was applied at index {index}, though no call of Start returned true for it. Start must return true exactly if it appends the command."),
             Self::Restarted(at) => write!(out, "It was killed in between, and restarted at {at}."),
             Self::Blocked { node, at, call } => write!(out, "At {at}, {node} had not returned from {call} for over a second:"),
             Self::Goroutines { count, wait, place } => write!(out, "{} in {place}.", goroutines(*count, *wait)),
@@ -103,6 +105,7 @@ impl fmt::Display for LabClue {
 impl fmt::Display for LabWarning {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
+            Self::CountsFromZero => write!(out, "The RPCs count the log from 0. Steps, labels and logs count it from 1, as applyCh does, so their indices are higher by 1."),
             Self::Resumes => write!(out, "After a restart, a peer did not apply its log again from index 1. The lab's tester allows that, but a real service has lost those commands: lastApplied is volatile in Figure 2."),
             Self::OwnCommand(index) => write!(out, "Index {index} has a command that the tester never gave to Start. If that is a new leader's no-op, it is safe, but several of the lab's tests expect their commands at exact indices."),
             Self::OldSnapshot => write!(out, "A snapshot on applyCh moved a service back to an earlier index. The lab's tester allows that, but its handout does not."),

@@ -32,6 +32,13 @@ impl Narrated for Step {
             Step::DeliverAtTimer(from, to) => {
                 format!("the held {} arrive just as a timer fires", link(from, to))
             }
+            Step::PauseReader(node) => {
+                format!("{}'s service will pause in reading applyCh", name(node))
+            }
+            Step::PauseBeforeSnapshot(node) => {
+                format!("{}'s service will pause before Snapshot", name(node))
+            }
+            Step::EndPause(node) => format!("{}'s service goes on", name(node)),
             Step::DeliverSlowly(from, to) => {
                 format!("the held {} arrive one by one", link(from, to))
             }

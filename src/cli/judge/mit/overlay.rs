@@ -16,12 +16,13 @@ macro_rules! go_files {
     ($($name:literal),*) => { [$(($name, include_str!(concat!("go/", $name)))),*] };
 }
 
-const GO_FILES: [(&str, &str); 13] = go_files![
+const GO_FILES: [(&str, &str); 14] = go_files![
     "labgob/labgob.go",
     "labrpc/labrpc.go",
     "replica/disk.go",
     "replica/hangs.go",
     "replica/lock_step.go",
+    "replica/pause.go",
     "replica/real_time.go",
     "replica/replica.go",
     "replica/store.go",

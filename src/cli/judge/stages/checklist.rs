@@ -136,6 +136,11 @@ pub(super) fn print(checklist: &Checklist, text: &mut Text) {
     }
 }
 
+/// Returns the number of tests that were not reached, if they are more than half.
+pub(super) fn mostly_missed(checklist: &Checklist) -> Option<usize> {
+    Some(checklist.count(Status::NotReached)).filter(|missed| 2 * missed > checklist.rows.len())
+}
+
 /// Returns the result of the tests in a few words, if any were run.
 pub(super) fn verdict(checklist: &Checklist) -> Option<String> {
     let [passed, failed, missed] =

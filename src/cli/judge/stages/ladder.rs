@@ -218,9 +218,9 @@ impl Ladder {
             }
         }
         let style = match self.exit() {
-            Exit::Clean => GOOD,
+            Exit::Clean if self.reservation().is_empty() => GOOD,
             Exit::Violated => BAD,
-            Exit::Cut => UNSURE,
+            Exit::Clean | Exit::Cut => UNSURE,
         };
         text.wrap(2, &text.paint(style, &self.verdict()));
     }
@@ -238,8 +238,9 @@ impl Ladder {
             .iter()
             .find(|rung| rung.status != Status::Passed);
         let rung = failed.or(open).unwrap_or(&self.stages[0]);
+        let but = self.reservation();
         let outcome = match rung.status {
-            Status::Passed if total > 1 => return format!("all {total} {noun}s pass"),
+            Status::Passed if total > 1 => return format!("all {total} {noun}s pass{but}"),
             Status::Passed => "passes",
             Status::Changed => "was changed by your options, so this does not count as a pass",
             Status::Failed => "fails",
@@ -249,9 +250,33 @@ impl Ladder {
         };
         let sentence = format!("{noun} {} {outcome}", rung.name());
         match total {
-            1 => sentence,
-            _ => format!("{sentence}; {} of {total} {noun}s passed", self.passed()),
+            1 => sentence + &but,
+            _ => format!(
+                "{sentence}; {} of {total} {noun}s passed{but}",
+                self.passed()
+            ),
         }
+    }
+
+    /// Returns the end of the verdict, which names the stages that have passed without reaching most of their tests.
+    fn reservation(&self) -> String {
+        let passed = self
+            .stages
+            .iter()
+            .filter(|rung| rung.status == Status::Passed);
+        let counts: Vec<String> = passed
+            .filter_map(|rung| {
+                let (missed, all) = (
+                    checklist::mostly_missed(&rung.tests)?,
+                    rung.tests.rows.len(),
+                );
+                Some(format!("{missed} of {all} tests of {}", rung.name()))
+            })
+            .collect();
+        if counts.is_empty() {
+            return String::new();
+        }
+        format!(", but {} were not reached", counts.join(" and "))
     }
 
     /// Returns the number of stages that have passed.
@@ -307,5 +332,40 @@ impl Rung {
             .chain(runs)
             .collect::<Vec<_>>()
             .join("; ")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use raftarium::judge::stages::named::{self, TestResult};
+
+    use super::*;
+
+    #[test]
+    fn a_pass_says_if_most_tests_were_not_reached() {
+        let mut ladder = Ladder::new(&[Stage::Repair]);
+        let mut summary = Summary::of(1);
+        summary.clean = true;
+        ladder.record(0, summary, false);
+        for (status, end) in [
+            (named::Status::Passed, ""),
+            (named::Status::NotReached, ""),
+            (
+                named::Status::NotReached,
+                ", but 2 of 3 tests of repair were not reached",
+            ),
+        ] {
+            ladder.stages[0].tests.rows.push(TestResult {
+                name: "",
+                claim: "",
+                rule: "",
+                rule_broke: false,
+                status,
+                reason: None,
+                is_in_setup: false,
+            });
+            assert_eq!(ladder.verdict(), format!("stage repair passes{end}"));
+            assert_eq!((ladder.exit(), ladder.passed()), (Exit::Clean, 1));
+        }
     }
 }

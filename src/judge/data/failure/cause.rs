@@ -334,6 +334,8 @@ causes! {
     ApplyOrder,
     /// A snapshot and a command overtake each other on `applyCh`.
     SnapshotOrder,
+    /// A call of `Snapshot` is obeyed although a newer snapshot has been installed.
+    LateSnapshotCall,
     /// An uncommitted command is applied.
     AppliesUncommitted,
     /// The log is not applied again after a restart.

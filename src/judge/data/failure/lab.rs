@@ -164,6 +164,12 @@ pub enum LabClue {
         own: StartCall,
         other: StartCall,
     },
+    LateSnapshotCall {
+        at: Seconds,
+        index: i64,
+        end: i64,
+    },
+    NeverAccepted(i64),
     Restarted(Seconds),
     Blocked {
         node: String,
@@ -187,6 +193,7 @@ pub enum LabClue {
 /// A doubtful habit that fails no run. `Quoted` has the words of the solution's Go wrapper.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LabWarning {
+    CountsFromZero,
     Resumes,
     OldSnapshot,
     OwnCommand(i64),

@@ -75,6 +75,11 @@ impl Judge {
         self.clients[client].wakes_at_us = u64::MAX;
     }
 
+    /// Sends an instruction to the Go program around a peer of MIT's lab.
+    fn instruct(&mut self, node: usize, kind: &str) {
+        self.notify(node, format!(r#"{{"body":{{"type":"{kind}"}}}}"#));
+    }
+
     fn connect(&mut self, group: &[usize]) {
         for node in 0..self.nodes.len() {
             if group.contains(&node) {
@@ -168,10 +173,13 @@ impl Steps {
                 {
                     return false;
                 }
-                judge.notify(to, r#"{"body":{"type":"slow_tick"}}"#.into());
+                judge.instruct(to, "slow_tick");
                 judge.release_link(from, to, 0);
             }
             Step::Deliver(..) => return false,
+            Step::PauseReader(node) => judge.instruct(node, "pause_reader"),
+            Step::PauseBeforeSnapshot(node) => judge.instruct(node, "pause_before_snapshot"),
+            Step::EndPause(node) => judge.instruct(node, "end_pause"),
             Step::TimeOut(node, condition) => return self.time_out(judge, node, condition),
             Step::RunTimers => judge.control.stops_clocks = false,
             Step::Restart(nodes) if self.is_new => {

@@ -286,7 +286,7 @@ impl Watch {
     }
 
     /// Returns the calls that have reached a peer by this time, in the order in which it handled them.
-    pub(super) fn handled_by(&self, when: When) -> Vec<&Call> {
+    pub(in crate::mit) fn handled_by(&self, when: When) -> Vec<&Call> {
         let has_arrived = |call: &&Call| {
             call.receiver == when.node && call.out.arrived_us.is_some_and(|us| us <= when.at_us)
         };

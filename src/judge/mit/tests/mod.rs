@@ -3,6 +3,7 @@
 mod culprits;
 mod interleavings;
 mod renamed;
+mod services;
 mod warnings;
 
 use serde_json::{Value as Json, json};
@@ -361,7 +362,7 @@ fn a_commit_needs_a_majority_in_the_leaders_own_term() {
 #[test]
 fn commits_are_not_judged_if_the_rpcs_count_indices_differently() {
     let mut scene = Scene::new();
-    scene.append(0, 1, 1, (0, -1), &[(1, X)], true);
+    scene.append(0, 1, 1, (0, 1), &[(1, X)], true);
     scene.apply(0, 1, X);
     scene.apply(0, 2, Y);
     assert_eq!(scene.finish(), None);

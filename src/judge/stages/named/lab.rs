@@ -27,6 +27,10 @@ const DEPOSED_AT_TIMER: [Step; 10] = [
     Hold(N2, N1), elect(N2), DeliverAtTimer(N2, N1), Open(N2, N1), SETTLE,
 ];
 
+/// n3 is sent a snapshot. Its handler may wait for the paused service, so these steps expect no reply.
+#[rustfmt::skip]
+const N3_IS_SENT_SNAPSHOT: &[Step] = &[WriteUntilSnapshot(N1), SETTLE, Connect(ALL_THREE), HEARTBEATS, HEARTBEATS];
+
 /// A fact that only the RPCs show.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Fact {
@@ -38,16 +42,19 @@ pub(crate) enum Fact {
     LogEnd,
     /// A snapshot has reached a peer whose log goes beyond it.
     LateSnapshot,
+    /// A snapshot has reached a peer whose service paused.
+    SnapshotInPause,
 }
 
 /// The tests whose bug shows only in the RPCs, with the facts that reveal it.
 #[rustfmt::skip]
-const RELIANCES: [(&[Fact], &[&str]); 5] = [
+const RELIANCES: [(&[Fact], &[&str]); 6] = [
     (&[Fact::Vote], &["one-vote", "vote-is-kept", "leader-keeps-vote", "candidate-restarts", "voter-restarts", "later-vote"]),
     (&[Fact::Copy], &["minority-of-copies", "slow-answer", "uneven-copies", "longer-follower", "figure-8", "match-is-reset",
                       "old-answer"]),
     (&[Fact::Copy, Fact::LogEnd], &["late-append", "old-append", "leader-restarts", "follower-restarts"]),
     (&[Fact::Copy, Fact::LogEnd, Fact::LateSnapshot], &["late-snapshot"]),
+    (&[Fact::SnapshotInPause], &["slow-reader", "late-snapshot-call"]),
     (&[Fact::Copy, Fact::LogEnd, Fact::Vote], &["shorter-log-loses", "many-refusals", "older-term-loses", "vote-after-snapshot"]),
 ];
 
@@ -317,6 +324,34 @@ fn part_d() -> Vec<Test> {
         Test {
             cause: Cause::LogNotRepaired,
             ..reworded("conflicting-suffix", "a peer whose log conflicts with a snapshot catches up")
+        },
+        // n3 learns of four commits at once, and its service pauses after the first.
+        Test {
+            name: "slow-reader", rule: Rule::OfLab, cause: Cause::SnapshotOrder, nodes: 3,
+            claim: "a snapshot overtakes no command while applyCh is read slowly",
+            setup: &[
+                N1_LEADS,
+                N3_IS_AWAY,
+                &[Ask(Write); 4],
+                &[PauseReader(N3), Connect(ALL_THREE), HEARTBEATS, HEARTBEATS],
+                N3_IS_AWAY,
+                N3_IS_SENT_SNAPSHOT,
+            ],
+            then: &[Append(N1, 2), HEARTBEATS, EndPause(N3), RunTimers, AwaitEqualLogs],
+        },
+        // n3 must get the entries themselves, so it is the leader's only follower at first. The restart shows which of
+        // the two snapshots it has kept.
+        Test {
+            name: "late-snapshot-call", rule: Rule::OfLab, cause: Cause::SnapshotOrder, nodes: 3,
+            claim: "a call of Snapshot after a newer InstallSnapshot does no harm",
+            setup: &[
+                N1_LEADS,
+                &[PauseBeforeSnapshot(N3), Connect(&[N1, N3]), WriteUntilSnapshot(N1), Connect(ALL_THREE)],
+                &[HEARTBEATS, HEARTBEATS],
+                N3_IS_AWAY,
+                N3_IS_SENT_SNAPSHOT,
+            ],
+            then: &[EndPause(N3), HEARTBEATS, Restart(&[N3]), RunTimers, AwaitEqualLogs],
         },
     ]
 }

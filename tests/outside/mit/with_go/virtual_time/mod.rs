@@ -1,5 +1,6 @@
 //! The judge in virtual time. No result here depends on the machine's speed.
 
+mod designs;
 mod named_tests;
 
 use std::fs;
@@ -63,7 +64,7 @@ fn a_correct_solution_reaches_and_passes_every_test_and_its_folder_is_unchanged(
         .iter()
         .flat_map(|part| items(&part["tests"]))
         .collect();
-    assert_eq!(tests.len(), 61);
+    assert_eq!(tests.len(), 63);
     for test in tests {
         assert_eq!(test["status"], "passed", "{test}");
     }

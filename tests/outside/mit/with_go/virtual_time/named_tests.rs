@@ -127,6 +127,21 @@ const PART_D: &[Bug] = &[
     ]),
     ("late-snapshot", "index 9 in term 1", &[("args.LastIndex > rf.commit {", "args.LastIndex >= rf.First { rf.Log = rf.Log[:1]")]),
     ("conflicting-suffix", "entries, in vain", &[("args.LastIndex > rf.commit {", "args.LastIndex > rf.last() {")]),
+    ("slow-reader", "after a snapshot through index 9", &[
+        ("const heartbeat", "var out chan raftapi.ApplyMsg\nconst heartbeat"),
+        ("go rf.tick()", "out = applyCh; go rf.tick()"),
+        ("rf.commitTo(args.LastIndex)",
+         "rf.commit = args.LastIndex
+          go func() { out <- raftapi.ApplyMsg{SnapshotValid: true, Snapshot: args.Data, SnapshotIndex: args.LastIndex} }()"),
+        ("var message raftapi.ApplyMsg",
+         "var message raftapi.ApplyMsg
+          if applied < rf.First { applied = rf.First }
+          batch := append([]Entry{}, rf.Log[applied+1-rf.First:rf.commit+1-rf.First]...)
+          rf.mu.Unlock()
+          for _, entry := range batch { applied++; out <- raftapi.ApplyMsg{CommandValid: true, Command: entry.Command, CommandIndex: applied} }
+          continue"),
+    ]),
+    ("late-snapshot-call", "called from Snapshot", &[("if index > rf.First {", "if true {")]),
 ];
 
 fn assert_found(part: Stage, bugs: &[Bug]) {

@@ -34,7 +34,7 @@ func watch(name string) func() {
 }
 
 // watchCalls reports all goroutines when a call has not returned for long. A peer that still saves its state is only
-// overloaded.
+// overloaded, and one whose service pauses may be waiting for that.
 func watchCalls() {
 	var saves uint32
 	for {
@@ -45,7 +45,7 @@ func watchCalls() {
 		oldest := &call{}
 		calls.Range(func(key, _ interface{}) bool {
 			open := key.(*call)
-			if open.ticks++; hasSaved {
+			if open.ticks++; hasSaved || isPauseRequested() {
 				open.ticks = 0
 			}
 			// The order of this map depends on addresses, so the name breaks a tie.

@@ -46,6 +46,12 @@ func Run(makePeer interface{}, asksFirst bool) {
 	serve(func(next *message) {
 		switch next.Body.Type {
 		case "tick":
+		case "pause_reader":
+			requestPause(afterMessage)
+		case "pause_before_snapshot":
+			requestPause(beforeSnapshot)
+		case "end_pause":
+			endPause()
 		case "init":
 			go func() {
 				keys = start(maker, next, asksFirst)

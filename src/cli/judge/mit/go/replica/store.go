@@ -147,6 +147,7 @@ func (s *store) applyAll(channel reflect.Value) {
 		} else if number, _ := command.(int); isRequest(number) && !isSet("SnapshotValid") {
 			wire.Warn("A command was sent on applyCh without CommandValid: true, so the service has ignored it.")
 		}
+		pauseAt(afterMessage)
 	}
 }
 
@@ -229,6 +230,7 @@ func (s *store) takeSnapshot() {
 		return
 	}
 	snapshot, _ := json.Marshal(s.contents)
+	pauseAt(beforeSnapshot)
 	stateBytes, _ := s.disk.contents()
 	wire.Report("snapshot", wire.Fields{"index": s.Index, "state_bytes": stateBytes})
 	defer watch("Snapshot")()
