@@ -3,6 +3,8 @@
 //! The lab's tester reads `applyCh` and calls `Snapshot` in one goroutine, and a named test only delays that goroutine.
 //! So `Snapshot` can come after a newer `InstallSnapshot`, but never after that snapshot's `CondInstallSnapshot`.
 
+use super::calls::Call;
+use super::replies::Meaning;
 use super::rpc::{Request, Snapshot};
 use super::{Watch, When};
 use crate::Run;
@@ -10,6 +12,7 @@ use crate::data::failure::{
     Cause, Clue, Failure, Kind, LabAct, LabClue, Predecessor, Problem, Seconds, Symptom,
 };
 use crate::data::run::FaultKind;
+use crate::data::script::{Condition, Step};
 
 #[derive(Debug, Default)]
 pub(super) struct Service {
@@ -40,6 +43,7 @@ impl Watch {
             return;
         };
         self.explain_late_snapshot_call(failure);
+        self.explain_lag_in_test(failure);
         // A kill or a hang can hide the result of `Start`, and the call for the last command may still be running.
         let knows_results = self.given.is_none()
             && self.stuck.is_none()
@@ -53,6 +57,40 @@ impl Watch {
         {
             failure.clues = vec![Clue::Lab(LabClue::NeverAccepted(index))];
             failure.causes.clear();
+        }
+    }
+
+    /// A peer that lags in a named test gets the test's own advice, unless it has all that it needs to apply more.
+    fn explain_lag_in_test(&self, failure: &mut Failure) {
+        let Some(Symptom::Unmet {
+            step: Step::Expect(Condition::CaughtUp),
+            ..
+        }) = failure.symptom.as_deref()
+        else {
+            return;
+        };
+        if self.stuck.is_some() {
+            return;
+        }
+        let at_us = failure.at_us.saturating_sub(self.wait_us / 2);
+        let idle = (0..self.names.len())
+            .map(|node| When { node, at_us })
+            .find(|&when| {
+                let due = self.applies.index_of(when.node) + 1;
+                let calls = self.handled_by(when).into_iter();
+                let mut accepted = calls
+                    .filter(|call| call.says(Meaning::Yes))
+                    .filter_map(Call::append);
+                self.understands_entries()
+                    && self.replication.has_stored(when.node, due)
+                    && accepted.any(|append| append.end >= due && append.commit >= Some(due))
+            });
+        match idle.map(|when| self.snapshots_since(0, when).count()) {
+            Some(0) => failure.causes = vec![Cause::CommitNotLearned],
+            Some(_) => failure.causes = vec![Cause::SnapshotOrder],
+            None => failure
+                .causes
+                .retain(|&cause| cause != Cause::SnapshotOrder),
         }
     }
 

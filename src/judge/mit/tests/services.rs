@@ -1,7 +1,8 @@
 //! The contract between a peer and the judge's service, and logs that count from 0.
 
 use super::*;
-use crate::data::failure::{Clue, LabClue};
+use crate::data::failure::{Clue, LabClue, Names, Seconds, Symptom};
+use crate::data::script::{Condition, Step};
 
 fn from_zero() -> Scene {
     let mut scene = Scene::new();
@@ -54,6 +55,36 @@ fn old_bytes_are_blamed_on_snapshot_only_if_it_was_called_late() {
         scene.boot(2, 9);
         scene.apply(2, 20, X);
         scene.fails("n2 applied out of order", &[cause]);
+    }
+}
+
+#[test]
+fn a_peer_that_knows_of_a_commit_but_lags_does_not_get_the_advice_of_the_test() {
+    for (commit, expected) in [(0, Cause::LogNotRepaired), (1, Cause::CommitNotLearned)] {
+        let mut scene = Scene::with_commit();
+        let args = json!({ "Term": 1, "PrevLogIndex": 1, "PrevLogTerm": 1, "Entries": [], "LeaderCommit": commit });
+        scene.call(
+            (0, 1),
+            "AppendEntries",
+            &args,
+            &json!({ "Term": 1, "Success": true }),
+        );
+        let (cause, at_us) = (Cause::LogNotRepaired, 10_000_000);
+        let symptom = Symptom::Unmet {
+            step: Step::Expect(Condition::CaughtUp),
+            cause,
+            nodes: Names(scene.run.nodes.clone()),
+            waited: Seconds(at_us),
+        };
+        scene.run.failure = Some(Failure {
+            at_us,
+            causes: vec![cause],
+            ..Failure::of(Kind::Silent, symptom)
+        });
+        assert_eq!(
+            scene.finish().expect("the failure stands").causes,
+            [expected]
+        );
     }
 }
 
