@@ -6,6 +6,7 @@
  */
 import controls from "../../src/text/en/controls.json" with { type: "json" };
 import words from "../../src/text/en/status.json" with { type: "json" };
+import { FIRST_SCENARIO } from "./core/state.js";
 import { LABORATORY } from "./element/options.js";
 import type { RaftCluster } from "./element/raft-cluster.js";
 import { fragmentOf, isExercise } from "./exercise/exercise.js";
@@ -33,6 +34,27 @@ export function showFace(face: Face, cluster: RaftCluster | null): void {
     cluster.setAttribute("parts", LABORATORY.join(" "));
   } else {
     cluster?.removeAttribute("parts");
+    void replaceCoveredLesson(cluster);
+  }
+}
+
+/**
+ * Opens a fresh cluster if a page of the lessons, such as the exam's result, has covered the last
+ * lesson's cluster. The visitor expects neither that lesson's timers nor its script.
+ */
+async function replaceCoveredLesson(cluster: RaftCluster | null): Promise<void> {
+  if (!cluster?.controller?.state.coursePage) {
+    return;
+  }
+  // The guide must close first, or it would take charge of the new cluster.
+  await cluster.updateComplete;
+  const { controller } = cluster;
+  const { coursePage, source } = controller.state;
+  const lessons: unknown[] = controller.guide.school.chapters.flatMap(({ parts }) => parts);
+  if (coursePage && lessons.includes(source)) {
+    cluster.scenario = FIRST_SCENARIO;
+    // The cluster opens in a microtask, and closes the page to which “Learn” should lead back.
+    queueMicrotask(() => controller.set({ coursePage }));
   }
 }
 

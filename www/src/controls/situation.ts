@@ -4,7 +4,7 @@ import words from "../../../src/text/en/situation.json" with { type: "json" };
 import type { View } from "../../pkg/raftarium.js";
 import { replicaName, replicaNames } from "../text/names.js";
 import { say, shown } from "../text/say.js";
-import { situationOf, waitOf } from "../text/situation.js";
+import { situationOf, slowTimersText, waitOf } from "../text/situation.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 import { COLUMN, WINDOW } from "../ui/widths.css.js";
@@ -47,13 +47,15 @@ export class RaftSituation extends Part {
     if (!view) {
       return nothing;
     }
-    const { first, more } = situationOf(view);
+    const tickUs = this.controller.run?.scenario.timing.tick_us ?? 0;
+    const slowTimers = view.violation ? "" : slowTimersText(view, tickUs);
+    const { first, more } = situationOf(view, slowTimers);
     const caughtUp = catchUpText(this.controller.state);
     if (caughtUp) {
       return html`<p><b>${first}</b> ${caughtUp} ${more}</p>`;
     }
     const waiting = more ? undefined : this.#waiting(view);
-    return html`<p>${waiting ?? html`<b>${first}</b> ${more || crashedText(view)}`}</p>`;
+    return html`<p>${waiting ?? html`<b>${first}</b> ${more || `${crashedText(view)} ${slowTimers}`.trim()}`}</p>`;
   }
 
   #waiting(view: View) {

@@ -11,6 +11,7 @@ import type { GuideState, Place } from "../core/guide-state.js";
 import type { Frame } from "../core/session.js";
 import type { RunningWorld } from "../core/world/running-world.js";
 import { Homework } from "../exercise/homework.js";
+import { slowTimersText, withRemedy } from "../text/situation.js";
 import { Attempt } from "./attempt.js";
 import { School } from "./course/school.js";
 import { lessonOf } from "./lesson.js";
@@ -83,8 +84,11 @@ export class Guide implements GuideListener {
   /** Stops guiding. The world stays at the shown moment. */
   close(): void {
     this.#open = false;
-    // The status line may still describe one of the guide's own jumps in time.
-    this.#controller.set({ status: "" });
+    // The status line may still describe one of the guide's own jumps in time. It now warns of the
+    // lesson's timers, since an element with few controls has no other line for that.
+    const { frame, run } = this.#controller;
+    const slow = frame && run ? slowTimersText(frame.view, run.scenario.timing.tick_us) : "";
+    this.#controller.set({ status: withRemedy(slow) });
     this.#playback.forgetTries(false);
     this.#attempt.stop();
     this.#controller.pause();

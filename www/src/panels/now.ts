@@ -4,15 +4,19 @@
  */
 import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/panels.json" with { type: "json" };
+import type { Action } from "../../pkg/raftarium.js";
 import { strandedNote } from "../controls/flaw.js";
 import { FIRST_SCENARIO, type State, type Tab } from "../core/state.js";
 import { storyNow, storySeed } from "../core/time/story.js";
+import type { RunningWorld } from "../core/world/running-world.js";
 import { isChanged } from "../text/branches.js";
+import { keepPairs, operationText, seconds } from "../text/names.js";
 import { say } from "../text/say.js";
 import { focusPanel } from "../ui/cluster-root.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 import { COLUMN, PHONE } from "../ui/widths.css.js";
+import { PERSON } from "../wasm/person.js";
 import { questionsOf } from "./inspector/questions.js";
 
 export class RaftNow extends Part {
@@ -112,7 +116,7 @@ export class RaftNow extends Part {
     }
     const kind = state.source === FIRST_SCENARIO ? "default" : "";
     return html`<button class="plain story ${kind}" aria-label=${words.read_the_story} title=${text} @click=${() => this.#show("story")}>
-      <span>${text}</span>
+      <span>${keepPairs(text)}</span>
     </button>`;
   }
 
@@ -151,5 +155,33 @@ function storyText({ run, branches, frame }: State): string | undefined {
   if (seed !== undefined) {
     return say(words.other_seed_below, { written: seed, seed: run.seed });
   }
-  return isChanged(run, frame?.nowUs ?? 0) ? words.changed : text;
+  const nowUs = frame?.nowUs ?? 0;
+  return overwriteText(run, nowUs) ?? (isChanged(run, nowUs) ? words.changed : text);
+}
+
+/** Names the story's write that will replace, or has replaced, the user's latest one. */
+function overwriteText({ done, scenario }: RunningWorld, nowUs: number): string | undefined {
+  const own = done.findLast(({ at_us, action }) => at_us <= nowUs && writeIn(action));
+  if (!own) {
+    return undefined;
+  }
+  const later = scenario.actions.flatMap(({ at_us, do: action }) => {
+    const write = at_us > own.at_us && writeIn(action);
+    return write && write.key === writeIn(own.action)?.key ? { ...write, at_us } : [];
+  });
+  const next = later.find(({ at_us }) => at_us > nowUs) ?? later.at(-1);
+  return (
+    next &&
+    say(words.overwrites, { request: operationText(next.operation), time: seconds(next.at_us) })
+  );
+}
+
+/** Returns the write that an action sends from the user's client, if any. */
+function writeIn(action: Action) {
+  if (!("request" in action)) {
+    return undefined;
+  }
+  const { client = PERSON, operation } = action.request;
+  const [fields] = Object.values<{ key: string }>(operation);
+  return client === PERSON && !("get" in operation) ? { key: fields?.key, operation } : undefined;
 }

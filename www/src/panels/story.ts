@@ -9,7 +9,7 @@ import type { RunningWorld } from "../core/world/running-world.js";
 import { actionText, isRoutine } from "../text/actions.js";
 import { isChanged } from "../text/branches.js";
 import { bugsAmong, flawStory, flawText, ruleText } from "../text/flaws.js";
-import { seconds } from "../text/names.js";
+import { keepPairs, seconds } from "../text/names.js";
 import { say } from "../text/say.js";
 import { commandButton } from "../ui/command-button.js";
 import { momentStyle } from "../ui/moments.css.js";
@@ -173,7 +173,7 @@ export class RaftStoryPanel extends Part {
   }
 
   #actionText(action: Action): string {
-    return actionText(action, this.controller.run?.scenario.timing?.tick_us);
+    return keepPairs(actionText(action, this.controller.run?.scenario.timing?.tick_us));
   }
 
   #isChanged(run: RunningWorld): boolean {
@@ -205,7 +205,7 @@ export class RaftStoryPanel extends Part {
   #steps(run: RunningWorld, branch: number | undefined) {
     const story = storyNow(run, branch);
     if (!story) {
-      return html`<p>${run.scenario.story}</p>`;
+      return html`<p>${keepPairs(String(run.scenario.story))}</p>`;
     }
     // The steps name the replicas and times of their own seed.
     if (storySeed(run) !== undefined) {
@@ -226,7 +226,7 @@ export class RaftStoryPanel extends Part {
             @click=${() => this.controller.time.toStep(at)}
           >
             <span class="when">${now ? words.now : us === undefined ? "" : seconds(us)}</span>
-            <span>${step.say}</span>
+            <span>${keepPairs(step.say)}</span>
           </button>
         </li>`;
       })}

@@ -259,3 +259,8 @@ export function rateText(rate_ppm: number): string {
     ? say(words.rate_fast, { percent })
     : say(words.rate_slow, { percent });
 }
+
+/** Joins each key to its value, so that no line ends inside “x = 1”. */
+export function keepPairs(text: string): string {
+  return text.replaceAll(" = ", "\u00a0=\u00a0");
+}

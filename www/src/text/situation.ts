@@ -12,7 +12,7 @@ import type {
   View,
 } from "../../pkg/raftarium.js";
 import { configurationOf, halvesOf } from "../wasm/membership.js";
-import { datum, listed, replicaName, replicaNames } from "./names.js";
+import { datum, duration, listed, replicaName, replicaNames } from "./names.js";
 import { counted, say } from "./say.js";
 
 export interface Situation {
@@ -22,7 +22,8 @@ export interface Situation {
   readonly more: string;
 }
 
-export function situationOf(view: View): Situation {
+/** `slowTimers` is a warning that is added wherever the user may wait for an election. */
+export function situationOf(view: View, slowTimers = ""): Situation {
   const members = configurationOf(view);
   const running = view.replicas.filter(({ status }) => status === "running");
   const leaders = running
@@ -30,7 +31,10 @@ export function situationOf(view: View): Situation {
     .sort((one, other) => other.term - one.term);
   const [newest, ...older] = leaders;
   if (!newest) {
-    return { first: words.no_leader, more: members ? withoutLeader(view, members, running) : "" };
+    return {
+      first: words.no_leader,
+      more: members ? withoutLeader(view, members, running, slowTimers) : "",
+    };
   }
   const stuck = leaders.filter(({ id, membership }) => !reachesQuorum(view, membership, id));
   if (older.length > 0) {
@@ -57,7 +61,26 @@ export function situationOf(view: View): Situation {
     return { first, more };
   }
   const first = say(words.leads, { leader: replicaName(newest.id), term: newest.term });
-  return { first, more: stuck.length > 0 ? words.reaches_no_majority : "" };
+  return {
+    first,
+    more: stuck.length > 0 ? `${words.reaches_no_majority} ${slowTimers}`.trim() : "",
+  };
+}
+
+/** At the laboratory's first speed, a timeout of this length takes ten seconds, and looks frozen. */
+const SLOW_TIMEOUT_US = 1_000_000;
+
+/** Returns a warning if the election timers are as long as lessons make them, or else an empty string. */
+export function slowTimersText({ timing }: View, tickUs: number): string {
+  const timeoutUs = (timing.election_timeout_ticks_min ?? 0) * tickUs;
+  return timeoutUs < SLOW_TIMEOUT_US
+    ? ""
+    : say(words.slow_timers, { timeout: duration(timeoutUs) });
+}
+
+/** Adds to a warning of slow timers, unless it is empty, how to avoid the wait. */
+export function withRemedy(slowTimers: string): string {
+  return slowTimers && `${slowTimers} ${words.time_out_by_hand}`;
 }
 
 /** An entry that the leader cannot commit yet. */
@@ -103,7 +126,12 @@ function entryName({ index, command }: EntryView): string {
     : say(words.numbered_entry, { index });
 }
 
-function withoutLeader(view: View, members: MembershipView, running: ReplicaView[]): string {
+function withoutLeader(
+  view: View,
+  members: MembershipView,
+  running: ReplicaView[],
+  slowTimers: string,
+): string {
   const few = halvesOf(members).find(
     ({ voters, needed }) => running.filter(({ id }) => voters.includes(id)).length < needed,
   );
@@ -120,11 +148,11 @@ function withoutLeader(view: View, members: MembershipView, running: ReplicaView
   }
   const asking = running.filter(({ role }) => role === "candidate" || role === "pre_candidate");
   return asking.length === 0
-    ? words.nobody_asks
-    : say(words.asking, {
+    ? withRemedy(slowTimers) || words.nobody_asks
+    : `${say(words.asking, {
         count: asking.length,
         candidates: listed(asking.map(({ id }) => replicaName(id))),
-      });
+      })} ${slowTimers}`.trim();
 }
 
 /**

@@ -1,0 +1,67 @@
+/** A lesson's timers and script never surprise the visitor of the laboratory. */
+import { RaftSituation } from "../../src/controls/situation.js";
+import { FIRST_SCENARIO } from "../../src/core/state.js";
+import { RaftNow } from "../../src/panels/now.js";
+import { RaftStoryPanel } from "../../src/panels/story.js";
+import { call, expect } from "../cluster.js";
+import { withLearner } from "../lessons/learner.js";
+import { openScreen } from "../lessons/lesson-screens.js";
+import { textIn } from "../rendered.js";
+import { test } from "./model.js";
+
+test("the exam's result leads to a fresh cluster, and “Learn” leads back", async ({ page }) => {
+  const cluster = await openScreen(page, "#learn.exam-after.22");
+  await call(cluster, ({ controller }) => controller.guide.school.openPage({ kind: "exam" }));
+  await page.getByRole("link", { name: "Laboratory" }).click();
+  await expect(cluster.locator("raft-situation")).toContainText("whose timer runs out");
+  expect(await call(cluster, ({ scenario }) => scenario)).toBe(FIRST_SCENARIO);
+  await page.getByRole("link", { name: "Learn" }).click();
+  await expect(page).toHaveURL(/#learn\.exam$/);
+});
+
+test(
+  "the guide warns of its slow timers when it closes",
+  withLearner((learner) => {
+    learner.open("lesson-8.7");
+    learner.guide.close();
+    expect(learner.controller.state.status).toContain("Timers are slow here (4.00 s).");
+  }),
+);
+
+test("slow timers are announced for as long as they are slow, however the run was opened", ({
+  lab,
+}) => {
+  const line = () => textIn(lab.render(RaftSituation));
+  const usual = lab.view.timing;
+  const timing = { election_timeout_ticks_min: 400, election_timeout_ticks_max: 800 };
+  lab.open(JSON.stringify({ timing, workload: { clients: 0 } }));
+  lab.choose(1, "Time out now");
+  lab.elect();
+  expect(line()).toBe("R1 leads term 1. Timers are slow here (4.00 s).");
+  lab.apply({ crash: { replica: 1 } });
+  expect(line()).toMatch(/^No leader\. Timers are slow .*“Time out now”/);
+  lab.apply({ set_timing: { timing: usual } });
+  expect(line()).not.toContain("slow");
+});
+
+test("a story says that it overwrites the user's value, before and after it does", async ({
+  lab,
+}) => {
+  const line = () => textIn(lab.render(RaftNow, { tabbed: true }));
+  lab.open("agreement", 300_000);
+  lab.controller.showPanel();
+  await lab.send({ put: { key: "y", value: "42" } });
+  expect(line()).not.toContain("in your name");
+  await lab.send({ put: { key: "x", value: "42" } });
+  expect(line()).toContain("in your name: “put x = 7” at 1.001 s");
+  lab.playUntil(() => lab.stores[0]?.x === "7");
+  expect(line()).toContain("in your name");
+  await lab.send({ put: { key: "x", value: "43" } });
+  expect(line()).not.toContain("in your name");
+});
+
+test("no line of the story's panel can end inside “x = 7”", ({ lab }) => {
+  lab.open("agreement");
+  const pairs = JSON.stringify(lab.render(RaftStoryPanel)).match(/x\s=\s7/g);
+  expect(new Set(pairs)).toEqual(new Set(["x\u00a0=\u00a07"]));
+});
