@@ -260,6 +260,10 @@ export const laboratoryLayout = css`
     raft-now {
       background: var(--_panel);
     }
+    /* The panel leaves room for the harm alone. The strip above names the broken rule. */
+    .sided .banner:has(.since) p span {
+      display: none;
+    }
     /* There is room for the story beside a message. */
     .line:not(:has(.banner)) .status:not([data-quiet]) ~ raft-now {
       --_offer: none;

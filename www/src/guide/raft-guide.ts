@@ -11,9 +11,9 @@ import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 import type { GuidedController } from "./controller.js";
 import { factsStyles } from "./decide/facts.js";
-import { buttons } from "./panel/buttons.js";
+import { buttons, isTrying } from "./panel/buttons.js";
 import { columnStyles } from "./panel/column.css.js";
-import { feedback } from "./panel/feedback.js";
+import { feedback, turn } from "./panel/feedback.js";
 import { flawNote, ruleNotes } from "./panel/flaw-note.js";
 import { focusMainControl, isFocusFree, isFocusInCluster, pressArrow } from "./panel/focus.js";
 import { guideStyles } from "./panel/raft-guide.css.js";
@@ -118,7 +118,10 @@ export class RaftGuide extends Part {
         ${this.hasMore && !toEnding ? html`<button class="more" tabindex="-1" aria-hidden="true" @click=${this.#scrollOn}>${words.more_below} ↓</button>` : nothing}
         ${buttons(controller, state, this.#explore, toEnding)}
       </div>
-      <div class="answer" role="status">${feedback(controller.guide, state)}</div>
+      <div class="feedback" role="status">
+        <div class="answer">${feedback(controller.guide, state)}</div>
+        ${turn(controller.guide, state)}
+      </div>
       ${workFile(controller.guide.homework, state)}`;
   }
 
@@ -135,6 +138,7 @@ export class RaftGuide extends Part {
     }
     this.#rendered = state;
     this.toggleAttribute("asks", asksQuestion(state));
+    this.toggleAttribute("trying", isTrying(state));
     if (before?.hints !== state.hints || before.phase !== state.phase) {
       this.toggleAttribute("hinted", before?.hints !== state.hints);
     }
@@ -175,7 +179,7 @@ export class RaftGuide extends Part {
   /** Brings a new verdict or hint into view. */
   #revealFeedback(): void {
     const answer = this.renderRoot.querySelector<HTMLElement>(".answer");
-    const text = answer?.textContent?.trim() ?? "";
+    const text = answer?.parentElement?.textContent?.trim() ?? "";
     if (answer && text !== "" && text !== this.#feedback) {
       reveal(this, answer);
     } else if (answer && text === "") {

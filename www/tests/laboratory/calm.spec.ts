@@ -262,6 +262,7 @@ test("the story of a lost value is read as it plays, and its banner covers nothi
   await speedUp(cluster, 10);
   const banner = cluster.locator(".banner");
   await expect(banner).toContainText("x = 1 was saved");
+  expect(await banner.evaluate((it) => it.scrollHeight - it.clientHeight)).toBe(0);
   for (const part of ["raft-stage", "raft-client-form", "raft-timeline", "raft-side-panel"]) {
     expect(overlap(await boxOf(banner), await boxOf(cluster.locator(part))), part).toBe(false);
   }

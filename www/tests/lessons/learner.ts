@@ -6,7 +6,7 @@ import type { State } from "../../src/core/state.js";
 import { withGuide } from "../../src/guide/controller.js";
 import { destinationIn } from "../../src/guide/course/course.js";
 import { offeredIn } from "../../src/guide/offered.js";
-import { feedback } from "../../src/guide/panel/feedback.js";
+import { feedback, turn } from "../../src/guide/panel/feedback.js";
 import { stepWords } from "../../src/guide/panel/words.js";
 import { hasForm } from "../../src/guide/state.js";
 import type { Subject } from "../../src/picture/subject.js";
@@ -30,11 +30,12 @@ export class Learner extends Driver {
       stepWords(withGuide(this.controller), this.state),
       " ",
       feedback(this.guide, this.state),
+      turn(this.guide, this.state),
     ];
   }
 
   get feedback(): string {
-    return textIn(feedback(this.guide, this.state));
+    return textIn([feedback(this.guide, this.state), turn(this.guide, this.state)]);
   }
 
   /** The moves of the shown task's solution. */

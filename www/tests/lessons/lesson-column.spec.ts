@@ -233,3 +233,29 @@ test("on a small phone, the newest of a hint, a move's result and a shown move i
   await press(cluster, "Show me how");
   await expectInColumn(cluster, cluster.locator(".answer .hint:not(:has(b))"));
 });
+
+test("on a phone, a task's goal stays in view, and Continue in its place", async ({ page }) => {
+  await page.setViewportSize(PHONE);
+  const cluster = await openScreen(page, "#learn.lesson-8.4");
+  await hurry(cluster);
+  const places = new Set<number>();
+  for (const name of [/^Stop R1/, "Hint", "Read x"]) {
+    await press(cluster, name);
+    const button = cluster.getByRole("button", { name: "Continue" });
+    await button.waitFor();
+    await expectInColumn(cluster, cluster.locator(".words > p").first());
+    places.add((await boxOf(button)).y);
+  }
+  expect(places.size).toBe(1);
+});
+
+test("five marked choices and a long verdict leave the question in view", async ({ page }) => {
+  const cluster = await openScreen(page, "#learn.lesson-6.5");
+  await cluster.locator(".answers").waitFor();
+  for (const choice of await cluster.locator(".answers button").all()) {
+    await choice.click();
+  }
+  await press(cluster, "Check my answer");
+  await cluster.locator(".not").waitFor();
+  await expectInColumn(cluster, cluster.locator(".words > p").first());
+});

@@ -118,7 +118,7 @@ function smallButtons(guide: Guide, state: GuideState, explore: () => void) {
 }
 
 /** True while the learner works towards the goal of a task. */
-function isTrying({ lesson, at, solved, reached, phase }: GuideState): boolean {
+export function isTrying({ lesson, at, solved, reached, phase }: GuideState): boolean {
   const task = lesson.steps[at]?.task;
   const isOpen = task !== undefined && !task.guess && !solved && !reached;
   return isOpen && (phase === "waiting" || phase === "trying");

@@ -16,7 +16,7 @@ import { unbroken } from "../step-text.js";
 import { watchText } from "../watch.js";
 
 export function feedback(guide: Guide, state: GuideState) {
-  return html`${verdict(state)}${soFar(state)}${codeField(state)}${undo(guide, state)}${again(guide, state)}${turn(guide, state)}`;
+  return html`${verdict(state)}${soFar(state)}${codeField(state)}${undo(guide, state)}${again(guide, state)}`;
 }
 
 function verdict(state: GuideState) {
@@ -88,7 +88,7 @@ function success({ shown, reached, made, outcome }: GuideState, task: Task) {
 }
 
 /** Renders a note that tells the learner either to watch the cluster or to make the next move. */
-function turn(guide: Guide, state: GuideState) {
+export function turn(guide: Guide, state: GuideState) {
   const { rests, phase, notYet, undone, solved, guessed, made, lesson, at } = state;
   const isAstray = notYet !== undefined || undone;
   if (rests && phase === "waiting" && !(notYet && lesson.steps[at]?.task?.reads)) {

@@ -168,6 +168,9 @@ export const guideStyles = css`
       border-width: 3px;
     }
   }
+  .feedback {
+    display: contents;
+  }
   .answer {
     flex: none;
     padding-block-end: 1rem;
@@ -197,13 +200,19 @@ export const guideStyles = css`
     font-size: 1rem;
     line-height: 1.4;
   }
-  :host([tight]) .answers:has([data-mark="✓"]) [data-mark=""] {
+  :host([tight]) .answers:has([data-mark="✓"]) [data-mark=""],
+  :host([tight]) #how:has(+ .answers [data-mark="✓"]) {
     display: none;
+  }
+  /* Choices that can no longer be pressed share rows, so that the question keeps its room. */
+  :host([tight]) .answers:has([data-mark="✓"]) button {
+    width: auto;
+    min-height: 0;
+    font-size: 0.875rem;
   }
   /* The correct choice goes next to the verdict, where it stays in view. */
   :host([tight]) .answers[data-long] [data-missed] {
     order: 1;
-    min-height: 0;
   }
   :host([tight]) .answer {
     padding: 0;
@@ -226,6 +235,12 @@ export const guideStyles = css`
     align-items: center;
     justify-content: space-between;
     margin-block-start: 0.5rem;
+  }
+  /* “Continue” keeps its place, however long the advice is. */
+  :host([trying]) .feedback > .turn {
+    flex: 1 0 auto;
+    align-items: end;
+    padding-block-end: 0.5rem;
   }
   .turn button {
     flex: none;
@@ -296,10 +311,32 @@ export const guideStyles = css`
       grid-template-columns: minmax(0, 1fr);
       padding: 0;
     }
-    /* A hint and a verdict may be longer than the room, and must not push “Continue” out of sight. */
-    .answer:has(.hint) .turn,
-    :host([short]) .answer:has(.so-far, .not) .turn {
-      order: -2;
+    /* “Continue” takes the row of the lesson's title, and the goal and the advice get the rest. */
+    :host([trying]) .feedback > .turn {
+      position: sticky;
+      z-index: 2;
+      inset-block-start: 0;
+      flex: none;
+      align-items: center;
+      order: -1;
+      min-height: 52px;
+      margin: 0;
+      padding: 0;
+      background: var(--_column);
+      font-size: min(0.875rem, 16px);
+    }
+    :host([trying]) .where:has(~ .feedback > .turn),
+    :host([trying][tight]) .flaw {
+      display: none;
+    }
+    :host([trying][tight]) h2 {
+      height: 0;
+      padding: 0;
+      overflow: hidden;
+    }
+    :host([trying][tight]) :is(.words, .answer) > p:not(.muted) {
+      font-size: 0.875rem;
+      line-height: 1.3;
     }
     /* Of a hint and the result of a move, the newer one comes first. */
     :host(:not([hinted])) .hint + .so-far {
