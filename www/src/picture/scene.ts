@@ -334,6 +334,8 @@ export interface ReadTime {
 /** The contents of a small snapshot. */
 export interface Snapshot {
   readonly values: string;
+  /** The term of the last entry that the snapshot covers. */
+  readonly term: number;
   /** The entries that the replica has deleted for it, from index 1 on. */
   readonly entries: readonly Slot[];
   /** How far the entries have folded into the snapshot, from 0 to 1. */

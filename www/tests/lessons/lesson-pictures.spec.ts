@@ -166,6 +166,31 @@ test("a crashed replica's row stays as it was, and says that it is off", async (
   ).toEqual(["off"]);
 });
 
+test("a request's number is larger than the term of its entry", async ({ page }) => {
+  const cluster = await openScreen(page, "#learn.lesson-7.9.3");
+  const sizeOf = async (text: string) =>
+    (await sketchOf(cluster))?.texts.find(({ mark }) => mark.text === text)?.mark.size ??
+    Number.NaN;
+  await expect.poll(async () => (await sizeOf("#2")) - (await sizeOf("1"))).toBeGreaterThan(0);
+});
+
+test("the evidence of a harm replaces the counters, and each outline's name is beside one of its voters", async ({
+  page,
+}) => {
+  const cluster = await openScreen(page, "#learn.lesson-9.1.4");
+  await expect.poll(async () => (await sketchOf(cluster))?.scene.harm).toBeDefined();
+  const drawn = await sketchOf(cluster);
+  expect(drawn?.texts.map(({ mark }) => mark.text).join()).not.toMatch(/\d of \d/);
+  for (const [name, id] of [
+    ["3 old voters", 3],
+    ["5 new voters", 4],
+  ] as const) {
+    const { x = 0, y = 0, w = 0 } = drawn?.texts.find(({ mark }) => mark.text === name)?.box ?? {};
+    const seat = drawn?.layout.replicas[id - 1];
+    expect(seat && Math.hypot(seat.x - x - w, seat.y - y) - seat.r, name).toBeLessThan(30);
+  }
+});
+
 test("on a small phone, the disks still show which of them have x = 1", async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   for (const step of ["6.6", "6.8.4"]) {

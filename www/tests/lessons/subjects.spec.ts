@@ -78,7 +78,22 @@ test("a split during a change has two sides, two outlines and two counters", () 
   expect(textsOf(drawn)).toEqual(
     including("The network is split", "old: 1 of 3", "new: 3 of 5", "R1 cannot commit entry 3 yet"),
   );
-  expect(textsOf(pictureAt(partOf(9, 1), 790))).toContain("Entry 3 was committed too early");
+  expect(textsOf(pictureAt(partOf(9, 1), 637))).toContain("Entry 3 was committed too early");
+});
+
+test("a red line crosses the whole stage only if no replicas can talk across it", () => {
+  const linesAcross = (...groups: number[][]) => {
+    const world = withValues({ replicas: 5 });
+    world.apply({ partition: { groups } });
+    const { inks } = draw("split", DESKTOP, ROWS, lessonScene(world), { hidesIdleLinks: true });
+    world.free();
+    const red = inks.filter(
+      ({ mark }) => mark.kind === "shape" && mark.stroke?.colour === THEME.danger.edge,
+    );
+    expect(red).not.toEqual([]);
+    return red.filter(({ box }) => box.w > 0.85 * DESKTOP.width).length;
+  };
+  expect([linesAcross([1, 2]), linesAcross([2], [3]), linesAcross([2, 4])]).toEqual([1, 0, 0]);
 });
 
 test("each outline says how many voters it holds, so that it is not taken for a side of the split", () => {
@@ -193,7 +208,7 @@ test("a slower clock first uses up the margin, then outlasts the promises, and t
 test("a read index is marked on its entry, and a new leader's read waits for its no-op", () => {
   const [usual, early] = [pictureAt(partOf(8, 7), 295), pictureAt(partOf(8, 6), 330)];
   expect(usual.scene.readIndex).toEqual({ replica: 1, index: 2, isApplied: true });
-  expect(textsOf(usual)).toContain("read index");
+  expect(textsOf(usual)).toContain("read index: 2");
   expect(early.scene.readIndex).toEqual({ replica: 2, index: 3, isApplied: false });
   expect(textsOf(early)).toContain("the read waits");
 });
@@ -212,6 +227,7 @@ test("entries slide into a snapshot, which travels with its values", () => {
   expect(late).toBeGreaterThan(early + 50);
   const copies = (ms: number) => textsOf(at(ms)).filter((text) => text === "x = 3, y = 1").length;
   expect([450, 520, 630, 900].map(copies)).toEqual([0, 1, 2, 2]);
+  expect(textsOf(at(826)).filter((text) => text === "Snapshot up to 5, term 1")).toHaveLength(2);
 });
 
 test("before terms are taught, a new leader keeps the colour, and slow entries stay in sight", () => {

@@ -31,6 +31,7 @@ export function snapshotsIn(world: Simulation, { replicas }: View): (TakenSnapsh
       const entries = copy
         .logCommands(replica, 1, index)
         .map((command, at) => slotOf(codes[at] ?? 0, command));
+      const term = copy.entry(replica, index)?.term ?? 0;
       const pairs = playedTo(copy, event).store(replica, MAX.keys + 1);
       const values = pairs.map(({ key, value }) => `${key} = ${value}`).join(", ");
       // A snapshot that was received has replaced none of this replica's entries.
@@ -38,6 +39,7 @@ export function snapshotsIn(world: Simulation, { replicas }: View): (TakenSnapsh
         ? undefined
         : {
             values,
+            term,
             entries: replica === id ? entries : [],
             takenUs: replica === id ? at_us : undefined,
           };

@@ -6,6 +6,7 @@ import { sized } from "../../../stage/paint/layout.js";
 import { measured } from "../../../stage/paint/world/labels.js";
 import { drawPlate } from "../../../stage/paint/world/messages.js";
 import { duration } from "../../../text/names.js";
+import { say } from "../../../text/say.js";
 
 const READS_MAX = 3;
 /** The bars' start and greatest length as shares of the board, and their measures as shares of a line. */
@@ -23,7 +24,7 @@ export function drawReadIndex(
   const { accent } = brush.theme;
   const label = measured(
     brush,
-    [readIndex.isApplied ? words.read_index : words.read_waits],
+    [readIndex.isApplied ? say(words.read_index_is, { index: readIndex.index }) : words.read_waits],
     layout.labelSize,
   );
   brush.box(cell.x - 4, cell.y - 4, cell.w + 8, cell.h + 8, cell.h / 7 + 4).stroke(accent.fill, 5);

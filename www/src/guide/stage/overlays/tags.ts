@@ -11,6 +11,7 @@ import type { Look } from "../../../picture/look.js";
 import type { Drawing, Picture } from "../../../stage/paint/drawing.js";
 import {
   boxAround,
+  clamp,
   type Disc,
   gapBetween,
   type Layout,
@@ -46,7 +47,8 @@ const ON_LINK = [0.5, 0.42, 0.58, 0.35, 0.65, 0.28, 0.72];
 /** The distances from the link that are tried, in half widths of the tag. */
 const BESIDE_LINK = [0, 0.5, -0.5, 1, -1, 1.5, -1.5];
 /** The disc radius from which tags use the larger font. */
-const RADIUS_LARGE = 46;
+const RADIUS_LARGE = 44;
+const NUMBER_SIZE_MAX = 20;
 /**
  * On a ring narrower than this, remarks use their brief form, and equally slow links share a tag.
  */
@@ -166,6 +168,12 @@ export function drawRequestNumbers(brush: Brush, { scene, grid, layout }: Drawin
     const number = say(words.request_number, { sequence });
     const longer = isSkipped && !note ? [`${number} ${words.skipped}`, words.skipped] : [];
     const text = brush.font("left", 700).firstFitting(longer, w) ?? number;
+    // The number is the step's subject, so it grows into the room above its cell.
+    const above = layout.kind === "rows" && h >= STACKED_HEIGHT ? (layout.logs?.cellTop ?? 0) : 0;
+    const fitting = Math.min(above, (TEXT_MIN * (w - 10)) / brush.width(text));
+    const size = Math.floor(clamp(TEXT_MIN, fitting, NUMBER_SIZE_MAX));
+    const height = size + 2;
+    brush.font("left", 700, size);
     // The tag stays above the term, which a narrow cell has at its top.
     // On a low cell it would cover the command, so it goes after the cell if there is room.
     const isAfter = h < STACKED_HEIGHT && !isSkipped && brush.width(text) + 5 <= room;
@@ -174,13 +182,13 @@ export function drawRequestNumbers(brush: Brush, { scene, grid, layout }: Drawin
       // A table under a ring has no room between its rows either, and the command matters more.
       continue;
     }
-    const top = isAfter ? y + h / 2 - 6.5 : y - (w < 2 * h ? 10 : 4);
+    const top = isAfter ? y + (h - height) / 2 : y - height + (w < 2 * h ? 3 : 9);
     const left = isAfter ? x + w + 5 : x + w - brush.width(text) - 5;
     brush
-      .box(left, top, brush.width(text) + 5, 13, 4)
+      .box(left, top, brush.width(text) + 5, height, 4)
       .fill(surface)
       .stroke(muted);
-    brush.text(text, left + 2.5, top + 6.5, ink);
+    brush.text(text, left + 2.5, top + height / 2, ink);
   }
 }
 

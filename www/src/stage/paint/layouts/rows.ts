@@ -88,8 +88,8 @@ export function planRows(
   const { shares, roomFor } = style.rows;
   const whole = height - top - HEADER - FOOTER - measures.bottom;
   const spare = Math.min(measures.board, BOARD.share * height, whole - count * ROW_MIN);
-  // The evidence of a harm and its entries need high rows, which a phone has only without the board.
-  const wantsBoard = roomFor.includes("board") && hasBoard && !(hasEvidence && measures === PHONE);
+  // The evidence of a harm needs high rows, and the board's counts would compete with it.
+  const wantsBoard = roomFor.includes("board") && hasBoard && !hasEvidence;
   const boardHeight = wantsBoard && spare >= BOARD.least ? Math.floor(spare) : 0;
   const room = whole - boardHeight;
   const lead = requests ? clamp(0, room - count * ROW_AIRY, measures.requests) : 0;

@@ -17,11 +17,13 @@ import { SHEET } from "../marks/shapes.js";
 /** From this height on, a narrow cell has its term above its command. */
 export const STACKED_HEIGHT = 27;
 /** From this size on, the word “term” is above the number. */
-const TAB = { height: 48, width: 36, wordAt: 0.23, termShift: 0.14 };
+const TAB = { height: 48, width: 36, wordAt: 0.23, termAt: 0.3 };
 /** The term is beside the command in a cell of this aspect. It then takes these shares of the cell. */
 const BESIDE = { aspect: 1.6, ofHeight: 0.9, ofWidth: 0.34 };
 /** The share of a stacked cell's height for its term. */
 const TERM_ROW = 0.56;
+/** From this size on, a stacked cell says “term 1” in a low row, so that the digit is not taken for an index or a value. */
+const CAPTION = { height: 44, width: 46, row: 0.42, digit: 0.25 };
 const TERM_SIZE = { ofHeight: 0.46, stacked: 0.41, ofWidth: 0.75, least: 13 };
 const COMMAND_SIZE = { ofHeight: 0.6, ofWidth: 0.8, most: 24, plainMost: 14 };
 /** A command is narrowed by up to this factor before it is cut short. */
@@ -93,9 +95,15 @@ export function drawCell(brush: Brush, box: Rect, cell: Cell, style: TermStyle =
         .font("center", 400, 12)
         .text(words.term_word, x + tab.w / 2, y + TAB.wordAt * h, termInk);
     }
-    writeTerm(brush, { ...tab, x: x + 1, y: isNamed ? y + TAB.termShift * h : y }, term, termInk);
+    const drop = isNamed ? TAB.termAt * h : 0;
+    writeTerm(brush, { ...tab, x: x + 1, y: y + drop, h: h - drop }, term, termInk);
     brush.faded(0.35, () => brush.bar(Math.round(x + tab.w), y + 0.2 * h, 1, 0.6 * h, ink));
     writeCommand(brush, { ...box, x: x + tab.w, w: w - tab.w }, cell, ink);
+  } else if (style === "on tab" && h >= CAPTION.height && w >= CAPTION.width) {
+    const row = CAPTION.row * h;
+    const termInk = drawTab(w, row, [corner, corner, 0, 0]);
+    writeCaption(brush, { ...box, h: row }, term, Math.round(CAPTION.digit * h), termInk);
+    writeCommand(brush, { x, y: y + row, w, h: h - row }, cell, ink);
   } else {
     const termInk = drawTab(w, TERM_ROW * h - 1, [corner, corner, 0, 0]);
     brush
@@ -113,6 +121,23 @@ export function writeTerm(brush: Brush, { x, y, w, h }: Rect, term: string, ink:
     Math.max(TERM_SIZE.least, TERM_SIZE.ofHeight * h),
   );
   brush.font("center", 700, Math.round(size)).squeezed(term, x + w / 2, y + h / 2, ink, w - 1);
+}
+
+/** Writes a term, after the word “term” if both fit. */
+function writeCaption(
+  brush: Brush,
+  { x, y, w, h }: Rect,
+  term: string,
+  size: number,
+  ink: string,
+): void {
+  const digits = brush.font("center", 700, size).width(term);
+  const word = brush.font("left").width(`${words.term_word} `);
+  const indent = word + digits <= w - 4 ? word : 0;
+  if (indent > 0) {
+    brush.text(words.term_word, x + (w - word - digits) / 2, y + h / 2 + 1, ink);
+  }
+  brush.font("center", 700, size).squeezed(term, x + (w + indent) / 2, y + h / 2 + 1, ink, w - 2);
 }
 
 function isBeside(brush: Brush, { w, h }: Rect, command: string): boolean {

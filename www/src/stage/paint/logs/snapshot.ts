@@ -9,7 +9,7 @@ import { drawCell } from "./cells.js";
 import { boxOf, type GridRow } from "./grid.js";
 
 /** The card's width, the edge of each folded entry, and the letters, as shares of the card's height. */
-const CARD = { width: 2.7, edge: 0.14, title: 0.2, values: 0.29 };
+const CARD = { width: 3.1, edge: 0.14, title: 0.2, values: 0.29 };
 /** The folded entries take at most this share of the room that they had. */
 const EDGES_MAX = 0.25;
 /** The least height at which the card's two lines fit. */
@@ -20,7 +20,7 @@ export function drawSnapshotCard(
   row: GridRow,
   block: Rect,
   index: number,
-  { entries, values, folded }: Snapshot,
+  { entries, values, term, folded }: Snapshot,
 ): void {
   const { client, ground } = brush.theme;
   const { y, h } = block;
@@ -48,7 +48,13 @@ export function drawSnapshotCard(
       .fill(client.fill);
     const title = brush
       .font("center", 400, sized(CARD.title, h))
-      .firstFitting([say(words.snapshot_up_to, { index })], w - 6);
+      .firstFitting(
+        [
+          say(words.snapshot_with_term, { index, term }),
+          say(words.snapshot_with_term_short, { index, term }),
+        ],
+        w - 6,
+      );
     brush.squeezed(title ?? words.snapshot_word, x + w / 2, y + 0.28 * h, client.ink, w - 6);
     brush.font("center", 700, sized(CARD.values, h));
     brush.squeezed(

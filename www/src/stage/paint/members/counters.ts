@@ -24,11 +24,13 @@ import {
   type Disc,
   discIn,
   gapBetween,
+  orderOf,
   PHONE_WIDTH,
   type Rect,
   sized,
 } from "../layout.js";
 import { drawVerdictBadge } from "../marks/badges.js";
+import { inGutter } from "../world/gutter.js";
 import { measured } from "../world/labels.js";
 import { drawPlate } from "../world/messages.js";
 import type { Label } from "../world/plates.js";
@@ -45,14 +47,14 @@ export interface VoterLabel extends Label, Required<Disc> {
   readonly half: HalfName;
 }
 
-/** Places the counters, or the names of the outlines if the counters are on a board. */
+/** Places the counters, or the names of the outlines if a lesson shows its board or a harm. */
 export function placeVoterLabels(
   brush: Brush,
   picture: Picture,
   taken: readonly Disc[],
 ): VoterLabel[] {
   const {
-    scene: { majorities },
+    scene: { majorities, harm },
     layout,
     look,
   } = picture;
@@ -62,6 +64,7 @@ export function placeVoterLabels(
   }
   const isFree = (label: Disc) =>
     [...taken, ...labels].every((other) => gapBetween(label, other) >= SEARCH.clearance);
+  const namesOnly = layout.board || (harm && layout.style.rows.roomFor.includes("board"));
   for (const half of HALVES) {
     const { tally, isEnough } = counterOf(majorities, half);
     const judged =
@@ -70,12 +73,15 @@ export function placeVoterLabels(
         : `${tally} ${isEnough ? "✓" : "✕"}`;
     const isRoomy = !layout.kind && layout.width >= PHONE_WIDTH;
     const long = isRoomy ? [[judged, say(words.has_entry, { index: majorities.index })]] : [];
-    const forms = layout.board
+    const forms = namesOnly
       ? outlineNames(majorities, half).map((name) => [name])
       : [...long, [judged], [tally]];
     for (const lines of forms) {
       const label = { ...measured(brush, lines, layout.labelSize), half };
-      const place = aroundMiddle(picture, label).find((place) => isFree({ ...label, ...place }));
+      const near = namesOnly ? besideOutline(picture, majorities, label) : [];
+      const place = [...near, ...aroundMiddle(picture, label)].find((place) =>
+        isFree({ ...label, ...place }),
+      );
       if (place) {
         labels.push({ ...label, ...place });
         break;
@@ -93,6 +99,24 @@ export function drawCounters(brush: Brush, picture: Picture, labels: readonly Vo
   if (scene.majorities && layout.board) {
     drawBoard(brush, layout.board, scene.majorities, look.explains !== false);
   }
+}
+
+/** Returns the places that touch an outline in rows. A phone needs its whole gutter for messages. */
+function besideOutline(
+  { layout }: Picture,
+  majorities: Majorities,
+  label: Omit<VoterLabel, "x" | "y">,
+): Point[] {
+  const order = layout.kind === "rows" && layout.width >= PHONE_WIDTH ? orderOf(layout) : [];
+  // The fewest messages pass the first and last rows. A voter in only one outline is the clearer choice.
+  const cost = (id: number) =>
+    HALVES.filter((half) => majorities[half].voters.includes(id)).length -
+    2 * Math.abs(order.indexOf(id) - (order.length - 1) / 2);
+  return order
+    .filter((id) => majorities[label.half].voters.includes(id))
+    .sort((a, b) => cost(a) - cost(b))
+    .flatMap((id) => layout.replicas[id - 1] ?? [])
+    .flatMap((seat) => inGutter(layout, { ...seat, x: seat.x - SEARCH.step }, label));
 }
 
 /** Returns places by their distance from the middle of the ring, or of the banner in other layouts. */
