@@ -137,6 +137,12 @@ pub(super) const TESTS: &[Test] = &[
         setup: &[N1_LEADS, N3_IS_AWAY, N3_INSTALLS, NOT_REPEATABLE, &[Restart(&[N3])], N3_TAKES_OVER],
         then: &[Ask(Read)],
     },
+    Test {
+        name: "sent-is-a-copy", rule: Rule::SnapshotIsCopy, cause: Cause::SnapshotShared, nodes: 3,
+        claim: "a leader sends the store as it was at the snapshot's index",
+        setup: &[N1_LEADS, N3_IS_AWAY, &[WriteUntilSnapshot(N1)], NOT_REPEATABLE, &[Connect(ALL_THREE)], N3_TAKES_OVER],
+        then: &[Ask(Read)],
+    },
     // The first entries that n3 gets after the snapshot are a committed one, and one that is replaced later.
     Test {
         name: "apply-after-install", rule: Rule::InstallSnapshot, cause: Cause::SnapshotContents, nodes: 5,

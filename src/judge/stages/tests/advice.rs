@@ -38,6 +38,7 @@ const CASES: &[(&str, &str, &[Cause], bool)] = &[
     ("answer-after-restart", "assumes-it-leads", &[Cause::Ended], false),
     ("follower-refuses", "follower-serves:write", &[Cause::FollowerServes], true),
     ("installed-store", "ignores-store:installed", &[Cause::SnapshotContents, Cause::Apply], true),
+    ("sent-is-a-copy", "sends-live-store", &[Cause::SnapshotShared, Cause::AppliedTwice], false),
     ("apply-after-install", "keeps-applied:installed", &[Cause::SnapshotContents, Cause::Apply], true),
     ("leader-restarts", "unsaved:request", &[Cause::Unsaved], true),
     ("later-vote", "saves-no-log:later-vote", &[Cause::Unsaved], false),

@@ -179,6 +179,7 @@ const PLANTED: &[(&str, &str, &[&str])] = &[
     ("installed-sessions", "", &["ignores-sessions:installed"]),
     ("installed-restarts", "", &["unsaved:install"]),
     ("installed-is-a-copy", "", &["shares-store:installed"]),
+    ("sent-is-a-copy", "", &["sends-live-store"]),
     ("apply-after-install", "", &["keeps-applied:installed"]),
     ("snapshot-is-confirmed", "", &["old-snapshot-unconfirmed"]),
     ("late-snapshot", "", &["installs-old-snapshot"]),

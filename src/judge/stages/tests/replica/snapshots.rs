@@ -69,7 +69,11 @@ impl Replica {
                 json!({"before": self.base(), "before_term": self.snapshot["term"]}),
             );
         } else {
-            self.send(to, "install", json!({"snapshot": self.snapshot}));
+            let mut snapshot = self.snapshot.clone();
+            if self.has("sends-live-store") {
+                snapshot["machine"]["values"] = self.machine["values"].clone();
+            }
+            self.send(to, "install", json!({"snapshot": snapshot}));
         }
     }
 
