@@ -164,3 +164,14 @@ fn the_advice_names_the_step_that_failed() {
         );
     }
 }
+
+#[test]
+fn one_split_vote_is_not_blamed_on_the_range_of_timeouts() {
+    let variant = Variant {
+        bug: Bug::named("candidate-never-retries").ok(),
+        quiet: true,
+        ..Variant::default()
+    };
+    let failure = bugs::run(variant, None, 7).failure.unwrap();
+    assert_eq!(failure.causes, [Cause::NoSecondElection]);
+}

@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::outage::{Classified, Diagnosis, Outage};
 use super::rpc::{Rpc, RpcKind};
-use crate::data::failure::{Length, OutageClue};
+use crate::data::failure::{Cause, Length, OutageClue};
 use crate::data::run::Message;
 
 /// A message counts as the reply to a request for at most this long.
@@ -297,6 +297,10 @@ impl<'a> Elections<'a> {
             diagnosis
                 .hints
                 .push(OutageClue::NoFurtherElection(Length(idle_us)));
+            // Correct timeouts split a vote now and then. The outage lasts because no candidate tries again.
+            if result == Ending::Split {
+                diagnosis.causes = vec![Cause::NoSecondElection];
+            }
         }
         if result == Ending::Split && !has_replies {
             diagnosis.hints.push(OutageClue::NoVoteReplies);
