@@ -323,6 +323,7 @@ impl Judge {
         if let Some(test) = self.settings.test {
             test.conclude(&mut run, self.staged.story);
         }
+        diagnosis::keep_supported(&mut run);
         run
     }
 

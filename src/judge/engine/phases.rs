@@ -239,14 +239,12 @@ impl Judge {
         let Progress {
             answered, refused, ..
         } = &self.phases.progress;
-        let (sign, cause) = match (self.steady_leader(), refused) {
-            (Some(leader), _) => (leader, Cause::NotCommitted),
-            (None, Some(last)) if *answered > 0 => {
-                (Sign::LastRefusal(last.clone()), Cause::NoService)
-            }
-            (None, Some(last)) => (Sign::LastAnswer(last.clone()), Cause::NoService),
-            (None, None) if *answered > 0 => (Sign::WritesUnanswered, Cause::NotCommitted),
-            (None, None) => (Sign::NothingAnswered, Cause::NoService),
+        let sign = match (self.steady_leader(), refused) {
+            (Some(leader), _) => leader,
+            (None, Some(last)) if *answered > 0 => Sign::LastRefusal(last.clone()),
+            (None, Some(last)) => Sign::LastAnswer(last.clone()),
+            (None, None) if *answered > 0 => Sign::WritesUnanswered,
+            (None, None) => Sign::NothingAnswered,
         };
         let goal = if *answered > 0 {
             Goal::AnyWrite
@@ -259,7 +257,7 @@ impl Judge {
             _ => Stall::AfterFaults { goal, wait, sign },
         };
         let failure = Failure {
-            causes: vec![cause],
+            causes: vec![Cause::NotCommitted],
             ..Failure::of(Kind::Silent, Symptom::Stall(stall))
         };
         self.recorder.fail(None, self.now_us, failure);

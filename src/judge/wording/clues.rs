@@ -21,6 +21,17 @@ pub(super) fn sentence(clue: &Clue, audience: Audience) -> String {
             "At {}, {node} stored an entry of term {term} at index {index}. No leader had that entry there.",
             seconds(*at_us)
         ),
+        Clue::Unresponsive {
+            node,
+            since_us,
+            count,
+        } => format!(
+            "{node} sent nothing after {}, although at least {count} more messages reached it.",
+            seconds(*since_us)
+        ),
+        Clue::CauseUnknown => {
+            "The cause is unknown: this run does not point to a particular mistake.".into()
+        }
         Clue::KeptTail { node, index } => format!(
             "{node} replaced a conflicting entry, but kept its old entries from index {index} on."
         ),

@@ -96,7 +96,7 @@ impl<'a> Case<'a> {
                 Cause::ReadBeforeApply,
                 Cause::LostWrite,
             ],
-            _ => &[Cause::AnswersBeforeApply],
+            _ => &[],
         };
         Diagnosis::new(causes, fault)
     }

@@ -65,7 +65,7 @@ pub(super) fn wrong_answer(timeline: &Timeline, failure: &Failure) -> Option<Dia
         .iter()
         .any(|fault| fault.kind == FaultKind::Kill && fault.until_us < failure.at_us);
     // The logs were correct, so a write that seems lost was lost between the log and the store.
-    if causes.len() < failure.causes.len() {
+    if causes.is_empty() || causes.len() < failure.causes.len() {
         let is_only = causes.is_empty();
         // Beside the causes of a stale read, a snapshot's contents stand for the way to the store.
         causes.extend((is_only || !has_snapshots).then_some(Cause::Apply));

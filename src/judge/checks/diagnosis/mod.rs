@@ -15,17 +15,20 @@
 //! | `stalls` | How far did an unanswered request get? |
 //! | `answers` | Which causes of a wrong answer remain, given that the logs were correct? |
 //! | `rules` | Did a named test fail on its own rule? |
+//! | `premises` | Does the run show the facts on which each remaining cause rests? |
 
 mod answers;
 mod elections;
 mod entries;
 mod logs;
+mod premises;
 pub(crate) mod rules;
 mod stalls;
 #[cfg(test)]
 mod tests;
 mod timeline;
 
+pub(crate) use premises::keep_supported;
 use timeline::{Moment, Timeline};
 
 use crate::data::failure::{Cause, Clue, Defect, Failure, Kind, Problem, Symptom};

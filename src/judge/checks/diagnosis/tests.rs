@@ -89,3 +89,78 @@ fn in_real_time_the_last_message_does_not_rule_out_the_usual_cause() {
         [Cause::OldVoteCounted, Cause::VotesMiscounted]
     );
 }
+
+/// Returns a stall with this cause after its premises were checked. n1 leads, and the messages arrive at once.
+fn supported(cause: Cause, messages: &[(usize, usize, &str, &str)]) -> Failure {
+    let messages = (1..).zip(messages).map(|(place, &(from, to, kind, text))| {
+        Message::new(from, to, place * ARRIVAL_US, kind, text).arriving(Some(place * ARRIVAL_US))
+    });
+    let mut run = Run {
+        nodes: Settings::new(1).names(),
+        messages: messages.collect(),
+        states: vec![state(0, 1, 1, Role::Leader, Some(0))],
+        failure: Some(Failure {
+            kind: Kind::Silent,
+            at_us: 10_000_000,
+            causes: vec![cause],
+            ..Failure::default()
+        }),
+        ..Run::default()
+    };
+    keep_supported(&mut run);
+    run.failure.expect("it stays")
+}
+
+#[test]
+fn advice_about_rejections_needs_a_rejection() {
+    for (kind, text, is_named) in [
+        ("append_entries_res", r#"{"success":false}"#, true),
+        ("append_entries_res", r#"{"success":true}"#, false),
+        ("request_vote_res", r#"{"vote_granted":false}"#, false),
+        ("m4", "{}", true),
+    ] {
+        let failure = supported(Cause::LogNotRepaired, &[(1, 0, kind, text)]);
+        assert_eq!(
+            failure.may_be(Cause::LogNotRepaired),
+            is_named,
+            "{kind} {text}"
+        );
+    }
+}
+
+#[test]
+fn advice_about_timers_needs_replicas_that_react() {
+    let mut messages = vec![(1, 0, "request_vote", "{}"); 3];
+    let failure = supported(Cause::RareHeartbeats, &messages);
+    assert_eq!(failure.causes, []);
+    assert!(matches!(
+        failure.clues[..],
+        [Clue::Unresponsive { count: 3, .. }, Clue::CauseUnknown]
+    ));
+    messages.push((0, 1, "request_vote_res", "{}"));
+    let failure = supported(Cause::RareHeartbeats, &messages);
+    assert_eq!(
+        (failure.causes, failure.clues),
+        (vec![Cause::RareHeartbeats], vec![])
+    );
+}
+
+#[test]
+fn the_cause_is_unknown_if_its_situation_never_occurred() {
+    for cause in [
+        Cause::Unsaved,
+        Cause::SnapshotOffset,
+        Cause::NoLeader,
+        Cause::NoTimerAfterStepDown,
+        Cause::VotesForOlderLog,
+        Cause::ReadUnanswered,
+        Cause::WaitsForAll,
+        Cause::OwnCopyNotCounted,
+    ] {
+        let failure = supported(cause, &[]);
+        assert_eq!(
+            (failure.causes, failure.clues),
+            (vec![], vec![Clue::CauseUnknown])
+        );
+    }
+}

@@ -56,8 +56,6 @@ causes! {
     ElectionUnreported,
     /// The log or the commit index is not reported.
     LogUnreported,
-    /// No leader is elected, or it serves nothing.
-    NoService,
 
     // Elections.
     /// A lower term is adopted.

@@ -25,6 +25,14 @@ pub enum Clue {
     SavedNothing { node: String, at_us: u64 },
     /// A kill took a change that the replica had reported, but seemed not to have sent yet.
     LostUnsent { node: String, at_us: u64 },
+    /// A replica has sent nothing since this time, although it has received this many messages.
+    Unresponsive {
+        node: String,
+        since_us: u64,
+        count: usize,
+    },
+    /// The run supports no cause, or too many.
+    CauseUnknown,
     /// A process printed this error before it ended.
     Crashed { error: String },
     /// The machine was busy, but not too busy for a verdict.

@@ -7,7 +7,7 @@
 //! | [`Cause`] | old votes are counted | a guess about code that the judge never sees |
 //!
 //! A check creates the failure with the usual cause of its symptom. The diagnosis may then replace the clues and the
-//! causes. If more than three causes fit, none is named.
+//! causes, and drops each cause whose premise the run does not show. If more than three causes fit, none is named.
 //!
 //! Code decides by these values only. A failure also keeps its title and sentences, because an imported failure has
 //! nothing else. They come from [`wording`](crate::wording), through `Display` and the traits at the end of this file.
@@ -17,6 +17,7 @@ pub(crate) mod cause;
 mod clue;
 mod lab;
 mod outage;
+mod premise;
 mod progress;
 mod rules;
 mod symptom;
@@ -31,6 +32,7 @@ pub use lab::{
     Frames, LabAct, LabClue, LabWarning, Obstacle, Predecessor, RpcEvent, RpcStep, StartCall, Wait,
 };
 pub use outage::{ElectionResult, Led, OutageClue, Replies, VoteRequest};
+pub(crate) use premise::Premise;
 pub use progress::{
     Defect, Flood, Goal, Problem, Quote, Refusal, ReignEnd, RoleInTerm, Sign, Stall,
 };
