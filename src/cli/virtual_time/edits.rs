@@ -1,6 +1,6 @@
 //! The edits that connect Go's standard library to the files in `runtime` and `library`.
 //!
-//! Each edit must match exactly once. They were checked against the source of Go 1.22 to 1.26.
+//! Each edit must match exactly once. They were checked against the source of Go 1.22 to 1.27.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -14,7 +14,7 @@ use Edit::{After, Before, Begin, Guard, Replace};
 pub(super) const OLDEST: u32 = 22;
 const ALL: RangeInclusive<u32> = OLDEST..=u32::MAX;
 /// The versions whose gob has passed its own tests with our caches. A later Go runs without them, only more slowly.
-const CACHED: RangeInclusive<u32> = OLDEST..=26;
+const CACHED: RangeInclusive<u32> = OLDEST..=27;
 
 /// The files that are added, each with its package, its name and the minor versions of Go for which it is meant.
 #[rustfmt::skip]
@@ -182,7 +182,9 @@ const EDITS: &[(&str, RangeInclusive<u32>, &[Edit])] = &[
         "if tsLocal.raceCtx != 0 { racectxend(tsLocal.raceCtx); tsLocal.raceCtx = 0 }")]),
     ("testing/testing.go", ALL, &[Before(r#"c.Errorf("race detected during"#, r#"_vt.VirtualTimeReport("raced")"#)]),
     // Only without the detector does the heap draw a random address, which shifts the keys that order maps.
-    ("runtime/malloc.go", 26..=26, &[Begin("mallocinit", "if raceenabled && goexperiment.RandomizedHeapBase64 { bootstrapRand() }")]),
+    ("runtime/malloc.go", 26..=27, &[Begin("mallocinit", "if raceenabled && goexperiment.RandomizedHeapBase64 { bootstrapRand() }")]),
+    // Go removes the name of an experiment once its behaviour is permanent.
+    ("runtime/malloc.go", 28..=u32::MAX, &[Begin("mallocinit", "if raceenabled { bootstrapRand() }")]),
 
     // Tests.
     ("testing/benchmark.go", ALL, &[Begin("Benchmark", r#"_vt.VirtualTimeStop("benchmark")"#)]),

@@ -49,7 +49,7 @@ pub(super) enum Unavailable {
     #[error("virtual time needs Go 1.{oldest} or later, but `go` on the PATH is 1.{0}", oldest = edits::OLDEST)]
     OldGo(u32),
     #[error(
-        "virtual time does not fit the file {file} of this Go 1.{minor}; it works with Go 1.22 to 1.26"
+        "virtual time does not fit the file {file} of this Go 1.{minor}; it works with Go 1.22 to 1.27"
     )]
     Source { minor: u32, file: String },
     #[error("virtual time does not compile with this Go: {0}")]
