@@ -3,6 +3,7 @@
 //! A file's content decides how it is read. Its extension only says whether a text is meant as a table or a mail.
 
 mod archive;
+mod cells;
 mod encoding;
 mod office;
 mod xlsx;

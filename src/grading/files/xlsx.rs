@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 
 use quick_xml::events::BytesStart;
 
-use super::office::{Parts, relationships};
-use super::xml::{attribute, visit};
+use super::cells::{self, Row};
+use super::office::{Parts, Relationship, relationships};
+use super::xml::{attribute, visit, visit_texts};
 use super::{CELLS_MAX, CODES_BYTES_MAX, COLUMNS_MAX, SHEETS_MAX, Unread};
 
 /// The day 1 January 1901 in Excel's count, which takes 1900 for a leap year.
@@ -68,7 +69,10 @@ pub(super) fn sheets(
         let csv = match related.iter().find(|related| related.id == id) {
             _ if !["", "visible"].contains(&&*state) => Err(Unread::Hidden),
             Some(related) if !["", "worksheet"].contains(&&*related.kind) => Err(Unread::NoCells),
-            Some(related) => part(&related.target).and_then(|xml| csv(&xml, &value, &mut bytes)),
+            Some(related) => part(&related.target).and_then(|xml| {
+                let links = relationships(&related.target, part);
+                csv(&rows(&xml, &links, &value, &mut bytes)?, &mut bytes)
+            }),
             None => Err(Unread::Damaged),
         };
         if csv.as_deref() != Ok("") {
@@ -78,53 +82,98 @@ pub(super) fn sheets(
     Ok(sheets)
 }
 
-/// Writes the rows of a sheet. `value` returns the value of a cell, given its tag and its text. `bytes` counts
+/// Reads the rows of a sheet. `value` returns the value of a cell, given its tag and its text. `bytes` counts
 /// the size of the workbook.
-fn csv(
+fn rows(
     sheet: &str,
+    links: &[Relationship],
     value: &dyn Fn(&BytesStart, String) -> Option<String>,
     bytes: &mut usize,
-) -> Result<String, Unread> {
+) -> Result<Vec<Row>, Unread> {
     let (mut rows, mut row) = (Vec::new(), Vec::<String>::new());
     let (mut column, mut width, mut outcome) = (0, 0, Ok(()));
-    visit(sheet, &mut |name, tag, text| match name {
-        b"c" if outcome.is_ok() => {
-            // A cell without a reference such as “AB7” follows the previous cell.
-            let reference = attribute(tag, "r");
-            let letters = reference.bytes().take_while(u8::is_ascii_uppercase).take(3);
-            column = letters
-                .fold(0, |sum, letter| sum * 26 + usize::from(letter - b'@'))
-                .max(column + 1);
-            match value(tag, std::mem::take(text)) {
-                None => outcome = Err(Unread::Damaged),
-                Some(value) if value.is_empty() => {}
-                Some(value) => {
-                    (*bytes, width) = (*bytes + value.len(), width.max(column));
-                    if *bytes > CODES_BYTES_MAX
-                        || width > COLUMNS_MAX
-                        || width * rows.len() > CELLS_MAX
-                    {
-                        outcome = Err(Unread::TooManyLines);
+    let (mut number, mut formula, mut merged) = (0_usize, String::new(), Vec::new());
+    let mut by_id = BTreeMap::new();
+    for (index, link) in links.iter().enumerate() {
+        by_id.insert(link.id.clone(), index);
+    }
+    visit_texts(
+        sheet,
+        &[b"t", b"v", b"f"],
+        &mut |name, tag, text| match name {
+            b"f" => formula = std::mem::take(text),
+            b"c" if outcome.is_ok() => {
+                // A cell without a reference such as “AB7” follows the previous cell.
+                let (stated, _) = cells::position(&attribute(tag, "r"));
+                column = stated.max(column + 1);
+                let formula = std::mem::take(&mut formula);
+                match value(tag, std::mem::take(text)) {
+                    None => outcome = Err(Unread::Damaged),
+                    Some(value) if value.is_empty() => {}
+                    Some(value) => {
+                        (*bytes, width) = (*bytes + value.len(), width.max(column));
+                        if *bytes > CODES_BYTES_MAX
+                            || width > COLUMNS_MAX
+                            || width * rows.len() > CELLS_MAX
+                        {
+                            outcome = Err(Unread::TooManyLines);
+                        }
+                        row.resize(column - 1, String::new());
+                        let mut cell = unescaped(&value);
+                        if formula.starts_with("HYPERLINK(") {
+                            cells::add_codes(&mut cell, &formula);
+                        }
+                        row.push(cell);
                     }
-                    row.resize(column - 1, String::new());
-                    row.push(quoted(&value));
                 }
             }
-        }
-        b"row" => {
-            column = 0;
-            rows.extend(Some(std::mem::take(&mut row)).filter(|row| !row.is_empty()));
-        }
-        _ => {}
-    })?;
+            b"row" => {
+                column = 0;
+                number = attribute(tag, "r")
+                    .parse()
+                    .unwrap_or(number.saturating_add(1));
+                let cells = std::mem::take(&mut row);
+                rows.extend((!cells.is_empty()).then_some(Row { number, cells }));
+            }
+            b"hyperlink" if outcome.is_ok() => {
+                // Excel stores the part after the “#” apart from the rest of the address.
+                let target = by_id
+                    .get(&attribute(tag, "id"))
+                    .map_or("", |index| &links[*index].target);
+                let address = format!("{target}#{}", attribute(tag, "location"));
+                outcome = cells::spread(&mut rows, &attribute(tag, "ref"), &address, bytes);
+            }
+            b"mergeCell" => merged.push(attribute(tag, "ref")),
+            _ => {}
+        },
+    )?;
     outcome?;
+    // The hyperlinks follow the merged ranges in the file, but may supply their codes.
+    for range in merged {
+        let source = cells::first(&rows, &range).unwrap_or_default();
+        cells::spread(&mut rows, &range, &source, bytes)?;
+    }
+    Ok(rows)
+}
+
+fn csv(rows: &[Row], bytes: &mut usize) -> Result<String, Unread> {
+    let width = rows.iter().map(|row| row.cells.len()).max().unwrap_or(0);
+    if width.saturating_mul(rows.len()) > CELLS_MAX + width {
+        return Err(Unread::TooManyLines);
+    }
     *bytes += width * rows.len();
-    let line = |row: &Vec<String>| row.join(",") + &",".repeat(width - row.len()) + "\r\n";
-    Ok(rows.iter().map(line).collect())
+    let mut text = String::new();
+    for row in rows {
+        for column in 0..width {
+            text.extend(row.cells.get(column).map(|cell| quoted(cell)));
+            text.push_str(if column + 1 < width { "," } else { "\r\n" });
+        }
+    }
+    Ok(text)
 }
 
 fn quoted(value: &str) -> String {
-    let value = unescaped(value).replace("\r\n", "\n");
+    let value = value.replace("\r\n", "\n");
     if value.contains([',', ';', '"', '\t', '\r', '\n']) {
         format!("\"{}\"", value.replace('"', "\"\""))
     } else {

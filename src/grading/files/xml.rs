@@ -8,7 +8,7 @@ use super::Unread;
 
 /// The deepest nesting of elements.
 const DEPTH_MAX: usize = 256;
-/// The elements whose text is not shown: formulas, the pronunciation of Japanese words, and deleted text.
+/// The elements whose text is skipped unless the caller names them: formulas, the pronunciation of Japanese words, and deleted text.
 const UNSEEN: [&[u8]; 4] = [b"f", b"rPh", b"delText", b"tracked-changes"];
 
 /// Gets an element's name, its tag, and the text that it has not taken yet.
@@ -31,19 +31,20 @@ pub(super) fn visit_texts(
     let (mut held, mut unseen) = (0, 0);
     let among =
         |names: &[&[u8]], tag: &BytesStart| usize::from(names.contains(&tag.local_name().as_ref()));
+    let hides = |tag: &BytesStart| among(&UNSEEN, tag).saturating_sub(among(holders, tag));
     loop {
         let is_value = held > 0 && unseen == 0;
         match reader.read_event().map_err(|_| Unread::Damaged)? {
             Event::Start(tag) if open.len() < DEPTH_MAX => {
                 held += among(holders, &tag);
-                unseen += among(&UNSEEN, &tag);
+                unseen += hides(&tag);
                 open.push(tag);
             }
             Event::Empty(tag) => visitor(tag.local_name().as_ref(), &tag, &mut text),
             Event::End(_) => {
                 let tag = open.pop().ok_or(Unread::Damaged)?;
                 held -= among(holders, &tag);
-                unseen -= among(&UNSEEN, &tag);
+                unseen -= hides(&tag);
                 visitor(tag.local_name().as_ref(), &tag, &mut text);
             }
             Event::Text(part) if is_value => text.push_str(&String::from_utf8_lossy(&part)),

@@ -210,3 +210,77 @@ fn a_sheet_that_joins_the_class_only_by_its_headings_is_named() {
         );
     }
 }
+
+/// Returns a workbook with the answers of Ann and Bob in C4 and C5, which `rest` follows. The link `r1` has `target`.
+fn answers([anns, bobs]: [&str; 2], rest: &str, target: &str) -> Vec<u8> {
+    let row = |number: usize, name: &str, id: &str, answer: &str| {
+        format!(
+            r#"<row r="{number}"><c><v>{name}</v></c><c><v>{id}</v></c><c t="str">{answer}</c></row>"#
+        )
+    };
+    let rows = [
+        row(1, "Name", "ID number", "<v>Code</v>"),
+        row(4, "Ann Lee", "7100000", anns),
+        row(5, "Bob Kim", "7100001", bobs),
+        row(
+            6,
+            "Cem Ay",
+            "7100002",
+            &format!("<v>{}</v>", solution(7_100_002)),
+        ),
+        row(7, "Di Wu", "7100003", ""),
+    ];
+    let sheet = format!(
+        "<worksheet><sheetData>{}</sheetData>{rest}</worksheet>",
+        rows.concat()
+    );
+    zip(&[
+        (
+            "xl/workbook.xml",
+            br#"<workbook><sheet name="S" r:id="r1"/></workbook>"#,
+        ),
+        (
+            "xl/_rels/workbook.xml.rels",
+            relationship(1, "worksheet", "s.xml").as_bytes(),
+        ),
+        ("xl/s.xml", sheet.as_bytes()),
+        (
+            "xl/_rels/s.xml.rels",
+            relationship(1, "hyperlink", target).as_bytes(),
+        ),
+    ])
+}
+
+#[test]
+fn a_code_behind_a_hyperlink_counts_unless_the_cell_shows_another() {
+    let (site, code) = ("https://example.org/", solution(7_100_000));
+    let address = format!("{site}#{code}");
+    let link = r#"<hyperlink ref="C4" r:id="r1"/>"#;
+    let split = link.replace("/>", &format!(r#" location="{code}"/>"#));
+    let formula = format!(r#"<f>HYPERLINK("{address}","My run")</f><v>My run</v>"#);
+    let typed_over = format!("<v>{}</v>", super::failure(7_100_000));
+    for (cell, rest, target, expected) in [
+        ("<v>My run</v>", link, &*address, "Ann Lee 10"),
+        ("<v>My run</v>", &split, site, "Ann Lee 10"),
+        (&formula, "", site, "Ann Lee 10"),
+        (&typed_over, link, &address, "Ann Lee 0"),
+    ] {
+        let sheet = grade(&[("a.xlsx", &answers([cell, ""], rest, target))]);
+        assert_eq!(points(&sheet)[0], expected, "{cell} {rest}");
+    }
+}
+
+#[test]
+fn a_merged_code_counts_as_if_it_were_typed_into_each_of_its_rows() {
+    let code = solution(7_100_000);
+    let cell = format!("<v>{code}</v>");
+    let marks = |cells, rest: &str| points(&grade(&[("a.xlsx", &answers(cells, rest, &code))]));
+    let (typed, merge) = (marks([&cell, &cell], ""), r#"<mergeCell ref="C4:D5"/>"#);
+    assert_ne!(marks([&cell, ""], ""), typed);
+    assert_eq!(marks([&cell, ""], merge), typed);
+    let linked = format!(r#"{merge}<hyperlink ref="C4" r:id="r1"/>"#);
+    assert_eq!(marks(["<v>Our run</v>", ""], &linked), typed);
+    let odd = ["", "4:5", "C5:C4", "ZZZZ4:é"]
+        .map(|range| format!(r#"<mergeCell ref="{range}"/><hyperlink ref="{range}" r:id="r1"/>"#));
+    assert_eq!(marks([&cell, ""], &odd.concat()), marks([&cell, ""], ""));
+}
