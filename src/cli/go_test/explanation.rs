@@ -28,6 +28,7 @@ pub(super) fn of(run: &Run, runner: &Runner) -> Vec<String> {
         lines.push("The clock stands still while a library computes, so no timeout can end that. Use `go test`.".into());
     }
     lines.extend(goroutines(report, paths));
+    lines.extend(sharing::exit(report));
     match run.excuse() {
         Some(Distortion::BusyLoop) => lines.extend(report.busy_loops.iter().map(|line| {
             let line = paths.shortened(line);

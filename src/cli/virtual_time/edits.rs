@@ -77,7 +77,7 @@ const EDITS: &[(&str, RangeInclusive<u32>, &[Edit])] = &[
         Begin("newproc", "vtGo(fn)"),
         Begin("dolockOSThread", "return"),
         Begin("stopTheWorld", IN_RUNTIME),
-        Begin("os_beforeExit", "vtReportEnd()"),
+        Begin("os_beforeExit", "vtReportExit()"),
     ]),
     ("runtime/proc.go", 22..=22, &[Begin("checkTimers", "if vt.isTurnTaken { return now, 0, false }")]),
     // A bubble of `testing/synctest` has a clock and timers of its own, which it runs within a turn.
@@ -164,7 +164,7 @@ const EDITS: &[(&str, RangeInclusive<u32>, &[Edit])] = &[
 
     // Limits and reports.
     ("runtime/signal_unix.go", ALL, &[Begin("sighandler", "if sig == _SIGVTALRM { vtTick(&sigctxt{info, ctxt}, gp); return }")]),
-    ("runtime/panic.go", ALL, &[Begin("startpanic_m", r#"VirtualTimeReport("panicked"); vtReportEnd()"#)]),
+    ("runtime/panic.go", ALL, &[Begin("startpanic_m", r#"VirtualTimeReport("panicked"); vtReportExit()"#)]),
     ("runtime/netpoll.go", ALL, &[Begin("poll_runtime_pollWait", r#"VirtualTimeStop("outside")"#)]),
     ("syscall/syscall_unix.go", ALL, &[Begin("Socket", OUTSIDE)]),
     ("syscall/exec_unix.go", ALL, &[Begin("forkExec", OUTSIDE)]),

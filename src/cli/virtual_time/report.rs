@@ -49,6 +49,8 @@ pub(in crate::cli) enum Event {
     Failed,
     /// The program has ended with a panic or a fatal error.
     Panicked,
+    /// The exit or panic of one group of goroutines has ended the whole program.
+    GroupExited,
     /// The package `testing` has noticed a data race.
     Raced,
     Skipped,
@@ -224,6 +226,7 @@ impl Report {
             ["failed"] if self.is_announcing_race => self.is_announcing_race = false,
             ["failed"] => _ = self.events.insert(Event::Failed),
             ["panicked"] => _ = self.events.insert(Event::Panicked),
+            ["group exited"] => _ = self.events.insert(Event::GroupExited),
             ["skipped"] => _ = self.events.insert(Event::Skipped),
             ["unmatched"] => _ = self.events.insert(Event::Unmatched),
             ["measured"] => {

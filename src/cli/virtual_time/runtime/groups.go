@@ -18,6 +18,7 @@ type VirtualTimeGroup struct {
 
 	isKilled bool
 	gobNames *vtName
+	times    *vtOwnTime
 }
 
 // vtName is a list, because the race detector watches append and maps even in the runtime.
@@ -48,7 +49,9 @@ func VirtualTimeOwnGroup() *VirtualTimeGroup {
 // Join moves the caller into the group. It does not return if the group was killed.
 func (group *VirtualTimeGroup) Join() {
 	state := &getg().vt
+	state.group.hideTimes()
 	state.group = group
+	group.showTimes()
 	if state.isKilled() {
 		vtPause(0)
 	}

@@ -125,6 +125,14 @@ func vtStop(cause string) {
 	exit(2)
 }
 
+// vtReportExit reports that the program exits or panics. As a process, a group would have ended only itself.
+func vtReportExit() {
+	if gp := getg().m.curg; gp != nil && gp.vt.group != nil {
+		VirtualTimeReport("group exited")
+	}
+	vtReportEnd()
+}
+
 func vtReportEnd() {
 	print(vtMarker, "used\t", vtProcessor.ticks*vtSecond/vtTicksPerSecond, "\t", vt.work, "\n")
 	print(vtMarker, "end\t", faketime-vt.start, "\t", vtFingerprint(), "\n")

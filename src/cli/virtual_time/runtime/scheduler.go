@@ -106,12 +106,14 @@ func vtCreated(gp, parent *g) {
 func vtBeginTurn(gp *g) {
 	if gp.vt.isProgram {
 		vt.isTurnTaken, gp.vt.needsTurn = true, false
+		gp.vt.group.showTimes()
 	}
 }
 
 func vtEndTurn(gp *g) {
 	if gp.vt.isProgram && gp.vt.inRuntime == 0 {
 		vt.isTurnTaken, gp.vt.needsTurn, gp.vt.since = false, true, faketime
+		gp.vt.group.hideTimes()
 		vtCompareVariables()
 	}
 }

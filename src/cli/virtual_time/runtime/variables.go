@@ -62,6 +62,45 @@ func vtCompareVariables() {
 	}
 }
 
+// vtInstant is the start of a time.Time, without its location.
+type vtInstant [2]uint64
+
+// vtOwnTime is a time.Time that has another value during the turns of one group, until the program overwrites it.
+type vtOwnTime struct {
+	place       *vtInstant
+	common, own vtInstant
+	next        *vtOwnTime
+}
+
+// VirtualTimeSetOwnTime makes the caller's group see the time.Time own at a place where the others see common.
+func VirtualTimeSetOwnTime(place, common, own unsafe.Pointer) {
+	group := getg().vt.group
+	group.times = &vtOwnTime{(*vtInstant)(place), *(*vtInstant)(common), *(*vtInstant)(own), group.times}
+	group.showTimes()
+}
+
+func (group *VirtualTimeGroup) showTimes() {
+	if group != nil {
+		for time := group.times; time != nil; time = time.next {
+			time.place.replace(time.common, time.own)
+		}
+	}
+}
+
+func (group *VirtualTimeGroup) hideTimes() {
+	if group != nil {
+		for time := group.times; time != nil; time = time.next {
+			time.place.replace(time.own, time.common)
+		}
+	}
+}
+
+func (place *vtInstant) replace(old, next vtInstant) {
+	if *place == old {
+		*place = next
+	}
+}
+
 // VirtualTimeObject returns the object on the heap that has an address, if any, and its words if some are pointers.
 func VirtualTimeObject(address uintptr) (start unsafe.Pointer, size uintptr, words []uintptr) {
 	span := spanOfHeap(address)

@@ -49,11 +49,12 @@ fn groups_of_goroutines_give_the_verdicts_of_real_processes() {
     let test = ["test", "-v", "-vet=off", "-run=Pass|Fail", "./service"];
     let real = real_go().args(test).current_dir(&lab).output().unwrap();
     let rows = found["tests"].as_array().unwrap();
-    assert_eq!(rows.len(), 9);
+    assert_eq!(rows.len(), 12);
     for row in rows {
         let name = row["name"].as_str().unwrap();
         let (verdict, failures, undecided) = match (name.contains("Pass"), name.contains("Shared"))
         {
+            _ if name == "TestExitPass" => ("PASS", 3, 0),
             (true, false) => ("PASS", 0, 0),
             (false, false) => ("FAIL", 3, 0),
             (true, true) => ("PASS", 0, 3),
@@ -65,6 +66,14 @@ fn groups_of_goroutines_give_the_verdicts_of_real_processes() {
         );
         let counts = json!([row["runs"], row["failures"], row["undecided"]]);
         assert_eq!(counts, json!([3, failures, undecided]), "{row}");
+    }
+    for (name, is_named) in [
+        ("TestExitPass", true),
+        ("TestFailPanic", true),
+        ("TestFailInTest", false),
+    ] {
+        let lines = row(&found, name)["first_failure"]["explanation"].to_string();
+        assert_eq!(lines.contains("only that server ends"), is_named, "{lines}");
     }
 }
 
@@ -93,7 +102,9 @@ fn a_written_or_random_variable_is_named_and_leaves_the_result_open() {
     );
     assert_eq!(
         shared(&found),
-        ["closure", "nested", "nonce", "queue", "restored", "table"]
+        [
+            "closure", "heard", "nested", "nonce", "queue", "restored", "table"
+        ]
     );
     assert_eq!(row(&found, "TestNonce")["undecided"], 1);
 }

@@ -57,6 +57,7 @@ func (process *Cmd) Start() error {
 	go func() {
 		process.group.Join()
 		time.Sleep(startDelay)
+		renewStartTimes()
 		main()
 		process.Kill()
 	}()

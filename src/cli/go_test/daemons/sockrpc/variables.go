@@ -7,6 +7,7 @@ import (
 	"hash/crc32"
 	"reflect"
 	"runtime"
+	"time"
 	"unsafe"
 )
 
@@ -18,6 +19,11 @@ const (
 
 // Variables has a pointer to each package variable, by its description.
 var Variables = map[string]any{}
+
+// startTimes has the times that init functions have taken from the clock, by their addresses.
+var startTimes = map[unsafe.Pointer]time.Time{}
+
+var initialisedAt = time.Now()
 
 // These types only print or cache, so sharing their insides changes no result.
 var harmless = map[string]bool{
@@ -52,6 +58,28 @@ func WatchVariables() {
 	}
 }
 
+// rememberStartTime returns true if a value is a time from the clock, and not a fixed date.
+func rememberStartTime(value reflect.Value) bool {
+	if nameOf(value.Type()) != "time.Time" || !value.CanAddr() {
+		return false
+	}
+	place := value.Addr().UnsafePointer()
+	common := *(*time.Time)(place)
+	if common.Sub(initialisedAt).Abs() > 24*time.Hour {
+		return false
+	}
+	startTimes[place] = common
+	return true
+}
+
+// renewStartTimes gives the caller's process the times that it would have if it ran the init functions now.
+func renewStartTimes() {
+	for place, common := range startTimes {
+		own := common.Add(time.Since(initialisedAt))
+		runtime.VirtualTimeSetOwnTime(place, unsafe.Pointer(&common), unsafe.Pointer(&own))
+	}
+}
+
 // follow watches everything to which a value points.
 func (found *search) follow(value reflect.Value) {
 	if !value.IsValid() || found.isFull() || harmless[nameOf(value.Type())] {
@@ -72,8 +100,8 @@ func (found *search) follow(value reflect.Value) {
 	case reflect.Array:
 		found.followEach(value.Len(), value.Index)
 	case reflect.Struct:
-		// Many solutions keep the time of their start for their prints. It must not count as a random value.
-		if nameOf(kind) != "time.Time" {
+		// Each server gets its own start time, so it does not count as random, unless a map or an interface holds it.
+		if !rememberStartTime(value) {
 			found.followEach(value.NumField(), value.Field)
 		}
 	case reflect.Interface:

@@ -42,6 +42,8 @@ func (*Service) Encode(int) int { labrpc.Marshall([]any{Command{}}); return 0 }
 
 func (*Service) Divide(divisor int) int { return 1 / divisor }
 
+func (*Service) Exit(status int) int { os.Exit(status); return 0 }
+
 // Hang signals the test from a timer and from a deferred call, unless the server is killed.
 func (*Service) Hang(seconds int) int {
 	defer tester.Signal()

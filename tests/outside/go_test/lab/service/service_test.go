@@ -61,6 +61,18 @@ func TestPassOwnLibraryState(t *testing.T) {
 	}
 }
 
+func TestPassOwnStartTime(t *testing.T) {
+	older := start(t)
+	time.Sleep(200 * time.Millisecond)
+	if start(t).Call("AgeMs", 0)+200 > older.Call("AgeMs", 0) {
+		t.Fatal("the servers began at the same time")
+	}
+}
+
+func TestExitPass(t *testing.T) { start(t).Expect("Exit", 1, -1) }
+
+func TestFailInTest(t *testing.T) { start(t).Expect("Add", 1, 2) }
+
 func TestFailPanic(t *testing.T) { start(t).Expect("Divide", 0, 0) }
 
 func TestFailRegisteredElsewhere(t *testing.T) {

@@ -30,6 +30,7 @@ var (
 	queue    = make(chan int, 9)
 	closure  = func(count int) func() { return func() { count++ } }(0)
 	restored bool
+	heard    = time.Now()
 	same     int
 	nonce    int
 )
@@ -65,6 +66,7 @@ func (*Service) Write(int) int {
 	*nested.inner.([]*int)[0]++
 	queue <- 1
 	closure()
+	heard = time.Now()
 	restored = true
 	time.Sleep(time.Millisecond)
 	restored = false
@@ -74,4 +76,10 @@ func (*Service) Write(int) int {
 func (*Service) WriteSame(int) int {
 	time.AfterFunc(100*time.Millisecond, func() { same = 0 })
 	return 0
+}
+
+// AgeMs waits first, so that other servers have turns between this server's.
+func (*Service) AgeMs(int) int {
+	time.Sleep(time.Millisecond)
+	return int(time.Since(began).Milliseconds())
 }
