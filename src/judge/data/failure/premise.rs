@@ -115,7 +115,9 @@ impl Cause {
             VoteUnsaved | LogUnsaved | GetStateUnlocked | StartIndex | FirstIndex | ApplyOrder | SnapshotOrder
             | AppliesUncommitted | NotAppliedAgain | NeverApplies | SnapshotBytes | SnapshotIgnored | SendUnderLock
             | CallUnderLock | Panic | IndexOutOfRange | RequestsUnanswered | FirstPutsLate | TooFewMessages
-            | GetBeforePutAnswered | GetAnsweredLate | ValueChanged | OldValue | Imported(_) => &[],
+            | GetBeforePutAnswered | GetAnsweredLate | ValueChanged | OldValue | IndexReused | StartRefuses
+            | CommandChanged | CommitStands | CommitNotApplied | LockHeld | HandlerWaits | LateSnapshotCall
+            | Imported(_) => &[],
         }
     }
 }
