@@ -45,6 +45,7 @@ export const MENUS = {
       `To the previous ${mark}`,
       `To the next ${mark}`,
     ]),
+    "One event",
     "Next event, skipping clock ticks",
     "Zoom in",
     "Zoom out",

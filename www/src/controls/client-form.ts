@@ -59,7 +59,8 @@ export class RaftClientForm extends Part {
     const { key } = this;
     const request = this.#request();
     const put = () => this.#put();
-    const adjusted = this.target !== undefined || this.reads !== "as_set";
+    const adjusted =
+      (this.target ?? misledTo(this.controller)) !== undefined || this.reads !== "as_set";
     // A <form> would treat the menu's buttons as submit buttons.
     return html`<div role="form" aria-label=${controls.ask_the_cluster} ?data-adjusted=${adjusted} @input=${fitToText}>
       <b class="you">${personIcon}${words.you}</b>

@@ -4,7 +4,7 @@ import words from "../../../src/text/en/situation.json" with { type: "json" };
 import type { View } from "../../pkg/raftarium.js";
 import { replicaName, replicaNames } from "../text/names.js";
 import { say, shown } from "../text/say.js";
-import { situationOf, slowTimersText, waitOf } from "../text/situation.js";
+import { situationOf, slowTimersText, unawareText, waitOf } from "../text/situation.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 import { COLUMN, WINDOW } from "../ui/widths.css.js";
@@ -54,16 +54,18 @@ export class RaftSituation extends Part {
     if (caughtUp) {
       return html`<p><b>${first}</b> ${caughtUp} ${more}</p>`;
     }
-    const waiting = more ? undefined : this.#waiting(view);
-    return html`<p>${waiting ?? html`<b>${first}</b> ${more || `${crashedText(view)} ${slowTimers}`.trim()}`}</p>`;
+    const { playing, speed } = this.controller.state;
+    // With a broken rule, the leader may not count as Raft does.
+    const showsEntries = !more && !hasBug(view) && !(playing && speed > READABLE_SPEED_MAX);
+    const waiting = showsEntries ? this.#waiting(view) : undefined;
+    const news = more || `${crashedText(view)} ${slowTimers}`.trim();
+    return html`<p>${waiting ?? html`<b>${first}</b> ${news || (showsEntries ? unawareText(view) : "")}`}</p>`;
   }
 
-  #waiting(view: View) {
-    const { replicas } = view;
-    const { run, playing, speed } = this.controller.state;
+  #waiting({ replicas }: View) {
+    const { run } = this.controller.state;
     const leader = replicas.find(({ role, status }) => role === "leader" && status === "running");
-    // With a broken rule, the leader may not count as Raft does.
-    if (!leader || hasBug(view) || (playing && speed > READABLE_SPEED_MAX)) {
+    if (!leader) {
       return undefined;
     }
     const wait = run?.look((world) => waitOf(world, leader));

@@ -139,7 +139,7 @@ export function timeLines(controller: Controller) {
   const line = (command: Command) => commandLine(command, controller, { repeats: true });
   const events = count(controller.state.frame?.view.events ?? 0);
   return html`${(Object.keys(MARK_KINDS) as MarkKind[]).map((kind) => markLine(controller, kind))}
-    ${line(COMMANDS.stepOverTicks)}
+    ${[COMMANDS.step, COMMANDS.stepOverTicks].map(line)}
     <hr />
     ${[COMMANDS.zoomIn, COMMANDS.zoomOut, COMMANDS.zoomOff].map(line)}
     <hr />

@@ -169,3 +169,15 @@ function reachesQuorum({ replicas, cuts }: View, members: MembershipView, id: nu
     return heard.length >= needed;
   });
 }
+
+/** Names the running followers that have not heard of the leader's latest commit, or returns an empty text. */
+export function unawareText({ replicas, leader }: View): string {
+  const index = replicas.find(({ id }) => id === leader)?.commit_index ?? 0;
+  const unaware = replicas.filter(
+    ({ status, leader: followed, commit_index }) =>
+      status === "running" && followed === leader && commit_index < index,
+  );
+  return unaware[0]
+    ? say(words.unaware, { count: unaware.length, replica: replicaName(unaware[0].id), index })
+    : "";
+}

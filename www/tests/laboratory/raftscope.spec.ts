@@ -2,6 +2,7 @@
 import { COMMANDS } from "../../src/core/commands.js";
 import { aimAtLeader, misledTo } from "../../src/core/requests.js";
 import { menuFor } from "../../src/stage/menu-items.js";
+import { unawareText } from "../../src/text/situation.js";
 import { button, embed } from "../arrangement/embed.js";
 import { call, clickOnStage, expect, view } from "../cluster.js";
 import { boxOf, overlap } from "../looks.js";
@@ -122,10 +123,16 @@ test("steps show that followers commit only at the leader's second visit", ({ la
   wait(lab);
   press(lab, 2, "Request");
   const seen: string[] = [];
+  const said = new Set<string>();
   while (commits(lab)[0] === 1 && seen.length < 30) {
     COMMANDS.nextChange.run(lab.controller);
     seen.push(`${terms(lab)[0]}: ${commits(lab).slice(0, 2)}`);
+    said.add(unawareText(lab.view));
   }
+  expect([...said].slice(0, 2)).toEqual([
+    "",
+    "4 followers don't know yet that entry 2 is committed.",
+  ]);
   expect([...new Set(seen)]).toEqual(["1: 1,1", "11: 1,1", "11: 1,2", "11: 2,2"]);
 });
 

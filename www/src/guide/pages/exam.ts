@@ -55,7 +55,8 @@ export function examStatus(school: School): string {
   if (whole === 0) {
     return "";
   }
-  return say(whole < questionsOf(school).length ? words.right_so_far : words.right_of, {
+  const asked = questionsAsked(answers, questionsOf(school));
+  return say(whole < asked.length ? words.right_so_far : words.right_of, {
     right,
     whole,
   });

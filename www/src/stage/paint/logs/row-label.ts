@@ -102,7 +102,7 @@ export function drawName(brush: Brush, { x, y, w, h }: Rect, label: RowLabel): v
 }
 
 /** Returns the remark on a row, in ever shorter forms. */
-function notesOf({ status, log, isCorrupt }: Replica): string[] {
+function notesOf({ status, log, isCorrupt, standing }: Replica): string[] {
   if (status === "crashed") {
     return log?.last && !isCorrupt ? [words.log_is_kept] : [];
   }
@@ -111,7 +111,10 @@ function notesOf({ status, log, isCorrupt }: Replica): string[] {
     const short = say(words.copies_short, {
       copies: tallies.map(({ count, needed }) => `${count}/${needed}`).join(" "),
     });
-    return tallies.length === 1 ? [say(words.copies_known, { ...tallies[0] }), short] : [short];
+    // A leader that votes counts its own copy once its disk has it.
+    const isWriting = tallies[0].count === 0 && standing === "voter";
+    const long = isWriting ? words.no_copy_yet : say(words.copies_known, { ...tallies[0] });
+    return tallies.length === 1 ? [long, short] : [short];
   }
   if (log?.progress) {
     return [say(words.progress, { ...log.progress })];
