@@ -79,7 +79,10 @@ impl Facts<'_> {
                 ends.any(|us| us <= end_us)
             }
             Premise::Rejection => self.has_rejection(),
-            Premise::Fault => faults.next().is_some() || sent.any(|it| it.lost.is_some()),
+            Premise::Fault => {
+                faults.next().is_some()
+                    || sent.any(|it| it.arrived_us.is_none() && it.sent_us + IGNORED_US <= end_us)
+            }
             // A kill that still lasts is recorded as ending with the run, like one whose replica fails as it starts.
             Premise::Restart => faults.any(|fault| {
                 let has_failed = |&node: &usize| failure.node.as_deref() == Some(run.name(node));

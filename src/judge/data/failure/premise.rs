@@ -31,7 +31,7 @@ pub(crate) enum Premise {
     StepDown,
     /// A follower rejected entries.
     Rejection,
-    /// A fault was injected, or a message was lost.
+    /// A fault was injected, or a message was lost or held back.
     Fault,
     /// A replica was killed and started again.
     Restart,
