@@ -17,12 +17,9 @@ pub(crate) struct Options {
     #[arg(long, value_name = "PARTS", value_delimiter = ',', value_parser = ["stages", "alarms", "strict", "mutants"])]
     #[arg(default_value = "stages,alarms,strict")]
     only: Vec<String>,
-    /// The random runs of each stage [default: 1000 for a correct replica, 30 for a mutant]
+    /// The random runs [default: 1000 of each stage for a correct replica, 30 for a mutant, 15 for a bug with `--strict`]
     #[arg(long)]
     runs: Option<u32>,
-    /// The seconds after which a bug counts as not found by `--strict`
-    #[arg(long, value_name = "SECONDS", default_value_t = 60)]
-    limit: u64,
     /// The bugs to score, or parts of the names of mutants [default: all]
     bugs: Vec<String>,
     /// The judge's options that choose the faults, in place of `--strict`
@@ -81,7 +78,6 @@ fn score_bugs(options: &Options, parts: &[&str]) -> Outcome {
             .arg(program)
             .args(["--only", &parts.join(",")])
             .args(options.runs.map(|runs| format!("--runs={runs}")))
-            .args(["--limit", &options.limit.to_string()])
             .args(&options.bugs)
             .arg("--")
             .args(&options.judge_flags),

@@ -21,12 +21,9 @@ struct Arguments {
     /// The parts to run
     #[arg(long, value_delimiter = ',', default_value = "stages,alarms,strict")]
     only: Vec<Part>,
-    /// The runs of each stage for each correct design
-    #[arg(long, default_value_t = 1000, value_parser = clap::value_parser!(u32).range(1..))]
-    runs: u32,
-    /// The seconds after which a bug counts as not found by `--strict`
-    #[arg(long, value_name = "SECONDS", default_value_t = 60)]
-    limit: u64,
+    /// The random runs [default: 1000 of each stage for a correct design, 15 for a bug with `--strict`]
+    #[arg(long, value_parser = clap::value_parser!(u32).range(1..))]
+    runs: Option<u32>,
     /// The bugs to score [default: all]
     #[arg(value_parser = Bug::named)]
     bugs: Vec<&'static Bug>,
@@ -41,7 +38,7 @@ enum Part {
     Stages,
     /// Judge two correct designs in every stage
     Alarms,
-    /// Time the first failure of `--strict` for each bug
+    /// Find the first failure of `--strict` for each bug
     Strict,
 }
 

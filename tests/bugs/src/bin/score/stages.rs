@@ -68,7 +68,7 @@ pub(crate) fn print_finds(bugs: &[&'static Bug]) {
 
 /// Prints the number of failing runs in each stage, for the node without a bug and for the library's `Node`.
 pub(crate) fn print_alarms(arguments: &Arguments) -> Result<(), String> {
-    let runs = arguments.runs;
+    let runs = arguments.runs.unwrap_or(1000);
     let seeds = 1..u64::from(runs) + 1;
     println!(
         "Alarms in the named tests and {runs} runs:\n\n| stage | the node without a bug | `Node` |\n|---|--:|--:|"
