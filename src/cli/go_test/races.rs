@@ -38,12 +38,12 @@ impl Race {
         self.places() == other.places()
     }
 
-    /// Returns the other side, if one side is at the line of `access`.
+    /// Returns the other side, if one side is at the line of `access`. A forgotten line equals only itself.
     pub(super) fn opposite(&self, access: &Access) -> Option<&Access> {
-        let side = self
-            .0
-            .iter()
-            .position(|own| own.lines.first() == access.lines.first())?;
+        let side = self.0.iter().position(|own| {
+            std::ptr::eq(own, access)
+                || !own.lines.is_empty() && own.lines.first() == access.lines.first()
+        })?;
         Some(&self.0[1 - side])
     }
 

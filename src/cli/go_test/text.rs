@@ -281,7 +281,7 @@ mod tests {
         let race = |lines: [&str; 2]| FoundRace {
             accesses: Race(lines.map(|line| Access {
                 is_write: line != "get",
-                lines: vec![line.into()],
+                lines: line.lines().map(String::from).collect(),
             })),
             runs: 1,
             test: String::new(),
@@ -290,13 +290,13 @@ mod tests {
         };
         let mut out = Vec::new();
         print_races(
-            &[["a", "get"], ["c", "d"], ["get", "b"]].map(race),
+            &[["a", "get"], ["c", ""], ["get", "b"], ["", "d"]].map(race),
             &mut out,
         )
         .unwrap();
         let text = String::from_utf8(out).unwrap();
         let joined = "2 data races share one line:\n    one goroutine reads at get\n    another writes at a\n    another writes at b\n";
         assert!(text.starts_with(joined), "{text}");
-        assert_eq!(text.matches("Data race in").count(), 1, "{text}");
+        assert_eq!(text.matches("Data race in").count(), 2, "{text}");
     }
 }

@@ -183,7 +183,7 @@ const EDITS: &[(&str, RangeInclusive<u32>, &[Edit])] = &[
     ("testing/testing.go", ALL, &[Before(r#"c.Errorf("race detected during"#, r#"_vt.VirtualTimeReport("raced")"#)]),
     // Only without the detector does the heap draw a random address, which shifts the keys that order maps.
     ("runtime/malloc.go", 26..=27, &[Begin("mallocinit", "if raceenabled && goexperiment.RandomizedHeapBase64 { bootstrapRand() }")]),
-    // Go removes the name of an experiment once its behaviour is permanent.
+    // Untested: a later Go may drop the experiment's name and keep its behaviour.
     ("runtime/malloc.go", 28..=u32::MAX, &[Begin("mallocinit", "if raceenabled { bootstrapRand() }")]),
 
     // Tests.

@@ -123,7 +123,10 @@ impl Watch {
             failure
                 .clues
                 .insert(0, Clue::Lab(LabClue::NothingApplied { commands }));
-            failure.causes = vec![Cause::NeverApplies];
+            // With several leaders, the elections may be at fault.
+            if self.tally.leaders == 1 && !failure.steps.iter().any(|step| step.is_culprit) {
+                failure.causes = vec![Cause::NeverApplies];
+            }
         }
     }
 }

@@ -268,6 +268,7 @@ impl Watch {
         self.explain(run);
         self.advise(run);
         self.explain_by_service(run);
+        self.keep_supported(run);
         self.tally.pauses_with_snapshot = self.has_snapshot_in_pause().into();
         self.tally.knows_acceptance = self.replication.replies.is_binding();
         self.tally.knows_votes = self.tally.knows_campaigns && self.votes.replies.is_binding();

@@ -56,7 +56,7 @@ impl Watch {
             && let Some(index) = (1..self.applies.highest()).find(is_unaccepted)
         {
             failure.clues = vec![Clue::Lab(LabClue::NeverAccepted(index))];
-            failure.causes.clear();
+            failure.causes = vec![Cause::StartRefuses];
         }
     }
 
@@ -85,9 +85,10 @@ impl Watch {
                     && self.replication.has_stored(when.node, due)
                     && accepted.any(|append| append.end >= due && append.commit >= Some(due))
             });
-        match idle.map(|when| self.snapshots_since(0, when).count()) {
-            Some(0) => failure.causes = vec![Cause::CommitNotLearned],
-            Some(_) => failure.causes = vec![Cause::SnapshotOrder],
+        match idle.map(|when| self.newest_snapshot(when) >= Some(self.applies.index_of(when.node)))
+        {
+            Some(false) => failure.causes = vec![Cause::CommitNotLearned],
+            Some(true) => failure.causes = vec![Cause::SnapshotOrder],
             None => failure
                 .causes
                 .retain(|&cause| cause != Cause::SnapshotOrder),
@@ -101,12 +102,7 @@ impl Watch {
         let Some(&(when, index)) = self.service.snapshots.iter().rfind(is_own) else {
             return;
         };
-        let boot_us = self.boots_us[when.node]
-            .iter()
-            .rfind(|&&us| us <= when.at_us);
-        let arrived = self.snapshots_since(boot_us.copied().unwrap_or(0), when);
-        let newest = arrived.filter_map(|snapshot| snapshot.end).max();
-        let Some(end) = newest.filter(|&end| end > index) else {
+        let Some(end) = self.newest_snapshot(when).filter(|&end| end > index) else {
             return;
         };
         let did_harm = match failure.symptom.as_deref() {
@@ -139,6 +135,15 @@ impl Watch {
                 .push(Clue::Lab(LabClue::LateSnapshotCall { at, index, end }));
             failure.causes = vec![Cause::LateSnapshotCall];
         }
+    }
+
+    /// Returns the highest index of the snapshots that have reached a peer since its last start.
+    fn newest_snapshot(&self, when: When) -> Option<i64> {
+        let boot_us = self.boots_us[when.node]
+            .iter()
+            .rfind(|&&us| us <= when.at_us);
+        let arrived = self.snapshots_since(boot_us.copied().unwrap_or(0), when);
+        arrived.filter_map(|snapshot| snapshot.end).max()
     }
 
     /// Returns the snapshots that have reached a peer in a period.

@@ -79,7 +79,7 @@ pub(super) fn mit_lab(cause: Cause) -> Option<&'static str> {
         Cause::Ended => "A peer runs until it is killed. Look for log.Fatal or os.Exit; the peer's last printed lines may show which one it was.",
         Cause::Unsaved | Cause::NothingSaved => "Call persist() whenever currentTerm, votedFor or the log changes, before replying, and read all three back in readPersist() in the same order. Make must not overwrite them afterwards. Raft paper, Figure 2",
         Cause::TooFewCopies | Cause::AnswersEarly => "Commit an index only when more than half of all peers have it. After a successful reply, set matchIndex to PrevLogIndex + len(Entries) of that request, not from the current log or nextIndex. Ignore replies to requests from an earlier term, and reset matchIndex at each election. Raft paper, §5.3",
-        Cause::NotCommitted | Cause::ReadUnanswered | Cause::CasUnanswered => "A connected majority must elect a leader and commit new commands. The leader must not wait for a peer that is cut off, must send again what was lost, and must lower nextIndex after a rejection. Raft paper, §5.2 and §5.3",
+        Cause::NotCommitted | Cause::ReadUnanswered | Cause::CasUnanswered => "A connected majority must elect a leader and commit new commands. The leader must not wait for a peer that is cut off, and must send again what was lost. Raft paper, §5.2 and §5.3",
         Cause::NoElection => "A follower or candidate that hears from no leader for its election timeout starts an election. Does the election timer fire? Only a granted vote or a message from the current leader may restart it. Raft paper, §5.2",
         Cause::InitUnanswered => "Make must return quickly. Start goroutines for any work that lasts.",
         _ => return None,

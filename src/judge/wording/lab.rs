@@ -90,7 +90,7 @@ impl fmt::Display for LabClue {
         match self {
             Self::Origins { node, own, other } => write!(out, "Start accepted the command that {node} applied on {own}, and the other on {other}."),
             Self::LateSnapshotCall { at, index, end } => write!(out, "At {at}, Snapshot was called with index {index}, after an InstallSnapshot through index {end} had arrived."),
-            Self::NeverAccepted(index) => write!(out, "A command was applied at index {index}, though no call of Start returned true for it. Start must return true exactly if it appends the command."),
+            Self::NeverAccepted(index) => write!(out, "A command was applied at index {index}, though no call of Start returned true for it."),
             Self::Restarted(at) => write!(out, "It was killed in between, and restarted at {at}."),
             Self::Blocked { node, at, call } => write!(out, "At {at}, {node} had not returned from {call} for over a second:"),
             Self::Goroutines { count, wait, place } => write!(out, "{} in {place}.", goroutines(*count, *wait)),
@@ -125,7 +125,7 @@ impl fmt::Display for Obstacle {
             Self::MayBeReply { rpc } => write!(out, "{rpc} may carry replies as well as requests. Send entries in an AppendEntries that has only the fields of Figure 2"),
             Self::MayBePreVote { rpc, fields } => write!(out, "{rpc} may be a pre-vote; it has {}. Ask for real votes in a RequestVote that has only the fields of Figure 2", quoted(fields)),
             Self::ConflictInYes { rpc, fields } => write!(out, "{rpc} says yes but sets {}, so it may mean no. Name a conflict only in a reply that says no", quoted(fields)),
-            Self::OtherIndex { sent, applied } => write!(out, "a command that has index {sent} by `PrevLogIndex` was applied with `CommandIndex` {applied}. Count both in the same way"),
+            Self::OtherIndex { sent, applied } => write!(out, "a command that has index {sent} by `PrevLogIndex` was applied with `CommandIndex` {applied}. That can be correct, but these checks need equal indices"),
         }
     }
 }

@@ -167,6 +167,37 @@ fn an_applied_command_is_called_refused_only_if_every_start_has_returned() {
 }
 
 #[test]
+fn a_no_op_is_not_a_refused_command() {
+    // The refusal comes from a follower, before the election, after the entry, or is of a 0.
+    for (node, moment, command) in [(1, 1, 7), (0, 0, 7), (0, 2, 7), (0, 1, 0)] {
+        let (mut scene, fields) = (Scene::connected(), json!({ "command": command }));
+        for step in 0..3 {
+            match step {
+                1 => scene.append(0, &[command], 0, true),
+                2 => scene.apply(0, command, 1),
+                _ => {}
+            }
+            if step == moment {
+                scene.add(node, "offered", &fields);
+                scene.add(node, "refused", &fields);
+            }
+        }
+        scene.fails("no-op", &[]);
+    }
+}
+
+#[test]
+fn only_a_leader_with_a_majority_must_apply() {
+    for (cut, causes) in [(2..3, &[Cause::NeverApplies][..]), (1..3, &[]), (0..1, &[])] {
+        let mut scene = Scene::led();
+        cut.for_each(|node| scene.add(node, "connected", &json!({ "is_on": false })));
+        scene.start(100, 1);
+        scene.now_us += 2_000_000;
+        scene.fails("no agreement", causes);
+    }
+}
+
+#[test]
 fn another_value_in_the_place_of_a_command_is_not_a_no_op() {
     let mut scene = Scene::replicated();
     scene.apply(0, 0, 1);

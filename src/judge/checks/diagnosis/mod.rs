@@ -28,7 +28,7 @@ mod stalls;
 mod tests;
 mod timeline;
 
-pub(crate) use premises::keep_supported;
+pub(crate) use premises::{admit_unknown_cause, drop_unsupported, keep_supported};
 use timeline::{Moment, Timeline};
 
 use crate::data::failure::{Cause, Clue, Defect, Failure, Kind, Problem, Symptom};

@@ -14,8 +14,30 @@ const IGNORED_US: u64 = 1_000_000;
 
 /// Keeps the causes that the run supports, and says so if none remains.
 pub(crate) fn keep_supported(run: &mut Run) {
-    // The lab reports no logs or snapshots. Its causes are chosen by its RPCs.
-    let Some(mut failure) = run.failure.take_if(|it| it.audience.setup != Setup::MitLab) else {
+    // The lab's watch does this itself, after it has added its own causes.
+    if run
+        .failure
+        .as_ref()
+        .is_some_and(|it| it.audience.setup != Setup::MitLab)
+    {
+        drop_unsupported(run, |_, _| None);
+        admit_unknown_cause(run);
+    }
+}
+
+pub(crate) fn admit_unknown_cause(run: &mut Run) {
+    // A breach of the protocol explains itself.
+    if let Some(failure) = &mut run.failure
+        && failure.named_causes().is_empty()
+        && failure.kind != Kind::Form
+    {
+        failure.clues.push(Clue::CauseUnknown);
+    }
+}
+
+/// Drops each cause that lacks a premise. The run decides those premises for which `known` returns `None`.
+pub(crate) fn drop_unsupported(run: &mut Run, known: impl Fn(&Failure, Premise) -> Option<bool>) {
+    let Some(mut failure) = run.failure.take() else {
         return;
     };
     let has_roles = run.states.iter().any(|it| it.role != Role::Follower);
@@ -30,17 +52,17 @@ pub(crate) fn keep_supported(run: &mut Run) {
             .filter(|it| it.at_us <= failure.at_us)
             .collect(),
     };
+    let holds =
+        |&premise: &Premise| known(&failure, premise).unwrap_or_else(|| facts.show(premise));
     let is_about_timers = causes
         .iter()
         .any(|it| it.premises().contains(&Premise::Responsive));
-    let blocked = is_about_timers.then(|| facts.blocked()).flatten();
-    causes.retain(|cause| cause.premises().iter().all(|&premise| facts.show(premise)));
+    let blocked = (is_about_timers && !holds(&Premise::Responsive))
+        .then(|| facts.blocked())
+        .flatten();
+    causes.retain(|cause| cause.premises().iter().all(holds));
     failure.causes = causes;
     failure.clues.splice(..0, blocked);
-    // A breach of the protocol explains itself.
-    if failure.named_causes().is_empty() && failure.kind != Kind::Form {
-        failure.clues.push(Clue::CauseUnknown);
-    }
     run.failure = Some(failure);
 }
 
@@ -60,7 +82,15 @@ impl Facts<'_> {
         let mut requests = run.operations.iter().filter(|it| it.called_us <= end_us);
         let mut sent = run.messages.iter().filter(|it| it.sent_us <= end_us);
         match premise {
-            Premise::Observed => true,
+            // With reported roles and logs, the check that names the cause has seen these.
+            Premise::Observed
+            | Premise::Follower
+            | Premise::VoteReply
+            | Premise::SnapshotReceived
+            | Premise::Damage => true,
+            Premise::Majority => self.present().count() * 2 > count,
+            Premise::LongLog => failure.is_outage() && requests.next().is_some(),
+            Premise::Hang => failure.kind == Kind::Hang,
             Premise::BrokenRule => failure.kind == Kind::Raft,
             Premise::Stall => failure.is_outage(),
             Premise::Responsive => self.blocked().is_none(),

@@ -169,10 +169,12 @@ impl Failure {
             && !self.may_be(Cause::Traceback)
     }
 
-    /// True if both failures are of one kind, and may have the same cause.
+    /// True if both failures are of one kind, and may have the same cause. Without causes, the symptoms decide.
     pub fn shares_cause(&self, other: &Self) -> bool {
+        let variant = |it: &Self| it.symptom.as_deref().map(std::mem::discriminant);
         self.kind == other.kind
-            && (self.causes == other.causes || self.causes.iter().any(|&cause| other.may_be(cause)))
+            && (self.causes == other.causes && variant(self) == variant(other)
+                || self.causes.iter().any(|&cause| other.may_be(cause)))
     }
 
     /// True if both failures are wrong answers, or share a cause.

@@ -1,4 +1,6 @@
 //! The facts that a run must show before a cause is named.
+//!
+//! `checks::diagnosis` looks for them in the reported states, and `mit::report` in the RPCs of MIT's lab.
 
 use super::Cause;
 
@@ -45,6 +47,20 @@ pub(crate) enum Premise {
     Cas,
     /// A replica answered a client.
     Answer,
+    /// More than half of the replicas were connected at the end.
+    Majority,
+    /// A log stayed long although it should have been compacted.
+    LongLog,
+    /// A call into a replica did not return.
+    Hang,
+    /// The blamed peer is not the latest leader.
+    Follower,
+    /// The blamed peer has just got a reply to a request for votes.
+    VoteReply,
+    /// An `InstallSnapshot` has reached the blamed peer.
+    SnapshotReceived,
+    /// The damage to a log was seen.
+    Damage,
 }
 
 impl Cause {
@@ -76,21 +92,23 @@ impl Cause {
             DoesNotFollow => &[Election],
             TermNotRaised | VotesNotRequested | OwnVoteUnrecorded | VotesTwice | VotesNotCounted => &[Election],
             VoteUnanswered | VoteMisaddressed | VoteRefused | LogComparison => &[Election, Exchange],
-            VotesMiscounted | MinorityElects => &[Leader],
+            MinorityElects => &[Leader],
+            VotesMiscounted => &[Leader, VoteReply],
             VoteCountedTwice | RefusalCounted => &[Leader, Exchange],
             VotesForOlderLog | LogChangedByElection | IncompleteLeader => &[SecondElection],
             OwnVoteNotCounted | OwnCopyNotCounted => &[Alone],
 
             AppendRejected | LogNotRepaired | LateRefusal => &[Rejection],
             NotAppended | NotCommitted | CopiesNotCounted | CommittedUnanswered => &[Request, SittingLeader],
-            AppendUnanswered | EntriesNotSent | CommitNotLearned => &[Stall, Leader],
+            AppendUnanswered | EntriesNotSent => &[Stall, Leader],
+            CommitNotLearned => &[Stall, Leader, Follower],
             WaitsForAll => &[Stall, Fault],
-            EntryMisplaced | LogUnchecked | ConfirmedEntryLost | LogRules => &[Exchange],
+            EntryMisplaced | TooFewCopies | ConfirmedEntryLost | LogRules => &[Exchange],
             EntryRestamped | ConflictKept | OldReplyCounted | OldLeaderCommits => &[SecondElection, Exchange],
-            LogCut | LeaderChangesLog | NextIndex | CommitsOnElection | OlderTermCommitted
-            | CommitLowered => &[BrokenRule],
+            LeaderChangesLog | NextIndex | CommitsOnElection | OlderTermCommitted | CommitLowered => &[BrokenRule],
+            LogCut => &[BrokenRule, Damage],
             MatchIndex | MinorityCommits => &[Leader],
-            TooFewCopies | FollowerCommit => &[Exchange],
+            LogUnchecked | FollowerCommit => &[Exchange, Damage],
 
             NothingSaved | Unsaved | PartlySaved | ApplyAfterRestart | RestartsAsLeader => &[Restart],
 
@@ -104,20 +122,26 @@ impl Cause {
             RepeatUnanswered => &[Stall, Request],
             ReadWithoutMajority | ReadBeforeApply => &[Read, Answer],
 
-            LogNotCompacted => &[Stall, Request],
+            LogNotCompacted => &[LongLog],
             SnapshotUnsaved => &[Snapshot, Restart],
             SnapshotTerm | SnapshotUncommitted | CommitBehindSnapshot => &[BrokenRule],
-            SnapshotNotSent | SnapshotUnanswered | SnapshotMatch | SnapshotLastTerm | SnapshotContents | SnapshotShared
+            SnapshotNotSent => &[Snapshot, Follower],
+            SnapshotUnanswered | SnapshotMatch | SnapshotLastTerm | SnapshotContents | SnapshotShared
             | SessionsNotInSnapshot | OldSnapshotInstalled | SuffixDropped | SuffixKept | EntriesInSnapshot
             | SnapshotOffset => &[Snapshot],
 
-            // MIT's lab, the networks course and the importers have their own evidence, and choose by that.
-            VoteUnsaved | LogUnsaved | GetStateUnlocked | StartIndex | FirstIndex | ApplyOrder | SnapshotOrder
-            | AppliesUncommitted | NotAppliedAgain | NeverApplies | SnapshotBytes | SnapshotIgnored | SendUnderLock
-            | CallUnderLock | Panic | IndexOutOfRange | RequestsUnanswered | FirstPutsLate | TooFewMessages
-            | GetBeforePutAnswered | GetAnsweredLate | ValueChanged | OldValue | IndexReused | StartRefuses
-            | CommandChanged | CommitStands | CommitNotApplied | LockHeld | HandlerWaits | LateSnapshotCall
-            | Imported(_) => &[],
+            VoteUnsaved | LogUnsaved | NotAppliedAgain => &[Restart],
+            GetStateUnlocked | IndexReused | CommandChanged => &[BrokenRule, Leader],
+            StartIndex | FirstIndex | ApplyOrder | AppliesUncommitted | SnapshotBytes => &[BrokenRule],
+            CommitStands | CommitNotApplied => &[Stall, Leader],
+            NeverApplies => &[Stall, SittingLeader, Majority],
+            SnapshotOrder | LateSnapshotCall => &[SnapshotReceived],
+            SnapshotIgnored => &[SnapshotReceived, Rejection],
+            SendUnderLock | CallUnderLock | LockHeld | HandlerWaits => &[Hang],
+            StartRefuses | Panic | IndexOutOfRange => &[Observed],
+
+            RequestsUnanswered | FirstPutsLate | TooFewMessages | GetBeforePutAnswered | GetAnsweredLate | ValueChanged
+            | OldValue | Imported(_) => &[Observed],
         }
     }
 }

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use serde_json::Value as Json;
 
 use crate::data::command::Command;
+use crate::mit::When;
 use crate::mit::fields::{COMMAND_WORDS, Field, Fields, OMITTED, only};
 use crate::mit::rpc::Request;
 
@@ -16,6 +17,8 @@ pub(in crate::mit) struct Commands {
     count: i64,
     /// By value: the number of calls of `Start` that have not been seen to return.
     unreturned: BTreeMap<String, i64>,
+    /// By value: the calls of `Start` that have returned false.
+    refusals: BTreeMap<String, Vec<When>>,
 }
 
 impl Commands {
@@ -38,8 +41,18 @@ impl Commands {
         }
     }
 
-    pub(super) fn was_offered(&self, value: &Json) -> bool {
-        self.unreturned.contains_key(&value.to_string())
+    pub(super) fn refuse(&mut self, value: &Json, when: When) {
+        self.count_call(value, -1);
+        self.refusals
+            .entry(value.to_string())
+            .or_default()
+            .push(when);
+    }
+
+    pub(super) fn refusals(&self, value: &Json) -> &[When] {
+        self.refusals
+            .get(&value.to_string())
+            .map_or(&[], Vec::as_slice)
     }
 
     /// True if `Start` has returned this index for the value, or if a kill or a hang has hidden its result.
@@ -94,9 +107,11 @@ impl Commands {
     }
 
     /// A value at an index that `Start` never returned for it is the nearest such command, in the wrong place.
+    /// Only a 0 is not, because it may be a leader's no-op.
     fn id(&self, value: &str, index: i64) -> Option<i64> {
         let places = self.ids.get(value)?.iter();
         places
+            .filter(|&(&started, _)| started == index || value != "0")
             .min_by_key(|(started, _)| started.abs_diff(index))
             .map(|(_, &id)| id)
     }

@@ -14,7 +14,7 @@ use replay::Replay;
 use serde::Deserialize;
 use serde_json::Value as Json;
 
-use super::{Lab, Watch};
+use super::{Lab, Watch, When};
 use crate::data::failure::Frames;
 use crate::{Run, Settings};
 
@@ -171,7 +171,10 @@ impl Recording {
                 self.commands.count_call(&command, -1);
             }
             Fact::Offered { command } => self.commands.count_call(&command, 1),
-            Fact::Refused { command } => self.commands.count_call(&command, -1),
+            Fact::Refused { command } => {
+                let (node, at_us) = (record.node, record.at_us);
+                self.commands.refuse(&command, When { node, at_us });
+            }
             Fact::Contended { taken, wanted } => {
                 let lock = Contention {
                     since_us: record.at_us,
@@ -182,7 +185,7 @@ impl Recording {
             }
             Fact::Boot { peers, .. } if self.nodes == 0 && peers <= NODES_MAX => self.nodes = peers,
             Fact::Released {} | Fact::Killed {} | Fact::Boot { .. } => {
-                _ = self.locks.remove(&record.node)
+                self.locks.remove(&record.node);
             }
             Fact::Request { to, .. } => highest = highest.max(to),
             Fact::Network {} => self.networks += 1,

@@ -157,11 +157,11 @@ impl Replay {
             self.now_us = end_us.max(self.now_us);
         }
         // The replay has gone on after a reused index, in case it shows where the entry really is.
-        if !self
+        if self
             .watch
             .failure
             .as_ref()
-            .is_some_and(|failure| failure.causes == [Cause::StartIndex])
+            .is_none_or(|failure| failure.causes != [Cause::StartIndex])
         {
             self.watch.failure = self.starts.reuse.take().or(self.watch.failure.take());
         }

@@ -76,10 +76,11 @@ impl Starts {
         let is_own = |call: &Accepted| {
             call.when.node == when.node && watch.votes.last_led_term() == Some(call.term)
         };
+        let may_be_no_op = value.is_null() || *value == 0;
         let same = self
             .pending
             .iter()
-            .filter(|call| call.value == *value && !value.is_null());
+            .filter(|call| call.value == *value && !may_be_no_op);
         if let Some(call) = same
             .min_by_key(|call| !is_own(call))
             .filter(|call| is_new || is_own(call))
@@ -104,7 +105,8 @@ impl Starts {
         if !is_new || command.id().is_some() {
             return Ok(());
         }
-        if commands.was_offered(value) {
+        if !may_be_no_op && leaders_refusal(watch, commands.refusals(value), when, index).is_some()
+        {
             let did = LabAct::AppliedRefused { command, index };
             return Err(watch.blame(when, Breach::AppliesRefused, did, &[Cause::StartRefuses]));
         }
@@ -127,6 +129,19 @@ impl Starts {
         self.own_index.get_or_insert(index);
         Ok(())
     }
+}
+
+/// Returns a refusal by the leader of an applied entry, after its election. Followers refuse every command.
+fn leaders_refusal(watch: &Watch, refusals: &[When], applied: When, index: i64) -> Option<When> {
+    let term = watch
+        .log_of(applied.node)
+        .and_then(|log| log.term_at(index));
+    let term = term.or(watch.votes.last_led_term())?;
+    let mut calls = watch.calls.history.iter();
+    let first = calls.find(|call| call.append().is_some_and(|append| append.term == term))?;
+    refusals.iter().copied().find(|when| {
+        when.node == first.caller && (first.out.sent_us..=applied.at_us).contains(&when.at_us)
+    })
 }
 
 fn returned(value: &Json, index: i64, term: i64) -> LabAct {

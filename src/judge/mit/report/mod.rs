@@ -28,7 +28,6 @@ impl Watch {
         run.part = run.stage.and_then(|stage| self.lab.part(stage));
         if let Some(failure) = &mut run.failure {
             self.add_culprit(failure);
-            self.drop_unsupported_causes(failure);
         }
         self.label_messages(run);
         if self.tally.obstacles.commits.is_none() {

@@ -307,8 +307,8 @@ fn a_leader_that_sends_its_snapshot_is_not_told_to_step_back() {
 #[test]
 fn a_voter_that_has_restarted_may_have_lost_the_entry_that_the_new_leader_lacks() {
     for (restarts, causes) in [
-        (false, [Cause::IncompleteLeader, Cause::LogUnsaved]),
-        (true, [Cause::LogUnsaved, Cause::VotesForOlderLog]),
+        (false, vec![Cause::IncompleteLeader]),
+        (true, vec![Cause::LogUnsaved, Cause::VotesForOlderLog]),
     ] {
         let mut scene = Scene::new();
         scene.vote(0, 1, 1, (0, 0));

@@ -269,11 +269,7 @@ fn two_leaders_in_a_term_fail_even_if_the_rpcs_are_not_understood() {
     scene.state(1, 4, true);
     scene.fails(
         "n1 is a second leader in one term",
-        &[
-            Cause::VotesTwice,
-            Cause::VotesMiscounted,
-            Cause::GetStateUnlocked,
-        ],
+        &[Cause::VotesTwice, Cause::GetStateUnlocked],
     );
 }
 
@@ -281,6 +277,7 @@ fn two_leaders_in_a_term_fail_even_if_the_rpcs_are_not_understood() {
 fn a_leader_without_votes_has_miscounted_or_not_stepped_down() {
     for (node, check) in [(2, &[Cause::VotesMiscounted]), (0, &[Cause::KeepsLeading])] {
         let mut scene = Scene::with_commit();
+        scene.ask(2, 1, 2, (1, 1), false);
         scene.state(node, 2, true);
         scene.fails(&format!("n{node} leads without a majority"), check);
     }
@@ -404,6 +401,7 @@ fn a_large_state_fails_only_if_it_stays_without_a_backlog() {
 #[test]
 fn a_follower_that_never_applies_prolongs_the_run_and_then_fails_it() {
     let mut scene = Scene::with_commit();
+    scene.start(0, X, 1, 1);
     scene.watch.proceed(scene.now_us, &scene.run);
     scene.append(0, 1, 1, (1, 1), &[(1, Y)], true);
     scene.apply(0, 2, Y);

@@ -1,7 +1,7 @@
 //! The contract between a peer and the judge's service, and logs that count from 0.
 
 use super::*;
-use crate::data::failure::{Clue, LabClue, Names, Seconds, Symptom};
+use crate::data::failure::{Clue, Names, Seconds, Symptom};
 use crate::data::script::{Condition, Step};
 
 fn from_zero() -> Scene {
@@ -60,8 +60,20 @@ fn old_bytes_are_blamed_on_snapshot_only_if_it_was_called_late() {
 
 #[test]
 fn a_peer_that_knows_of_a_commit_but_lags_does_not_get_the_advice_of_the_test() {
-    for (commit, expected) in [(0, Cause::LogNotRepaired), (1, Cause::CommitNotLearned)] {
+    for (commit, snapshot, restarts, expected) in [
+        (0, 0, false, &[][..]),
+        (1, 0, false, &[Cause::CommitNotLearned]),
+        (1, 1, false, &[Cause::SnapshotOrder]),
+        (1, 1, true, &[Cause::CommitNotLearned]),
+    ] {
         let mut scene = Scene::with_commit();
+        if snapshot > 0 {
+            let args = json!({ "Term": 1, "LastIncludedIndex": snapshot, "LastIncludedTerm": 1 });
+            scene.call((0, 1), "InstallSnapshot", &args, &json!({ "Term": 1 }));
+        }
+        if restarts {
+            scene.boot(1, 0);
+        }
         let args = json!({ "Term": 1, "PrevLogIndex": 1, "PrevLogTerm": 1, "Entries": [], "LeaderCommit": commit });
         scene.call(
             (0, 1),
@@ -81,10 +93,9 @@ fn a_peer_that_knows_of_a_commit_but_lags_does_not_get_the_advice_of_the_test() 
             causes: vec![cause],
             ..Failure::of(Kind::Silent, symptom)
         });
-        assert_eq!(
-            scene.finish().expect("the failure stands").causes,
-            [expected]
-        );
+        let failure = scene.finish().expect("the failure stands");
+        assert_eq!(failure.causes, expected);
+        assert_eq!(failure.clues.contains(&Clue::CauseUnknown), commit == 0);
     }
 }
 
@@ -95,7 +106,10 @@ fn a_hang_gets_advice_about_locks_only_if_a_goroutine_waits_for_one() {
     let stuck =
         json!({ "call": "Start", "waited_us": 6_000_000, "is_final": true, "goroutines": sender });
     scene.event(2, "stuck", &stuck);
-    scene.fails("n2 hangs", &[]);
+    let failure = scene.fails("n2 hangs", &[]);
+    assert_eq!(failure.clues.last(), Some(&Clue::CauseUnknown));
+    let other = Failure::new(Kind::Hang, String::new(), String::new());
+    assert!(failure.shares_cause(&failure) && !failure.shares_cause(&other));
 }
 
 #[test]
@@ -111,10 +125,26 @@ fn a_command_that_start_did_not_accept_is_named_unless_a_kill_may_hide_the_call(
             scene.run.fault(FaultKind::Kill, vec![0], 0..5, None);
         }
         scene.run.failure = Some(Failure::new(Kind::Silent, String::new(), String::new()));
-        let clues = scene.finish().expect("the failure stands").clues;
-        assert_eq!(
-            clues.contains(&Clue::Lab(LabClue::NeverAccepted(1))),
-            !accepts && !restarts
-        );
+        let failure = scene.finish().expect("the failure stands");
+        assert_eq!(failure.may_be(Cause::StartRefuses), !accepts && !restarts);
+    }
+}
+
+#[test]
+fn a_stall_is_not_blamed_on_commits_if_the_elections_may_be_at_fault() {
+    for (leaders, cause, expected) in [
+        (0, Cause::NotCommitted, &[][..]),
+        (2, Cause::UnstableLeader, &[Cause::UnstableLeader]),
+    ] {
+        let mut scene = Scene::new();
+        for term in 1..=leaders {
+            scene.state(0, term, true);
+            scene.start(0, X + term, term, term);
+        }
+        scene.run.failure = Some(Failure {
+            causes: vec![cause],
+            ..Failure::new(Kind::Silent, "stall".into(), String::new())
+        });
+        scene.fails("stall", expected);
     }
 }

@@ -103,7 +103,7 @@ fn a_written_or_random_variable_is_named_and_leaves_the_result_open() {
     assert_eq!(
         shared(&found),
         [
-            "closure", "heard", "nested", "nonce", "queue", "restored", "table"
+            "closure", "heard", "id", "nested", "nonce", "queue", "restored", "table"
         ]
     );
     assert_eq!(row(&found, "TestNonce")["undecided"], 1);

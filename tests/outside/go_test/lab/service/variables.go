@@ -33,12 +33,13 @@ var (
 	heard    = time.Now()
 	same     int
 	nonce    int
+	id       int64
 )
 
 func init() {
 	began = time.Now()
 	if os.Getenv("NONCE") != "" {
-		nonce = rand.Int()
+		nonce, id = rand.Int(), time.Now().UnixNano()
 	}
 }
 
