@@ -82,7 +82,9 @@ test("the sentence counts down the yeses, and each step names its event", async 
     "R2 leads term 1 and needs 2 more yeses to commit x = 3.",
     "R2 leads term 1 and needs one more yes to commit x = 3.",
   ]);
-  await expect(sentence).toHaveText("R2 leads term 1.");
+  await expect(sentence).toHaveText(
+    "R2 leads term 1. 4 followers don't know yet that entry 2 is committed.",
+  );
   await expect(status).toHaveText(/^Just now: A message arrives: .* to R2.* commit/);
   const event = await status.innerText();
   await button(cluster, "Step back").click();

@@ -126,6 +126,7 @@ test("every line of the menus is two clicks away, and does what it says", async 
   await expectChange("Zoom out", (after, before) => after.spanUs > before.spanUs);
   await click("Zoom in");
   await expectChange("The whole run", ({ spanUs }) => !Number.isFinite(spanUs));
+  await expectChange("One event", (now, then) => now.events === then.events + 1);
   await expectChange("Next event, skipping clock ticks", (now, then) => now.events > then.events);
   for (const mark of ["commit", "message", "election", "fault"]) {
     await expectChange(`To the previous ${mark}`, (now, then) => now.events < then.events);
