@@ -245,6 +245,10 @@ test("forms work where the sandbox does not allow forms", async ({ page }) => {
   await page.getByRole("link", { name: "Laboratory" }).click();
   await press(cluster, "Put");
   const requests = () =>
-    call(cluster, ({ simulation }) => simulation?.recording().interventions?.length);
+    call(
+      cluster,
+      ({ simulation }) =>
+        simulation?.recording().interventions?.filter(({ action }) => "request" in action).length,
+    );
   await expect.poll(requests).toBe(1);
 });
