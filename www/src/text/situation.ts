@@ -181,7 +181,8 @@ export function unawareText({ replicas, leader, workload }: View): string {
     ({ status, leader: followed, commit_index }) =>
       status === "running" && followed === leader && commit_index < index,
   );
-  return unaware[0]
-    ? say(words.unaware, { count: unaware.length, replica: replicaName(unaware[0].id), index })
-    : "";
+  if (unaware.length > 1) {
+    return say(words.unaware, { count: unaware.length, index });
+  }
+  return unaware[0] ? say(words.one_unaware, { replica: replicaName(unaware[0].id), index }) : "";
 }
