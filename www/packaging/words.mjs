@@ -10,7 +10,7 @@ import { Marked } from "marked";
 
 const TEXTS = fileURLToPath(new URL("../../src/text/", import.meta.url));
 const ENGLISH = /\/src\/text\/en\/([\w-]+)\.json$/;
-const STAGE = /\/src\/text\/en\/(stages\/[\w-]+\.md)$/;
+const STAGE = /\/text\/en\/(stages\/[\w-]+\.md)$/;
 
 /** The names that files may still have in a translation. @type {Record<string, string>} */
 const FORMER_NAMES = { workbench: "bench" };
@@ -66,7 +66,7 @@ export function stageText(markdown, file) {
 /** Returns the module for a stage's text. An untranslated text stays in English. */
 function stageModule(/** @type {string} */ name, /** @type {string} */ language) {
   const translated = resolve(TEXTS, language, name);
-  const file = existsSync(translated) ? translated : resolve(TEXTS, "en", name);
+  const file = existsSync(translated) ? translated : resolve(TEXTS, "../judge/text/en", name);
   return `export default ${JSON.stringify(stageText(readFileSync(file, "utf8"), file))};`;
 }
 

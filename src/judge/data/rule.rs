@@ -94,13 +94,13 @@ impl Stage {
     /// Returns the task, in Markdown.
     pub fn text(self) -> &'static str {
         match self {
-            Self::Store => include_str!("../../text/en/stages/store.md"),
-            Self::Elections => include_str!("../../text/en/stages/elections.md"),
-            Self::Replication => include_str!("../../text/en/stages/replication.md"),
-            Self::Repair => include_str!("../../text/en/stages/repair.md"),
-            Self::Disk => include_str!("../../text/en/stages/disk.md"),
-            Self::Clients => include_str!("../../text/en/stages/clients.md"),
-            Self::Snapshots => include_str!("../../text/en/stages/snapshots.md"),
+            Self::Store => include_str!("../text/en/stages/store.md"),
+            Self::Elections => include_str!("../text/en/stages/elections.md"),
+            Self::Replication => include_str!("../text/en/stages/replication.md"),
+            Self::Repair => include_str!("../text/en/stages/repair.md"),
+            Self::Disk => include_str!("../text/en/stages/disk.md"),
+            Self::Clients => include_str!("../text/en/stages/clients.md"),
+            Self::Snapshots => include_str!("../text/en/stages/snapshots.md"),
         }
     }
 

@@ -18,7 +18,7 @@ interface StageText {
   readonly hint: string;
 }
 
-const TEXTS = import.meta.glob<StageText>("../../../../../src/text/en/stages/*.md", {
+const TEXTS = import.meta.glob<StageText>("../../../../../src/judge/text/en/stages/*.md", {
   eager: true,
   import: "default",
 });
@@ -45,7 +45,7 @@ export function task({
   unfold,
   openSolution,
 }: Task) {
-  const text = TEXTS[`../../../../../src/text/en/stages/${stage}.md`];
+  const text = TEXTS[`../../../../../src/judge/text/en/stages/${stage}.md`];
   const previous = stage && neighbourOf(stage, -1);
   const toggle = (own: Section) =>
     html`<button class="link" aria-expanded=${own === section} @click=${() => unfold(own === section ? undefined : own)}>${words[own]}</button>`;
