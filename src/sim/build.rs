@@ -1,20 +1,17 @@
 //! Generates the lists of the scenarios that ship with the simulator.
 
-#[path = "../text/shipped.rs"]
-mod shipped;
-
+use raftarium_sentence::generate;
 use serde_json::Value;
 
 fn main() {
-    let package = shipped::package();
-    let translation = shipped::translation(&package.join("../text"));
+    let package = generate::package();
     for (folder, name) in [
         ("scenario/shipped", "scenarios.rs"),
         ("scenario/shipped/flaws", "demonstrations.rs"),
         ("scenario/shipped/editions", "editions.rs"),
     ] {
-        let list = shipped::list(&package.join(folder), translation.as_deref(), title);
-        shipped::write(name, &list);
+        let list = generate::list(&package.join(folder), title);
+        generate::write(name, &list);
     }
 }
 

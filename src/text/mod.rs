@@ -4,10 +4,8 @@
 //! the golden scripts, exports and the page. Placeholders are named, as in `{candidate}`. A key that ends in
 //! `_in_full` or `_why` is the page's longer form, with the reason and its source. `build.rs` turns the
 //! sentences into literals, so a missing key or value is a compile error. The page fills in placeholders in
-//! `www/src/text/say.ts`. A translation is another folder with the same files.
-//!
-//! Errors, refusals and violated properties implement `Display` where they are defined, in English only,
-//! because users search for an error by its text.
+//! `www/src/text/say.ts`. This module makes only English; text that the page translates is a
+//! `raftarium_sentence::Text`.
 
 /// Formats a sentence with its values: `say!(vote_granted, candidate, term = 3)`. The calling module must
 /// include the `text!` macro of its subject.
@@ -25,8 +23,6 @@ mod interventions;
 mod notices;
 pub(crate) mod printable;
 mod requests;
-#[cfg(test)]
-mod translations;
 
 #[doc(hidden)]
 pub use crate::figure::words as figure;

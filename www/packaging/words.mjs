@@ -9,6 +9,7 @@ import { Marked } from "marked";
 /** @typedef {Record<string, string | Record<string, string>>} Words */
 
 const TEXTS = fileURLToPath(new URL("../../src/text/", import.meta.url));
+const RUNTIME = fileURLToPath(new URL("../src/text/language.ts", import.meta.url));
 const ENGLISH = /\/src\/text\/en\/([\w-]+)\.json$/;
 const STAGE = /\/text\/en\/(stages\/[\w-]+\.md)$/;
 
@@ -81,27 +82,32 @@ export function words(language = env.RAFTARIUM_LANGUAGE ?? "en") {
     name: "raftarium:words",
     enforce: "pre",
     load: {
-      filter: { id: [ENGLISH, STAGE] },
-      handler(id) {
-        const stage = STAGE.exec(id)?.[1];
-        return stage
-          ? stageModule(stage, language)
-          : JSON.stringify(wordsOf(ENGLISH.exec(id)?.[1] ?? "", language));
-      },
+      filter: { id: STAGE },
+      handler: (id) => stageModule(STAGE.exec(id)?.[1] ?? "", language),
+    },
+    transform: {
+      order: "post",
+      filter: { id: ENGLISH },
+      handler: (_, id) => ({ code: subjectModule(id), map: null, moduleType: "js" }),
     },
     transformIndexHtml: { order: "pre", handler: (html) => filledPage(html, language) },
   };
 }
 
+/** Returns the module for a file of the catalogue. */
+function subjectModule(/** @type {string} */ file) {
+  const subject = JSON.stringify(ENGLISH.exec(file)?.[1]);
+  return `import { translatable } from ${JSON.stringify(RUNTIME)};
+    export default /* @__PURE__ */ translatable(${subject}, ${readFileSync(file, "utf8")});`;
+}
+
 /** Sets the language of the HTML page, and replaces each `{key}` with that sentence of `page.json`. */
 function filledPage(/** @type {string} */ html, /** @type {string} */ language) {
   const page = wordsOf("page", language);
-  return html
-    .replace('<html lang="en"', `<html lang="${wordsOf("language", language).code}"`)
-    .replaceAll(/\{(\w+)\}/g, (_, key) => {
-      if (typeof page[key] !== "string") throw new Error(`index.html: there is no ${key}`);
-      return escaped(page[key]);
-    });
+  return html.replaceAll(/\{(\w+)\}/g, (_, key) => {
+    if (typeof page[key] !== "string") throw new Error(`index.html: there is no ${key}`);
+    return escaped(page[key]);
+  });
 }
 
 function escaped(/** @type {string} */ text) {

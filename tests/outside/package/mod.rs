@@ -77,10 +77,10 @@ fn each_package_builds_only_the_packages_below_it() {
         ("raft", ""),
         ("input", ""),
         ("history", "input raft"),
-        ("sim", "input raft"),
+        ("sim", "input raft sentence"),
         ("judge", "history input raft"),
         // Our own traces name a broken property by the simulator's type.
-        ("import", "history input judge raft sim"),
+        ("import", "history input judge raft sentence sim"),
     ] {
         let name = format!("raftarium-{package}");
         let mut ours = dependencies(&name, &[]);

@@ -2,7 +2,6 @@
 import { html, nothing } from "lit";
 import { classMap } from "lit/directives/class-map.js";
 import { guard } from "lit/directives/guard.js";
-import language from "../../../src/text/en/language.json" with { type: "json" };
 import menus from "../../../src/text/en/menus.json" with { type: "json" };
 import panelWords from "../../../src/text/en/panels.json" with { type: "json" };
 import type { StepLayout } from "../../pkg/raftarium.js";
@@ -11,6 +10,7 @@ import { statusLine } from "../controls/status-line.js";
 import type { Controller } from "../core/controller.js";
 import { isInstrument, type StageMode } from "../core/state.js";
 import type { StageParts } from "../picture/look.js";
+import { currentLanguage } from "../text/language.js";
 import { focusPanel } from "../ui/cluster-root.js";
 import { panelIcon } from "../ui/icons.js";
 import { scrollable } from "../ui/scrollable.js";
@@ -47,7 +47,7 @@ export function laboratory(controller: Controller, options: Options) {
   const branches = steps
     ? html`<raft-branches hidden .controller=${controller}></raft-branches>`
     : nothing;
-  return html`<div class="cluster laboratory ${classMap({ full, sided, steps })}" data-level=${controls} lang=${language.code} dir="ltr">
+  return html`<div class="cluster laboratory ${classMap({ full, sided, steps })}" data-level=${controls} lang=${currentLanguage().code} dir="ltr">
     ${controls === "all" ? topRow(controller, plan) : nothing}
     ${stage(controller, plan)}
     ${messageRows(controller, plan)}

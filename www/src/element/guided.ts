@@ -1,7 +1,6 @@
 /** Lays out the element around the guide. Only a cluster that shows a lesson downloads this file. */
 import { html, nothing } from "lit";
 import { guard } from "lit/directives/guard.js";
-import language from "../../../src/text/en/language.json" with { type: "json" };
 import type { StepLayout } from "../../pkg/raftarium.js";
 import { banner } from "../controls/banner.js";
 import type { Controller } from "../core/controller.js";
@@ -11,6 +10,7 @@ import { RaftGuideBar } from "../guide/raft-guide-bar.js";
 import { StepLink } from "../guide/stage/step-link.js";
 import { LESSON_STYLE } from "../guide/stage/style.js";
 import { isClientMessage } from "../picture/spotlight.js";
+import { currentLanguage } from "../text/language.js";
 import { defineParts, type Elements } from "../ui/define.js";
 import { stable, subjectParts } from "./arrangements.js";
 
@@ -50,7 +50,7 @@ export function guided(
   const compares = guide && controller.guide.school.hidesStageAt(guide);
   // Without a task, no room is needed for hints and verdicts.
   const isBrief = guide?.isOwn && !guide.lesson.steps.some(({ task }) => task);
-  return html`<div class="cluster guided" ?data-brief=${isBrief} ?data-waiting=${!guide && !coursePage} ?data-compares=${compares} ?data-covered=${coursePage !== undefined} lang=${language.code} dir="ltr">
+  return html`<div class="cluster guided" ?data-brief=${isBrief} ?data-waiting=${!guide && !coursePage} ?data-compares=${compares} ?data-covered=${coursePage !== undefined} lang=${currentLanguage().code} dir="ltr">
     ${(unopened || offersRetry) && failure !== undefined ? banner(failure, undefined, controller, undefined) : nothing}
     <raft-stage
       part="stage"

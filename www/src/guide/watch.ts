@@ -1,7 +1,7 @@
 /** Says where to look while the run plays. */
 import words from "../../../src/text/en/guide.json" with { type: "json" };
-import language from "../../../src/text/en/language.json" with { type: "json" };
 import type { GuideState } from "../core/guide-state.js";
+import { currentLanguage } from "../text/language.js";
 import { replicaName } from "../text/names.js";
 import { say } from "../text/say.js";
 import type { School } from "./course/school.js";
@@ -18,6 +18,6 @@ export function watchText({ chapters }: School, { lesson, at, place, phase }: Gu
       ? []
       : replicaName(("cell" in subject ? subject.cell : subject).replica),
   );
-  const replicas = new Intl.ListFormat(language.code).format(new Set(names));
+  const replicas = new Intl.ListFormat(currentLanguage().code).format(new Set(names));
   return replicas ? say(words.watch_replicas, { replicas }) : words.watch;
 }

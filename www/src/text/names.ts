@@ -3,6 +3,7 @@
  * this folder build whole sentences for actions, notices, decisions, violations and messages.
  */
 import counts from "../../../src/text/en/counts.json" with { type: "json" };
+import language from "../../../src/text/en/language.json" with { type: "json" };
 import words from "../../../src/text/en/names.json" with { type: "json" };
 import requests from "../../../src/text/en/requests.json" with { type: "json" };
 import type {
@@ -19,7 +20,7 @@ import type {
 import { type Cases, match } from "../wasm/match.js";
 import { isJoint } from "../wasm/membership.js";
 import { PERSON } from "../wasm/person.js";
-import { count, counted, say } from "./say.js";
+import { count, counted, joined, say, sentenceCase } from "./say.js";
 
 export { count };
 
@@ -231,22 +232,18 @@ export function entryText(entry: EntryView): string {
     : words.no_op;
 }
 
-/** Returns the text with its first letter capitalised. */
-export function sentenceCase(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
-}
+export { sentenceCase };
 
 /** Returns the text with its first letter capitalised and a full stop at the end. */
 export function sentence(text: string): string {
-  return sentenceCase(text.endsWith(".") ? text : `${text}.`);
+  return sentenceCase(
+    /\p{Sentence_Terminal}$/u.test(text) ? text : say(language.full_stop, { sentence: text }),
+  );
 }
 
 /** Joins names as "a", "a and b" or "a, b and c". */
 export function listed(names: readonly string[]): string {
-  if (names.length < 2) {
-    return names.join();
-  }
-  return say(words.and, { others: names.slice(0, -1).join(", "), last: names.at(-1) ?? "" });
+  return joined("and", names);
 }
 
 /** Describes a clock's rate, such as "50 % too fast". */

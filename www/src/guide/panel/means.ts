@@ -1,7 +1,7 @@
 /** Says which things on the stage a task lets the learner act on. */
 import words from "../../../../src/text/en/guide.json" with { type: "json" };
-import language from "../../../../src/text/en/language.json" with { type: "json" };
 import type { Step } from "../../core/guide-state.js";
+import { currentLanguage } from "../../text/language.js";
 import { say } from "../../text/say.js";
 
 /** The actions and groups of actions that each kind of thing offers. */
@@ -35,7 +35,7 @@ const THINGS = [
   { name: words.a_message, actions: ["drop", "duplicate", "deliver", "hold", "release"] },
   { name: words.a_client, actions: ["leave", "return", "mislead"] },
 ];
-const either = new Intl.ListFormat(language.code, { type: "disjunction" });
+const either = new Intl.ListFormat(currentLanguage().code, { type: "disjunction" });
 
 export function meansText({ may, task }: Step): string {
   const things = THINGS.filter(({ actions }) => actions.some((action) => may.includes(action))).map(

@@ -1,0 +1,94 @@
+// Reads and writes translations, which are gettext files: `src/text/CODE.po`.
+//
+// An entry holds its key as `msgctxt`, and the English that was translated as `msgid`. So a translation stops
+// matching when its English changes, and the reader gets the English.
+
+import { readdirSync, readFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { po } from "gettext-parser";
+import { messages, ROOT } from "./sources.mjs";
+
+/** @typedef {import("./sources.mjs").Message} Message */
+/** @typedef {import("gettext-parser").GetTextTranslations} Catalogue */
+/** @typedef {import("../../src/text/language.js").Forms} Forms */
+/** @typedef {import("../../src/text/language.js").Translations} Translations */
+
+const TEXTS = join(ROOT, "src/text");
+
+/** Returns the codes of the languages that have a translation. */
+export function languageCodes() {
+  const files = readdirSync(TEXTS).filter((name) => name.endsWith(".po"));
+  return files.map((name) => basename(name, ".po")).sort();
+}
+
+export function readCatalogue(/** @type {string} */ code) {
+  return po.parse(readFileSync(join(TEXTS, `${code}.po`), "utf8"));
+}
+
+/**
+ * Returns the usable translations of these messages.
+ *
+ * @param {string} code
+ * @returns {Translations}
+ */
+export function compile(code, catalogue = readCatalogue(code), wanted = messages()) {
+  return collect(pluralCategories(code), wanted, (message) => {
+    const entry = catalogue.translations[message.key]?.[message.english];
+    const isUsable =
+      entry &&
+      entry.msgid_plural === message.plural &&
+      !entry.comments?.flag?.includes("fuzzy") &&
+      entry.msgstr.every((form) => form && hasPlaceholders(form, message));
+    return isUsable ? entry.msgstr : [];
+  });
+}
+
+/** Returns English with each sentence in ⟦brackets⟧. Any text that the page shows outside them can't be translated. */
+export function pseudoLanguage(wanted = messages()) {
+  return collect(["one", "other"], wanted, ({ english, plural }) =>
+    // A pattern without words, such as a separator, would hide the stray English that it joins.
+    /\p{L}/u.test(english.replaceAll(/\{\w+\}/g, "")) ? [`⟦${english}⟧`, `⟦${plural}⟧`] : [],
+  );
+}
+
+/** True if a translation has the placeholders of the English. A plural form may omit `{count}`, or add it. */
+export function hasPlaceholders(/** @type {string} */ form, /** @type {Message} */ message) {
+  const names = (/** @type {string} */ text) =>
+    [...new Set(text.match(/\{\w+\}/g))]
+      .filter((name) => !message.plural || name !== "{count}")
+      .sort()
+      .join();
+  return names(form) === names(message.plural ?? message.english);
+}
+
+/** Returns the categories that gettext's numbered forms stand for: those of whole numbers, in Unicode's order. */
+function pluralCategories(/** @type {string} */ code) {
+  const rules = new Intl.PluralRules(code);
+  const used = Array.from({ length: 200 }, (_, number) => String(rules.select(number)));
+  return ["zero", "one", "two", "few", "many", "other"].filter((name) => used.includes(name));
+}
+
+/**
+ * @param {string[]} categories
+ * @param {Message[]} wanted
+ * @param {(message: Message) => string[]} formsOf
+ * @returns {Translations}
+ */
+function collect(categories, wanted, formsOf) {
+  /** @type {{ sentences: Record<string, string | Forms>, content: Record<string, string> }} */
+  const found = { sentences: {}, content: {} };
+  for (const message of wanted) {
+    const forms = formsOf(message);
+    const [first] = forms;
+    if (!first) continue;
+    if (!message.key) {
+      found.content[message.english] = first;
+    } else if (message.plural) {
+      const named = Object.fromEntries(categories.map((name, at) => [name, forms[at]]));
+      found.sentences[message.key] = { ...named, other: forms.at(-1) ?? first };
+    } else {
+      found.sentences[message.key] = first;
+    }
+  }
+  return found;
+}

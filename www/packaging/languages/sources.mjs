@@ -1,0 +1,69 @@
+// Collects the English that can be translated.
+
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { fileURLToPath } from "node:url";
+
+/**
+ * @typedef {object} Message
+ * @property {string} key The subject and the key, such as `harm.titles.two_votes`. Content has none.
+ * @property {string} english The sentence, or its singular.
+ * @property {string} [plural]
+ * @property {string} file The first file that has the message, from the project's root.
+ */
+
+export const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
+
+/** A package can be published only if it holds its own sentences. */
+const CATALOGUE = ["src/text/en", "src/raft/text/en", "src/sim/text/en"];
+const CONTENT = ["src/lesson/course", "src/sim/scenario/shipped", "src/lesson/stories"];
+/** The fields of lessons and scenarios that a learner reads. */
+const CONTENT_FIELDS = [
+  ...["title", "about", "lines", "section", "say", "watch", "watch_task", "regions"],
+  ...["hints", "why", "happened", "learned", "without", "with", "good", "bad", "head"],
+];
+
+/** Returns each message once, in the order of its file. @returns {Message[]} */
+export function messages() {
+  const all = [
+    ...filesIn(CATALOGUE).flatMap((file) => sentencesIn(read(file), basename(file, ".json"), file)),
+    ...filesIn(CONTENT).flatMap((file) =>
+      contentIn(read(file), "").map((english) => ({ key: "", english, file })),
+    ),
+  ];
+  const seen = new Set();
+  return all.filter(({ key, english }) => !seen.has(key || english) && seen.add(key || english));
+}
+
+/** @param {any} value @param {string} key @param {string} file @returns {Message[]} */
+function sentencesIn(value, key, file) {
+  if (typeof value === "string") return [{ key, english: value, file }];
+  if ("one" in value && "other" in value) {
+    return [{ key, english: value.one, plural: value.other, file }];
+  }
+  return Object.entries(value).flatMap(([name, item]) => sentencesIn(item, `${key}.${name}`, file));
+}
+
+/** @param {unknown} value @param {string} field @returns {string[]} */
+function contentIn(value, field) {
+  if (typeof value === "string") return value && CONTENT_FIELDS.includes(field) ? [value] : [];
+  // The items of a list, and texts that are keyed by a step's number, belong to the field around them.
+  return Object.entries(value ?? {}).flatMap(([name, item]) =>
+    contentIn(item, /^\d/.test(name) ? field : name),
+  );
+}
+
+function filesIn(/** @type {string[]} */ folders) {
+  return folders
+    .filter((folder) => existsSync(join(ROOT, folder)))
+    .flatMap((folder) =>
+      readdirSync(join(ROOT, folder), { recursive: true, encoding: "utf8" })
+        .filter((name) => name.endsWith(".json"))
+        .map((name) => `${folder}/${name.replaceAll("\\", "/")}`)
+        .sort(),
+    );
+}
+
+function read(/** @type {string} */ file) {
+  return JSON.parse(readFileSync(join(ROOT, file), "utf8"));
+}

@@ -1,0 +1,23 @@
+/** Gives a translation to tests that run without a browser, where no bundler prepares the catalogue's files. */
+import { readdirSync } from "node:fs";
+import { compile, pseudoLanguage } from "../packaging/languages/catalogue.mjs";
+import { ENGLISH, Language, translatable, useLanguage } from "../src/text/language.js";
+
+const FOLDER = new URL("../../src/text/en/", import.meta.url);
+for (const name of readdirSync(FOLDER)) {
+  const file = await import(new URL(name, FOLDER).href, { with: { type: "json" } });
+  translatable(name.replace(".json", ""), file.default);
+}
+
+export const CHINESE = new Language("zh-Hans").add(compile("zh-Hans"));
+export const PSEUDO = new Language("en-XA").add(pseudoLanguage());
+
+/** Runs a test's body in a language. Later tests of the same worker get English again. */
+export async function inLanguage<T>(language: Language, body: () => T | Promise<T>): Promise<T> {
+  useLanguage(language);
+  try {
+    return await body();
+  } finally {
+    useLanguage(ENGLISH);
+  }
+}
