@@ -43,3 +43,11 @@ export function keepArrowKeys(event: Event): void {
     event.stopPropagation();
   }
 }
+
+/**
+ * Whether a key belongs to an input method, where Enter accepts a candidate and Escape drops it.
+ * Safari ends the composition before it sends that key, which then only has the code 229.
+ */
+export function isComposing(event: KeyboardEvent): boolean {
+  return event.isComposing || event.keyCode === 229;
+}
