@@ -66,17 +66,3 @@ export abstract class Brush {
     this.squeezed(room === undefined ? text : this.fitted(text, room), x, y, colour);
   }
 }
-
-/** Breaks a text into lines that are no wider than `room`, as far as its words allow. */
-export function wrapped(brush: Brush, text: string, room: number): string[] {
-  const lines: string[] = [];
-  for (const word of text.split(" ")) {
-    const longer = `${lines.at(-1)} ${word}`;
-    if (lines.length > 0 && brush.width(longer) <= room) {
-      lines[lines.length - 1] = longer;
-    } else {
-      lines.push(word);
-    }
-  }
-  return lines;
-}

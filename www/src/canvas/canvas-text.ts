@@ -1,4 +1,5 @@
 /** Measures and shortens text for the canvas, and caches the results. */
+import { currentLanguage, ENGLISH } from "../text/language.js";
 
 /** No text on the stage is smaller than this. */
 export const TEXT_MIN = 11;
@@ -73,10 +74,13 @@ export function setFont(
   weight: Weight = 400,
   isItalic = false,
 ): void {
-  let ofFamily = faces.get(family);
+  // The language chooses among the system's fonts, which differ even in the width of an ellipsis.
+  const language = currentLanguage();
+  const name = language === ENGLISH ? family : language.code + family;
+  let ofFamily = faces.get(name);
   if (!ofFamily) {
     ofFamily = new Map();
-    faces.set(family, ofFamily);
+    faces.set(name, ofFamily);
   }
   const key = (size * 1024 + weight) * (isItalic ? -1 : 1);
   let found = ofFamily.get(key);
@@ -117,13 +121,6 @@ export function fitEnds(ruler: Ruler, text: string, room: number): string {
     }
   }
   return fit(ruler, text, room);
-}
-
-/** Breaks a line at the space that is nearest to its middle. */
-export function halves(line: string): string[] {
-  const spaces = [...line.matchAll(/ /g)].map(({ index }) => index);
-  const [at] = spaces.sort((a, b) => Math.abs(a - line.length / 2) - Math.abs(b - line.length / 2));
-  return at === undefined ? [line] : [line.slice(0, at), line.slice(at + 1)];
 }
 
 /** Clears the cached text measurements. Call this when the fonts have changed. */

@@ -1,4 +1,5 @@
 /** Sizes a canvas, and converts pointer positions to canvas coordinates. */
+import { currentLanguage } from "../text/language.js";
 
 /**
  * Returns the number of device pixels per CSS pixel, capped at `most`. A higher ratio costs time
@@ -23,6 +24,17 @@ export function sizeCanvas(ctx: CanvasRenderingContext2D, w: number, h: number, 
     Object.assign(ctx.canvas, { width, height });
   }
   ctx.setTransform(scale, 0, 0, scale, 0, 0);
+  stateLanguage(ctx);
+}
+
+/** Without a language, the system may draw Chinese with Japanese or Traditional glyphs. */
+export function stateLanguage(ctx: CanvasRenderingContext2D): void {
+  const lang = currentLanguage().code;
+  if (ctx.canvas.lang !== lang) {
+    // Older browsers read only the element's language.
+    ctx.canvas.lang = lang;
+    Object.assign(ctx, { lang });
+  }
 }
 
 /** Returns the position of a mouse event on a canvas, in units of `zoom` CSS pixels. */

@@ -2,7 +2,7 @@
 import type { Brush } from "./brush.js";
 import { CanvasBrush } from "./canvas-brush.js";
 import { readTheme, type Theme } from "./palette.js";
-import { sizeCanvas } from "./pixels.js";
+import { sizeCanvas, stateLanguage } from "./pixels.js";
 import type { Sketch } from "./sketch.js";
 import { SketchBrush } from "./sketch-brush.js";
 import { svgElement, svgText } from "./svg.js";
@@ -53,5 +53,6 @@ export function newContext(): CanvasRenderingContext2D {
   if (!ctx) {
     throw new Error("This browser cannot draw on a canvas.");
   }
+  stateLanguage(ctx);
   return ctx;
 }

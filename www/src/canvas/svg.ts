@@ -2,6 +2,8 @@
  * Writes a sketch as SVG. The picture needs no script, style or font file, and has no IDs, so any
  * number of pictures can be in one page, under any Content Security Policy.
  */
+
+import { currentLanguage, ENGLISH } from "../text/language.js";
 import { HALO, MIDDLE } from "./brush.js";
 import type { Group, Mark, Outline, Placement, Shape, Sketch, Text } from "./sketch.js";
 
@@ -22,7 +24,11 @@ interface Tag {
 /** Returns the text of an SVG file, on one line. `title` names the picture for screen readers. */
 export function svgText(sketch: Sketch, title: string): string {
   const root = rootOf(sketch, title);
-  return written({ ...root, attributes: { xmlns: NAMESPACE, ...root.attributes } });
+  // Programs for SVG 1.1 know only `xml:lang`.
+  return written({
+    ...root,
+    attributes: { xmlns: NAMESPACE, "xml:lang": root.attributes.lang, ...root.attributes },
+  });
 }
 
 /** Returns the same picture as an element. It parses no markup, which Trusted Types would forbid. */
@@ -38,6 +44,7 @@ function rootOf({ width, height, ground, font, marks }: Sketch, title: string): 
       width,
       role: "img",
       "aria-label": title,
+      lang: currentLanguage() === ENGLISH ? undefined : currentLanguage().code,
       direction: "ltr",
       "font-family": font,
       "text-anchor": "middle",

@@ -3,6 +3,9 @@ import { readFileSync } from "node:fs";
 import opentype from "opentype.js";
 import type { Ruler } from "../../src/canvas/canvas-text.js";
 
+/** DejaVu has no Chinese. Its characters and punctuation are 1 em wide in every font that has. */
+const FULL_WIDTH = /[\p{sc=Han}\u3000-\u303f\uff01-\uff60]/u;
+
 const fonts = new Map<string, opentype.Font>();
 
 export const DEJAVU: Ruler = {
@@ -11,7 +14,9 @@ export const DEJAVU: Ruler = {
     const [, weight, size] = /(\d+) ([\d.]+)px/.exec(this.font) ?? [];
     const font = fontOf(Number(weight));
     const units = [...text].reduce(
-      (sum, sign) => sum + (font.charToGlyph(sign).advanceWidth ?? 0),
+      (sum, sign) =>
+        sum +
+        (FULL_WIDTH.test(sign) ? font.unitsPerEm : (font.charToGlyph(sign).advanceWidth ?? 0)),
       0,
     );
     return { width: (units * Number(size)) / font.unitsPerEm };

@@ -2,7 +2,7 @@
 import words from "../../../../src/text/en/harm.json" with { type: "json" };
 import stage from "../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../canvas/brush.js";
-import { wrapped } from "../../canvas/brush.js";
+import { wrapped } from "../../canvas/lines.js";
 import { termPaint } from "../../canvas/palette.js";
 import { drawSign } from "../../stage/paint/harm/signs.js";
 import { type Disc, type Rect, type Seat, sized } from "../../stage/paint/layout.js";

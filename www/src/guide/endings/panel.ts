@@ -2,7 +2,7 @@
 import words from "../../../../src/text/en/harm.json" with { type: "json" };
 import stage from "../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../canvas/brush.js";
-import { wrapped } from "../../canvas/brush.js";
+import { wrapped } from "../../canvas/lines.js";
 import { harmText } from "../../picture/harm.js";
 import type { Replica } from "../../picture/scene.js";
 import { drawStamp, drawTorn, stampSize } from "../../stage/paint/harm/signs.js";

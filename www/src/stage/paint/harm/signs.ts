@@ -1,8 +1,9 @@
 /** The signs of a harm: the stamp, a chip for each fact, the line that joins two facts, and a torn “saved”. */
 import words from "../../../../../src/text/en/harm.json" with { type: "json" };
 import type { Brush } from "../../../canvas/brush.js";
-import { halves, TEXT_MIN } from "../../../canvas/canvas-text.js";
+import { TEXT_MIN } from "../../../canvas/canvas-text.js";
 import type { Point } from "../../../canvas/hit.js";
+import { halves } from "../../../canvas/lines.js";
 import type { Evidence, HarmKind } from "../../../picture/harm.js";
 import type { Disc } from "../layout.js";
 import { boxAround } from "../layout.js";

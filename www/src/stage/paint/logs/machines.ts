@@ -1,8 +1,8 @@
 /** Draws each replica's memory above its disk, and the write that is on its way from one to the other. */
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../../canvas/brush.js";
-import { wrapped } from "../../../canvas/brush.js";
 import { TEXT_MIN } from "../../../canvas/canvas-text.js";
+import { wrapped } from "../../../canvas/lines.js";
 import { termPaint } from "../../../canvas/palette.js";
 import { lastIndexOf, slotsOf } from "../../../picture/logs.js";
 import type { Look } from "../../../picture/look.js";

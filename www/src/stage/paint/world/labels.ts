@@ -1,7 +1,6 @@
 /** Chooses and measures the text of each message: its sentences, its brief label, or none. */
 import type { Brush } from "../../../canvas/brush.js";
-import { wrapped } from "../../../canvas/brush.js";
-import { halves } from "../../../canvas/canvas-text.js";
+import { halves, wrapped } from "../../../canvas/lines.js";
 import type { Message } from "../../../picture/scene.js";
 import type { Picture } from "../drawing.js";
 import { type Layout, LINKED_MAX, PHONE_WIDTH } from "../layout.js";

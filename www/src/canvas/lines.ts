@@ -1,0 +1,60 @@
+/** Breaks text into lines, for the canvas and for SVG. */
+
+const HAN = /\p{sc=Han}/u;
+const WIDE = /[\p{sc=Han}\u3001-\u303f\uff01-\uff60]/u;
+/** The segmenter takes the suffix of a role, as in 领导者, for a word. */
+const NEVER_FIRST = /^[\p{Pe}\p{Pf}\p{Terminal_Punctuation}…—·%者 ]/u;
+const NEVER_LAST = /[\p{Ps}\p{Pi}] *$/u;
+
+let segmenter: Intl.Segmenter | undefined;
+
+/** Breaks a text into lines that are no wider than `room`, as far as its words allow. */
+export function wrapped(
+  brush: { width(text: string): number },
+  text: string,
+  room: number,
+): string[] {
+  const lines: string[] = [];
+  let [start, end] = [0, 0];
+  for (const next of [...breaksIn(text), text.length]) {
+    if (end > start && brush.width(text.slice(start, next)) > room) {
+      lines.push(text.slice(start, end));
+      start = startAfter(text, end);
+    }
+    end = next;
+  }
+  return [...lines, text.slice(start)];
+}
+
+/** Breaks a line as near to its middle as its words allow. */
+export function halves(line: string): string[] {
+  const middle = line.length / 2;
+  const [at] = breaksIn(line).sort((a, b) => Math.abs(a - middle) - Math.abs(b - middle));
+  return at === undefined ? [line] : [line.slice(0, at), line.slice(startAfter(line, at))];
+}
+
+/** Returns the positions at which a line may end: at a space, and in Chinese also between two words. */
+function breaksIn(text: string): number[] {
+  const breaks: number[] = [];
+  if (!HAN.test(text)) {
+    for (let at = text.indexOf(" "); at >= 0; at = text.indexOf(" ", at + 1)) {
+      breaks.push(at);
+    }
+    return breaks;
+  }
+  segmenter ??= new Intl.Segmenter("zh", { granularity: "word" });
+  for (const { index } of segmenter.segment(text)) {
+    const pair = text.charAt(index - 1) + text.charAt(index);
+    const isGap = index > 0 && pair[0] !== " " && (pair[1] === " " || WIDE.test(pair));
+    const [before, after] = [text.slice(0, index), text.slice(startAfter(text, index))];
+    if (isGap && !NEVER_LAST.test(before) && !NEVER_FIRST.test(after)) {
+      breaks.push(index);
+    }
+  }
+  return breaks;
+}
+
+/** The space at a break belongs to neither line. */
+function startAfter(text: string, end: number): number {
+  return text[end] === " " ? end + 1 : end;
+}
