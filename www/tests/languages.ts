@@ -21,3 +21,14 @@ export async function inLanguage<T>(language: Language, body: () => T | Promise<
     useLanguage(ENGLISH);
   }
 }
+
+/** Words that need no translation: digests, the paper's identifiers, such as `nextIndex` and `log[]`, and two names. */
+const SAME_EVERYWHERE = /^([\da-f]{8,}|[a-z]+[A-Z]\w*(\[\])?|\w+\[\]|Raft|Raftarium)$/;
+
+/** Returns the lines of a text in the pseudo-language that hold a word from outside the catalogue. */
+export function strayEnglish(text: string): string[] {
+  const isEnglish = (word: string) =>
+    /[aeiouy][a-z]|[a-z][aeiouy]/i.test(word) && !SAME_EVERYWHERE.test(word);
+  const lines = text.split("\n").filter((line) => line.match(/\w+(\[\])?/g)?.some(isEnglish));
+  return [...new Set(lines.map((line) => line.trim()))];
+}

@@ -43,11 +43,16 @@ export function compile(code, catalogue = readCatalogue(code), wanted = messages
   });
 }
 
-/** Returns English with each sentence in ⟦brackets⟧. Any text that the page shows outside them can't be translated. */
+/**
+ * Returns English with each sentence in ⟦brackets⟧, and an accent on each of its vowels. A word that the page shows
+ * without accents can't be translated, even if it fills a placeholder.
+ */
 export function pseudoLanguage(wanted = messages()) {
   return collect(["one", "other"], wanted, ({ english, plural }) =>
     // A pattern without words, such as a separator, would hide the stray English that it joins.
-    /\p{L}/u.test(english.replaceAll(/\{\w+\}/g, "")) ? [`⟦${english}⟧`, `⟦${plural}⟧`] : [],
+    /\p{L}/u.test(english.replaceAll(/\{\w+\}/g, ""))
+      ? [english, plural ?? ""].map(pseudoSentence)
+      : [],
   );
 }
 
@@ -91,4 +96,12 @@ function collect(categories, wanted, formsOf) {
     }
   }
   return found;
+}
+
+/** Placeholders stay as they are, and so do single letters, which may be keys of the store. */
+export function pseudoSentence(/** @type {string} */ english) {
+  const accented = english.replaceAll(/\{\w+\}|[a-z]{2,}/gi, (word) =>
+    word.startsWith("{") ? word : word.replaceAll(/[aeiouy]/gi, "$&\u0301").normalize(),
+  );
+  return `⟦${accented}⟧`;
 }
