@@ -2,6 +2,7 @@ import { defineConfig, type Plugin } from "vite";
 import { CONSTANTS } from "./packaging/constants.mjs";
 import { examplePage } from "./packaging/example.mjs";
 import { firstPicture } from "./packaging/first-picture.mjs";
+import { languages } from "./packaging/languages/plugin.mjs";
 import { lightFiles } from "./packaging/light.mjs";
 import { wasmGiven } from "./packaging/plugins.mjs";
 import { splitCore } from "./packaging/split/plugin.mjs";
@@ -29,6 +30,7 @@ function preload(module: string): Plugin {
 export default defineConfig(({ mode }) => ({
   plugins: [
     words(),
+    languages("site"),
     firstPicture(),
     examplePage(),
     // The first tier of checks has only the modules that `cargo xtask serve` builds.

@@ -12,6 +12,8 @@ import { repositoryFields } from "./archives/repository.mjs";
 import { CONSTANTS } from "./constants.mjs";
 import { putCoreAndExample } from "./example.mjs";
 import { firstPicture } from "./first-picture.mjs";
+import { languageCodes } from "./languages/catalogue.mjs";
+import { languageFile, languages } from "./languages/plugin.mjs";
 import { putLight } from "./light.mjs";
 import { oneFile, wasmGiven, wasmInside, workersInside } from "./plugins.mjs";
 import { script, wasmBeside } from "./script.mjs";
@@ -48,7 +50,14 @@ await build({
   base: "./",
   configFile: false,
   logLevel: "warn",
-  plugins: [words(), workersInside(), wasmInside(), firstPicture({ inline: true }), oneFile()],
+  plugins: [
+    words(),
+    languages("single"),
+    workersInside(),
+    wasmInside(),
+    firstPicture({ inline: true }),
+    oneFile(),
+  ],
   worker: { plugins: () => [words(), wasmGiven()] },
   define: CONSTANTS,
   build: {
@@ -70,6 +79,16 @@ copyFileSync(join(www, "../examples/replica.mjs"), join(npm, "examples/replica.m
 copyFileSync(join(www, "packaging/README.md"), join(npm, "README.md"));
 copyFileSync(join(www, "packaging/command-line.mjs"), join(npm, "command-line.mjs"));
 cpSync(join(www, "pkg/raftarium.d.ts"), join(npm, "types/pkg/raftarium.d.ts"));
+
+const languageFiles = languageCodes().map((code) => {
+  const name = `./raftarium.${code}.js`;
+  writeFileSync(join(folder, name), languageFile(code));
+  copyFileSync(join(folder, name), join(npm, name));
+  return name;
+});
+// TypeScript wants declarations even for an import without names.
+const LANGUAGE_TYPES = "./types/language.d.ts";
+writeFileSync(join(npm, LANGUAGE_TYPES), "export {};\n");
 
 const types = (/** @type {string} */ entry) => `./types/src/embed/${entry}.d.ts`;
 writeFileSync(
@@ -100,12 +119,15 @@ writeFileSync(
           node: { types: types("core.node"), default: "./core.node.js" },
           default: { types: types("core"), default: "./core.js" },
         },
+        ...Object.fromEntries(
+          languageFiles.map((name) => [name, { types: LANGUAGE_TYPES, default: name }]),
+        ),
         "./raftarium_bg.wasm": "./raftarium_bg.wasm",
         "./custom-elements.json": "./custom-elements.json",
         "./package.json": "./package.json",
       },
       types: types("module"),
-      sideEffects: ["./raftarium.js", "./inline.js"],
+      sideEffects: ["./raftarium.js", "./inline.js", ...languageFiles],
       dependencies: { lit: dependencies.lit },
     },
     null,

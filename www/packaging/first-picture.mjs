@@ -1,14 +1,14 @@
 // Writes the first picture into the page: one computer that the visitor can crash, which needs no WebAssembly.
 // Its value comes from the first part of lesson 1, which follows it.
 
-import { existsSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
-import { env } from "node:process";
-import { fileURLToPath } from "node:url";
 import { build } from "vite";
-import { words } from "./words.mjs";
+import { compile, languageCodes } from "./languages/catalogue.mjs";
+import { SECTIONS, sectionOf } from "./languages/parts.mjs";
+import { languages } from "./languages/plugin.mjs";
+import { ROOT, read } from "./languages/sources.mjs";
+import { escaped, words } from "./words.mjs";
 
-const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 /** The place in `index.html` where the picture goes. */
 const MARKER = "<!-- first picture -->";
 const SCRIPT = "first-picture.js";
@@ -20,15 +20,15 @@ const PERSON = "M-.45,-.5 a.45,.45 0 0 0 .9,0 a.45,.45 0 0 0 -.9,0 M-.9,.95 a.9,
  * Adds the first picture and its script to the page. In the site, the script is a file of its own, because
  * a strict content security policy forbids inline scripts. `inline` is for the page that is one file.
  *
- * @param {{ inline?: boolean, language?: string }} [options]
+ * @param {{ inline?: boolean }} [options]
  * @returns {import("vite").Plugin}
  */
-export function firstPicture({ inline = false, language = env.RAFTARIUM_LANGUAGE ?? "en" } = {}) {
+export function firstPicture({ inline = false } = {}) {
   return {
     name: "raftarium:first-picture",
     async renderStart() {
       if (!inline) {
-        this.emitFile({ type: "asset", name: SCRIPT, source: await earlyScript(language) });
+        this.emitFile({ type: "asset", name: SCRIPT, source: await earlyScript(inline) });
       }
     },
     transformIndexHtml: {
@@ -42,8 +42,10 @@ export function firstPicture({ inline = false, language = env.RAFTARIUM_LANGUAGE
         );
         const script = file
           ? `<script src="./${file.fileName}"></script>`
-          : `<script>${await earlyScript(language)}</script>`;
-        const page = html.replace(MARKER, () => script + pictureMarkup(language));
+          : `<script>${await earlyScript(inline)}</script>`;
+        const page = html
+          .replace(MARKER, () => script + pictureMarkup())
+          .replace("<!-- languages -->", () => languageCodes().map(option).join(""));
         return inline ? withMainScriptLast(page) : page;
       },
     },
@@ -51,11 +53,11 @@ export function firstPicture({ inline = false, language = env.RAFTARIUM_LANGUAGE
 }
 
 /** Compiles `early.ts` into a classic script. */
-async function earlyScript(/** @type {string} */ language) {
+async function earlyScript(/** @type {boolean} */ inline) {
   const built = await build({
     configFile: false,
     logLevel: "warn",
-    plugins: [words(language)],
+    plugins: [words(), languages(inline ? "single" : "site")],
     build: {
       // Browsers that can't parse the main script must still run this one, which says so.
       target: "es2015",
@@ -81,12 +83,12 @@ function withMainScriptLast(/** @type {string} */ html) {
 }
 
 /** Returns the markup of the picture, which `first-picture.css` lays out and `early.ts` brings to life. */
-function pictureMarkup(/** @type {string} */ language) {
+function pictureMarkup() {
   const {
     title,
     order: [number],
     parts,
-  } = readJson("src/lesson/course/01.json");
+  } = read("src/lesson/course/01.json");
   /** @type {{ do: { request?: { operation: { put: { key: string, value: string } } } } }[]} */
   const actions = parts[number - 1].recording.scenario.actions;
   const put = actions.map((action) => action.do.request?.operation.put).find(Boolean);
@@ -95,10 +97,10 @@ function pictureMarkup(/** @type {string} */ language) {
   }
   const [key, value] = [escaped(put.key), escaped(`${put.key} = ${put.value}`)];
   const say = (/** @type {string} */ name, subject = "opening") =>
-    escaped(readText(language, subject)[name] ?? readText("en", subject)[name])
-      .replace("{value}", `<b>${value}</b>`)
-      .replace("{key}", key)
-      .replace("{number}", "1");
+    `<span data-say="${subject}.${name}">${english(name, subject)}</span>`
+      .replace("{value}", `<b data-value="value">${value}</b>`)
+      .replace("{key}", `<span data-value="key">${key}</span>`)
+      .replace("{number}", '<span data-value="number">1</span>');
   const either = (/** @type {string} */ up, /** @type {string} */ down) =>
     `<span class="if-up">${up}</span> <span class="if-down">${down}</span>`;
   return `<div class="first-picture">
@@ -117,7 +119,7 @@ function pictureMarkup(/** @type {string} */ language) {
         </p>
       </div>
       <div class="first-guide">
-        <a class="first-where" href="#learn.lessons" title="${say("all_lessons", "lessons")}"><b>${say("lesson", "lessons")}</b> ${escaped(title)}</a>
+        <a class="first-where" href="#learn.lessons" title="${english("all_lessons", "lessons")}" data-say="lessons.all_lessons" data-into="title"><b>${say("lesson", "lessons")}</b> <span data-say="${escaped(title)}">${escaped(title)}</span></a>
         <div class="first-words">
           <h2>${say("title")}</h2>
           <p>${say("text")}</p>
@@ -132,16 +134,16 @@ function pictureMarkup(/** @type {string} */ language) {
   </div>`;
 }
 
-/** Reads a file of the catalogue. A file that a translation lacks is empty. */
-function readText(/** @type {string} */ language, /** @type {string} */ subject) {
-  const file = resolve(ROOT, "src/text", language, `${subject}.json`);
-  return existsSync(file) ? readJson(file) : {};
+function english(/** @type {string} */ name, /** @type {string} */ subject) {
+  return escaped(read(`src/text/en/${subject}.json`)[name]);
 }
 
-function readJson(/** @type {string} */ path) {
-  return JSON.parse(readFileSync(resolve(ROOT, path), "utf8"));
-}
-
-function escaped(/** @type {string} */ text) {
-  return text.replaceAll(/[&<>]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+/** Returns a language's option in the switch, which also lists the sections that it leaves in English. */
+function option(/** @type {string} */ code) {
+  const { sentences } = compile(code);
+  const name =
+    sentences["language.name"] ?? new Intl.DisplayNames(code, { type: "language" }).of(code);
+  const begun = Object.keys(sentences).map(sectionOf);
+  const left = Object.keys(SECTIONS).filter((section) => !begun.includes(section));
+  return `<option value="${code}" lang="${code}" data-english="${left.join(" ")}">${escaped(String(name))}</option>`;
 }

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build, normalizePath } from "vite";
 import { CONSTANTS } from "./constants.mjs";
+import { languages } from "./languages/plugin.mjs";
 import { wasmGiven, workersInside } from "./plugins.mjs";
 import { OLDEST_PARSER } from "./script.mjs";
 import { PARTS, splitCore } from "./split/plugin.mjs";
@@ -28,7 +29,7 @@ export async function putLight(folder, isSplit = true) {
     base: "./",
     configFile: false,
     logLevel: "warn",
-    plugins: [words(), workersInside(), isSplit && splitCore(), stableEntry()],
+    plugins: [words(), languages("light"), workersInside(), isSplit && splitCore(), stableEntry()],
     worker: { plugins: () => [words(), wasmGiven()] },
     define: CONSTANTS,
     build: {

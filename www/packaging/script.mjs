@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "vite";
 import { CONSTANTS } from "./constants.mjs";
+import { languages } from "./languages/plugin.mjs";
 import { wasmGiven, workersInside } from "./plugins.mjs";
 import { words } from "./words.mjs";
 
@@ -26,7 +27,7 @@ export async function script(entry, file, format, plugins, into) {
     root: www,
     configFile: false,
     logLevel: "warn",
-    plugins: [words(), workersInside(), plugins],
+    plugins: [words(), languages("single"), workersInside(), plugins],
     worker: { plugins: () => [words(), wasmGiven()] },
     define: CONSTANTS,
     build: {

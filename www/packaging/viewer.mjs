@@ -40,7 +40,7 @@ async function script() {
     root: here(".."),
     configFile: false,
     logLevel: "warn",
-    plugins: [words("en"), alone],
+    plugins: [words(), alone],
     build: {
       write: false,
       lib: { entry: here("../src/report/viewer.ts"), formats: ["iife"], name: "viewer" },

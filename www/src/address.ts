@@ -58,7 +58,7 @@ export class AddressBar {
 
   constructor(cluster: RaftCluster) {
     this.#cluster = cluster;
-    cluster.controller.sharing.base = bareAddress();
+    cluster.controller.sharing.base = bareAddress("lang");
     cluster.controller.observe(this);
     window.addEventListener("popstate", () => this.#follow());
     cluster.addEventListener("raft-error", ({ detail: { code } }) => {
@@ -210,12 +210,13 @@ export class AddressBar {
   }
 }
 
-/** Returns the page's address without the fragment and the parameters that name a run. */
-function bareAddress(): string {
+/** Returns the page's address without the fragment, the parameters that name a run, and these others. */
+function bareAddress(...others: string[]): string {
   const url = new URL(location.href);
   url.hash = "";
-  url.searchParams.delete("scenario");
-  url.searchParams.delete("seed");
+  for (const name of ["scenario", "seed", ...others]) {
+    url.searchParams.delete(name);
+  }
   return url.href;
 }
 

@@ -64,11 +64,33 @@ function hasProgress(): boolean {
  */
 export function markFace(face: Face): void {
   document.body.dataset.face = face;
+  markLanguage();
   for (const link of document.querySelectorAll<HTMLAnchorElement>("nav a")) {
     if (link.hash === `#${face}`) {
       link.setAttribute("aria-current", "page");
     } else {
       link.removeAttribute("aria-current");
+    }
+  }
+}
+
+/**
+ * Marks the sections that the chosen language leaves in English, which its option lists. While such a section is
+ * shown, all of `<main>` is English, because the section shares sentences with the cluster.
+ */
+export function markLanguage(): void {
+  const option = document.querySelector<HTMLElement>(".language :checked");
+  const english = option?.dataset.english?.split(" ") ?? [];
+  const faces = {
+    main: document.body.dataset.face,
+    "raft-own": "own",
+    "raft-teachers": "teachers",
+  };
+  for (const [tag, face = ""] of Object.entries(faces)) {
+    if (english.includes(face)) {
+      document.querySelector(tag)?.setAttribute("lang", "en");
+    } else {
+      document.querySelector(tag)?.removeAttribute("lang");
     }
   }
 }

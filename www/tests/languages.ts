@@ -1,6 +1,10 @@
 /** Gives a translation to tests that run without a browser, where no bundler prepares the catalogue's files. */
+
 import { readdirSync } from "node:fs";
+import type { Page } from "@playwright/test";
 import { compile, pseudoLanguage } from "../packaging/languages/catalogue.mjs";
+import { parts, sectionOf } from "../packaging/languages/parts.mjs";
+import { messages } from "../packaging/languages/sources.mjs";
 import { ENGLISH, Language, translatable, useLanguage } from "../src/text/language.js";
 
 const FOLDER = new URL("../../src/text/en/", import.meta.url);
@@ -31,4 +35,14 @@ export function strayEnglish(text: string): string[] {
     /[aeiouy][a-z]|[a-z][aeiouy]/i.test(word) && !SAME_EVERYWHERE.test(word);
   const lines = text.split("\n").filter((line) => line.match(/\w+(\[\])?/g)?.some(isEnglish));
   return [...new Set(lines.map((line) => line.trim()))];
+}
+
+/** Answers the downloads of Chinese with the pseudo-language. Open the page with `?lang=zh-Hans` afterwards. */
+export async function servePseudo(page: Page): Promise<void> {
+  const translated = messages().filter(({ key }) => !sectionOf(key));
+  for (const [part, held] of Object.entries(parts(translated))) {
+    await page.route(`**/zh-Hans.${part}-*.json`, (route) =>
+      route.fulfill({ json: pseudoLanguage(held) }),
+    );
+  }
 }

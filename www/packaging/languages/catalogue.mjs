@@ -13,7 +13,7 @@ import { messages, ROOT } from "./sources.mjs";
 /** @typedef {import("../../src/text/language.js").Forms} Forms */
 /** @typedef {import("../../src/text/language.js").Translations} Translations */
 
-const TEXTS = join(ROOT, "src/text");
+export const TEXTS = join(ROOT, "src/text");
 
 /** Returns the codes of the languages that have a translation. */
 export function languageCodes() {

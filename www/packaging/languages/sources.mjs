@@ -64,6 +64,6 @@ function filesIn(/** @type {string[]} */ folders) {
     );
 }
 
-function read(/** @type {string} */ file) {
+export function read(/** @type {string} */ file) {
   return JSON.parse(readFileSync(join(ROOT, file), "utf8"));
 }

@@ -2,6 +2,8 @@
 export interface Platform extends Clock {
   /** True if the user has asked for reduced motion. */
   prefersStillness(): boolean;
+  /** Returns to the cluster's language after a wait, during which another figure may have run. */
+  resumeLanguage?(): void;
   /** Puts a text on the clipboard. Fails if access is denied. */
   copy(text: string): Promise<void>;
   /** Offers a file to the user. Returns the message for the user. */

@@ -1,10 +1,12 @@
 /** The inside of `<raft-cluster>`: its controller, and the arrangement of its parts. */
+
 import { html, nothing, type PropertyValues, type ReactiveController } from "lit";
 import { banner } from "../controls/banner.js";
 import { acceptDrops } from "../controls/scenario-file.js";
 import { Controller } from "../core/controller.js";
 import type { State } from "../core/state.js";
 import { isExercise } from "../exercise/exercise.js";
+import { loadLanguage } from "../loading/languages.js";
 import { RaftStage } from "../stage/raft-stage.js";
 import { RaftStageA11y } from "../stage/raft-stage-a11y.js";
 import { defineParts, type Elements } from "../ui/define.js";
@@ -18,7 +20,7 @@ import { instrumentsFor } from "./instruments.js";
 import { controlsIn, layoutIn, namesPanel, partsIn } from "./options.js";
 import { Downloads } from "./parts/downloads.js";
 import { GUIDE } from "./parts/groups.js";
-import { BROWSER } from "./platform.js";
+import { platformOf } from "./platform.js";
 import type { RaftCluster } from "./raft-cluster.js";
 import { Visibility } from "./visibility.js";
 import { Width } from "./width.js";
@@ -66,7 +68,7 @@ export class ClusterView implements ReactiveController {
 
   constructor(host: RaftCluster) {
     defineParts(PARTS);
-    const controller = new Controller(host, BROWSER);
+    const controller = new Controller(host, platformOf(host));
     GUIDE.value?.addGuide(controller);
     this.controller = controller;
     this.#host = host;
@@ -94,7 +96,16 @@ export class ClusterView implements ReactiveController {
   attach(): void {
     this.given.note({ layout: layoutIn(this.#host.layout) !== undefined });
     this.given.endTag();
+    const language = loadLanguage(this.#host, "all");
+    if (language) {
+      this.given.waitFor(language);
+    }
     this.controller.session.attach();
+  }
+
+  languageChanged(): void {
+    this.controller.refreshTheme();
+    this.controller.redraw();
   }
 
   setInstruments(wanted: boolean): void {

@@ -17,6 +17,7 @@
  * is in `cluster-view.ts`, which `raftarium.mjs` downloads when the first element enters a page. Calls
  * wait in a queue until then. Two elements on a page share only the compiled core.
  */
+
 import { html, LitElement, type PropertyValues } from "lit";
 import type {
   Action,
@@ -32,6 +33,7 @@ import { FIRST_SPEED } from "../core/speed.js";
 import { FIRST_SCENARIO } from "../core/state.js";
 import type { RunningWorld, WorldSource } from "../core/world/running-world.js";
 import type { GuidedController } from "../guide/controller.js";
+import { inLanguageOf } from "../loading/languages.js";
 import { Lazy } from "../loading/lazy.js";
 import type { Subject } from "../picture/subject.js";
 import { anyDocument } from "../ui/any-document.js";
@@ -50,6 +52,7 @@ import { VERSION } from "./version.js";
 /** @internal */
 export const CLUSTER_VIEW = new Lazy(() => import("./cluster-view.js"));
 
+/** @attr {string} lang - The language, such as `zh-Hans`. The default is that of the nearest element with `lang`. */
 // biome-ignore lint/suspicious/noUnsafeDeclarationMerging: only overloads of its methods are added.
 export class RaftCluster extends anyDocument(LitElement) {
   static override properties = {
@@ -78,6 +81,8 @@ export class RaftCluster extends anyDocument(LitElement) {
   /** The arrangement of the stage: `ring`, `rows`, `disk` or `regions`. A lesson's step may name its own. */
   declare layout: string | null | undefined;
   declare theme: "light" | "dark" | undefined;
+  /** @internal */
+  readonly languagePart = "all";
 
   /**
    * The controller that all parts of the element share. With `raftarium.mjs` it may be missing before
@@ -330,7 +335,7 @@ export class RaftCluster extends anyDocument(LitElement) {
   /** Sends any operation as client 1. See `put` for the errors. */
   ask(operation: Operation, reads?: ReadMode): Promise<Answer> {
     if (this.#view) {
-      return this.controller.ask(operation, reads, "host");
+      return inLanguageOf(this, () => this.controller.ask(operation, reads, "host"));
     }
     const answer = new Promise<Answer>((resolve, reject) => {
       let isRefused = false;
@@ -359,7 +364,7 @@ export class RaftCluster extends anyDocument(LitElement) {
    * it was applied.
    */
   attempt(action: Action): boolean {
-    return this.#view?.controller.attempt(action, "host") ?? false;
+    return inLanguageOf(this, () => this.#view?.controller.attempt(action, "host")) ?? false;
   }
 
   /**
@@ -373,7 +378,10 @@ export class RaftCluster extends anyDocument(LitElement) {
       this.#queue.push(() => this.open(scenario, seed));
       return true;
     }
-    return this.controller.open(this.#view.given.convert(scenario as WorldSource), seed, "host");
+    const { controller, given } = this.#view;
+    return inLanguageOf(this, () =>
+      controller.open(given.convert(scenario as WorldSource), seed, "host"),
+    );
   }
 
   /** Shows the subject in the inspector. */
@@ -424,6 +432,11 @@ export class RaftCluster extends anyDocument(LitElement) {
     this.#call(({ controller }) => controller.session.detach());
   }
 
+  /** @internal */
+  languageChanged(): void {
+    this.#view?.languageChanged();
+  }
+
   override willUpdate(changed: PropertyValues): void {
     this.#call((view) => view.follow(changed));
   }
@@ -450,7 +463,8 @@ export class RaftCluster extends anyDocument(LitElement) {
   /** Makes a call at once if the view is there, and otherwise when it arrives. */
   #call(call: (view: ClusterView) => void): void {
     if (this.#view) {
-      call(this.#view);
+      const view = this.#view;
+      inLanguageOf(this, () => call(view));
     } else {
       this.#queue.push(call);
     }
@@ -459,7 +473,7 @@ export class RaftCluster extends anyDocument(LitElement) {
   async #download(): Promise<void> {
     PLAYER_MODULE.prefetch();
     const { ClusterView, HeldHeight } = await CLUSTER_VIEW.loadOrReport((error) => {
-      this.#failure = notLoadedText(error);
+      this.#failure = inLanguageOf(this, () => notLoadedText(error));
       this.requestUpdate();
       const detail: Failure = { message: this.#failure, code: "core" };
       this.dispatchEvent(new CustomEvent("raft-error", { detail, bubbles: true, composed: true }));
@@ -476,7 +490,7 @@ export class RaftCluster extends anyDocument(LitElement) {
     Object.assign(this, { controller: view.controller });
     for (const call of this.#queue.splice(0)) {
       try {
-        call(view);
+        this.#call(call);
       } catch (error) {
         // The caller has long returned, and its mistake must not cancel the other calls.
         reportError(error);

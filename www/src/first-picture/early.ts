@@ -3,9 +3,11 @@
  * screen) is parsed. It decides whether to show the opening or a placeholder, lets the visitor crash
  * the computer, and detects if the page's main script fails to run or the browser is too old for it.
  */
+
 import words from "../../../src/text/en/browsers.json" with { type: "json" };
 import { faceOf, markFace, opensFirstStep } from "../route.js";
 import { isTooOld } from "../ui/browser.js";
+import { startLanguage } from "./site-language.js";
 
 const { classList } = document.body;
 
@@ -25,6 +27,9 @@ function showTooOld(): void {
 
 followAddress();
 classList.add("starting");
+if (!isTooOld()) {
+  startLanguage();
+}
 // The links of the header work before the main script has arrived.
 window.addEventListener("hashchange", followAddress);
 

@@ -53,7 +53,7 @@ export class RaftReady extends LitElement {
     const text = `${JSON.stringify(exercise, undefined, 2)}\n`;
     const name = `${title.toLowerCase().replaceAll(" ", "-")}.json`;
     const fragment = this.fragments?.[index];
-    const link = fragment && new URL(`#${fragment}`, location.href).href;
+    const link = fragment && `${location.href.split(/[?#]/)[0]}#${fragment}`;
     const grade = () =>
       this.dispatchEvent(new CustomEvent("raft-grade", { detail: new File([text], name) }));
     const select = ({ target }: Event) => (target as HTMLInputElement).select();

@@ -12,8 +12,10 @@
  * `docs/src/logs.md` is its reference. This file holds its public interface. Everything else is in `table-view.ts`,
  * which is downloaded when the first table enters a page.
  */
+
 import { LitElement, type PropertyValues } from "lit";
 import words from "../../../src/text/en/logs.json" with { type: "json" };
+import { inLanguageOf, loadLanguage } from "../loading/languages.js";
 import { Lazy } from "../loading/lazy.js";
 import { say } from "../text/say.js";
 import { anyDocument } from "../ui/any-document.js";
@@ -40,6 +42,7 @@ const TABLE_VIEW = new Lazy(async () => {
   return TableView;
 });
 
+/** @attr {string} lang - The language, such as `zh-Hans`. The default is that of the nearest element with `lang`. */
 export class RaftLogs extends anyDocument(LitElement) {
   /** @internal */
   static override properties = {
@@ -60,6 +63,8 @@ export class RaftLogs extends anyDocument(LitElement) {
   /** True if the reader answers the questions first. */
   declare quiz: boolean | undefined;
   declare theme: "light" | "dark" | undefined;
+  /** @internal */
+  readonly languagePart = "table";
   /** @internal The laboratory's dialog sets this. It then keeps the text, and opens the cluster itself. */
   declare onEdit: ((given: Given) => void) | undefined;
 
@@ -113,11 +118,13 @@ export class RaftLogs extends anyDocument(LitElement) {
   }
 
   async #download(): Promise<void> {
+    const language = loadLanguage(this, this.languagePart);
     const View = await TABLE_VIEW.loadOrReport((error) => {
-      this.#failure = say(words.not_loaded, { reason: errorText(error) });
+      this.#failure = inLanguageOf(this, () => say(words.not_loaded, { reason: errorText(error) }));
       this.requestUpdate();
     });
-    this.#view ??= new View(this);
+    await language;
+    this.#view ??= inLanguageOf(this, () => new View(this));
   }
 }
 

@@ -4,8 +4,10 @@
  * `docs/src/element.md` is its reference. This file holds its public interface. Everything else is in `player.ts`,
  * which is downloaded when the first story enters a page.
  */
+
 import { css, html, LitElement, nothing } from "lit";
 import type { StoryError } from "../../pkg/raftarium.js";
+import { inLanguageOf, loadLanguage } from "../loading/languages.js";
 import { Lazy } from "../loading/lazy.js";
 import { writtenIn } from "../logs/written.js";
 import { anyDocument } from "../ui/any-document.js";
@@ -58,7 +60,10 @@ const style = css`
   }
 `;
 
-/** @fires {CustomEvent<RaftStepDetail>} raft-step - The story has been read, or shows another step. */
+/**
+ * @attr {string} lang - The language, such as `zh-Hans`. The default is that of the nearest element with `lang`.
+ * @fires {CustomEvent<RaftStepDetail>} raft-step - The story has been read, or shows another step.
+ */
 export class RaftStory extends anyDocument(LitElement) {
   /** @internal */
   static override properties = {
@@ -70,6 +75,8 @@ export class RaftStory extends anyDocument(LitElement) {
   static override styles = [reset, shared, ownSize, palette, style].map(inOwnRem);
 
   declare theme: "light" | "dark" | undefined;
+  /** @internal */
+  readonly languagePart = "all";
   /** @internal */
   player: StoryPlayer | undefined;
 
@@ -176,10 +183,12 @@ export class RaftStory extends anyDocument(LitElement) {
   }
 
   async #download(): Promise<void> {
+    const language = loadLanguage(this, this.languagePart);
     await STORY_PLAYER.loadOrReport((error) => {
-      this.#failure = notLoadedText(error);
+      this.#failure = inLanguageOf(this, () => notLoadedText(error));
       this.requestUpdate();
     });
+    await language;
     const hasFocus = this.matches(":focus-within");
     if (!this.player) {
       this.player = document.createElement("raft-story-player") as StoryPlayer;

@@ -71,6 +71,17 @@ export function useLanguage(language: Language): void {
   }
 }
 
+/** Makes a call in a language, and then returns to the current one. */
+export function withLanguage<T>(language: Language, call: () => T): T {
+  const before = current;
+  useLanguage(language);
+  try {
+    return call();
+  } finally {
+    useLanguage(before);
+  }
+}
+
 /** Makes a file of the catalogue follow the current language. `packaging/words.mjs` calls this for each import. */
 export function translatable<Words extends object>(subject: string, words: Words): Words {
   plainSubjects.set(words, subject);

@@ -3,19 +3,17 @@
  * the document that created it and cannot be used in another, so there each element gets a copy of
  * its styles. In every document, sizes use the element's own `rem` (see `own-rem.ts`).
  */
-import { adoptStyles, type CSSResultOrNative, type LitElement } from "lit";
-import { defineOwnRem, inOwnRem } from "./own-rem.js";
 
-// biome-ignore lint/suspicious/noExplicitAny: what a mixin must take.
-type Construct<T> = new (...args: any[]) => T;
-type LitClass = Construct<LitElement> & Pick<typeof LitElement, keyof typeof LitElement>;
+import { adoptStyles, type CSSResultOrNative, type LitElement } from "lit";
+import { anyLanguage, type LitClass } from "./any-language.js";
+import { defineOwnRem, inOwnRem } from "./own-rem.js";
 
 /** The maximum nesting depth of lists of styles. */
 const STYLES_DEPTH = 9;
 
-/** Returns a subclass whose elements work in any document. */
+/** Returns a subclass whose elements work in any document, and in its language. */
 export function anyDocument<Base extends LitClass>(Part: Base): Base {
-  return class extends Part {
+  return class extends anyLanguage(Part) {
     static override styles = ([Part.styles ?? []].flat(STYLES_DEPTH) as CSSResultOrNative[]).map(
       inOwnRem,
     );

@@ -1,7 +1,7 @@
 /** The seven stages in the workbench: the ladder, its ticks, hints and solutions. */
 import { fileURLToPath } from "node:url";
 
-import { stageText } from "../../packaging/words.mjs";
+import { stageText } from "../../packaging/languages/stages.mjs";
 import type { RaftCluster } from "../../src/element/raft-cluster.js";
 import { violations } from "../access/axe.js";
 import { expect, test } from "../cluster.js";

@@ -1,4 +1,5 @@
 /** `<raft-editor-page>`: the site's page “Write a story”. It adds examples, drafts and the address to the editor. */
+
 import { css, html, LitElement, nothing } from "lit";
 import { live } from "lit/directives/live.js";
 import words from "../../../../src/text/en/editor.json" with { type: "json" };
@@ -7,6 +8,7 @@ import { type Recording, storyLink } from "../../../pkg/raftarium.js";
 import { PAPER_FIGURES } from "../../logs/examples.js";
 import { manual } from "../../own/manual.js";
 import { say } from "../../text/say.js";
+import { anyLanguage } from "../../ui/any-language.js";
 import { palette, shared } from "../../ui/shared.css.js";
 import { errorText } from "../../wasm/errors.js";
 import { enterCore } from "../../wasm/load.js";
@@ -68,7 +70,7 @@ const style = css`
 `;
 
 /** It dispatches `raft-watch` with the cluster that the laboratory should open. */
-export class RaftEditorPage extends LitElement {
+export class RaftEditorPage extends anyLanguage(LitElement) {
   static override properties = { text: { state: true }, failure: { state: true } };
   static override styles = [shared, palette, style];
 
