@@ -146,7 +146,7 @@ export function openLesson(fragment: string, cluster: RaftCluster): void {
   const [, story, step = "1"] = /^([\w-]+)\.(\d+)$/.exec(wanted) ?? [];
   const hasProgress = wanted.startsWith("progress_") && school.progress.readCode(wanted);
   if (wanted !== fragment && !destination && !story && !hasProgress && !pageIn(wanted)) {
-    const message = say(words.no_such_lesson, { name: wanted.slice(0, 40) });
+    const message = () => say(words.no_such_lesson, { name: wanted.slice(0, 40) });
     cluster.controller.fail({ message, code: "scenario" });
     if (cluster.run) {
       return;

@@ -20,6 +20,7 @@ import { say } from "./text/say.js";
 import { isTooOld } from "./ui/browser.js";
 import { onDrop } from "./ui/drops.js";
 import { submitByScript } from "./ui/forms.js";
+import { shieldComposition } from "./ui/keys.js";
 import { restoreWayBack } from "./ui/way-back.js";
 import { CORE } from "./wasm/load.js";
 
@@ -43,6 +44,7 @@ if (cluster) {
 }
 
 submitByScript(document);
+shieldComposition(window);
 
 const course = document.querySelector("raft-course");
 const own = document.querySelector("raft-own");

@@ -10,8 +10,8 @@ import { aimAtLeader, misledTo } from "../core/requests.js";
 import type { State } from "../core/state.js";
 import { menuStyle } from "../menus/menu.css.js";
 import { menu, menuLine } from "../menus/menu.js";
-import { datum, operationText, replicaName } from "../text/names.js";
-import { driftOf, READ_MODES, type ReadModeName, readModeOf } from "../text/read-modes.js";
+import { datum, labelled, operationText, replicaName } from "../text/names.js";
+import { driftOf, type ReadModeName, readModeNames, readModeOf } from "../text/read-modes.js";
 import { say } from "../text/say.js";
 import { choiceField, select } from "../ui/fields.js";
 import { personIcon } from "../ui/icons.js";
@@ -116,7 +116,7 @@ export class RaftClientForm extends Part {
     };
     const replicas = this.controller.state.frame?.view.replicas ?? [];
     const targets = replicas.map(({ id }) => [id, replicaName(id)] as const);
-    const modes = { as_set: controls.as_in_the_settings, ...READ_MODES };
+    const modes = { as_set: controls.as_in_the_settings, ...readModeNames() };
     return html`
       ${request ? html`<div class="in-full" aria-hidden="true"><p>${request.text}</p><hr /></div>` : nothing}
       ${menuLine(say(words.delete_button, { key: datum(key) }), () => this.#submit({ delete: { key } }))}
@@ -198,14 +198,14 @@ export class RaftClientForm extends Part {
       showLatest(answered(operation, await this.controller.ask(operation, reads)));
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
-      showLatest({ text: `${operationText(operation)}: ${reason}`, state: "failed" });
+      showLatest({ text: labelled(operationText(operation), reason), state: "failed" });
     }
   }
 }
 
 function onEnter(run: () => void) {
-  return ({ key, isComposing }: KeyboardEvent) => {
-    if (key === "Enter" && !isComposing) {
+  return ({ key }: KeyboardEvent) => {
+    if (key === "Enter") {
       run();
     }
   };
@@ -221,5 +221,7 @@ function keepKeys(event: KeyboardEvent): void {
 /** Lets a field grow with its text, also where the browser can't do that by itself. */
 function fitToText({ target }: Event): void {
   const { style, value } = target as HTMLInputElement;
-  style.setProperty("--_letters", String(value.length));
+  // A Chinese character is as wide as two digits.
+  const wide = value.match(/[\u2e80-\ud7af\uff01-\uff60]/g)?.length ?? 0;
+  style.setProperty("--_letters", String(value.length + wide));
 }

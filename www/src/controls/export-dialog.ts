@@ -4,7 +4,7 @@ import words from "../../../src/text/en/controls.json" with { type: "json" };
 import type { ExportFormat, TraceProgress } from "../../pkg/raftarium.js";
 import type { Span } from "../canvas/time-scale.js";
 import { forASlice } from "../core/world/slices.js";
-import { EXPORTS } from "../text/exports.js";
+import { exportFormats } from "../text/exports.js";
 import { dialog } from "../ui/dialog.css.js";
 import { dialogHeader } from "../ui/dialog.js";
 import { download } from "../ui/download.js";
@@ -16,9 +16,10 @@ import { shared } from "../ui/shared.css.js";
 import { errorText } from "../wasm/errors.js";
 
 const US = 1e6;
-const TITLES = Object.fromEntries(
-  Object.entries(EXPORTS).map(([format, { title }]) => [format, title]),
-) as Record<ExportFormat, string>;
+const titles = () =>
+  Object.fromEntries(
+    Object.entries(exportFormats()).map(([format, { title }]) => [format, title]),
+  ) as Record<ExportFormat, string>;
 
 export class RaftExportDialog extends Part {
   static override properties = {
@@ -82,11 +83,11 @@ export class RaftExportDialog extends Part {
       </button>
       <div popover role="dialog" aria-labelledby="title" @toggle=${this.#toggled}>
         ${dialogHeader(words.export_what_happened, words.close, () => this.#close())}
-        ${choiceField(words.format, format, TITLES, (format) => {
+        ${choiceField(words.format, format, titles(), (format) => {
           this.#stop();
           this.format = format;
         })}
-        <p class="about muted">${EXPORTS[format].about}</p>
+        <p class="about muted">${exportFormats()[format].about}</p>
         <div class="fields">
           ${
             whole
@@ -197,7 +198,7 @@ export class RaftExportDialog extends Part {
         }
         this.progress = forASlice(run.clock, (events) => run.call("exportOn", events));
       }
-      const { file, type } = EXPORTS[format];
+      const { file, type } = exportFormats()[format];
       const name = file(run.seed);
       const message = download(name, type, run.call("exported", format));
       this.#close();

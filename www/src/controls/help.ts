@@ -8,9 +8,9 @@ import { PANELS_KEY } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 
-const KEYS: readonly { keys: readonly string[]; help: string }[] = [
+const KEYS: readonly { keys: readonly string[]; help(): string }[] = [
   ...MOVES,
-  { keys: [PANELS_KEY], help: words.to_the_panels },
+  { keys: [PANELS_KEY], help: () => words.to_the_panels },
   // If a command has several keys, list only the first.
   ...Object.values(COMMANDS)
     .filter(({ keys }) => keys.length > 0)
@@ -77,7 +77,7 @@ export class RaftHelp extends Part {
       <dl>
         ${KEYS.map(
           ({ keys, help }) => html`<dt>${keys.map((key) => html`<kbd>${keyName(key)}</kbd> `)}</dt>
-            <dd>${help}</dd>`,
+            <dd>${help()}</dd>`,
         )}
       </dl>
       <p class="muted">

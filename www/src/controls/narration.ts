@@ -12,10 +12,10 @@ import type { NarrationFilter, State } from "../core/state.js";
 import { Trace } from "../core/time/trace.js";
 import type { RunningWorld } from "../core/world/running-world.js";
 import { happeningText } from "../text/events/happenings.js";
-import { SORTS, sortOf } from "../text/events/sorts.js";
+import { sortNames, sortOf } from "../text/events/sorts.js";
 import { flawsText } from "../text/flaws.js";
 import { clientName, replicaName, seconds, sentenceCase } from "../text/names.js";
-import { say } from "../text/say.js";
+import { joined, say } from "../text/say.js";
 import { checkBox, choicesOf, select } from "../ui/fields.js";
 import { momentStyle } from "../ui/moments.css.js";
 import { panel } from "../ui/panel.css.js";
@@ -265,7 +265,7 @@ export class RaftNarration extends Part {
           </li>`,
         )}
       </ol>
-      ${caughtUp ? html`<p class="muted">${caughtUp} ${words.caught_up_why}</p>` : nothing}
+      ${caughtUp ? html`<p class="muted">${joined("sentences", [caughtUp, words.caught_up_why])}</p>` : nothing}
       <p class="unseen" role="status">${this.announced}</p>
     `;
   }
@@ -285,7 +285,7 @@ export class RaftNarration extends Part {
       </label>
       <label>
         ${words.of}
-        ${select(eventFilter.sort, [[undefined, words.all_kinds], ...choicesOf(SORTS)], (sort) => setFilter({ sort }))}
+        ${select(eventFilter.sort, [[undefined, words.all_kinds], ...choicesOf(sortNames())], (sort) => setFilter({ sort }))}
       </label>
       <label>
         ${words.with}
@@ -377,7 +377,7 @@ export class RaftNarration extends Part {
     if (this.#timer !== undefined || this.#unsaid.length === 0) {
       return;
     }
-    this.announced = this.#unsaid.join(" ");
+    this.announced = joined("sentences", this.#unsaid);
     this.#unsaid = [];
     this.#timer = setTimeout(() => {
       this.#timer = undefined;

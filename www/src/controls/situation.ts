@@ -2,8 +2,9 @@
 import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/situation.json" with { type: "json" };
 import type { View } from "../../pkg/raftarium.js";
+import { formFor } from "../text/language.js";
 import { replicaName, replicaNames } from "../text/names.js";
-import { say, shown } from "../text/say.js";
+import { joined, say, shown } from "../text/say.js";
 import { situationOf, slowTimersText, unawareText, waitOf } from "../text/situation.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
@@ -52,13 +53,13 @@ export class RaftSituation extends Part {
     const { first, more } = situationOf(view, slowTimers);
     const caughtUp = catchUpText(this.controller.state);
     if (caughtUp) {
-      return html`<p><b>${first}</b> ${caughtUp} ${more}</p>`;
+      return html`<p><b>${first}</b> ${joined("sentences", [caughtUp, more])}</p>`;
     }
     const { playing, speed } = this.controller.state;
     // With a broken rule, the leader may not count as Raft does.
     const showsEntries = !more && !hasBug(view) && !(playing && speed > READABLE_SPEED_MAX);
     const waiting = showsEntries ? this.#waiting(view) : undefined;
-    const news = more || `${crashedText(view)} ${slowTimers}`.trim();
+    const news = more || joined("sentences", [crashedText(view), slowTimers]);
     return html`<p>${waiting ?? html`<b>${first}</b> ${news || (showsEntries ? unawareText(view) : "")}`}</p>`;
   }
 
@@ -74,9 +75,7 @@ export class RaftSituation extends Part {
     }
     const leading = html`<b>${say(words.leading, { leader: replicaName(leader.id), term: leader.term })}</b>`;
     const entry = html`<b>${wait.entry}</b>`;
-    return wait.missing === 1
-      ? shown(words.needs_one_yes, { leading, entry })
-      : shown(words.needs_yeses, { leading, entry, missing: wait.missing });
+    return shown(formFor(words.needs_yeses, wait.missing), { leading, entry, count: wait.missing });
   }
 }
 

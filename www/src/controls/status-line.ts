@@ -1,17 +1,16 @@
 /** The status line, which shows a passing message or names the event of a single step. */
 import { html, nothing } from "lit";
 import words from "../../../src/text/en/status.json" with { type: "json" };
-import { AT_START } from "../core/presenter.js";
+import { startStatuses } from "../core/presenter.js";
 import type { State } from "../core/state.js";
 import { scrollable } from "../ui/scrollable.js";
 
-const STEPPED = { forwards: words.just_now, back: words.undone };
-
 /** Renders the line. A figure without controls mentions neither its moment nor the button “Play”. */
 export function statusLine({ status, quietStatus, stepped }: State, hasControls: boolean) {
-  const isAboutPlayback = status === quietStatus || AT_START.includes(status);
+  const isAboutPlayback = status === quietStatus || startStatuses().includes(status);
   const text = isAboutPlayback && !hasControls ? "" : status;
-  const label = text && stepped ? html`<b>${STEPPED[stepped]}</b> ` : nothing;
+  const label =
+    text && stepped ? html`<b>${stepped === "back" ? words.undone : words.just_now}</b> ` : nothing;
   // An empty line stays in the page, because screen readers ignore a live region that is new.
   return html`<p class="status" role="status" tabindex="-1" ?data-quiet=${text === "" || text === quietStatus} ${scrollable()}>${label}${text}</p>`;
 }

@@ -5,8 +5,9 @@
 import words from "../../../src/text/en/commands.json" with { type: "json" };
 import { ZOOM_STEP } from "../canvas/time-scale.js";
 import type { Subject } from "../picture/subject.js";
-import { MARK_KINDS } from "../text/branches.js";
-import { say } from "../text/say.js";
+import { markNames } from "../text/branches.js";
+import { labelled } from "../text/names.js";
+import { joined, say } from "../text/say.js";
 import { freshSeed } from "../wasm/load.js";
 import type { Controller } from "./controller.js";
 import { ZOOM_MAX, ZOOM_MIN } from "./log-window.js";
@@ -23,7 +24,7 @@ export interface Command {
   /** Returns the current label of the command's button or menu item. */
   label(state: State, on?: Subject): string;
   /** The description in the list of keyboard shortcuts. */
-  readonly help: string;
+  help(): string;
   /** True if the command can run now. A command without this method is always enabled. */
   enabled?(state: State, on?: Subject): boolean;
   /** Runs the command. `on` is the item that has the keyboard focus or whose menu is open. */
@@ -31,15 +32,20 @@ export interface Command {
 }
 
 /** Builds the `keys`, `label` and `help` fields of a command whose label never changes. */
-function named(label: string, help: string, ...keys: string[]) {
-  return { keys, label: () => label, help };
+function named(name: Named, ...keys: string[]) {
+  return { keys, label: () => words[name], help: () => words[`${name}_help`] };
 }
+
+/** The keys of the labels that have a help text. */
+type Named<Key = keyof typeof words> = Key extends `${infer Name extends keyof typeof words}_help`
+  ? Name
+  : never;
 
 export const COMMANDS = {
   play: {
     keys: [" "],
     label: ({ playing }) => (playing ? words.pause : words.play),
-    help: words.play_help,
+    help: () => words.play_help,
     run: (controller) => {
       if (!controller.playing && controller.frame?.view.violation) {
         controller.say(words.play_stopped);
@@ -49,61 +55,61 @@ export const COMMANDS = {
     },
   },
   nextChange: {
-    ...named(words.next_change, words.next_change_help),
+    ...named("next_change"),
     run: (controller) => stepForwards(controller, "visible"),
   },
   previousChange: {
-    ...named(words.previous_change, words.previous_change_help),
+    ...named("previous_change"),
     run: stepBackVisibly,
   },
   step: {
-    ...named(words.step, words.step_help, "."),
+    ...named("step", "."),
     run: (controller) => controller.step(),
   },
   stepOverTicks: {
-    ...named(words.step_over_ticks, words.step_over_ticks_help, ">"),
+    ...named("step_over_ticks", ">"),
     run: (controller) => controller.stepOverTicks(),
   },
   stepBack: {
-    ...named(words.step_back, words.step_back_help, ","),
+    ...named("step_back", ","),
     run: stepBack,
   },
   previousMark: {
     keys: ["["],
-    label: ({ markKind }) => say(words.previous_mark, { mark: MARK_KINDS[markKind] }),
-    help: words.previous_mark_help,
+    label: ({ markKind }) => say(words.previous_mark, { mark: markNames()[markKind] }),
+    help: () => words.previous_mark_help,
     run: (controller) => controller.time.toMark("previous"),
   },
   nextMark: {
     keys: ["]"],
-    label: ({ markKind }) => say(words.next_mark, { mark: MARK_KINDS[markKind] }),
-    help: words.next_mark_help,
+    label: ({ markKind }) => say(words.next_mark, { mark: markNames()[markKind] }),
+    help: () => words.next_mark_help,
     run: (controller) => controller.time.toMark("next"),
   },
   why: {
-    ...named(words.why, words.why_help, "w"),
+    ...named("why", "w"),
     run: (controller, on) => controller.askWhyOf(on),
   },
   cancelSeek: {
-    ...named(words.cancel_seek, words.cancel_seek_help),
+    ...named("cancel_seek"),
     run: (controller) => controller.time.cancel(),
   },
   zoomIn: {
-    ...named(words.zoom_in, words.zoom_in_help),
+    ...named("zoom_in"),
     run: (controller) => controller.time.zoom(ZOOM_STEP),
   },
   zoomOut: {
-    ...named(words.zoom_out, words.zoom_out_help),
+    ...named("zoom_out"),
     enabled: ({ span }) => span !== undefined,
     run: (controller) => controller.time.zoom(1 / ZOOM_STEP),
   },
   zoomOff: {
-    ...named(words.zoom_off, words.zoom_off_help),
+    ...named("zoom_off"),
     enabled: ({ span }) => span !== undefined,
     run: (controller) => controller.time.showSpan(undefined),
   },
   showBranch: {
-    ...named(words.show_branch, words.show_branch_help),
+    ...named("show_branch"),
     enabled: ({ branches, picked }) => picked !== undefined && picked !== branches?.shown,
     run: (controller) => {
       const { picked } = controller.state;
@@ -113,7 +119,7 @@ export const COMMANDS = {
     },
   },
   compareBranch: {
-    ...named(words.compare_branch, words.compare_branch_help),
+    ...named("compare_branch"),
     enabled: ({ branches, picked }) => picked !== undefined && picked !== branches?.shown,
     run: async (controller) => {
       const { picked, branches } = controller.state;
@@ -123,7 +129,7 @@ export const COMMANDS = {
     },
   },
   deleteBranch: {
-    ...named(words.delete_branch, words.delete_branch_help),
+    ...named("delete_branch"),
     enabled: ({ branches, picked }) => (picked ?? branches?.shown ?? 0) !== 0,
     run: (controller) => {
       const { picked, branches } = controller.state;
@@ -131,7 +137,7 @@ export const COMMANDS = {
     },
   },
   restoreBranch: {
-    ...named(words.restore_branch, words.restore_branch_help),
+    ...named("restore_branch"),
     enabled: ({ branches }) => (branches?.deleted.length ?? 0) > 0,
     run: (controller) => {
       const [last] = controller.state.branches?.deleted ?? [];
@@ -141,29 +147,29 @@ export const COMMANDS = {
     },
   },
   copyLink: {
-    ...named(words.copy_link, words.copy_link_help, "l"),
+    ...named("copy_link", "l"),
     enabled: ({ run }, _) => run !== undefined,
     run: (controller) => controller.sharing.copyLink(),
   },
   save: {
-    ...named(words.save, words.save_help),
+    ...named("save"),
     enabled: ({ run }) => run !== undefined,
     run: (controller) => controller.sharing.save(),
   },
   spacetime: {
     keys: ["d"],
     label: ({ sight }) => (sight === "ring" ? words.spacetime : words.ring_alone),
-    help: words.spacetime_help,
+    help: () => words.spacetime_help,
     run: (controller) => controller.showAs(controller.state.sight === "ring" ? "both" : "ring"),
   },
   faster: {
-    ...named(words.faster, words.faster_help, "+", "="),
+    ...named("faster", "+", "="),
     run: (controller) => {
       controller.speed = nextSpeed(controller.speed, 1);
     },
   },
   slower: {
-    ...named(words.slower, words.slower_help, "-"),
+    ...named("slower", "-"),
     run: (controller) => {
       controller.speed = nextSpeed(controller.speed, -1);
     },
@@ -172,7 +178,7 @@ export const COMMANDS = {
     keys: ["s"],
     label: ({ selected }, on) =>
       on?.kind === "replica" && selected.includes(on.id) ? words.deselect : words.select,
-    help: words.select_help,
+    help: () => words.select_help,
     enabled: (_, on) => on?.kind === "replica",
     run: (controller, on) => {
       if (on?.kind === "replica") {
@@ -181,40 +187,40 @@ export const COMMANDS = {
     },
   },
   healAll: {
-    ...named(words.heal_all, words.heal_all_help, "h"),
+    ...named("heal_all", "h"),
     run: (controller) => {
       controller.attempt({ heal_all: {} });
     },
   },
   olderEntries: {
-    ...named(words.older_entries, words.older_entries_help, "o"),
+    ...named("older_entries", "o"),
     run: (controller) => controller.logs.move(-0.5),
   },
   newerEntries: {
-    ...named(words.newer_entries, words.newer_entries_help, "n"),
+    ...named("newer_entries", "n"),
     run: (controller) => controller.logs.move(0.5),
   },
   pinLogs: {
     keys: ["p"],
     label: ({ logs }) => (logs.first === undefined ? words.pin_logs : words.unpin_logs),
-    help: words.pin_logs_help,
+    help: () => words.pin_logs_help,
     run: (controller) => {
       const { first } = controller.state.logs;
       controller.logs.pin(first === undefined ? controller.logs.inSight.first : undefined);
     },
   },
   widerEntries: {
-    ...named(words.wider_entries, words.wider_entries_help, ")"),
+    ...named("wider_entries", ")"),
     enabled: ({ logs }) => logs.zoom < ZOOM_MAX,
     run: (controller) => controller.logs.zoom(1.25),
   },
   narrowerEntries: {
-    ...named(words.narrower_entries, words.narrower_entries_help, "("),
+    ...named("narrower_entries", "("),
     enabled: ({ logs }) => logs.zoom > ZOOM_MIN,
     run: (controller) => controller.logs.zoom(0.8),
   },
   otherLogs: {
-    ...named(words.other_logs, words.other_logs_help, "r"),
+    ...named("other_logs", "r"),
     run: (controller) => {
       const { rows, rowsAway } = controller.logs.inSight;
       if (rowsAway === 0) {
@@ -225,36 +231,36 @@ export const COMMANDS = {
     },
   },
   undoSetting: {
-    ...named(words.undo_setting, words.undo_setting_help, "u"),
+    ...named("undo_setting", "u"),
     enabled: ({ undoable }) => undoable.length > 0,
     run: (controller) => controller.undoSetting(),
   },
   saveScenario: {
-    ...named(words.save_scenario, words.save_scenario_help),
+    ...named("save_scenario"),
     enabled: ({ run }) => run !== undefined,
     run: (controller) => controller.sharing.saveScenario(),
   },
   inspectCluster: {
-    ...named(words.inspect_cluster, words.inspect_cluster_help, "Escape"),
+    ...named("inspect_cluster", "Escape"),
     run: (controller) =>
       controller.state.splitting ? controller.split(false) : controller.inspect(undefined),
   },
   help: {
-    ...named(words.help, words.help_help, "?"),
+    ...named("help", "?"),
     run: (controller) => controller.showHelp(),
   },
   clearSelection: {
-    ...named(words.clear_selection, words.clear_selection_help),
+    ...named("clear_selection"),
     run: (controller) => controller.select([]),
   },
   restart: {
-    ...named(words.restart, words.restart_help),
+    ...named("restart"),
     run: (controller) => {
       controller.open(controller.source, controller.seed);
     },
   },
   newSeed: {
-    ...named(words.new_seed, words.new_seed_help),
+    ...named("new_seed"),
     run: (controller) => {
       controller.open(controller.source, freshSeed());
     },
@@ -265,13 +271,13 @@ export const COMMANDS = {
 export const MOVES = [
   {
     keys: ["ArrowLeft", "ArrowRight"],
-    help: words.move_among,
+    help: () => words.move_among,
   },
   {
     keys: ["ArrowUp", "ArrowDown"],
-    help: words.move_on,
+    help: () => words.move_on,
   },
-  { keys: ["Enter"], help: words.open_menu },
+  { keys: ["Enter"], help: () => words.open_menu },
 ] as const;
 
 /** Returns the command that is bound to a key, if that command is enabled. */
@@ -281,7 +287,7 @@ export function commandOf(key: string, state: State, on?: Subject): Command | un
   return command?.enabled?.(state, on) === false ? undefined : command;
 }
 
-const KEY_NAMES: Readonly<Record<string, string>> = {
+const keyNames = (): Readonly<Record<string, string>> => ({
   " ": words.space,
   "-": "−",
   ArrowDown: "↓",
@@ -290,15 +296,12 @@ const KEY_NAMES: Readonly<Record<string, string>> = {
   ArrowUp: "↑",
   Enter: words.enter,
   Escape: words.escape,
-};
+});
 
 /** Returns the name of a key as printed on a keyboard. */
 export function keyName(key: string): string {
-  return KEY_NAMES[key] ?? (key.length === 1 ? key.toUpperCase() : key);
+  return keyNames()[key] ?? (key.length === 1 ? key.toUpperCase() : key);
 }
-
-/** Names for keys that a screen reader would not read out. */
-const SPOKEN: Readonly<Record<string, string>> = { "?": words.question_mark };
 
 /**
  * Returns a short description of the main keys, which screen readers announce when the stage gets
@@ -307,7 +310,7 @@ const SPOKEN: Readonly<Record<string, string>> = { "?": words.question_mark };
 export function spokenKeys(): string {
   const descriptions = [COMMANDS.play, COMMANDS.why, COMMANDS.help].map(({ keys, help }) => {
     const [key = ""] = keys;
-    return `${SPOKEN[key] ?? keyName(key)}: ${help}`;
+    return labelled(key === "?" ? words.question_mark : keyName(key), help());
   });
-  return say(words.keys, { enter: words.open_menu, others: descriptions.join("; ") });
+  return say(words.keys, { enter: words.open_menu, others: joined("clauses", descriptions) });
 }

@@ -12,7 +12,7 @@ import { CoreError, errorText, NoWorldError } from "../wasm/errors.js";
 import { plain } from "../wasm/load.js";
 import { PERSON } from "../wasm/person.js";
 import { activityIn, type By, type CameOfIt, type Did } from "./activity.js";
-import { type Failure, failureOf } from "./events.js";
+import { failureOf } from "./events.js";
 import { LogScroller } from "./log-window.js";
 import type { Platform } from "./platform.js";
 import { type Frame, Session } from "./session.js";
@@ -26,7 +26,7 @@ import {
   stateAtFirst,
   type Tab,
 } from "./state.js";
-import { Store } from "./store.js";
+import { englishMessage, Store, type WordedFailure } from "./store.js";
 import { Sharing } from "./time/sharing.js";
 import { stepForwards } from "./time/steps.js";
 import { TimeTravel } from "./time/travel.js";
@@ -513,10 +513,12 @@ export class Controller extends Store {
     this.set({ helpShown: shown });
   }
 
-  override fail(failure: Failure, harm?: string): void {
+  override fail(failure: WordedFailure, harm?: string): void {
+    // A listener may close the world that the message describes.
+    const message = englishMessage(failure);
     super.fail(failure, harm);
     if (failure.code === "stopped") {
-      this.#report("person", { watched: {} }, { stopped: { message: failure.message } });
+      this.#report("person", { watched: {} }, { stopped: { message } });
     }
   }
 

@@ -5,7 +5,7 @@
 import words from "../../../src/text/en/how.json" with { type: "json" };
 import type { ReplicaView, Simulation } from "../../pkg/raftarium.js";
 import { replicaName, replicaNames, seconds } from "../text/names.js";
-import { say } from "../text/say.js";
+import { joined, say } from "../text/say.js";
 import { readMessages } from "../wasm/in-flight.js";
 import type { Controller } from "./controller.js";
 import { FIRST_SCENARIO } from "./state.js";
@@ -30,7 +30,7 @@ const LOSES_A_WRITE = "ignores-older-log";
 export function perform(name: DeedName, controller: Controller): void {
   let said = DEEDS[name](controller);
   if (said === undefined && controller.open(FIRST_SCENARIO)) {
-    said = `${words.anew} ${DEEDS[name](controller) ?? ""}`;
+    said = joined("sentences", [words.anew, DEEDS[name](controller) ?? ""]);
   }
   if (said !== undefined) {
     controller.say(said);

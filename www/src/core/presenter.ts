@@ -3,17 +3,17 @@
  * that the user must not miss.
  */
 import words from "../../../src/text/en/failures.json" with { type: "json" };
-import noticeWords from "../../../src/text/en/notices.json" with { type: "json" };
 import status from "../../../src/text/en/status.json" with { type: "json" };
 import type { Notice, SeekProgress, View } from "../../pkg/raftarium.js";
 import { momentText } from "../text/branches.js";
 import { withNotices } from "../text/events/journal.js";
-import { isAlarming, noticeText } from "../text/events/notices.js";
+import { isAlarming, noticeText, staleReadText } from "../text/events/notices.js";
 import { diskFaultText, lossText, violationText } from "../text/events/violations.js";
 import { flawsText } from "../text/flaws.js";
 import { sentence, sentenceCase } from "../text/names.js";
-import { say } from "../text/say.js";
+import { joined, say } from "../text/say.js";
 import { errorText, isSimulationError } from "../wasm/errors.js";
+import { tagOf } from "../wasm/match.js";
 import { hasBug } from "../wasm/rules.js";
 import type { Controller } from "./controller.js";
 import { failureOf, type When } from "./events.js";
@@ -31,7 +31,7 @@ const JOURNAL_MAX = 300;
  * The status messages that apply only before the first event. They are cleared once an event has
  * run.
  */
-export const AT_START = [status.paused_at_start, status.paused_for_stillness];
+export const startStatuses = () => [status.paused_at_start, status.paused_for_stillness];
 
 export class Presenter implements FrameSink {
   readonly #controller: Controller;
@@ -85,7 +85,7 @@ export class Presenter implements FrameSink {
     const { status: said, stepped, playing } = controller.state;
     // A single step is no longer “just now” once the world plays.
     const isOld = playing && said !== "" && (stepped || nowMs - controller.saidMs >= SAID_MS);
-    if (isOld || (frame.view.events > 0 && AT_START.includes(said))) {
+    if (isOld || (frame.view.events > 0 && startStatuses().includes(said))) {
       controller.set({ status: "" });
     }
     if (!playing || nowMs - this.#panelsMs >= PANELS_MS) {
@@ -144,7 +144,7 @@ export class Presenter implements FrameSink {
     } else if (isSimulationError(error)) {
       // For example, a recorded action could not be applied. The world itself is unchanged.
       controller.pause();
-      const message = say(words.action_failed, { reason: sentenceCase(error.message) });
+      const message = () => say(words.action_failed, { reason: sentenceCase(error.message) });
       controller.fail({ ...failureOf(error), message });
     } else if (controller.playing || errorText(error) !== this.#lastError) {
       // Pausing requests another frame, which will probably fail in the same way. Report the error
@@ -152,7 +152,10 @@ export class Presenter implements FrameSink {
       this.#lastError = errorText(error);
       console.error(error);
       controller.pause();
-      controller.fail({ message: say(words.not_shown, { error: this.#lastError }), code: "page" });
+      controller.fail({
+        message: () => say(words.not_shown, { error: errorText(error) }),
+        code: "page",
+      });
     }
   }
 
@@ -168,20 +171,23 @@ export class Presenter implements FrameSink {
 
   #haltAtHarm(view: View, notices: readonly Notice[]): void {
     const { violation } = view;
-    const halt = (sentences: string[], end: string) => {
-      const harm = sentences.filter(Boolean).join(" ");
-      // Name any deliberately broken rule, because it explains behaviour that correct Raft never
-      // shows.
-      const flaws = flawsText(view, this.#controller.run);
-      const message = [harm, flaws && `${flaws}.`, end].filter(Boolean).join(" ");
+    const halt = (harm: () => string, end: "has_stopped" | "is_paused") => {
+      const message = () => {
+        const flaws = flawsText(view, this.#run);
+        return joined("sentences", [harm(), flaws && sentence(flaws), words[end]]);
+      };
       this.#controller.pause();
       this.#controller.halted = true;
       this.#controller.say("");
-      this.#controller.fail({ message, code: "stopped" }, harm);
+      this.#controller.fail({ message, code: "stopped" }, harm());
     };
     if (violation && this.#controller.playing) {
-      const loss = lossText(violation, view, (id, index) => this.#run.call("entry", id, index));
-      halt([loss, violationText(violation), diskFaultText(view)], words.has_stopped);
+      const loss = () =>
+        lossText(violation, view, (id, index) => this.#run.call("entry", id, index));
+      halt(
+        () => joined("sentences", [loss(), violationText(violation), diskFaultText(view)]),
+        "has_stopped",
+      );
     }
     // Pause at an alarming event, such as a stale read, but only if a Raft rule is deliberately
     // broken to demonstrate it. Correct Raft can cause such events too: it may serve stale reads on
@@ -192,8 +198,11 @@ export class Presenter implements FrameSink {
       // Remove the notice's remark that some rule is broken, because `halt` goes on to name the
       // rule.
       halt(
-        [noticeText(alarm).replace(sentence(noticeWords.void_flaw), "").trim()],
-        words.is_paused,
+        () =>
+          "stale_read" in alarm.what && tagOf(alarm.what.stale_read.voided_by) === "flaw"
+            ? staleReadText(alarm.what.stale_read)
+            : noticeText(alarm),
+        "is_paused",
       );
     }
   }

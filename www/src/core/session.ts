@@ -8,8 +8,9 @@
 import words from "../../../src/text/en/failures.json" with { type: "json" };
 import type { Notice, View } from "../../pkg/raftarium.js";
 import { givenUp, howFar, loadingText } from "../text/failures.js";
+import { inEnglish } from "../text/language.js";
 import { count } from "../text/names.js";
-import { say } from "../text/say.js";
+import { joined, say } from "../text/say.js";
 import { CoreError, errorText, NoWorldError } from "../wasm/errors.js";
 import { CORE, loadCore, needRoom, shippedTitles } from "../wasm/load.js";
 import type { Controller } from "./controller.js";
@@ -261,25 +262,29 @@ export class Session implements Resident {
       return;
     }
     const { recording, events } = run.seen;
-    let what: string = words.core_failed_elsewhere;
+    let what = () => words.core_failed_elsewhere;
     if (run.cause !== undefined) {
       const cause = run.cause instanceof CoreError ? run.cause.cause : run.cause;
-      what = say(words.core_failed, { event: count(events), error: errorText(cause) });
+      what = () => say(words.core_failed, { event: count(events), error: errorText(cause) });
       // Playing on would run into the same failure.
       controller.pause();
     }
-    const lost = givenUp(run.touches, run.waiting);
+    const { touches, waiting } = run;
     this.#end("The simulator failed before the cluster answered.");
-    let end: string = words.lost_for_good;
+    let end = () => words.lost_for_good;
     try {
       const again = RunningWorld.replay(controller.platform, run.seen);
       this.#begin(again);
-      end = howFar(again.seen.events, events);
+      end = () => howFar(again.seen.events, events);
     } catch (error) {
       console.error(error);
-      this.#expectNone(`${what} ${end}`);
+      this.#expectNone(inEnglish(() => joined("sentences", [what(), end()])));
     }
-    controller.fail({ message: `${what} ${end}${lost}`, code: "core", recording });
+    controller.fail({
+      message: () => joined("sentences", [what(), end(), givenUp(touches, waiting)]),
+      code: "core",
+      recording,
+    });
   }
 
   /**
@@ -314,10 +319,10 @@ export class Session implements Resident {
       });
       return true;
     } catch (error) {
-      const message = say(words.core_not_loaded, { reason: loadingText(error) });
-      this.#expectNone(message);
+      const message = () => say(words.core_not_loaded, { reason: loadingText(error) });
+      this.#expectNone(inEnglish(message));
       controller.fail({ message, code: "core" });
-      controller.set({ unavailable: message });
+      controller.set({ unavailable: message() });
       CORE.afterRetry(() => {
         controller.closeFailure();
         this.#awake = false;
@@ -347,7 +352,7 @@ export class Session implements Resident {
     }
     const { recording, events } = this.#checkpoint;
     this.#checkpoint = undefined;
-    const fail = (message: string) => controller.fail({ message, code: "core", recording });
+    const fail = (message: () => string) => controller.fail({ message, code: "core", recording });
     try {
       const run = RunningWorld.replay(controller.platform, { recording, events });
       this.#begin(run);
@@ -357,11 +362,11 @@ export class Session implements Resident {
         controller.say("");
       }
       if (run.seen.events < events) {
-        fail(say(words.taken_out, { extent: howFar(run.seen.events, events) }));
+        fail(() => say(words.taken_out, { extent: howFar(run.seen.events, events) }));
       }
       return true;
     } catch (error) {
-      fail(say(words.not_played_again, { reason: errorText(error) }));
+      fail(() => say(words.not_played_again, { reason: errorText(error) }));
       return false;
     }
   }
@@ -371,8 +376,11 @@ export class Session implements Resident {
     const controller = this.#controller;
     needRoom();
     if (isName(source) && !controller.state.shipped.some(({ name }) => name === source)) {
-      const reason = `There is no scenario named “${source}”.`;
-      controller.fail({ message: say(words.not_runnable, { reason }), code: "scenario" });
+      const reason = () => say(words.no_such_scenario, { name: String(source) });
+      controller.fail({
+        message: () => say(words.not_runnable, { reason: reason() }),
+        code: "scenario",
+      });
       return false;
     }
     let run: RunningWorld;
@@ -383,8 +391,8 @@ export class Session implements Resident {
       // If a recovery ran, it has already reported the failure.
       if (!(error instanceof CoreError && controller.run)) {
         const failure = failureOf(error);
-        const sentence = failure.path === "link" ? words.link_not_opened : words.not_runnable;
-        const message = say(sentence, { reason: failure.message.replace(/^link: /, "") });
+        const key = failure.path === "link" ? "link_not_opened" : "not_runnable";
+        const message = () => say(words[key], { reason: failure.message.replace(/^link: /, "") });
         controller.fail({ ...failure, message });
       }
       return false;

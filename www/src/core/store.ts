@@ -3,6 +3,7 @@
  * through events.
  */
 import type { Notice } from "../../pkg/raftarium.js";
+import { inEnglish } from "../text/language.js";
 import type { Failure, RaftClusterEventMap } from "./events.js";
 import type { Platform } from "./platform.js";
 import type { Frame } from "./session.js";
@@ -24,6 +25,13 @@ export interface Observer {
   leaving?(): void;
   /** Draws a frame. The notices describe the events since the previous frame. */
   drawFrame?(frame: Frame, notices: readonly Notice[]): void;
+}
+
+/** A failure whose message can be made twice: in the reader's language, and in English for the host. */
+export type WordedFailure = Omit<Failure, "message"> & { message: string | (() => string) };
+
+export function englishMessage({ message }: WordedFailure): string {
+  return typeof message === "string" ? message : inEnglish(message);
 }
 
 export class Store {
@@ -79,20 +87,20 @@ export class Store {
   }
 
   /** Reports a failure to the host, and displays it until the user closes the message. */
-  fail(failure: Failure, harm?: string): void {
+  fail(failure: WordedFailure, harm?: string): void {
     const unopened = failure.code === "link" || failure.code === "scenario";
     this.set({
-      failure: failure.message,
+      failure: typeof failure.message === "string" ? failure.message : failure.message(),
       unopened,
       offersRetry: false,
       harm,
       givenUp: failure.recording,
     });
-    this.send("raft-error", failure);
+    this.send("raft-error", { ...failure, message: englishMessage(failure) });
   }
 
   /** Reports a failed download, with a button that repeats it. @internal */
-  failDownload(message: string): void {
+  failDownload(message: WordedFailure["message"]): void {
     this.fail({ message, code: "page" });
     this.set({ offersRetry: true });
   }

@@ -11,7 +11,7 @@ import { RaftStage } from "../stage/raft-stage.js";
 import { RaftStageA11y } from "../stage/raft-stage-a11y.js";
 import { defineParts, type Elements } from "../ui/define.js";
 import { submitByScript } from "../ui/forms.js";
-import { keepArrowKeys } from "../ui/keys.js";
+import { keepArrowKeys, shieldComposition } from "../ui/keys.js";
 import { absent, loading } from "./absent.js";
 import { laboratory, stageParts } from "./arrangements.js";
 import { Figure } from "./figure.js";
@@ -80,6 +80,7 @@ export class ClusterView implements ReactiveController {
     this.#width = new Width(host);
     controller.sharing.hasRoomForPanel = () => this.#width.kind === "window";
     submitByScript(host);
+    shieldComposition(host);
     host.addEventListener("keydown", keepArrowKeys);
     host.addController(new Visibility(host, controller));
     host.addController(this);

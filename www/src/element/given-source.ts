@@ -129,7 +129,10 @@ export class GivenSource {
   #openLesson(name: string, destination: Destination): void {
     this.#after(this.#loadSchool(), (school) => {
       if (!school.openAt(destination)) {
-        this.#controller.fail({ message: say(words.no_such_lesson, { name }), code: "scenario" });
+        this.#controller.fail({
+          message: () => say(words.no_such_lesson, { name }),
+          code: "scenario",
+        });
       }
     });
   }

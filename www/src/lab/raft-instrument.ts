@@ -13,7 +13,7 @@ import { shared } from "../ui/shared.css.js";
 import { PARTS, type PartName } from "./parts.js";
 
 /** The two halves of the tab “Rules”. Each is a long list, so one is shown at a time. */
-const RULES = { properties: words.properties, flaws: words.flaws };
+const halfNames = () => ({ properties: words.properties, flaws: words.flaws });
 
 /**
  * The instrument parts of each cluster. They outlive their container, so that results survive a
@@ -67,12 +67,12 @@ export class RaftInstrument extends Part {
     if (!this.#parts.has(name)) {
       void this.#load(name);
     }
-    return html`${name in RULES ? this.#halves(name) : nothing}${this.#parts.get(name)}`;
+    return html`${name in halfNames() ? this.#halves(name) : nothing}${this.#parts.get(name)}`;
   }
 
   #halves(shown: PartName) {
     return html`<div role="group" aria-label=${words.rules}>
-      ${Object.entries(RULES).map(
+      ${Object.entries(halfNames()).map(
         ([name, label]) => html`<button
           aria-pressed=${name === shown}
           @click=${() => this.controller.showTab(name === "flaws" ? name : "rules")}

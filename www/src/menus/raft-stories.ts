@@ -3,7 +3,7 @@ import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/menus.json" with { type: "json" };
 import type { ShippedTitle } from "../../pkg/raftarium.js";
 import { flawStory } from "../text/flaws.js";
-import { say } from "../text/say.js";
+import { say, translated } from "../text/say.js";
 import { type Chapter, chaptersOf } from "../text/stories.js";
 import { itemAfter } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
@@ -117,7 +117,7 @@ export class RaftStories extends Part {
       aria-current=${name === this.controller.state.source ? "true" : nothing}
       @click=${() => this.dispatchEvent(new CustomEvent("chosen", { detail: name }))}
     >
-      ${title}
+      ${translated(title)}
     </button>`;
   }
 
@@ -130,7 +130,8 @@ export class RaftStories extends Part {
     this.#texts ??= new Map(
       [...shippedScenarios(), ...flawedScenarios()].map(({ name, scenario: { story = "" } }) => {
         const flaw = shipped.find((other) => other.name === name)?.flaw;
-        const text = typeof story === "string" ? story : story.map((step) => step.say).join(" ");
+        const text =
+          typeof story === "string" ? story : story.map((step) => translated(step.say)).join(" ");
         return [name, `${text} ${flaw === undefined ? "" : (flawStory(flaw)?.title ?? "")}`];
       }),
     );

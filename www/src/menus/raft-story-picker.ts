@@ -5,7 +5,7 @@ import menus from "../../../src/text/en/menus.json" with { type: "json" };
 import type { ShippedTitle } from "../../pkg/raftarium.js";
 import { openFile } from "../controls/scenario-file.js";
 import { COMMANDS } from "../core/commands.js";
-import { say } from "../text/say.js";
+import { say, translated } from "../text/say.js";
 import { commandButton } from "../ui/command-button.js";
 import { focusWhenDefined } from "../ui/define.js";
 import { dialog } from "../ui/dialog.css.js";
@@ -120,7 +120,7 @@ export class RaftStoryPicker extends Part {
     const { controller } = this;
     const { shipped, source, run, seed } = controller.state;
     const title = run?.omitsNoOps
-      ? run.scenario.title
+      ? translated(run.scenario.title)
       : caption(shipped.find(({ name }) => name === source) ?? run?.scenario);
     const close = () => this.#close();
     return html`<button class="opener ${this.look}" part="opener" popovertarget="stories" title=${title}
@@ -221,6 +221,6 @@ export class RaftStoryPicker extends Part {
 
 /** Returns the scenario's title, with a warning if a rule is broken in it. */
 function caption(scenario: Pick<ShippedTitle, "title" | "flaw"> | undefined): string {
-  const title = scenario?.title || words.your_own;
+  const title = translated(scenario?.title ?? "") || words.your_own;
   return scenario?.flaw === undefined ? title : say(words.with_a_bug, { title });
 }

@@ -6,7 +6,7 @@ import type { MarkKind } from "../../pkg/raftarium.js";
 import { COMMANDS, type Command } from "../core/commands.js";
 import type { Controller } from "../core/controller.js";
 import { STOPS, stopOf } from "../core/speed.js";
-import { MARK_KINDS } from "../text/branches.js";
+import { markNames } from "../text/branches.js";
 import { count, seconds, sentenceCase, speedText } from "../text/names.js";
 import { say } from "../text/say.js";
 import { downIcon, nextMarkIcon, previousMarkIcon } from "../ui/icons.js";
@@ -138,7 +138,7 @@ export function speedLine(controller: Controller) {
 export function timeLines(controller: Controller) {
   const line = (command: Command) => commandLine(command, controller, { repeats: true });
   const events = count(controller.state.frame?.view.events ?? 0);
-  return html`${(Object.keys(MARK_KINDS) as MarkKind[]).map((kind) => markLine(controller, kind))}
+  return html`${(Object.keys(markNames()) as MarkKind[]).map((kind) => markLine(controller, kind))}
     ${[COMMANDS.step, COMMANDS.stepOverTicks].map(line)}
     <hr />
     ${[COMMANDS.zoomIn, COMMANDS.zoomOut, COMMANDS.zoomOff].map(line)}
@@ -160,7 +160,7 @@ function markLine(controller: Controller, kind: MarkKind) {
     return html`<button class="plain" aria-label=${name} title=${name} @click=${jump}>${icon}</button>`;
   };
   return html`<div class="mark">
-    <span class=${kind === controller.state.markKind ? "chosen" : ""}>${sentenceCase(MARK_KINDS[kind])}</span>
+    <span class=${kind === controller.state.markKind ? "chosen" : ""}>${sentenceCase(markNames()[kind])}</span>
     ${button(COMMANDS.previousMark, previousMarkIcon)} ${button(COMMANDS.nextMark, nextMarkIcon)}
   </div>`;
 }

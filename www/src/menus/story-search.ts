@@ -1,4 +1,6 @@
 /** Finds the shipped stories that match the words in the search field. */
+
+import { translated } from "../text/say.js";
 import type { Chapter } from "../text/stories.js";
 
 /**
@@ -16,7 +18,9 @@ export function searchStories(
     .map((chapter) => ({
       ...chapter,
       stories: chapter.stories.filter(({ name, title }) => {
-        const text = wordsOf(`${name} ${title} ${chapter.title} ${texts.get(name) ?? ""}`);
+        const text = wordsOf(
+          `${name} ${translated(title)} ${chapter.title} ${texts.get(name) ?? ""}`,
+        );
         // "prevote" finds "pre-vote" as well.
         return sought.every((word) => text.includes(word));
       }),

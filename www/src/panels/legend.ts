@@ -20,15 +20,16 @@ import { shared } from "../ui/shared.css.js";
 import { kindsOnStage } from "./on-stage.js";
 
 /** The timeline's symbols, approximated by characters, with their meanings. */
-const PINS = [
-  ["★", words.pin_election],
-  ["✕", words.pin_fault],
-  ["‖", words.pin_network],
-  ["○", words.pin_mended],
-  ["▲", words.pin_alarm],
-  ["▂▅", words.bar_commits],
-  ["▔▁", words.bar_faults],
-] as const;
+const pins = () =>
+  [
+    ["★", words.pin_election],
+    ["✕", words.pin_fault],
+    ["‖", words.pin_network],
+    ["○", words.pin_mended],
+    ["▲", words.pin_alarm],
+    ["▂▅", words.bar_commits],
+    ["▔▁", words.bar_faults],
+  ] as const;
 
 export class RaftLegend extends Part {
   static override properties = { whole: { state: true } };
@@ -116,7 +117,7 @@ export class RaftLegend extends Part {
       </ul>
       <h3>${words.on_the_timeline}</h3>
       <ul>
-        ${PINS.map(([sign, meaning]) => html`<li><b aria-hidden="true">${sign}</b> <span>${meaning}</span></li>`)}
+        ${pins().map(([sign, meaning]) => html`<li><b aria-hidden="true">${sign}</b> <span>${meaning}</span></li>`)}
       </ul>
     `;
   }

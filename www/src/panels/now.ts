@@ -11,7 +11,7 @@ import { storyNow, storySeed } from "../core/time/story.js";
 import type { RunningWorld } from "../core/world/running-world.js";
 import { isChanged } from "../text/branches.js";
 import { keepPairs, operationText, seconds } from "../text/names.js";
-import { say } from "../text/say.js";
+import { say, translated } from "../text/say.js";
 import { focusPanel } from "../ui/cluster-root.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
@@ -156,7 +156,7 @@ function storyText({ run, branches, frame }: State): string | undefined {
     return say(words.other_seed_below, { written: seed, seed: run.seed });
   }
   const nowUs = frame?.nowUs ?? 0;
-  return overwriteText(run, nowUs) ?? (isChanged(run, nowUs) ? words.changed : text);
+  return overwriteText(run, nowUs) ?? (isChanged(run, nowUs) ? words.changed : translated(text));
 }
 
 /** Names the story's write that will replace, or has replaced, the user's latest one. */

@@ -9,7 +9,7 @@ import { itemAfter } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 
-const TABS: Partial<Record<Tab, string>> = {
+const tabNames = (): Partial<Record<Tab, string>> => ({
   story: words.story,
   inspect: words.why,
   events: words.events,
@@ -18,7 +18,7 @@ const TABS: Partial<Record<Tab, string>> = {
   table: words.table,
   settings: words.settings,
   legend: words.legend,
-};
+});
 
 export class RaftSidePanel extends Part {
   static override properties = { narrated: { attribute: false }, closable: { attribute: false } };
@@ -175,7 +175,7 @@ export class RaftSidePanel extends Part {
               tabindex=${tab === shown ? 0 : -1}
               @click=${() => this.#show(tab)}
             >
-              ${TABS[tab]}
+              ${tabNames()[tab]}
             </button>`,
           )}
         </div>

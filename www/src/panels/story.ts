@@ -10,7 +10,7 @@ import { actionText, isRoutine } from "../text/actions.js";
 import { isChanged } from "../text/branches.js";
 import { bugsAmong, flawStory, flawText, ruleText } from "../text/flaws.js";
 import { keepPairs, seconds } from "../text/names.js";
-import { say } from "../text/say.js";
+import { say, translated } from "../text/say.js";
 import { commandButton } from "../ui/command-button.js";
 import { momentStyle } from "../ui/moments.css.js";
 import { panel } from "../ui/panel.css.js";
@@ -159,7 +159,7 @@ export class RaftStoryPanel extends Part {
       ...(frame?.view.rules ?? []).map((rule) => ({ ...rule, label: ruleText(rule) })),
     ];
     return html`
-      <h2>${title || words.your_own_scenario}</h2>
+      <h2>${translated(title) || words.your_own_scenario}</h2>
       ${this.#doubt(run)} ${this.#steps(run, branches?.shown)}
       ${changes.map(
         ({ is_bug, label, story, source }) => html`<section>
@@ -205,7 +205,7 @@ export class RaftStoryPanel extends Part {
   #steps(run: RunningWorld, branch: number | undefined) {
     const story = storyNow(run, branch);
     if (!story) {
-      return html`<p>${keepPairs(String(run.scenario.story))}</p>`;
+      return html`<p>${keepPairs(translated(String(run.scenario.story)))}</p>`;
     }
     // The steps name the replicas and times of their own seed.
     if (storySeed(run) !== undefined) {
@@ -226,7 +226,7 @@ export class RaftStoryPanel extends Part {
             @click=${() => this.controller.time.toStep(at)}
           >
             <span class="when">${now ? words.now : us === undefined ? "" : seconds(us)}</span>
-            <span>${keepPairs(step.say)}</span>
+            <span>${keepPairs(translated(step.say))}</span>
           </button>
         </li>`;
       })}

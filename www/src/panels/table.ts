@@ -13,7 +13,7 @@ import {
   replicaName,
   stateName,
 } from "../text/names.js";
-import { counted, type Forms, say } from "../text/say.js";
+import { counted, type Forms, joined, say } from "../text/say.js";
 import { panel } from "../ui/panel.css.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
@@ -198,6 +198,6 @@ function links(ways: readonly LinkView[], title: Forms) {
   const way = ({ from, to }: LinkView) => `${replicaName(from)} → ${replicaName(to)}`;
   return html`
     <h2>${counted(title, ways.length)}</h2>
-    <p>${ways.slice(0, MESSAGES_MAX).map(way).join(", ")}</p>
+    <p>${joined("items", ways.slice(0, MESSAGES_MAX).map(way))}</p>
   `;
 }

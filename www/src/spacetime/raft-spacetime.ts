@@ -16,7 +16,7 @@ import { commandOf } from "../core/commands.js";
 import type { Frame } from "../core/session.js";
 import type { State } from "../core/state.js";
 import { Trace } from "../core/time/trace.js";
-import { count, seconds } from "../text/names.js";
+import { count, labelled, seconds } from "../text/names.js";
 import { say } from "../text/say.js";
 import { checkBox } from "../ui/fields.js";
 import { hasModifier } from "../ui/keys.js";
@@ -156,7 +156,7 @@ export class RaftSpacetime extends Part {
         class="canvas"
         role="application"
         tabindex="0"
-        aria-roledescription="space-time diagram"
+        aria-roledescription=${words.role}
         aria-label=${words.canvas}
         @pointerdown=${this.#gestures}
         @pointermove=${this.#gestures}
@@ -196,7 +196,7 @@ export class RaftSpacetime extends Part {
   #tooltip(trace: Trace, { row, x, y }: { row: number; x: number; y: number }) {
     const { width, height } = this.#lanes;
     const below = y <= height / 2;
-    const text = `${seconds(this.#at(row))}: ${textOf(this.#described(trace), row)}`;
+    const text = labelled(seconds(this.#at(row)), textOf(this.#described(trace), row));
     return tooltip(text, x / width, (y + (below ? 14 : -14)) * this.#surface.zoom, below);
   }
 

@@ -6,7 +6,8 @@ import type { Subject } from "../picture/subject.js";
 import { entryLine, holdersText } from "../text/entries.js";
 import { clientText, replicaLabel } from "../text/labels.js";
 import { messageText } from "../text/messages.js";
-import { replicaName } from "../text/names.js";
+import { labelled, replicaName } from "../text/names.js";
+import { joined } from "../text/say.js";
 import { findMessage } from "../wasm/in-flight.js";
 
 /** Returns the tooltip text, or `undefined` if the subject no longer exists. */
@@ -19,13 +20,19 @@ export function hoverText(subject: Subject, { view, messages }: Frame, run: Runn
     case "message": {
       const message = findMessage(messages, subject.id);
       const carried = message && run.details.message(subject.id)?.short;
-      return message && messageText(message) + (carried ? `: ${carried}` : "");
+      return message && (carried ? labelled(messageText(message), carried) : messageText(message));
     }
     case "entry": {
       const { replica, index } = subject;
       const entry = run.look((world) => world.entry(replica, index));
       const cells = [...run.details.logWindow(view, index, 1)];
-      return entry && `${entryLine(entry)} ${holdersText(index, entry.term, view.replicas, cells)}`;
+      return (
+        entry &&
+        joined("sentences", [
+          entryLine(entry),
+          holdersText(index, entry.term, view.replicas, cells),
+        ])
+      );
     }
     case "link":
       return `${replicaName(subject.from)} – ${replicaName(subject.to)}`;

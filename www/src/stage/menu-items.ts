@@ -17,7 +17,7 @@ import {
 } from "../text/action-menus.js";
 import { messageText } from "../text/messages.js";
 import { clientName, replicaName, sentence, stateName } from "../text/names.js";
-import { counted, say } from "../text/say.js";
+import { counted, joined, say } from "../text/say.js";
 import { findMessage, readMessages } from "../wasm/in-flight.js";
 import { configurationOf, standingIn } from "../wasm/membership.js";
 
@@ -164,14 +164,14 @@ function healAll({ cuts, clogs }: View): MenuItem[] {
           label: command.label(),
           command,
           group: actions.group_network,
-          what: sentence(command.help),
+          what: sentence(command.help()),
         },
       ];
 }
 
 function replicaTitle(replica: ReplicaView, view: View): string {
   const standing = standingIn(configurationOf(view), replica.id);
-  return `${replicaName(replica.id)}, ${stateName(replica, standing)}`;
+  return joined("phrases", [replicaName(replica.id), stateName(replica, standing)]);
 }
 
 /** Returns the items with a “Select” item inserted after the network actions. */

@@ -6,7 +6,7 @@ import { LAYOUTS, type State } from "../core/state.js";
 import { recentAfterJump } from "../core/time/recent-notices.js";
 import type { RunningWorld } from "../core/world/running-world.js";
 import { seconds } from "../text/names.js";
-import { say } from "../text/say.js";
+import { say, translated } from "../text/say.js";
 import { type DescribeFrame, framePicture } from "./scene/frame-picture.js";
 import { type Format, stillOf } from "./still.js";
 
@@ -32,7 +32,7 @@ export function stillOfRun(run: RunningWorld, state: State, options: Options): S
   const paused = { state: { ...state, playing: false, selected: [] }, tempo: state.speed };
   const { scene, look } = describe(paused, run, frame, { parts, reducedMotion: false });
   const caption = say(words.picture_of, {
-    title: title || words.a_cluster,
+    title: translated(title) || words.a_cluster,
     time: seconds(frame.nowUs),
   });
   return stillOf(caption, { ...scene, flashes: [] }, look, options);

@@ -13,7 +13,7 @@ import { type Subject, sameSubject, subjectKey } from "../picture/subject.js";
 import { clientLabel, linkState, replicaLabel } from "../text/labels.js";
 import { messageText } from "../text/messages.js";
 import { replicaName } from "../text/names.js";
-import { say } from "../text/say.js";
+import { joined, say } from "../text/say.js";
 import { hasModifier, itemAfter } from "../ui/keys.js";
 import { styled } from "../ui/styled.js";
 import { readMessages } from "../wasm/in-flight.js";
@@ -205,13 +205,16 @@ export class RaftStageA11y extends LitElement {
 
   #replica(replica: ReplicaView, view: View): Item {
     const selected = this.selected.includes(replica.id);
-    const values = this.values(replica).join(", ");
+    const values = joined("items", this.values(replica));
     return {
       subject: { kind: "replica", id: replica.id },
-      label:
-        replicaLabel(replica, view) +
-        (values && say(words.holds, { values })) +
-        (selected ? words.is_selected : ""),
+      label: joined("phrases", [
+        joined("clauses", [
+          replicaLabel(replica, view),
+          values && say(words.store_holds, { values }),
+        ]),
+        selected && words.is_selected,
+      ]),
       pressed: selected,
     };
   }
@@ -228,7 +231,10 @@ function links({ view }: Frame): Item[] {
     .filter(({ state }) => count <= LINKED_MAX || state !== "")
     .map(({ from, to, state }) => ({
       subject: { kind: "link", from, to },
-      label: say(words.link, { from: replicaName(from), to: replicaName(to), state }),
+      label: joined("phrases", [
+        say(words.link, { from: replicaName(from), to: replicaName(to) }),
+        state,
+      ]),
     }));
 }
 

@@ -39,11 +39,7 @@ const STALL_US = 1_000_000;
 const HOLD_US = 200_000;
 
 /** The labels of the items that ask the leader to change a replica's membership status. */
-const PLACES: Record<Place, string> = {
-  voter: words.make_voter_line,
-  learner: words.make_learner_line,
-  outsider: words.make_outsider_line,
-};
+const PLACES: readonly Place[] = ["voter", "learner", "outsider"];
 
 export function replicaActions(
   replica: ReplicaView,
@@ -174,16 +170,14 @@ function requestsToLeader(id: number, view: View): (Line | false)[] {
   const handOver = (label: string, to?: number) =>
     line(label, words.transfer_leadership_what, { transfer_leadership: { to } });
   const moveTo = (place: Place) =>
-    line(PLACES[place], words.change_membership_what, {
+    line(words[`make_${place}_line`], words.change_membership_what, {
       change_membership: placed(target, id, place),
     });
   return [
     id === view.leader
       ? handOver(words.hand_over_line)
       : membership.voters.includes(id) && handOver(words.hand_over_to_line, id),
-    ...(Object.keys(PLACES) as Place[])
-      .filter((place) => place !== placeIn(target, id))
-      .map(moveTo),
+    ...PLACES.filter((place) => place !== placeIn(target, id)).map(moveTo),
   ];
 }
 

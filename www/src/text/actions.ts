@@ -12,7 +12,6 @@ import type {
   Ratio,
   Target,
   Timers,
-  UnfinishedWrite,
 } from "../../pkg/raftarium.js";
 import { type Cases, match } from "../wasm/match.js";
 import { PERSON } from "../wasm/person.js";
@@ -30,7 +29,7 @@ import {
   replicaName,
   sentenceCase,
 } from "./names.js";
-import { counted, say } from "./say.js";
+import { counted, joined, say } from "./say.js";
 import { rangeOf } from "./timing.js";
 
 /**
@@ -39,29 +38,15 @@ import { rangeOf } from "./timing.js";
  */
 export type Weight = 0 | 1 | 2;
 
-/** The text for each outcome of a write that a crash interrupts. */
-const CRASHES: Record<UnfinishedWrite, string> = {
-  lost: "",
-  torn: words.crash_torn,
-  kept: words.crash_kept,
-};
-
-const TARGETS: Record<Exclude<Target, number>, string> = {
-  leader: words.some_leader,
-  follower: words.some_follower,
-  candidate: words.some_candidate,
-  crashed: words.some_crashed,
-  paused: words.some_paused,
-  any: words.some_replica,
-};
-
 const ACTIONS: Cases<Action, string> = {
   // --- to a replica ---
   restart: ({ replica }) => say(words.restart, { replica: targetName(replica) }),
   corrupt: ({ replica }) => say(words.corrupt, { replica: targetName(replica) }),
   format: ({ replica }) => say(words.format, { replica: targetName(replica) }),
   crash: ({ replica, write }) =>
-    say(words.crash, { replica: targetName(replica), write: CRASHES[write ?? "lost"] }),
+    say(write === "torn" ? words.crash_torn : write === "kept" ? words.crash_kept : words.crash, {
+      replica: targetName(replica),
+    }),
   pause: ({ replica }) => say(words.pause, { replica: targetName(replica) }),
   resume: ({ replica }) => say(words.resume, { replica: targetName(replica) }),
   forget_vote: ({ replica }) => say(words.forget_vote, { replica: targetName(replica) }),
@@ -93,18 +78,18 @@ const ACTIONS: Cases<Action, string> = {
     const names = groups.map((group) => listed(group.map(targetName)));
     const [group = ""] = names;
     return names.length > 1
-      ? say(words.partition_many, { groups: names.join("; ") })
+      ? say(words.partition_many, { groups: joined("clauses", names) })
       : say(words.partition_one_group, { group });
   },
   cut: ({ from, to, both }) =>
-    say(words.cut, { from: targetName(from), to: targetName(to), both: bothWays(both) }),
+    say(both ? words.cut_both : words.cut, { from: targetName(from), to: targetName(to) }),
   heal: ({ from, to, both }) =>
-    say(words.heal, { from: targetName(from), to: targetName(to), both: bothWays(both) }),
+    say(both ? words.heal_both : words.heal, { from: targetName(from), to: targetName(to) }),
   heal_all: () => words.heal_all,
   clog: ({ from, to, both }) =>
-    say(words.clog, { from: targetName(from), to: targetName(to), both: bothWays(both) }),
+    say(both ? words.clog_both : words.clog, { from: targetName(from), to: targetName(to) }),
   unclog: ({ from, to, both }) =>
-    say(words.unclog, { from: targetName(from), to: targetName(to), both: bothWays(both) }),
+    say(both ? words.unclog_both : words.unclog, { from: targetName(from), to: targetName(to) }),
   set_network: ({ quality }) => qualityText(words.set_network, quality),
   set_link: ({ from, to, quality }) => {
     const link = { from: targetName(from), to: targetName(to) };
@@ -124,14 +109,10 @@ const ACTIONS: Cases<Action, string> = {
 
   // --- to a client ---
   request: ({ client = PERSON, operation, reads }) => {
-    const way = reads === undefined ? "" : `, ${readsText(reads)}`;
+    const request = joined("phrases", [operationText(operation), reads && readsText(reads)]);
     return client === PERSON
-      ? say(words.you_request, { operation: operationText(operation), reads: way })
-      : say(words.request, {
-          client: clientName(client),
-          operation: operationText(operation),
-          reads: way,
-        });
+      ? say(words.you_request, { request })
+      : say(words.request, { client: clientName(client), request });
   },
   leave: ({ client }) =>
     client === PERSON ? words.you_leave : say(words.leave, { client: clientName(client) }),
@@ -199,11 +180,9 @@ export function isRoutine(action: Action): boolean {
 }
 
 function targetName(target: Target): string {
-  return typeof target === "number" ? replicaName(target) : TARGETS[target];
-}
-
-function bothWays(both: boolean | undefined): string {
-  return both ? words.both_ways : "";
+  return typeof target === "number"
+    ? replicaName(target)
+    : words[target === "any" ? "some_replica" : (`some_${target}` as const)];
 }
 
 function protocolText({ pre_vote, check_quorum, replication, reads }: Protocol): string {
@@ -253,8 +232,9 @@ function qualityText(messages: string, quality: LinkQuality): string {
     ...share(words.some_duplicated, duplication),
     ...share(words.some_reordered, reordering),
   ];
-  const speed = latency ? say(words.take, { latency: latencyText(latency) }) : words.arrive;
-  return say(words.quality, { messages, speed, effects: listed(effects) });
+  return latency
+    ? say(words.quality, { messages, latency: latencyText(latency), effects: listed(effects) })
+    : say(words.quality_without_latency, { messages, effects: listed(effects) });
 }
 
 function latencyText(latency: Latency): string {

@@ -4,7 +4,7 @@
  */
 import counts from "../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../src/text/en/fields.json" with { type: "json" };
-import type { BodyView, MessageDetail, Position, VotePurpose } from "../../pkg/raftarium.js";
+import type { BodyView, MessageDetail, Position } from "../../pkg/raftarium.js";
 import { type Cases, match, tagOf } from "../wasm/match.js";
 import { answerText, bytesText, count, operationText, replicaName } from "./names.js";
 import { counted } from "./say.js";
@@ -12,15 +12,9 @@ import { counted } from "./say.js";
 /** The name of a message's field, as in the Raft paper, and its value. */
 export type Field = readonly [name: string, value: string | number];
 
-const PURPOSES: Record<VotePurpose, string> = {
-  election: words.purpose_election,
-  pre_vote: words.purpose_pre_vote,
-  transfer: words.purpose_transfer,
-};
-
 const bodies = ({ chunk_bytes }: MessageDetail): Cases<BodyView, readonly Field[]> => ({
   request_vote: ({ last_log, purpose }) => [
-    [words.for, PURPOSES[purpose]],
+    [words.for, words[`purpose_${purpose}`]],
     ...position("lastLogIndex", "lastLogTerm", last_log),
   ],
   vote: ({ granted, pre_vote, behind }) => [

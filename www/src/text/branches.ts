@@ -11,7 +11,7 @@ import type {
 } from "../../pkg/raftarium.js";
 import { actionText, isRoutine } from "./actions.js";
 import { count, replicaName, seconds } from "./names.js";
-import { counted, say } from "./say.js";
+import { counted, joined, say, translated } from "./say.js";
 
 /**
  * Returns a branch's name. Without a name, the first branch gets a fixed label, and any other
@@ -19,7 +19,8 @@ import { counted, say } from "./say.js";
  */
 export function branchName({ id, name, first_action: first }: BranchView): string {
   if (name !== "") {
-    return name;
+    // A search names its branches in English.
+    return translated(name);
   }
   if (id === 0) {
     return words.first_run;
@@ -47,7 +48,7 @@ export function branchLabel(branch: BranchView, { shown, branches }: Branches): 
     branch.differs_from_us !== undefined && differsText(branch.differs_from_us),
     branch.id === shown && words.current,
   ];
-  return parts.filter((part) => typeof part === "string").join(", ");
+  return joined("phrases", parts);
 }
 
 /**
@@ -59,13 +60,13 @@ export function differsText(fromUs: number): string {
 }
 
 /** The names of the kinds of mark that the user can jump to, as in “the next election”. */
-export const MARK_KINDS: Record<MarkKind, string> = {
+export const markNames = (): Record<MarkKind, string> => ({
   election: words.mark_election,
   commit: words.mark_commit,
   fault: words.mark_fault,
   violation: words.mark_violation,
   message: words.mark_message,
-};
+});
 
 /** Formats a moment, such as "3.214 s, event 1,205". */
 export function momentText({ at_us, events }: Moment): string {
@@ -90,7 +91,7 @@ export function actionPhrase(action: Action | undefined): string {
 }
 
 function withoutStop(sentence: string): string {
-  return sentence.replace(/\.$/, "");
+  return sentence.replace(/\p{Sentence_Terminal}$/u, "");
 }
 
 /**

@@ -1,8 +1,8 @@
 /** Describes a log entry: its content, and the replicas that have it. */
 import words from "../../../src/text/en/entries.json" with { type: "json" };
 import type { EntryView, ReplicaView } from "../../pkg/raftarium.js";
-import { clientName, entryText, replicaNames } from "./names.js";
-import { type Forms, say } from "./say.js";
+import { clientName, entryText, replicaNames, sentence } from "./names.js";
+import { type Forms, joined, say } from "./say.js";
 
 /**
  * A number that encodes the entry at one index of a replica's log: twice its term, plus 1 for a
@@ -46,7 +46,7 @@ export function holdersText(
     describe(words.have_none, (cell) => cell === 0),
   ];
   const knowing = describe(words.know, (cell, it) => isSame(cell) && it.commit_index >= index);
-  return `${parts.filter(Boolean).join("; ")}. ${knowing || words.none_knows}`;
+  return joined("sentences", [sentence(joined("clauses", parts)), knowing || words.none_knows]);
 }
 
 /**
@@ -56,17 +56,7 @@ export function holdersText(
  */
 export type Sharing = "alone" | "level" | "behind" | "apart" | "paused" | "crashed" | "mixed";
 
-const SHARING: Record<Sharing, string> = {
-  alone: words.sharing_alone,
-  level: words.sharing_level,
-  behind: words.sharing_behind,
-  apart: words.sharing_apart,
-  paused: words.sharing_paused,
-  crashed: words.sharing_crashed,
-  mixed: words.sharing_mixed,
-};
-
 /** Returns the label of a shared row, such as "45 keep up" or "3 crashed". */
 export function sharingText(sharing: Sharing, replicas: number): string {
-  return say(SHARING[sharing], { replicas });
+  return say(words[`sharing_${sharing}`], { replicas });
 }

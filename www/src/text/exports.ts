@@ -10,7 +10,7 @@ function format(title: string, about: string, ending: string, type = "text/plain
 
 const SHIVIZ = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)";
 
-export const EXPORTS: Record<ExportFormat, ReturnType<typeof format>> = {
+export const exportFormats = (): Record<ExportFormat, ReturnType<typeof format>> => ({
   svg: format(words.svg, words.svg_about, "svg", "image/svg+xml"),
   svg_dark: format(words.svg_dark, words.svg_dark_about, "dark.svg", "image/svg+xml"),
   mermaid: format(words.mermaid, words.mermaid_about, "mmd"),
@@ -20,4 +20,4 @@ export const EXPORTS: Record<ExportFormat, ReturnType<typeof format>> = {
   // A TLA+ module must have the name of its file.
   tla: { ...format(words.tla, words.tla_about, "tla"), file: () => "RaftariumTrace.tla" },
   history: format(words.history, words.history_about, "history.jsonl", "application/jsonl"),
-};
+});

@@ -3,7 +3,7 @@ import counts from "../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../src/text/en/failures.json" with { type: "json" };
 import { errorText } from "../wasm/errors.js";
 import { count } from "./names.js";
-import { counted, say } from "./say.js";
+import { counted, joined, say } from "./say.js";
 
 /** Explains why the core could not be loaded, and what the page's author can do about it. */
 export function loadingText(error: unknown): string {
@@ -36,5 +36,5 @@ export function givenUp(touches: number, waiting: number): string {
   if (waiting > 0) {
     lost.push(say(words.requests_lost, { requests: counted(counts.requests, waiting) }));
   }
-  return lost.join("");
+  return joined("sentences", lost);
 }

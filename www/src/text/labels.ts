@@ -5,13 +5,14 @@ import type { ClientView, LinkView, ReplicaView, View } from "../../pkg/raftariu
 import { configurationOf, halvesOf, isJoint, standingIn } from "../wasm/membership.js";
 import {
   clientName,
+  labelled,
   operationText,
   percentText,
   rateText,
   replicaName,
   stateName,
 } from "./names.js";
-import { counted, say } from "./say.js";
+import { counted, joined, say } from "./say.js";
 
 /**
  * Describes a replica, such as "R3, leader, term 4, log 7 entries, committed 7", followed by any
@@ -62,17 +63,15 @@ export function replicaLabel(replica: ReplicaView, view: View): string {
   if (waiting > 0) {
     parts.push(counted(words.requests_waiting, waiting));
   }
-  return parts.join(", ");
+  return joined("phrases", parts);
 }
 
-/**
- * Returns a suffix for a link's name that lists its faults, or an empty string if the link works.
- */
+/** Lists a link's faults, or returns an empty string if the link works. */
 export function linkState(from: number, to: number, { cuts, clogs }: View): string {
-  return (
-    waysOf(from, to, cuts, words.cut_both, words.cut_to) +
-    waysOf(from, to, clogs, words.clogged_both, words.clogged_to)
-  );
+  return joined("phrases", [
+    waysOf(from, to, cuts, words.cut_both, words.cut_to),
+    waysOf(from, to, clogs, words.clogged_both, words.clogged_to),
+  ]);
 }
 
 function waysOf(
@@ -85,12 +84,12 @@ function waysOf(
   const there = links.some((link) => link.from === from && link.to === to);
   const back = links.some((link) => link.from === to && link.to === from);
   if (there && back) {
-    return `, ${both}`;
+    return both;
   }
   if (there) {
-    return `, ${say(one, { to: replicaName(to) })}`;
+    return say(one, { to: replicaName(to) });
   }
-  return back ? `, ${say(one, { to: replicaName(from) })}` : "";
+  return back ? say(one, { to: replicaName(from) }) : "";
 }
 
 /** Describes a client for screen readers, such as "Client 2, C2: put x = 1, disconnected". */
@@ -99,13 +98,13 @@ export function clientLabel({ id, current, away }: ClientView): string {
   return say(words.client, {
     id,
     name: clientName(id),
-    doing: away ? `${doing}, ${words.disconnected}` : doing,
+    doing: joined("phrases", [doing, away && words.disconnected]),
   });
 }
 
 /** Describes a client for a tooltip, such as "C2: put x = 1, 3 operations waiting". */
 export function clientText({ id, current, queued }: ClientView): string {
   const doing = current ? operationText(current.operation) : words.idle;
-  const behind = queued > 0 ? `, ${counted(words.operations_waiting, queued)}` : "";
-  return `${clientName(id)}: ${doing}${behind}`;
+  const behind = queued > 0 && counted(words.operations_waiting, queued);
+  return labelled(clientName(id), joined("phrases", [doing, behind]));
 }

@@ -82,6 +82,11 @@ export function withLanguage<T>(language: Language, call: () => T): T {
   }
 }
 
+/** Makes a text for a program, such as an event's message, which is English for every reader. */
+export function inEnglish<T>(make: () => T): T {
+  return withLanguage(ENGLISH, make);
+}
+
 /** Makes a file of the catalogue follow the current language. `packaging/words.mjs` calls this for each import. */
 export function translatable<Words extends object>(subject: string, words: Words): Words {
   plainSubjects.set(words, subject);

@@ -34,7 +34,7 @@ export interface Taught {
 /**
  * The brief text for each kind of message, or `undefined` if that kind shows its payload instead.
  */
-const BRIEF: Record<MessageKind, string | undefined> = {
+const briefTexts = (): Record<MessageKind, string | undefined> => ({
   request_vote: words.brief_request_vote,
   vote_granted: words.yes,
   vote_denied: words.no,
@@ -56,9 +56,9 @@ const BRIEF: Record<MessageKind, string | undefined> = {
   fetch_log: words.brief_fetch_log,
   fetched_entries: undefined,
   fetched_snapshot: words.brief_snapshot,
-};
+});
 
-const LOST: Partial<Record<MessageKind, string>> = {
+const lostTexts = (): Partial<Record<MessageKind, string>> => ({
   request_vote: words.lost_request_vote,
   request_pre_vote: words.lost_request_vote,
   vote_granted: words.lost_vote,
@@ -70,7 +70,7 @@ const LOST: Partial<Record<MessageKind, string>> = {
   client_answer: words.lost_reply,
   client_redirect: words.lost_reply,
   install_snapshot: words.lost_snapshot,
-};
+});
 
 /**
  * Returns the brief text that a message shows on the stage, such as “x=7” or “No”. A heartbeat has
@@ -84,7 +84,7 @@ export function briefWords(
   if (detail && isHeartbeat(detail, taught)) {
     return { lines: [] };
   }
-  const text = BRIEF[kind] ?? (detail?.short || words.brief_nothing);
+  const text = briefTexts()[kind] ?? (detail?.short || words.brief_nothing);
   return { lines: text === "" ? [] : [text] };
 }
 
@@ -121,7 +121,7 @@ export function figureWords(
  * the example “x=1”.
  */
 export function sampleWords(kind: MessageKind): Words {
-  const text = kind === "append_accepted" ? words.brief_accepted : (BRIEF[kind] ?? "x=1");
+  const text = kind === "append_accepted" ? words.brief_accepted : (briefTexts()[kind] ?? "x=1");
   return { lines: text === "" ? [] : [text] };
 }
 
@@ -130,7 +130,7 @@ export function sampleWords(kind: MessageKind): Words {
  * content of a lost message.
  */
 export function lostWords(kind: MessageKind): Words {
-  return { lines: [`✕ ${LOST[kind] ?? words.lost_message}`] };
+  return { lines: [`✕ ${lostTexts()[kind] ?? words.lost_message}`] };
 }
 
 /** Returns the full text of a request or reply, in one or two short sentences. */

@@ -4,7 +4,7 @@ import words from "../../../src/text/en/messages.json" with { type: "json" };
 import type { MessageKind } from "../../pkg/raftarium.js";
 import type { InFlight } from "../wasm/in-flight.js";
 import { endName } from "./names.js";
-import { counted, say } from "./say.js";
+import { counted, joined, say } from "./say.js";
 
 /** True for each kind of message that answers another. The kinds are in the order of the legend. */
 export const IS_REPLY: Record<MessageKind, boolean> = {
@@ -63,5 +63,5 @@ export function messageText(message: InFlight): string {
   if (message.held) {
     parts.push(words.held);
   }
-  return parts.join(", ");
+  return joined("phrases", parts);
 }

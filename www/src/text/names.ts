@@ -106,33 +106,12 @@ export function percentText(part: number, whole: number): string {
   return `${whole > 0 ? Math.floor((100 * part) / whole) : 100} %`;
 }
 
-const ROLE_NAMES: Record<RoleKind, string> = {
-  leader: words.leader,
-  candidate: words.candidate,
-  pre_candidate: words.pre_candidate,
-  follower: words.follower,
-};
-
-/** The name of a follower for each membership status. */
-const FOLLOWER_NAMES: Record<MemberKind, string> = {
-  voter: words.follower,
-  outgoing: words.follower,
-  learner: words.learner,
-  outsider: words.outsider,
-};
-
-const STATUS_NAMES: Record<Status, string> = {
-  running: words.running,
-  paused: words.paused,
-  crashed: words.crashed,
-};
-
 export function roleName(role: RoleKind): string {
-  return ROLE_NAMES[role];
+  return words[role];
 }
 
 export function statusName(status: Status): string {
-  return STATUS_NAMES[status];
+  return words[status];
 }
 
 /**
@@ -142,12 +121,13 @@ export function statusName(status: Status): string {
  */
 export function stateName({ status, role, corrupt }: ReplicaView, standing: MemberKind): string {
   if (corrupt) {
-    return say(words.disk_corrupt, { status: STATUS_NAMES[status] });
+    return say(words.disk_corrupt, { status: words[status] });
   }
   if (status !== "running") {
-    return STATUS_NAMES[status];
+    return words[status];
   }
-  return role === "follower" ? FOLLOWER_NAMES[standing] : ROLE_NAMES[role];
+  const hasNoVote = standing === "learner" || standing === "outsider";
+  return words[role === "follower" && hasNoVote ? standing : role];
 }
 
 /** Describes a configuration, such as "voters R1, R2 and R3, learner R4". */
@@ -158,7 +138,10 @@ export function membershipText(membership: Omit<MembershipView, "index" | "wish"
     : say(words.voters, { count: voters.length, replicas: replicaNames(voters) });
   return learners.length === 0
     ? members
-    : `${members}, ${say(words.learners, { count: learners.length, replicas: replicaNames(learners) })}`;
+    : joined("phrases", [
+        members,
+        say(words.learners, { count: learners.length, replicas: replicaNames(learners) }),
+      ]);
 }
 
 /** Describes how reads are served in the given mode. */
@@ -260,4 +243,14 @@ export function rateText(rate_ppm: number): string {
 /** Joins each key to its value, so that no line ends inside “x = 1”. */
 export function keepPairs(text: string): string {
   return text.replaceAll(" = ", "\u00a0=\u00a0");
+}
+
+/** Puts a label, such as a name or a time, before a text. */
+export function labelled(label: string, text: string): string {
+  return say(words.labelled, { label, text });
+}
+
+/** Adds a remark in brackets, unless it is empty. */
+export function remarked(text: string, remark: string): string {
+  return remark ? say(words.remarked, { text, remark }) : text;
 }

@@ -3,14 +3,15 @@ import words from "../../../src/text/en/names.json" with { type: "json" };
 import type { ReadMode } from "../../pkg/raftarium.js";
 import { match } from "../wasm/match.js";
 
-export const READ_MODES = {
-  log: words.reads_log,
-  read_index: words.read_index,
-  followers: words.read_index_followers,
-  lease: words.lease,
-} as const;
+export const readModeNames = () =>
+  ({
+    log: words.reads_log,
+    read_index: words.read_index,
+    followers: words.read_index_followers,
+    lease: words.lease,
+  }) as const;
 
-export type ReadModeName = keyof typeof READ_MODES;
+export type ReadModeName = keyof ReturnType<typeof readModeNames>;
 
 /** The default bound on the drift between two clocks: one per cent. */
 const DRIFT_PPM = 10_000;

@@ -4,7 +4,7 @@
  */
 import words from "../../../src/text/en/language.json" with { type: "json" };
 import type { Text } from "../../pkg/raftarium.js";
-import { currentLanguage, type Forms, formFor } from "./language.js";
+import { currentLanguage, type Forms, formFor, inEnglish } from "./language.js";
 import { spaced } from "./spacing.js";
 
 export type { Forms };
@@ -66,6 +66,13 @@ export function sentenceCase(text: string): string {
 /** Translates a text of a lesson or a built-in scenario for display. The data, and so each link, keeps the English. */
 export function translated(english: string): string {
   return currentLanguage().content.get(english) ?? english;
+}
+
+/** Returns the English of a text that goes into links and files, and lets `translated` find the reader's wording. */
+export function recorded(make: () => string): string {
+  const english = inEnglish(make);
+  currentLanguage().content.set(english, make());
+  return english;
 }
 
 /** Spells out a text of the core. */

@@ -13,7 +13,7 @@ import type {
 } from "../../pkg/raftarium.js";
 import { configurationOf, halvesOf } from "../wasm/membership.js";
 import { datum, duration, listed, replicaName, replicaNames } from "./names.js";
-import { counted, say } from "./say.js";
+import { counted, joined, say } from "./say.js";
 
 export interface Situation {
   /** The sentence that says which replicas lead, if any. */
@@ -63,7 +63,7 @@ export function situationOf(view: View, slowTimers = ""): Situation {
   const first = say(words.leads, { leader: replicaName(newest.id), term: newest.term });
   return {
     first,
-    more: stuck.length > 0 ? `${words.reaches_no_majority} ${slowTimers}`.trim() : "",
+    more: stuck.length > 0 ? joined("sentences", [words.reaches_no_majority, slowTimers]) : "",
   };
 }
 
@@ -80,7 +80,7 @@ export function slowTimersText({ timing }: View, tickUs: number): string {
 
 /** Adds to a warning of slow timers, unless it is empty, how to avoid the wait. */
 export function withRemedy(slowTimers: string): string {
-  return slowTimers && `${slowTimers} ${words.time_out_by_hand}`;
+  return slowTimers && joined("sentences", [slowTimers, words.time_out_by_hand]);
 }
 
 /** An entry that the leader cannot commit yet. */
@@ -149,10 +149,13 @@ function withoutLeader(
   const asking = running.filter(({ role }) => role === "candidate" || role === "pre_candidate");
   return asking.length === 0
     ? withRemedy(slowTimers) || words.nobody_asks
-    : `${say(words.asking, {
-        count: asking.length,
-        candidates: listed(asking.map(({ id }) => replicaName(id))),
-      })} ${slowTimers}`.trim();
+    : joined("sentences", [
+        say(words.asking, {
+          count: asking.length,
+          candidates: listed(asking.map(({ id }) => replicaName(id))),
+        }),
+        slowTimers,
+      ]);
 }
 
 /**

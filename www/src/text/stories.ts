@@ -8,7 +8,7 @@ interface Topic {
   readonly names: readonly string[];
 }
 
-const CHAPTERS: readonly Topic[] = [
+const topics = (): readonly Topic[] => [
   {
     title: words.start_here,
     names: ["agreement", "first-election", "replicated-put", "leader-crash"],
@@ -41,7 +41,7 @@ const CHAPTERS: readonly Topic[] = [
 ];
 
 /** The stories about broken rules, grouped by the harm that results. */
-const BUGS: readonly Topic[] = [
+const bugTopics = (): readonly Topic[] => [
   {
     title: words.bugs_lost,
     names: ["ignores-older-log", "commits-older-term", "stale-append-truncates"],
@@ -90,16 +90,16 @@ export interface Chapter {
 
 /** Groups the shipped stories into chapters. Stories with a broken rule come last. */
 export function chaptersOf(shipped: readonly ShippedTitle[]): readonly Chapter[] {
-  const placed = new Set([...CHAPTERS, ...BUGS].flatMap(({ names }) => names));
+  const placed = new Set([...topics(), ...bugTopics()].flatMap(({ names }) => names));
   const others = shipped.filter(({ name }) => !placed.has(name) && !SUCCESSORS.has(name));
   const chapter = ({ title, names }: Topic) => ({
     title,
     stories: names.flatMap((name) => shipped.filter((story) => story.name === name)),
   });
   return [
-    ...CHAPTERS.map(chapter),
+    ...topics().map(chapter),
     { title: words.more, stories: others.filter(({ flaw }) => flaw === undefined) },
-    ...BUGS.map(chapter),
+    ...bugTopics().map(chapter),
     { title: words.bugs_differ, stories: others.filter(({ flaw }) => flaw !== undefined) },
   ].filter(({ stories }) => stories.length > 0);
 }

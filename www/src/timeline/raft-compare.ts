@@ -18,6 +18,7 @@ import {
   clientName,
   count,
   operationText,
+  remarked,
   replicaName,
   seconds,
   stateName,
@@ -288,5 +289,8 @@ function outcomeText(outcome: ComparedAnswer | undefined): string {
   if (!outcome) {
     return words.nothing_told;
   }
-  return `${outcome.answer ? answerText(outcome.answer) : words.gave_up} (${seconds(outcome.at_us)})`;
+  return remarked(
+    outcome.answer ? answerText(outcome.answer) : words.gave_up,
+    seconds(outcome.at_us),
+  );
 }

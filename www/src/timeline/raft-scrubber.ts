@@ -15,8 +15,8 @@ import type { Frame } from "../core/session.js";
 import type { State } from "../core/state.js";
 import type { RunningWorld } from "../core/world/running-world.js";
 import { noticeText } from "../text/events/notices.js";
-import { count, replicaName, seconds } from "../text/names.js";
-import { say } from "../text/say.js";
+import { count, labelled, replicaName, seconds } from "../text/names.js";
+import { joined, say } from "../text/say.js";
 import { hasModifier } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
@@ -215,9 +215,10 @@ export class RaftScrubber extends Part {
     const reign =
       leaders.length === 0
         ? say(words.no_leader, { term: replicas[0]?.term ?? 0 })
-        : leaders
-            .map(({ id, term }) => say(words.led_by, { term, leader: replicaName(id) }))
-            .join("; ");
+        : joined(
+            "clauses",
+            leaders.map(({ id, term }) => say(words.led_by, { term, leader: replicaName(id) })),
+          );
     return say(words.moment_of_run, {
       time: seconds(nowUs),
       end: seconds(endUs),
@@ -231,7 +232,7 @@ export class RaftScrubber extends Part {
   }
 
   #tooltip(mark: Notice) {
-    const text = `${seconds(mark.at_us)}: ${noticeText(mark)}`;
+    const text = labelled(seconds(mark.at_us), noticeText(mark));
     return tooltip(text, shareOf(this.#span(), mark.at_us), -4, false);
   }
 

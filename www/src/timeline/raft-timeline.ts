@@ -3,7 +3,7 @@ import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/timeline.json" with { type: "json" };
 import { COMMANDS } from "../core/commands.js";
 import { differsText } from "../text/branches.js";
-import { sentenceCase } from "../text/names.js";
+import { sentence } from "../text/names.js";
 import { commandButton } from "../ui/command-button.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
@@ -78,7 +78,7 @@ export class RaftTimeline extends Part {
             </div>`
           : nothing
       }
-      ${differs === undefined ? nothing : html`<p class="differs">${sentenceCase(differsText(differs))}.</p>`}
+      ${differs === undefined ? nothing : html`<p class="differs">${sentence(differsText(differs))}</p>`}
     `;
   }
 }

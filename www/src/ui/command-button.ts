@@ -5,7 +5,7 @@
 import { html, nothing } from "lit";
 import { type Command, keyName } from "../core/commands.js";
 import type { Controller } from "../core/controller.js";
-import { sentenceCase } from "../text/names.js";
+import { remarked, sentenceCase } from "../text/names.js";
 
 export interface ButtonLook {
   /** The button's icon. */
@@ -24,7 +24,7 @@ export function commandButton(command: Command, controller: Controller, look: Bu
   const { state } = controller;
   const label = command.label(state);
   const [key] = command.keys;
-  const title = sentenceCase(command.help) + (key === undefined ? "" : ` (${keyName(key)})`);
+  const title = remarked(sentenceCase(command.help()), key === undefined ? "" : keyName(key));
   return html`<button
     class=${kind}
     title=${title}

@@ -51,3 +51,17 @@ export function keepArrowKeys(event: Event): void {
 export function isComposing(event: KeyboardEvent): boolean {
   return event.isComposing || event.keyCode === 229;
 }
+
+/** Keeps an input method's keys from every handler, form and dialog below `root`. */
+export function shieldComposition(root: GlobalEventHandlers): void {
+  const shield = (event: KeyboardEvent) => {
+    // The workbench's editor follows a composition by itself.
+    if (isComposing(event) && !(event.composedPath()[0] as HTMLElement).isContentEditable) {
+      event.stopImmediatePropagation();
+      if (event.key === "Enter" || event.key === "Escape") {
+        event.preventDefault();
+      }
+    }
+  };
+  root.addEventListener("keydown", shield, { capture: true });
+}

@@ -254,4 +254,12 @@ export const shared = css`
     font-weight: 600;
     overflow-wrap: normal;
   }
+  /* Chinese may break after any character, so a crowded table or row would leave a label one character wide. */
+  :is(th, dt, td.state):lang(zh) {
+    word-break: keep-all;
+  }
+  /* Chinese fonts have no italics, and slanted characters are hard to read. */
+  :is(i, em, cite):lang(zh) {
+    font-style: normal;
+  }
 `;

@@ -15,7 +15,8 @@ import type {
 import type { Still } from "../../canvas/still.js";
 import { FOLLOWING, type LogWindow } from "../../picture/look.js";
 import type { Subject } from "../../picture/subject.js";
-import { SORTS, type Sort } from "../../text/events/sorts.js";
+import { type Sort, sortNames } from "../../text/events/sorts.js";
+import { joined } from "../../text/say.js";
 import { isLink, openLink } from "../../wasm/load.js";
 import { payloadOf, tagOf } from "../../wasm/match.js";
 import type { Controller } from "../controller.js";
@@ -23,8 +24,6 @@ import { SPEED_MIN } from "../speed.js";
 import { type NarrationFilter, SIGHTS, type State, TABS } from "../state.js";
 import { inCopy, playedTo } from "../world/copies.js";
 import type { WorldSource } from "../world/running-world.js";
-
-const SORT_NAMES = Object.keys(SORTS) as Sort[];
 
 /** A link, and the settings that the host wrote beside it. The link does not change those. */
 export interface Written {
@@ -118,7 +117,9 @@ export class Sharing {
       this.#controller.say(words.too_large_for_a_link);
       return;
     }
-    const lacks = address.whole ? "" : ` ${LACKS[address.left_out]} ${words.save_all}`;
+    const lacks = address.whole
+      ? ""
+      : joined("sentences", [leftOutTexts()[address.left_out], words.save_all]);
     await this.copy(`${this.base}#${address.fragment}`, lacks);
   }
 
@@ -130,10 +131,10 @@ export class Sharing {
     try {
       await this.#controller.platform.copy(link);
       this.#controller.set({ link: undefined });
-      this.#controller.say(`${words.link_copied}${lacks}`);
+      this.#controller.say(joined("sentences", [words.link_copied, lacks]));
     } catch {
       this.#controller.set({ link });
-      this.#controller.say(`${words.copy_the_link}${lacks}`);
+      this.#controller.say(joined("sentences", [words.copy_the_link, lacks]));
     }
   }
 
@@ -164,7 +165,7 @@ export class Sharing {
       "application/json",
       JSON.stringify(scenario, null, 2),
     );
-    this.#controller.say(`${message} ${words.same_digest}`);
+    this.#controller.say(joined("sentences", [message, words.same_digest]));
   }
 
   /** Downloads a recording as a file that can be opened again. Returns the message for the user. */
@@ -224,12 +225,12 @@ function digestOf(scenario: Scenario, seed: number, events: number): string | un
   }
 }
 
-const LACKS: Record<Address["left_out"], string> = {
+const leftOutTexts = (): Record<Address["left_out"], string> => ({
   nothing: "",
   other_branches: words.branches_left_out,
   interventions: words.actions_left_out,
   everything: "",
-};
+});
 
 /** Returns the contents of a link, or `undefined` if the source is not a valid link. */
 function sharedIn(source: WorldSource): Shared | undefined {
@@ -272,7 +273,7 @@ function filterIn({ happened }: SharedView): NarrationFilter | undefined {
   const replica = at && "replica" in at ? at.replica.id : undefined;
   const client = at && "client" in at ? -at.client.id : undefined;
   // Ignore a category that only a later version knows.
-  const known = SORT_NAMES.find((name) => name === sort);
+  const known = (Object.keys(sortNames()) as Sort[]).find((name) => name === sort);
   return { at: replica ?? client, sought, sort: known };
 }
 

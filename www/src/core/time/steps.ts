@@ -4,6 +4,7 @@ import words from "../../../../src/text/en/status.json" with { type: "json" };
 import { Due, type Notice } from "../../../pkg/raftarium.js";
 import { withNotices } from "../../text/events/journal.js";
 import { nextEventText } from "../../text/events/next-event.js";
+import { joined } from "../../text/say.js";
 import { findMessage } from "../../wasm/in-flight.js";
 import { payloadOf } from "../../wasm/match.js";
 import { PERSON } from "../../wasm/person.js";
@@ -141,5 +142,5 @@ function eventText(run: RunningWorld, due: string, notices: readonly Notice[]): 
   const isAction = notices.some(({ what }) => "done" in what);
   const cause = isAction ? lines[0]?.text : due;
   const effect = lines.slice(isAction ? 1 : 0).find(({ weight }) => weight > 0);
-  return [cause, effect?.text].filter(Boolean).join(" ");
+  return joined("sentences", [cause, effect?.text]);
 }

@@ -59,7 +59,7 @@ export class Downloads {
     const value = await code.loadOrReport((error) => {
       message = notLoadedText(error);
       this.#failed.add(code);
-      controller.failDownload(message);
+      controller.failDownload(() => notLoadedText(error));
     });
     this.#failed.delete(code);
     if (message !== undefined && controller.state.failure === message) {

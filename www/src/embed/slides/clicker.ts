@@ -1,5 +1,5 @@
 /** Divides the keys between a figure and its deck, so that a mouse click in the figure does not disable the clicker. */
-import { hasModifier } from "../../ui/keys.js";
+import { hasModifier, isComposing } from "../../ui/keys.js";
 
 const FIELDS = "textarea, input:not([type=range], [type=checkbox], [type=radio])";
 
@@ -24,7 +24,11 @@ function noteDevice(event: Event): void {
 
 function isForDeck(event: KeyboardEvent): boolean {
   const isInUse = usesKeyboard || onPath(event, `${FIELDS}, dialog`).length > 0;
-  return !hasModifier(event) && (isInUse ? /^Page/ : /^(Page|Arrow| )/).test(event.key);
+  return (
+    !hasModifier(event) &&
+    !isComposing(event) &&
+    (isInUse ? /^Page/ : /^(Page|Arrow| )/).test(event.key)
+  );
 }
 
 /** Repeats a press outside the figure, where a deck's `keyboardCondition` accepts it too. */

@@ -5,11 +5,11 @@ import settings from "../../../../src/text/en/settings.json" with { type: "json"
 import type { Protocol } from "../../../pkg/raftarium.js";
 import { timingNote } from "../../panels/settings/timing-note.js";
 import { duration } from "../../text/names.js";
-import { driftOf, READ_MODES, readModeName, readModeOf } from "../../text/read-modes.js";
-import { say } from "../../text/say.js";
+import { driftOf, readModeName, readModeNames, readModeOf } from "../../text/read-modes.js";
+import { joined, say } from "../../text/say.js";
 import { checkField, choiceField, numberField } from "../../ui/fields.js";
 import { type Ground, type Plan, SECONDS_MAX, SIDE_NAMES, SIDES, type Tuning } from "./plan.js";
-import { heartbeatText, REPLICATION } from "./wording.js";
+import { heartbeatText, replicationNames } from "./wording.js";
 
 /** The longest election timeout that the core allows, in ticks. */
 const TICKS_MAX = 10_000;
@@ -59,7 +59,7 @@ export function planForm(
         </fieldset>`;
       })}
     </div>
-    <p class="muted">${say(words.in_ticks, { tick: duration(tickUs) })} ${isOwn ? words.own_about : ""}</p>
+    <p class="muted">${joined("sentences", [say(words.in_ticks, { tick: duration(tickUs) }), isOwn ? words.own_about : ""])}</p>
   `;
 }
 
@@ -120,10 +120,10 @@ function timerFields({ timing, protocol }: Tuning, tickUs: number, tune: (tuning
 function protocolFields({ timing, protocol }: Tuning, tune: (tuning: Tuning) => void) {
   const set = (change: Protocol) => tune({ timing, protocol: { ...protocol, ...change } });
   return [
-    choiceField(settings.entries_go_to, protocol.replication, REPLICATION, (replication) =>
+    choiceField(settings.entries_go_to, protocol.replication, replicationNames(), (replication) =>
       set({ replication }),
     ),
-    choiceField(settings.reads, readModeName(protocol.reads), READ_MODES, (name) =>
+    choiceField(settings.reads, readModeName(protocol.reads), readModeNames(), (name) =>
       // Lease reads require check quorum.
       set({
         reads: readModeOf(name, driftOf(protocol.reads)),

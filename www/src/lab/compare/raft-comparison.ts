@@ -9,7 +9,7 @@ import type { State } from "../../core/state.js";
 import type { RunningWorld } from "../../core/world/running-world.js";
 import { isAbort } from "../../jobs/job-worker.js";
 import { duration } from "../../text/names.js";
-import { count, counted, say } from "../../text/say.js";
+import { count, counted, recorded, say } from "../../text/say.js";
 import { timingWarning } from "../../text/timing.js";
 import { download } from "../../ui/download.js";
 import { panel } from "../../ui/panel.css.js";
@@ -33,7 +33,7 @@ import {
   type Side,
 } from "./plan.js";
 import { style } from "./raft-comparison.css.js";
-import { csvOf, heartbeatText, MEASURES, sideText, verdicts } from "./wording.js";
+import { allMeasures, csvOf, heartbeatText, sideText, verdicts } from "./wording.js";
 
 /**
  * A watched run with more events than this is not simulated in advance, since that would block the
@@ -168,7 +168,7 @@ export class RaftComparison extends Part {
       ${left_out > 0 ? html`<p class="warning">${counted(words.left_out, left_out)}</p>` : nothing}
       ${SIDES.map((side) => this.#oddRuns(results, side))}
       <div class="cards">
-        ${MEASURES.map((measure) =>
+        ${allMeasures().map((measure) =>
           card(
             measure,
             contrasts.find((it) => it.measure === measure),
@@ -285,13 +285,15 @@ export class RaftComparison extends Part {
     this.#stop();
     try {
       const recording = (await this.#worker.run("comparedRuns", { request, seed }))[side];
-      const [name, settings] = [SIDE_NAMES[side], sideText(plan, side, ground.tickUs)];
-      recording.scenario.title = say(words.watched_title, { seed, side: name });
-      recording.scenario.story = say(words.watched_story, {
-        situation: words.situations[plan.situation],
-        side: name,
-        settings,
-      });
+      const name = SIDE_NAMES[side];
+      recording.scenario.title = recorded(() => say(words.watched_title, { seed, side: name }));
+      recording.scenario.story = recorded(() =>
+        say(words.watched_story, {
+          situation: words.situations[plan.situation],
+          side: name,
+          settings: sideText(plan, side, ground.tickUs),
+        }),
+      );
       const own = this.#own();
       const tree = this.#home?.tree ?? controller.run?.look((world) => world.tree());
       if (controller.open(JSON.stringify(recording))) {

@@ -3,12 +3,15 @@ import words from "../../../../src/text/en/experiment.json" with { type: "json" 
 import settings from "../../../../src/text/en/settings.json" with { type: "json" };
 import type { CompareReport, Contrast, Measure } from "../../../pkg/raftarium.js";
 import { duration, listed } from "../../text/names.js";
-import { READ_MODES, readModeName } from "../../text/read-modes.js";
-import { count, say } from "../../text/say.js";
+import { readModeName, readModeNames } from "../../text/read-modes.js";
+import { count, joined, say } from "../../text/say.js";
 import { type Ground, type Plan, SIDE_NAMES, SIDES, type Side, type Tuning } from "./plan.js";
 
-export const MEASURES = Object.keys(words.measures) as Measure[];
-export const REPLICATION = { eager: settings.all_at_once, quorum_first: settings.a_majority_first };
+export const allMeasures = () => Object.keys(words.measures) as Measure[];
+export const replicationNames = () => ({
+  eager: settings.all_at_once,
+  quorum_first: settings.a_majority_first,
+});
 
 export function amount(measure: Measure, value: number): string {
   if (measure.endsWith("_us")) {
@@ -21,7 +24,10 @@ export function amount(measure: Measure, value: number): string {
 export function sideText({ sides }: Plan, side: Side, tickUs: number): string {
   const both = [traits(sides[0], tickUs), traits(sides[1], tickUs)] as const;
   return (
-    both[side].filter((_, at) => both[0][at] !== both[1][at]).join(", ") || words.same_settings
+    joined(
+      "phrases",
+      both[side].filter((_, at) => both[0][at] !== both[1][at]),
+    ) || words.same_settings
   );
 }
 
@@ -48,8 +54,8 @@ function traits({ timing, protocol }: Tuning, tickUs: number): string[] {
     say(words.heartbeat_is, { time: duration(timing.heartbeat_ticks * tickUs) }),
     protocol.pre_vote ? words.with_pre_vote : words.without_pre_vote,
     protocol.check_quorum ? words.with_check_quorum : words.without_check_quorum,
-    say(words.entries_go, { whom: REPLICATION[protocol.replication] }),
-    say(words.reads_are, { how: READ_MODES[readModeName(protocol.reads)] }),
+    say(words.entries_go, { whom: replicationNames()[protocol.replication] }),
+    say(words.reads_are, { how: readModeNames()[readModeName(protocol.reads)] }),
   ];
 }
 

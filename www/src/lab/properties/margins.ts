@@ -2,14 +2,17 @@
 import words from "../../../../src/text/en/standings.json" with { type: "json" };
 import type { Headcount, Margin } from "../../../pkg/raftarium.js";
 import { duration, replicaName, replicaNames } from "../../text/names.js";
-import { counted, say } from "../../text/say.js";
+import { counted, joined, say } from "../../text/say.js";
 import { match } from "../../wasm/match.js";
 
 export function marginText(margin: Margin): string {
   return match<Margin, string>(margin, {
     votes: ({ leader, term, votes, double_votes }) => {
       const won = say(words.won, { leader: replicaName(leader), term, votes: heads(votes) });
-      return `${won} ${double_votes > 0 ? counted(words.double_votes, double_votes) : words.no_double_votes}`;
+      return joined("sentences", [
+        won,
+        double_votes > 0 ? counted(words.double_votes, double_votes) : words.no_double_votes,
+      ]);
     },
     copies: ({ index, disks, down, crashes }) => {
       const where =
@@ -17,7 +20,10 @@ export function marginText(margin: Margin): string {
           ? say(words.copies, { count: crashes, index, disks: heads(disks) })
           : say(words.copies_few, { index, disks: heads(disks) });
       return down.length > 0
-        ? `${where} ${say(words.down, { count: down.length, replicas: replicaNames(down) })}`
+        ? joined("sentences", [
+            where,
+            say(words.down, { count: down.length, replicas: replicaNames(down) }),
+          ])
         : where;
     },
     rivals: ({ index, lacking, votes, could_win }) =>

@@ -8,7 +8,7 @@ import type { Moment, PropertyReport } from "../../../pkg/raftarium.js";
 import { noticeText } from "../../text/events/notices.js";
 import { diskFaultText, violationText } from "../../text/events/violations.js";
 import { listed, replicaName, seconds } from "../../text/names.js";
-import { say, shown } from "../../text/say.js";
+import { joined, say, shown } from "../../text/say.js";
 import { panel } from "../../ui/panel.css.js";
 import { Part } from "../../ui/part.js";
 import { shared } from "../../ui/shared.css.js";
@@ -20,7 +20,6 @@ import { style } from "./raft-properties.css.js";
 
 /** The number of properties from the Raft paper's Figure 3. They come first in the report. */
 const IN_THE_PAPER = 5;
-const TITLES: Record<string, string> = words.titles;
 
 export class RaftProperties extends Part {
   static override styles = [shared, panel, linkButton, style];
@@ -45,7 +44,7 @@ export class RaftProperties extends Part {
         }
       </h2>
       ${broken.length > 0 ? nothing : smallestMargin(report)}
-      <p class="muted about">${words.about} ${view && diskFaultText(view)}</p>
+      <p class="muted about">${joined("sentences", [words.about, view && diskFaultText(view)])}</p>
       <h3>${words.papers}</h3>
       <ul>${report.slice(0, IN_THE_PAPER).map((it) => this.#row(it))}</ul>
       <h3>${words.others}</h3>
@@ -120,5 +119,6 @@ function smallestMargin(report: readonly PropertyReport[]) {
 }
 
 function titleOf({ name }: PropertyReport): string {
-  return TITLES[name] ?? name;
+  const titles: Record<string, string> = words.titles;
+  return titles[name] ?? name;
 }

@@ -8,7 +8,7 @@ import words from "../../../../src/text/en/search.json" with { type: "json" };
 import type { Moment, Notice } from "../../../pkg/raftarium.js";
 import { momentText } from "../../text/branches.js";
 import { noticeText } from "../../text/events/notices.js";
-import { seconds } from "../../text/names.js";
+import { labelled, seconds } from "../../text/names.js";
 import { count, say } from "../../text/say.js";
 import { checkField } from "../../ui/fields.js";
 import { toStage } from "../to-stage.js";
@@ -52,7 +52,7 @@ export function certaintyResult(hunt: Hunt, certainty: Certainty) {
   const { branch, failure, report, keepActions, notices } = certainty;
   const changes = report?.points.filter(({ failed }, at, all) => failed !== all[at - 1]?.failed);
   return html`<h2>${lab.since_when_certain}</h2>
-    <p>${seconds(failure.at.at_us)}: ${failure.text}</p>
+    <p>${labelled(seconds(failure.at.at_us), failure.text)}</p>
     <p class="verdict">${certaintyVerdict(certainty)}</p>
     ${turningPoint(hunt, certainty)}
     <p class="muted">${keepActions ? words.actions_kept : words.actions_left_out}</p>

@@ -6,11 +6,11 @@ import { replicaName } from "../../text/names.js";
 import { say } from "../../text/say.js";
 import { checkField, choiceField, numberField } from "../../ui/fields.js";
 import { closeIcon } from "../../ui/icons.js";
-import { FAULTS, type Hunt } from "./hunt.js";
+import { faultNames, type Hunt } from "./hunt.js";
 import {
   type Condition,
   condition,
-  PROPERTIES,
+  propertyNames,
   type Question,
   readyQuestions,
   titleOf,
@@ -19,9 +19,10 @@ import {
 const CONDITIONS_MAX = 6;
 
 /** The label of each kind of condition: its sentence, with placeholders instead of values. */
-const KINDS = Object.fromEntries(
-  Object.entries(words.conditions).map(([kind, text]) => [kind, say(text, words.blanks)]),
-) as Record<Condition["kind"], string>;
+const kindNames = () =>
+  Object.fromEntries(
+    Object.entries(words.conditions).map(([kind, text]) => [kind, say(text, words.blanks)]),
+  ) as Record<Condition["kind"], string>;
 
 export function breakForm(hunt: Hunt) {
   return html`<p>${words.break_about}</p>
@@ -44,13 +45,13 @@ export function goalForm(hunt: Hunt) {
 export function faultChoices(hunt: Hunt) {
   const { faults, faultsMax, runS, searchS } = hunt.choices;
   const check = (kind: FaultKind) =>
-    checkField(FAULTS[kind], faults.includes(kind), (on) =>
+    checkField(faultNames()[kind], faults.includes(kind), (on) =>
       hunt.choose({ faults: on ? [...faults, kind] : faults.filter((it) => it !== kind) }),
     );
   return html`<details>
     <summary>${words.choices}</summary>
     <div class="fields" role="group" aria-label=${words.which_faults}>
-      ${(Object.keys(FAULTS) as FaultKind[]).map(check)}
+      ${(Object.keys(faultNames()) as FaultKind[]).map(check)}
     </div>
     <div class="fields">
       ${wholeField(words.faults_max, faultsMax, { min: 1, max: 100 }, (faultsMax) => hunt.choose({ faultsMax }))}
@@ -82,7 +83,7 @@ function draftForm(hunt: Hunt, ids: number[]) {
     };
     const name = say(words.condition, { number: at + 1 });
     return html`<div class="fields condition" role="group" aria-label=${name}>
-      ${choiceField(name, it.kind, KINDS, (kind) => change({ kind }))}
+      ${choiceField(name, it.kind, kindNames(), (kind) => change({ kind }))}
       ${blanks(it, ids, change)}
       ${checkField(words.negate, it.negated, (negated) => change({ negated }))}
       <button type="button" class="plain" ?hidden=${conditions.length === 1}
@@ -127,7 +128,7 @@ function blanks(it: Condition, ids: number[], change: (values: Partial<Condition
       change({ number }),
     ),
     event: choiceField(labels.event, it.event, words.events, (event) => change({ event })),
-    property: choiceField(labels.property, it.property, PROPERTIES, (property) =>
+    property: choiceField(labels.property, it.property, propertyNames(), (property) =>
       change({ property }),
     ),
     write: html`<label class="field">

@@ -4,7 +4,7 @@ import type { Find, Moment, SearchOrder, SeekRequest, View } from "../../../pkg/
 import type { RunningWorld } from "../../core/world/running-world.js";
 import { diskFaultText } from "../../text/events/violations.js";
 import { listed, replicaName, seconds, sentence } from "../../text/names.js";
-import { say } from "../../text/say.js";
+import { joined, recorded, say } from "../../text/say.js";
 import { type Failure, failuresIn } from "./failures.js";
 import type { Search } from "./hunt.js";
 import { goalText, propertyName } from "./questions.js";
@@ -38,13 +38,14 @@ export function graft(
   reach(run, { branch: origin.branch, to: { moment: origin.from } });
   replay(run, find);
   const branch = run.call("branches").shown;
-  const what = question ? goalText(question) : propertyName(find.property ?? "any");
+  const describeGoal = () => (question ? goalText(question) : propertyName(find.property ?? "any"));
+  const what = describeGoal();
   if (!known.includes(branch)) {
-    const name = say(question ? words.branch : words.branch_broken, { what }).replaceAll(
-      /\p{Cc}/gu,
-      " ",
-    );
-    run.call("renameBranch", branch, [...name].slice(0, NAME_CHARS_MAX).join(""));
+    const name = recorded(() => {
+      const whole = say(question ? words.branch : words.branch_broken, { what: describeGoal() });
+      return [...whole.replaceAll(/\p{Cc}/gu, " ")].slice(0, NAME_CHARS_MAX).join("");
+    });
+    run.call("renameBranch", branch, name);
   }
   return { branch, ...describe(run, find.at, request, what) };
 }
@@ -93,7 +94,7 @@ function describe(run: RunningWorld, at: Moment, { goal, from }: SearchOrder, wh
       : say(words.broken, { property: what }));
   const link = world.link({ paused: true, tab: "inspect", sight: alarm ? "spacetime" : "ring" });
   return {
-    text: alarm ? `${text} ${diskFaultText(world.view())}` : text,
+    text: alarm ? joined("sentences", [text, diskFaultText(world.view())]) : text,
     isAlarm: alarm !== undefined,
     failure: alarm ?? {
       at,
@@ -117,5 +118,5 @@ function leadersText({ replicas }: View): string | undefined {
     say(words.leads_term, { replica: replicaName(id), term }),
   );
   const differ = new Set(leaders.map(({ term }) => term)).size === leaders.length;
-  return `${sentence(listed(each))} ${differ ? words.different_terms : ""}`;
+  return joined("sentences", [sentence(listed(each)), differ ? words.different_terms : ""]);
 }

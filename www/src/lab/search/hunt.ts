@@ -24,7 +24,7 @@ import { type Failure, failuresIn, NOTICES_MAX } from "./failures.js";
 import { type Grafted, graft } from "./graft.js";
 import { condition, goalOf, needsSameMembers, type Question } from "./questions.js";
 
-export const FAULTS: Record<FaultKind, string> = words.faults;
+export const faultNames = (): Record<FaultKind, string> => words.faults;
 /**
  * The time limit of a follow-up search, in seconds. It is short because the user did not ask for
  * that search.
@@ -86,7 +86,7 @@ export class Hunt extends EventTarget {
   wantsFocus = false;
   choices = {
     // Disk faults are off by default, because Raft guarantees nothing if disks lose persisted data.
-    faults: Object.keys(FAULTS).filter((kind) => kind !== "disks") as FaultKind[],
+    faults: Object.keys(faultNames()).filter((kind) => kind !== "disks") as FaultKind[],
     faultsMax: 12,
     runS: 10,
     searchS: 20,

@@ -10,7 +10,7 @@ import { say } from "../../text/say.js";
 type Tags<Union> = Union extends unknown ? keyof Union : never;
 
 /** The display name of each property. A new property does not compile until it has a name here. */
-export const PROPERTIES: Record<Tags<Violation> | "any", string> = words.properties;
+export const propertyNames = (): Record<Tags<Violation> | "any", string> => words.properties;
 
 /**
  * A condition: a sentence with its blanks filled in. It keeps the values of all blanks, even those
@@ -24,7 +24,7 @@ export interface Condition {
   readonly number: number;
   readonly write: string;
   readonly event: keyof typeof words.events;
-  readonly property: keyof typeof PROPERTIES;
+  readonly property: keyof ReturnType<typeof propertyNames>;
 }
 
 export interface Question {
@@ -79,7 +79,7 @@ export function brokenGoal(property: string): Goal {
 
 /** Returns the display name of a property that a report names. */
 export function propertyName(name: string): string {
-  return PROPERTIES[name.replaceAll("-", "_") as Condition["property"]] ?? name;
+  return propertyNames()[name.replaceAll("-", "_") as Condition["property"]] ?? name;
 }
 
 /**
@@ -134,14 +134,16 @@ export function conditionText(it: Condition): string {
     number: it.number,
     write: it.write,
     event: words.events[it.event],
-    property: PROPERTIES[it.property],
+    property: propertyNames()[it.property],
   });
   return it.negated ? say(words.negated, { what }) : what;
 }
 
 /** Describes a question's goal, such as “R2 leads and R4 leads”. */
 export function goalText({ conditions, join }: Question): string {
-  return conditions.map(conditionText).join(words.joined[join]);
+  return conditions
+    .map(conditionText)
+    .reduce((first, second) => say(words.joined[join], { first, second }));
 }
 
 /** Returns the title of a search. A search without a question looks for any broken property. */

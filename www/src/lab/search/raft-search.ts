@@ -2,6 +2,7 @@
 import { html } from "lit";
 import words from "../../../../src/text/en/search.json" with { type: "json" };
 import type { SearchMode } from "../../core/controller.js";
+import { joined } from "../../text/say.js";
 import { definePart } from "../../ui/define.js";
 import { panel } from "../../ui/panel.css.js";
 import { shared } from "../../ui/shared.css.js";
@@ -18,7 +19,6 @@ export { huntOf } from "./hunt.js";
 // The timeline already has a placeholder for this element.
 definePart("raft-chance", RaftChance);
 
-const MODES: Record<SearchMode, string> = words.modes;
 const FORMS = { break: breakForm, goal: goalForm, certainty: certaintyForm };
 
 export class RaftSearch extends HuntPart {
@@ -36,14 +36,14 @@ export class RaftSearch extends HuntPart {
       : first && searchResults(hunt, first, sequel);
     const spoken = certainty
       ? [certaintyVerdict(certainty)]
-      : searches.map((it) => `${titleOf(it.question)} ${searchVerdict(it)}`);
+      : searches.map((it) => joined("sentences", [titleOf(it.question), searchVerdict(it)]));
     return html`<div class="modes" role="group" aria-label=${words.what_to_ask}>
-        ${(Object.keys(MODES) as SearchMode[]).map(
+        ${(Object.keys(words.modes) as SearchMode[]).map(
           (it) =>
-            html`<button aria-pressed=${it === mode} @click=${() => hunt.turnTo(it, false)}>${MODES[it]}</button>`,
+            html`<button aria-pressed=${it === mode} @click=${() => hunt.turnTo(it, false)}>${words.modes[it]}</button>`,
         )}
       </div>
-      <section tabindex="-1" aria-label=${MODES[mode]}>
+      <section tabindex="-1" aria-label=${words.modes[mode]}>
         ${result && html`<button class="back" @click=${() => hunt.clear(mode)}>${words.back}</button>`}
         ${result ?? FORMS[mode](hunt)}
         ${mode === "certainty" ? undefined : faultChoices(hunt)}

@@ -9,13 +9,13 @@ import words from "../../../../src/text/en/search.json" with { type: "json" };
 import type { Find, SearchReport } from "../../../pkg/raftarium.js";
 import { actionText } from "../../text/actions.js";
 import { duration, seconds } from "../../text/names.js";
-import { count, counted, say } from "../../text/say.js";
+import { count, counted, joined, say } from "../../text/say.js";
 import { hasBug } from "../../wasm/rules.js";
 import { toStage } from "../to-stage.js";
-import { FAULTS, type Hunt, type Job, type Search } from "./hunt.js";
+import { faultNames, type Hunt, type Job, type Search } from "./hunt.js";
 import { conditionText, needsSameMembers, propertyName, titleOf } from "./questions.js";
 
-const WHY = [{ label: inspector.why, question: { moment: {} } }];
+const whyQuestions = () => [{ label: inspector.why, question: { moment: {} } }];
 
 export function searchResults(hunt: Hunt, first: Search, sequel: Search | undefined) {
   const last = sequel ?? first;
@@ -60,7 +60,7 @@ export function searchVerdict({ state, report, error, grafted, origin }: Search)
     return report?.shrinking ? words.shrinking : words.searching;
   }
   if (report?.find) {
-    return `${words.yes} ${grafted?.text ?? ""}`;
+    return joined("sentences", [words.yes, grafted?.text ?? ""]);
   }
   if (origin.view.violation) {
     return words.no_future;
@@ -98,7 +98,7 @@ function found(hunt: Hunt, search: Search, find: Find) {
       ${grafted?.fragment && html`<button @click=${copy}>${words.copy_link}</button>`}
       <button title=${lab.since_when_certain} @click=${weigh}>${lab.since_when}</button>
     </div>
-    ${grafted?.isAlarm && hunt.isAt(grafted.branch, find.at) ? html`<raft-why .controller=${controller} .questions=${WHY}></raft-why>` : nothing}`;
+    ${grafted?.isAlarm && hunt.isAt(grafted.branch, find.at) ? html`<raft-why .controller=${controller} .questions=${whyQuestions()}></raft-why>` : nothing}`;
 }
 
 function steps(hunt: Hunt, search: Search, { interventions, at, actions_before: before }: Find) {
@@ -126,7 +126,7 @@ function inVain({ controller }: Hunt, { origin, request, question }: Search, rep
       ${parts.map((it, at) => html`<li>${say(words.part_held, { part: conditionText(it), worlds: counted(words.worlds, report.parts[at] ?? 0) })}</li>`)}
       ${report.stopped.map(({ property, times: worlds }) => html`<li>${say(words.broke_first, { property: propertyName(property), worlds: counted(words.worlds, worlds) })}</li>`)}
     </ul>
-    <p>${words.no_proof} ${hasBug(origin.view) ? words.flawed : words.correct}</p>
+    <p>${joined("sentences", [words.no_proof, hasBug(origin.view) ? words.flawed : words.correct])}</p>
     <div class="buttons">
       <button @click=${() => (flaw ? controller.open(flaw) : controller.showTab("flaws"))}>${flaw ? words.demonstration : lab.flaws}</button>
     </div>
@@ -138,7 +138,7 @@ function inVain({ controller }: Hunt, { origin, request, question }: Search, rep
       </p>
       <table ?hidden=${report.tried.length === 0}>
         <tr><th>${words.fault}</th><th>${words.times}</th></tr>
-        ${report.tried.map(({ kind, times }) => html`<tr><td>${FAULTS[kind]}</td><td>${count(times)}</td></tr>`)}
+        ${report.tried.map(({ kind, times }) => html`<tr><td>${faultNames()[kind]}</td><td>${count(times)}</td></tr>`)}
       </table>
       <h3 ?hidden=${report.never.length === 0}>${words.never}</h3>
       <ul class="facts">${report.never.map((text) => html`<li>${text}</li>`)}</ul>

@@ -3,6 +3,7 @@ import words from "../../../../src/text/en/watch.json" with { type: "json" };
 import type { Counters } from "../../../pkg/raftarium.js";
 import { faultText } from "../../report/model/descriptions.js";
 import type { Lanes } from "../../report/model/lanes.js";
+import { inEnglish } from "../../text/language.js";
 import type { Sample, Series } from "./reports.js";
 
 export interface Interval extends Sample {
@@ -17,12 +18,12 @@ export interface Interval extends Sample {
 /** A line of a chart, which is also a column of the CSV. */
 export interface Line {
   readonly column: string;
-  readonly label: string;
+  readonly label: keyof typeof words;
   readonly of: (it: Interval) => number | null;
 }
 
 export interface Chart {
-  readonly title: string;
+  readonly title: keyof typeof words;
   readonly lines: readonly Line[];
   readonly isLogarithmic?: boolean;
 }
@@ -31,64 +32,64 @@ const latency = (at: 0 | 1 | 2) => (it: Interval) => it.latency_us && it.latency
 
 export const CHARTS: readonly Chart[] = [
   {
-    title: words.latency,
+    title: "latency",
     // On a linear scale, one request that waits for an election would flatten all others.
     isLogarithmic: true,
     lines: [
-      { column: "latency_median_ms", label: words.median, of: latency(0) },
-      { column: "latency_p99_ms", label: words.p99, of: latency(1) },
-      { column: "latency_max_ms", label: words.longest, of: latency(2) },
+      { column: "latency_median_ms", label: "median", of: latency(0) },
+      { column: "latency_p99_ms", label: "p99", of: latency(1) },
+      { column: "latency_max_ms", label: "longest", of: latency(2) },
     ],
   },
   {
-    title: words.rate,
+    title: "rate",
     lines: [
       {
         column: "answered_per_s",
-        label: words.answered,
+        label: "answered",
         of: (it) => it.rate("answered_operations"),
       },
       {
         column: "given_up_per_s",
-        label: words.given_up,
+        label: "given_up",
         of: (it) => it.rate("abandoned_operations"),
       },
     ],
   },
   {
-    title: words.messages,
+    title: "messages",
     lines: [
       {
         column: "replica_messages_per_s",
-        label: words.of_replicas,
+        label: "of_replicas",
         of: (it) => it.rate("replica_messages"),
       },
       {
         column: "client_messages_per_s",
-        label: words.of_clients,
+        label: "of_clients",
         of: (it) => it.rate("client_messages"),
       },
-      { column: "lost_messages_per_s", label: words.lost, of: (it) => it.rate("lost_messages") },
+      { column: "lost_messages_per_s", label: "lost", of: (it) => it.rate("lost_messages") },
     ],
   },
   {
-    title: words.log,
+    title: "log",
     lines: [
-      { column: "log_longest", label: words.longest, of: (it) => it.levels.last_index[1] },
+      { column: "log_longest", label: "longest", of: (it) => it.levels.last_index[1] },
       {
         column: "log_committed",
-        label: words.committed,
+        label: "committed",
         of: (it) => it.levels.counters.committed_entries,
       },
-      { column: "log_shortest", label: words.shortest, of: (it) => it.levels.last_index[0] },
-      { column: "log_snapshot", label: words.in_snapshot, of: (it) => it.levels.snapshot_index },
+      { column: "log_shortest", label: "shortest", of: (it) => it.levels.last_index[0] },
+      { column: "log_snapshot", label: "in_snapshot", of: (it) => it.levels.snapshot_index },
     ],
   },
   {
-    title: words.terms,
+    title: "terms",
     lines: [
-      { column: "term_highest", label: words.highest, of: (it) => it.levels.term[1] },
-      { column: "term_lowest", label: words.lowest, of: (it) => it.levels.term[0] },
+      { column: "term_highest", label: "highest", of: (it) => it.levels.term[1] },
+      { column: "term_lowest", label: "lowest", of: (it) => it.levels.term[0] },
     ],
   },
 ];
@@ -112,7 +113,7 @@ export function csvOf(intervals: readonly Interval[], lanes: Lanes): string {
       ({ from_us, until_us }) =>
         from_us < it.to_us && (until_us > it.from_us || from_us === it.from_us),
     );
-    const faultTexts = faults.map((fault) => faultText(lanes, fault)).join("; ");
+    const faultTexts = faults.map((fault) => inEnglish(() => faultText(lanes, fault))).join("; ");
     return [
       it.from_us / 1e6,
       it.to_us / 1e6,

@@ -6,7 +6,7 @@ import { faultText } from "../../report/model/descriptions.js";
 import { Lanes } from "../../report/model/lanes.js";
 import type { Run } from "../../report/run.js";
 import { seconds } from "../../text/names.js";
-import { say } from "../../text/say.js";
+import { joined, say } from "../../text/say.js";
 
 /**
  * The workload that the start button sets. It has few keys, so that operations conflict, and a low
@@ -82,7 +82,7 @@ export function situationAt(lanes: Lanes, us: number): string {
       : [];
   });
   const faults = lanes.faultsAt(us).map((it) => faultText(lanes, it));
-  const facts = [leaders.join("; ") || words.no_leader, ...faults].join("; ");
+  const facts = joined("clauses", [joined("clauses", leaders) || words.no_leader, ...faults]);
   return say(words.situation, { time: lanes.time(us), facts });
 }
 

@@ -15,6 +15,7 @@ import type { Lanes } from "../../report/model/lanes.js";
 import { failureSpan } from "../../report/model/spans.js";
 import type { Run } from "../../report/run.js";
 import { stopped } from "../../report/verdict.js";
+import { sentence } from "../../text/names.js";
 import { say } from "../../text/say.js";
 import { definePart } from "../../ui/define.js";
 import { Part } from "../../ui/part.js";
@@ -251,7 +252,7 @@ export class RaftClients extends Part {
     const operation = picked?.kind === "operation" ? lanes.run.operations[picked.at] : undefined;
     return (
       picked &&
-      html`<b>${thingText(lanes, picked, picked.us)}.</b>
+      html`<b>${sentence(thingText(lanes, picked, picked.us))}</b>
         ${operation && operationStory(lanes, operation, picked.at)} ${situationAt(lanes, picked.us)}`
     );
   }

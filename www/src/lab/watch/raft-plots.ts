@@ -1,5 +1,6 @@
 /** `<raft-plots>`: latency, rates, log length and terms over virtual time, with the timeline's span and cursor. */
 import { css, html } from "lit";
+import language from "../../../../src/text/en/language.json" with { type: "json" };
 import words from "../../../../src/text/en/watch.json" with { type: "json" };
 import { momentAt, type Span, shareOf, showing } from "../../canvas/time-scale.js";
 import type { Frame } from "../../core/session.js";
@@ -7,7 +8,7 @@ import { toolsStyle, zoomButtons } from "../../report/diagram/tools.js";
 import { faultText } from "../../report/model/descriptions.js";
 import type { Lanes } from "../../report/model/lanes.js";
 import { seconds } from "../../text/names.js";
-import { count, say } from "../../text/say.js";
+import { count, joined, say } from "../../text/say.js";
 import { download } from "../../ui/download.js";
 import { saveIcon } from "../../ui/icons.js";
 import { Part } from "../../ui/part.js";
@@ -218,7 +219,8 @@ export class RaftPlots extends Part {
       interval &&
       say(words.interval, { from: seconds(interval.from_us), to: seconds(interval.to_us) });
     const situation =
-      this.#follow.status || (lanes ? `${situationAt(lanes, us)} ${during}` : words.loading);
+      this.#follow.status ||
+      (lanes ? joined("sentences", [situationAt(lanes, us), during]) : words.loading);
     return html`<div class="tools">
         <p class="situation">${situation}</p>
         <p>
@@ -235,20 +237,28 @@ export class RaftPlots extends Part {
   #shaded(lanes: Lanes) {
     const { from_us, to_us } = this.#span;
     const faults = lanes.run.faults.filter((it) => it.from_us <= to_us && it.until_us >= from_us);
-    const faultTexts = [...new Set(faults.map((it) => faultText(lanes, it)))].join("; ");
+    const faultTexts = joined("clauses", [...new Set(faults.map((it) => faultText(lanes, it)))]);
     return faultTexts && html`<span>${words.shaded}</span> ${faultTexts}`;
   }
 
   #section(chart: Chart, interval: Interval | undefined, situation: string) {
-    const { title, lines } = chart;
+    const [title, lines] = [words[chart.title], chart.lines];
     const isLarge = chart === this.enlarged;
     const values = lines.map(({ label, of }) => {
       const value = interval ? of(interval) : null;
       return [
-        label,
+        words[label],
         value === null ? words.no_value : count(Number(value.toFixed(value < 10 ? 2 : 0))),
       ];
     });
+    const readings = joined(
+      "phrases",
+      values.map((it) => it.join(" ")),
+    );
+    const spoken = joined("sentences", [
+      say(language.full_stop, { sentence: readings }),
+      situation,
+    ]);
     const pointed = this.pointedUs === undefined ? -1 : shareOf(this.#span, this.pointedUs);
     return html`<section class=${isLarge ? "large" : ""} ?hidden=${this.enlarged && !isLarge}>
       <div class="legend">
@@ -267,7 +277,7 @@ export class RaftPlots extends Part {
       <div class="chart">
         <div class="plot" aria-hidden="true"></div>
         <div role="slider" tabindex="0" aria-label=${title} aria-valuemin="0" aria-valuemax=${this.controller.time.endUs}
-          aria-valuenow=${this.#nowUs} aria-valuetext="${values.map((it) => it.join(" ")).join(", ")}. ${situation}"
+          aria-valuenow=${this.#nowUs} aria-valuetext=${spoken}
           ${styled({ "--pointed": String(pointed) })} @keydown=${this.#key} @pointerdown=${this.#point}
           @pointermove=${this.#point} @pointerup=${this.#point} @pointerleave=${this.#point}></div>
       </div>

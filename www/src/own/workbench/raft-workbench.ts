@@ -15,6 +15,7 @@ import { say } from "../../text/say.js";
 import { mayDeleteStorage } from "../../ui/browser.js";
 import { download } from "../../ui/download.js";
 import { fileIcon, linkIcon, playIcon, saveIcon } from "../../ui/icons.js";
+import { isComposing } from "../../ui/keys.js";
 import { shared } from "../../ui/shared.css.js";
 import { setWayBack } from "../../ui/way-back.js";
 import { errorText } from "../../wasm/errors.js";
@@ -122,7 +123,11 @@ export class RaftWorkbench extends LitElement {
       this,
     );
     this.addEventListener("keydown", (event) => {
-      if ((event.ctrlKey || event.metaKey) && ["Enter", "s"].includes(event.key)) {
+      if (
+        (event.ctrlKey || event.metaKey) &&
+        ["Enter", "s"].includes(event.key) &&
+        !isComposing(event)
+      ) {
         event.preventDefault();
         void (event.key === "s" ? this.#save() : this.#run());
       }

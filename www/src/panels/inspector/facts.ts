@@ -17,7 +17,7 @@ import {
   readsText,
   replicaName,
 } from "../../text/names.js";
-import { counted, say } from "../../text/say.js";
+import { counted, joined, say } from "../../text/say.js";
 import { readMessages } from "../../wasm/in-flight.js";
 import { configurationOf, halvesOf, isJoint } from "../../wasm/membership.js";
 import { PERSON } from "../../wasm/person.js";
@@ -50,7 +50,7 @@ export function clusterFacts({ view }: Frame, run: RunningWorld, why: TemplateRe
     ${broken.map((it) => html`<p>${say(words.went_on, { violation: violationText(it) })}</p>`)}
     ${fault ? html`<p>${fault}</p>` : nothing}
     <dl class="pairs">
-      ${bugs.length === 0 ? nothing : wideFact(words.bug_on_purpose, html`<strong>${bugs.join(", ")}</strong>`)}
+      ${bugs.length === 0 ? nothing : wideFact(words.bug_on_purpose, html`<strong>${joined("items", bugs)}</strong>`)}
       ${counters.stale_reads > 0 ? wideFact(words.stale_reads, html`<strong>${count(counters.stale_reads)}</strong>`) : nothing}
       ${fact(words.leader, leader === undefined ? words.none : replicaName(leader))}
       ${fact(words.replicas, count(view.replicas.length))}
@@ -102,7 +102,7 @@ function majorityText(membership: MembershipView, { replicas }: View): string {
     }
     return name === "old" ? say(words.old_half, { majority }) : say(words.new_half, { majority });
   });
-  return halves.join("; ");
+  return joined("clauses", halves);
 }
 
 export function linkFacts(a: number, b: number, { view, messages }: Frame) {

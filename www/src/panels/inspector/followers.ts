@@ -3,7 +3,7 @@ import { html } from "lit";
 import words from "../../../../src/text/en/inspector.json" with { type: "json" };
 import type { FollowerState, Protocol, ReplicaDetail } from "../../../pkg/raftarium.js";
 import { count, percentText, replicaName } from "../../text/names.js";
-import { say } from "../../text/say.js";
+import { joined, say } from "../../text/say.js";
 import type { DeepRequired } from "../../wasm/load.js";
 import { match } from "../../wasm/match.js";
 import { standingIn } from "../../wasm/membership.js";
@@ -21,12 +21,12 @@ export function followerFacts(
         ${followers.map(
           ({ id, next_index, match_index, state, silent, log_kept_after: kept }) => html`<tr>
             <th scope="row">
-              ${replicaName(id)}${standingIn(view.membership, id) === "learner" ? words.is_learner : ""}
+              ${standingIn(view.membership, id) === "learner" ? say(words.is_learner, { replica: replicaName(id) }) : replicaName(id)}
             </th>
             <td class="number">${next_index}</td>
             <td class="number">${match_index}</td>
             <td>
-              ${stateText(state, protocol)}${silent ? words.is_silent : ""}${kept === undefined ? "" : say(words.log_is_kept, { index: kept })}
+              ${joined("phrases", [stateText(state, protocol), silent && words.is_silent, kept !== undefined && say(words.log_is_kept, { index: kept })])}
             </td>
           </tr>`,
         )}
@@ -39,11 +39,10 @@ function stateText(state: FollowerState, { window_messages }: DeepRequired<Proto
   return match<FollowerState, string>(state, {
     probe: ({ awaiting }) => (awaiting ? words.probe_awaiting : words.probe),
     replicate: ({ messages, bytes }) =>
-      say(words.replicate, {
-        messages,
-        window: window_messages,
-        bytes: messages > 0 ? `, ${count(bytes)} B` : "",
-      }),
+      joined("phrases", [
+        say(words.replicate, { messages, window: window_messages }),
+        messages > 0 && `${count(bytes)} B`,
+      ]),
     snapshot: ({ sent, total }) =>
       say(words.state_snapshot, { percent: percentText(sent, total), total: count(total) }),
   });

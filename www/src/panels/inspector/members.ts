@@ -2,33 +2,21 @@
  * The inspector's view of the cluster's membership, and of the replicas that count towards a quorum
  * (§6).
  */
-import { html, nothing, type TemplateResult } from "lit";
+import { html, nothing } from "lit";
 import counts from "../../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../../src/text/en/inspector.json" with { type: "json" };
-import type {
-  MemberKind,
-  MembershipView,
-  ReplicaDetail,
-  ReplicaView,
-} from "../../../pkg/raftarium.js";
+import type { MembershipView, ReplicaDetail, ReplicaView } from "../../../pkg/raftarium.js";
 import { count, membershipText, percentText, replicaName, replicaNames } from "../../text/names.js";
 import { counted, type Forms, say, shown } from "../../text/say.js";
 import { halvesOf, isJoint, standingIn } from "../../wasm/membership.js";
 import { fact } from "./facts.js";
-
-const STANDINGS: Record<MemberKind, string> = {
-  voter: words.voter,
-  outgoing: words.outgoing,
-  learner: words.learner,
-  outsider: words.outsider,
-};
 
 /** Renders the configuration that a replica uses: the last one in its own log, committed or not. */
 export function membershipFacts(view: ReplicaView) {
   const { membership } = view;
   return html`
     <dl>
-      ${fact(words.place, STANDINGS[view.standing])}
+      ${fact(words.place, words[view.standing])}
       ${fact(words.configuration, membershipText(membership))} ${fact(words.since, sinceText(view))}
       ${membership.wish ? fact(words.changing_to, targetText(membership)) : nothing}
     </dl>
@@ -79,13 +67,13 @@ export function agreement({ view, followers }: ReplicaDetail, index: number) {
     return view.role === "candidate"
       ? halves(
           words.of_votes,
-          (votes, half) => shown(words.has_votes, { votes, half, term: view.term }),
+          (votes) => shown(words.has_votes, { votes, term: view.term }),
           view.membership,
           agrees,
         )
       : halves(
           words.of_voters,
-          (voters, half) => shown(words.would_vote, { voters, half }),
+          (voters) => shown(words.would_vote, { voters }),
           view.membership,
           agrees,
         );
@@ -99,8 +87,8 @@ export function agreement({ view, followers }: ReplicaDetail, index: number) {
     id === view.id ? last : (followers.find((follower) => follower.id === id)?.match_index ?? 0);
   return halves(
     words.of_voters,
-    (voters, half) =>
-      shown(words.entry_is_on, { leader: replicaName(view.id), index: count(index), voters, half }),
+    (voters) =>
+      shown(words.entry_is_on, { leader: replicaName(view.id), index: count(index), voters }),
     view.membership,
     (id) => held(id) >= index,
   );
@@ -112,26 +100,22 @@ export function agreement({ view, followers }: ReplicaDetail, index: number) {
  */
 function halves(
   unit: Forms,
-  describe: (agreeing: TemplateResult, half: string) => unknown,
+  describe: (agreeing: unknown) => unknown,
   membership: MembershipView,
   agrees: (id: number) => boolean,
 ) {
   return html`<ul class="agreement">
     ${halvesOf(membership).map(({ name, voters, needed }) => {
       const agreeing = voters.filter(agrees).length;
-      const half = isJoint(membership)
-        ? name === "old"
-          ? words.in_the_old_half
-          : words.in_the_new_half
-        : "";
       const names = voters.map(
         (id) => html` <span>${replicaName(id)} ${agrees(id) ? "✓" : "–"}</span>`,
       );
       const quorum = counted(agreeing >= needed ? words.enough : words.needed, needed);
       const agreed = say(unit, { agreeing: count(agreeing), count: voters.length });
-      return html`<li>
-        ${describe(html`<strong>${agreed}</strong>`, half)} ${quorum}${voters.length > NAMED_MAX ? nothing : html`:${names}`}
-      </li>`;
+      const strong = html`<strong>${agreed}</strong>`;
+      const half = name === "old" ? words.in_the_old_half : words.in_the_new_half;
+      const said = describe(isJoint(membership) ? shown(half, { agreeing: strong }) : strong);
+      return html`<li>${shown(voters.length > NAMED_MAX ? words.agreement : words.agreement_of, { agreeing: said, quorum, names })}</li>`;
     })}
   </ul>`;
 }

@@ -47,7 +47,9 @@ function questionsAbout(
         question: { cluster: {} },
       };
       const changes = view.replicas.some(isChanging);
-      const change = changes ? [{ label: CHANGE, question: { change: {} } }] : [];
+      const change = changes
+        ? [{ label: words.what_does_change_wait_for, question: { change: {} } }]
+        : [];
       const last = {
         label: view.violation
           ? words.why_did_the_simulation_stop
@@ -69,8 +71,6 @@ function questionsAbout(
     }
   }
 }
-
-const CHANGE = words.what_does_change_wait_for;
 
 /** True if a replica knows of an unfinished membership change. */
 function isChanging({ membership, commit_index }: ReplicaView): boolean {
@@ -134,7 +134,7 @@ function ofReplica(
     all.push({ label: words.how_did_it_serve_the_last, question: { read: { replica: id } } });
   }
   if (isChanging(replica)) {
-    all.push({ label: CHANGE, question: { change: {} } });
+    all.push({ label: words.what_does_change_wait_for, question: { change: {} } });
   }
   // Remove duplicates, since the requested question may also be among the usual ones.
   return all.filter(({ label }, at) => all.findIndex((other) => other.label === label) === at);

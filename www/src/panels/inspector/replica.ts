@@ -24,7 +24,7 @@ import {
   seconds,
   statusName,
 } from "../../text/names.js";
-import { counted, say } from "../../text/say.js";
+import { counted, joined, say } from "../../text/say.js";
 import type { DeepRequired } from "../../wasm/load.js";
 import { halvesOf } from "../../wasm/membership.js";
 import { comparesLengths } from "../../wasm/rules.js";
@@ -130,9 +130,10 @@ export function replicaFacts(
 
 function logText({ log, snapshot_index }: ReplicaView): string {
   const kept = log.last_index - snapshot_index;
-  const rest =
-    snapshot_index > 0 ? say(words.after_snapshot, { index: count(snapshot_index) }) : "";
-  return `${counted(counts.entries, kept)}${rest}`;
+  const entries = counted(counts.entries, kept);
+  return snapshot_index > 0
+    ? say(words.after_snapshot, { entries, index: count(snapshot_index) })
+    : entries;
 }
 
 /**
@@ -141,7 +142,9 @@ function logText({ log, snapshot_index }: ReplicaView): string {
  */
 function votersText({ membership }: ReplicaView): string {
   const halves = halvesOf(membership).map(({ voters }) => voters.length);
-  return halves.length > 1 ? halves.join(words.and) : counted(counts.voters, halves[0] ?? 0);
+  return halves.length > 1
+    ? joined("and", halves.map(count))
+    : counted(counts.voters, halves[0] ?? 0);
 }
 
 // --- the replica's disk ---
@@ -152,7 +155,10 @@ function diskText(view: ReplicaView, { last_index, waiting }: DiskView): string 
   }
   const at =
     last_index === 0 ? words.no_entry : say(words.up_to_entry, { index: count(last_index) });
-  return `${at}${waiting > 0 ? say(words.steps_waiting, { steps: counted(counts.steps, waiting) }) : ""}`;
+  return joined("phrases", [
+    at,
+    waiting > 0 && say(words.steps_waiting, { steps: counted(counts.steps, waiting) }),
+  ]);
 }
 
 function diskFacts(view: ReplicaView, disk: DiskView) {
@@ -166,7 +172,7 @@ function diskFacts(view: ReplicaView, disk: DiskView) {
       ${fact(words.log, disk.last_index === 0 ? words.empty : say(words.up_to_entry, { index: count(disk.last_index) }))}
       ${view.snapshot_index > 0 ? fact(words.snapshot, say(words.up_to_entry, { index: count(view.snapshot_index) })) : nothing}
       ${fact(words.a_write_takes, disk.write_us_max === 0 ? words.no_time : say(words.up_to, { time: duration(disk.write_us_max) }))}
-      ${fact(words.waiting_for_it, disk.waiting === 0 ? words.nothing : `${counted(counts.steps, disk.waiting)}${view.writing ? words.is_writing : ""}`)}
+      ${fact(words.waiting_for_it, disk.waiting === 0 ? words.nothing : joined("phrases", [counted(counts.steps, disk.waiting), view.writing && words.is_writing]))}
     </dl>
   `;
 }
@@ -218,7 +224,7 @@ function clockText(view: ReplicaView, nowUs: number): string {
     next === undefined
       ? ""
       : say(words.ticks_next_in, { time: duration(Math.max(0, next - Math.floor(nowUs))) });
-  return say(words.runs, { rate: rateText(view.clock_rate_ppm), next: tick });
+  return joined("phrases", [say(words.runs, { rate: rateText(view.clock_rate_ppm) }), tick]);
 }
 
 function leaseText(untilUs: number, nowUs: number): string {

@@ -19,11 +19,11 @@ import {
   targetMembersOf,
 } from "../../wasm/membership.js";
 
-const PLACES: Record<Place, string> = {
+const placeNames = (): Record<Place, string> => ({
   voter: words.voter,
   learner: words.learner,
   outsider: words.out,
-};
+});
 
 export class RaftMembershipPanel extends Part {
   static override properties = { draft: { state: true } };
@@ -74,7 +74,7 @@ export class RaftMembershipPanel extends Part {
         <thead>
           <tr>
             <th>${words.replica}</th>
-            ${Object.values(PLACES).map((name) => html`<th>${name}</th>`)}
+            ${Object.values(placeNames()).map((name) => html`<th>${name}</th>`)}
           </tr>
         </thead>
         <tbody>
@@ -97,13 +97,13 @@ export class RaftMembershipPanel extends Part {
     };
     return html`<tr>
       <th scope="row">${replicaName(id)}</th>
-      ${(Object.keys(PLACES) as Place[]).map(
+      ${(Object.keys(placeNames()) as Place[]).map(
         (place) => html`<td>
           <label>
             <input
               type="radio"
               name=${`place-${id}`}
-              aria-label=${`${replicaName(id)} ${PLACES[place]}`}
+              aria-label=${`${replicaName(id)} ${placeNames()[place]}`}
               .checked=${live(place === now)}
               @change=${() => choose(place)}
             />

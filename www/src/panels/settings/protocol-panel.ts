@@ -9,7 +9,7 @@ import type {
   Timers,
   View,
 } from "../../../pkg/raftarium.js";
-import { driftOf, READ_MODES, readModeName, readModeOf } from "../../text/read-modes.js";
+import { driftOf, readModeName, readModeNames, readModeOf } from "../../text/read-modes.js";
 import { checkField, choiceField, numberField } from "../../ui/fields.js";
 import { panel } from "../../ui/panel.css.js";
 import { Part } from "../../ui/part.js";
@@ -17,10 +17,10 @@ import { shared } from "../../ui/shared.css.js";
 import type { DeepRequired } from "../../wasm/load.js";
 import { shownTimingNote } from "./timing-note.js";
 
-const REPLICATION_MODES: Record<ReplicationMode, string> = {
+const replicationNames = (): Record<ReplicationMode, string> => ({
   eager: words.all_at_once,
   quorum_first: words.a_majority_first,
-};
+});
 
 export class RaftProtocolPanel extends Part {
   static override readonly draws = ["frame"] as const;
@@ -49,8 +49,11 @@ export class RaftProtocolPanel extends Part {
       <div class="fields" role="group" aria-labelledby="protocol">
         ${checkField(words.pre_vote, protocol.pre_vote, (pre_vote) => set({ pre_vote }))}
         ${checkField(words.check_quorum, protocol.check_quorum, (check_quorum) => set({ check_quorum }))}
-        ${choiceField(words.entries_go_to, protocol.replication, REPLICATION_MODES, (replication) =>
-          set({ replication }),
+        ${choiceField(
+          words.entries_go_to,
+          protocol.replication,
+          replicationNames(),
+          (replication) => set({ replication }),
         )}
         ${numberField(
           words.window_messages,
@@ -64,7 +67,7 @@ export class RaftProtocolPanel extends Part {
           { max: 16_384, step: "any" },
           (kibi) => set({ window_bytes: Math.round(kibi * 1024) }),
         )}
-        ${choiceField(words.reads, readModeName(reads), READ_MODES, (name) =>
+        ${choiceField(words.reads, readModeName(reads), readModeNames(), (name) =>
           // Lease reads require check quorum.
           set({
             reads: readModeOf(name, drift),

@@ -1,6 +1,6 @@
 /** Describes a run's messages, operations, faults and roles in words. */
 import words from "../../../../src/text/en/report.json" with { type: "json" };
-import { duration, listed, roleName } from "../../text/names.js";
+import { duration, labelled, listed, roleName } from "../../text/names.js";
 import { count, say } from "../../text/say.js";
 import type { Fault, Message, Operation, Run, State, Unanswered } from "../run.js";
 import { type Lanes, lateness } from "./lanes.js";
@@ -29,7 +29,7 @@ export function signed(text: string, guessed: boolean | undefined): string {
 /** Describes a fault and the replicas it affects, such as "n0 and n1: cut off from n2". */
 export function faultText(lanes: Lanes, fault: Fault): string {
   const what = faultWords(lanes, fault);
-  return fault.nodes.length > 0 ? `${lanes.names(fault.nodes)}: ${what}` : what;
+  return fault.nodes.length > 0 ? labelled(lanes.names(fault.nodes), what) : what;
 }
 
 /** Describes a fault without naming the affected replicas, for use on their own lanes. */

@@ -6,6 +6,7 @@ import { SLOW_US } from "../../core/world/latencies.js";
 import type { EntryReader } from "../../picture/look.js";
 import type { Disk, Log, Replica, Slot, Store, Tally } from "../../picture/scene.js";
 import { replicaName, replicaSpans } from "../../text/names.js";
+import { joined } from "../../text/say.js";
 import { configurationOf, halvesOf, isJoint, standingIn } from "../../wasm/membership.js";
 import { hasBug } from "../../wasm/rules.js";
 import { LINKED_MAX } from "../paint/layout.js";
@@ -100,7 +101,7 @@ function learnersAdded(
   const before = learners.length > 0 ? configurationBefore(world, view, id, index) : undefined;
   const isSame = before && !isJoint(before) && before.voters.join() === voters.join();
   const added = isSame ? learners.filter((learner) => !before.learners.includes(learner)) : [];
-  return added.length > 0 ? replicaSpans(added).join(", ") : undefined;
+  return added.length > 0 ? joined("items", replicaSpans(added)) : undefined;
 }
 
 function logOf(

@@ -12,7 +12,6 @@ import type {
   ElectionDecision,
   KeepDecision,
   MatchDecision,
-  NoLease,
   Position,
   QuorumDecision,
   ReadDecision,
@@ -22,7 +21,7 @@ import type {
 import { type Cases, match } from "../../wasm/match.js";
 import { flawStory, NO_OPENING_NO_OP } from "../flaws.js";
 import { bytesText, replicaName, sentence } from "../names.js";
-import { counted, say } from "../say.js";
+import { counted, joined, say } from "../say.js";
 
 /**
  * Returns a decision as a sentence that does not name the deciding replica. With `byLength`, that
@@ -119,7 +118,7 @@ const NO_VOTES: Cases<Exclude<VoteDecision, "granted">, string> = {
       ticks: counted(counts.ticks, elapsed),
       keeps_for,
     });
-    return unchecked ? `${heard} ${words.vote_unchecked_why}` : heard;
+    return unchecked ? joined("sentences", [heard, words.vote_unchecked_why]) : heard;
   },
 };
 
@@ -157,18 +156,14 @@ const QUORUMS: Cases<QuorumDecision, string> = {
   lost: () => words.quorum_lost_in_full,
 };
 
-const NO_LEASE: Record<NoLease, string> = {
-  handed_over: words.no_lease_handed_over_in_full,
-  not_promised: words.no_lease_not_promised_in_full,
-  ran_out: words.no_lease_ran_out_in_full,
-};
-
 const READS: Cases<ReadDecision, string> = {
   lease: ({ index, ticks_left }) =>
     say(words.read_lease_in_full, { index, ticks: counted(counts.more_ticks, ticks_left) }),
   round: ({ round, index, no_lease }) => {
     const read = say(words.read_round_in_full, { index, round });
-    return no_lease === undefined ? read : `${read} ${NO_LEASE[no_lease]}`;
+    return no_lease === undefined
+      ? read
+      : joined("sentences", [read, words[`no_lease_${no_lease}_in_full`]]);
   },
   no_own_commit: ({ term }) => say(words.read_no_commit_in_full, { term }),
   forwarded: ({ leader }) => say(words.read_forwarded_in_full, { leader: replicaName(leader) }),

@@ -1,7 +1,6 @@
 /** Describes the events of the event graph: what happened, where, and why. */
 import words from "../../../../src/text/en/happenings.json" with { type: "json" };
 import messages from "../../../../src/text/en/messages.json" with { type: "json" };
-import names from "../../../../src/text/en/names.json" with { type: "json" };
 import notices from "../../../../src/text/en/notices.json" with { type: "json" };
 import type { Happening, MessageSummary, Outcome, Place, What } from "../../../pkg/raftarium.js";
 import { type Cases, match } from "../../wasm/match.js";
@@ -9,18 +8,27 @@ import { PERSON } from "../../wasm/person.js";
 import { comparesLengths, type Rules } from "../../wasm/rules.js";
 import { actionText } from "../actions.js";
 import { messageName } from "../messages.js";
-import { answerText, clientName, count, operationText, roleName, sentenceCase } from "../names.js";
-import { say } from "../say.js";
+import {
+  answerText,
+  clientName,
+  count,
+  labelled,
+  operationText,
+  remarked,
+  roleName,
+  sentence,
+  sentenceCase,
+} from "../names.js";
+import { joined, say } from "../say.js";
 import { decisionText } from "./decisions.js";
-import { endpointName, LOSS_CAUSES, noticeText } from "./notices.js";
+import { endpointName, lossCauses, noticeText } from "./notices.js";
 import { refusalText } from "./refusals.js";
 
 /** Returns an event as a sentence that names where it occurred. */
 export function happeningText({ place, what, at_us, event }: Happening, rules?: Rules): string {
-  const who = placeName(place);
   const byLength =
     typeof place === "object" && "replica" in place && comparesLengths(rules, place.replica);
-  const text = match<What, string>(what, SENTENCES(who, { at_us, event }, byLength));
+  const text = match<What, string>(what, SENTENCES(place, { at_us, event }, byLength));
   return sentenceCase(text);
 }
 
@@ -36,11 +44,12 @@ export function placeName(place: Place): string {
 }
 
 const SENTENCES = (
-  who: string,
+  place: Place,
   when: { at_us: number; event: number },
   byLength: boolean,
 ): Cases<What, string> => {
-  const you = who === names.you;
+  const who = placeName(place);
+  const you = typeof place === "object" && "client" in place && place.client === PERSON;
   return {
     // --- messages ---
     sent: (summary) =>
@@ -50,17 +59,17 @@ const SENTENCES = (
     received: ({ letter: summary, outcome: came }) => {
       const message = summaryText(summary);
       const from = endpointName(summary.from);
-      const outcome = match(came, OUTCOMES);
-      return you
-        ? say(words.you_received, { message, from, outcome })
-        : say(words.received, { who, message, from, outcome });
+      const receipt = you
+        ? say(words.you_received, { message, from })
+        : say(words.received, { who, message, from });
+      return match(came, outcomes(receipt));
     },
     lost: ({ letter: summary, cause }) =>
       say(notices.message_lost, {
         message: summaryText(summary),
         from: endpointName(summary.from),
         to: endpointName(summary.to),
-        cause: LOSS_CAUSES[cause],
+        cause: lossCauses()[cause],
       }),
 
     // --- a replica ---
@@ -70,7 +79,7 @@ const SENTENCES = (
     resumed: () => say(words.resumed, { who }),
     timed_out: ({ role }) =>
       role === "leader" ? say(words.heartbeat_due, { who }) : say(words.timed_out, { who }),
-    decided: (decision) => `${who}: ${decisionText(decision, byLength)}`,
+    decided: (decision) => labelled(who, decisionText(decision, byLength)),
     became: ({ role: kind, term, before }) => {
       if (kind === "leader") {
         return term === before
@@ -148,7 +157,7 @@ export function summaryText({ kind, term, number, entries, duplicate }: MessageS
   if (duplicate) {
     parts.push(messages.second_copy);
   }
-  return `${messageName(kind)}${parts.length > 0 ? ` (${parts.join(", ")})` : ""}`;
+  return remarked(messageName(kind), joined("phrases", parts));
 }
 
 const numbered = (sequence: number) => `#${sequence}`;
@@ -174,13 +183,13 @@ const ABOUT: { readonly [Kind in MessageSummary["kind"]]?: (number: number) => s
   snapshot_received: snapshotUpTo,
 };
 
-const OUTCOMES: Cases<Outcome, string> = {
-  taken: () => ".",
-  refused: (refusal) => say(words.received_refused, { refusal: refusalText(refusal) }),
-  older_term: ({ current }) => say(words.received_older_term, { current }),
-  not_asked: ({ role }) => say(words.received_not_asked, { role: roleName(role) }),
-  nothing_new: () => words.received_nothing_new,
-};
+const outcomes = (receipt: string): Cases<Outcome, string> => ({
+  taken: () => sentence(receipt),
+  refused: (refusal) => say(words.received_refused, { receipt, refusal: refusalText(refusal) }),
+  older_term: ({ current }) => say(words.received_older_term, { receipt, current }),
+  not_asked: ({ role }) => say(words.received_not_asked, { receipt, role: roleName(role) }),
+  nothing_new: () => say(words.received_nothing_new, { receipt }),
+});
 
 function range(first: number, last: number): string {
   return first === last

@@ -11,7 +11,7 @@ import type {
   Notice,
   TraceEvent,
 } from "../../../pkg/raftarium.js";
-import { type Cases, match, type Tag, tagOf } from "../../wasm/match.js";
+import { type Cases, match, type Payload, type Tag, tagOf } from "../../wasm/match.js";
 import { PERSON } from "../../wasm/person.js";
 import { actionText, actionWeight, type Weight } from "../actions.js";
 import { messageName } from "../messages.js";
@@ -20,17 +20,18 @@ import {
   bytesText,
   clientName,
   duration,
+  labelled,
   membershipText,
   operationText,
   replicaName,
   sentence,
 } from "../names.js";
-import { count, counted, say } from "../say.js";
+import { count, counted, joined, say } from "../say.js";
 import { changeText, keepText, transferText } from "./decisions.js";
 import { refusalText } from "./refusals.js";
 import { violationText } from "./violations.js";
 
-export const LOSS_CAUSES: Record<LossCause, string> = {
+export const lossCauses = (): Record<LossCause, string> => ({
   chance: words.lost_by_chance,
   hand: words.lost_by_hand,
   cut: words.lost_link_cut,
@@ -38,7 +39,7 @@ export const LOSS_CAUSES: Record<LossCause, string> = {
   replaced: words.lost_disk_replaced,
   dead: words.lost_receiver_crashed,
   crowded: words.lost_network_full,
-};
+});
 
 const NOTICES: Cases<TraceEvent, string> = {
   // --- terms and leaders ---
@@ -52,7 +53,7 @@ const NOTICES: Cases<TraceEvent, string> = {
     say(words.stepped_down_in_full, { replica: replicaName(replica), term }),
   quorum_lost: ({ replica, term }) =>
     say(words.quorum_lost_in_full, { replica: replicaName(replica), term }),
-  transfer: ({ replica, decision }) => `${replicaName(replica)}: ${transferText(decision)}`,
+  transfer: ({ replica, decision }) => labelled(replicaName(replica), transferText(decision)),
 
   // --- the log ---
   committed: ({ replica, commit_index }) =>
@@ -60,7 +61,7 @@ const NOTICES: Cases<TraceEvent, string> = {
   log_truncated: ({ replica, last_index }) =>
     say(words.log_truncated_in_full, { replica: replicaName(replica), last_index }),
   log_kept: ({ replica, follower, decision }) =>
-    `${replicaName(replica)}: ${keepText(replicaName(follower), decision)}`,
+    labelled(replicaName(replica), keepText(replicaName(follower), decision)),
   snapshot_taken: ({ replica, index, bytes }) =>
     say(words.snapshot_taken_in_full, {
       replica: replicaName(replica),
@@ -102,7 +103,7 @@ const NOTICES: Cases<TraceEvent, string> = {
       message: messageName(kind),
       from: endpointName(from),
       to: endpointName(to),
-      cause: LOSS_CAUSES[cause],
+      cause: lossCauses()[cause],
     }),
   answered: ({ client, replica, operation, answer, took_us }) =>
     say(words.answered_in_full, {
@@ -131,14 +132,8 @@ const NOTICES: Cases<TraceEvent, string> = {
   skipped: ({ action }) => say(words.skipped_in_full, { action: actionText(action) }),
 
   // --- alarms ---
-  stale_read: ({ replica, client, committed_index, read_index, voided_by }) =>
-    say(words.stale_read_in_full, {
-      replica: replicaName(replica),
-      client: clientName(client),
-      read_index,
-      committed_index,
-      why: sentence(match(voided_by, VOIDED)),
-    }),
+  stale_read: (read) =>
+    joined("sentences", [staleReadText(read), sentence(match(read.voided_by, VOIDED))]),
   stuck: ({ why }) => why,
   violated: ({ violation }) => violationText(violation),
 };
@@ -204,4 +199,19 @@ function ownerName(client: number): string {
 
 export function endpointName(end: Endpoint): string {
   return "replica" in end ? replicaName(end.replica) : clientName(end.client);
+}
+
+/** Describes a stale read without its cause. */
+export function staleReadText({
+  replica,
+  client,
+  committed_index,
+  read_index,
+}: Payload<TraceEvent, "stale_read">): string {
+  return say(words.stale_read_in_full, {
+    replica: replicaName(replica),
+    client: clientName(client),
+    read_index,
+    committed_index,
+  });
 }

@@ -3,14 +3,15 @@ import words from "../../../../src/text/en/happenings.json" with { type: "json" 
 import { HappeningKind } from "../../../pkg/raftarium.js";
 
 /** The display name of each category. */
-export const SORTS = {
-  messages: words.sort_messages,
-  elections: words.sort_elections,
-  log: words.sort_log,
-  clients: words.sort_clients,
-  outside: words.sort_outside,
-} as const;
-export type Sort = keyof typeof SORTS;
+export const sortNames = () =>
+  ({
+    messages: words.sort_messages,
+    elections: words.sort_elections,
+    log: words.sort_log,
+    clients: words.sort_clients,
+    outside: words.sort_outside,
+  }) as const;
+export type Sort = keyof ReturnType<typeof sortNames>;
 
 /** Returns the category of a kind of event. The core must be loaded. */
 export function sortOf(kind: HappeningKind): Sort {

@@ -1,25 +1,10 @@
 /** Describes violations, with one sentence for each property. */
 import words from "../../../../src/text/en/properties.json" with { type: "json" };
-import type { EntryView, Lacking, Ratchet, View, Violation } from "../../../pkg/raftarium.js";
+import type { EntryView, View, Violation } from "../../../pkg/raftarium.js";
 import { type Cases, match } from "../../wasm/match.js";
 import { PERSON } from "../../wasm/person.js";
 import { clientName, datum, replicaName, replicaNames, sentenceCase } from "../names.js";
 import { say } from "../say.js";
-
-const RATCHETS: Record<Ratchet, string> = {
-  term: words.ratchet_term,
-  durable_term: words.ratchet_durable_term,
-  commit: words.ratchet_commit,
-  applied: words.ratchet_applied,
-  match: words.ratchet_match,
-};
-
-const LACKING: Record<Lacking, string> = {
-  term: words.lacking_term,
-  vote: words.lacking_vote,
-  entries: words.lacking_entries,
-  snapshot: words.lacking_snapshot,
-};
 
 const BROKEN: Cases<Violation, string> = {
   election_safety: ({ term, first, second }) =>
@@ -37,7 +22,12 @@ const BROKEN: Cases<Violation, string> = {
   committed_on_quorum: ({ replica, index }) =>
     say(words.committed_on_quorum, { replica: replicaName(replica), index }),
   never_back: ({ replica, what, from, to }) =>
-    say(words.never_back, { replica: replicaName(replica), what: RATCHETS[what], from, to }),
+    say(words.never_back, {
+      replica: replicaName(replica),
+      what: words[`ratchet_${what}`],
+      from,
+      to,
+    }),
   one_vote_a_term: ({ replica, term, first, second }) => {
     const then = second
       ? say(words.then_voted, { candidate: replicaName(second) })
@@ -89,7 +79,7 @@ const BROKEN: Cases<Violation, string> = {
           first: replicaName(violation.first_vote),
           second: to,
         })
-      : say(words.write_before_send, { replica, to, term, what: LACKING[lacks] });
+      : say(words.write_before_send, { replica, to, term, what: words[`lacking_${lacks}`] });
   },
   no_phantom_writes: ({ index, client, sequence }) =>
     say(words.no_phantom_writes, { index, request: requestName(client, sequence) }),
