@@ -4,27 +4,32 @@
 //! watch. So each flaw is one line next to its rule, and is off unless a scenario or an action turns it on. A
 //! cluster with a flaw is labelled as flawed wherever it is shown.
 
+use raftarium_sentence::{Template, Text, template};
 use serde::{Deserialize, Serialize};
 
+use crate::source;
 use crate::variant::{Variant, VariantKind};
+
+include!(concat!(env!("OUT_DIR"), "/bugs.rs"));
 
 /// The description of a flaw.
 struct Known {
     flaw: Flaw,
     name: &'static str,
-    title: &'static str,
-    story: &'static str,
+    title: Template,
+    story: Template,
     source: &'static str,
     caught_by: &'static [&'static str],
 }
 
-/// Defines the [`Flaw`] enum, and the [`Known`] description of each flaw.
+/// Defines the [`Flaw`] enum, and the [`Known`] description of each flaw. The title and the story are keys of
+/// `text/en/bugs.json`.
 macro_rules! flaws {
     ($(
         $flaw:ident = $name:literal {
-            title: $title:literal,
-            story: $story:literal,
-            source: $source:literal,
+            title: $title:ident,
+            story: $story:ident,
+            source: $source:expr,
             caught_by: [$($property:literal),* $(,)?],
         }
     )*) => {
@@ -36,7 +41,7 @@ macro_rules! flaws {
         #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
         pub enum Flaw {
             $(
-                #[doc = $title]
+                #[doc = text!($title)]
                 $flaw,
             )*
         }
@@ -45,8 +50,8 @@ macro_rules! flaws {
             Known {
                 flaw: Flaw::$flaw,
                 name: $name,
-                title: $title,
-                story: $story,
+                title: template!($title),
+                story: template!($story),
                 source: $source,
                 caught_by: &[$($property),*],
             },
@@ -59,8 +64,8 @@ macro_rules! flaws {
 // `Variant`.
 flaws! {
     CommitsOlderTerm = "commits-older-term" {
-        title: "A leader counts copies of entries from older terms.",
-        story: "A leader counts the copies of an entry from an older term, and treats the entry as committed. A later leader that does not have the entry can still be elected, and then overwrites it.",
+        title: commits_older_term,
+        story: commits_older_term_story,
         source: "Raft §5.4.2, Figure 8",
         caught_by: [
             "leader-completeness",
@@ -70,33 +75,32 @@ flaws! {
         ],
     }
     VoteNotPersisted = "vote-not-persisted" {
-        title: "A replica does not write its vote to disk.",
-        story: "A replica votes without writing its vote to disk. After a crash it votes again in the same \
-         term, so the term can get two leaders.",
+        title: vote_not_persisted,
+        story: vote_not_persisted_story,
         source: "Raft §5.2, Figure 2",
         caught_by: ["write-before-send", "election-safety", "one-vote-a-term"],
     }
     VoteForgotten = "vote-forgotten" {
-        title: "A replica that steps down forgets whom it voted for.",
-        story: "A replica that steps down within a term forgets whom it voted for, and votes again.",
+        title: vote_forgotten,
+        story: vote_forgotten_story,
         source: "Raft §5.2",
         caught_by: ["one-vote-a-term", "election-safety", "write-before-send"],
     }
     VotesTwice = "votes-twice" {
-        title: "A replica votes for every candidate that asks.",
-        story: "A replica votes for every candidate that asks, though it has only one vote per term. So two candidates may both count its vote, and both win.",
+        title: votes_twice,
+        story: votes_twice_story,
         source: "Raft §5.2",
         caught_by: ["one-vote-a-term", "election-safety", "write-before-send"],
     }
     IgnoresOlderLog = "ignores-older-log" {
-        title: "A replica votes for candidates whose log is behind its own.",
-        story: "A replica votes for a candidate whose log is behind its own. That candidate may win without having all committed entries.",
+        title: ignores_older_log,
+        story: ignores_older_log_story,
         source: "Raft §5.4.1",
         caught_by: ["leader-completeness"],
     }
     StaleAppendTruncates = "stale-append-truncates" {
-        title: "A late message makes a follower delete newer entries.",
-        story: "A follower deletes everything after the entries of a message, though the logs match. A message that arrives late then deletes entries that the follower has confirmed since.",
+        title: stale_append_truncates,
+        story: stale_append_truncates_story,
         source: "Raft §5.3, Figure 2",
         caught_by: [
             "committed-on-quorum",
@@ -108,8 +112,8 @@ flaws! {
         ],
     }
     NoMatchCheck = "no-match-check" {
-        title: "A follower accepts entries without checking the one before them.",
-        story: "A follower accepts entries without comparing the term of the entry before them, so its log may differ from the leader's.",
+        title: no_match_check,
+        story: no_match_check_story,
         source: "Raft §5.3",
         caught_by: [
             "no-panic",
@@ -121,46 +125,44 @@ flaws! {
         ],
     }
     KeepsConflicts = "keeps-conflicts" {
-        title: "A follower keeps an entry that conflicts with the leader's.",
-        story: "A follower keeps its own entry where the leader has a different one, and tells the leader that the logs match.",
+        title: keeps_conflicts,
+        story: keeps_conflicts_story,
         source: "Raft §5.3, Figure 2",
         caught_by: ["log-matching", "match-index", "committed-on-quorum", "state-machine-safety"],
     }
     MatchFromHint = "match-from-hint" {
-        title: "A leader counts entries that a follower has just rejected.",
-        story: "A follower that rejects entries tells the leader where to try next. The leader mistakes that hint for a match, and counts entries that the follower does not have.",
+        title: match_from_hint,
+        story: match_from_hint_story,
         source: "Raft §5.3",
         caught_by: ["match-index", "committed-on-quorum"],
     }
     MatchGoesBack = "match-goes-back" {
-        title: "A late answer makes a leader forget what a follower has stored.",
-        story: "A leader believes a late answer that reports fewer entries than the leader already knows \
-         the follower to have.",
+        title: match_goes_back,
+        story: match_goes_back_story,
         source: "Raft §5.3, Figure 2",
         caught_by: ["never-back", "match-index"],
     }
     CommitGoesBack = "commit-goes-back" {
-        title: "A late message lowers a follower's commit index.",
-        story: "A follower lowers its commit index when a late message carries a lower one, and then \
-         applies entries a second time.",
+        title: commit_goes_back,
+        story: commit_goes_back_story,
         source: "Raft §5.3, Figure 2",
         caught_by: ["never-back"],
     }
     UnionQuorum = "union-quorum" {
-        title: "During a membership change, a single majority decides.",
-        story: "During a membership change, a majority of all old and new voters together decides. It may lack a majority of the old voters, who can then decide differently.",
+        title: union_quorum,
+        story: union_quorum_story,
         source: "Raft §6",
         caught_by: ["committed-on-quorum", "election-safety", "leader-completeness"],
     }
     HalfIsMajority = "half-is-majority" {
-        title: "Half of the voters count as a majority.",
-        story: "Half of an even number of voters counts as a majority. So each half can elect a leader of its own.",
+        title: half_is_majority,
+        story: half_is_majority_story,
         source: "Raft §5.2",
         caught_by: ["committed-on-quorum", "election-safety", "leader-completeness"],
     }
     CountsLearners = "counts-learners" {
-        title: "Learners are counted as if they had a vote.",
-        story: "Learners have no vote, but are counted as if they had one.",
+        title: counts_learners,
+        story: counts_learners_story,
         source: "thesis §4.2.1",
         caught_by: [
             "leader-emerges",
@@ -170,9 +172,9 @@ flaws! {
         ],
     }
     ChangesTooEarly = "changes-too-early" {
-        title: "A new leader changes the membership before it has committed anything.",
-        story: "A leader changes the membership before it has committed an entry from its own term. Two leaders may then change it from the same starting point, to two memberships whose majorities do not overlap.",
-        source: "Ongaro on raft-dev, 2015: bug in single-server membership changes",
+        title: changes_too_early,
+        story: changes_too_early_story,
+        source: source::MAILING_LIST.as_str(),
         caught_by: [
             "election-safety",
             "committed-on-quorum",
@@ -182,60 +184,56 @@ flaws! {
         ],
     }
     ChangeNotRolledBack = "change-not-rolled-back" {
-        title: "A replica keeps using a configuration that was deleted from its log.",
-        story: "A configuration is deleted from the log of a replica, but the replica goes on using it.",
+        title: change_not_rolled_back,
+        story: change_not_rolled_back_story,
         source: "Raft §6",
         caught_by: ["membership-of-log"],
     }
     ReadsTooEarly = "reads-too-early" {
-        title: "A new leader answers reads before it has committed anything.",
-        story: "A new leader answers a read from its commit index before it has committed an entry from \
-         its own term. It may not know of the latest puts yet.",
+        title: reads_too_early,
+        story: reads_too_early_story,
         source: "Raft §8; thesis §6.4",
         caught_by: ["no-stale-read", "answers-fit-the-log"],
     }
     ReadsWithoutRound = "reads-without-round" {
-        title: "A leader answers reads without asking whether it still leads.",
-        story: "A leader answers a read without asking whether it still leads. Another leader may have been elected long ago.",
+        title: reads_without_round,
+        story: reads_without_round_story,
         source: "Raft §8; thesis §6.4",
         caught_by: ["no-stale-read", "answers-fit-the-log"],
     }
     LeaseIgnoresDrift = "lease-ignores-drift" {
-        title: "A leader's lease ignores that clocks run at different speeds.",
-        story: "A leader trusts its lease for a whole election timeout by its own clock, though other clocks may run faster, by as much as the settings allow.",
+        title: lease_ignores_drift,
+        story: lease_ignores_drift_story,
         source: "thesis §6.4.1",
         caught_by: ["no-stale-read", "answers-fit-the-log"],
     }
     LeaseAfterTransfer = "lease-after-transfer" {
-        title: "A leader trusts its lease after it has handed over.",
-        story: "A leader goes on answering reads under its lease after it has told its successor to start \
-         an election. The successor can win in spite of the lease.",
+        title: lease_after_transfer,
+        story: lease_after_transfer_story,
         source: "thesis §6.4.1, §3.10",
         caught_by: ["no-stale-read", "answers-fit-the-log"],
     }
     SnapshotWithoutSessions = "snapshot-without-sessions" {
-        title: "Snapshots leave out the clients' sessions.",
-        story: "A snapshot leaves out the clients' sessions. A replica that starts from it may apply a \
-         command a second time.",
+        title: snapshot_without_sessions,
+        story: snapshot_without_sessions_story,
         source: "thesis §6.3",
         caught_by: ["equal-state", "exactly-once"],
     }
     AppliesRetries = "applies-retries" {
-        title: "A command that a client sends again is applied again.",
-        story: "When a client gets no answer and sends its command again, the command is applied again.",
+        title: applies_retries,
+        story: applies_retries_story,
         source: "Raft §8; thesis §6.3",
         caught_by: ["exactly-once"],
     }
     SendsBeforeWrite = "sends-before-write" {
-        title: "A replica sends messages before the state that they report is on its disk.",
-        story: "A replica sends its messages at once, without waiting until the state that they report is \
-         on its disk. After a crash it may have lost that state.",
-        source: "Raft Figure 2: updated on stable storage before responding to RPCs",
+        title: sends_before_write,
+        story: sends_before_write_story,
+        source: source::STABLE_STORAGE.as_str(),
         caught_by: ["write-before-send"],
     }
     SnapshotDropsTail = "snapshot-drops-tail" {
-        title: "A snapshot deletes the entries that follow it.",
-        story: "A snapshot replaces the whole log, including the entries that follow it.",
+        title: snapshot_drops_tail,
+        story: snapshot_drops_tail_story,
         source: "Raft §7",
         caught_by: [
             "committed-on-quorum",
@@ -247,54 +245,50 @@ flaws! {
         ],
     }
     PreVoteResetsTimer = "pre-vote-resets-timer" {
-        title: "A pre-vote request resets the election timer.",
-        story: "A replica resets its election timer when it is asked for a pre-vote. So replicas that can't win keep the others from starting an election.",
+        title: pre_vote_resets_timer,
+        story: pre_vote_resets_timer_story,
         source: "thesis §9.6",
         caught_by: ["leader-emerges"],
     }
     TransfersTooEarly = "transfers-too-early" {
-        title: "A leader hands over before its successor has the whole log.",
-        story: "A leader tells its successor to start an election before the successor has the whole log. The successor can't win, and the cluster has no leader for a while.",
+        title: transfers_too_early,
+        story: transfers_too_early_story,
         source: "thesis §3.10",
         caught_by: ["prepared-successor"],
     }
     NoEntryAtStart = "no-entry-at-start" {
-        title: "A new leader does not add an entry of its own.",
-        story: "A new leader does not add an entry of its own to the log. Until a client sends a command, the leader does not know what is committed, and reads wait forever.",
+        title: no_entry_at_start,
+        story: no_entry_at_start_story,
         source: "Raft §8; thesis §6.4",
         caught_by: ["requests-answered", "leader-emerges", "logs-equal"],
     }
     HeedsRemoved = "heeds-removed" {
-        title: "Removed replicas can still start elections.",
-        story: "A replica that was removed is not told, and goes on starting elections. The others adopt \
-         its terms, and their leader steps down each time.",
+        title: heeds_removed,
+        story: heeds_removed_story,
         source: "Raft §6; thesis §4.2.3",
         caught_by: ["leader-emerges", "requests-answered"],
     }
     LeavesTooEarly = "leaves-too-early" {
-        title: "A leader that is removed leaves before its removal is committed.",
-        story: "A leader that is being removed stops leading as soon as the new membership is in its log. \
-         If no other replica has that entry yet, the cluster may never get a stable leader.",
+        title: leaves_too_early,
+        story: leaves_too_early_story,
         source: "Raft §6; thesis §4.2.2",
         caught_by: ["leader-emerges", "requests-answered"],
     }
     NewcomersVote = "newcomers-vote" {
-        title: "New replicas get a vote before they have the log.",
-        story: "New replicas count for the majority at once, with empty logs. Until they have the whole log, the cluster may be unable to commit anything.",
+        title: newcomers_vote,
+        story: newcomers_vote_story,
         source: "Raft §6; thesis §4.2.1",
         caught_by: ["requests-answered", "leader-emerges"],
     }
     RefusalResetsTimer = "refusal-resets-timer" {
-        title: "A replica resets its election timer when it refuses a vote.",
-        story: "A replica resets its election timer for each candidate that asks, even when it refuses its \
-         vote. So a candidate that can't win keeps the others from starting an election.",
+        title: refusal_resets_timer,
+        story: refusal_resets_timer_story,
         source: "Raft §5.2, Figure 2",
         caught_by: ["leader-emerges", "requests-answered"],
     }
     CountsOldAnswers = "counts-old-answers" {
-        title: "Answers from an earlier term still count.",
-        story: "A replica counts an answer from an earlier term: a vote from one of its earlier elections, \
-         or an acknowledgement of entries that the follower may have lost since.",
+        title: counts_old_answers,
+        story: counts_old_answers_story,
         source: "Raft §5.1",
         caught_by: [
             "election-safety",
@@ -306,9 +300,8 @@ flaws! {
         ],
     }
     AppliesUnmatched = "applies-unmatched" {
-        title: "A follower applies entries that the leader has not confirmed.",
-        story: "A follower applies its own entries up to the leader's commit index, though its log does \
-         not match the leader's.",
+        title: applies_unmatched,
+        story: applies_unmatched_story,
         source: "Raft §5.3, Figure 2",
         caught_by: [
             "state-machine-safety",
@@ -320,9 +313,8 @@ flaws! {
         ],
     }
     OlderSnapshot = "older-snapshot" {
-        title: "A late snapshot replaces newer state.",
-        story: "A follower installs a snapshot that arrives late, though it already has a newer state. It \
-         loses the entries that it has applied since that snapshot.",
+        title: older_snapshot,
+        story: older_snapshot_story,
         source: "Raft §7, Figure 13",
         caught_by: ["never-back", "index-order", "match-index", "committed-on-quorum", "no-panic"],
     }
@@ -347,12 +339,12 @@ impl Flaw {
 
     /// Returns one short sentence that says what goes wrong.
     pub fn title(self) -> &'static str {
-        self.known().title
+        self.known().title.as_str()
     }
 
     /// Returns a description of the broken rule and its consequences.
     pub fn story(self) -> &'static str {
-        self.known().story
+        self.known().story.as_str()
     }
 
     /// Returns the source for the flaw: the section that states the rule, or a report of the bug.
@@ -364,6 +356,18 @@ impl Flaw {
     /// detects the flaw.
     pub fn caught_by(self) -> &'static [&'static str] {
         self.known().caught_by
+    }
+
+    /// Returns the [title](Self::title) for translation.
+    #[doc(hidden)]
+    pub fn title_text(self) -> Text {
+        self.known().title.into()
+    }
+
+    /// Returns the [story](Self::story) for translation.
+    #[doc(hidden)]
+    pub fn story_text(self) -> Text {
+        self.known().story.into()
     }
 
     fn bit(self) -> u64 {

@@ -147,6 +147,8 @@ pub mod list;
 pub mod map;
 mod protocol;
 pub mod rng;
+#[doc(hidden)]
+pub mod source;
 pub mod variant;
 
 pub use protocol::*;

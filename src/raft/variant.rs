@@ -4,6 +4,10 @@
 //! correct, and it is fixed when the run starts. Files and links refer to a variant by its name, so neither the name
 //! nor the behaviour may change later.
 
+use raftarium_sentence::{Template, Text, template};
+
+include!(concat!(env!("OUT_DIR"), "/variants.rs"));
+
 /// The purpose of a variant.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -23,19 +27,20 @@ struct Description {
     variant: Variant,
     name: &'static str,
     kind: VariantKind,
-    title: &'static str,
-    effect: &'static str,
+    title: Template,
+    effect: Template,
     source: &'static str,
 }
 
-/// Defines the [`Variant`] enum, and the description of each variant.
+/// Defines the [`Variant`] enum, and the description of each variant. The title and the effect are keys of
+/// `text/en/variants.json`.
 macro_rules! variants {
     ($(
         $(#[$attribute:meta])*
         $variant:ident = $name:literal {
             kind: $kind:ident,
-            title: $title:literal,
-            effect: $effect:literal,
+            title: $title:ident,
+            effect: $effect:ident,
             source: $source:literal,
         }
     )*) => {
@@ -44,7 +49,7 @@ macro_rules! variants {
         #[non_exhaustive]
         pub enum Variant {
             $(
-                #[doc = $title]
+                #[doc = text!($title)]
                 $(#[$attribute])*
                 $variant,
             )*
@@ -55,8 +60,8 @@ macro_rules! variants {
                 variant: Variant::$variant,
                 name: $name,
                 kind: VariantKind::$kind,
-                title: $title,
-                effect: $effect,
+                title: template!($title),
+                effect: template!($effect),
                 source: $source,
             },
         )*];
@@ -67,61 +72,57 @@ variants! {
     #[doc(hidden)]
     Directed = "directed" {
         kind: Internal,
-        title: "A leader's messages carry the entries that a story asks for.",
-        effect: "A leader advances nextIndex only on an answer, as in Figure 2, and sends no entry beyond a given index.",
+        title: directed,
+        effect: directed_effect,
         source: "Raft Figure 2",
     }
     #[doc(hidden)]
     OmitsNoOp = "omits-no-op" {
         kind: Internal,
-        title: "A new leader in a story appends no entry of its own.",
-        effect: "The indexes stay those of the author's figure.",
+        title: omits_no_op,
+        effect: omits_no_op_effect,
         source: "Raft Figure 2",
     }
     CarefulCatchUp = "careful-catch-up" {
         kind: Fix,
-        title: "A leader takes care with large snapshots.",
-        effect: "A newcomer gets no vote while it needs another snapshot, or lacks much of the committed log. A chunk \
-         is repeated only if the follower answers a later round without having it, so that copies don't flood a slow link.",
+        title: careful_catch_up,
+        effect: careful_catch_up_effect,
         source: "thesis §4.2.1, §5.1",
     }
     BacksUpByOne = "backs-up-by-one" {
         kind: Correct,
-        title: "After a rejection, a leader lowers its next index by one.",
-        effect: "The leader ignores the follower's hint, so it needs a round trip for each entry that differs.",
+        title: backs_up_by_one,
+        effect: backs_up_by_one_effect,
         source: "Raft §5.3, Figure 2",
     }
     LongestLogWins = "longest-log-wins" {
         kind: Bug,
-        title: "A voter compares only the lengths of the logs.",
-        effect: "A candidate with many uncommitted entries of old terms can win, and overwrite a committed entry.",
+        title: longest_log_wins,
+        effect: longest_log_wins_effect,
         source: "Raft §5.4.1",
     }
     KeepsMatchIndex = "keeps-match-index" {
         kind: Bug,
-        title: "A re-elected leader keeps its old match indexes.",
-        effect: "Until a follower accepts a message, the leader counts the copies that it had in an earlier term. So \
-         the leader can commit an entry that only a minority holds.",
+        title: keeps_match_index,
+        effect: keeps_match_index_effect,
         source: "Raft Figure 2",
     }
     AcceptsOlderTerm = "accepts-older-term" {
         kind: Bug,
-        title: "A follower accepts entries from the leader of an older term.",
-        effect: "A deposed leader can overwrite entries that its successor has committed.",
+        title: accepts_older_term,
+        effect: accepts_older_term_effect,
         source: "Raft §5.1, Figure 2",
     }
     IgnoresHigherTerm = "ignores-higher-term" {
         kind: Bug,
-        title: "A leader ignores messages with a higher term.",
-        effect: "A deposed leader does not step down. It accepts requests that it can't commit, and the new leader \
-         can't use it for a majority.",
+        title: ignores_higher_term,
+        effect: ignores_higher_term_effect,
         source: "Raft §5.1, Figure 2",
     }
     CommitStopsAtOlderTerm = "commit-stops-at-older-term" {
         kind: Bug,
-        title: "A leader's commit loop stops at the first entry of an older term.",
-        effect: "A leader with an older entry after its commit index never reaches the entries of its own term, so \
-         it commits nothing.",
+        title: commit_stops_at_older_term,
+        effect: commit_stops_at_older_term_effect,
         source: "Raft §5.4.2, Figure 2",
     }
 }
@@ -161,17 +162,29 @@ impl Variant {
 
     /// Returns one short sentence that says what changes.
     pub fn title(self) -> &'static str {
-        self.description().title
+        self.description().title.as_str()
     }
 
     /// Returns a description of the consequences.
     pub fn effect(self) -> &'static str {
-        self.description().effect
+        self.description().effect.as_str()
     }
 
     /// Returns the section that states the rule.
     pub fn source(self) -> &'static str {
         self.description().source
+    }
+
+    /// Returns the [title](Self::title) for translation.
+    #[doc(hidden)]
+    pub fn title_text(self) -> Text {
+        self.description().title.into()
+    }
+
+    /// Returns the [effect](Self::effect) for translation.
+    #[doc(hidden)]
+    pub fn effect_text(self) -> Text {
+        self.description().effect.into()
     }
 
     fn description(self) -> &'static Description {

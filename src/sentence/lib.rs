@@ -29,6 +29,26 @@ macro_rules! sentence {
     }};
 }
 
+/// Makes the [`Template`] of a sentence without placeholders, for a constant.
+#[macro_export]
+macro_rules! template {
+    ($key:ident) => {
+        $crate::Template::new(concat!("\0", text!(entry $key)))
+    };
+}
+
+/// Implements `Display` for a type whose method `text` returns a [`Text`].
+#[macro_export]
+macro_rules! display_in_english {
+    ($type:ty) => {
+        impl std::fmt::Display for $type {
+            fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+                f.write_str(&self.text().english())
+            }
+        }
+    };
+}
+
 /// Text whose language is still open. It has no `Display`, so that `format!` can't turn it into English unnoticed.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Text {
@@ -66,7 +86,28 @@ pub enum Join {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Template(&'static str);
 
+impl From<Template> for Text {
+    fn from(template: Template) -> Self {
+        Self::Sentence(template, Vec::new())
+    }
+}
+
 impl Template {
+    /// Does the work of [`template!`].
+    #[doc(hidden)]
+    pub const fn new(parts: &'static str) -> Self {
+        Self(parts)
+    }
+
+    /// Returns the English of a sentence without placeholders. Unlike `text!`, it adds no second copy to the program.
+    pub const fn as_str(self) -> &'static str {
+        let mut start = self.0.len();
+        while self.0.as_bytes()[start - 1] != 0 {
+            start -= 1;
+        }
+        self.0.split_at(start).1
+    }
+
     fn part(self, index: usize) -> Option<&'static str> {
         self.0.split('\0').nth(index)
     }

@@ -1,4 +1,4 @@
-//! Generates the lists of the scenarios that ship with the simulator.
+//! Generates the lists of the scenarios that ship with the simulator, and the macros for the sentences of `text/en`.
 
 use raftarium_sentence::generate;
 use serde_json::Value;
@@ -12,6 +12,9 @@ fn main() {
     ] {
         let list = generate::list(&package.join(folder), title);
         generate::write(name, &list);
+    }
+    for subject in ["statements", "violations"] {
+        generate::sentences(&package.join("text/en"), subject);
     }
 }
 

@@ -1,6 +1,7 @@
 //! Rejects messages that no correct replica would have sent, with a reason, before any state changes. No
 //! message makes a replica panic.
 
+use raftarium_sentence::{Text, display_in_english, sentence};
 use serde::Serialize;
 
 use super::decisions::MatchDecision;
@@ -12,44 +13,40 @@ use super::types::ids::{LogIndex, NUMBER_MAX, Position, ReplicaId, Term};
 use super::types::membership::Membership;
 use super::types::message::{Body, Message, VotePurpose};
 
+include!(concat!(env!("OUT_DIR"), "/malformed.rs"));
+
 /// The reason why a message was refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, thiserror::Error)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
 pub enum Refusal {
     /// The message is addressed to another replica.
-    #[error("it is addressed to {to}")]
     WrongAddressee {
         /// The receiver that the message names.
         to: ReplicaId,
     },
     /// The sender is not in the address book, or is the receiver itself.
-    #[error("its sender {from} is not in the address book")]
     UnknownSender {
         /// The sender.
         from: ReplicaId,
     },
     /// A term is zero where that is not allowed, or exceeds 2^53 − 1.
-    #[error("the term {term} is out of range")]
     TermOutOfRange {
         /// The term.
         term: Term,
     },
     /// An index is zero where that is not allowed, or exceeds 2^53 − 1.
-    #[error("the index {index} is out of range")]
     IndexOutOfRange {
         /// The index.
         index: LogIndex,
     },
     /// A log position has a zero term with a non-zero index, or the reverse.
-    #[error("there is no position {position}")]
     ImpossiblePosition {
         /// The invalid position.
         position: Position,
     },
     /// An entry or a position has a later term than the sender's, or a candidate's log has an entry of the
     /// very term in which it is asking for votes.
-    #[error("the term {term} is ahead of the sender's, {sender}")]
     TermAhead {
         /// The term of the entry or position.
         term: Term,
@@ -57,7 +54,6 @@ pub enum Refusal {
         sender: Term,
     },
     /// The indices of the entries leave a gap, or repeat.
-    #[error("entry {found} is in the place of entry {expected}")]
     Gap {
         /// The index that the entry should have.
         expected: LogIndex,
@@ -65,7 +61,6 @@ pub enum Refusal {
         found: LogIndex,
     },
     /// An entry has a lower term than the entry before it.
-    #[error("entry {index} has term {term}, lower than the previous entry's term {before}")]
     FallingTerm {
         /// The index of the entry.
         index: LogIndex,
@@ -75,7 +70,6 @@ pub enum Refusal {
         before: Term,
     },
     /// The message's commit index is beyond its last entry, or beyond `prevLogIndex` if it has no entries.
-    #[error("the commit index {commit} is beyond the message's last index, {last_index}")]
     CommitBeyondPrefix {
         /// The commit index in the message (`leaderCommit`).
         commit: LogIndex,
@@ -83,7 +77,6 @@ pub enum Refusal {
         last_index: LogIndex,
     },
     /// A follower claims a match index beyond the end of the leader's log.
-    #[error("the match index {match_index} is beyond the log's end, {last_index}")]
     MatchBeyondLog {
         /// The match index that the follower claims.
         match_index: LogIndex,
@@ -91,7 +84,6 @@ pub enum Refusal {
         last_index: LogIndex,
     },
     /// The hint in a rejection lies beyond the index that was rejected.
-    #[error("the hint {conflict_index} is beyond the refused index {prev_log_index}")]
     HintBeyondProbe {
         /// The index in the hint.
         conflict_index: LogIndex,
@@ -99,19 +91,16 @@ pub enum Refusal {
         prev_log_index: LogIndex,
     },
     /// The sender acts as the leader, but another replica leads this term.
-    #[error("{known} leads this term")]
     SecondLeader {
         /// The leader that the receiver already knows.
         known: ReplicaId,
     },
     /// A snapshot exceeds the maximum size.
-    #[error("a snapshot of {total} bytes is too large")]
     SnapshotTooLarge {
         /// The size of the snapshot, in bytes.
         total: u64,
     },
     /// A chunk reaches beyond the end of its snapshot.
-    #[error("a chunk that ends at byte {end} is beyond the snapshot's {total}")]
     ChunkBeyondSnapshot {
         /// The offset at which the chunk ends, in bytes.
         end: u64,
@@ -119,23 +108,62 @@ pub enum Refusal {
         total: u64,
     },
     /// The message holds a configuration without a voter, which could never decide anything.
-    #[error("its configuration has no voter")]
     NoVoter,
     /// An entry has the same index and term as an entry in the receiver's log, but different content (Log
     /// Matching, §5.3). One of the two was damaged or forged.
-    #[error("entry {position} differs from the receiver's copy")]
     OtherContent {
         /// The position of the entry.
         position: Position,
     },
     /// The message conflicts with a committed entry: one of its entries, its `prev_log` or its snapshot's
     /// last entry has a different term at that index.
-    #[error("it conflicts with entry {index}, which is committed")]
     ConflictsWithCommitted {
         /// The index of the committed entry.
         index: LogIndex,
     },
 }
+
+impl Refusal {
+    /// Returns the reason for translation.
+    #[doc(hidden)]
+    pub fn text(&self) -> Text {
+        match *self {
+            Self::WrongAddressee { to } => sentence!(wrong_addressee, to),
+            Self::UnknownSender { from } => sentence!(unknown_sender, from),
+            Self::TermOutOfRange { term } => sentence!(term_out_of_range, term),
+            Self::IndexOutOfRange { index } => sentence!(index_out_of_range, index),
+            Self::ImpossiblePosition { position } => sentence!(impossible_position, position),
+            Self::TermAhead { term, sender } => sentence!(term_ahead, term, sender),
+            Self::Gap { expected, found } => sentence!(gap, found, expected),
+            Self::FallingTerm {
+                index,
+                term,
+                before,
+            } => sentence!(falling_term, index, term, before),
+            Self::CommitBeyondPrefix { commit, last_index } => {
+                sentence!(commit_beyond_prefix, commit, last_index)
+            }
+            Self::MatchBeyondLog {
+                match_index,
+                last_index,
+            } => sentence!(match_beyond_log, match_index, last_index),
+            Self::HintBeyondProbe {
+                conflict_index,
+                prev_log_index,
+            } => sentence!(hint_beyond_probe, conflict_index, prev_log_index),
+            Self::SecondLeader { known } => sentence!(second_leader, known),
+            Self::SnapshotTooLarge { total } => sentence!(snapshot_too_large, total),
+            Self::ChunkBeyondSnapshot { end, total } => {
+                sentence!(chunk_beyond_snapshot, end, total)
+            }
+            Self::NoVoter => sentence!(no_voter),
+            Self::OtherContent { position } => sentence!(other_content, position),
+            Self::ConflictsWithCommitted { index } => sentence!(conflicts_with_committed, index),
+        }
+    }
+}
+
+display_in_english!(Refusal);
 
 /// The part of a replica's state that messages are checked against.
 pub(super) struct Receiver<'a> {

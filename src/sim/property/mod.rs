@@ -7,9 +7,12 @@
 pub mod violation;
 
 use raftarium_input::plain::echo;
+use raftarium_sentence::{Template, Text, template};
 use serde::Serialize;
 
 use super::scenario::ScenarioError;
+
+include!(concat!(env!("OUT_DIR"), "/statements.rs"));
 
 /// A named property that simulated runs are checked against.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -57,19 +60,30 @@ impl Property {
             ..Self::always(name, statement, source)
         }
     }
+
+    /// Returns the statement for translation. Only those of the [`WATCHED`] properties are in the catalogue.
+    #[doc(hidden)]
+    pub fn statement_text(&self) -> Text {
+        match WATCHED.iter().position(|watched| watched.name == self.name) {
+            Some(index) => STATEMENTS[index].into(),
+            None => Text::Plain(self.statement.into()),
+        }
+    }
 }
 
 /// Defines a constant for each property that the checkers verify in every world, and a list of all these
-/// properties.
+/// properties. A statement is a key of `text/en/statements.json`.
 macro_rules! watched {
-    ($($(#[$doc:meta])* $property:ident = ($name:literal, $statement:literal, $source:literal,);)*) => {
+    ($($(#[$doc:meta])* $property:ident = ($name:literal, $statement:ident, $source:literal,);)*) => {
         $(
             $(#[$doc])*
-            pub const $property: &Property = &Property::always($name, $statement, $source);
+            pub const $property: &Property = &Property::always($name, template!($statement).as_str(), $source);
         )*
 
         /// All properties that the checkers verify in every world.
         pub const WATCHED: &[&Property] = &[$($property),*];
+
+        const STATEMENTS: &[Template] = &[$(template!($statement)),*];
     };
 }
 
@@ -81,67 +95,63 @@ watched! {
     /// At most one leader can be elected in a given term.
     ELECTION_SAFETY = (
         "election-safety",
-        "At most one leader can be elected in a given term.",
+        election_safety,
         "Raft §5.2, Figure 3",
     );
 
     /// A leader never overwrites or deletes entries in its log.
     LEADER_APPEND_ONLY = (
         "leader-append-only",
-        "A leader never overwrites or deletes entries in its log; it only appends new ones.",
+        leader_append_only,
         "Raft §5.3, Figure 3",
     );
 
     /// Two logs that have an entry with the same index and term are identical up to that entry.
     LOG_MATCHING = (
         "log-matching",
-        "Two logs that contain an entry with the same index and term are identical in all entries up \
-         through that index.",
+        log_matching,
         "Raft §5.3, Figure 3",
     );
 
     /// A committed entry is in the logs of all later leaders.
     LEADER_COMPLETENESS = (
         "leader-completeness",
-        "An entry committed in a given term is in the logs of the leaders of all higher terms.",
+        leader_completeness,
         "Raft §5.4, Figure 3",
     );
 
     /// No two replicas apply different entries at one index.
     STATE_MACHINE_SAFETY = (
         "state-machine-safety",
-        "No two replicas ever apply different entries at the same index.",
+        state_machine_safety,
         "Raft §5.4.3, Figure 3",
     );
 
     /// A committed entry is never replaced by another.
     COMMITTED_STAYS = (
         "committed-stays",
-        "No other entry is ever committed at the index of a committed entry, and only entries that a \
-         snapshot covers are removed by compaction.",
+        committed_stays,
         "Raft §5.4, §7",
     );
 
     /// A committed entry is stored on a quorum of disks.
     COMMITTED_ON_QUORUM = (
         "committed-on-quorum",
-        "Once a leader commits an entry, a majority of the voters has it on disk, in the log or in a \
-         snapshot. A joint configuration needs a majority of each half. Crashed replicas count.",
+        committed_on_quorum,
         "Raft §5.3, §5.4.2, §6",
     );
 
     /// A replica's term, commit index and applied index never decrease.
     NEVER_BACK = (
         "never-back",
-        "A replica's term never decreases, in memory or on disk. Its commit index and last applied index \
-         never decrease while it runs. Its matchIndex for a follower never decreases while it leads.",
+        never_back,
         "Raft §5.1, Figure 2",
     );
 
     /// A replica votes for at most one candidate per term.
     ONE_VOTE_A_TERM = (
         "one-vote-a-term",
-        "A replica votes for at most one candidate in a term, even if it crashes and restarts.",
+        one_vote_a_term,
         "Raft §5.2, Figure 2",
     );
 
@@ -149,86 +159,77 @@ watched! {
     /// order.
     INDEX_ORDER = (
         "index-order",
-        "A replica's snapshot covers only entries that it has applied, it applies only committed entries, \
-         and its commit index is within its log.",
+        index_order,
         "Raft §5.3, §7, Figure 2",
     );
 
     /// A leader's match index for a follower never overstates what the follower has stored.
     MATCH_INDEX = (
         "match-index",
-        "A leader's matchIndex for a follower is below its nextIndex. While the follower is in the \
-         leader's term, the follower's disk holds the leader's log up to matchIndex.",
+        match_index,
         "Raft §5.3, Figure 2",
     );
 
     /// Replicas that have applied the same log entries have the same state.
     EQUAL_STATE = (
         "equal-state",
-        "Replicas that have applied the log up to the same index have the same keys, values and sessions.",
+        equal_state,
         "Raft §2",
     );
 
     /// At most one membership change is uncommitted at a time.
     ONE_UNCOMMITTED_MEMBERSHIP = (
         "one-uncommitted-membership",
-        "No log holds a second configuration after one that is not committed.",
+        one_uncommitted_membership,
         "Raft §6; thesis §4.1",
     );
 
     /// A replica uses the latest configuration in its log.
     MEMBERSHIP_OF_LOG = (
         "membership-of-log",
-        "A replica uses the latest configuration in its log, or the one in its snapshot if the log has none.",
+        membership_of_log,
         "Raft §6, §7",
     );
 
     /// A message is sent only after the state that it depends on is persisted.
     WRITE_BEFORE_SEND = (
         "write-before-send",
-        "A replica sends a message only after its disk holds the state that the message reports: the term, \
-         the vote, the entries or the snapshot.",
+        write_before_send,
         "Raft §5, Figure 2",
     );
 
     /// A leader tells a successor to start an election only if the successor has the leader's whole log.
     PREPARED_SUCCESSOR = (
         "prepared-successor",
-        "A leader tells a successor to start an election only if the successor's disk holds the leader's \
-         whole log.",
+        prepared_successor,
         "thesis §3.10",
     );
 
     /// A store changes only through operations that clients requested.
     NO_PHANTOM_WRITES = (
         "no-phantom-writes",
-        "A store changes only because of a client's request, and never because of a request whose answer \
-         says that it had no effect.",
+        no_phantom_writes,
         "Raft §8",
     );
 
     /// A command takes effect at most once, even if it is retried.
     EXACTLY_ONCE = (
         "exactly-once",
-        "A command takes effect at most once, however often it appears in the log. Each repeat gets the \
-         same answer as the first, or no answer.",
+        exactly_once,
         "Raft §8; thesis §6.3",
     );
 
     /// A write that was acknowledged to a client is never lost.
     ACKNOWLEDGED_STAYS = (
         "acknowledged-stays",
-        "A command that was acknowledged to a client is in the log, is committed and applied, and has the \
-         result that the client received.",
+        acknowledged_stays,
         "Raft §8",
     );
 
     /// A read sees every write that was acknowledged to a client before the read began.
     NO_STALE_READ = (
         "no-stale-read",
-        "A read reflects every command that was acknowledged to any client before the read began. The \
-         exception is a read under a lease whose assumptions were broken, by clocks that differ too much \
-         or by a forced timeout.",
+        no_stale_read,
         "Raft §8; thesis §6.4",
     );
 }

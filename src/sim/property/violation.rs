@@ -1,12 +1,13 @@
 //! A broken safety property, as data.
 
-use std::fmt;
-
 use raftarium_raft::kv::ClientId;
 use raftarium_raft::{LogIndex, ReplicaId, Term};
+use raftarium_sentence::{Join, Text, display_in_english, sentence};
 use serde::{Deserialize, Serialize};
 
 use crate::property::{self, Property};
+
+include!(concat!(env!("OUT_DIR"), "/violations.rs"));
 
 /// A broken property, with the replicas, terms and indices involved. The checkers that detect violations are
 /// in `checkers`, and the statement of each property is in [`property`].
@@ -15,7 +16,6 @@ use crate::property::{self, Property};
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
 pub enum Violation {
     /// Breaks [`property::ELECTION_SAFETY`].
-    #[error("{first} and {second} were both elected in term {term}")]
     ElectionSafety {
         /// The term with two leaders.
         term: Term,
@@ -25,7 +25,6 @@ pub enum Violation {
         second: ReplicaId,
     },
     /// Breaks [`property::LEADER_APPEND_ONLY`].
-    #[error("{leader}, which leads term {term}, lost its entry {index}")]
     LeaderAppendOnly {
         /// The leader.
         leader: ReplicaId,
@@ -35,9 +34,6 @@ pub enum Violation {
         index: LogIndex,
     },
     /// Breaks [`property::LOG_MATCHING`].
-    #[error(
-        "entry {index} from term {term} in the log of {replica} differs from the same entry in other logs"
-    )]
     LogMatching {
         /// The replica whose entry differs from an entry with the same index and term in another log, either
         /// in its payload or in the term of the entry before it.
@@ -48,9 +44,6 @@ pub enum Violation {
         term: Term,
     },
     /// Breaks [`property::LEADER_COMPLETENESS`].
-    #[error(
-        "{leader} leads term {term}, but does not have entry {index}, which was committed in term {committed_in}"
-    )]
     LeaderCompleteness {
         /// The leader that lacks the committed entry.
         leader: ReplicaId,
@@ -62,7 +55,6 @@ pub enum Violation {
         committed_in: Term,
     },
     /// Breaks [`property::STATE_MACHINE_SAFETY`].
-    #[error("{replica} applied a different entry {index} than other replicas")]
     StateMachineSafety {
         /// The replica that applied a different entry.
         replica: ReplicaId,
@@ -71,9 +63,6 @@ pub enum Violation {
         index: LogIndex,
     },
     /// Breaks [`property::COMMITTED_STAYS`].
-    #[error(
-        "{replica} lost the committed entry {index}, or committed a different one in its place"
-    )]
     CommittedStays {
         /// The replica that committed a different entry, or compacted entries that no snapshot covers.
         replica: ReplicaId,
@@ -81,7 +70,6 @@ pub enum Violation {
         index: LogIndex,
     },
     /// Breaks [`property::COMMITTED_ON_QUORUM`].
-    #[error("{replica} treats entry {index} as committed, but it is not on a quorum of disks")]
     CommittedOnQuorum {
         /// The leader that treats the entry as committed, or the replica whose disk dropped the entry.
         replica: ReplicaId,
@@ -89,7 +77,6 @@ pub enum Violation {
         index: LogIndex,
     },
     /// Breaks [`property::NEVER_BACK`].
-    #[error("the {what} of {replica} fell from {from} to {to}")]
     NeverBack {
         /// The replica.
         replica: ReplicaId,
@@ -101,14 +88,6 @@ pub enum Violation {
         to: u64,
     },
     /// Breaks [`property::PREPARED_SUCCESSOR`].
-    #[error(
-        "{leader}, whose log ends at entry {last}, told {successor} to start an election, {}",
-        if durable_index < last {
-            format!("but the successor's disk has the log only up to entry {durable_index}")
-        } else {
-            "but the successor's log ends in an older term".into()
-        }
-    )]
     PreparedSuccessor {
         /// The leader that transfers its leadership.
         leader: ReplicaId,
@@ -120,10 +99,6 @@ pub enum Violation {
         durable_index: LogIndex,
     },
     /// Breaks [`property::ONE_VOTE_A_TERM`].
-    #[error("{replica} {}", match second {
-        Some(second) => format!("voted in term {term} for {first}, and then for {second}"),
-        None => format!("forgot that it voted in term {term} for {first}"),
-    })]
     OneVoteATerm {
         /// The voter.
         replica: ReplicaId,
@@ -135,13 +110,6 @@ pub enum Violation {
         second: Option<ReplicaId>,
     },
     /// Breaks [`property::INDEX_ORDER`].
-    #[error("{replica} {}", if commit > last {
-        format!("treats all entries up to {commit} as committed, but its log ends at {last}")
-    } else if applied > commit {
-        format!("has applied all entries up to {applied}, but only those up to {commit} are committed")
-    } else {
-        format!("has a snapshot up to entry {snapshot}, but has applied only the entries up to {applied}")
-    })]
     IndexOrder {
         /// The replica.
         replica: ReplicaId,
@@ -155,16 +123,6 @@ pub enum Violation {
         last: LogIndex,
     },
     /// Breaks [`property::MATCH_INDEX`].
-    #[error(
-        "{leader} believes that {follower} has its log up to entry {match_index}, {}",
-        if match_index >= next_index {
-            format!("and would still send entry {next_index} next")
-        } else if durable_index < match_index {
-            format!("but the log on the follower's disk ends at {durable_index}")
-        } else {
-            "but the follower's disk has a different entry at that index".into()
-        }
-    )]
     MatchIndex {
         /// The leader.
         leader: ReplicaId,
@@ -178,7 +136,6 @@ pub enum Violation {
         durable_index: LogIndex,
     },
     /// Breaks [`property::EQUAL_STATE`].
-    #[error("the store of {replica} at entry {index} differs from those of other replicas")]
     EqualState {
         /// The replica whose store differs from the first store that reached the same index.
         replica: ReplicaId,
@@ -186,10 +143,6 @@ pub enum Violation {
         index: LogIndex,
     },
     /// Breaks [`property::ONE_UNCOMMITTED_MEMBERSHIP`].
-    #[error(
-        "the log of {replica} has a configuration at {second}, though the one at {first} is \
-         not committed"
-    )]
     OneUncommittedMembership {
         /// The replica whose log contains both configurations.
         replica: ReplicaId,
@@ -199,9 +152,6 @@ pub enum Violation {
         second: LogIndex,
     },
     /// Breaks [`property::MEMBERSHIP_OF_LOG`].
-    #[error(
-        "{replica} uses the configuration at {index}, though the latest one in its log is at {latest}"
-    )]
     MembershipOfLog {
         /// The replica.
         replica: ReplicaId,
@@ -211,9 +161,6 @@ pub enum Violation {
         latest: LogIndex,
     },
     /// Breaks [`property::WRITE_BEFORE_SEND`].
-    #[error(
-        "{replica} sent {to} a message from term {term} before the {lacks} in it was on its disk"
-    )]
     WriteBeforeSend {
         /// The sender.
         replica: ReplicaId,
@@ -225,11 +172,6 @@ pub enum Violation {
         lacks: Lacking,
     },
     /// Breaks [`property::NO_PHANTOM_WRITES`].
-    #[error(
-        "entry {index} changed the store as request {sequence} of C{}, but the client never sent that \
-         request, or was told that it had no effect",
-        client.0
-    )]
     NoPhantomWrites {
         /// The index of the entry that holds a write that was never requested, or that changed the store
         /// although its answer denies it.
@@ -240,10 +182,6 @@ pub enum Violation {
         sequence: u64,
     },
     /// Breaks [`property::EXACTLY_ONCE`].
-    #[error(
-        "entry {index} applied request {sequence} of C{} a second time, or answered it differently",
-        client.0
-    )]
     ExactlyOnce {
         /// The index of the repeated or outdated command that changed the store or got a wrong answer.
         index: LogIndex,
@@ -253,10 +191,6 @@ pub enum Violation {
         sequence: u64,
     },
     /// Breaks [`property::ACKNOWLEDGED_STAYS`].
-    #[error(
-        "C{} was told that its request {sequence} was applied as entry {index}, but it was not",
-        client.0
-    )]
     AcknowledgedStays {
         /// The log index at which the write was acknowledged to the client.
         index: LogIndex,
@@ -266,11 +200,6 @@ pub enum Violation {
         sequence: u64,
     },
     /// Breaks [`property::NO_STALE_READ`].
-    #[error(
-        "{replica} answered a read of C{} as of index {read_index}, though an earlier answer had included \
-         index {committed_index}, and no clock or timer is to blame",
-        client.0
-    )]
     NoStaleRead {
         /// The replica that served the read.
         replica: ReplicaId,
@@ -282,6 +211,147 @@ pub enum Violation {
         read_index: LogIndex,
     },
 }
+
+impl Violation {
+    /// Describes the violation in a clause, for translation.
+    #[doc(hidden)]
+    #[expect(clippy::too_many_lines, reason = "one arm for each property")]
+    pub fn text(&self) -> Text {
+        match *self {
+            Self::ElectionSafety {
+                term,
+                first,
+                second,
+            } => sentence!(election_safety, first, second, term),
+            Self::LeaderAppendOnly {
+                leader,
+                term,
+                index,
+            } => sentence!(leader_append_only, leader, term, index),
+            Self::LogMatching {
+                replica,
+                index,
+                term,
+            } => sentence!(log_matching, index, term, replica),
+            Self::LeaderCompleteness {
+                leader,
+                term,
+                index,
+                committed_in,
+            } => sentence!(leader_completeness, leader, term, index, committed_in),
+            Self::StateMachineSafety { replica, index } => {
+                sentence!(state_machine_safety, replica, index)
+            }
+            Self::CommittedStays { replica, index } => sentence!(committed_stays, replica, index),
+            Self::CommittedOnQuorum { replica, index } => {
+                sentence!(committed_on_quorum, replica, index)
+            }
+            Self::NeverBack {
+                replica,
+                what,
+                from,
+                to,
+            } => sentence!(never_back, what = what.text(), replica, from, to),
+            Self::PreparedSuccessor {
+                leader,
+                successor,
+                last,
+                durable_index,
+            } => {
+                if durable_index < last {
+                    sentence!(successor_behind, leader, last, successor, durable_index)
+                } else {
+                    sentence!(successor_older, leader, last, successor)
+                }
+            }
+            Self::OneVoteATerm {
+                replica,
+                term,
+                first,
+                second,
+            } => match second {
+                Some(second) => sentence!(voted_twice, replica, term, first, second),
+                None => sentence!(forgot_vote, replica, term, first),
+            },
+            Self::IndexOrder {
+                replica,
+                snapshot,
+                applied,
+                commit,
+                last,
+            } => {
+                if commit > last {
+                    sentence!(commit_beyond_log, replica, commit, last)
+                } else if applied > commit {
+                    sentence!(applied_beyond_commit, replica, applied, commit)
+                } else {
+                    sentence!(snapshot_beyond_applied, replica, snapshot, applied)
+                }
+            }
+            Self::MatchIndex {
+                leader,
+                follower,
+                match_index,
+                next_index,
+                durable_index,
+            } => {
+                if match_index >= next_index {
+                    sentence!(match_sends, leader, follower, match_index, next_index)
+                } else if durable_index < match_index {
+                    sentence!(match_ends, leader, follower, match_index, durable_index)
+                } else {
+                    sentence!(match_differs, leader, follower, match_index)
+                }
+            }
+            Self::EqualState { replica, index } => sentence!(equal_state, replica, index),
+            Self::OneUncommittedMembership {
+                replica,
+                first,
+                second,
+            } => sentence!(one_uncommitted_membership, replica, second, first),
+            Self::MembershipOfLog {
+                replica,
+                index,
+                latest,
+            } => sentence!(membership_of_log, replica, index, latest),
+            Self::WriteBeforeSend {
+                replica,
+                to,
+                term,
+                lacks,
+            } => sentence!(write_before_send, replica, to, term, lacks = lacks.text()),
+            Self::NoPhantomWrites {
+                index,
+                client,
+                sequence,
+            } => sentence!(no_phantom_writes, index, sequence, client = client.0),
+            Self::ExactlyOnce {
+                index,
+                client,
+                sequence,
+            } => sentence!(exactly_once, index, sequence, client = client.0),
+            Self::AcknowledgedStays {
+                index,
+                client,
+                sequence,
+            } => sentence!(acknowledged_stays, client = client.0, sequence, index),
+            Self::NoStaleRead {
+                replica,
+                client,
+                committed_index,
+                read_index,
+            } => sentence!(
+                no_stale_read,
+                replica,
+                client = client.0,
+                read_index,
+                committed_index
+            ),
+        }
+    }
+}
+
+display_in_english!(Violation);
 
 /// A counter that must never decrease.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -303,17 +373,13 @@ pub enum Ratchet {
 /// Returns a sentence that names the replicas whose disks [have lost](crate::World::forgetful) their data.
 /// The sentence starts with a space. The result is empty if there are no such replicas.
 pub fn disks_fault(forgetful: &[ReplicaId]) -> String {
-    let names: Vec<String> = forgetful.iter().map(ToString::to_string).collect();
-    let (disks, have, their) = match names.len() {
-        0 => return String::new(),
-        1 => ("disk", "has", "its"),
-        _ => ("disks", "have", "their"),
-    };
-    format!(
-        " The {disks} of {} {have} lost stored data. Any property that breaks afterwards is {their} fault, \
-         not Raft's.",
-        names.join(", ")
-    )
+    blamed_disks(forgetful).map_or_else(String::new, |blame| format!(" {}", blame.english()))
+}
+
+/// Returns the sentence of [`disks_fault`] for translation.
+pub(crate) fn blamed_disks(forgetful: &[ReplicaId]) -> Option<Text> {
+    let (replicas, count) = (Text::list(Join::Items, forgetful), forgetful.len());
+    (count > 0).then(|| sentence!(disks_fault, replicas, count))
 }
 
 /// The kinds of state that must be on the sender's disk before a message is sent.
@@ -359,25 +425,29 @@ impl Violation {
     }
 }
 
-impl fmt::Display for Ratchet {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::Term => "term",
-            Self::DurableTerm => "term on the disk",
-            Self::Commit => "commit index",
-            Self::Applied => "last applied index",
-            Self::Match => "match index for a follower",
-        })
+display_in_english!(Ratchet);
+
+impl Ratchet {
+    fn text(self) -> Text {
+        match self {
+            Self::Term => sentence!(term),
+            Self::DurableTerm => sentence!(durable_term),
+            Self::Commit => sentence!(commit_index),
+            Self::Applied => sentence!(last_applied),
+            Self::Match => sentence!(match_index),
+        }
     }
 }
 
-impl fmt::Display for Lacking {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(match self {
-            Self::Term => "term",
-            Self::Vote => "vote",
-            Self::Entries => "last entry",
-            Self::Snapshot => "snapshot",
-        })
+display_in_english!(Lacking);
+
+impl Lacking {
+    fn text(self) -> Text {
+        match self {
+            Self::Term => sentence!(term),
+            Self::Vote => sentence!(vote),
+            Self::Entries => sentence!(last_entry),
+            Self::Snapshot => sentence!(snapshot),
+        }
     }
 }

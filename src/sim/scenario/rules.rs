@@ -9,6 +9,7 @@ use raftarium_input::plain::echo;
 use raftarium_raft::ReplicaId;
 use raftarium_raft::flaw::{Flaw, Flaws};
 use raftarium_raft::variant::{Variant, VariantKind};
+use raftarium_sentence::Text;
 use serde::de::{self, MapAccess, Visitor};
 use serde::ser::SerializeStruct as _;
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
@@ -221,9 +222,24 @@ impl RuleName {
 
     /// Returns a description of the change and its consequences.
     pub fn story(self) -> String {
+        self.story_text().english()
+    }
+
+    /// Returns the [title](Self::title) for translation.
+    #[doc(hidden)]
+    pub fn title_text(self) -> Text {
         match self {
-            Self::Flaw(flaw) => flaw.story().to_owned(),
-            Self::Variant(variant) => format!("{} {}", variant.title(), variant.effect()),
+            Self::Flaw(flaw) => flaw.title_text(),
+            Self::Variant(variant) => variant.title_text(),
+        }
+    }
+
+    /// Returns the [story](Self::story) for translation.
+    #[doc(hidden)]
+    pub fn story_text(self) -> Text {
+        match self {
+            Self::Flaw(flaw) => flaw.story_text(),
+            Self::Variant(variant) => variant.title_text().then(variant.effect_text()),
         }
     }
 
@@ -233,6 +249,15 @@ impl RuleName {
         match self {
             Self::Flaw(flaw) => flaw.story(),
             Self::Variant(variant) => variant.effect(),
+        }
+    }
+
+    /// Returns the [effect](Self::effect) for translation.
+    #[doc(hidden)]
+    pub fn effect_text(self) -> Text {
+        match self {
+            Self::Flaw(flaw) => flaw.story_text(),
+            Self::Variant(variant) => variant.effect_text(),
         }
     }
 

@@ -2,11 +2,14 @@
 
 use raftarium_raft::ReplicaId;
 use raftarium_raft::flaw::{Flaw, Flaws};
+use raftarium_sentence::{Template, Text, sentence, template};
 
 use super::World;
 use crate::property::violation::{Lacking, Violation};
 use crate::scenario::action::Action;
 use crate::scenario::{ReadMode, Rules, TimedAction};
+
+include!(concat!(env!("OUT_DIR"), "/violations.rs"));
 
 impl World {
     /// Returns the rules that the scenario or an action has deliberately broken, including those that have
@@ -37,17 +40,20 @@ impl World {
     /// Describes a violation of this world, with its cause if the violation alone would mislead.
     #[doc(hidden)]
     pub fn describe(&self, violation: &Violation) -> String {
+        self.violation_text(violation).english()
+    }
+
+    /// Returns the [description](Self::describe) of a violation for translation.
+    #[doc(hidden)]
+    pub fn violation_text(&self, violation: &Violation) -> Text {
         match (violation, self.first_vote(violation)) {
             (
                 Violation::WriteBeforeSend {
                     replica, to, term, ..
                 },
                 Some(first),
-            ) => format!(
-                "{replica} voted twice in term {term}, for {first} and then for {to}, and its disk holds only the \
-                 first vote"
-            ),
-            _ => violation.to_string(),
+            ) => sentence!(second_vote, replica, term, first, to),
+            _ => violation.text(),
         }
     }
 
@@ -61,6 +67,12 @@ impl World {
     /// Returns the reason why `flaw` has no effect with the current protocol settings or number of voters.
     /// Returns `None` if the flaw may have an effect, or may already have had one.
     pub fn why_idle(&self, flaw: Flaw) -> Option<&'static str> {
+        self.idle_reason(flaw).map(Template::as_str)
+    }
+
+    /// Returns the result of [`why_idle`](Self::why_idle) for translation.
+    #[doc(hidden)]
+    pub fn idle_reason(&self, flaw: Flaw) -> Option<Template> {
         // The scenario's own timed actions may create the conditions that the flaw needs.
         let chooses = |it: &TimedAction| match it.action {
             Action::Request { reads, .. } => reads.is_some(),
@@ -80,22 +92,15 @@ impl World {
             votes.any(|voters| !voters.is_empty() && voters.len().is_multiple_of(2))
         };
         let (idle, why) = match flaw {
-            Flaw::PreVoteResetsTimer => (
-                !self.protocol.pre_vote,
-                "pre-vote is off, so no replica asks for a pre-vote",
-            ),
+            Flaw::PreVoteResetsTimer => (!self.protocol.pre_vote, template!(idle_pre_vote)),
             Flaw::LeaseIgnoresDrift | Flaw::LeaseAfterTransfer => (
                 !matches!(reads, ReadMode::Lease { .. }),
-                "no read uses a lease with these settings",
+                template!(idle_lease),
             ),
-            Flaw::ReadsTooEarly | Flaw::ReadsWithoutRound => (
-                matches!(reads, ReadMode::Log {}),
-                "all reads go through the log, so none uses the commit index",
-            ),
-            Flaw::HalfIsMajority => (
-                !have_halves(),
-                "an odd number of voters has no equal halves",
-            ),
+            Flaw::ReadsTooEarly | Flaw::ReadsWithoutRound => {
+                (matches!(reads, ReadMode::Log {}), template!(idle_reads))
+            }
+            Flaw::HalfIsMajority => (!have_halves(), template!(idle_halves)),
             _ => return None,
         };
         idle.then_some(why)

@@ -74,11 +74,11 @@ fn a_dependent_builds_a_rust_library_and_nothing_else() {
 #[test]
 fn each_package_builds_only_the_packages_below_it() {
     for (package, below) in [
-        ("raft", ""),
+        ("raft", "sentence"),
         ("input", ""),
-        ("history", "input raft"),
+        ("history", "input raft sentence"),
         ("sim", "input raft sentence"),
-        ("judge", "history input raft"),
+        ("judge", "history input raft sentence"),
         // Our own traces name a broken property by the simulator's type.
         ("import", "history input judge raft sentence sim"),
     ] {
