@@ -1,21 +1,8 @@
-//! The form in which the page gets a [`Text`].
+//! The form in which the page gets a [`Text`]. `src/wasm/tables/lib.rs` declares it for TypeScript.
 
 use serde::ser::{Serialize, SerializeStruct, Serializer};
-#[cfg(target_family = "wasm")]
-use wasm_bindgen::prelude::wasm_bindgen;
 
 use crate::Text;
-
-#[cfg(target_family = "wasm")]
-#[wasm_bindgen(typescript_custom_section)]
-const TYPES: &str = r#"
-/** Text as keys and arguments, for Raftarium's own page. Its form and its keys may change. */
-export type Text =
-    | string
-    | { key: string; english: string; values: [string, Text][] }
-    | { join: "and" | "or" | "items" | "phrases" | "clauses" | "sentences"; items: Text[] }
-    | { capital: Text };
-"#;
 
 impl Serialize for Text {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {

@@ -19,14 +19,16 @@ use std::fmt::Display;
 macro_rules! sentence {
     (@ $name:ident) => { $name };
     (@ $name:ident $value:expr) => { $value };
-    ($key:ident $(, $name:ident $(= $value:expr)?)* $(,)?) => {{
-        // Never called. The compiler compares the arguments with the placeholders.
-        let _ = || format!(text!(placeholders $key) $(, $name = "")*);
+    ($key:ident $(, $name:ident $(= $value:expr)?)* $(,)?) => {
         $crate::Text::sentence(
-            concat!($(stringify!($name), " ",)* "\0", text!(entry $key)),
+            {
+                // Never called. The compiler compares the arguments with the placeholders.
+                let _ = || format!(text!(placeholders $key) $(, $name = "")*);
+                concat!($(stringify!($name), " ",)* "\0", text!(entry $key))
+            },
             &[$(&$crate::sentence!(@ $name $($value)?)),*],
         )
-    }};
+    };
 }
 
 /// Makes the [`Template`] of a sentence without placeholders, for a constant.

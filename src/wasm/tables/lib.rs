@@ -59,3 +59,15 @@ pub fn answer_figure(text: &str) -> Result<JsValue, JsValue> {
     let sentences = words::sentences(&table, &answers);
     Ok(to_value(&Solution { answers, sentences })?)
 }
+
+// The form of `raftarium_sentence::Text`. The linker keeps a declaration only beside code that it needs, and the
+// player and the core include this file too.
+#[wasm_bindgen(typescript_custom_section)]
+const TEXT: &str = r#"
+/** Text as keys and arguments, for Raftarium's own page. Its form and its keys may change. */
+export type Text =
+    | string
+    | { key: string; english: string; values: [string, Text][] }
+    | { join: "and" | "or" | "items" | "phrases" | "clauses" | "sentences"; items: Text[] }
+    | { capital: Text };
+"#;
