@@ -1,6 +1,14 @@
 /** The brush that draws on a canvas. */
 import { Brush, DOT, HALO, MIDDLE } from "./brush.js";
-import { fit, fitEnds, setFont, TEXT_MIN, textWidth, type Weight } from "./canvas-text.js";
+import {
+  fit,
+  fitEnds,
+  hasItalics,
+  setFont,
+  TEXT_MIN,
+  textWidth,
+  type Weight,
+} from "./canvas-text.js";
 import type { Theme } from "./palette.js";
 
 const parsed = new Map<string, Path2D>();
@@ -92,7 +100,7 @@ export class CanvasBrush extends Brush {
   }
 
   font(align: CanvasTextAlign, weight: Weight = 400, size = TEXT_MIN, isItalic = false): this {
-    setFont(this.ctx, this.theme.font, size, weight, isItalic);
+    setFont(this.ctx, this.theme.font, size, weight, isItalic && hasItalics());
     this.ctx.textAlign = align;
     this.#fontSize = size;
     return this;

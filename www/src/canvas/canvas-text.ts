@@ -92,6 +92,11 @@ export function setFont(
   ruler.font = found.css;
 }
 
+/** Chinese has no italics, and a slanted imitation is hard to read. */
+export function hasItalics(): boolean {
+  return !currentLanguage().code.startsWith("zh");
+}
+
 /** Returns the width of `text` in the current font. */
 export function textWidth(ruler: Ruler, text: string): number {
   return face.width(ruler, text);

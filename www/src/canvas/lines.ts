@@ -1,6 +1,6 @@
 /** Breaks text into lines, for the canvas and for SVG. */
 
-const HAN = /\p{sc=Han}/u;
+export const HAN = /\p{sc=Han}/u;
 const WIDE = /[\p{sc=Han}\u3001-\u303f\uff01-\uff60]/u;
 /** The segmenter takes the suffix of a role, as in 领导者, for a word. */
 const NEVER_FIRST = /^[\p{Pe}\p{Pf}\p{Terminal_Punctuation}…—·%者 ]/u;
@@ -33,6 +33,17 @@ export function halves(line: string): string[] {
   return at === undefined ? [line] : [line.slice(0, at), line.slice(startAfter(line, at))];
 }
 
+/** Estimates a text's width in Latin letters, of which a Chinese character takes two. */
+export function lettersIn(text: string): number {
+  return text.length + text.split(WIDE).length - 1;
+}
+
+/** Returns the position of each word, space and punctuation mark in a Chinese text. */
+export function wordStarts(text: string): number[] {
+  segmenter ??= new Intl.Segmenter("zh", { granularity: "word" });
+  return Array.from(segmenter.segment(text), ({ index }) => index);
+}
+
 /** Returns the positions at which a line may end: at a space, and in Chinese also between two words. */
 function breaksIn(text: string): number[] {
   const breaks: number[] = [];
@@ -42,8 +53,7 @@ function breaksIn(text: string): number[] {
     }
     return breaks;
   }
-  segmenter ??= new Intl.Segmenter("zh", { granularity: "word" });
-  for (const { index } of segmenter.segment(text)) {
+  for (const index of wordStarts(text)) {
     const pair = text.charAt(index - 1) + text.charAt(index);
     const isGap = index > 0 && pair[0] !== " " && (pair[1] === " " || WIDE.test(pair));
     const [before, after] = [text.slice(0, index), text.slice(startAfter(text, index))];

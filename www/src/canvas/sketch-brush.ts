@@ -3,6 +3,7 @@ import { Brush, DOT } from "./brush.js";
 import {
   fit,
   fitEnds,
+  hasItalics,
   type Ruler,
   setFont,
   TEXT_MIN,
@@ -110,8 +111,8 @@ export class SketchBrush extends Brush {
   }
 
   font(align: CanvasTextAlign, weight: Weight = 400, size = TEXT_MIN, isItalic = false): this {
-    setFont(this.#ruler, this.theme.font, size, weight, isItalic);
-    this.#font = { align, weight, size, isItalic };
+    this.#font = { align, weight, size, isItalic: isItalic && hasItalics() };
+    setFont(this.#ruler, this.theme.font, size, weight, this.#font.isItalic);
     return this;
   }
 

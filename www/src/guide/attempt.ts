@@ -16,7 +16,7 @@ import type { GuideState, Step, Task } from "../core/guide-state.js";
 import type { Homework } from "../exercise/homework.js";
 import { actionText } from "../text/actions.js";
 import { operationText } from "../text/names.js";
-import { say } from "../text/say.js";
+import { joined, say } from "../text/say.js";
 import { enterCore } from "../wasm/load.js";
 import { PERSON } from "../wasm/person.js";
 import type { School } from "./course/school.js";
@@ -35,7 +35,7 @@ import {
   verdictAt,
   withWayOut,
 } from "./standing.js";
-import { changeGuide, questionOf, wrongIn } from "./state.js";
+import { changeGuide, lessonText, questionOf, wrongIn } from "./state.js";
 
 /**
  * The wall time for which an attempt plays at normal speed when its result is already certain.
@@ -380,7 +380,7 @@ export class Attempt {
     } else if (next) {
       this.#toShow = rest;
       this.#controller.attemptQuietly(next.do);
-      this.#change({ did: moveText(next.do, task) });
+      this.#change({ did: moveText(next.do, task, state) });
       this.#playback.later(() => this.#showOn(task));
     }
   }
@@ -432,7 +432,10 @@ export class Attempt {
       this.#end(reason);
     } else if (nowUs >= task.until_us) {
       const miss = task.not_yet[this.#miss]?.say ?? task.hints[state.hints] ?? words.not_it;
-      this.#end(`${miss} ${words.time_is_over}`, this.#outcome(task));
+      this.#end(
+        joined("sentences", [lessonText(state, miss), words.time_is_over]),
+        this.#outcome(task),
+      );
     } else if (rest) {
       this.#pause(task, rest);
     }

@@ -4,21 +4,12 @@
  */
 import { css, html } from "lit";
 import glossary from "../../../src/text/en/glossary.json" with { type: "json" };
+import { HAN, wordStarts } from "../canvas/lines.js";
+import { inEnglish } from "../text/language.js";
 
 const SENTENCES: Readonly<Record<string, string>> = glossary;
-/**
- * Maps each form of a glossary term to its definition. In the text catalogue, `KEY` holds a
- * definition, and `KEY_forms` lists the forms of its term.
- */
-const MEANINGS = new Map(
-  Object.entries(SENTENCES).flatMap(([key, means]) => {
-    const forms = SENTENCES[`${key}_forms`]?.toLowerCase().split(", ") ?? [];
-    return forms.map((form) => [form, means] as const);
-  }),
-);
-/** Longer forms come first, so that “commit index” is not taken for “commit”. */
-const FORMS = [...MEANINGS.keys()].sort((one, other) => other.length - one.length);
-const WORDS = new RegExp(String.raw`(?<![\p{L}-])(?:${FORMS.join("|")})(?![\p{L}-])`, "giu");
+/** Matches a sign that continues a word, in a script that has spaces. */
+const LETTER = String.raw`(?!\p{sc=Han})[\p{L}-]`;
 /** The distance of a tip from its word and from the window's edges, in pixels. */
 const GAP = 8;
 
@@ -27,13 +18,19 @@ const GAP = 8;
  * term is marked only at its first occurrence, across all calls of that function.
  */
 export function wordMarker(): (text: string) => unknown[] {
+  const meanings = meaningsByForm();
+  // 预 is the “pre-” of “pre-candidate”.
+  const terms = new RegExp(
+    `(?<!${LETTER}|预)(?:${anyOf([...meanings.keys()])})(?!${LETTER})`,
+    "giu",
+  );
   const marked = new Set<string>();
   return (text) => {
     const pieces: unknown[] = [];
     let end = 0;
-    for (const found of text.matchAll(WORDS)) {
-      const means = MEANINGS.get(found[0].toLowerCase()) ?? "";
-      if (!marked.has(means)) {
+    for (const found of text.matchAll(terms)) {
+      const means = meanings.get(found[0].toLowerCase()) ?? "";
+      if (!marked.has(means) && !straddlesWords(text, found.index, found[0])) {
         marked.add(means);
         pieces.push(text.slice(end, found.index), wordSpan(found[0], means));
         end = found.index + found[0].length;
@@ -41,6 +38,38 @@ export function wordMarker(): (text: string) => unknown[] {
     }
     return [...pieces, text.slice(end)];
   };
+}
+
+/** Returns a pattern for some words. Longer ones come first, so that “commit index” is not taken for “commit”. */
+export function anyOf(forms: readonly string[]): string {
+  return forms
+    .filter(Boolean)
+    .sort((one, other) => other.length - one.length)
+    .map((form) => form.replaceAll(/[$()*+.?[\\\]^{|}]/g, "\\$&"))
+    .join("|");
+}
+
+/**
+ * Maps each form of a glossary term to its definition. In the text catalogue, `KEY` holds a
+ * definition, and `KEY_forms` lists the forms of its term. The English forms serve untranslated sentences.
+ */
+function meaningsByForm(): Map<string, string> {
+  const english = inEnglish(() => ({ ...SENTENCES }));
+  return new Map(
+    Object.entries(SENTENCES).flatMap(([key, means]) =>
+      [english, SENTENCES]
+        .flatMap((sentences) => sentences[`${key}_forms`]?.toLowerCase().split(/[,，、] */) ?? [])
+        .map((form) => [form, means] as const),
+    ),
+  );
+}
+
+/** True if a Chinese term is only the end of one word and the start of the next, as 任期 is in 上任期间. */
+function straddlesWords(text: string, at: number, form: string): boolean {
+  return (
+    HAN.test(form) &&
+    ![...wordStarts(text), text.length].some((edge) => edge === at || edge === at + form.length)
+  );
 }
 
 function wordSpan(word: string, means: string) {

@@ -1,31 +1,35 @@
 /** Names the moves of a solution in the words of the buttons that make them. */
+
 import words from "../../../src/text/en/guide.json" with { type: "json" };
+import language from "../../../src/text/en/language.json" with { type: "json" };
 import type { Action } from "../../pkg/raftarium.js";
-import type { Task } from "../core/guide-state.js";
+import type { GuideState, Task } from "../core/guide-state.js";
 import { actionText } from "../text/actions.js";
 import { replicaName } from "../text/names.js";
-import { say } from "../text/say.js";
+import { joined, say } from "../text/say.js";
 import { payloadOf, tagOf } from "../wasm/match.js";
 import { PERSON } from "../wasm/person.js";
 import { isSameMove } from "./fairness.js";
+import { lessonText } from "./state.js";
 
 const MOVES: Record<string, string | undefined> = words.moves;
 /** After a longer gap between two moves, the learner may have to press Continue first. */
 const WAIT_US = 500_000;
+const BUILT_IN: Pick<GuideState, "isOwn"> = { isOwn: false };
 
 /** Returns a move as an instruction, such as “Crash R2.” */
-export function moveText(action: Action, task: Task): string {
-  return `${moveName(action, task)}.`;
+export function moveText(action: Action, task: Task, origin = BUILT_IN): string {
+  return say(language.full_stop, { sentence: moveName(action, task, origin) });
 }
 
 /** Returns all moves of a task's solution, such as “Time out R2 twice. Save x = 1.” */
-export function solutionText(task: Task): string {
+export function solutionText(task: Task, origin = BUILT_IN): string {
   const runs: { move: string; count: number }[] = [];
   for (const [at, { at_us, do: action }] of task.solution.entries()) {
     if (at_us - (task.solution[at - 1]?.at_us ?? at_us) > WAIT_US) {
       runs.push({ move: words.move_wait, count: 1 });
     }
-    const move = moveName(action, task);
+    const move = moveName(action, task, origin);
     const last = runs.at(-1);
     if (last?.move === move) {
       last.count += 1;
@@ -37,15 +41,17 @@ export function solutionText(task: Task): string {
     if (count > 2) {
       return say(words.move_times, { move, count });
     }
-    return count === 2 ? say(words.move_twice, { move }) : `${move}.`;
+    return count === 2
+      ? say(words.move_twice, { move })
+      : say(language.full_stop, { sentence: move });
   });
-  return sentences.join(" ");
+  return joined("sentences", sentences);
 }
 
-function moveName(action: Action, { offers }: Task): string {
+function moveName(action: Action, { offers }: Task, origin: typeof BUILT_IN): string {
   const offer = offers.find((offer) => isSameMove(offer.do, action));
   if (offer) {
-    return say(words.move_offer, { offer: offer.say });
+    return say(words.move_offer, { offer: lessonText(origin, offer.say) });
   }
   if ("request" in action) {
     const { operation, client = PERSON } = action.request;

@@ -4,7 +4,7 @@ import type { Goal, Notice, Simulation, View } from "../../pkg/raftarium.js";
 import { endingIn } from "../core/world/details.js";
 import { outcomeText, spaced } from "../text/message-words.js";
 import { duration, replicaName } from "../text/names.js";
-import { say } from "../text/say.js";
+import { joined, say } from "../text/say.js";
 import { PERSON } from "../wasm/person.js";
 
 const words = guide.outcomes;
@@ -19,7 +19,7 @@ export function outcomeOf(world: Simulation, goal: Goal, fromUs: number): string
   const electedUs = notices.findLast(({ what }) => "leader_elected" in what)?.at_us ?? 0;
   const endedUs = view.clients[PERSON - 1]?.current ? undefined : endingIn(notices, PERSON)?.at_us;
   const isAnswerFirst = endedUs !== undefined && endedUs < electedUs;
-  return (isAnswerFirst ? texts.reverse() : texts).filter(Boolean).join(" ");
+  return joined("sentences", isAnswerFirst ? texts.reverse() : texts);
 }
 
 /** Returns the time within which a goal wants a request answered, if it sets one. */

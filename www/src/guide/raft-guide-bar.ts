@@ -19,7 +19,7 @@ import { placeBeside } from "./beside.js";
 import { isSameMove } from "./fairness.js";
 import { offeredIn } from "./offered.js";
 import { offersWhy } from "./panel/offers-why.js";
-import { asksQuestion, hasForm } from "./state.js";
+import { asksQuestion, hasForm, lessonText } from "./state.js";
 import { keepUnits } from "./step-text.js";
 
 const KEY = "x";
@@ -267,7 +267,7 @@ export class RaftGuideBar extends Part {
       : html`<div class="offers" role="group" aria-label=${lessons.what_you_can_do}>
           ${offers.map(
             ({ say, do: action }) =>
-              html`<button aria-pressed=${this.#isInForce(action, guide) ?? nothing} ?disabled=${guide.ended} @click=${() => this.controller.attempt(action)}>${keepUnits(say)}</button>`,
+              html`<button aria-pressed=${this.#isInForce(action, guide) ?? nothing} ?disabled=${guide.ended} @click=${() => this.controller.attempt(action)}>${keepUnits(lessonText(guide, say))}</button>`,
           )}
         </div>`;
   }

@@ -3,10 +3,11 @@ import words from "../../../src/text/en/guide.json" with { type: "json" };
 import type { Action, AttemptSoFar, Goal, GoalView } from "../../pkg/raftarium.js";
 import type { GuideState, Task } from "../core/guide-state.js";
 import { outcome } from "../core/world/copies.js";
+import { joined } from "../text/say.js";
 import type { DeadEnd } from "./course/course.js";
 import { earlyMiss, isOnTheWay, nextMoveInUs } from "./fairness.js";
 import { limitIn } from "./outcome.js";
-import { hasForm } from "./state.js";
+import { hasForm, lessonText } from "./state.js";
 
 /** A dead end may have to hold for a while, until the last messages have arrived. A pause waits this long for it. */
 const CERTAIN_US = 100_000;
@@ -59,12 +60,13 @@ export function verdictAt(
     timerUs >= task.until_us &&
     task.solution.some((move) => "time_out" in move.do) &&
     !state.made.some((move) => "time_out" in move);
-  const advice = waitsInVain ? ` ${words.timers_are_slow}` : "";
+  const advice = waitsInVain && words.timers_are_slow;
   if (text !== undefined && holding === miss && (isComplete || earlyMiss(task, miss, state))) {
-    return { notYet: text + advice };
+    return { notYet: joined("sentences", [lessonText(state, text), advice]) };
   }
   // The cases of the ten lessons are true at any pause. A teacher's may describe only a finished try.
-  return { missing: ((state.place && text) ?? words.not_reached) + advice };
+  const missing = (state.place && lessonText(state, text)) || words.not_reached;
+  return { missing: joined("sentences", [missing, advice]) };
 }
 
 /**
@@ -83,7 +85,9 @@ export function withWayOut(
   const kind = verdict.notYet === undefined ? "missing" : "notYet";
   given.push(verdict[kind]);
   const times = given.filter((advice) => advice === verdict[kind]).length;
-  return times < CIRCLE_TIMES ? verdict : { [kind]: `${verdict[kind]} ${words.way_out}` };
+  return times < CIRCLE_TIMES
+    ? verdict
+    : { [kind]: joined("sentences", [verdict[kind], words.way_out]) };
 }
 
 /** True if a dead end applies after the moves `made`. */
@@ -143,6 +147,7 @@ export function lossWithoutMoves(
   }
   const [goal, ...cases] = outcome(recording, goals, { from_us, to_us: until_us });
   const miss = cases.findIndex(({ holds }) => holds);
-  const reason = `${task.not_yet[miss]?.say ?? words.not_it} ${words.no_action_left}`;
+  const text = lessonText(state, task.not_yet[miss]?.say) || words.not_it;
+  const reason = joined("sentences", [text, words.no_action_left]);
   return goal?.since ? undefined : { us: cases[miss]?.since?.at_us ?? from_us, reason };
 }

@@ -1,6 +1,7 @@
 /** Reads and changes the state of the guide, whose types are in `core/guide-state.ts`. */
 import type { Choice, GuideState, Question } from "../core/guide-state.js";
 import type { Store } from "../core/store.js";
+import { translated } from "../text/say.js";
 import { isSameMove } from "./fairness.js";
 
 /** Changes some fields of the guide's state, if there is one. */
@@ -9,6 +10,11 @@ export function changeGuide(store: Store, change: Partial<GuideState>): void {
   if (guide) {
     store.set({ guide: { ...guide, ...change } });
   }
+}
+
+/** Returns a text of the lesson for display. An author's own text stays as it is, even a “Yes” that we could translate. */
+export function lessonText({ isOwn }: Pick<GuideState, "isOwn">, text = ""): string {
+  return isOwn ? text : translated(text);
 }
 
 /** Returns the question that awaits an answer, if any. */

@@ -10,18 +10,8 @@ import type { Controller } from "../core/controller.js";
 import { hasName, type Name } from "../picture/subject.js";
 import { styled } from "../ui/styled.js";
 import { EXAM } from "./course/course.js";
-import { glossaryStyles, wordMarker } from "./glossary.js";
+import { anyOf, glossaryStyles, wordMarker } from "./glossary.js";
 
-/** Matches the names in a step's text. */
-const NAMES = new RegExp(
-  [
-    String.raw`\bR(?<replica>\d+)\b`,
-    String.raw`\b(?<value>[a-z]\s?=\s?\w+)`,
-    String.raw`\b(?:${words.name_term})\s(?<term>\d+)\b`,
-    String.raw`\b(?:${words.name_entry})\s(?<entries>\d+(?:(?:,|\s(?:${words.name_and}|${words.name_to}))\s\d+)*)\b`,
-  ].join("|"),
-  "gi",
-);
 /**
  * The maximum number of entries highlighted for a range, which is more than a stage has columns.
  */
@@ -41,7 +31,7 @@ export function piecesOf(text: string): Piece[] {
   const pieces: Piece[] = [];
   let end = 0;
 
-  for (const found of text.matchAll(NAMES)) {
+  for (const found of text.matchAll(namesPattern())) {
     const names = namesIn(found.groups ?? {});
 
     pieces.push({ text: text.slice(end, found.index), names: [] }, { text: found[0], names });
@@ -77,6 +67,23 @@ export function keepUnits(text: string): string {
   return text.replaceAll(/(\d) (m?s)\b/g, "$1\u00a0$2");
 }
 
+/** Matches the names in a step's text, which is in the current language or has fallen back to English. */
+function namesPattern(): RegExp {
+  const either = (english: string, own: string) => `(?:${anyOf(`${english}|${own}`.split("|"))})`;
+  const link = either(",|、|and|to", `${words.name_and}|${words.name_to}`);
+  // Only Chinese may omit a space. Before a measure word, as in 条目 3 次, a number is a count.
+  const number = String.raw`(?:\s|(?<![\w,]))\d+\b(?!\s?[个次份票秒])`;
+  return new RegExp(
+    [
+      String.raw`\bR(?<replica>\d+)\b`,
+      String.raw`\b(?<value>[a-z]\s?=\s?\w+)`,
+      String.raw`(?<!\w)${either("term", words.name_term)}(?<term>${number})`,
+      String.raw`(?<!\w)${either("entry|entries|index", words.name_entry)}(?<entries>${number}(?:\s?${link}${number})*)`,
+    ].join("|"),
+    "gi",
+  );
+}
+
 function namesIn({ replica, value, term, entries }: Record<string, string | undefined>): Name[] {
   if (replica) {
     return [{ kind: "replica", number: Number(replica) }];
@@ -92,7 +99,10 @@ function namesIn({ replica, value, term, entries }: Record<string, string | unde
 
 /** Returns the indices in a text such as “3”, “3 and 5” or “3 to 5”. */
 function indicesIn(text: string): number[] {
-  const ranges = new RegExp(String.raw`(\d+)(?:\s(?:${words.name_to})\s(\d+))?`, "gi");
+  const ranges = new RegExp(
+    String.raw`(\d+)(?:\s?(?:to|${anyOf(words.name_to.split("|"))})\s?(\d+))?`,
+    "gi",
+  );
   return [...text.matchAll(ranges)].flatMap(([, first, last = first]) => {
     const length = Math.max(1, Math.min(RANGE_MAX, Number(last) - Number(first) + 1));
     return Array.from({ length }, (_, offset) => Number(first) + offset);

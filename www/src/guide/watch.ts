@@ -3,7 +3,8 @@ import words from "../../../src/text/en/guide.json" with { type: "json" };
 import type { GuideState } from "../core/guide-state.js";
 import { currentLanguage } from "../text/language.js";
 import { replicaName } from "../text/names.js";
-import { say } from "../text/say.js";
+import { say, translated } from "../text/say.js";
+import { spaced } from "../text/spacing.js";
 import type { School } from "./course/school.js";
 
 /** Returns the lesson's own sentence. In a teacher's lesson, names the replicas that the step is `about`. */
@@ -11,13 +12,14 @@ export function watchText({ chapters }: School, { lesson, at, place, phase }: Gu
   const field = phase === "moving" ? "watch" : "watch_task";
   const own = place && chapters[place.chapter]?.[field]?.[`${place.part + 1}.${at + 1}`];
   if (own) {
-    return own;
+    return translated(own);
   }
   const names = (lesson.steps[at]?.about ?? []).flatMap((subject) =>
     subject === "client" || "message" in subject
       ? []
       : replicaName(("cell" in subject ? subject.cell : subject).replica),
   );
-  const replicas = new Intl.ListFormat(currentLanguage().code).format(new Set(names));
+  const parts = new Intl.ListFormat(currentLanguage().code).formatToParts(new Set(names));
+  const replicas = spaced(parts.map(({ value }) => value));
   return replicas ? say(words.watch_replicas, { replicas }) : words.watch;
 }

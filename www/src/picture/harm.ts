@@ -4,7 +4,7 @@
  */
 import words from "../../../src/text/en/harm.json" with { type: "json" };
 import { replicaName } from "../text/names.js";
-import { say } from "../text/say.js";
+import { joined, say } from "../text/say.js";
 import { PERSON } from "../wasm/person.js";
 
 export type HarmKind = keyof typeof words.titles;
@@ -43,8 +43,8 @@ export function harmText(harm: Harm, nameOf = replicaName): string {
   );
   const title = words.titles[harm.kind];
   const lost =
-    harm.lost?.client === PERSON
-      ? ` ${say(words.spoken_lost, { command: harm.lost.command })}`
-      : "";
-  return facts.length > 0 ? say(words.spoken, { title, facts: facts.join("; ") }) + lost : title;
+    harm.lost?.client === PERSON && say(words.spoken_lost, { command: harm.lost.command });
+  return facts.length > 0
+    ? joined("sentences", [say(words.spoken, { title, facts: joined("clauses", facts) }), lost])
+    : title;
 }

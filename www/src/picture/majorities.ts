@@ -1,7 +1,7 @@
 /** Puts the two majorities of a change of voters into words. */
 import words from "../../../src/text/en/majorities.json" with { type: "json" };
 import { replicaName } from "../text/names.js";
-import { counted, say } from "../text/say.js";
+import { counted, joined, say } from "../text/say.js";
 import type { Majorities } from "./scene.js";
 
 export const HALVES = ["old", "new"] as const;
@@ -70,8 +70,13 @@ export function consequenceOf(majorities: Majorities) {
 
 /** Returns both counts, for screen readers. */
 export function majoritiesText(majorities: Majorities): string {
-  const entry = say(words.has_entry, { index: majorities.index });
-  return HALVES.map((name) => `${counterOf(majorities, name).tally} ${entry}`).join("; ");
+  const { index } = majorities;
+  return joined(
+    "clauses",
+    HALVES.map((name) =>
+      say(words.tally_has_entry, { tally: counterOf(majorities, name).tally, index }),
+    ),
+  );
 }
 
 /** While newcomers catch up as learners, no voter is old or new yet. */

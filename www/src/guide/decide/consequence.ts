@@ -6,7 +6,7 @@ import { goOn } from "../../core/world/copies.js";
 import type { HarmKind } from "../../picture/harm.js";
 import { harmIn } from "../../stage/scene/find-harm.js";
 import { duration, replicaName } from "../../text/names.js";
-import { say } from "../../text/say.js";
+import { joined, say } from "../../text/say.js";
 import { readMessages } from "../../wasm/in-flight.js";
 import { tagOf } from "../../wasm/match.js";
 
@@ -69,7 +69,7 @@ export function actAgainst(controller: Controller, ruling: Ruling): Consequence 
       ? words.you_waited
       : say(words.you_refused, { sender: replicaName(incoming.from) });
   const delay = delayText(ruling, sentUs, usualUs, endUs);
-  return { endUs, text: [answer, vote, delay].filter(Boolean).join(" ") };
+  return { endUs, text: joined("sentences", [answer, vote, delay]) };
 }
 
 /** Explains the vote that the learner's replica has given by itself, since the picture shows it. */
@@ -139,7 +139,7 @@ function harmAhead(controller: Controller): Consequence {
     return view.violation !== undefined || world.nowUs >= (changedUs ?? world.nowUs) + SETTLED_US;
   });
   if (changedUs !== undefined) {
-    return { endUs: changedUs, text: [words.harm_followed, ...emptied].join(" ") };
+    return { endUs: changedUs, text: joined("sentences", [words.harm_followed, ...emptied]) };
   }
   return {
     endUs: stoppedUs,

@@ -3,7 +3,7 @@ import { css, html } from "lit";
 import words from "../../../../src/text/en/decide.json" with { type: "json" };
 import type { Position, Ruling } from "../../../pkg/raftarium.js";
 import { replicaName, replicaNames } from "../../text/names.js";
-import { say } from "../../text/say.js";
+import { joined, say } from "../../text/say.js";
 
 export const factsStyles = css`
   .facts {
@@ -70,7 +70,7 @@ function stateText({ case: facts, term }: Ruling): string {
       ? say(words.voted_for, { term, candidate: replicaName(voted_for) })
       : say(words.not_voted, { term });
     // No replica votes in term 0.
-    return term === 0 ? logText(ours) : `${vote} ${logText(ours)}`;
+    return term === 0 ? logText(ours) : joined("sentences", [vote, logText(ours)]);
   }
   if ("append" in facts) {
     return logText(facts.append.ours);

@@ -23,12 +23,24 @@ export function withRuling(step: Step, ruling: Ruling | undefined): Step {
   if (!step.task || !ruling) {
     return step;
   }
-  const { yes, no, reason, cost } = wordingOf(ruling);
-  const answers = [
-    { say: yes, right: ruling.yes, why: cost },
-    { say: no, right: !ruling.yes, why: cost },
-  ];
-  return { ...step, ruling, task: { ...step.task, guess: { answers }, learned: reason } };
+  // The texts are made when they are read, because the language may change while the lesson is open.
+  const answers = (["yes", "no"] as const).map((answer) => ({
+    right: ruling.yes === (answer === "yes"),
+    get say() {
+      return wordingOf(ruling)[answer];
+    },
+    get why() {
+      return wordingOf(ruling).cost;
+    },
+  }));
+  const task = {
+    ...step.task,
+    guess: { answers },
+    get learned() {
+      return wordingOf(ruling).reason;
+    },
+  };
+  return { ...step, ruling, task };
 }
 
 function wordingOf({ case: facts, incoming, message_term }: Ruling): Wording {

@@ -13,7 +13,7 @@ import { drawCutOneWay } from "../../stage/paint/world/links.js";
 import { islandsOf } from "../../stage/paint/world/partitions.js";
 import { drawReplicas } from "../../stage/paint/world/replicas.js";
 import { elbowTrack } from "../../stage/paint/world/tracks.js";
-import { say } from "../../text/say.js";
+import { say, translated } from "../../text/say.js";
 import type { Cause } from "../course/course.js";
 import type { Ending, ShownEntry } from "./ending.js";
 
@@ -152,9 +152,15 @@ function drawCause(
   const [middle, room, size] = [x + w / 2, w - 12 * unit, sized(15, unit)];
   brush
     .font("center", 700, sized(over.length > 1 ? 25 : 20, unit))
-    .squeezed(head, middle, area.y + LEVELS.head * area.h, wrong ? danger.edge : ink, room);
+    .squeezed(
+      translated(head),
+      middle,
+      area.y + LEVELS.head * area.h,
+      wrong ? danger.edge : ink,
+      room,
+    );
   brush.font("center", 400, size);
-  for (const [at, part] of wrapped(brush, text, room).entries()) {
+  for (const [at, part] of wrapped(brush, translated(text), room).entries()) {
     brush.text(
       part,
       middle,
@@ -170,7 +176,7 @@ function drawCause(
     brush
       .font("center", 700, sized(14, unit))
       .squeezed(
-        message.say,
+        translated(message.say),
         (from.x + to.x) / 2,
         from.y - 18 * unit,
         colour,

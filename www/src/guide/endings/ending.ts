@@ -7,6 +7,7 @@ import { type Cell, cellOf } from "../../stage/paint/logs/cells.js";
 import { harmIn } from "../../stage/scene/find-harm.js";
 import { sceneNow } from "../../stage/scene/simulated.js";
 import { commandText, outcomeText, spaced } from "../../text/message-words.js";
+import { translated } from "../../text/say.js";
 import type { Cause, Chapter, Endings } from "../course/course.js";
 
 export interface Ending {
@@ -59,11 +60,11 @@ export function endingsAt(chapter: Chapter, endings: Endings, us: number): Endin
       const puts = playTo(world, Math.min(us, endUs), endings.entries ?? []);
       const scene = sceneNow(world);
       const replicas = scene.replicas.map(withOneKey);
-      const isOver = us >= endUs;
+      const verdict = us >= endUs ? endings[isOn ? "good" : "bad"] : undefined;
       return {
         isOn,
-        about: isOn ? endings.with : endings.without,
-        verdict: isOver ? endings[isOn ? "good" : "bad"] : undefined,
+        about: translated(isOn ? endings.with : endings.without),
+        verdict: verdict && translated(verdict),
         harm: harmIn(world, world.view()),
         causes: endings.causes[side].filter(({ at_us }) => at_us <= us),
         scene: { ...scene, replicas },

@@ -1,5 +1,7 @@
 /** Draws one of two endings, from top to bottom: the rule, the cause, the harm, and what the learner was told. */
+
 import words from "../../../../src/text/en/harm.json" with { type: "json" };
+import language from "../../../../src/text/en/language.json" with { type: "json" };
 import stage from "../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../canvas/brush.js";
 import { wrapped } from "../../canvas/lines.js";
@@ -10,7 +12,7 @@ import { type Disc, discIn, type Rect, sized } from "../../stage/paint/layout.js
 import { drawVerdictBadge } from "../../stage/paint/marks/badges.js";
 import { PERSON_SHAPE } from "../../stage/paint/marks/shapes.js";
 import { replicaNames } from "../../text/names.js";
-import { say } from "../../text/say.js";
+import { joined, say, translated } from "../../text/say.js";
 import { drawCluster } from "./cluster.js";
 import type { Ending } from "./ending.js";
 
@@ -61,17 +63,24 @@ export function panelText({ isOn, about, causes, scene, entries, harm, verdict }
     }
     return entries
       ? (valueAt(replica) ?? stage.empty)
-      : `${stage[role]}, ${say(stage.term, { term })}`;
+      : joined("phrases", [stage[role], say(stage.term, { term })]);
   };
-  return [
+  const facts = [
     isOn ? words.rule_on : words.rule_off,
     about,
-    ...causes.map(({ over, head, say: text }) => `${replicaNames(over)}: ${head}, ${text}`),
-    ...scene.replicas.map((replica) => `${replica.name}: ${stateOf(replica)}`),
-    harm ? harmText(harm) : verdict,
-  ]
-    .filter(Boolean)
-    .join(". ");
+    ...causes.map(({ over, head, say: text }) =>
+      say(words.spoken_cause, {
+        replicas: replicaNames(over),
+        head: translated(head),
+        text: translated(text),
+      }),
+    ),
+    ...scene.replicas.map((replica) =>
+      say(words.spoken_state, { replica: replica.name, state: stateOf(replica) }),
+    ),
+  ];
+  const sentences = facts.map((sentence) => say(language.full_stop, { sentence }));
+  return joined("sentences", [...sentences, harm ? harmText(harm) : verdict]);
 }
 
 function valueAt({ store }: Replica): string | undefined {

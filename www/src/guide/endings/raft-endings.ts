@@ -8,6 +8,7 @@ import { readTheme } from "../../canvas/palette.js";
 import { sizeCanvas } from "../../canvas/pixels.js";
 import type { Size } from "../../stage/paint/layout.js";
 import { duration } from "../../text/names.js";
+import { translated } from "../../text/say.js";
 import { download } from "../../ui/download.js";
 import { saveIcon } from "../../ui/icons.js";
 import type { GuidedController } from "../controller.js";
@@ -83,9 +84,11 @@ export class RaftEndings extends SliderPictures {
     const brush = new CanvasBrush(ctx, readTheme(shown, ctx));
     sizeCanvas(ctx, width, height, scale);
     brush.bar(0, 0, width, height, brush.theme.soil);
-    brush.font("left", 700, 28).text(title, margin, 44, brush.theme.ink);
+    brush.font("left", 700, 28).text(translated(title), margin, 44, brush.theme.ink);
     brush.font("right", 700, 18).text("Raftarium", width - margin, 44, brush.theme.muted);
-    brush.font("left", 400, 18).squeezed(text, margin, 84, brush.theme.muted, width - 2 * margin);
+    brush
+      .font("left", 400, 18)
+      .squeezed(translated(text), margin, 84, brush.theme.muted, width - 2 * margin);
     const w = (width - 2.5 * margin) / 2;
     for (const [at, panel] of this.#panels.entries()) {
       drawPanel(

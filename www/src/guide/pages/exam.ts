@@ -1,7 +1,7 @@
 /** The exam's page. It starts the exam, and shows the result by theme with links to the lessons. */
 import { html, nothing } from "lit";
 import words from "../../../../src/text/en/lessons.json" with { type: "json" };
-import { counted, say } from "../../text/say.js";
+import { counted, say, translated } from "../../text/say.js";
 import { nextIcon } from "../../ui/icons.js";
 import { EXAM } from "../course/course.js";
 import type { Theme } from "../course/outline.js";
@@ -29,7 +29,7 @@ export function examPage(school: School, keeping: unknown): Sheet {
     ? html`<h2>${words.your_result}</h2>
         <p class="score">${examStatus(school)}</p>
         <p>${weak.length > 0 ? counted(words.weak_themes, weak.length) : words.no_weak_theme}</p>`
-    : html`<h2>${school.chapters[EXAM]?.title}</h2>
+    : html`<h2>${translated(school.chapters[EXAM]?.title ?? "")}</h2>
         <p>${say(words.exam_about, { count: questionsOf(school).length })}</p>`;
   const blind = start(school, "before");
   return {
@@ -120,12 +120,12 @@ function themeRow(school: School, theme: Theme, results: readonly Result[]) {
     const look = (mark: number) => (mark < right ? "right" : mark < right + wrong ? "wrong" : "");
     return html`<span class="marks">
       <span aria-hidden="true">${questions.map((_, mark) => html`<i class=${look(mark)}></i>`)}</span>
-      ${say(words.of, { right, whole: questions.length })} ${results.length > 1 ? words[sitting] : nothing}
+      ${say(results.length === 1 ? words.of : sitting === "before" ? words.of_before : words.of_after, { right, whole: questions.length })}
     </span>`;
   });
   return html`<li ?data-weak=${weak}>
     <div>
-      <b>${title}</b>
+      <b>${translated(title)}</b>
       <p class="muted">${scores.length > 0 ? scores : counted(words.question_count, questions.length)}</p>
     </div>
     ${lesson === undefined ? nothing : lessonLink(school, lesson, weak)}
@@ -135,7 +135,7 @@ function themeRow(school: School, theme: Theme, results: readonly Result[]) {
 function lessonLink(school: School, chapter: number, isWeak: boolean) {
   const number = chapter + 1;
   return isWeak
-    ? html`<button title=${school.chapters[chapter]?.title ?? ""} @click=${() => school.open(school.startOf(chapter))}>
+    ? html`<button title=${translated(school.chapters[chapter]?.title ?? "")} @click=${() => school.open(school.startOf(chapter))}>
         ${say(words.review_lesson, { number })} ${nextIcon}
       </button>`
     : html`<span class="muted">${say(words.lesson, { number })}</span>`;

@@ -2,7 +2,7 @@
 import { html } from "lit";
 import guideWords from "../../../../src/text/en/guide.json" with { type: "json" };
 import words from "../../../../src/text/en/lessons.json" with { type: "json" };
-import { counted, say } from "../../text/say.js";
+import { counted, say, translated } from "../../text/say.js";
 import { styled } from "../../ui/styled.js";
 import { ESSENTIALS, EXAM } from "../course/course.js";
 import { minutesOf, screenOf, stepsIn } from "../course/outline.js";
@@ -80,8 +80,8 @@ function lessonCard(school: School, chapter: number) {
   return card({
     picture: chapter,
     number: chapter + 1,
-    title,
-    about,
+    title: translated(title),
+    about: translated(about),
     status: html`${say(words.minutes, { minutes: minutesOf(school.sectionsOf(chapter), quiz !== undefined) })} · ${lessonStatus(school, chapter)}`,
     isCurrent: chapter === school.currentLesson,
     open: () => school.resume(chapter),
@@ -107,7 +107,13 @@ function lessonStatus(school: School, chapter: number) {
 function examCard(school: School) {
   const { title = "", about = "" } = school.chapters[EXAM] ?? {};
   const open = () => school.openPage({ kind: "exam" });
-  return card({ picture: EXAM, title, about, status: examStatus(school), open });
+  return card({
+    picture: EXAM,
+    title: translated(title),
+    about: translated(about),
+    status: examStatus(school),
+    open,
+  });
 }
 
 function rulesCard(school: School) {

@@ -8,7 +8,7 @@ import words from "../../../../src/text/en/lessons.json" with { type: "json" };
 import { fileText } from "../../core/file-text.js";
 import type { CoursePage } from "../../core/guide-state.js";
 import type { State } from "../../core/state.js";
-import { say } from "../../text/say.js";
+import { joined, say } from "../../text/say.js";
 import { mayDeleteStorage } from "../../ui/browser.js";
 import { download } from "../../ui/download.js";
 import { Part } from "../../ui/part.js";
@@ -132,7 +132,7 @@ export class RaftLessons extends Part {
     const kept = mayDeleteStorage() ? words.progress_may_be_deleted : words.progress_kept;
     const canUndo = this.forgotten !== undefined;
     return html`<div class="keeping" role="group" aria-label=${words.progress}>
-      <output>${hasSkippedAnswers ? [this.said, words.own_answers_kept].join(" ") : this.said}</output>
+      <output>${joined("sentences", [this.said, hasSkippedAnswers && words.own_answers_kept])}</output>
       <p>${isKept ? kept : words.progress_not_kept}</p>
       <p class="links">
         <button class="link" @click=${this.#save}>${words.save}</button>

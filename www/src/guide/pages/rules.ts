@@ -4,7 +4,7 @@ import guideWords from "../../../../src/text/en/guide.json" with { type: "json" 
 import words from "../../../../src/text/en/lessons.json" with { type: "json" };
 import stageWords from "../../../../src/text/en/stages.json" with { type: "json" };
 import { addressOf, STAGE_AFTER_LESSON, titleOf } from "../../own/stage-names.js";
-import { say, shown } from "../../text/say.js";
+import { say, shown, translated } from "../../text/say.js";
 import { type Chapter, ESSENTIALS, EXAM } from "../course/course.js";
 import type { School } from "../course/school.js";
 import { type BigButton, bigButton } from "../panel/big-button.js";
@@ -36,7 +36,7 @@ export function lessonEnd(school: School, chapter: number, ownsPage: boolean): S
     words: html`<h2>${say(isDone ? words.lesson_done : words.end_of_lesson, { number: chapter + 1 })}</h2>
       ${isDone ? nothing : html`<p>${words.to_complete}</p>`}
       ${chapter + 1 === ESSENTIALS ? html`<p>${words.essentials_over}</p>` : nothing}
-      <p>${guideWords.next_story_is} <b>${next?.title}</b></p>`,
+      <p>${guideWords.next_story_is} <b>${translated(next?.title ?? "")}</b></p>`,
     buttons: html`${bigButton(afterLesson(school, chapter))}${backRow(back)}`,
     note: html`<p class="links">
       ${lastTask ? html`<button class="link" @click=${() => school.open(lastTask.place, lastTask.step)}>${words.try_last_task}</button>` : nothing}
@@ -87,20 +87,23 @@ function ruleCard(lesson: Chapter | undefined, chapter: number) {
         <p class="muted">
           ${say(words.rule_of_lesson, { number: chapter + 1 })} ${section ? html`· ${sectionLinks(section)}` : nothing}
         </p>
-        <h3>${title}</h3>
+        <h3>${translated(title ?? "")}</h3>
       </div>
     </header>
     <ol>
-      ${lines.map((line) => html`<li>${line}</li>`)}
+      ${lines.map((line) => html`<li>${translated(line ?? "")}</li>`)}
     </ol>
   </article>`;
 }
 
 /** Links each reference in a text such as “§5.2, §5.6; thesis §6.2” to its source. */
 function sectionLinks(section: string) {
-  return section
-    .split(/(; )/)
-    .map((piece) => (piece === "; " ? piece : link(/thesis/i.test(piece) ? THESIS : PAPER, piece)));
+  // A translation keeps the order of the sources, and the semicolons between them.
+  const pieces = (text: string) => text.split(/(; |；)/);
+  const addresses = pieces(section).map((piece) => (/thesis/i.test(piece) ? THESIS : PAPER));
+  return pieces(translated(section)).map((piece, at) =>
+    at % 2 === 1 ? piece : link(addresses[at] ?? PAPER, piece),
+  );
 }
 
 /** Names the paper and the thesis that the sections refer to. */
@@ -120,7 +123,7 @@ function practice(school: School, chapter: number) {
   const links = school.practiceOf(chapter).map(({ part }) => {
     const source = school.chapters[chapter]?.parts[part];
     return html`<button class="link" @click=${() => school.open({ chapter, part })}>
-      ${typeof source === "string" ? source : source?.title}${school.progress.has({ chapter, part }) ? " ✓" : ""}
+      ${typeof source === "string" ? source : translated(source?.title ?? "")}${school.progress.has({ chapter, part }) ? " ✓" : ""}
     </button>`;
   });
   if (school.chapters[chapter]?.quiz) {

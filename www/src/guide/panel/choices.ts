@@ -4,10 +4,11 @@
  */
 import { html, nothing } from "lit";
 import lessons from "../../../../src/text/en/lessons.json" with { type: "json" };
+import { lettersIn } from "../../canvas/lines.js";
 import type { GuideState, Question } from "../../core/guide-state.js";
 import { EXAM } from "../course/course.js";
 import type { Guide } from "../guide.js";
-import { questionOf } from "../state.js";
+import { lessonText, questionOf } from "../state.js";
 import { unbroken } from "../step-text.js";
 import { shuffled } from "./shuffle.js";
 
@@ -26,7 +27,7 @@ export function choices(guide: Guide, state: GuideState, question: Question | un
   // A question about the rule stays open after a wrong answer, so only that answer is marked.
   const isRefused = reached && notYet !== undefined;
   const isOpen = questionOf(state) !== undefined;
-  const isLong = question.answers.some(({ say }) => say.length > SHORT_MAX);
+  const isLong = question.answers.some(({ say }) => lettersIn(lessonText(state, say)) > SHORT_MAX);
   const order = place?.chapter === EXAM ? examOrder(question) : [...question.answers.keys()];
   // The state uses each choice's index in the lesson file, in whatever order the choices are shown.
   const button = (index: number) => {
@@ -41,7 +42,7 @@ export function choices(guide: Guide, state: GuideState, question: Question | un
       ?data-missed=${isMissed}
       @click=${() => guide.choose(index)}
     >
-      <span>${unbroken(say)}</span> ${isMissed && question.several ? html`<b>${lessons.missed}</b>` : mark}
+      <span>${unbroken(lessonText(state, say))}</span> ${isMissed && question.several ? html`<b>${lessons.missed}</b>` : mark}
     </button>`;
   };
   return html`<p class=${question.several ? "muted" : "unseen"} id="how">${question.several ? lessons.choose_all : lessons.choose_one}</p>

@@ -7,11 +7,11 @@ import words from "../../../../src/text/en/guide.json" with { type: "json" };
 import lessons from "../../../../src/text/en/lessons.json" with { type: "json" };
 import type { GuideState, Task } from "../../core/guide-state.js";
 import { codeField } from "../../exercise/student.js";
-import { say } from "../../text/say.js";
+import { joined, say } from "../../text/say.js";
 import { playIcon, restartIcon, stepBackIcon } from "../../ui/icons.js";
 import type { Guide } from "../guide.js";
 import { solutionText } from "../moves.js";
-import { wrongIn } from "../state.js";
+import { lessonText, wrongIn } from "../state.js";
 import { unbroken } from "../step-text.js";
 import { watchText } from "../watch.js";
 
@@ -32,46 +32,50 @@ function verdict(state: GuideState) {
     return success(state, task);
   }
   if (phase === "showing" && did) {
-    return html`<p class="hint">${sentences(did)}</p>`;
+    return html`<p class="hint">${sentences(state, did)}</p>`;
   }
   if (notYet !== undefined && task.reads !== undefined && !state.ended) {
-    return html`<p class="hint">${sentences(state.outcome, notYet)}</p>`;
+    return html`<p class="hint">${sentences(state, state.outcome, notYet)}</p>`;
   }
   if (notYet !== undefined) {
     const lead = reached ? lessons.not_quite : state.ended ? words.cannot_be_won : words.not_yet;
-    return html`<p class="not"><b>${lead}</b> ${sentences(state.outcome, notYet)}</p>`;
+    return html`<p class="not"><b>${lead}</b> ${sentences(state, state.outcome, notYet)}</p>`;
   }
   return hints === 0 || reached || phase === "showing"
     ? nothing
-    : html`<p class="hint"><b>${say(words.hint_of, { hint: hints, count: task.hints.length })}</b> ${sentences(task.hints[hints - 1])}</p>`;
+    : html`<p class="hint"><b>${say(words.hint_of, { hint: hints, count: task.hints.length })}</b> ${sentences(state, task.hints[hints - 1])}</p>`;
 }
 
-function soFar({ outcome, missing, phase }: GuideState) {
+function soFar(state: GuideState) {
+  const { outcome, missing, phase } = state;
   return missing === undefined || phase !== "waiting"
     ? nothing
-    : html`<p class="so-far"><b>${words.so_far}</b> ${sentences(outcome, missing)}</p>`;
+    : html`<p class="so-far"><b>${words.so_far}</b> ${sentences(state, outcome, missing)}</p>`;
 }
 
 /** Renders whether a guess was correct, followed by the outcome and the lesson to draw from it. */
 function guessVerdict(state: GuideState, { happened, learned }: Task) {
   const { solved, notYet, outcome } = state;
-  const story = [happened, learned].filter(Boolean).join(" ");
+  const story = joined("sentences", [lessonText(state, happened), lessonText(state, learned)]);
   if (solved) {
-    return html`<p class="yes"><b>${lessons.right}</b> ${sentences(story)}</p>`;
+    return html`<p class="yes"><b>${lessons.right}</b> ${sentences(state, story)}</p>`;
   }
-  return html`<p class="not"><b>${lessons.not_quite}</b> ${sentences(mistakeIn(state), notYet ?? story, outcome)}
-    ${notYet && story ? html`<span class="story">${sentences(story)}</span>` : nothing}</p>`;
+  return html`<p class="not"><b>${lessons.not_quite}</b> ${sentences(state, mistakeIn(state), notYet ?? story, outcome)}
+    ${notYet && story ? html`<span class="story">${sentences(state, story)}</span>` : nothing}</p>`;
 }
 
 /**
  * Names the answer that the verdict is about, since it may have scrolled out of sight. In “Be a replica”,
  * the outcome names it.
  */
-function mistakeIn({ lesson, at, chosen }: GuideState): string | undefined {
+function mistakeIn(state: GuideState): string | undefined {
+  const { lesson, at, chosen } = state;
   const { task, ruling } = lesson.steps[at] ?? {};
   const mistake = task?.guess && wrongIn(task.guess, chosen);
   return mistake && !ruling
-    ? say(mistake.right ? lessons.you_missed : lessons.you_chose, { answer: mistake.say })
+    ? say(mistake.right ? lessons.you_missed : lessons.you_chose, {
+        answer: lessonText(state, mistake.say),
+      })
     : undefined;
 }
 
@@ -80,11 +84,12 @@ function mistakeIn({ lesson, at, chosen }: GuideState): string | undefined {
  * solution if it is shorter than the learner's. After a question about the rule, the outcome is
  * omitted, since the step's text has described it.
  */
-function success({ shown, reached, made, outcome }: GuideState, task: Task) {
+function success(state: GuideState, task: Task) {
+  const { shown, reached, made, outcome } = state;
   const praise = reached ? lessons.right : shown ? words.one_way : `✓ ${words.done}`;
   const isShorter = task.solution.length > 0 && task.solution.length < made.length;
-  return html`<p class="yes"><b>${praise}</b> ${sentences(outcome, reached ? undefined : task.happened, task.learned)}</p>
-    ${isShorter && !shown ? html`<p class="way">${lessons.short_way} ${sentences(solutionText(task))}</p>` : nothing}`;
+  return html`<p class="yes"><b>${praise}</b> ${sentences(state, outcome, reached ? undefined : task.happened, task.learned)}</p>
+    ${isShorter && !shown ? html`<p class="way">${lessons.short_way} ${sentences(state, solutionText(task, state))}</p>` : nothing}`;
 }
 
 /** Renders a note that tells the learner either to watch the cluster or to make the next move. */
@@ -127,6 +132,11 @@ function undoButton(guide: Guide) {
   return html`<button @click=${() => guide.undo()}>${stepBackIcon} ${lessons.undo}</button>`;
 }
 
-function sentences(...texts: (string | undefined)[]) {
-  return unbroken(texts.filter(Boolean).join(" "));
+function sentences(state: GuideState, ...texts: (string | undefined)[]) {
+  return unbroken(
+    joined(
+      "sentences",
+      texts.map((text) => lessonText(state, text)),
+    ),
+  );
 }

@@ -7,7 +7,7 @@ import { say } from "../../text/say.js";
 /** The actions and groups of actions that each kind of thing offers. */
 const THINGS = [
   {
-    name: words.a_replica,
+    name: "a_replica",
     actions: [
       "crash",
       "restart",
@@ -31,16 +31,16 @@ const THINGS = [
       "clocks",
     ],
   },
-  { name: words.a_link, actions: ["cut", "heal", "hold_next", "links"] },
-  { name: words.a_message, actions: ["drop", "duplicate", "deliver", "hold", "release"] },
-  { name: words.a_client, actions: ["leave", "return", "mislead"] },
-];
-const either = new Intl.ListFormat(currentLanguage().code, { type: "disjunction" });
+  { name: "a_link", actions: ["cut", "heal", "hold_next", "links"] },
+  { name: "a_message", actions: ["drop", "duplicate", "deliver", "hold", "release"] },
+  { name: "a_client", actions: ["leave", "return", "mislead"] },
+] as const;
 
 export function meansText({ may, task }: Step): string {
   const things = THINGS.filter(({ actions }) => actions.some((action) => may.includes(action))).map(
-    ({ name }) => name,
+    ({ name }) => words[name],
   );
+  const either = new Intl.ListFormat(currentLanguage().code, { type: "disjunction" });
   if (task?.offers.length) {
     return things.length > 0
       ? say(words.buttons_or_things, { things: either.format(things) })

@@ -7,7 +7,7 @@ import words from "../../../../src/text/en/guide.json" with { type: "json" };
 import lessons from "../../../../src/text/en/lessons.json" with { type: "json" };
 import type { GuideState } from "../../core/guide-state.js";
 import { exerciseHeading } from "../../exercise/student.js";
-import { say } from "../../text/say.js";
+import { say, translated } from "../../text/say.js";
 import { listIcon } from "../../ui/icons.js";
 import type { GuidedController } from "../controller.js";
 import { EXAM } from "../course/course.js";
@@ -58,7 +58,7 @@ export function whereabouts(controller: GuidedController, state: GuideState) {
  */
 export function lessonHead(school: School, chapter: number, screen?: number) {
   const steps = stepsIn(school.sectionsOf(chapter));
-  const title = school.chapters[chapter]?.title ?? "";
+  const title = translated(school.chapters[chapter]?.title ?? "");
   const label = html`<b>${say(lessons.lesson, { number: chapter + 1 })}</b> ${title}`;
   const before = school.screensBefore(chapter);
   const count = steps + school.screensAfter(chapter);

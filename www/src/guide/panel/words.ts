@@ -6,12 +6,12 @@ import words from "../../../../src/text/en/guide.json" with { type: "json" };
 import lessons from "../../../../src/text/en/lessons.json" with { type: "json" };
 import type { GuideState, Step } from "../../core/guide-state.js";
 import { sheetSummary } from "../../exercise/student.js";
-import { counted, say } from "../../text/say.js";
+import { counted, joined, say, translated } from "../../text/say.js";
 import { situationOf } from "../../text/situation.js";
 import { storyAfter } from "../../text/stories.js";
 import type { GuidedController } from "../controller.js";
 import { factsOf } from "../decide/facts.js";
-import { hasForm } from "../state.js";
+import { hasForm, lessonText } from "../state.js";
 import { stepText, unbroken } from "../step-text.js";
 import { watchText } from "../watch.js";
 import { choices } from "./choices.js";
@@ -30,22 +30,22 @@ export function stepWords(controller: GuidedController, state: GuideState) {
   if (phase === "over") {
     const next = !state.isOwn && storyAfter(controller.state.shipped, controller.state.source);
     return html`<h2>${words.end_of_story}</h2>
-      <p>${unbroken(lesson.learned ?? step?.task?.learned ?? step?.say)}</p>
+      <p>${unbroken(lessonText(state, lesson.learned ?? step?.task?.learned ?? step?.say))}</p>
       ${mistakeNote(state)}
-      ${next ? html`<p>${words.next_story_is} <b>${next.title}</b></p>` : nothing}`;
+      ${next ? html`<p>${words.next_story_is} <b>${translated(next.title)}</b></p>` : nothing}`;
   }
   if (state.textUs !== undefined) {
-    return html`<h2 class="muted">${unbroken(lesson.title)}</h2>
+    return html`<h2 class="muted">${unbroken(lessonText(state, lesson.title))}</h2>
       <p>${unbroken(watchText(controller.guide.school, state))}</p>`;
   }
   if (state.reached) {
     return html`<h2>${state.shown ? lessons.what_happened : lessons.you_did_it}</h2>
-      <p>${stepText(controller, step?.task?.happened ?? lessons.goal_reached)}</p>
+      <p>${stepText(controller, lessonText(state, step?.task?.happened) || lessons.goal_reached)}</p>
       <p><b>${lessons.which_rule}</b></p>
       ${choices(controller.guide, state, step?.task?.rule)}`;
   }
-  return html`<h2>${unbroken(step?.title ?? lesson.title)}</h2>
-    <p>${stepText(controller, step?.say)}</p>
+  return html`<h2>${unbroken(lessonText(state, step?.title ?? lesson.title))}</h2>
+    <p>${stepText(controller, lessonText(state, step?.say))}</p>
     ${mistakeNote(state)}
     ${step?.ruling && !state.guessed ? factsOf(step.ruling) : nothing}
     ${choices(controller.guide, state, step?.task?.guess)}
@@ -64,7 +64,7 @@ function leftWords({ state: { frame } }: GuidedController, { exercise, did }: Gu
   const now = frame && situationOf(frame.view);
   return html`<h2>${exercise ? assigned.not_allowed : words.you_have_left_the_story}</h2>
     <p>${say(words.not_in_the_story, { did: did ?? "" })}</p>
-    ${now ? html`<p><b>${words.now}</b> ${now.first} ${now.more}</p>` : nothing}`;
+    ${now ? html`<p><b>${words.now}</b> ${joined("sentences", [now.first, now.more])}</p>` : nothing}`;
 }
 
 /** Says how to begin a task, and says if the task completes its lesson. */
@@ -82,5 +82,7 @@ function smallPrint({ guide: { school } }: GuidedController, state: GuideState, 
     isLimited && used === 0 && hasForm(state) && words.puts_are_free,
     place && !guessed && !solved && school.isLastTask(place, at) && lessons.last_task,
   ].filter(Boolean);
-  return sentences.length === 0 ? nothing : html`<p class="muted means">${sentences.join(" ")}</p>`;
+  return sentences.length === 0
+    ? nothing
+    : html`<p class="muted means">${joined("sentences", sentences)}</p>`;
 }

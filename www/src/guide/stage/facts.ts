@@ -2,7 +2,6 @@
  * Chooses the facts that are written as notes on a lesson's stage: client sessions, slow links,
  * slow disks and regions.
  */
-import glossary from "../../../../src/text/en/glossary.json" with { type: "json" };
 import words from "../../../../src/text/en/stage.json" with { type: "json" };
 import type { EntryView, MessageDetail, ReplicaView, View } from "../../../pkg/raftarium.js";
 import type { GuideState } from "../../core/guide-state.js";
@@ -14,7 +13,7 @@ import { pairsOf } from "../../stage/paint/world/links.js";
 import { endOf } from "../../stage/paint/world/tracks.js";
 import { timeOn } from "../../stage/scene/regions.js";
 import { duration, replicaName } from "../../text/names.js";
-import { say } from "../../text/say.js";
+import { joined, say } from "../../text/say.js";
 import { PERSON } from "../../wasm/person.js";
 import { hasBug } from "../../wasm/rules.js";
 import { EXAM } from "../course/course.js";
@@ -64,7 +63,8 @@ export function factsOf(
       cells.push(...numberedCells(replica, entries, isCorrect && session?.number === 1));
     }
   }
-  const sendsOnce = scenario.clients.attempts_max === 1 && step?.say.includes(words.name_once);
+  // The lesson's own text decides, so that the picture is the same in every language.
+  const sendsOnce = scenario.clients.attempts_max === 1 && step?.say.includes("only once");
   const once = sendsOnce ? [words.sends_once] : [];
   const { far, near } = distances(latencies, replicas);
   if (once.length + far.length > 0) {
@@ -88,11 +88,10 @@ export function factsOf(
  * they could otherwise give a bug away.
  */
 function isAboutSessions({ lesson, place }: GuideState, { flaws }: View): boolean {
-  const forms = glossary.client_session_forms.split(", ");
   const isOpen = place !== undefined && place.chapter !== EXAM && flaws.length === 0;
   return lesson.steps
     .flatMap((step) => [step.say, (isOpen && step.task?.learned) || ""])
-    .some((text) => forms.some((form) => text.toLowerCase().includes(form)));
+    .some((text) => /session/i.test(text));
 }
 
 /** Describes a session by its last request. An expired session has none. */
@@ -158,7 +157,7 @@ function distances(latencies: Latencies, replicas: readonly ReplicaView[]) {
     const times = new Set(ways.filter(({ isSlow }) => isSlow === areSlow).map(({ text }) => text));
     return [...times].map((time) => {
       const names = ways.filter(({ text }) => text === time).map(({ id }) => replicaName(id));
-      return say(words.time_to, { time, replicas: names.join(", ") });
+      return say(words.time_to, { time, replicas: joined("items", names) });
     });
   };
   return { far: linesOf(true), near: linesOf(false) };

@@ -7,6 +7,7 @@ import type { Spotlight } from "../../picture/spotlight.js";
 import type { Name } from "../../picture/subject.js";
 import { stallIn } from "../../stage/scene/find-harm.js";
 import { type DescribeFrame, framePicture, harmAt } from "../../stage/scene/frame-picture.js";
+import { lessonText } from "../state.js";
 import { factsOf } from "./facts.js";
 import { filterOf, type LessonOptions } from "./filter.js";
 import { withSubjects } from "./subjects.js";
@@ -21,7 +22,7 @@ export function stepPicture(spotlight: Spotlight, named?: readonly Name[]): Desc
     const lesson = { ...optionsOf(guide, playing), spotlight, notes };
     const { scene, look } = framePicture(playback, run, frame, setting, {
       filter: filterOf(lesson, view, setting.parts?.logs),
-      regionNames: step?.regions,
+      regionNames: guide && step?.regions?.map((name) => lessonText(guide, name)),
       harm: harmShown(run, view, guide),
     });
     const moment = guide && {

@@ -3,6 +3,7 @@ import type { Pane } from "../../../pkg/raftarium.js";
 import type { Frame } from "../../core/session.js";
 import type { DetailCache } from "../../core/world/detail-cache.js";
 import type { Message, Scene } from "../../picture/scene.js";
+import { currentLanguage } from "../../text/language.js";
 import { leaseHistory, leasesAt } from "./leases.js";
 import { readIndexIn, readTimesIn } from "./reads.js";
 import { snapshotsIn } from "./snapshots.js";
@@ -29,7 +30,7 @@ export function withSubjects(
   const untilUs = (Math.ceil(nowUs / LEASES.aheadUs) + 1) * LEASES.aheadUs;
   const history =
     show.includes("leases") && view.events <= LEASES.eventsMax
-      ? details.kept("leases", `${actions} ${untilUs}`, (world) =>
+      ? details.kept("leases", `${actions} ${untilUs} ${currentLanguage().code}`, (world) =>
           leaseHistory(world.recording(), untilUs),
         )
       : undefined;

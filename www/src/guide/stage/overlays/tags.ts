@@ -166,7 +166,8 @@ export function drawRequestNumbers(brush: Brush, { scene, grid, layout }: Drawin
       }
     }
     const number = say(words.request_number, { sequence });
-    const longer = isSkipped && !note ? [`${number} ${words.skipped}`, words.skipped] : [];
+    const longer =
+      isSkipped && !note ? [say(words.request_skipped, { sequence }), words.skipped] : [];
     const text = brush.font("left", 700).firstFitting(longer, w) ?? number;
     // The number is the step's subject, so it grows into the room above its cell.
     const above = layout.kind === "rows" && h >= STACKED_HEIGHT ? (layout.logs?.cellTop ?? 0) : 0;

@@ -3,7 +3,7 @@ import words from "../../../../../src/text/en/harm.json" with { type: "json" };
 import type { Brush } from "../../../canvas/brush.js";
 import { TEXT_MIN } from "../../../canvas/canvas-text.js";
 import type { Point } from "../../../canvas/hit.js";
-import { halves } from "../../../canvas/lines.js";
+import { halves, lettersIn } from "../../../canvas/lines.js";
 import type { Evidence, HarmKind } from "../../../picture/harm.js";
 import type { Disc } from "../layout.js";
 import { boxAround } from "../layout.js";
@@ -74,7 +74,7 @@ export function drawChip(
   brush.font(
     "center",
     700,
-    Math.max(12, Math.round((text.length > 7 ? 0.34 : 0.42) * Math.min(h, 0.65 * w))),
+    Math.max(12, Math.round((lettersIn(text) > 7 ? 0.34 : 0.42) * Math.min(h, 0.65 * w))),
   );
   brush.squeezed(
     brush.fitted(text, 1.5 * w),

@@ -10,6 +10,7 @@ import type { Look } from "../../../picture/look.js";
 import type { Replica } from "../../../picture/scene.js";
 import { sharingText } from "../../../text/entries.js";
 import { replicaName, replicaSpans } from "../../../text/names.js";
+import { joined } from "../../../text/say.js";
 import type { Rect } from "../layout.js";
 import { drawFold, drawSnapshot, writeTerm } from "./cells.js";
 import { boxOf, type GridRow, type LogGrid } from "./grid.js";
@@ -71,14 +72,12 @@ function heldBy(members: readonly Replica[], { first, count }: Pane, look: Look)
   });
 }
 
-const HINT = [words.sharing_hint, words.sharing_hint_on];
-
 /**
  * Writes an explanation of shared rows into an unused row. `free` is the index among the unused
  * rows.
  */
 export function drawSharingHint(brush: Brush, { x, y, w, h }: Rect, free: number): void {
-  const text = HINT[free];
+  const text = words.sharing_hint.split("\n")[free];
   if (text !== undefined) {
     brush
       .font("left")
@@ -108,7 +107,7 @@ export function drawSharedRow(
   if (isNamed) {
     // A name that was cut short would name another replica, so only whole ones are left out.
     const lists = names.map((_, omitted) =>
-      [...names.slice(0, names.length - omitted), ...(omitted > 0 ? ["…"] : [])].join(", "),
+      joined("items", [...names.slice(0, names.length - omitted), omitted > 0 && "…"]),
     );
     brush.text(brush.font("left").firstFitting(lists, room) ?? "…", box.x + 2, middle + 7, muted);
   }

@@ -1,6 +1,6 @@
 /** Chooses and measures the text of each message: its sentences, its brief label, or none. */
 import type { Brush } from "../../../canvas/brush.js";
-import { halves, wrapped } from "../../../canvas/lines.js";
+import { halves, lettersIn, wrapped } from "../../../canvas/lines.js";
 import type { Message } from "../../../picture/scene.js";
 import type { Picture } from "../drawing.js";
 import { type Layout, LINKED_MAX, PHONE_WIDTH } from "../layout.js";
@@ -111,7 +111,8 @@ function speechesOf({ scene, look, layout }: Picture, messages: readonly Message
       continue;
     }
     const lines = (isRoomy && speech.roomy) || speech.lines;
-    const fits = speeches.size < SPEECHES_MAX && (!isCramped || lines.join().length <= SHORT_LINE);
+    const fits =
+      speeches.size < SPEECHES_MAX && (!isCramped || lettersIn(lines.join()) <= SHORT_LINE);
     if (fits && (mayRepeat || !spoken.has(`${from} ${lines}`))) {
       spoken.add(`${from} ${lines}`);
       speeches.set(message, lines);

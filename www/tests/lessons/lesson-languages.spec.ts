@@ -1,0 +1,180 @@
+/** The lessons in other languages than English. These tests run in Node. */
+import { env } from "node:process";
+import { expect, test } from "@playwright/test";
+import { withGuide } from "../../src/guide/controller.js";
+import { EXAM, placeText } from "../../src/guide/course/course.js";
+import { endingsAt, endUsOf } from "../../src/guide/endings/ending.js";
+import { panelText } from "../../src/guide/endings/panel.js";
+import { wordMarker } from "../../src/guide/glossary.js";
+import { solutionText } from "../../src/guide/moves.js";
+import { examPage } from "../../src/guide/pages/exam.js";
+import { overview } from "../../src/guide/pages/overview.js";
+import { lessonEnd } from "../../src/guide/pages/rules.js";
+import { feedback } from "../../src/guide/panel/feedback.js";
+import { flawNote } from "../../src/guide/panel/flaw-note.js";
+import { whereabouts } from "../../src/guide/panel/whereabouts.js";
+import { stepPicture } from "../../src/guide/stage/step-picture.js";
+import { stepParts } from "../../src/guide/stage/style.js";
+import { piecesOf } from "../../src/guide/step-text.js";
+import { watchText } from "../../src/guide/watch.js";
+import { Spotlight } from "../../src/picture/spotlight.js";
+import { ENGLISH, Language } from "../../src/text/language.js";
+import { draw, expectNoFaults } from "../geometry/pictures.js";
+import { CHINESE, inLanguage, PSEUDO, strayEnglish } from "../languages.js";
+import { textIn, textsIn } from "../rendered.js";
+import { type Learner, put, withLearner } from "./learner.js";
+import { CHAPTERS } from "./lesson-files.js";
+import { illegibleIn } from "./lesson-sketch.js";
+
+/** A small translation that stays the same when the real one is corrected. */
+const SAMPLE = new Language("zh-Hans").add({
+  content: {},
+  sentences: {
+    "stage.name_term": "任期",
+    "stage.name_entry": "条目|索引",
+    "stage.name_and": "和",
+    "stage.name_to": "到",
+    "glossary.term_forms": "任期",
+    "glossary.candidate_forms": "候选人",
+    "glossary.heartbeat_forms": "心跳",
+    "glossary.partition_forms": "网络分区，分区",
+    "glossary.committed_forms": "已提交, 提交",
+    "glossary.commit_index_forms": "提交索引",
+  },
+});
+/** The stages of a phone and of a laptop. */
+const STAGES = [{ width: 374, height: 440 }, { width: 870, height: 740 }];
+
+test("names are found in Chinese, and in a sentence that fell back to English", () =>
+  inLanguage(SAMPLE, () => {
+    const namesIn = (text: string) => piecesOf(text).flatMap(({ names }) => names.map((name) => Object.values(name).join(" "))).join();
+    for (const text of [
+      "R1 在任期 2 写入 x = 1，还有条目 3、4 和 5。",
+      "让R1在任期2写入x=1和条目3到5。",
+      "R1 在任期 2 把 x = 1 写入条目 3 到 5，6 个副本都有。",
+      "R1 of term 2 has x = 1 in entries 3, 4 and 5.",
+      "R1 of term 2 has x = 1 in entries 3 to 5.",
+    ]) {
+      expect.soft(namesIn(text), text).toBe("replica 1,term 2,value x=1,entry 3,entry 4,entry 5");
+    }
+    expect(namesIn("重发条目 12 次，每个任期 1 票。midterm 2, term2, PR1")).toBe("");
+  }));
+
+test("the glossary marks whole terms once, in Chinese and in English", () =>
+  inLanguage(SAMPLE, () => {
+    const termsIn = (text: string) => textsIn(wordMarker()(text), "span.word");
+    expect(termsIn("网络分区后，候选人在任期内收到心跳，提交索引和任期都不变。")).toEqual(["网络分区", "候选人", "任期", "心跳", "提交索引"]);
+    expect(termsIn("预候选人上任期间，不必担心跳过部分区域。")).toEqual([]);
+    expect(termsIn("A pre-candidate determines its term by a heartbeat.")).toEqual(["term", "heartbeat"]);
+  }));
+
+function* everyStep(learner: Learner): Generator<string> {
+  for (const [chapter, { parts }] of CHAPTERS.entries()) {
+    for (const part of parts.keys()) {
+      learner.guide.school.open({ chapter, part });
+      for (const step of learner.state.lesson.steps.keys()) {
+        learner.guide.show(step);
+        learner.drawFrame();
+        yield placeText({ chapter, part }, step);
+      }
+    }
+  }
+}
+
+function picturesOf({ controller, guide, state }: Learner, name: string, stages = STAGES) {
+  const { run, frame } = controller;
+  if (!run || !frame || guide.school.hidesStageAt(state)) {
+    return [];
+  }
+  const parts = stepParts(state);
+  const describe = stepPicture(new Spotlight(state.lesson.steps[state.at]?.about, 1));
+  const { scene, look } = describe(controller, run, frame, { parts, reducedMotion: true });
+  return stages.map((size) => draw(name, size, parts, scene, look));
+}
+
+/** Returns the texts beside the stage, with every hint and verdict that the step has. */
+function textsOf({ controller, guide, state, column }: Learner): string[] {
+  const task = state.lesson.steps[state.at]?.task;
+  const misses = [...(task?.not_yet ?? []), ...guide.school.deadEndsAt(state)];
+  const changes = [
+    { solved: true },
+    ...(task?.hints ?? []).map((_, at) => ({ hints: at + 1 })),
+    ...misses.map(({ say }) => ({ notYet: say })),
+    ...((task?.guess ?? task?.rule)?.answers ?? []).map(({ why }, at) => ({ guessed: true, chosen: [at], notYet: why })),
+  ];
+  return [
+    column,
+    whereabouts(withGuide(controller), state),
+    flawNote(withGuide(controller), state),
+    watchText(guide.school, state),
+    watchText(guide.school, { ...state, phase: "moving" }),
+    task && solutionText(task),
+    ...changes.map((change) => feedback(guide, { ...state, ...change })),
+  ].map(textIn);
+}
+
+test("no step, ending or page of the lessons has stray English", () =>
+  inLanguage(PSEUDO, withLearner((learner) => {
+    const { school } = learner.guide;
+    const texts: string[] = [];
+    for (const name of everyStep(learner)) {
+      const drawn = picturesOf(learner, name, STAGES.slice(1)).flatMap(({ texts }) => texts);
+      texts.push(...textsOf(learner), ...drawn.map(({ mark }) => mark.whole ?? mark.text));
+    }
+    const pages = [overview(school, ""), examPage(school, "")];
+    for (const [at, chapter] of CHAPTERS.slice(0, EXAM).entries()) {
+      pages.push(lessonEnd(school, at, false));
+      for (const endings of chapter.endings ?? []) {
+        texts.push(...endingsAt(chapter, endings, endUsOf(chapter, endings)).map(panelText));
+      }
+    }
+    texts.push(...pages.flatMap(Object.values).map(textIn));
+    expect(texts.length).toBeGreaterThan(5000);
+    expect(strayEnglish(texts.join("\n"))).toEqual([]);
+  })));
+
+test("the picture of every step is legible in Chinese", () =>
+  inLanguage(CHINESE, withLearner((learner) => {
+    const stages = env.RAFTARIUM_EVERY_SIZE ? STAGES : STAGES.slice(0, 1);
+    for (const name of everyStep(learner)) {
+      expectNoFaults(picturesOf(learner, name, stages), illegibleIn);
+    }
+  })));
+
+test("progress, codes, recordings and the subjects of pictures are the same in every language", async () => {
+  const results: unknown[] = [];
+  const play = withLearner((learner) => {
+    const { controller, guide } = learner;
+    const remarks = ["lesson-7.5", "lesson-7.9.3"].map((address) => {
+      learner.open(address);
+      return picturesOf(learner, address)[0]?.scene.facts?.remarks.map(({ end }) => end);
+    });
+    learner.open("lesson-7.2");
+    expect(learner.play(...learner.solution).solved).toBe(true);
+    const run = [learner.digest, learner.simulation.recording()];
+    learner.open("exam-after.1");
+    guide.choose(0);
+    guide.check();
+    controller.open(JSON.stringify(CHAPTERS[6]?.parts[1]));
+    learner.watch();
+    const { exercise, lesson } = learner.play(...learner.solution);
+    expect(exercise?.code).toBeDefined();
+    // This copy is now a teacher's own text.
+    expect(textsIn(learner.column, "h2")).toEqual([lesson.steps[0]?.title ?? lesson.title]);
+    const { progress, themes } = guide.school;
+    results.push([remarks, run, exercise?.code, progress.code, progress.text, themes]);
+  });
+  for (const language of [ENGLISH, CHINESE, PSEUDO]) {
+    await inLanguage(language, play);
+    expect(results.at(-1)).toEqual(results[0]);
+  }
+});
+
+test("the verdict on a failed try has no stray English", () =>
+  inLanguage(PSEUDO, withLearner((learner) => {
+    learner.open("lesson-10.5.2");
+    expect(learner.play(put("1")).notYet).toBeDefined();
+    const paused = learner.feedback;
+    learner.watchUntil(() => false);
+    expect(strayEnglish(`${paused}\n${learner.feedback}`)).toEqual([]);
+  })));
