@@ -4,12 +4,12 @@ import { classMap } from "lit/directives/class-map.js";
 import { guard } from "lit/directives/guard.js";
 import menus from "../../../src/text/en/menus.json" with { type: "json" };
 import panelWords from "../../../src/text/en/panels.json" with { type: "json" };
-import type { StepLayout } from "../../pkg/raftarium.js";
 import { banner } from "../controls/banner.js";
 import { statusLine } from "../controls/status-line.js";
 import type { Controller } from "../core/controller.js";
 import { isInstrument, type StageMode } from "../core/state.js";
 import type { StageParts } from "../picture/look.js";
+import { subjectParts } from "../picture/look.js";
 import { currentLanguage } from "../text/language.js";
 import { focusPanel } from "../ui/cluster-root.js";
 import { panelIcon } from "../ui/icons.js";
@@ -185,10 +185,4 @@ function panels(controller: Controller, { parts, full, tabbed }: Plan, closed: b
  */
 export function stable(values: object) {
   return guard([JSON.stringify(values)], () => values);
-}
-
-/** Returns the parts of a stage with a given layout. Only the ring leaves the choice of `logs` open. */
-export function subjectParts(layout: StepLayout | undefined, logs: boolean): StageParts {
-  const hasLogs = layout === "rows" || layout === "disk" || (logs && layout !== "regions");
-  return { ring: true, logs: hasLogs, stores: true, layout };
 }

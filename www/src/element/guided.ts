@@ -8,11 +8,10 @@ import { type GuidedController, withGuide } from "../guide/controller.js";
 import { RaftGuide } from "../guide/raft-guide.js";
 import { RaftGuideBar } from "../guide/raft-guide-bar.js";
 import { StepLink } from "../guide/stage/step-link.js";
-import { LESSON_STYLE } from "../guide/stage/style.js";
-import { isClientMessage } from "../picture/spotlight.js";
+import { stepParts } from "../guide/stage/style.js";
 import { currentLanguage } from "../text/language.js";
 import { defineParts, type Elements } from "../ui/define.js";
-import { stable, subjectParts } from "./arrangements.js";
+import { stable } from "./arrangements.js";
 
 const PARTS = { "raft-guide": RaftGuide, "raft-guide-bar": RaftGuideBar };
 
@@ -36,17 +35,6 @@ export function guided(
   explore: () => void,
 ) {
   const { guide, coursePage, failure, unopened, offersRetry } = controller.state;
-  const step = guide?.lesson.steps[guide.at];
-  const show = step?.show ?? [];
-  const layout = step?.layout ?? hostLayout;
-  const client =
-    guide?.lesson.steps.some(
-      ({ about = ["client"], may }) => about.includes("client") || may.includes("request"),
-    ) ?? true;
-  // All steps decide this together, so that the rows don't move from one step to the next.
-  const requests = guide?.lesson.steps.some(
-    ({ about = [] }) => about.filter(isClientMessage).length > 1,
-  );
   const compares = guide && controller.guide.school.hidesStageAt(guide);
   // Without a task, no room is needed for hints and verdicts.
   const isBrief = guide?.isOwn && !guide.lesson.steps.some(({ task }) => task);
@@ -55,7 +43,7 @@ export function guided(
     <raft-stage
       part="stage"
       .controller=${controller}
-      .shown=${stable({ ...subjectParts(layout, show.includes("logs")), client, requests, style: LESSON_STYLE })}
+      .shown=${stable(stepParts(guide, hostLayout))}
       .bare=${true}
       .plain=${true}
       .director=${guard([], () => new StepLink(controller))}

@@ -5,7 +5,7 @@
 import { css, html } from "lit";
 import glossary from "../../../src/text/en/glossary.json" with { type: "json" };
 import { HAN, wordStarts } from "../canvas/lines.js";
-import { inEnglish } from "../text/language.js";
+import { currentLanguage, ENGLISH, useLanguage } from "../text/language.js";
 
 const SENTENCES: Readonly<Record<string, string>> = glossary;
 /** Matches a sign that continues a word, in a script that has spaces. */
@@ -54,7 +54,10 @@ export function anyOf(forms: readonly string[]): string {
  * definition, and `KEY_forms` lists the forms of its term. The English forms serve untranslated sentences.
  */
 function meaningsByForm(): Map<string, string> {
-  const english = inEnglish(() => ({ ...SENTENCES }));
+  const language = currentLanguage();
+  useLanguage(ENGLISH);
+  const english = { ...SENTENCES };
+  useLanguage(language);
   return new Map(
     Object.entries(SENTENCES).flatMap(([key, means]) =>
       [english, SENTENCES]
@@ -64,12 +67,9 @@ function meaningsByForm(): Map<string, string> {
   );
 }
 
-/** True if a Chinese term is only the end of one word and the start of the next, as 任期 is in 上任期间. */
+/** True if a Chinese term begins inside another word, as 任期 does in 上任期间. */
 function straddlesWords(text: string, at: number, form: string): boolean {
-  return (
-    HAN.test(form) &&
-    ![...wordStarts(text), text.length].some((edge) => edge === at || edge === at + form.length)
-  );
+  return HAN.test(form) && !wordStarts(text).includes(at);
 }
 
 function wordSpan(word: string, means: string) {

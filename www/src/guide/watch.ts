@@ -1,11 +1,10 @@
 /** Says where to look while the run plays. */
 import words from "../../../src/text/en/guide.json" with { type: "json" };
 import type { GuideState } from "../core/guide-state.js";
-import { currentLanguage } from "../text/language.js";
 import { replicaName } from "../text/names.js";
 import { say, translated } from "../text/say.js";
-import { spaced } from "../text/spacing.js";
 import type { School } from "./course/school.js";
+import { listed } from "./listed.js";
 
 /** Returns the lesson's own sentence. In a teacher's lesson, names the replicas that the step is `about`. */
 export function watchText({ chapters }: School, { lesson, at, place, phase }: GuideState): string {
@@ -19,7 +18,6 @@ export function watchText({ chapters }: School, { lesson, at, place, phase }: Gu
       ? []
       : replicaName(("cell" in subject ? subject.cell : subject).replica),
   );
-  const parts = new Intl.ListFormat(currentLanguage().code).formatToParts(new Set(names));
-  const replicas = spaced(parts.map(({ value }) => value));
+  const replicas = listed("and", [...new Set(names)]);
   return replicas ? say(words.watch_replicas, { replicas }) : words.watch;
 }

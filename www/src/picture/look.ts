@@ -65,3 +65,9 @@ export interface LogWindow {
 }
 
 export const FOLLOWING: LogWindow = { first: undefined, zoom: 1, row: 0 };
+
+/** Returns the parts of a stage with a given layout. Only the ring leaves the choice of `logs` open. */
+export function subjectParts(layout: StageParts["layout"], logs: boolean): StageParts {
+  const hasLogs = layout === "rows" || layout === "disk" || (logs && layout !== "regions");
+  return { ring: true, logs: hasLogs, stores: true, layout };
+}

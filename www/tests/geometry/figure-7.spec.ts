@@ -3,7 +3,7 @@ import { expect, test } from "@playwright/test";
 import type { Scene } from "../../src/picture/scene.js";
 import { goodHeightFor } from "../../src/stage/paint/layouts/plan.js";
 import { illegible } from "./legibility.js";
-import { ARRANGEMENTS, draw, expectNoFaults, inEverySize } from "./pictures.js";
+import { ARRANGEMENTS, draw, expectNoFaults, inBothLanguages, inEverySize } from "./pictures.js";
 import type { ClusterState, ReplicaState } from "./state.js";
 import { untrue } from "./truth.js";
 
@@ -51,25 +51,28 @@ const SCENE: Scene = {
   })),
 };
 
-test("Figure 7 shows all twelve entries of its seven replicas, from 390 pixels on", () => {
-  const pictures = WITH_LOGS.flatMap((name) => {
-    const parts = ARRANGEMENTS[name];
-    const figure = draw(
-      name,
-      { width: PHONE, height: goodHeightFor(PHONE, 7, parts) },
-      parts,
-      SCENE,
-    );
-    return [figure, ...inEverySize(name, parts, SCENE)];
-  });
-  expectNoFaults(pictures, (drawn) => [
-    ...illegible(drawn),
-    ...untrue(drawn, STATE),
-    ...(drawn.layout.width < PHONE || drawn.grid?.columns === 12
-      ? []
-      : [`has ${drawn.grid?.columns} columns`]),
-  ]);
-});
+test(
+  "Figure 7 shows all twelve entries of its seven replicas, from 390 pixels on",
+  inBothLanguages(() => {
+    const pictures = WITH_LOGS.flatMap((name) => {
+      const parts = ARRANGEMENTS[name];
+      const figure = draw(
+        name,
+        { width: PHONE, height: goodHeightFor(PHONE, 7, parts) },
+        parts,
+        SCENE,
+      );
+      return [figure, ...inEverySize(name, parts, SCENE)];
+    });
+    expectNoFaults(pictures, (drawn) => [
+      ...illegible(drawn),
+      ...untrue(drawn, STATE),
+      ...(drawn.layout.width < PHONE || drawn.grid?.columns === 12
+        ? []
+        : [`has ${drawn.grid?.columns} columns`]),
+    ]);
+  }),
+);
 
 test("a picture that differs from the state is noticed", () => {
   const size = { width: 1000, height: 520 };

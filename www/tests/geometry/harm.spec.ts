@@ -3,7 +3,7 @@ import { test } from "@playwright/test";
 import type { Harm } from "../../src/picture/harm.js";
 import { illegible } from "./legibility.js";
 import { MOMENTS, sceneNow } from "./moments.js";
-import { ARRANGEMENTS, expectNoFaults, inEverySize } from "./pictures.js";
+import { ARRANGEMENTS, expectNoFaults, inBothLanguages, inEverySize } from "./pictures.js";
 
 const HARM: Harm = {
   kind: "committed_lost",
@@ -11,15 +11,18 @@ const HARM: Harm = {
   against: { replica: 1, caption: "committed", text: "x = 1", index: 2 },
 };
 
-test("the stamp and the evidence of a harm cover no text", () => {
-  for (const count of [3, 5, 7]) {
-    for (const replica of [2, 3]) {
-      const harm = { ...HARM, wrong: HARM.wrong && { ...HARM.wrong, replica } };
-      const scene = { ...sceneNow(MOMENTS["a partition"](count)), harm };
-      const pictures = (["ring", "rows", "disk", "logs alone"] as const).flatMap((name) =>
-        inEverySize(name, ARRANGEMENTS[name], scene),
-      );
-      expectNoFaults(pictures, illegible);
+test(
+  "the stamp and the evidence of a harm cover no text",
+  inBothLanguages(() => {
+    for (const count of [3, 5, 7]) {
+      for (const replica of [2, 3]) {
+        const harm = { ...HARM, wrong: HARM.wrong && { ...HARM.wrong, replica } };
+        const scene = { ...sceneNow(MOMENTS["a partition"](count)), harm };
+        const pictures = (["ring", "rows", "disk", "logs alone"] as const).flatMap((name) =>
+          inEverySize(name, ARRANGEMENTS[name], scene),
+        );
+        expectNoFaults(pictures, illegible);
+      }
     }
-  }
-});
+  }),
+);

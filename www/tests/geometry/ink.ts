@@ -1,6 +1,7 @@
 /** Works out where each mark of a sketch puts ink, in the coordinates of the whole picture. */
 import { pointsOnPath } from "points-on-path";
 import { MIDDLE } from "../../src/canvas/brush.js";
+import { HAN } from "../../src/canvas/lines.js";
 import type {
   Box,
   Mark,
@@ -87,12 +88,14 @@ function flattened(mark: Mark, { placements, opacity }: Scope): Ink[] {
   return [{ mark, box, opacity, distanceTo }];
 }
 
-function shapeOf({ x, y, width, size, align, colour }: Text): Shape {
+function shapeOf({ text, x, y, width, size, align, colour }: Text): Shape {
+  // Chinese characters reach above the capitals, and below the baseline.
+  const half = size * (HAN.test(text) ? 0.46 : MIDDLE);
   const box = {
     x: x - width * LEFT_SHARE[align],
-    y: y - size * MIDDLE,
+    y: y - half,
     w: width,
-    h: 2 * size * MIDDLE,
+    h: 2 * half,
   };
   return { kind: "shape", outline: { kind: "box", ...box, corner: 0 }, fill: colour };
 }

@@ -12,6 +12,8 @@ import type { Drawing } from "../../src/stage/paint/drawing.js";
 import type { Size } from "../../src/stage/paint/layout.js";
 import { goodHeightFor, heightFor } from "../../src/stage/paint/layouts/plan.js";
 import { paintStill } from "../../src/stage/paint/painter.js";
+import { currentLanguage, ENGLISH } from "../../src/text/language.js";
+import { CHINESE, inLanguage } from "../languages.js";
 import { type Ink, inkOf, isText } from "./ink.js";
 import { DEJAVU } from "./ruler.js";
 
@@ -66,7 +68,7 @@ export function draw(
   const brush = new SketchBrush(DEJAVU, THEME);
   const drawing = paintStill(brush, size, parts, scene, look);
   const sketch = brush.sketch(size.width, size.height);
-  const fullName = `${scene.replicas.length} replicas, ${name}, ${size.width}x${size.height}`;
+  const fullName = `${scene.replicas.length} replicas, ${name}, ${size.width}x${size.height}, ${currentLanguage().code}`;
   const inks = inkOf(sketch);
   const texts = inks.filter(isText).filter(({ mark }) => mark.text !== "");
   return { ...drawing, name: fullName, parts, sketch, inks, texts };
@@ -108,4 +110,13 @@ export function expectNoFaults(
   expect
     .soft(faults.length, [`The pictures are in ${test.info().outputDir}`, ...lines].join("\n"))
     .toBe(0);
+}
+
+/** Makes the body of a test that runs in English and in Chinese. An untranslated text stays English. */
+export function inBothLanguages(body: () => void) {
+  return async () => {
+    for (const language of [ENGLISH, CHINESE]) {
+      await inLanguage(language, body);
+    }
+  };
 }

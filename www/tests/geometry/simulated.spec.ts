@@ -6,9 +6,10 @@ import { DetailCache } from "../../src/core/world/detail-cache.js";
 import type { StageParts } from "../../src/picture/look.js";
 import type { Regions } from "../../src/picture/scene.js";
 import { entryReader, sceneOf } from "../../src/stage/scene/simulated.js";
+import { currentLanguage, ENGLISH } from "../../src/text/language.js";
 import { illegible } from "./legibility.js";
 import { MOMENTS, OVERLONG } from "./moments.js";
-import { ARRANGEMENTS, expectNoFaults, inEverySize, STAGES } from "./pictures.js";
+import { ARRANGEMENTS, expectNoFaults, inBothLanguages, inEverySize, STAGES } from "./pictures.js";
 import { stateOf } from "./state.js";
 import { untrue } from "./truth.js";
 
@@ -21,17 +22,25 @@ const STRIDE = { layout: 2, subset: 4 };
 const OF_A_CROWD = { ring: ARRANGEMENTS.ring, "logs alone": ARRANGEMENTS["logs alone"] };
 
 for (const [turn, [moment, reach]] of Object.entries(MOMENTS).entries()) {
-  test(`${moment}: every text is legible, and the picture equals the state`, () => {
-    for (const count of [3, 5, 7, 51]) {
-      const world = reach(count);
-      const state = stateOf(world);
-      const pictures = Object.entries(count === 51 ? OF_A_CROWD : ARRANGEMENTS).flatMap(
-        ([name, parts]) => picturesOf(world, name, parts, turn + (count - 1) / 2),
-      );
-      expectNoFaults(pictures, (drawn) => [...illegible(drawn, OVERLONG), ...untrue(drawn, state)]);
-      world.free();
-    }
-  });
+  test(
+    `${moment}: every text is legible, and the picture equals the state`,
+    inBothLanguages(() => {
+      // Chinese takes the sizes of cluster in turns.
+      const hasAll = env.RAFTARIUM_EVERY_SIZE || currentLanguage() === ENGLISH;
+      for (const count of [3, 5, 7, 51].filter((_, at) => hasAll || at === turn % 4)) {
+        const world = reach(count);
+        const state = stateOf(world);
+        const pictures = Object.entries(count === 51 ? OF_A_CROWD : ARRANGEMENTS).flatMap(
+          ([name, parts]) => picturesOf(world, name, parts, turn + (count - 1) / 2),
+        );
+        expectNoFaults(pictures, (drawn) => [
+          ...illegible(drawn, OVERLONG),
+          ...untrue(drawn, state),
+        ]);
+        world.free();
+      }
+    }),
+  );
 }
 
 function picturesOf(world: Simulation, name: string, parts: StageParts, turn: number) {

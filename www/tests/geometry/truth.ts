@@ -2,11 +2,14 @@
  * Reads a picture as a person would, and compares it with the cluster's state. The layout says
  * where to look, but only the ink says what is there.
  */
+import words from "../../../src/text/en/stage.json" with { type: "json" };
 import { termPaint } from "../../src/canvas/palette.js";
 import type { Box, Shape, Text } from "../../src/canvas/sketch.js";
 import { boxAround, HEADER, LINKED_MAX } from "../../src/stage/paint/layout.js";
 import type { GridRow } from "../../src/stage/paint/logs/grid.js";
 import { storeRow } from "../../src/stage/paint/logs/stores.js";
+import { sharingText } from "../../src/text/entries.js";
+import { say } from "../../src/text/say.js";
 import { type Ink, isIn, middleOf, overlap } from "./ink.js";
 import { type Drawn, THEME } from "./pictures.js";
 import type { ClusterState, ReplicaState } from "./state.js";
@@ -50,9 +53,10 @@ function* inDisc(drawn: Drawn, { id, name, term, leads, isCrashed }: ReplicaStat
     yield `has no name on its disc, only ${quoted(texts)}`;
   }
   const isWrong = (text: string) =>
-    (/^t(erm )?\d+$/.test(text) && text.replace(/\D+/, "") !== `${term}`) ||
-    (text === "Leader" && !leads) ||
-    (text === "Crashed" && !isCrashed);
+    ([words.term, "t{term}"].some((sentence) => matches(sentence, text, "\\d+")) &&
+      text.replace(/\D+/, "") !== `${term}`) ||
+    (text === words.leader && !leads) ||
+    (text === words.crashed && !isCrashed);
   yield* texts.filter(isWrong).map((text) => `has “${text}” on its disc`);
   const discs = shapesAt(drawn, boxAround(seat)).filter(({ outline }) => outline.kind === "circle");
   if ((discs.at(-1)?.fill === termPaint(THEME, term ?? 0).fill) !== leads) {
@@ -89,7 +93,7 @@ function* inCell(drawn: Drawn, box: Box, replica: ReplicaState, index: number): 
       : [`has no mark for entry ${index}, which is in its snapshot`];
     return;
   }
-  const [term, command] = textsIn(drawn, box).filter((text) => text !== "term");
+  const [term, command] = textsIn(drawn, box).filter((text) => text !== words.term_word);
   if (term !== `${entry.term}` || (command && entry.command && !isSame(command, entry.command))) {
     yield `shows entry ${index} as ${quoted([term, command])}, not ${quoted([entry.term, entry.command])}`;
   }
@@ -106,11 +110,13 @@ function* inGaps(drawn: Drawn, { strip, columns }: GridRow, { last }: ReplicaSta
   let [next, left] = [1, strip.x];
   for (const { index, x, w } of [...columns, { index: last + 1, x: strip.x + strip.w, w: 0 }]) {
     const gap = { ...strip, x: left, w: x - left };
-    const marks = ["…", `+${index - next}`, `${index - next} more`];
+    const marks = ["…", `+${index - next}`];
+    const texts = textsIn(drawn, gap);
     if (
       next < index &&
       next <= last &&
-      !marks.some((mark) => ` ${textsIn(drawn, gap).join(" ")} `.includes(` ${mark} `)) &&
+      !marks.some((mark) => ` ${texts.join(" ")} `.includes(` ${mark} `)) &&
+      !matches(words.earlier_entries, texts.join(""), `${index - next}`) &&
       !isInSnapshot(drawn, gap)
     ) {
       yield `omits entries from ${next} on without a mark`;
@@ -129,13 +135,16 @@ function* inIndices(drawn: Drawn): Faults {
     yield "no column has an index";
   }
   yield* headings
-    .filter(({ index, text }) => text.replace("entry ", "") !== `${index}`)
+    .filter(({ index, text }) => text !== `${index}` && text !== say(words.entry_number, { index }))
     .map(({ index, text }) => `column ${index} is headed “${text}”`);
 }
 
 function* inSharedRows(drawn: Drawn): Faults {
-  for (const { ids, box } of drawn.grid?.rows ?? []) {
-    if (ids.length > 1 && !textsIn(drawn, box).some((text) => text.startsWith(`${ids.length} `))) {
+  for (const { ids, box, sharing } of drawn.grid?.rows ?? []) {
+    if (
+      ids.length > 1 &&
+      !textsIn(drawn, box).some((text) => text === sharingText(sharing, ids.length))
+    ) {
       yield `a row does not say that ${ids.length} replicas share it`;
     }
   }
@@ -172,7 +181,10 @@ function* inStore(drawn: Drawn, { id, name, store }: ReplicaState): Faults {
   yield* pairs
     .filter((pair) => !stored.some((own) => isSame(pair, own)))
     .map((pair) => `does not store “${pair}”`);
-  const [omitted = 0] = /(?<=\+)\d+|\d+(?= keys?)/.exec(texts.map(({ text }) => text).join()) ?? [];
+  const notes = [words.more_keys, ...Object.values(words.key_count)];
+  const note = texts.find(({ text }) => notes.some((sentence) => matches(sentence, text, "\\d+")));
+  const [omitted = 0] =
+    note?.text.match(/\d+/) ?? /(?<=\+)\d+/.exec(texts.map(({ text }) => text).join()) ?? [];
   const trailsOff = bold.some((text) => text.endsWith(", …"));
   if (trailsOff ? pairs.length >= store.size : pairs.length + Number(omitted) !== store.size) {
     yield `has ${store.size} keys, but shows ${pairs.length} and marks ${omitted} as omitted`;
@@ -206,7 +218,10 @@ function* inLinks(drawn: Drawn, { cuts }: ClusterState): Faults {
       mark.stroke?.colour === THEME.danger.edge &&
       mark.stroke.dash.length > 0,
   );
-  const saysSplit = drawn.texts.some((ink) => /is split|^Split: |is cut off/.test(ink.mark.text));
+  const splits = [words.network_split, words.network_sides, words.split_sides, words.is_cut_off];
+  const saysSplit = drawn.texts.some(({ mark }) =>
+    splits.some((split) => matches(split, mark.text, ".+")),
+  );
   if (cuts.length === 0 && (lines.length > 0 || saysSplit)) {
     yield "a cut is drawn, but all links work";
   }
@@ -231,10 +246,21 @@ function* inClient(drawn: Drawn, { queued }: ClusterState): Faults {
   if (
     queued > 0 &&
     card &&
-    !textsIn(drawn, boxAround(card)).some((text) => text.startsWith(`+${queued}`))
+    !textsIn(drawn, boxAround(card)).some((text) =>
+      [`+${queued}`, say(words.card_queued, { count: queued })].includes(text),
+    )
   ) {
     yield `the client does not show that ${queued} requests wait`;
   }
+}
+
+/** True if a text is a sentence of the catalogue, apart from spaces. `value` is the pattern for its placeholders. */
+function matches(sentence: string, text: string, value: string): boolean {
+  const pattern = sentence
+    .replaceAll(" ", "")
+    .replaceAll(/[+.?()|]/g, "\\$&")
+    .replaceAll(/\{\w+\}/g, value);
+  return new RegExp(`^${pattern}$`).test(text.replaceAll(" ", ""));
 }
 
 /** True if a shown text is the real one, apart from spaces, or its beginning with an ellipsis. */

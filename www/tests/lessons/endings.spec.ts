@@ -1,14 +1,16 @@
 /** The two endings of each lesson are true and legible. The simulator and the painters run in Node. */
 import { expect, test } from "@playwright/test";
+import harm from "../../../src/text/en/harm.json" with { type: "json" };
 import type { Goal, Lesson } from "../../pkg/raftarium.js";
 import { SketchBrush } from "../../src/canvas/sketch-brush.js";
 import { goOn, inCopy, outcome } from "../../src/core/world/copies.js";
 import { endingsAt, endUsOf } from "../../src/guide/endings/ending.js";
 import { drawPanel, panelText } from "../../src/guide/endings/panel.js";
+import { translated } from "../../src/text/say.js";
 import { inkOf, isText } from "../geometry/ink.js";
 import { illegible } from "../geometry/legibility.js";
 import { loadCore, sceneNow } from "../geometry/moments.js";
-import { THEME } from "../geometry/pictures.js";
+import { inBothLanguages, THEME } from "../geometry/pictures.js";
 import { DEJAVU } from "../geometry/ruler.js";
 import { CHAPTERS } from "./lesson-files.js";
 
@@ -150,27 +152,30 @@ test("both runs of the stale read have x = 2 in the same entry", () => {
   expect(indices).toEqual([5, 5]);
 });
 
-test("every ending is legible on a phone and a desktop, with its causes above the harm", () => {
-  for (const { part, endUs, endingAt, causes } of RUNS) {
-    const ending = endingAt(endUs);
-    for (const [w, h] of [
-      [328, 380],
-      [470, 370],
-      [600, 510],
-    ] as const) {
-      const brush = new SketchBrush(DEJAVU, THEME);
-      if (ending) {
-        drawPanel(brush, { x: 0, y: 0, w, h }, ending);
+test(
+  "every ending is legible on a phone and a desktop, with its causes above the harm",
+  inBothLanguages(() => {
+    for (const { part, endUs, endingAt, causes } of RUNS) {
+      const ending = endingAt(endUs);
+      for (const [w, h] of [
+        [328, 380],
+        [470, 370],
+        [600, 510],
+      ] as const) {
+        const brush = new SketchBrush(DEJAVU, THEME);
+        if (ending) {
+          drawPanel(brush, { x: 0, y: 0, w, h }, ending);
+        }
+        const sketch = brush.sketch(w, h);
+        // A torn “saved” is struck out on purpose.
+        const inks = inkOf(sketch).filter((ink) => !isText(ink) || ink.mark.text !== harm.saved);
+        expect.soft(illegible({ sketch, inks }), `${part.title} at ${w}`).toEqual([]);
+        const upper = inks
+          .filter(isText)
+          .filter(({ box }) => box.y < h / 3)
+          .map(({ mark }) => mark.text);
+        expect(upper).toEqual(expect.arrayContaining(causes.map(({ head }) => translated(head))));
       }
-      const sketch = brush.sketch(w, h);
-      // A torn “saved” is struck out on purpose.
-      const inks = inkOf(sketch).filter((ink) => !isText(ink) || ink.mark.text !== "saved");
-      expect.soft(illegible({ sketch, inks }), `${part.title} at ${w}`).toEqual([]);
-      const upper = inks
-        .filter(isText)
-        .filter(({ box }) => box.y < h / 3)
-        .map(({ mark }) => mark.text);
-      expect(upper).toEqual(expect.arrayContaining(causes.map(({ head }) => head)));
     }
-  }
-});
+  }),
+);

@@ -43,11 +43,17 @@ const SAMPLE = new Language("zh-Hans").add({
   },
 });
 /** The stages of a phone and of a laptop. */
-const STAGES = [{ width: 374, height: 440 }, { width: 870, height: 740 }];
+const STAGES = [
+  { width: 374, height: 440 },
+  { width: 870, height: 740 },
+];
 
 test("names are found in Chinese, and in a sentence that fell back to English", () =>
   inLanguage(SAMPLE, () => {
-    const namesIn = (text: string) => piecesOf(text).flatMap(({ names }) => names.map((name) => Object.values(name).join(" "))).join();
+    const namesIn = (text: string) =>
+      piecesOf(text)
+        .flatMap(({ names }) => names.map((name) => Object.values(name).join(" ")))
+        .join();
     for (const text of [
       "R1 在任期 2 写入 x = 1，还有条目 3、4 和 5。",
       "让R1在任期2写入x=1和条目3到5。",
@@ -63,9 +69,18 @@ test("names are found in Chinese, and in a sentence that fell back to English", 
 test("the glossary marks whole terms once, in Chinese and in English", () =>
   inLanguage(SAMPLE, () => {
     const termsIn = (text: string) => textsIn(wordMarker()(text), "span.word");
-    expect(termsIn("网络分区后，候选人在任期内收到心跳，提交索引和任期都不变。")).toEqual(["网络分区", "候选人", "任期", "心跳", "提交索引"]);
+    expect(termsIn("网络分区后，候选人在任期内收到心跳，提交索引和任期都不变。")).toEqual([
+      "网络分区",
+      "候选人",
+      "任期",
+      "心跳",
+      "提交索引",
+    ]);
     expect(termsIn("预候选人上任期间，不必担心跳过部分区域。")).toEqual([]);
-    expect(termsIn("A pre-candidate determines its term by a heartbeat.")).toEqual(["term", "heartbeat"]);
+    expect(termsIn("A pre-candidate determines its term by a heartbeat.")).toEqual([
+      "term",
+      "heartbeat",
+    ]);
   }));
 
 function* everyStep(learner: Learner): Generator<string> {
@@ -100,7 +115,11 @@ function textsOf({ controller, guide, state, column }: Learner): string[] {
     { solved: true },
     ...(task?.hints ?? []).map((_, at) => ({ hints: at + 1 })),
     ...misses.map(({ say }) => ({ notYet: say })),
-    ...((task?.guess ?? task?.rule)?.answers ?? []).map(({ why }, at) => ({ guessed: true, chosen: [at], notYet: why })),
+    ...((task?.guess ?? task?.rule)?.answers ?? []).map(({ why }, at) => ({
+      guessed: true,
+      chosen: [at],
+      notYet: why,
+    })),
   ];
   return [
     column,
@@ -114,32 +133,38 @@ function textsOf({ controller, guide, state, column }: Learner): string[] {
 }
 
 test("no step, ending or page of the lessons has stray English", () =>
-  inLanguage(PSEUDO, withLearner((learner) => {
-    const { school } = learner.guide;
-    const texts: string[] = [];
-    for (const name of everyStep(learner)) {
-      const drawn = picturesOf(learner, name, STAGES.slice(1)).flatMap(({ texts }) => texts);
-      texts.push(...textsOf(learner), ...drawn.map(({ mark }) => mark.whole ?? mark.text));
-    }
-    const pages = [overview(school, ""), examPage(school, "")];
-    for (const [at, chapter] of CHAPTERS.slice(0, EXAM).entries()) {
-      pages.push(lessonEnd(school, at, false));
-      for (const endings of chapter.endings ?? []) {
-        texts.push(...endingsAt(chapter, endings, endUsOf(chapter, endings)).map(panelText));
+  inLanguage(
+    PSEUDO,
+    withLearner((learner) => {
+      const { school } = learner.guide;
+      const texts: string[] = [];
+      for (const name of everyStep(learner)) {
+        const drawn = picturesOf(learner, name, STAGES.slice(1)).flatMap(({ texts }) => texts);
+        texts.push(...textsOf(learner), ...drawn.map(({ mark }) => mark.whole ?? mark.text));
       }
-    }
-    texts.push(...pages.flatMap(Object.values).map(textIn));
-    expect(texts.length).toBeGreaterThan(5000);
-    expect(strayEnglish(texts.join("\n"))).toEqual([]);
-  })));
+      const pages = [overview(school, ""), examPage(school, "")];
+      for (const [at, chapter] of CHAPTERS.slice(0, EXAM).entries()) {
+        pages.push(lessonEnd(school, at, false));
+        for (const endings of chapter.endings ?? []) {
+          texts.push(...endingsAt(chapter, endings, endUsOf(chapter, endings)).map(panelText));
+        }
+      }
+      texts.push(...pages.flatMap(Object.values).map(textIn));
+      expect(texts.length).toBeGreaterThan(5000);
+      expect(strayEnglish(texts.join("\n"))).toEqual([]);
+    }),
+  ));
 
 test("the picture of every step is legible in Chinese", () =>
-  inLanguage(CHINESE, withLearner((learner) => {
-    const stages = env.RAFTARIUM_EVERY_SIZE ? STAGES : STAGES.slice(0, 1);
-    for (const name of everyStep(learner)) {
-      expectNoFaults(picturesOf(learner, name, stages), illegibleIn);
-    }
-  })));
+  inLanguage(
+    CHINESE,
+    withLearner((learner) => {
+      const stages = env.RAFTARIUM_EVERY_SIZE ? STAGES : STAGES.slice(0, 1);
+      for (const name of everyStep(learner)) {
+        expectNoFaults(picturesOf(learner, name, stages), illegibleIn);
+      }
+    }),
+  ));
 
 test("progress, codes, recordings and the subjects of pictures are the same in every language", async () => {
   const results: unknown[] = [];
@@ -171,10 +196,13 @@ test("progress, codes, recordings and the subjects of pictures are the same in e
 });
 
 test("the verdict on a failed try has no stray English", () =>
-  inLanguage(PSEUDO, withLearner((learner) => {
-    learner.open("lesson-10.5.2");
-    expect(learner.play(put("1")).notYet).toBeDefined();
-    const paused = learner.feedback;
-    learner.watchUntil(() => false);
-    expect(strayEnglish(`${paused}\n${learner.feedback}`)).toEqual([]);
-  })));
+  inLanguage(
+    PSEUDO,
+    withLearner((learner) => {
+      learner.open("lesson-10.5.2");
+      expect(learner.play(put("1")).notYet).toBeDefined();
+      const paused = learner.feedback;
+      learner.watchUntil(() => false);
+      expect(strayEnglish(`${paused}\n${learner.feedback}`)).toEqual([]);
+    }),
+  ));

@@ -13,7 +13,14 @@ import { expect, test } from "../cluster.js";
 import { isIn } from "../geometry/ink.js";
 import { illegible } from "../geometry/legibility.js";
 import { loadCore, MOMENTS, runFor, sceneNow, withValues } from "../geometry/moments.js";
-import { ARRANGEMENTS, type Drawn, draw, inEverySize, THEME } from "../geometry/pictures.js";
+import {
+  ARRANGEMENTS,
+  type Drawn,
+  draw,
+  inBothLanguages,
+  inEverySize,
+  THEME,
+} from "../geometry/pictures.js";
 import { CHAPTERS } from "./lesson-files.js";
 import { openScreen } from "./lesson-screens.js";
 
@@ -181,29 +188,35 @@ test("a lease ends before the promises, and a new leader comes after them", () =
   expect(textsOf(drawn)).toEqual(including("safety margin", "400 ms"));
 });
 
-test("a slower clock first uses up the margin, then outlasts the promises, and then gives a stale read", () => {
-  const outcomes = [];
-  for (let percent = 0; percent <= SLOWNESS.most; percent += SLOWNESS.step) {
-    const { scene, outcome } = tryClock(partOf(8, 9), percent);
-    outcomes.push(outcome);
-    const stale = scene.leases?.replies.filter(
-      ({ kind, atUs }) => kind === "stale" && atUs < (scene.leases?.lease.toUs ?? 0),
-    );
-    expect([scene.harm?.kind, stale?.length]).toEqual(
-      outcome === "stale" ? ["stale_read", 1] : [undefined, 0],
-    );
-    for (const size of [
-      { width: 328, height: 280 },
-      { width: 328, height: 380 },
-      { width: 1216, height: 500 },
-    ]) {
-      expect
-        .soft(illegible(draw("trial", size, ROWS, scene, { hidesIdleLinks: true })), `${percent}%`)
-        .toEqual([]);
+test(
+  "a slower clock first uses up the margin, then outlasts the promises, and then gives a stale read",
+  inBothLanguages(() => {
+    const outcomes = [];
+    for (let percent = 0; percent <= SLOWNESS.most; percent += SLOWNESS.step) {
+      const { scene, outcome } = tryClock(partOf(8, 9), percent);
+      outcomes.push(outcome);
+      const stale = scene.leases?.replies.filter(
+        ({ kind, atUs }) => kind === "stale" && atUs < (scene.leases?.lease.toUs ?? 0),
+      );
+      expect([scene.harm?.kind, stale?.length]).toEqual(
+        outcome === "stale" ? ["stale_read", 1] : [undefined, 0],
+      );
+      for (const size of [
+        { width: 328, height: 280 },
+        { width: 328, height: 380 },
+        { width: 1216, height: 500 },
+      ]) {
+        expect
+          .soft(
+            illegible(draw("trial", size, ROWS, scene, { hidesIdleLinks: true })),
+            `${percent}%`,
+          )
+          .toEqual([]);
+      }
     }
-  }
-  expect(outcomes.join(" ")).toMatch(/^(safe ){5}(overrun ){3}(stale ?){5}$/);
-});
+    expect(outcomes.join(" ")).toMatch(/^(safe ){5}(overrun ){3}(stale ?){5}$/);
+  }),
+);
 
 test("a read index is marked on its entry, and a new leader's read waits for its no-op", () => {
   const [usual, early] = [pictureAt(partOf(8, 7), 295), pictureAt(partOf(8, 6), 330)];

@@ -1,8 +1,8 @@
 /** Says which things on the stage a task lets the learner act on. */
 import words from "../../../../src/text/en/guide.json" with { type: "json" };
 import type { Step } from "../../core/guide-state.js";
-import { currentLanguage } from "../../text/language.js";
 import { say } from "../../text/say.js";
+import { listed } from "../listed.js";
 
 /** The actions and groups of actions that each kind of thing offers. */
 const THINGS = [
@@ -40,11 +40,10 @@ export function meansText({ may, task }: Step): string {
   const things = THINGS.filter(({ actions }) => actions.some((action) => may.includes(action))).map(
     ({ name }) => words[name],
   );
-  const either = new Intl.ListFormat(currentLanguage().code, { type: "disjunction" });
   if (task?.offers.length) {
     return things.length > 0
-      ? say(words.buttons_or_things, { things: either.format(things) })
+      ? say(words.buttons_or_things, { things: listed("or", things) })
       : words.use_buttons;
   }
-  return things.length > 0 ? say(words.select_things, { things: either.format(things) }) : "";
+  return things.length > 0 ? say(words.select_things, { things: listed("or", things) }) : "";
 }

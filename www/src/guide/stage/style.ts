@@ -1,5 +1,8 @@
 /** The style of a lesson's stage. The step's text replaces the legends, and messages need room for sentences. */
 
+import type { GuideState } from "../../core/guide-state.js";
+import { type StageParts, subjectParts } from "../../picture/look.js";
+import { isClientMessage } from "../../picture/spotlight.js";
 import { LINKED_MAX } from "../../stage/paint/layout.js";
 import { planRing } from "../../stage/paint/layouts/ring.js";
 import { planRows, rowsHeights } from "../../stage/paint/layouts/rows.js";
@@ -78,3 +81,22 @@ export const LESSON_STYLE: Style = {
     logs ? { least: 300, kept: 410 } : { least: 0, kept: HEIGHT_MIN },
   overlays,
 };
+
+/** Returns the parts of the stage that the current step needs. */
+export function stepParts(
+  guide: GuideState | undefined,
+  hostLayout?: StageParts["layout"],
+): StageParts {
+  const step = guide?.lesson.steps[guide.at];
+  const show = step?.show ?? [];
+  const layout = step?.layout ?? hostLayout;
+  const client =
+    guide?.lesson.steps.some(
+      ({ about = ["client"], may }) => about.includes("client") || may.includes("request"),
+    ) ?? true;
+  // All steps decide this together, so that the rows don't move from one step to the next.
+  const requests = guide?.lesson.steps.some(
+    ({ about = [] }) => about.filter(isClientMessage).length > 1,
+  );
+  return { ...subjectParts(layout, show.includes("logs")), client, requests, style: LESSON_STYLE };
+}

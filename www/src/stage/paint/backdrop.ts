@@ -4,6 +4,7 @@
  */
 import type { Brush } from "../../canvas/brush.js";
 import type { Theme } from "../../canvas/palette.js";
+import { currentLanguage } from "../../text/language.js";
 import { groundsOf, type Picture } from "./drawing.js";
 import type { Layout, Rect } from "./layout.js";
 import { drawNetwork } from "./world/links.js";
@@ -25,6 +26,7 @@ export class Backdrop {
     const { scene, look, layout } = picture;
     const { ground } = groundsOf(brush.theme, layout);
     const network = JSON.stringify([
+      currentLanguage().code,
       look.focus?.kind === "link" && look.focus,
       scene.cuts,
       scene.clogs,

@@ -156,7 +156,9 @@ function writeCommand(
   const room = w - 4;
   const weight = !isPlain && h >= TAB.height ? 700 : 400;
   brush.font("center", weight);
-  const roomy = brush.firstFitting([spaced(command)], COMMAND_SIZE.ofWidth * room) ?? command;
+  const roomy = isNoOp
+    ? words.no_op
+    : (brush.firstFitting([spaced(command)], COMMAND_SIZE.ofWidth * room) ?? command);
   const hasTwoLines = isConfiguration && h >= 2 * TEXT_MIN;
   const named =
     hasTwoLines && brush.width(members.learners) <= room
