@@ -21,6 +21,7 @@ import { useEverything } from "./everything.mjs";
 import { addFences, keepsFencesAfterNavigation, showsFences } from "./fences.mjs";
 import { isAFigure } from "./figure.mjs";
 import { explainsThePolicy, useInstruments } from "./instruments.mjs";
+import { LANGUAGE_FILE, showsChinese, usesLanguageFile } from "./languages.mjs";
 import { showsLessons } from "./lessons.mjs";
 import { checkPromisedExports } from "./promised-exports.mjs";
 import { checkRecipes } from "./recipes.mjs";
@@ -64,7 +65,7 @@ const SYSTEMS = {
   plain: {
     fences: { source: "table.html", page: "table.html" },
     build(site) {
-      put(site, "raftarium.js", "raftarium.more.js", "raftarium.html", "frame.html", "embed.html", "embed.js");
+      put(site, "raftarium.js", "raftarium.more.js", "raftarium.html", "frame.html", "embed.html", "embed.js", LANGUAGE_FILE);
     },
     pages: ["index.html", "sandbox.html", "strict.html", "embed.html?scenario=bridge&seed=4&controls=play&theme=dark"],
     tables: ["table.html", "frame.html?answers&logs=S1:+5+6+7%0AS2:+5+8%0AS3:+5+8#logs.elect.S1"],
@@ -75,6 +76,7 @@ const SYSTEMS = {
       /(strict|sandbox|raftarium|frame)\.html/.test(page.url()) && useEverything(frameOf(page)),
     async more(browser, address, site) {
       await answersMessages(browser, address);
+      await usesLanguageFile(browser, site);
       await firstOfTwoWins(browser, address, site);
       await takesDropsOnItselfOnly(browser, address);
       await hasInstruments(browser, address, site);
@@ -685,7 +687,11 @@ async function loadsFromAnotherOrigin(browser, address, site) {
   for (const name of ["far.html", "sandbox.html"]) {
     const { page, complaints } = await open(browser, address + name);
     await answers(page, name);
-    if (name === "far.html") await useInstruments(page.mainFrame(), 1);
+    if (name === "far.html") {
+      await useInstruments(page.mainFrame(), 1);
+      await page.evaluate(() => document.documentElement.setAttribute("lang", "zh-CN"));
+      await showsChinese(page, "raft-cluster");
+    }
     assert.deepEqual(complaints, [], name);
     await page.close();
   }

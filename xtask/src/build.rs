@@ -44,6 +44,15 @@ pub(crate) fn viewer(arguments: &[&str]) -> Result<Command, Failure> {
     Ok(node)
 }
 
+/// Reports on one translation or on all, after updating their files if `update` is true.
+pub(crate) fn translations(code: Option<String>, update: bool) -> Outcome {
+    setup::node_packages()?;
+    run(command("node")
+        .arg("www/packaging/languages/command.mjs")
+        .args(update.then_some("--update"))
+        .args(code))
+}
+
 /// Serves the page until interrupted, and reloads it whenever a source file changes, including Rust files.
 pub(crate) fn serve(port: Option<u16>) -> Outcome {
     if let Some(port) = port {

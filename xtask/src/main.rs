@@ -1,5 +1,5 @@
 //! The project's commands: `cargo xtask serve`, `build`, `package`, `docs`, `pictures`, `viewer`, `promises`,
-//! `score` and `test`.
+//! `score`, `translations` and `test`.
 //!
 //! Each command installs what it lacks, or names the programs that only root can install. Anything already
 //! installed is left alone.
@@ -65,6 +65,14 @@ enum Command {
     Promises,
     /// Score the judge on the bugs of real Rafts, and print the manual's table
     Score(score::Options),
+    /// List the sentences that a translation lacks, or has wrong or outdated
+    Translations {
+        /// The language, such as zh-Hans; the default is every language
+        code: Option<String>,
+        /// Create src/text/CODE.po, or bring it in line with the English
+        #[arg(long)]
+        update: bool,
+    },
     /// Run the first tier of checks, `all` checks, or those named
     Test {
         #[arg(value_name = "NAME", value_parser = checks::names())]
@@ -85,18 +93,21 @@ enum Part {
 /// The option that chooses the language of the built page.
 #[derive(clap::Args)]
 struct Words {
-    /// Use this language for all texts: the name of a folder in src/text
+    /// Make this the default language: src/text/NAME.po, or a folder there, which is converted
     #[arg(long, value_name = "NAME", value_parser = language)]
     language: Option<String>,
 }
 
-/// Parses `--language`. The name must be a folder in `src/text` that has a `language.json`.
+/// Parses `--language`. The name must be that of a gettext file in `src/text`, or of a folder with a `language.json`.
 fn language(name: &str) -> Result<String, String> {
-    let file = format!("src/text/{name}/language.json");
-    if process::root().join(&file).is_file() {
+    let files = [".po", "/language.json"].map(|end| format!("src/text/{name}{end}"));
+    if files
+        .iter()
+        .any(|file| process::root().join(file).is_file())
+    {
         Ok(name.to_owned())
     } else {
-        Err(format!("there is no {file}"))
+        Err(format!("there is no {}", files.join(" or ")))
     }
 }
 
@@ -140,6 +151,7 @@ fn run(command: Option<Command>) -> Outcome {
         Some(Command::Viewer) => process::run(&mut build::viewer(&[])?),
         Some(Command::Promises) => promises::add(),
         Some(Command::Score(options)) => score::run(&options),
+        Some(Command::Translations { code, update }) => build::translations(code, update),
         Some(Command::Test { names }) => checks::run(&names),
         Some(Command::Check(_)) | None => {
             print!("{}", parser().render_help());
@@ -189,9 +201,10 @@ mod tests {
     }
 
     #[test]
-    fn a_language_is_a_folder_that_says_so() {
+    fn a_language_is_a_gettext_file_or_a_folder() {
         let parse = |name| parser().try_get_matches_from(["xtask", "build", "--language", name]);
         assert!(parse("en").is_ok());
+        assert!(parse("zh-Hans").is_ok());
         for wrong in ["", "xx", "."] {
             assert!(parse(wrong).is_err(), "{wrong}");
         }

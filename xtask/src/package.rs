@@ -61,6 +61,7 @@ pub(crate) fn package() -> Outcome {
     run(script("packaging/archives/seal.mjs")
         .arg(&folder)
         .args(FILES)
+        .args(language_files()?)
         .args([ARCHIVE, "THIRD-PARTY-LICENCES.txt"]))
 }
 
@@ -74,6 +75,9 @@ pub(crate) fn into_site() -> Outcome {
     for name in names {
         copy(&folder().join(name), &site.join(name))?;
     }
+    for name in language_files()? {
+        copy(&folder().join(&name), &site.join(&name))?;
+    }
     // The archive has the same name in every version, because users pass its URL to `npx`.
     copy(&folder().join(ARCHIVE), &site.join("raftarium.tgz"))
 }
@@ -84,6 +88,21 @@ pub(crate) fn package_with_site() -> Outcome {
     run(script("packaging/archives/site.mjs")
         .arg(www().join("dist"))
         .arg(folder().join("raftarium-site.zip")))
+}
+
+/// Returns the name of each translation's script, such as `raftarium.zh-Hans.js`.
+fn language_files() -> Result<Vec<String>, Failure> {
+    let texts = root().join("src/text");
+    let entries = fs::read_dir(&texts).map_err(|error| Failure::file(&texts, &error))?;
+    let names = entries.flatten().map(|entry| entry.file_name());
+    let mut files: Vec<String> = names
+        .filter_map(|name| {
+            let code = name.to_str()?.strip_suffix(".po")?;
+            Some(format!("raftarium.{code}.js"))
+        })
+        .collect();
+    files.sort();
+    Ok(files)
 }
 
 /// Writes Raftarium's licences and the third-party licences into a folder.

@@ -12,8 +12,7 @@ use std::{env, io};
 
 use crate::setup;
 
-/// The language to build in: the name of a folder in `src/text`. If this is unset, the environment chooses
-/// the language, and the default is English.
+/// The page's default language, from `--language`. If this is unset, the site follows the browser.
 pub(crate) static LANGUAGE: OnceLock<String> = OnceLock::new();
 
 /// An error message, with a hint on how to fix the error.

@@ -7,6 +7,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { po } from "gettext-parser";
 import { messages, ROOT } from "./sources.mjs";
+import { stageText } from "./stages.mjs";
 
 /** @typedef {import("./sources.mjs").Message} Message */
 /** @typedef {import("gettext-parser").GetTextTranslations} Catalogue */
@@ -21,8 +22,13 @@ export function languageCodes() {
   return files.map((name) => basename(name, ".po")).sort();
 }
 
-export function readCatalogue(/** @type {string} */ code) {
-  return po.parse(readFileSync(join(TEXTS, `${code}.po`), "utf8"));
+export function readCatalogue(/** @type {string} */ code, texts = TEXTS) {
+  const file = join(texts, `${code}.po`);
+  try {
+    return po.parse(readFileSync(file, "utf8"));
+  } catch (error) {
+    throw new Error(`${file}: ${/** @type {Error} */ (error).message}`);
+  }
 }
 
 /**
@@ -34,13 +40,33 @@ export function readCatalogue(/** @type {string} */ code) {
 export function compile(code, catalogue = readCatalogue(code), wanted = messages()) {
   return collect(pluralCategories(code), wanted, (message) => {
     const entry = catalogue.translations[message.key]?.[message.english];
-    const isUsable =
-      entry &&
-      entry.msgid_plural === message.plural &&
-      !entry.comments?.flag?.includes("fuzzy") &&
-      entry.msgstr.every((form) => form && hasPlaceholders(form, message));
-    return isUsable ? entry.msgstr : [];
+    return entry && !problemOf(code, entry, message) ? entry.msgstr : [];
   });
+}
+
+/**
+ * Returns the reason why an entry can't be shown, if there is one.
+ *
+ * @param {string} code
+ * @param {import("gettext-parser").GetTextTranslation | undefined} entry
+ * @param {Message} message
+ */
+export function problemOf(code, entry, message) {
+  if (!entry?.msgstr.some(Boolean)) return "missing";
+  const { msgstr: forms, comments } = entry;
+  if (entry.msgid_plural !== message.plural || comments?.flag?.includes("fuzzy")) return "outdated";
+  if (message.plural && (forms.length !== pluralCategories(code).length || forms.includes(""))) {
+    return "wrong plural forms";
+  }
+  if (!isStage(message)) {
+    return forms.every((form) => hasPlaceholders(form, message)) ? undefined : "wrong placeholders";
+  }
+  try {
+    stageText(forms.join(), message.file);
+    return undefined;
+  } catch {
+    return "wrong Markdown";
+  }
 }
 
 /**
@@ -48,11 +74,14 @@ export function compile(code, catalogue = readCatalogue(code), wanted = messages
  * without accents can't be translated, even if it fills a placeholder.
  */
 export function pseudoLanguage(wanted = messages()) {
-  return collect(["one", "other"], wanted, ({ english, plural }) =>
-    // A pattern without words, such as a separator, would hide the stray English that it joins.
-    /\p{L}/u.test(english.replaceAll(/\{\w+\}/g, ""))
-      ? [english, plural ?? ""].map(pseudoSentence)
-      : [],
+  return collect(
+    ["one", "other"],
+    wanted.filter((message) => !isStage(message)),
+    ({ english, plural }) =>
+      // A pattern without words, such as a separator, would hide the stray English that it joins.
+      /\p{L}/u.test(english.replaceAll(/\{\w+\}/g, ""))
+        ? [english, plural ?? ""].map(pseudoSentence)
+        : [],
   );
 }
 
@@ -67,7 +96,7 @@ export function hasPlaceholders(/** @type {string} */ form, /** @type {Message} 
 }
 
 /** Returns the categories that gettext's numbered forms stand for: those of whole numbers, in Unicode's order. */
-function pluralCategories(/** @type {string} */ code) {
+export function pluralCategories(/** @type {string} */ code) {
   const rules = new Intl.PluralRules(code);
   const used = Array.from({ length: 200 }, (_, number) => String(rules.select(number)));
   return ["zero", "one", "two", "few", "many", "other"].filter((name) => used.includes(name));
@@ -88,6 +117,10 @@ function collect(categories, wanted, formsOf) {
     if (!first) continue;
     if (!message.key) {
       found.content[message.english] = first;
+    } else if (isStage(message)) {
+      for (const [name, html] of Object.entries(stageText(first, message.file))) {
+        found.sentences[`${message.key}.${name}`] = html;
+      }
     } else if (message.plural) {
       const named = Object.fromEntries(categories.map((name, at) => [name, forms[at]]));
       found.sentences[message.key] = { ...named, other: forms.at(-1) ?? first };
@@ -104,4 +137,8 @@ export function pseudoSentence(/** @type {string} */ english) {
     word.startsWith("{") ? word : word.replaceAll(/[aeiouy]/gi, "$&\u0301").normalize(),
   );
   return `⟦${accented}⟧`;
+}
+
+function isStage(/** @type {Message} */ { key }) {
+  return key.startsWith("stage-text.");
 }

@@ -1,8 +1,10 @@
 // Puts the translations into a build.
 
 import { createHash } from "node:crypto";
+import { env } from "node:process";
 import { PARTS } from "../split/plugin.mjs";
 import { compile, languageCodes, readCatalogue, TEXTS } from "./catalogue.mjs";
+import { prepareLanguage } from "./folder.mjs";
 import { parts } from "./parts.mjs";
 import { messages } from "./sources.mjs";
 
@@ -24,7 +26,7 @@ export function languages(build) {
     load: {
       filter: { id: /\/loading\/language-files\.ts$/ },
       handler() {
-        const preferred = "";
+        const preferred = prepareLanguage(env.RAFTARIUM_LANGUAGE ?? "");
         const codes = languageCodes();
         const entries = (build === "single" ? [] : codes).map((code) => {
           const own = files().filter((file) => file.code === code);

@@ -16,6 +16,7 @@ export const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
 
 /** A package can be published only if it holds its own sentences. */
 const CATALOGUE = ["src/text/en", "src/raft/text/en", "src/sim/text/en"];
+const STAGES = "src/judge/text/en/stages";
 const CONTENT = ["src/lesson/course", "src/sim/scenario/shipped", "src/lesson/stories"];
 /** The fields of lessons and scenarios that a learner reads. */
 const CONTENT_FIELDS = [
@@ -30,6 +31,11 @@ export function messages() {
     ...filesIn(CONTENT).flatMap((file) =>
       contentIn(read(file), "").map((english) => ({ key: "", english, file })),
     ),
+    ...filesIn([STAGES], ".md").map((file) => ({
+      key: `stage-text.${basename(file, ".md")}`,
+      english: readFileSync(join(ROOT, file), "utf8").replaceAll("\r\n", "\n").trim(),
+      file,
+    })),
   ];
   const seen = new Set();
   return all.filter(({ key, english }) => !seen.has(key || english) && seen.add(key || english));
@@ -53,12 +59,12 @@ function contentIn(value, field) {
   );
 }
 
-function filesIn(/** @type {string[]} */ folders) {
+function filesIn(/** @type {string[]} */ folders, ending = ".json") {
   return folders
     .filter((folder) => existsSync(join(ROOT, folder)))
     .flatMap((folder) =>
       readdirSync(join(ROOT, folder), { recursive: true, encoding: "utf8" })
-        .filter((name) => name.endsWith(".json"))
+        .filter((name) => name.endsWith(ending))
         .map((name) => `${folder}/${name.replaceAll("\\", "/")}`)
         .sort(),
     );

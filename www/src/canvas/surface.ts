@@ -2,7 +2,9 @@
  * Manages an element's canvas: its size, its colours, its next animation frame and the pointer
  * position.
  */
+
 import type { LitElement, ReactiveController } from "lit";
+import { inLanguageOf } from "../loading/languages.js";
 import { CanvasBrush } from "./canvas-brush.js";
 import { readTheme, type Theme } from "./palette.js";
 import {
@@ -51,7 +53,7 @@ export class Surface implements ReactiveController {
       this.zoom = options.plain ? 1 : fontScale(host);
       this.width = (box?.contentRect.width ?? 0) / this.zoom;
       this.height = (box?.contentRect.height ?? 0) / this.zoom;
-      options.resized();
+      inLanguageOf(host, options.resized);
     });
     host.addController(this);
   }
@@ -81,7 +83,7 @@ export class Surface implements ReactiveController {
   requestFrame(draw: () => void): void {
     this.#frame ||= requestAnimationFrame(() => {
       this.#frame = 0;
-      draw();
+      inLanguageOf(this.#host, draw);
     });
   }
 

@@ -149,6 +149,7 @@ export class Session implements Resident {
       const stale = this.#stale;
       this.#stale = false;
       if (stale && this.#controller.run) {
+        this.#controller.platform.resumeLanguage?.();
         this.#controller.open(this.#controller.source, this.seed, "host");
       }
     });
@@ -231,7 +232,9 @@ export class Session implements Resident {
       return;
     }
     this.#awake = true;
-    if (!(await this.#load()) || !this.#awake || controller.run || this.#resume()) {
+    const isLoaded = await this.#load();
+    controller.platform.resumeLanguage?.();
+    if (!isLoaded || !this.#awake || controller.run || this.#resume()) {
       return;
     }
     const { source } = controller;

@@ -5,7 +5,11 @@
  * describes the protocol. With `logs=`, `story=` or the link to a story, the page shows that figure
  * instead of a cluster.
  */
+import words from "../../../src/text/en/frame.json" with { type: "json" };
 import type { RaftCluster } from "../element/raft-cluster.js";
+import { CODES, DEFAULT_CODE, FILES } from "../loading/language-files.js";
+import { inLanguageOf, watchLanguage } from "../loading/languages.js";
+import { matching, runLanguageFile } from "../loading/translations.js";
 import type { RaftStory } from "../story/raft-story.js";
 
 /**
@@ -102,6 +106,9 @@ sheet.replaceSync(`
 `);
 document.adoptedStyleSheets = [sheet];
 
+const root = document.documentElement;
+setLanguage(wanted.get("lang") ?? (DEFAULT_CODE in FILES ? DEFAULT_CODE : "en"));
+
 const cluster = create("raft-cluster");
 let shown = STORY_LINK.test(location.hash) ? notice("") : (figureInQuery() ?? cluster);
 void follow();
@@ -110,7 +117,12 @@ window.addEventListener("hashchange", follow);
 // A skip button for keyboard users. It moves the focus to the end, so that the next Tab leaves the
 // frame.
 const past = document.createElement("button");
-past.textContent = shown === cluster ? "Skip the cluster" : "Skip the figure";
+watchLanguage(root, () =>
+  inLanguageOf(root, () => {
+    document.title = words.title;
+    past.textContent = shown === cluster ? words.skip_cluster : words.skip_figure;
+  }),
+);
 const end = document.createElement("span");
 end.tabIndex = -1;
 past.addEventListener("click", () => end.focus());
@@ -123,6 +135,15 @@ document.body.append(past, shown, end);
 const origin = wanted.get("origin");
 if (origin !== null && shown === cluster && window.parent !== window) {
   serve(origin);
+}
+
+/** The figure follows the page. In `player.html` it also downloads the language. */
+function setLanguage(tag: string): void {
+  const code = matching(tag, CODES);
+  root.lang = code ?? "en";
+  if (code && !FILES[code]) {
+    void runLanguageFile(code);
+  }
 }
 
 /** Creates an element with the attributes that the query gives. */
@@ -229,12 +250,18 @@ async function answer({ call, args, set, read }: Question): Promise<unknown> {
     return plain(await method.apply(cluster, Array.isArray(args) ? args : []));
   }
   if (typeof set === "object" && set !== null) {
+    if ("lang" in set) {
+      setLanguage(String(set.lang));
+    }
     for (const name of SET) {
       if (name in set) {
         Object.assign(cluster, { [name]: (set as Record<string, unknown>)[name] });
       }
     }
     return undefined;
+  }
+  if (read === "lang") {
+    return root.lang;
   }
   const asked = READ.find((name) => name === read);
   if (asked) {

@@ -54,4 +54,4 @@ function ended(text: string): string {
 
 /** A code block's line of attributes. Most generators drop the words after a fence's language, and some reject them. */
 export const ATTRIBUTES =
-  /^\s*#((?:[ ,]*(?:answers|editable|quiz|(?:id|theme)=[^\s,]+(?![^\s,])))+) *\n/;
+  /^\s*#((?:[ ,]*(?:answers|editable|quiz|(?:id|theme|lang)=[^\s,]+(?![^\s,])))+) *\n/;

@@ -2,7 +2,9 @@
  * Gives an element a picture for paper. A canvas cannot be printed well: it is empty until it has
  * been on screen, and the browser lays out the pages without waiting for another frame.
  */
+
 import { css, html, type LitElement, type ReactiveController } from "lit";
+import { inLanguageOf } from "../loading/languages.js";
 
 export const printoutStyle = css`
   .printout {
@@ -58,7 +60,7 @@ export class Printout implements ReactiveController {
   #show(isPrinting: boolean): void {
     if (isPrinting !== this.#isPrinting) {
       this.#isPrinting = isPrinting;
-      const picture = isPrinting ? this.#draw() : undefined;
+      const picture = isPrinting ? inLanguageOf(this.#host, this.#draw) : undefined;
       // Lit would render too late.
       this.#host.renderRoot
         .querySelector(".printout")

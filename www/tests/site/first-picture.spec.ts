@@ -1,6 +1,4 @@
 /** The picture that the page shows before its core has arrived, and the change to the live cluster. */
-import { mkdirSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Locator, Page } from "@playwright/test";
 import { createServer } from "vite";
@@ -191,24 +189,20 @@ test.describe("without JavaScript", () => {
   });
 });
 
-// biome-ignore lint/correctness/noEmptyPattern: Playwright requires a pattern, and this test needs no browser.
-test("the development server has the picture too, in the page's language", async ({}, testInfo) => {
-  const language = testInfo.outputPath("language");
-  mkdirSync(language, { recursive: true });
-  writeFileSync(join(language, "stage.json"), JSON.stringify({ crashed: "Abgestürzt" }));
-  writeFileSync(join(language, "opening.json"), JSON.stringify({ title: "Fünf <Rechner> & $&" }));
+test("the development server has the picture too, and the switch", async () => {
   const server = await createServer({
     root: fileURLToPath(new URL("../..", import.meta.url)),
     configFile: false,
-    plugins: [firstPicture({ language })],
+    plugins: [firstPicture()],
     optimizeDeps: { noDiscovery: true },
     server: { middlewareMode: true, ws: false, watch: null },
   });
-  const html = await server.transformIndexHtml("/", "<body><!-- first picture --></body>");
+  const html = await server.transformIndexHtml(
+    "/",
+    "<body><!-- languages --><!-- first picture --></body>",
+  );
   await server.close();
-  expect(html).toContain("<h2>Fünf &#60;Rechner&#62; &#38; $&#38;</h2>");
-  expect(html).toContain(">Abgestürzt<");
-  // An untranslated sentence stays in English.
-  expect(html).toContain("<p>You have saved <b>x = 1</b> on it.");
+  expect(html).toContain(TITLE);
+  expect(html).toContain('<option value="zh-Hans"');
   expect(html).toContain("opens-other");
 });

@@ -1,13 +1,144 @@
-/** The site's choice of a language, and its switch. */
-import { expect, ready, test } from "../cluster.js";
+/** The choice of a language: by the site, by its switch, and by `lang` on a figure. */
+import type { Page } from "@playwright/test";
+import { pseudoSentence } from "../../packaging/languages/catalogue.mjs";
+import { call, expect, ready, test } from "../cluster.js";
 import { servePseudo } from "../languages.js";
 
-test.use({ freshContext: true });
+test.use({ freshContext: true, locale: "zh-CN" });
 
-test("the address chooses the language", async ({ page }) => {
+/** Serves the pseudo-language, and collects the names of the parts that the page asks for. */
+async function watchDownloads(page: Page): Promise<string[]> {
+  const parts: string[] = [];
   await servePseudo(page);
-  await page.goto("./?lang=zh-Hans#laboratory");
+  page.on("request", (request) =>
+    parts.push(...(/zh-Hans\.(\w+)/.exec(request.url())?.slice(1) ?? [])),
+  );
+  return parts;
+}
+
+test("the address, the last choice and the browser choose the language, without the main script", async ({
+  page,
+}) => {
+  const downloads = await watchDownloads(page);
+  await page.route(/\/index-[^/]*\.js$|\.wasm$/, (route) =>
+    route.fulfill({ contentType: "text/javascript" }),
+  );
+  const [root, note] = [page.locator("html"), page.locator(".translation-note")];
+  await page.goto("./");
+  await expect(root).toHaveAttribute("lang", "zh-Hans");
+  await expect(page.locator(".first-words p").first()).toHaveText(/^⟦.* x = 1 .*⟧$/);
+  await note.getByRole("button").press("Enter");
+  await page.keyboard.press("ArrowUp");
+  await expect(page.locator(".first-words")).toContainText("You have saved x = 1");
+
+  downloads.length = 0;
+  await page.reload();
+  await expect(root).toHaveAttribute("lang", "en");
+  expect(downloads).toEqual([]);
+
+  await page.goto("./?lang=zh-SG");
+  await expect(page.getByRole("link", { name: pseudoSentence("Learn") })).toBeVisible();
+  await expect(note).toBeHidden();
+
+  await page.addInitScript(() => {
+    localStorage.clear();
+    Object.defineProperty(navigator, "languages", { value: ["tlh", "en-US", "zh"] });
+  });
+  await page.setViewportSize({ width: 360, height: 640 });
+  await page.goto("./?lang=!");
+  await expect(root).toHaveAttribute("lang", "en");
+  await expect(page.locator(".globe")).toBeInViewport({ ratio: 1 });
+  expect(await root.evaluate(({ scrollWidth }) => scrollWidth)).toBe(360);
+});
+
+test("the switch keeps the lesson, the run and the text, and leaves no old sentence", async ({
+  page,
+}) => {
+  await servePseudo(page);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./?lang=zh-Hans#learn.lesson-2.1.2");
+  const [cluster, choice] = [page.locator("raft-cluster"), page.locator(".language select")];
+  const translated = page.getByText("⟦");
+  const keeps = async (work: () => Promise<unknown>) => {
+    const before = await work();
+    await choice.selectOption("en");
+    await expect(translated).toHaveText([]);
+    expect(await work()).toEqual(before);
+    await choice.selectOption("zh-Hans");
+  };
+  await ready(cluster);
+  await expect(cluster.locator("raft-guide h2")).toContainText("⟦");
+  expect(await call(cluster, ({ controller }) => controller.sharing.base)).not.toContain("lang");
+  await keeps(() => call(cluster, ({ controller }) => controller.state.guide?.at));
+
+  await page.locator('nav [href="#laboratory"]').click();
+  await call(cluster, (element) => {
+    element.pause();
+    element.apply({ crash: { replica: 2 } });
+    element.step();
+    element.inspect({ kind: "replica", id: 1 });
+  });
+  await expect(cluster.getByRole("tabpanel")).toContainText("⟦");
+  await keeps(() => call(cluster, ({ link }) => link));
+
+  await page.locator('nav [href="#own"]').click();
+  await expect(page.locator("raft-own").getByRole("heading").first()).toBeVisible();
+  await expect(page.locator("raft-own")).toHaveAttribute("lang", "en");
+  await expect(page.locator("raft-own").getByText("⟦")).toHaveText([]);
+
+  await page.evaluate(() => location.assign("#story"));
+  const editor = page.locator("raft-editor-page");
+  await editor.locator("textarea").first().fill("a: 1 2\nb: 1\nc: 1");
+  await expect(editor.locator("raft-logs .tools")).toContainText("⟦");
+  await keeps(() => editor.locator("textarea").first().inputValue());
+});
+
+test("a failed download leaves the site in English", async ({ page, complaints }) => {
+  await page.route(/zh-Hans/, (route) => route.abort());
+  await page.goto("./#laboratory");
   await ready(page.locator("raft-cluster"));
-  await expect(page.getByRole("link", { name: "⟦Learn⟧" })).toBeVisible();
-  await expect(page.getByRole("button", { name: "⟦Pause⟧" })).toBeVisible();
+  await expect(page.locator("html")).toHaveAttribute("lang", "en");
+  await page.getByRole("button", { name: "Pause", exact: true }).click();
+  expect(complaints.splice(0).filter((text) => text.startsWith("threw"))).toEqual([]);
+});
+
+test("each figure of a page has its own language, and a table downloads only its part", async ({
+  page,
+}) => {
+  const downloads = await watchDownloads(page);
+  await page.setViewportSize({ width: 900, height: 4000 });
+  await page.goto("player.html?lang=zh&answers&logs=a:1+2%0Ab:1%0Ac:1");
+  await expect(page.locator("raft-logs [aria-live]")).toContainText("⟦");
+  await expect(page).toHaveTitle(/⟦/);
+  expect(downloads).toEqual(["table"]);
+  const withOwnPart = await page.locator("raft-logs").ariaSnapshot();
+
+  await page.evaluate(() => {
+    const figures = (lang: string) => `<div id="${lang || "page"}">
+      <raft-cluster ${lang && `lang=${lang}`} speed="1" style="height: 600px"></raft-cluster>
+      <raft-story ${lang && `lang=${lang}`}>a: 1\nb: 1\nc: 1\n\nelect a</raft-story>
+      <pre class="raft-logs"># answers ${lang && `lang=${lang}`}\na:1 2\nb:1\nc:1</pre></div>`;
+    document.body.innerHTML = figures("") + figures("en");
+  });
+  const [following, english] = [page.locator("#page"), page.locator("#en")];
+  for (const group of [english, following]) {
+    await call(group.locator("raft-cluster"), (element) => element.put("x", "1"));
+    await group.locator("raft-story .take-over").waitFor();
+  }
+  await following.locator("raft-logs [aria-expanded]").first().dblclick();
+  for (const group of [english, following]) {
+    await call(group.locator("raft-cluster"), (element) => element.step());
+  }
+  for (const tag of ["raft-cluster", "raft-story", "raft-logs"]) {
+    await expect(following.locator(tag)).toContainText("⟦");
+  }
+  await expect(english.getByText("⟦")).toHaveText([]);
+  await expect(following.getByText(/\b(the|term|leader)\b/)).toHaveText([]);
+  expect(await following.locator("raft-logs").ariaSnapshot()).toBe(withOwnPart);
+  expect(downloads).toEqual(["table", "all"]);
+
+  await page.locator("html").evaluate((root) => root.setAttribute("lang", "en"));
+  await english.locator("raft-story").evaluate((story) => story.setAttribute("lang", "zh"));
+  await expect(english.locator("raft-story")).toContainText("⟦");
+  await expect(following.getByText("⟦")).toHaveText([]);
 });

@@ -57,6 +57,7 @@ export class Downloads {
     const controller = this.#controller;
     let message: string | undefined;
     const value = await code.loadOrReport((error) => {
+      controller.platform.resumeLanguage?.();
       message = notLoadedText(error);
       this.#failed.add(code);
       controller.failDownload(() => notLoadedText(error));

@@ -1,0 +1,120 @@
+// Converts a translation in the format of version 0.4, which is a folder of JSON and Markdown, into a gettext file.
+
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { basename, join, resolve } from "node:path";
+import { pluralCategories, problemOf, readCatalogue, TEXTS } from "./catalogue.mjs";
+import { messages } from "./sources.mjs";
+import { replaceForms, updated, writeCatalogue } from "./update.mjs";
+
+/** @typedef {{ key: string, english?: string, text: string | Record<string, string> }} Translated */
+
+const CATEGORIES = ["zero", "one", "two", "few", "many", "other"];
+/** One build runs the bundler several times. */
+const printed = new Set();
+
+/** Returns the code of the language that `--language` names. If that is a folder, converts it first. */
+export function prepareLanguage(/** @type {string} */ name, texts = TEXTS) {
+  const folder = resolve(texts, name);
+  if (name === "" || name === "en" || !existsSync(join(folder, "language.json"))) return name;
+  const code = new Intl.Locale(readJson(join(folder, "language.json")).code ?? name).toString();
+  const file = join(texts, `${code}.po`);
+  const before = existsSync(file) ? readCatalogue(code, texts) : undefined;
+  const { catalogue, unused } = converted(folder, code, before, messages());
+  writeCatalogue(file, catalogue);
+  const report = [
+    `Converted ${folder} to ${file}. Delete the folder before you edit that file.`,
+    ...unused.map((line) => `  kept, but not shown: ${line}`),
+  ].join("\n");
+  if (!printed.has(report)) console.warn(report);
+  printed.add(report);
+  return code;
+}
+
+/**
+ * Adds a folder's sentences to a catalogue. Those that no message takes become obsolete entries.
+ *
+ * @param {string} folder
+ * @param {string} code
+ * @param {import("./catalogue.mjs").Catalogue | undefined} before
+ * @param {import("./sources.mjs").Message[]} wanted
+ */
+export function converted(folder, code, before, wanted) {
+  const catalogue = updated(code, before, wanted);
+  const { translations, obsolete = {} } = catalogue;
+  const byName = new Map(wanted.map((message) => [message.key || message.english, message]));
+  const unused = [];
+  /** @type {Map<string, string>} */
+  const seen = new Map();
+  for (const { key, english = key, text } of sentencesOf(folder)) {
+    const message = byName.get(english);
+    const entry = message && translations[key]?.[message.english];
+    const written = typeof text === "string" ? text : JSON.stringify(text);
+    if (!entry) {
+      obsolete[key] = {
+        ...obsolete[key],
+        [english]: { ...(key && { msgctxt: key }), msgid: english, msgstr: [written] },
+      };
+      unused.push(`${english} (no longer in the English)`);
+      continue;
+    }
+    // Two stories may have translated the same English differently.
+    if ((seen.get(english) ?? written) !== written)
+      unused.push(`${english} (a second translation)`);
+    seen.set(english, written);
+    const forms = typeof text === "string" ? { other: text } : text;
+    const names = message.plural ? pluralCategories(code) : ["other"];
+    const others = [...entry.msgstr, ...Object.values(forms)];
+    replaceForms(
+      entry,
+      names.map((name) => forms[name] ?? forms.other ?? ""),
+      others,
+    );
+    entry.comments = { ...entry.comments, flag: "", previous: "" };
+    const problem = problemOf(code, entry, message);
+    if (problem) {
+      entry.comments.flag = "fuzzy";
+      unused.push(`${english} (${problem})`);
+    }
+  }
+  return { catalogue, unused };
+}
+
+/** `bench.json` is the former name of `workbench.json`. It sorts first, so the newer file wins. @returns {Translated[]} */
+function sentencesOf(/** @type {string} */ folder) {
+  const files = (/** @type {string} */ place, /** @type {string} */ ending) =>
+    (existsSync(place) ? readdirSync(place).sort() : [])
+      .filter((name) => name.endsWith(ending))
+      .map((name) => join(place, name));
+  return [
+    ...files(folder, ".json").flatMap((file) =>
+      flattened(basename(file, ".json").replace(/^bench$/, "workbench"), readJson(file)),
+    ),
+    ...files(join(folder, "stories"), ".json").flatMap((file) =>
+      Object.entries(readJson(file)).map(([english, text]) => ({ key: "", english, text })),
+    ),
+    ...files(join(folder, "stages"), ".md").map((file) => ({
+      key: `stage-text.${basename(file, ".md")}`,
+      text: readFileSync(file, "utf8").trim(),
+    })),
+  ].filter(({ key }) => key !== "language.code");
+}
+
+/** @param {string} key @param {any} value @returns {Translated[]} */
+function flattened(key, value) {
+  const names = typeof value === "string" ? [] : Object.keys(value ?? {});
+  const isPlural =
+    key.includes(".") &&
+    names.includes("other") &&
+    names.every((name) => CATEGORIES.includes(name));
+  return typeof value === "string" || isPlural
+    ? [{ key, text: value }]
+    : names.flatMap((name) => flattened(`${key}.${name}`, value[name]));
+}
+
+function readJson(/** @type {string} */ file) {
+  try {
+    return JSON.parse(readFileSync(file, "utf8"));
+  } catch (error) {
+    throw new Error(`${file}: ${/** @type {Error} */ (error).message}`);
+  }
+}

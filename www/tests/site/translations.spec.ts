@@ -1,0 +1,143 @@
+/** Compiling, updating and converting translations. These tests need no browser. */
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { expect, test } from "@playwright/test";
+import { po } from "gettext-parser";
+import { compile, pluralCategories, readCatalogue } from "../../packaging/languages/catalogue.mjs";
+import { prepareLanguage } from "../../packaging/languages/folder.mjs";
+import { messages } from "../../packaging/languages/sources.mjs";
+import { pluralForms, problems, updated } from "../../packaging/languages/update.mjs";
+import { matching } from "../../src/loading/translations.js";
+
+const ENGLISH = [
+  { key: "a.good", english: "{who} votes" },
+  { key: "a.ticks", english: "{count} tick", plural: "{count} ticks" },
+  { key: "a.changed", english: "New" },
+  { key: "a.wrong", english: "{who} wins" },
+  { key: "a.half", english: "{count} log", plural: "{count} logs" },
+  { key: "a.absent", english: "Absent" },
+  { key: "", english: "The leader sends a new heartbeat." },
+  { key: "page.translation_note", english: "A model" },
+  { key: "teachers.title", english: "Grades" },
+  { key: "own.title", english: "Yours" },
+  { key: "stage-text.one", english: "Task" },
+].map((message) => ({ ...message, file: "a.json" }));
+
+const GERMAN = po.parse(`
+# A remark
+msgctxt "a.good" msgid "{who} votes" msgstr "Es wählt {who}"
+msgctxt "a.ticks" msgid "{count} tick" msgid_plural "{count} ticks" msgstr[0] "ein Tick" msgstr[1] "{count} Ticks"
+msgctxt "a.changed" msgid "Old" msgstr "Alt"
+msgctxt "a.wrong" msgid "{who} wins" msgstr "{wer} gewinnt"
+msgctxt "a.half" msgid "{count} log" msgid_plural "{count} logs" msgstr[0] "ein Log"
+msgctxt "a.gone" msgid "Gone" msgstr "Weg"
+msgid "The leader sends a heartbeat." msgstr "Ein Herzschlag."
+msgctxt "stage-text.one" msgid "Task" msgstr "<b>Aufgabe</b>"
+`);
+
+test("only current and correct sentences are compiled, and the others are listed", () => {
+  for (const catalogue of [GERMAN, updated("de", GERMAN, ENGLISH)]) {
+    expect(compile("de", catalogue, ENGLISH)).toEqual({
+      sentences: {
+        "a.good": "Es wählt {who}",
+        "a.ticks": { one: "ein Tick", other: "{count} Ticks" },
+      },
+      content: {},
+    });
+    expect(
+      problems("de", catalogue, ENGLISH).map(({ key, problem }) => `${key}: ${problem}`),
+    ).toEqual([
+      "a.changed: outdated",
+      "a.wrong: wrong placeholders",
+      "a.half: wrong plural forms",
+      "a.absent: missing",
+      ": outdated",
+      "own.title: missing",
+      "stage-text.one: wrong Markdown",
+    ]);
+  }
+});
+
+test("an update loses nothing, and a second one changes nothing", () => {
+  const text = po.compile(updated("de", GERMAN, ENGLISH)).toString();
+  for (const kept of [
+    "# A remark",
+    '#, fuzzy\n#| msgid "Old"',
+    '"Alt"',
+    '#~ msgstr "Weg"',
+    "Herzschlag",
+    "{wer}",
+  ]) {
+    expect(text).toContain(kept);
+  }
+  expect(po.compile(updated("de", po.parse(text), ENGLISH)).toString()).toBe(text);
+});
+
+test("gettext's formula chooses the same plural form as the page", () => {
+  const numbers = [...Array(1200).keys()];
+  for (const code of ["zh-Hans", "de", "fr", "ru", "pl", "cs", "ar", "sl", "lt", "ro"]) {
+    const formula = new Function("n", `return ${pluralForms(code).split("plural=")[1]}`);
+    const [rules, categories] = [new Intl.PluralRules(code), pluralCategories(code)];
+    expect(
+      numbers.filter((n) => categories[formula(n)] !== rules.select(n)),
+      code,
+    ).toEqual([]);
+  }
+});
+
+test("a folder of version 0.4 becomes a gettext file that keeps every sentence", () => {
+  const texts = test.info().outputPath();
+  const plain = messages().filter(({ english }) => !english.includes("{"));
+  const nameIn = (subject: string) =>
+    plain.find(({ key }) => key.startsWith(subject))?.key.slice(subject.length) ?? "";
+  const [bench, stage] = [nameIn("workbench."), nameIn("stage-text.")];
+  const story = plain.find(({ file }) => file.includes("shipped"))?.english ?? "";
+  const files = {
+    "language.json": { code: "de" },
+    "harm.json": { titles: { two_votes: "Zwei Stimmen" } },
+    "counts.json": { entries: { one: "ein Eintrag", few: "wenige", other: "{count} Einträge" } },
+    "page.json": { all_stories: "Ausgemustert", learn: "{falsch}" },
+    "bench.json": { [bench]: "Werkbank" },
+    "stories/a.json": { [story]: "Erste Fassung", Gone: "Fort" },
+    "stories/b.json": { [story]: "Geschichte" },
+    [`stages/${stage}.md`]: "Aufgabe\n\n### Regeln\n\n- a\n\n### Tipp\n\nb\n",
+  };
+  for (const [name, content] of Object.entries(files)) {
+    const file = join(texts, "german", name);
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(file, typeof content === "string" ? content : JSON.stringify(content));
+  }
+  expect(prepareLanguage("german", texts)).toBe("de");
+  expect(compile("de", readCatalogue("de", texts))).toEqual({
+    sentences: {
+      "harm.titles.two_votes": "Zwei Stimmen",
+      "counts.entries": { one: "ein Eintrag", other: "{count} Einträge" },
+      [`workbench.${bench}`]: "Werkbank",
+      [`stage-text.${stage}.task`]: expect.stringContaining("<h3>Regeln</h3>"),
+      [`stage-text.${stage}.hint`]: "<p>b</p>\n",
+    },
+    content: { [story]: "Geschichte" },
+  });
+  const text = readFileSync(join(texts, "de.po"), "utf8");
+  expect(
+    ["wenige", "Ausgemustert", "{falsch}", "Erste Fassung", '"Fort"'].filter(
+      (kept) => !text.includes(kept),
+    ),
+  ).toEqual([]);
+});
+
+test("a tag matches by its language and its script", () => {
+  const tags = [
+    "zh",
+    "zh-CN",
+    "zh_CN",
+    "ZH-sg",
+    "zh-Hans-HK",
+    "zh-TW",
+    "zh-Hant",
+    "ja",
+    "",
+    "../x",
+  ];
+  expect(tags.filter((tag) => matching(tag, ["zh-Hans"]))).toEqual(tags.slice(0, 5));
+});
