@@ -13,8 +13,13 @@ use crate::process::{Failure, Outcome, command, root, run};
 use crate::programs::{self, CHROMIUM, NODE, NPM};
 use crate::{build, package, setup};
 
-/// The files outside `docs/` that are checked like the manual's pages.
-const BESIDE_THE_BOOK: &[&str] = &["README.md", "CONTRIBUTING.md", "tests/README.md"];
+/// The files outside `docs/src` that are checked like the manual's pages.
+const BESIDE_THE_BOOK: &[&str] = &[
+    "README.md",
+    "CONTRIBUTING.md",
+    "docs/README.zh-Hans.md",
+    "tests/README.md",
+];
 
 /// Checks the manual and builds it into `www/dist/docs`.
 pub(crate) fn book() -> Outcome {
