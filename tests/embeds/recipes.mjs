@@ -8,9 +8,14 @@ export function checkRecipes(folder) {
   const flat = (text) => text.replaceAll(/\s+/g, " ").trim();
   const files = readdirSync(folder, { recursive: true }).map((name) => join(folder, name));
   const sites = files.filter((file) => statSync(file).isFile()).map((file) => flat(sourceOf(file)));
-  const [, recipes] = readFileSync(join(folder, "../../docs/src/publishing.md"), "utf8").split("\n## Recipes");
-  const blocks = [...recipes.matchAll(/^(`{3,})\w+$(.*?)^\1$/gms)].map(([, , code]) => flat(code));
-  assert.ok(blocks.length > 0);
+  const blocksIn = (page, heading) => {
+    const sections = readFileSync(join(folder, "../../docs/src", page), "utf8").split("\n## ");
+    const section = sections.find((text) => text.startsWith(`${heading}\n`)) ?? "";
+    const found = [...section.matchAll(/^(`{3,})\w+$(.*?)^\1$/gms)].map(([, , code]) => flat(code));
+    assert.ok(found.length > 0, `${page} has no code under ${heading}`);
+    return found;
+  };
+  const blocks = [...blocksIn("publishing.md", "Recipes"), ...blocksIn("element.md", "Messages")];
   assert.deepEqual(blocks.filter((code) => !sites.some((site) => site.includes(code))), [], "no site has these recipes");
 }
 
