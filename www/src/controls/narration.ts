@@ -212,6 +212,10 @@ export class RaftNarration extends Part {
    * Tracks whether the list is scrolled to its end. The newest line is last, and is kept in view
    * unless the user has scrolled back.
    */
+  languageChanged(): void {
+    this.#sentences.clear();
+  }
+
   override firstUpdated(): void {
     this.addEventListener("scroll", () => {
       this.#atEnd = this.scrollTop + this.clientHeight >= this.scrollHeight - NEAR_PX;

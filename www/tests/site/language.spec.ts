@@ -1,161 +1,204 @@
 /**
- * Builds the page in a pseudo-language: English with each sentence in ⟦brackets⟧. Any text outside
- * brackets is missing from the catalogue, `src/text`, and can't be translated.
+ * Visits the learner's screens in the pseudo-language, where a word without accents can't be translated.
+ * `tests/laboratory/translation.spec.ts` covers more sentences, without a browser.
  */
-import { execFileSync } from "node:child_process";
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { execPath } from "node:process";
-import { fileURLToPath } from "node:url";
-import { expect, type Page, test } from "@playwright/test";
-import { preview } from "vite";
-import firstLesson from "../../../src/lesson/course/01.json" with { type: "json" };
+import type { Locator, Page } from "@playwright/test";
+import { pseudoSentence } from "../../packaging/languages/catalogue.mjs";
+import { SIGHTS, TABS } from "../../src/core/state.js";
 import type { RaftCluster } from "../../src/element/raft-cluster.js";
 import { SYSTEMS } from "../../src/text/snippets.js";
+import { call, expect, goTo, nextFrames, openPage, test } from "../cluster.js";
+import { servePseudo, strayEnglish } from "../languages.js";
+import { hurry, openScreen } from "../lessons/lesson-screens.js";
+import { SEVEN } from "../logs/tables.js";
+import { FAULTS } from "../story/stories.js";
 
-const WWW = fileURLToPath(new URL("../..", import.meta.url));
-const ENGLISH = join(WWW, "../src/text/en");
+declare const painted: Set<string>;
 
-/** Writes the language into a folder. */
-function makeLanguage(folder: string): void {
-  mkdirSync(folder, { recursive: true });
-  for (const name of readdirSync(ENGLISH).filter((name) => name.endsWith(".json"))) {
-    const english = readFileSync(join(ENGLISH, name), "utf8");
-    const bracketed = JSON.parse(english, (_, value) =>
-      typeof value === "string" ? `⟦${value}⟧` : value,
-    );
-    writeFileSync(join(folder, name), JSON.stringify(bracketed));
-  }
-  writeFileSync(join(folder, "language.json"), '{ "code": "en-XA" }');
-}
+/** The names of other products. */
+const NAMES: string[] = Object.values(SYSTEMS);
 
-/** Returns the lines of text outside all brackets that contain words. */
-function foreignLines(text: string, known: readonly string[] = []): string[] {
-  let rest = text;
-  for (let before = ""; before !== rest; ) {
-    before = rest;
-    rest = rest.replaceAll(/⟦[^⟦⟧]*⟧/g, " ");
-  }
-  for (const sentence of known) {
-    const at = () => rest.toLowerCase().indexOf(sentence.toLowerCase());
-    for (let start = at(); start >= 0; start = at()) {
-      rest = `${rest.slice(0, start)} ${rest.slice(start + sentence.length)}`;
+test.beforeEach(async ({ page }) => {
+  await servePseudo(page);
+  await page.addInitScript(() => {
+    Object.assign(window, { painted: new Set() });
+    for (const { prototype } of [CanvasRenderingContext2D, OffscreenCanvasRenderingContext2D]) {
+      const { fillText } = prototype;
+      prototype.fillText = function (...given) {
+        painted.add(given[0]);
+        fillText.apply(this, given);
+      };
     }
-  }
-  const lines = rest.split("\n").filter((line) => {
-    const words = line.replaceAll("log[]", "").match(/[\p{L}\d]{2,}/gu) ?? [];
-    return words.some((word) => !SAME_EVERYWHERE.test(word));
   });
-  return [...new Set(lines.map((line) => line.trim()))];
-}
+});
 
-/**
- * Matches words that need no translation: names of replicas, clients, keys, values and the paper's
- * fields, digests, units, “no-op”, and “Raftarium”.
- */
-const SAME_EVERYWHERE = /^(([RCkv]?\d+)+|[\da-f]{8,}|ms|[a-z]+[A-Z]\w*|no|op|Raftarium)$/;
-
-/** Returns all text that the page shows or gives to screen readers, except on canvases. */
-function textOf(page: Page): Promise<string> {
+/** Returns the texts of the page, also those of closed menus, and all that was painted since the last call. */
+function textsOf(page: Page): Promise<string[]> {
   return page.evaluate(() => {
-    const SAID = ["title", "aria-label", "aria-description", "aria-valuetext", "placeholder"];
-    const textsIn = (root: HTMLElement | ShadowRoot): (string | null)[] => [
-      root.textContent,
-      ...[...root.querySelectorAll("*")].flatMap((element) => [
-        ...SAID.map((name) => element.getAttribute(name)),
-        ...(element.shadowRoot ? textsIn(element.shadowRoot) : []),
-      ]),
-    ];
-    return textsIn(document.body).join("\n");
+    const SPOKEN = /^(title|alt|placeholder|aria-(label|(role)?description|valuetext))$/;
+    const textsIn = (node: Node): string[] => {
+      if (!(node instanceof Element)) {
+        return node instanceof Text ? [node.data] : [];
+      }
+      if (node.matches("script, style, noscript, textarea, code, [lang=en]")) {
+        return [];
+      }
+      // The children of a table or a story are its source.
+      const children = node.matches("raft-logs, raft-story") ? [] : node.childNodes;
+      return [
+        ...[...node.attributes].filter(({ name }) => SPOKEN.test(name)).map(({ value }) => value),
+        ...[...children, ...(node.shadowRoot?.childNodes ?? [])].flatMap(textsIn),
+      ];
+    };
+    const texts = [document.title, ...textsIn(document.body), ...painted];
+    painted.clear();
+    return texts;
   });
 }
 
-/**
- * Records the strings that come from the core, which has its own texts, here in English. Runs in
- * the page before its scripts.
- */
-function listenToCore(): void {
-  const told = new Set<string>();
-  const { decode } = TextDecoder.prototype;
-  TextDecoder.prototype.decode = function (...given) {
-    const text = decode.apply(this, given);
-    if (text.includes(" ")) {
-      told.add(text.replace(/\.$/, ""));
-    }
-    return text;
-  };
-  Object.assign(window, { told });
+/** Waits for a part of a screen, and checks the whole page. */
+async function check(part: Locator): Promise<void> {
+  await expect(part.first()).toBeVisible();
+  await nextFrames(part.page(), 2);
+  const stray = strayEnglish((await textsOf(part.page())).join("\n"));
+  expect
+    .soft(
+      stray.filter((line) => !NAMES.includes(line)),
+      String(part),
+    )
+    .toEqual([]);
 }
 
-test("the page says everything in its language", { tag: "@all" }, async ({ page }, testInfo) => {
-  const language = testInfo.outputPath("language");
-  const outDir = testInfo.outputPath("site");
-  makeLanguage(language);
-  execFileSync(execPath, ["node_modules/vite/bin/vite.js", "build", "--outDir", outDir], {
-    cwd: WWW,
-    env: { ...process.env, RAFTARIUM_LANGUAGE: language },
-  });
-  const server = await preview({
-    root: WWW,
-    build: { outDir },
-    logLevel: "warn",
-    preview: { host: "127.0.0.1", port: 0 },
-  });
-  const site = server.resolvedUrls?.local[0] ?? "";
-  const cluster = page.locator("raft-cluster");
-  const foreign = async () => {
-    const ofCore = await page.evaluate(() => [
-      ...(window as unknown as { told: Set<string> }).told,
-    ]);
-    const known = [...ofCore, ...Object.values(SYSTEMS), firstLesson.title].sort(
-      (a, b) => b.length - a.length,
-    );
-    return foreignLines(await textOf(page), known);
+test("English is found in a placeholder, and names are left alone", () => {
+  const filled = (value: string) => pseudoSentence("It is {role}.").replace("{role}", value);
+  expect(strayEnglish(filled("leader"))).toHaveLength(1);
+  expect(strayEnglish(filled(`${pseudoSentence("leader")} R1, nextIndex, x = 1, 5 ms`))).toEqual(
+    [],
+  );
+});
+
+test("the lessons can be translated", { tag: "@all" }, async ({ page }) => {
+  // The first picture stays until the core arrives.
+  await page.route(
+    "**/*.wasm",
+    async (route) => {
+      await check(page.getByRole("heading", { name: "⟦" }));
+      await route.fallback();
+    },
+    { times: 1 },
+  );
+  const cluster = await openScreen(page, "?lang=zh-Hans");
+  await hurry(cluster);
+  const visit = async (address: string, part: string) => {
+    await page.evaluate((address) => location.assign(`#learn.${address}`), address);
+    await check(cluster.locator(part));
   };
-  const does = (act: (element: RaftCluster) => void | Promise<void>) =>
-    cluster.evaluate(act as (element: Element) => void | Promise<void>);
+  await visit("lesson-1.1.3", "raft-guide .word");
+  await cluster.locator("raft-guide .word").first().click();
+  await call(cluster, (element) => element.inspect({ kind: "replica", id: 3 }));
+  await cluster.locator("raft-lesson-why button").first().click();
+  await check(cluster.locator("raft-why .answer"));
+  await page.keyboard.press("Escape");
+  await visit("lessons", "raft-lessons li");
+  await visit("lesson-1.2", "raft-guide button");
+  await visit("lesson-1.quiz.1", ".answers");
+  await visit("lesson-1.9.3", "raft-endings canvas");
+  await visit("exam", "raft-lessons button");
+  await visit("exam-after.1", "raft-guide button");
+  await visit("rules", "raft-lessons button");
+});
 
-  await page.addInitScript(listenToCore);
-  await page.goto(site);
-  await expect(page.locator("html")).toHaveAttribute("lang", "en-XA");
-  await expect(page.locator("raft-guide .act")).toContainText("⟦");
-  expect.soft(await foreign()).toEqual([]);
-
-  await page.goto(`${site}?scenario=leader-crash#laboratory`);
-  const journal = () =>
-    cluster.evaluate((element) =>
-      (element as RaftCluster).controller.state.journal.map(({ text }) => text).join("\n"),
-    );
-  await expect.poll(journal).toMatch(/starts an election/);
-  expect.soft(foreignLines(await journal())).toEqual([]);
-  await does((element) => element.pause());
-  await expect(cluster.locator("raft-help")).toContainText("⟦");
-  for (const tab of ["story", "inspect", "table", "settings", "legend"] as const) {
-    await cluster.evaluate((element, tab) => (element as RaftCluster).controller.showTab(tab), tab);
-    await expect(cluster.getByRole("tabpanel")).toContainText("⟦");
-    expect.soft(await foreign(), tab).toEqual([]);
+test("the laboratory can be translated", { tag: "@all" }, async ({ page }) => {
+  const cluster = await openPage(page, "?lang=zh-Hans&scenario=leader-crash#laboratory");
+  const click = (part: string) => cluster.locator(part).first().click();
+  await goTo(cluster, 1_500_000);
+  const parts: Record<string, string> = {
+    story: "raft-story-panel li",
+    inspect: "raft-why .answer",
+    events: "raft-narration li",
+    table: "raft-table table",
+    settings: "raft-network-panel input",
+    legend: "raft-legend li",
+    search: "raft-search section",
+    rules: "raft-properties li",
+    flaws: "raft-flaws input",
+    spacetime: "raft-spacetime canvas",
+    clients: "raft-clients canvas",
+    plots: "raft-plots .shaded span",
+    comparison: "raft-comparison h2",
+  };
+  for (const tab of TABS) {
+    await cluster.evaluate(({ controller }: RaftCluster, tab) => controller.showTab(tab), tab);
+    await check(cluster.locator(parts[tab] ?? tab));
   }
-  await cluster.locator("raft-legend").getByRole("checkbox").check();
-  await does(({ controller }) => {
-    controller.apply({ crash: { replica: 2 } }, "host");
-    controller.apply({ cut: { from: 1, to: 3 } }, "host");
-    controller.select([1]);
-    controller.showAs("both");
-    controller.filterEvents({ at: undefined, sought: "", sort: undefined });
-    controller.openMenu({ kind: "replica", id: 1 });
+  for (const sight of SIGHTS) {
+    await cluster.evaluate(({ controller }: RaftCluster, sight) => controller.showAs(sight), sight);
+    await check(cluster.locator(parts[sight] ?? "raft-stage"));
+  }
+  await click("raft-comparison .questions button");
+  await check(cluster.locator("raft-comparison section"));
+
+  await call(cluster, ({ controller }) => {
+    controller.showAs("ring");
+    controller.openMenu({ kind: "replica", id: 2 });
   });
-  await expect(cluster.getByRole("menu")).toContainText("⟦");
-  expect.soft(await foreign(), "a menu, the diagram, everything").toEqual([]);
-  await does((element) => element.inspect({ kind: "replica", id: 1 }));
-  await cluster.locator("raft-inspector summary", { hasText: "votedFor" }).click();
-  await expect(cluster.locator("raft-inspector dl").first()).toContainText("⟦");
-  expect.soft(await foreign(), "a replica").toEqual([]);
-  await does(async ({ controller }) => {
-    controller.goTo(100);
-    controller.apply({ crash: { replica: 3 } }, "host");
+  await expect(cluster.locator("raft-inspector .parts")).toBeVisible();
+  await cluster
+    .locator("raft-inspector summary")
+    .evaluateAll((all: HTMLElement[]) => all.map((it) => it.click()));
+  await check(cluster.getByRole("menu"));
+  await click("raft-action-menu .quiet button");
+  await check(cluster.locator("raft-store dialog"));
+  await page.keyboard.press("Escape");
+  for (const [dialog, part] of [
+    ["raft-story-picker", "raft-stories h3"],
+    ["raft-how-dialog", "raft-how b"],
+    ["raft-export-dialog", "raft-export-dialog select"],
+    ["raft-embed-dialog", "raft-snippet select"],
+  ] as const) {
+    const opener = cluster.locator(`${dialog} [part=opener]`).first();
+    if (await opener.isHidden()) {
+      await click("raft-share .opener");
+    }
+    await opener.click();
+    await check(cluster.locator(part));
+    await page.keyboard.press("Escape");
+  }
+  await call(cluster, async ({ controller }) => {
+    controller.time.jumpTo(100_000);
+    controller.apply({ crash: { replica: 3 } });
     await controller.time.compare(0, 1);
   });
-  await expect(cluster.getByRole("dialog").getByRole("table").first()).toContainText("⟦");
-  expect.soft(await foreign(), "two branches").toEqual([]);
-  await server.close();
+  await check(cluster.locator("raft-compare table"));
+
+  await call(cluster, ({ controller }) => {
+    controller.open("votes-twice");
+    controller.speed = 10;
+    controller.play();
+  });
+  await check(cluster.locator(".banner"));
+  await call(cluster, ({ controller }) => controller.instruments?.search("certainty"));
+  await check(cluster.locator("raft-search td"));
+  await call(cluster, ({ controller }) => {
+    controller.open("stale-lease");
+    controller.showAs("clients");
+  });
+  await goTo(cluster, 4_000_000);
+  await check(cluster.locator("raft-clients .wrong"));
+  await click("raft-clients .tools > button");
+  await click("raft-report-list li button");
+  await check(cluster.locator("raft-clients .judgement b"));
+});
+
+test("a table and a story can be translated", { tag: "@all" }, async ({ page }) => {
+  // Captions and the names of rows are the author's own words.
+  const body = `<!doctype html><html lang="zh-Hans"><meta charset="utf-8"><link rel="icon" href="data:,">
+    <script type="module" src="raftarium.mjs"></script>
+    <raft-logs answers editable>${SEVEN.replace(/^\w{2,}:/m, "S1:")}</raft-logs>
+    <raft-story>${FAULTS.replaceAll(/^> .*/gm, "> 1")}</raft-story>`;
+  await page.route("**/notes.html", (route) => route.fulfill({ contentType: "text/html", body }));
+  await page.goto("notes.html");
+  await expect(page.locator("raft-logs")).toContainText("⟦");
+  await page.locator("raft-story").scrollIntoViewIfNeeded();
+  await check(page.locator("raft-story").getByRole("button", { name: "⟦" }));
 });

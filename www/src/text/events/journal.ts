@@ -4,6 +4,7 @@
 import type { Notice } from "../../../pkg/raftarium.js";
 import type { Weight } from "../actions.js";
 import { actionText } from "../actions.js";
+import { currentLanguage, type Language } from "../language.js";
 import { isAlarming, noticeText, noticeWeight } from "./notices.js";
 
 /** The maximum number of journal lines that are kept for each level of importance. */
@@ -41,17 +42,31 @@ export function withNotices(
     return lines;
   }
   // Only the last `LINES_MAX` lines of each weight are kept, so skip earlier notices instead of
-  // formatting them.
-  const latest = lastOfEach(causesFirst(notices)).map((notice) => ({
+  // making lines of them.
+  const latest = lastOfEach(causesFirst(notices)).map((notice) => lineOf(notice, tickUs));
+  return lastOfEachWeight(withoutRuns([...lines, ...latest]));
+}
+
+function lineOf(notice: Notice, tickUs: number | undefined): JournalLine {
+  const { what } = notice;
+  let made: { language: Language; text: string } | undefined;
+  return {
     key: nextKey++,
     event: notice.event,
     atUs: notice.at_us,
-    text: "done" in notice.what ? actionText(notice.what.done.action, tickUs) : noticeText(notice),
+    // A line outlasts a change of language, and is read for many frames.
+    get text() {
+      const language = currentLanguage();
+      if (made?.language !== language) {
+        const text = "done" in what ? actionText(what.done.action, tickUs) : noticeText(notice);
+        made = { language, text };
+      }
+      return made.text;
+    },
     weight: noticeWeight(notice),
     alarms: isAlarming(notice),
     run: runOf(notice),
-  }));
-  return lastOfEachWeight(withoutRuns([...lines, ...latest]));
+  };
 }
 
 /**

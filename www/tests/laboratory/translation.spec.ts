@@ -1,0 +1,97 @@
+/** The laboratory in the pseudo-language, without a browser. */
+import { RaftFlaw } from "../../src/controls/flaw.js";
+import { RaftSituation } from "../../src/controls/situation.js";
+import { Trace } from "../../src/core/time/trace.js";
+import { questionsOf } from "../../src/panels/inspector/questions.js";
+import { RaftWhy } from "../../src/panels/inspector/raft-why.js";
+import { RaftStoryPanel } from "../../src/panels/story.js";
+import type { Subject } from "../../src/picture/subject.js";
+import { menuFor } from "../../src/stage/menu-items.js";
+import { happeningText } from "../../src/text/events/happenings.js";
+import { readMessages } from "../../src/wasm/in-flight.js";
+import { expect } from "../cluster.js";
+import { inLanguage, PSEUDO, strayEnglish } from "../languages.js";
+import { textIn } from "../rendered.js";
+import { type Laboratory, test } from "./model.js";
+
+/** Returns the menus of some subjects, and the answer to each question about them. */
+function subjectTexts(lab: Laboratory): unknown[] {
+  const { state, frame } = lab.controller;
+  const subjects: (Subject | undefined)[] = [
+    undefined,
+    { kind: "client", id: 1 },
+    { kind: "link", from: 1, to: 2 },
+    ...lab.view.replicas.slice(0, 3).map(({ id }) => ({ kind: "replica", id }) as const),
+    ...readMessages(lab.simulation.messages(), 2).map(
+      ({ id }) => ({ kind: "message", id }) as const,
+    ),
+  ];
+  return subjects.flatMap((inspected) => {
+    const menu = inspected && frame && menuFor(inspected, frame, state);
+    const answers = questionsOf({ ...state, inspected }).map((asked) =>
+      textIn(lab.render(RaftWhy, { questions: [asked], brief: true })),
+    );
+    return [
+      menu?.title,
+      ...(menu?.items ?? []).flatMap((it) => [it.label, it.refused]),
+      ...answers,
+    ];
+  });
+}
+
+/** Returns the last lines of the list of all events. */
+function happenings(lab: Laboratory): unknown[] {
+  const run = lab.controller.session.world();
+  const { now_us, events } = lab.view;
+  const trace = Trace.upTo(run, 0, now_us, events);
+  trace?.advance(run, now_us);
+  return Array.from({ length: Math.min(100, trace?.count ?? 0) }, (_, back) => {
+    const happening = trace?.detail(run, trace.count - 1 - back);
+    return happening && happeningText(happening);
+  });
+}
+
+test("the story, the journal, the menus and “Why?” of every scenario can be translated", ({
+  lab,
+}) =>
+  inLanguage(PSEUDO, () => {
+    const texts = lab.controller.state.shipped.flatMap(({ name }) => {
+      lab.open(name);
+      const { actions } = lab.controller.session.world().scenario;
+      lab.goTo(Math.min(3e6, (actions.at(-1)?.at_us ?? 0) + 400_000));
+      return [
+        lab.journal,
+        ...[RaftStoryPanel, RaftSituation].map((part) => textIn(lab.render(part))),
+        textIn(lab.render(RaftFlaw, { explains: true })),
+        ...subjectTexts(lab),
+        ...happenings(lab),
+      ];
+    });
+    expect(new Set(texts).size).toBeGreaterThan(2000);
+    expect(strayEnglish(texts.join("\n"))).toEqual([]);
+  }));
+
+test("links, files, digests and events are the same in every language", async ({ lab }) => {
+  const { controller } = lab;
+  const play = () => {
+    const events: unknown[] = [];
+    controller.send = (name, detail) => name !== "raft-ready" && events.push([name, detail]);
+    controller.open("no-such-scenario");
+    lab.open("votes-twice");
+    controller.attempt({ restart: { replica: 1 } });
+    const refusal = controller.state.status;
+    lab.playUntil(() => controller.halted);
+    const saved = [events, lab.digest, controller.sharing.address(), lab.simulation.tree()];
+    return {
+      shown: `${refusal}\n${controller.state.failure}`,
+      saved: JSON.stringify(saved, (key, value) => (key === "timestamp" ? "" : value), 1),
+    };
+  };
+  const english = play();
+  const pseudo = await inLanguage(PSEUDO, play);
+  expect(english.saved).toContain("The simulation has stopped.");
+  expect(pseudo.saved).toBe(english.saved);
+  expect(strayEnglish(english.shown)).toHaveLength(2);
+  expect(strayEnglish(pseudo.shown)).toEqual([]);
+  expect(lab.journal).not.toContain("⟦");
+});
