@@ -77,11 +77,13 @@ export function pseudoLanguage(wanted = messages()) {
   return collect(
     ["one", "other"],
     wanted.filter((message) => !isStage(message)),
-    ({ english, plural }) =>
-      // A pattern without words, such as a separator, would hide the stray English that it joins.
-      /\p{L}/u.test(english.replaceAll(/\{\w+\}/g, ""))
-        ? [english, plural ?? ""].map(pseudoSentence)
-        : [],
+    ({ key, english, plural }) => {
+      // A pattern without words, such as a separator, has nothing to mark.
+      const hasWords = /\p{L}/u.test(english.replaceAll(/\{\w+\}/g, ""));
+      const forms = hasWords ? [english, plural ?? ""].map(pseudoSentence) : [];
+      // The glossary looks for its terms inside sentences, where they have no brackets.
+      return key.endsWith("_forms") ? forms.map((form) => form.slice(1, -1)) : forms;
+    },
   );
 }
 

@@ -1,5 +1,6 @@
 /** Renders the details of a report's selection, with the answers to “Why?”. */
 import { html, nothing } from "lit";
+import laneWords from "../../../src/text/en/lanes.json" with { type: "json" };
 import words from "../../../src/text/en/report.json" with { type: "json" };
 import { counted, say } from "../text/say.js";
 import { backIcon, closeIcon, nextIcon } from "../ui/icons.js";
@@ -71,7 +72,7 @@ function about(lanes: Lanes, picked: Picked, lookAt: LookAt): { title: string; b
   }
   const fault = kind === "fault" && run.faults[at];
   if (fault) {
-    const when = say(words.from_until, {
+    const when = say(laneWords.from_until, {
       from: lanes.time(fault.from_us),
       until: lanes.time(fault.until_us),
     });

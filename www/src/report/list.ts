@@ -3,7 +3,7 @@
  * rendered.
  */
 import { css, html, nothing, type PropertyValues } from "lit";
-import words from "../../../src/text/en/report.json" with { type: "json" };
+import words from "../../../src/text/en/lanes.json" with { type: "json" };
 import { count, say } from "../text/say.js";
 import { shared } from "../ui/shared.css.js";
 import { type Look, ReportPart } from "./drawn.js";

@@ -3,6 +3,7 @@
  * run.
  */
 import { html, nothing } from "lit";
+import laneWords from "../../../src/text/en/lanes.json" with { type: "json" };
 import words from "../../../src/text/en/report.json" with { type: "json" };
 import { sentenceCase } from "../text/names.js";
 import { count, counted, say } from "../text/say.js";
@@ -251,12 +252,12 @@ function leaders(lanes: Lanes, lookAt: LookAt) {
     ({ node, term, from_us, to_us, guessed, endIsGuessed, endIsOpen }) => {
       const name = lanes.name(node);
       const [from, until] = [lanes.time(from_us), lanes.time(to_us)];
-      const closed = endIsGuessed && !guessed ? words.from_until_about : words.from_until;
+      const closed = endIsGuessed && !guessed ? words.from_until_about : laneWords.from_until;
       // A guessed leader's band ends at its last line, but a logged leader's ends at an estimate.
       const lasting = endIsGuessed && !guessed ? closed : words.from_until_at_least;
       const open = from === until ? words.seen_to_lead : lasting;
       return {
-        text: marked(term > 0 ? `${name}, ${say(words.term, { term })}` : name, guessed),
+        text: marked(term > 0 ? `${name}, ${say(laneWords.term, { term })}` : name, guessed),
         aside: say(endIsOpen ? open : closed, { from, until }),
         picked: pick(lanes, { kind: "replica", at: node }, from_us),
       };
@@ -270,7 +271,7 @@ function unanswered(lanes: Lanes, lookAt: LookAt) {
   return all.length > 0
     ? fold(words.unanswered, all, lookAt, isUnfolded(run, all), (series) => ({
         text: unansweredText(run, series),
-        aside: say(words.from_until, {
+        aside: say(laneWords.from_until, {
           from: lanes.time(series.from_us),
           until: lanes.time(series.until_us),
         }),
@@ -396,7 +397,7 @@ function fold<T>(
       </button></li>`,
       )}
     </ol>
-    ${all.length > ROWS_MAX ? say(words.more, { more: count(all.length - ROWS_MAX) }) : nothing}
+    ${all.length > ROWS_MAX ? say(laneWords.more, { more: count(all.length - ROWS_MAX) }) : nothing}
   </details>`;
 }
 

@@ -4,7 +4,7 @@ import words from "../../../../src/text/en/watch.json" with { type: "json" };
 import type { Controller } from "../../core/controller.js";
 import { faultText } from "../../report/model/descriptions.js";
 import { Lanes } from "../../report/model/lanes.js";
-import type { Run } from "../../report/run.js";
+import type { Operation, Run } from "../../report/run.js";
 import { seconds } from "../../text/names.js";
 import { joined, say } from "../../text/say.js";
 
@@ -33,9 +33,7 @@ export function lanesOf(run: Run): Lanes {
   run.faults = run.faults.map((it) =>
     it.kind === "kill" ? { ...it, kind: "other", text: words.crashed } : it,
   );
-  run.operations = run.operations.map((it) =>
-    it.ended_us === undefined ? { ...it, answer: words.under_way } : it,
-  );
+  run.operations = run.operations.map((it) => ({ ...it, ...operationWords(it) }));
   return new LiveLanes(run);
 }
 
@@ -89,4 +87,18 @@ export function situationAt(lanes: Lanes, us: number): string {
 /** Seeks to a moment of the shown branch, clamped to the time that has been simulated. */
 export function goTo({ time }: Controller, us: number): void {
   time.seek({ to: { time_us: Math.round(Math.max(0, Math.min(us, time.endUs))) } });
+}
+
+/** Translates an operation. A run holds it in the notation of the judge, which has only English. */
+function operationWords({ request, asked, answer, ended_us }: Operation) {
+  const sentences: Record<string, string | undefined> = words;
+  const question = sentences[`asked_${request?.type}`];
+  const found = /^not swapped, found (.*)/s.exec(answer)?.[1];
+  const reply = found
+    ? say(words.answer_found, { found })
+    : sentences[`answer_${answer.replace(" ", "_")}`];
+  return {
+    asked: question ? say(question, { values: asked.slice(asked.indexOf(" ") + 1) }) : asked,
+    answer: ended_us === undefined ? words.under_way : (reply ?? answer),
+  };
 }

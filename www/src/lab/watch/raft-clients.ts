@@ -10,11 +10,12 @@ import { ReportDiagram } from "../../report/diagram/diagram.js";
 import { diagramButtons, toolsStyle } from "../../report/diagram/tools.js";
 import type { Look, LookAt } from "../../report/drawn.js";
 import { ReportList } from "../../report/list.js";
-import { operationStory, thingText } from "../../report/model/descriptions.js";
+import { operationStory, operationText, thingText } from "../../report/model/descriptions.js";
 import type { Lanes } from "../../report/model/lanes.js";
 import { failureSpan } from "../../report/model/spans.js";
 import type { Run } from "../../report/run.js";
 import { stopped } from "../../report/verdict.js";
+import { currentLanguage, ENGLISH } from "../../text/language.js";
 import { sentence } from "../../text/names.js";
 import { say } from "../../text/say.js";
 import { definePart } from "../../ui/define.js";
@@ -215,6 +216,15 @@ export class RaftClients extends Part {
     { run, first_wrong_us, is_full }: Answers,
     lanes: Lanes,
   ): { kind: string; title: string; about?: string } {
+    // The judge explains a wrong answer in more detail, but only in English.
+    const wrong = run.operations[run.failure?.contradicting.at(-1) ?? -1];
+    if (wrong && currentLanguage() !== ENGLISH) {
+      const about = say(words.wrong_about, {
+        time: lanes.time(wrong.ended_us ?? run.end_us),
+        operation: operationText(wrong),
+      });
+      return { kind: "wrong", title: words.wrong, about };
+    }
     if (run.failure) {
       return { kind: "wrong", title: stopped(run.failure.title), about: stopped(run.failure.what) };
     }

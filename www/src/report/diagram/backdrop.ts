@@ -2,7 +2,7 @@
  * Draws the periods of leaders and faults as a background behind the clients' lanes. If the
  * replicas' lanes are hidden, also draws them as strips above the clients.
  */
-import words from "../../../../src/text/en/report.json" with { type: "json" };
+import words from "../../../../src/text/en/lanes.json" with { type: "json" };
 import { fit } from "../../canvas/canvas-text.js";
 import { termPaint } from "../../canvas/palette.js";
 import { say } from "../../text/say.js";

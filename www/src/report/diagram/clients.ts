@@ -2,7 +2,7 @@
  * Draws the clients' operations. Operations that contradict each other are filled, and the rest are
  * pale.
  */
-import words from "../../../../src/text/en/report.json" with { type: "json" };
+import words from "../../../../src/text/en/lanes.json" with { type: "json" };
 import { fit } from "../../canvas/canvas-text.js";
 import type { Rect } from "../../stage/paint/layout.js";
 import { duration } from "../../text/names.js";

@@ -1,6 +1,6 @@
 /** The space-time diagram of a run, with mouse, touch and keyboard controls. */
 import { css, html, type PropertyValues } from "lit";
-import words from "../../../../src/text/en/report.json" with { type: "json" };
+import words from "../../../../src/text/en/lanes.json" with { type: "json" };
 import { Gestures } from "../../canvas/gestures.js";
 import type { Point } from "../../canvas/hit.js";
 import { moved, ZOOM_STEP } from "../../canvas/time-scale.js";

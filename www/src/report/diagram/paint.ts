@@ -1,5 +1,5 @@
 /** Draws the diagram, layer by layer from the background up. */
-import words from "../../../../src/text/en/report.json" with { type: "json" };
+import words from "../../../../src/text/en/lanes.json" with { type: "json" };
 import { fit, fitEnds } from "../../canvas/canvas-text.js";
 import { count, say } from "../../text/say.js";
 import { type Tick, ticksOfDay } from "../model/clock.js";

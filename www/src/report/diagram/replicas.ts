@@ -2,6 +2,8 @@
  * Draws a replica's lane: a band for each role and term, and below it the lines that the replica
  * printed.
  */
+
+import laneWords from "../../../../src/text/en/lanes.json" with { type: "json" };
 import words from "../../../../src/text/en/report.json" with { type: "json" };
 import { bandPaint } from "../../canvas/palette.js";
 import { say } from "../../text/say.js";
@@ -85,7 +87,7 @@ function textsOf(lanes: Lanes, band: Band): string[] {
     leader: [`★ ${say(words.leads, { term })}`, `★ ${term}`, `${term}`],
     candidate: [say(words.asks, { term }), `${term}?`],
     pre_candidate: [roleText(band), `${term}`],
-    follower: [...voted, say(words.term, { term }), `${term}`],
+    follower: [...voted, say(laneWords.term, { term }), `${term}`],
   }[role];
 }
 

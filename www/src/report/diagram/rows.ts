@@ -1,5 +1,5 @@
 /** Lays out the lanes: clients above and replicas below, on one time axis. */
-import words from "../../../../src/text/en/report.json" with { type: "json" };
+import words from "../../../../src/text/en/lanes.json" with { type: "json" };
 import type { Look } from "../drawn.js";
 import { keyName } from "../model/descriptions.js";
 import type { Band, Lanes } from "../model/lanes.js";

@@ -1,6 +1,6 @@
 /** The buttons that go with the diagram, in a report and in the laboratory. */
 import { css, html } from "lit";
-import words from "../../../../src/text/en/report.json" with { type: "json" };
+import words from "../../../../src/text/en/lanes.json" with { type: "json" };
 import { zoomInIcon, zoomOutIcon } from "../../ui/icons.js";
 import type { Look, LookAt } from "../drawn.js";
 import { nearer } from "../model/spans.js";

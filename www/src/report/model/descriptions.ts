@@ -1,7 +1,9 @@
 /** Describes a run's messages, operations, faults and roles in words. */
+
+import laneWords from "../../../../src/text/en/lanes.json" with { type: "json" };
 import words from "../../../../src/text/en/report.json" with { type: "json" };
 import { duration, labelled, listed, roleName } from "../../text/names.js";
-import { count, say } from "../../text/say.js";
+import { count, joined, say } from "../../text/say.js";
 import type { Fault, Message, Operation, Run, State, Unanswered } from "../run.js";
 import { type Lanes, lateness } from "./lanes.js";
 import type { Thing } from "./things.js";
@@ -43,16 +45,16 @@ function faultEffect(lanes: Lanes, { kind, nodes, text }: Fault): string {
   }
   const rest = lanes.nodes.filter((node) => !nodes.includes(node));
   const isNamed = nodes.length > 0 && rest.length > 0 && rest.length <= 3;
-  const others = isNamed ? lanes.names(rest) : words.the_others;
+  const others = isNamed ? lanes.names(rest) : laneWords.the_others;
   return {
-    cut: say(words.fault_cut, { others }),
-    mute: say(words.fault_mute, { others }),
-    deaf: say(words.fault_deaf, { others }),
-    loss: words.fault_loss,
-    pause: words.fault_pause,
-    kill: words.fault_kill,
-    hold: words.fault_hold,
-    other: words.fault,
+    cut: say(laneWords.fault_cut, { others }),
+    mute: say(laneWords.fault_mute, { others }),
+    deaf: say(laneWords.fault_deaf, { others }),
+    loss: laneWords.fault_loss,
+    pause: laneWords.fault_pause,
+    kill: laneWords.fault_kill,
+    hold: laneWords.fault_hold,
+    other: laneWords.fault,
   }[kind];
 }
 
@@ -70,7 +72,7 @@ export function operationText({ key, asked, answer }: Operation): string {
 }
 
 export function keyName(key: string): string {
-  return /^\d+$/.test(key) ? say(words.key, { key }) : key;
+  return /^\d+$/.test(key) ? say(laneWords.key, { key }) : key;
 }
 
 /**
@@ -83,19 +85,21 @@ export function operationStory(lanes: Lanes, operation: Operation, at: number): 
   const number = lanes.order.numberOf(at, key);
   const ended =
     answered_by === undefined
-      ? say(words.ended_at, { time: end })
-      : say(words.answered_by, { name: lanes.name(answered_by), time: end });
-  return [
+      ? say(laneWords.ended_at, { time: end })
+      : say(laneWords.answered_by, { name: lanes.name(answered_by), time: end });
+  return joined("sentences", [
     node === undefined
-      ? say(words.asked_at, { time })
-      : say(words.asked_whom, { name: lanes.name(node), time }),
+      ? say(laneWords.asked_at, { time })
+      : say(laneWords.asked_whom, { name: lanes.name(node), time }),
     ...repeatsOf(lanes, operation).map(({ to, sent_us }) =>
       say(words.asked_again, { name: lanes.name(to), time: lanes.time(sent_us) }),
     ),
     ended_us === undefined ? "" : ended,
-    { ok: words.outcome_ok, fail: words.outcome_fail, info: words.outcome_info }[outcome],
-    number > 0 ? say(words.in_order, { number: count(number) }) : "",
-  ].join(" ");
+    { ok: laneWords.outcome_ok, fail: laneWords.outcome_fail, info: laneWords.outcome_info }[
+      outcome
+    ],
+    number > 0 ? say(laneWords.in_order, { number: count(number) }) : "",
+  ]);
 }
 
 /**
@@ -130,9 +134,9 @@ function fate(lanes: Lanes, message: Message): string {
 
 export function roleText({ role, term }: Pick<State, "role" | "term">): string {
   if (role === "unknown") {
-    return words.unknown_role;
+    return laneWords.unknown_role;
   }
-  return term > 0 ? say(words.role_in, { role: roleName(role), term }) : roleName(role);
+  return term > 0 ? say(laneWords.role_in, { role: roleName(role), term }) : roleName(role);
 }
 
 /** Describes a thing in one line. */
@@ -144,7 +148,7 @@ export function thingText(lanes: Lanes, { kind, at }: Thing, us: number): string
     return `${lanes.name(message.from)} → ${lanes.name(message.to)}: ${kind}, ${fateText(lanes, message)}`;
   }
   if (kind === "operation" && operation) {
-    return `${lanes.name(operation.client)}, ${operationText(operation)}`;
+    return joined("phrases", [lanes.name(operation.client), operationText(operation)]);
   }
   if (kind === "line" && line) {
     return `${lanes.name(line.lane)}: ${line.text}`;

@@ -1,5 +1,5 @@
 /** Indexes a run by lane, for fast look-up of a lane's state at any moment. */
-import words from "../../../../src/text/en/report.json" with { type: "json" };
+import words from "../../../../src/text/en/lanes.json" with { type: "json" };
 import { listed } from "../../text/names.js";
 import type { Fault, ImpliedState, Message, Run, State } from "../run.js";
 import { timeText } from "./clock.js";
