@@ -18,6 +18,7 @@ import { personIcon } from "../ui/icons.js";
 import { Part } from "../ui/part.js";
 import { scrollable } from "../ui/scrollable.js";
 import { shared } from "../ui/shared.css.js";
+import { errorText, NoWorldError } from "../wasm/errors.js";
 import { PERSON } from "../wasm/person.js";
 import { formStyle } from "./client-form.css.js";
 import { answered, type RequestState, sent, waiting } from "./request-state.js";
@@ -40,7 +41,7 @@ export class RaftClientForm extends Part {
   declare private reads: Reads;
   /** The replica that gets the requests. By default, the leader gets them. */
   declare private target: number | undefined;
-  declare private latest: RequestState | undefined;
+  declare private latest: (() => RequestState) | undefined;
 
   /** The number of the latest request. Answers to earlier requests are ignored. */
   #asked = 0;
@@ -102,7 +103,7 @@ export class RaftClientForm extends Part {
    * step back and in an opened link.
    */
   #request(): RequestState | undefined {
-    const { latest } = this;
+    const latest = this.latest?.();
     const { frame, playing } = this.controller.state;
     return (frame && latest?.state !== "failed" && waiting(frame.view, playing)) || latest;
   }
@@ -187,18 +188,23 @@ export class RaftClientForm extends Part {
     this.#asked += 1;
     const asked = this.#asked;
     this.#askedUs = this.controller.frame?.nowUs ?? 0;
-    const showLatest = (latest: RequestState) => {
+    const showLatest = (latest: () => RequestState) => {
       if (asked === this.#asked) {
         this.latest = latest;
       }
     };
-    showLatest(sent(operation));
+    showLatest(() => sent(operation));
     try {
       const reads = "get" in operation ? this.#chosenReads() : undefined;
-      showLatest(answered(operation, await this.controller.ask(operation, reads)));
+      const answer = await this.controller.ask(operation, reads);
+      showLatest(() => answered(operation, answer));
     } catch (error) {
-      const reason = error instanceof Error ? error.message : String(error);
-      showLatest({ text: labelled(operationText(operation), reason), state: "failed" });
+      // Another world clears the form, so a missing world here means a move in time.
+      const hasMoved = error instanceof NoWorldError && this.controller.run;
+      showLatest(() => ({
+        text: labelled(operationText(operation), hasMoved ? words.moved_away : errorText(error)),
+        state: "failed",
+      }));
     }
   }
 }

@@ -13,6 +13,7 @@ import { subjectParts } from "../picture/look.js";
 import { currentLanguage } from "../text/language.js";
 import { focusPanel } from "../ui/cluster-root.js";
 import { panelIcon } from "../ui/icons.js";
+import { placeholderText } from "../ui/retry.js";
 import { scrollable } from "../ui/scrollable.js";
 import type { WidthKind } from "../ui/widths.css.js";
 import { type Controls, hasPanel, hasStage, layoutIn, type PartName } from "./options.js";
@@ -47,7 +48,7 @@ export function laboratory(controller: Controller, options: Options) {
   const branches = steps
     ? html`<raft-branches hidden .controller=${controller}></raft-branches>`
     : nothing;
-  return html`<div class="cluster laboratory ${classMap({ full, sided, steps })}" data-level=${controls} lang=${currentLanguage().code} dir="ltr">
+  return html`<div class="cluster laboratory ${classMap({ full, sided, steps })}" data-level=${controls} lang=${currentLanguage().code} dir="ltr" ${placeholderText()}>
     ${controls === "all" ? topRow(controller, plan) : nothing}
     ${stage(controller, plan)}
     ${messageRows(controller, plan)}

@@ -11,6 +11,7 @@ import { StepLink } from "../guide/stage/step-link.js";
 import { stepParts } from "../guide/stage/style.js";
 import { currentLanguage } from "../text/language.js";
 import { defineParts, type Elements } from "../ui/define.js";
+import { placeholderText } from "../ui/retry.js";
 import { stable } from "./arrangements.js";
 
 const PARTS = { "raft-guide": RaftGuide, "raft-guide-bar": RaftGuideBar };
@@ -38,7 +39,7 @@ export function guided(
   const compares = guide && controller.guide.school.hidesStageAt(guide);
   // Without a task, no room is needed for hints and verdicts.
   const isBrief = guide?.isOwn && !guide.lesson.steps.some(({ task }) => task);
-  return html`<div class="cluster guided" ?data-brief=${isBrief} ?data-waiting=${!guide && !coursePage} ?data-compares=${compares} ?data-covered=${coursePage !== undefined} lang=${currentLanguage().code} dir="ltr">
+  return html`<div class="cluster guided" ?data-brief=${isBrief} ?data-waiting=${!guide && !coursePage} ?data-compares=${compares} ?data-covered=${coursePage !== undefined} lang=${currentLanguage().code} dir="ltr" ${placeholderText()}>
     ${(unopened || offersRetry) && failure !== undefined ? banner(failure, undefined, controller, undefined) : nothing}
     <raft-stage
       part="stage"

@@ -118,10 +118,12 @@ export class Follow<Name extends keyof Reports> implements ReactiveController {
     this.#isBusy = true;
     try {
       const beganMs = performance.now();
-      const answer = await this.#worker.run("follow", {
-        name: this.#name,
-        json: JSON.stringify(request),
-      });
+      const answer = await this.#worker
+        .run("follow", {
+          name: this.#name,
+          json: JSON.stringify(request),
+        })
+        .finally(this.#part.controller.platform.resumeLanguage);
       const { done, at, report }: Followed<Reports[Name]> =
         typeof answer === "string" ? JSON.parse(answer) : answer;
       if (done) {

@@ -81,6 +81,10 @@ export class RaftStories extends Part {
     this.query = "";
   }
 
+  languageChanged(): void {
+    this.#texts = undefined;
+  }
+
   override render() {
     const { query } = this;
     const all = chaptersOf(this.controller.state.shipped);

@@ -3,7 +3,7 @@ import words from "../../../src/text/en/stage.json" with { type: "json" };
 import type { View } from "../../pkg/raftarium.js";
 import type { DetailCache } from "../core/world/detail-cache.js";
 import type { Scene } from "../picture/scene.js";
-import { labelled, replicaNames } from "../text/names.js";
+import { labelled, notationText, replicaNames } from "../text/names.js";
 import { say } from "../text/say.js";
 import type { LogGrid } from "./paint/logs/grid.js";
 import type { SharedRow } from "./paint/logs/rows.js";
@@ -28,7 +28,7 @@ export function entryItems(
         const having = row.ids.filter((id) => cells(id)[at] === cell).length;
         const knowing = row.ids.filter((id) => (replicas[id - 1]?.log?.commit ?? 0) >= index);
         const entry = entryLabel(row, index, Math.floor(cell / 2), having, knowing.length);
-        const label = labelled(entry, commands[at] ?? "");
+        const label = labelled(entry, notationText(commands[at] ?? ""));
         return cell > 0 ? [{ subject: { kind: "entry", replica: row.head, index }, label }] : [];
       }) satisfies Item[];
     });

@@ -6,7 +6,7 @@ import type { Subject } from "../picture/subject.js";
 import { entryLine, holdersText } from "../text/entries.js";
 import { clientText, replicaLabel } from "../text/labels.js";
 import { messageText } from "../text/messages.js";
-import { labelled, replicaName } from "../text/names.js";
+import { labelled, notationText, replicaName } from "../text/names.js";
 import { joined } from "../text/say.js";
 import { findMessage } from "../wasm/in-flight.js";
 
@@ -20,7 +20,10 @@ export function hoverText(subject: Subject, { view, messages }: Frame, run: Runn
     case "message": {
       const message = findMessage(messages, subject.id);
       const carried = message && run.details.message(subject.id)?.short;
-      return message && (carried ? labelled(messageText(message), carried) : messageText(message));
+      return (
+        message &&
+        (carried ? labelled(messageText(message), notationText(carried)) : messageText(message))
+      );
     }
     case "entry": {
       const { replica, index } = subject;

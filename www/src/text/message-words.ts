@@ -9,7 +9,7 @@ import type {
   View,
 } from "../../pkg/raftarium.js";
 import { type Cases, match, type Payload, tagOf } from "../wasm/match.js";
-import { answerText, replicaName } from "./names.js";
+import { answerText, notationText, replicaName } from "./names.js";
 import { say } from "./say.js";
 
 export interface Words {
@@ -84,7 +84,7 @@ export function briefWords(
   if (detail && isHeartbeat(detail, taught)) {
     return { lines: [] };
   }
-  const text = briefTexts()[kind] ?? (detail?.short || words.brief_nothing);
+  const text = briefTexts()[kind] ?? (notationText(detail?.short ?? "") || words.brief_nothing);
   return { lines: text === "" ? [] : [text] };
 }
 
@@ -275,7 +275,7 @@ function sentencesOf(
     read_index_answer: ({ index }) => say(words.read_index_answer, { index }),
     timeout_now: () => words.timeout_now,
     fetch_log: ({ after }) => say(words.fetch_log, { index: after.index }),
-    fetched_entries: () => detail.short || words.brief_nothing,
+    fetched_entries: () => notationText(detail.short) || words.brief_nothing,
     request: ({ command: { operation } }) =>
       "get" in operation
         ? say(words.read, { key: operation.get.key })
@@ -335,13 +335,14 @@ function appendWords(
           term: before.term,
         })
       : say(words.do_you_have_entry, { index: before.index });
-    const addition = entries.length > 0 ? [say(words.then_add, { entries: short })] : [];
+    const addition =
+      entries.length > 0 ? [say(words.then_add, { entries: notationText(short) })] : [];
     return { lines: [question, ...addition], asks: before.index };
   }
   if (!isHeartbeat(detail, taught)) {
     return taught.logs && entries.length === 1
-      ? say(words.store_as, { entries: short, index: before.index + 1 })
-      : say(words.store, { entries: short });
+      ? say(words.store_as, { entries: notationText(short), index: before.index + 1 })
+      : say(words.store, { entries: notationText(short) });
   }
   if (sender?.role === "leader" && sender.waiting_reads > 0) {
     return words.do_i_lead;
@@ -356,5 +357,5 @@ function appendWords(
 
 /** Returns the short form of a command with room around its sign: “x=7” becomes “x = 7”. */
 export function spaced(command: string): string {
-  return command.replace("=", " = ");
+  return notationText(command).replace("=", " = ");
 }

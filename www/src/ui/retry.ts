@@ -4,6 +4,7 @@ import words from "../../../src/text/en/controls.json" with { type: "json" };
 import { retryDownloads } from "../loading/lazy.js";
 import { say } from "../text/say.js";
 import { errorText } from "../wasm/errors.js";
+import { styled } from "./styled.js";
 
 export function notLoadedText(error: unknown): string {
   return say(words.part_not_loaded, { reason: errorText(error) });
@@ -18,4 +19,9 @@ export function retryButton(retry: () => Promise<void> = retryDownloads) {
     button.ariaDisabled = null;
   };
   return html`<button class="retry" @click=${click}>${words.retry}</button>`;
+}
+
+/** Gives the style sheets below an element the text of a part that is still on its way. */
+export function placeholderText() {
+  return styled({ "--_not-loaded": JSON.stringify(words.not_loaded_yet) });
 }

@@ -93,7 +93,7 @@ export const shared = css`
     color: var(--_muted);
   }
   :is(raft-inspector, raft-legend, raft-lessons, raft-spacetime, raft-table, raft-why):not(:defined)::before {
-    content: "Not loaded yet …";
+    content: var(--_not-loaded, "…");
   }
   h2,
   h3,

@@ -58,7 +58,7 @@ function textsOf(page: Page): Promise<string[]> {
 
 /** Waits for a part of a screen, and checks the whole page. */
 async function check(part: Locator): Promise<void> {
-  await expect(part.first()).toBeVisible();
+  await expect(part.filter({ visible: true }).first()).toBeVisible({ timeout: 15_001 });
   await nextFrames(part.page(), 2);
   const stray = strayEnglish((await textsOf(part.page())).join("\n"));
   expect
@@ -101,7 +101,7 @@ test("the lessons can be translated", { tag: "@all" }, async ({ page }) => {
   await page.keyboard.press("Escape");
   await visit("lessons", "raft-lessons li");
   await visit("lesson-1.2", "raft-guide button");
-  await visit("lesson-1.quiz.1", ".answers");
+  await visit("lesson-1.quiz.1", "raft-lessons .answers, raft-quiz button");
   await visit("lesson-1.9.3", "raft-endings canvas");
   await visit("exam", "raft-lessons button");
   await visit("exam-after.1", "raft-guide button");

@@ -247,7 +247,11 @@ export class RaftComparison extends Part {
     this.running = true;
     this.status = words.running;
     try {
-      show(await this.#worker.run("compare", { request, seeds: plan.seeds }, show));
+      show(
+        await this.#worker
+          .run("compare", { request, seeds: plan.seeds }, show)
+          .finally(this.controller.platform.resumeLanguage),
+      );
       this.#stop(words.done);
     } catch (error) {
       this.#fail(error);

@@ -310,7 +310,7 @@ export class Hunt extends EventTarget {
       job.report = await run((report) => {
         job.report = report;
         this.#changed();
-      });
+      }).finally(this.controller.platform.resumeLanguage);
       job.state = "done";
       // A worker frees its memory only when it terminates.
       this.#worker.stop();
