@@ -4,6 +4,7 @@
  * that names a run or a scenario opens the laboratory. “Your own Raft” shows other runs, so the
  * cluster is hidden and paused there.
  */
+
 import controls from "../../src/text/en/controls.json" with { type: "json" };
 import words from "../../src/text/en/status.json" with { type: "json" };
 import { FIRST_SCENARIO } from "./core/state.js";
@@ -13,6 +14,7 @@ import { fragmentOf, isExercise } from "./exercise/exercise.js";
 import type { RaftTeachers } from "./grading/raft-teachers.js";
 import type { GuidedController } from "./guide/controller.js";
 import { ALL_CHAPTERS, destinationIn, pageIn, pageText, placeText } from "./guide/course/course.js";
+import { loadLanguage } from "./loading/languages.js";
 import type { RaftOwn } from "./own/raft-own.js";
 import { type Face, FIRST_LESSON, markFace } from "./route.js";
 import { say } from "./text/say.js";
@@ -65,7 +67,9 @@ async function replaceCoveredLesson(cluster: RaftCluster | null): Promise<void> 
 export async function loadOwn(): Promise<RaftOwn | null> {
   const own = document.querySelector("raft-own");
   try {
-    (await import("./own/raft-own.js")).RaftOwn.define();
+    const { RaftOwn } = await import("./own/raft-own.js");
+    await (own && loadLanguage(own, "all"));
+    RaftOwn.define();
     return own;
   } catch (error) {
     showNotLoaded(own, say(words.own_not_loaded, { reason: errorText(error) }));
@@ -80,7 +84,9 @@ export async function loadOwn(): Promise<RaftOwn | null> {
 export async function loadTeachers(): Promise<RaftTeachers | null> {
   const teachers = document.querySelector("raft-teachers");
   try {
-    (await import("./grading/raft-teachers.js")).RaftTeachers.define();
+    const { RaftTeachers } = await import("./grading/raft-teachers.js");
+    await (teachers && loadLanguage(teachers, "all"));
+    RaftTeachers.define();
     return teachers;
   } catch (error) {
     showNotLoaded(teachers, say(words.teachers_not_loaded, { reason: errorText(error) }));

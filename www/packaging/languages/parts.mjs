@@ -10,7 +10,22 @@ export const SECTIONS = {
   teachers: ["teachers"],
 };
 
-const TABLE = ["language", "frame", "logs", "figure", "stage", "controls", "names", "counts"];
+/** The subjects that the scripts and the wasm module of a table use. */
+const TABLE = [
+  "status",
+  "requests",
+  "majorities",
+  "speech",
+  "figure-labels",
+  "language",
+  "frame",
+  "logs",
+  "figure",
+  "stage",
+  "controls",
+  "names",
+  "counts",
+];
 /** The first picture borrows these sentences, and the title of lesson 1. */
 const BORROWED = [
   "stage.crashed",

@@ -38,6 +38,9 @@ export function updated(code, before, wanted) {
   });
   const headers = {
     "Project-Id-Version": "Raftarium",
+    "PO-Revision-Date": `${new Date().toISOString().slice(0, 16).replace("T", " ")}+0000`,
+    "Last-Translator": "none",
+    "Language-Team": "none",
     Language: code.replaceAll("-", "_"),
     "MIME-Version": "1.0",
     "Content-Type": "text/plain; charset=utf-8",

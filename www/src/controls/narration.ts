@@ -2,6 +2,7 @@
  * The journal. It lists events as sentences, each with a button that goes back to its moment. A
  * live region announces the important events to a screen reader, at a limited rate.
  */
+
 import { css, html, nothing, type PropertyValues } from "lit";
 import { live } from "lit/directives/live.js";
 import { repeat } from "lit/directives/repeat.js";
@@ -11,6 +12,7 @@ import type { Frame } from "../core/session.js";
 import type { NarrationFilter, State } from "../core/state.js";
 import { Trace } from "../core/time/trace.js";
 import type { RunningWorld } from "../core/world/running-world.js";
+import { inLanguageOf } from "../loading/languages.js";
 import { happeningText } from "../text/events/happenings.js";
 import { sortNames, sortOf } from "../text/events/sorts.js";
 import { flawsText } from "../text/flaws.js";
@@ -208,14 +210,16 @@ export class RaftNarration extends Part {
     }
   }
 
+  languageChanged(): void {
+    this.#sentences.clear();
+    this.#unsaid = [];
+    this.announced = "";
+  }
+
   /**
    * Tracks whether the list is scrolled to its end. The newest line is last, and is kept in view
    * unless the user has scrolled back.
    */
-  languageChanged(): void {
-    this.#sentences.clear();
-  }
-
   override firstUpdated(): void {
     this.addEventListener("scroll", () => {
       this.#atEnd = this.scrollTop + this.clientHeight >= this.scrollHeight - NEAR_PX;
@@ -381,7 +385,7 @@ export class RaftNarration extends Part {
     if (this.#timer !== undefined || this.#unsaid.length === 0) {
       return;
     }
-    this.announced = joined("sentences", this.#unsaid);
+    this.announced = inLanguageOf(this, () => joined("sentences", this.#unsaid));
     this.#unsaid = [];
     this.#timer = setTimeout(() => {
       this.#timer = undefined;

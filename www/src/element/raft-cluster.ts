@@ -36,6 +36,7 @@ import type { GuidedController } from "../guide/controller.js";
 import { inLanguageOf } from "../loading/languages.js";
 import { Lazy } from "../loading/lazy.js";
 import type { Subject } from "../picture/subject.js";
+import { inEnglish } from "../text/language.js";
 import { anyDocument } from "../ui/any-document.js";
 import { defineOwnRem, inOwnRem } from "../ui/own-rem.js";
 import { PageScheme } from "../ui/page-scheme.js";
@@ -102,6 +103,8 @@ export class RaftCluster extends anyDocument(LitElement) {
   };
   /** The reason why the view could not be downloaded. */
   #failure: string | undefined;
+  /** The sentence that the host last put into the status line. */
+  #said = "";
   readonly #internals = this.attachInternals();
   readonly #scheme = new PageScheme(this, (scheme) => {
     const { states } = this.#internals;
@@ -342,7 +345,7 @@ export class RaftCluster extends anyDocument(LitElement) {
       this.#queue.push(() => isRefused || resolve(this.ask(operation, reads)));
       CLUSTER_VIEW.load().catch((error: unknown) => {
         isRefused = true;
-        reject(new NoWorldError(notLoadedText(error)));
+        reject(new NoWorldError(inEnglish(() => notLoadedText(error))));
       });
     });
     // With this handler a caller may drop the promise without an unhandled rejection.
@@ -398,6 +401,7 @@ export class RaftCluster extends anyDocument(LitElement) {
 
   /** Puts a sentence into the status line. */
   say(text: string): void {
+    this.#said = text;
     this.#call(({ controller }) => controller.say(text));
   }
 
@@ -435,6 +439,9 @@ export class RaftCluster extends anyDocument(LitElement) {
   /** @internal */
   languageChanged(): void {
     this.#view?.languageChanged();
+    if (this.#view && this.status !== this.#said) {
+      this.say("");
+    }
   }
 
   override willUpdate(changed: PropertyValues): void {
@@ -475,7 +482,7 @@ export class RaftCluster extends anyDocument(LitElement) {
     const { ClusterView, HeldHeight } = await CLUSTER_VIEW.loadOrReport((error) => {
       this.#failure = inLanguageOf(this, () => notLoadedText(error));
       this.requestUpdate();
-      const detail: Failure = { message: this.#failure, code: "core" };
+      const detail: Failure = { message: inEnglish(() => notLoadedText(error)), code: "core" };
       this.dispatchEvent(new CustomEvent("raft-error", { detail, bubbles: true, composed: true }));
     });
     // Moving the element during the download starts a second call of this method.

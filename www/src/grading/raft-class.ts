@@ -1,4 +1,5 @@
 /** Shows the exam results of a class. They are not sent or stored, and the teacher's own progress is not changed. */
+
 import { css, html, LitElement, nothing } from "lit";
 import words from "../../../src/text/en/lessons.json" with { type: "json" };
 import teacherWords from "../../../src/text/en/teachers.json" with { type: "json" };
@@ -6,6 +7,7 @@ import { examThemes } from "../guide/course/chapters.js";
 import { themesAsked } from "../guide/course/outline.js";
 import type { NamedFile } from "../own/judge/protocol.js";
 import { counted, say } from "../text/say.js";
+import { anyLanguage } from "../ui/any-language.js";
 import { download } from "../ui/download.js";
 import { shared } from "../ui/shared.css.js";
 import {
@@ -25,7 +27,7 @@ import {
 import { picker } from "./pickers.js";
 import { room } from "./teachers.css.js";
 
-export class RaftClass extends LitElement {
+export class RaftClass extends anyLanguage(LitElement) {
   static override properties = {
     opened: { state: true },
     said: { state: true },

@@ -2,12 +2,14 @@
  * `<raft-grades>`: shows the results of a class. It sends `raft-options` when the teacher changes a
  * choice, `raft-answers` when they answer a question or enter points, and `raft-saved`.
  */
+
 import { html, LitElement, nothing } from "lit";
 import { live } from "lit/directives/live.js";
 import { repeat } from "lit/directives/repeat.js";
 import words from "../../../src/text/en/teachers.json" with { type: "json" };
 import type { GradingOptions, GradingReport } from "../../pkg/raftarium.js";
 import { count, counted, say } from "../text/say.js";
+import { anyLanguage } from "../ui/any-language.js";
 import { download } from "../ui/download.js";
 import { shared } from "../ui/shared.css.js";
 import { type Answer, type Answers, hasAnswers } from "./answers.js";
@@ -20,7 +22,7 @@ import { room } from "./teachers.css.js";
 /** The value of the selector's option that lets the grader detect the column automatically. */
 const AUTOMATIC = "#0";
 
-export class RaftGrades extends LitElement {
+export class RaftGrades extends anyLanguage(LitElement) {
   static override properties = {
     results: { attribute: false },
     options: { attribute: false },

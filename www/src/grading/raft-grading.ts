@@ -1,6 +1,7 @@
 /**
  * `<raft-grading>`: takes an exercise and the students' submissions, and grades them in a worker.
  */
+
 import { html, LitElement, nothing } from "lit";
 import words from "../../../src/text/en/teachers.json" with { type: "json" };
 import type { GradingOptions } from "../../pkg/raftarium.js";
@@ -9,6 +10,7 @@ import { isAbort, JobWorker } from "../jobs/job-worker.js";
 import { FILES_MAX } from "../own/dropped.js";
 import type { NamedFile } from "../own/judge/protocol.js";
 import { count, say } from "../text/say.js";
+import { anyLanguage } from "../ui/any-language.js";
 import { shared } from "../ui/shared.css.js";
 import { errorText } from "../wasm/errors.js";
 import { TOOLS_MODULE } from "../wasm/modules.js";
@@ -30,7 +32,7 @@ import WorkerFile from "./worker.js?worker";
 /** Grading starts this long after the last keystroke in the pasted text. */
 const TYPING_MS = 300;
 
-export class RaftGrading extends LitElement {
+export class RaftGrading extends anyLanguage(LitElement) {
   static override properties = {
     exercise: { state: true },
     exerciseProblem: { state: true },

@@ -1,9 +1,11 @@
 /** The exercises that are ready to set. `tests/worlds/lessons/ready.rs` has their solutions. */
+
 import { html, LitElement, nothing } from "lit";
 import exerciseWords from "../../../src/text/en/exercise.json" with { type: "json" };
 import words from "../../../src/text/en/teachers.json" with { type: "json" };
 import { fragmentOf } from "../exercise/exercise.js";
 import { say } from "../text/say.js";
+import { anyLanguage } from "../ui/any-language.js";
 import { download } from "../ui/download.js";
 import { shared } from "../ui/shared.css.js";
 import { loadCore } from "../wasm/load.js";
@@ -30,7 +32,7 @@ const READY = [
 ];
 
 /** `<raft-ready>` lists the exercises, and sends `raft-grade` with the file of one that the teacher wants to grade. */
-export class RaftReady extends LitElement {
+export class RaftReady extends anyLanguage(LitElement) {
   static override properties = { fragments: { state: true }, copied: { state: true } };
   /** The fragment of each exercise's link, once the core has loaded. */
   declare private fragments: (string | undefined)[] | undefined;

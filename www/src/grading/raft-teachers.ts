@@ -2,10 +2,12 @@
  * `<raft-teachers>`: the page “For teachers”. The address selects one of its four tabs (rooms):
  * grading, ready exercises, making an exercise, or exam results.
  */
+
 import { html, LitElement, nothing } from "lit";
 import words from "../../../src/text/en/teachers.json" with { type: "json" };
 import { filesIn } from "../own/dropped.js";
 import { manual } from "../own/manual.js";
+import { anyLanguage } from "../ui/any-language.js";
 import type { Dropped } from "../ui/drops.js";
 import { palette, shared } from "../ui/shared.css.js";
 import { RaftClass } from "./raft-class.js";
@@ -29,7 +31,7 @@ const ELEMENTS = {
   "raft-ready": RaftReady,
 };
 
-export class RaftTeachers extends LitElement {
+export class RaftTeachers extends anyLanguage(LitElement) {
   static override properties = { theme: { reflect: true }, room: { state: true } };
   declare theme: "light" | "dark" | undefined;
   declare private room: Room;

@@ -4,6 +4,7 @@
  * which are the table of test files. Files that the user chooses here are passed to the page by the
  * event `raft-files`, and are handled like dropped files.
  */
+
 import { html, LitElement, nothing } from "lit";
 import { keyed } from "lit/directives/keyed.js";
 import words from "../../../src/text/en/own.json" with { type: "json" };
@@ -11,6 +12,7 @@ import { fileText } from "../core/file-text.js";
 import { RaftReport } from "../report/raft-report.js";
 import { type Run, runIn } from "../report/run.js";
 import { count, counted, say } from "../text/say.js";
+import { anyLanguage } from "../ui/any-language.js";
 import { palette, shared } from "../ui/shared.css.js";
 import { errorText } from "../wasm/errors.js";
 import { areOfOneTest, BYTES_MAX, FILES_MAX } from "./dropped.js";
@@ -43,7 +45,7 @@ interface Judged {
   readonly logs?: ReadRequest;
 }
 
-export class RaftOwn extends LitElement {
+export class RaftOwn extends anyLanguage(LitElement) {
   static override properties = {
     theme: { reflect: true },
     room: { state: true },

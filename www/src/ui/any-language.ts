@@ -61,9 +61,11 @@ export function anyLanguage<Base extends LitClass>(Part: Base): Base {
       const before = this.#language;
       this.#language = languageAt(this);
       if (before !== this.#language) {
-        this.#enter();
+        if (element.languagePart) {
+          this.#enter();
+        }
         if (before) {
-          element.languageChanged?.();
+          inLanguageOf(this, () => element.languageChanged?.());
           this.requestUpdate();
         }
       }

@@ -116,7 +116,7 @@ test("each figure of a page has its own language, and a table downloads only its
   await page.evaluate(() => {
     const figures = (lang: string) => `<div id="${lang || "page"}">
       <raft-cluster ${lang && `lang=${lang}`} speed="1" style="height: 600px"></raft-cluster>
-      <raft-story ${lang && `lang=${lang}`}>a: 1\nb: 1\nc: 1\n\nelect a</raft-story>
+      <raft-story ${lang && `lang=${lang}`}>replicas: S1 S2 S3\nS1 wins</raft-story>
       <pre class="raft-logs"># answers ${lang && `lang=${lang}`}\na:1 2\nb:1\nc:1</pre></div>`;
     document.body.innerHTML = figures("") + figures("en");
   });

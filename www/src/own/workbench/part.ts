@@ -1,9 +1,11 @@
 /** The base class and the shared style of the workbench's parts. */
+
 import { css, LitElement, type PropertyDeclarations } from "lit";
+import { anyLanguage } from "../../ui/any-language.js";
 import type { Player } from "./run/player.js";
 
 /** An element that is rendered again whenever its player moves. */
-export abstract class WorkbenchPart extends LitElement {
+export abstract class WorkbenchPart extends anyLanguage(LitElement) {
   static override properties: PropertyDeclarations = { player: { attribute: false } };
   declare player: Player;
 

@@ -2,6 +2,7 @@
  * `<raft-workbench>`: the workbench, in which the user writes a replica, tests it and plays with it.
  * The event `raft-judged` carries the run for the report. No code runs until the user starts it.
  */
+
 import { html, LitElement, nothing } from "lit";
 import words from "../../../../src/text/en/own.json" with { type: "json" };
 import stageWords from "../../../../src/text/en/stages.json" with { type: "json" };
@@ -12,6 +13,7 @@ import { define } from "../../report/drawn.js";
 import { findingsStyle } from "../../report/findings.js";
 import { listed } from "../../text/names.js";
 import { say } from "../../text/say.js";
+import { anyLanguage } from "../../ui/any-language.js";
 import { mayDeleteStorage } from "../../ui/browser.js";
 import { download } from "../../ui/download.js";
 import { fileIcon, linkIcon, playIcon, saveIcon } from "../../ui/icons.js";
@@ -54,7 +56,7 @@ import { puzzleHints, type Section, task } from "./task/task.js";
 import { verdict } from "./verdict.js";
 import { Workbench } from "./workbench.js";
 
-export class RaftWorkbench extends LitElement {
+export class RaftWorkbench extends anyLanguage(LitElement) {
   static override properties = {
     tab: { reflect: true },
     opened: { state: true },
