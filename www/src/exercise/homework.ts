@@ -145,6 +145,7 @@ export class Homework {
   /** Adds the solutions in a saved file, if grading accepts them, and shows the result. */
   async open(file: File): Promise<void> {
     const solutions = await solutionsIn(file);
+    this.#controller.platform.resumeLanguage?.();
     const { guide } = this.#controller.state;
     if (!guide?.exercise) {
       return;

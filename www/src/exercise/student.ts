@@ -144,14 +144,15 @@ export function codeField({ lesson, exercise, solved, phase, at }: GuideState) {
   }
   const whole = gradedTasks(lesson).length;
   const earned = { solved: solvedSteps.length, whole, ...pointsOf(lesson, solvedSteps) };
+  const { copied, copy_by_hand } = words;
   const copy = async (event: Event) => {
     const button = event.currentTarget as HTMLElement;
     button.parentElement?.querySelector("input")?.select();
     try {
       await navigator.clipboard.writeText(code);
-      button.textContent = words.copied;
+      button.textContent = copied;
     } catch {
-      button.textContent = words.copy_by_hand;
+      button.textContent = copy_by_hand;
     }
   };
   // Recreate the button whenever the code changes, so that its label no longer says that the code

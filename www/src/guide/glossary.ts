@@ -5,7 +5,7 @@
 import { css, html } from "lit";
 import glossary from "../../../src/text/en/glossary.json" with { type: "json" };
 import { HAN, wordStarts } from "../canvas/lines.js";
-import { currentLanguage, ENGLISH, useLanguage } from "../text/language.js";
+import { inEnglish } from "../text/language.js";
 
 const SENTENCES: Readonly<Record<string, string>> = glossary;
 /** Matches a sign that continues a word, in a script that has spaces. */
@@ -54,10 +54,7 @@ export function anyOf(forms: readonly string[]): string {
  * definition, and `KEY_forms` lists the forms of its term. The English forms serve untranslated sentences.
  */
 function meaningsByForm(): Map<string, string> {
-  const language = currentLanguage();
-  useLanguage(ENGLISH);
-  const english = { ...SENTENCES };
-  useLanguage(language);
+  const english = inEnglish(() => ({ ...SENTENCES }));
   return new Map(
     Object.entries(SENTENCES).flatMap(([key, means]) =>
       [english, SENTENCES]

@@ -4,6 +4,7 @@ import type { Brush } from "../canvas/brush.js";
 import { CanvasBrush } from "../canvas/canvas-brush.js";
 import { readTheme } from "../canvas/palette.js";
 import { pixelRatio, sizeCanvas } from "../canvas/pixels.js";
+import { inLanguageOf } from "../loading/languages.js";
 import type { Size } from "../stage/paint/layout.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
@@ -11,7 +12,7 @@ import { NARROW } from "../ui/widths.css.js";
 
 export abstract class SliderPictures extends Part {
   static override readonly draws = ["colours", "offScreen"] as const;
-  readonly #resized = new ResizeObserver(() => this.#draw());
+  readonly #resized = new ResizeObserver(() => inLanguageOf(this, () => this.#draw()));
 
   static override styles = [
     shared,

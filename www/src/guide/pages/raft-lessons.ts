@@ -70,6 +70,7 @@ export class RaftLessons extends Part {
 
   override async firstUpdated(): Promise<void> {
     await ALL_CHAPTERS.loadOrReport((error) => {
+      this.controller.platform.resumeLanguage?.();
       this.#failure = say(words.not_loaded, { reason: errorText(error) });
       this.requestUpdate();
     });
@@ -156,8 +157,10 @@ export class RaftLessons extends Part {
     const link = `${this.controller.sharing.base}#learn.${this.#progress.code}`;
     try {
       await navigator.clipboard.writeText(link);
+      this.controller.platform.resumeLanguage?.();
       this.said = words.copied;
     } catch {
+      this.controller.platform.resumeLanguage?.();
       this.said = say(words.not_copied, { link });
     }
   };
@@ -168,6 +171,7 @@ export class RaftLessons extends Part {
     input.value = "";
     if (file) {
       const isRead = this.#progress.read(await fileText(file));
+      this.controller.platform.resumeLanguage?.();
       this.said = say(isRead ? words.progress_read : words.not_progress, { file: file.name });
       this.forgotten = undefined;
       this.requestUpdate();
