@@ -1,6 +1,8 @@
 //! Tests the library's crate types and dependencies, as cargo reports them, and the checkout's line endings.
 
-use std::path::Path;
+mod contents;
+
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use serde_json::Value;
@@ -21,6 +23,25 @@ fn cargo(arguments: &[&str]) -> String {
         String::from_utf8_lossy(&output.stderr)
     );
     String::from_utf8(output.stdout).expect("cargo speaks UTF-8")
+}
+
+/// Returns Cargo's description of each package in the workspace.
+fn packages() -> Vec<Value> {
+    let metadata: Value =
+        serde_json::from_str(&cargo(&["metadata", "--no-deps", "--format-version", "1"]))
+            .expect("cargo's own JSON");
+    metadata["packages"].as_array().expect("a list").clone()
+}
+
+/// Returns the files and folders from which the libraries and one example are built.
+fn build_inputs() -> Vec<PathBuf> {
+    // Cargo documents this list of a program's inputs, unlike the place where it keeps a build script's output.
+    let list = crate::example::example("maelstrom_node").with_extension("d");
+    let list = std::fs::read_to_string(list).expect("cargo lists the inputs");
+    // A space inside a path follows a backslash.
+    let list = list.replace("\\ ", "\0");
+    let paths = list.split_whitespace().skip(1);
+    paths.map(|path| path.replace('\0', " ").into()).collect()
 }
 
 /// Returns the crates that cargo builds for a package, with these arguments of `cargo tree`.
@@ -50,10 +71,7 @@ fn the_library_alone_brings_no_command_line() {
 /// A dependent crate would build every crate type that the manifest lists, needed or not.
 #[test]
 fn a_dependent_builds_a_rust_library_and_nothing_else() {
-    let metadata: Value =
-        serde_json::from_str(&cargo(&["metadata", "--no-deps", "--format-version", "1"]))
-            .expect("cargo's own JSON");
-    let packages = metadata["packages"].as_array().expect("a list");
+    let packages = packages();
     let ours = packages
         .iter()
         .find(|package| package["name"] == "raftarium")
@@ -94,13 +112,7 @@ fn each_package_builds_only_the_packages_below_it() {
 /// Cargo runs a build script again, and then compiles its package, when a path changes that the script has named.
 #[test]
 fn the_build_script_does_not_watch_the_labels_of_the_page() {
-    // Cargo documents this list of a program's inputs, unlike the place where it keeps the script's output.
-    let list = crate::example::example("maelstrom_node").with_extension("d");
-    let list = std::fs::read_to_string(list).expect("cargo lists the inputs");
-    // A space inside a path follows a backslash.
-    let list = list.replace("\\ ", "\0");
-    let paths = list.split_whitespace();
-    let watched: Vec<String> = paths.map(|path| path.replace('\0', " ")).collect();
+    let watched = build_inputs();
     let english = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/text/en");
     let is_watched = |file| watched.iter().any(|it| english.join(file).starts_with(it));
     assert!(is_watched("decisions.json"));
