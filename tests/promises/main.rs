@@ -26,6 +26,8 @@ mod saved;
 mod sheet;
 #[cfg(feature = "cli")]
 mod stages;
+#[cfg(feature = "cli")]
+mod tables;
 #[path = "rust/worlds.rs"]
 mod worlds;
 

@@ -1,7 +1,7 @@
 /**
  * A learner's progress in the lessons and the stages, as the page of commit 210a56fe saved it in the
  * browser, in a file and in links, and a test that commit a2521d80 kept. The files are in
- * `tests/promises/saved/page`.
+ * `tests/promises/saved/page`. Those in `saved/0.4.0` are from commit 89625447.
  */
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
@@ -78,6 +78,24 @@ test("a saved file and a saved link hold the whole progress in the lessons", () 
   expect(contents(progress)).toEqual(IN_LINK);
 });
 
+test("progress of version 0.4.0 keeps its parts, and both sittings of its shorter exam", () => {
+  const questions = [...Array(22).keys()];
+  const expected = {
+    solved: ["2.9", "4.9", "9.6"],
+    done: [2, 9],
+    before: questions.map((question) => question % 2 === 0),
+    after: questions.map((question) => question !== 20),
+  };
+  const stops = [
+    { place: { chapter: 4, part: 1 }, step: 2 },
+    { place: { chapter: 3, part: -1 }, step: 0 },
+  ];
+  expect(ofFile(saved("../0.4.0/progress.json"))).toEqual({ ...expected, stops });
+  const progress = new Progress();
+  expect(progress.readCode(saved("../0.4.0/progress.link"))).toBe(true);
+  expect(contents(progress)).toEqual({ ...expected, stops: [] });
+});
+
 test("a saved link to a stage holds its code and its settings", async () => {
   expect(await linkedIn(saved("stage.link"))).toEqual({
     code: "// My replication, grüße ✓",
@@ -122,4 +140,21 @@ test("a kept test still finds its bug, and passes without it", async ({ page }) 
   await write(page, solution("disk"));
   await button(page, "Run the tests").click();
   await expect(page.locator(".kept.passed")).toHaveText(/Crash n2, restart n2/);
+});
+
+test("notes of version 0.5.0 keep their light script, stories, frame and languages", async ({
+  page,
+}) => {
+  const body = saved("../../light.html");
+  await page.route("**/notes.html", (route) => route.fulfill({ contentType: "text/html", body }));
+  await page.goto("notes.html");
+  await expect(page.locator("body > output")).toHaveText("step 2 of 2, to line 6");
+  const chinese = /[\u4e00-\u9fff]/;
+  await expect(page.locator("#story")).not.toContainText(chinese);
+  await page.locator("#english").scrollIntoViewIfNeeded();
+  await expect(page.locator("#english")).toContainText("S2 and S3 can win");
+  await expect(page.locator("#chinese")).toContainText(chinese);
+  await page.locator("iframe").scrollIntoViewIfNeeded();
+  const cluster = page.frameLocator("iframe").locator("raft-cluster");
+  await expect(cluster.getByRole("button", { name: chinese }).first()).toBeAttached();
 });
