@@ -6,6 +6,7 @@ use raftarium_sentence::generate;
 const SUBJECTS: &[&str] = &[
     "decisions",
     "figure",
+    "figure-labels",
     "interventions",
     "narration",
     "notices",

@@ -60,7 +60,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     if options.link {
         // The standard output holds only the link.
         for doubt in doubts {
-            writeln!(io::stderr(), "{}", words::doubt(doubt))?;
+            writeln!(io::stderr(), "{}", words::doubt(doubt).english())?;
         }
         if answers.occurs != Some(true) {
             return Err(CliError::file(
@@ -91,7 +91,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
                     .iter()
                     .map(|doubt| DescribedDoubt {
                         doubt,
-                        sentence: words::doubt(doubt),
+                        sentence: words::doubt(doubt).english(),
                     })
                     .collect(),
             },
@@ -99,7 +99,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
         )?;
     } else {
         for doubt in doubts {
-            writeln!(out, "{}\n", words::doubt(doubt))?;
+            writeln!(out, "{}\n", words::doubt(doubt).english())?;
         }
         print(table, sentences, out)?;
     }

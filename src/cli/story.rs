@@ -6,6 +6,7 @@ use std::path::PathBuf;
 
 use clap::Args;
 use raftarium::story::{self, Bugs, StoryPerformance, TEXT_BYTES_MAX};
+use raftarium_sentence::Text;
 use serde_json::{Value, json};
 
 use super::{CliError, Exit, files, read, write_json};
@@ -73,7 +74,7 @@ fn report(performance: &StoryPerformance) -> Value {
         "first_index": performance.first_index.max(1),
         "broken": performance.broken,
         "error": error,
-        "doubts": performance.doubts,
+        "doubts": performance.doubts.iter().map(Text::english).collect::<Vec<_>>(),
     })
 }
 
@@ -89,14 +90,14 @@ fn print(performance: &StoryPerformance, out: &mut impl Write) -> io::Result<()>
         writeln!(out, "{}", heading.trim_end())?;
         for event in &step.events {
             for sentence in &event.sentences {
-                writeln!(out, "  {sentence}")?;
+                writeln!(out, "  {}", sentence.english())?;
             }
             if let Some(harm) = &event.harm {
-                writeln!(out, "  HARM: {}", harm.text)?;
+                writeln!(out, "  HARM: {}", harm.text.english())?;
             }
         }
         for sentence in &step.waiting {
-            writeln!(out, "  {sentence}")?;
+            writeln!(out, "  {}", sentence.english())?;
         }
         writeln!(out)?;
     }

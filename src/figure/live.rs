@@ -95,7 +95,7 @@ impl<'a> Cluster<'a> {
         };
         let usual = Workload::default();
         let scenario = Scenario {
-            title: super::words::title(!has_no_ops),
+            title: super::words::title(!has_no_ops).english(),
             replicas: id(table.rows.len() - 1).0,
             flaw: (!has_no_ops).then_some(Flaw::NoEntryAtStart),
             candidates_catch_up: false,

@@ -18,7 +18,7 @@
 //! | `run` | the moves for a [`RunRequest`], which [`story`](crate::story) writes down and performs |
 //! | `live` | an ordinary cluster with the table's logs |
 //! | `svg` | a still picture |
-//! | [`words`] | the sentences for that data |
+//! | [`words`], `labels` | the sentences for that data |
 //!
 //! Every "can" rests on moves that obey the rules, and every "cannot" on an argument that its module gives.
 //! Anything else is "not decided". The protocol is that of the paper's Figure 2: members are fixed, candidates do
@@ -29,6 +29,7 @@
 
 mod answers;
 mod future;
+pub(crate) mod labels;
 mod live;
 pub(crate) mod moves;
 mod obstacle;
@@ -43,6 +44,7 @@ pub use answers::{Answers, Ballot, Fate, STEPS_MAX};
 pub(crate) use live::assignment;
 pub use live::omits_no_ops;
 pub use obstacle::{FigureCell, Obstacle};
+pub(crate) use parse::half_width;
 pub use parse::{Doubt, DoubtKind, Reading, TEXT_BYTES_MAX, TableError};
 pub use run::{RunError, RunRequest};
 pub use svg::svg;

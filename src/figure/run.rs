@@ -32,22 +32,15 @@ pub enum RunRequest {
 
 /// The reason why there is no run.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{}", super::words::no_run(self).english())]
 pub enum RunError {
-    #[error("these logs cannot occur, so no run leads to them")]
     Impossible,
-    #[error("the search found no run that leads to these logs")]
     Undecided,
-    #[error("the table has no such replica or entry")]
     NotInTable,
-    #[error("this replica has crashed")]
     Crashed,
-    #[error("this replica cannot win the next election")]
     CannotWin,
-    #[error("no run is known that loses this entry")]
     NotLost,
-    #[error("a run that writes all these entries would be too long")]
     TooLong,
-    #[error("the simulator did not follow the plan, which is a bug in Raftarium: {0}")]
     Derailed(String),
 }
 

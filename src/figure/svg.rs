@@ -1,6 +1,7 @@
 //! Draws a table as a self-contained SVG file, in the page's light colours.
 
 use super::answers::{Answers, Fate};
+use super::labels::{fate_label, highest_term};
 use super::parse::Doubt;
 use super::table::{Entry, Row, Table};
 use super::words;
@@ -75,9 +76,9 @@ pub fn svg(table: &Table, doubts: &[Doubt], answers: Option<&Answers>) -> String
     // The answers follow below the rows, and wrap at the table's width.
     let mut width = notes_x + widest(notes.iter()) * SMALL_CHARACTER + MARGIN;
     let mut y = TOP + table.rows.len() * ROW;
-    let mut sentences: Vec<String> = table.term.map(words::highest_term).into_iter().collect();
+    let mut sentences: Vec<String> = table.term.map(highest_term).into_iter().collect();
     width = width.max(widest(sentences.iter()) * SMALL_CHARACTER + 2 * MARGIN);
-    sentences.extend(doubts.iter().map(words::doubt));
+    sentences.extend(doubts.iter().map(|doubt| words::doubt(doubt).english()));
     if answers.is_some() || !doubts.is_empty() {
         width = width.max(ANSWERS_WIDTH);
     }
@@ -188,7 +189,7 @@ impl Picture {
             Fate::NeverCommitted,
             Fate::Undecided,
         ] {
-            let label = words::fate_label(fate);
+            let label = fate_label(fate);
             self.cell(x, y, SWATCH, SWATCH, muted, fate);
             self.text(x + LINE, y + SWATCH - 2, muted, "", &label);
             x += LINE + width_of(&label) * SMALL_CHARACTER + SWATCH;
@@ -257,17 +258,34 @@ fn widest<'a>(texts: impl Iterator<Item = &'a String>) -> usize {
 pub(crate) fn wrap(text: &str, width: usize) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for word in text.split_whitespace() {
-        match lines.last_mut() {
-            Some(line) if width_of(line) + width_of(word) < width => line.push(' '),
-            _ => lines.push(String::new()),
-        }
-        // Some scripts have no spaces, so a word may need several lines.
-        for character in word.chars() {
+        let characters: Vec<char> = word.chars().collect();
+        for (place, piece) in characters
+            .chunk_by(|&one, &next| !may_break(one, next))
+            .enumerate()
+        {
+            let space = if place == 0 { " " } else { "" };
+            let needed = space.len() + width_of(&String::from_iter(piece));
             match lines.last_mut() {
-                Some(line) if width_of(line) < width => line.push(character),
-                _ => lines.push(character.into()),
+                Some(line) if width_of(line) + needed <= width => line.push_str(space),
+                _ => lines.push(String::new()),
+            }
+            // A long name may need several lines.
+            for &character in piece {
+                match lines.last_mut() {
+                    Some(line) if width_of(line) < width => line.push(character),
+                    _ => lines.push(character.into()),
+                }
             }
         }
     }
     lines
+}
+
+/// True if a line may end between two characters, as in Chinese and Japanese. Punctuation stays with its text.
+/// This is a small part of UAX #14, because every reader of a story would download a library's tables.
+fn may_break(before: char, after: char) -> bool {
+    let is_unspaced = |sign| matches!(sign, '\u{2e80}'..='\u{9fff}' | '！'..='～');
+    (is_unspaced(before) || is_unspaced(after))
+        && !"（【《「『“‘([".contains(before)
+        && !"，。、：；！？）】》」』”’…,.:;!?)]".contains(after)
 }

@@ -1,19 +1,30 @@
 //! Describes the answers about a table of logs.
 
+pub use raftarium_sentence::Text;
+use raftarium_sentence::{Join, sentence};
 use serde::Serialize;
 
-use super::{Answers, Ballot, Doubt, DoubtKind, Fate, Obstacle, Table};
-use crate::text::say;
+use super::labels::{self, entries};
+use super::{Answers, Ballot, Doubt, DoubtKind, Fate, Obstacle, RunError, Table};
 
 include!(concat!(env!("OUT_DIR"), "/figure.rs"));
 
-/// The answers about a table, in sentences.
+/// The answers that the page translates. It draws the entries' fates, and so needs no list of them.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(
     target_family = "wasm",
     derive(tsify::Tsify),
     tsify(rename = "FigureSentences")
 )]
+pub struct Texts {
+    occurs: Text,
+    winners: Text,
+    ballots: Vec<Text>,
+    assumptions: Vec<Text>,
+}
+
+/// The answers about a table, in English.
+#[derive(Clone, Debug, Serialize)]
 pub struct Sentences {
     /// Says whether the logs can occur, and why not.
     pub occurs: String,
@@ -28,131 +39,145 @@ pub struct Sentences {
 }
 
 /// Says which reading was taken, and how to write the other.
-pub fn doubt(doubt: &Doubt) -> String {
+pub fn doubt(doubt: &Doubt) -> Text {
     let text = &doubt.text;
     let reading = match doubt.kind {
-        DoubtKind::NoRuler => say!(doubt_no_ruler, text),
-        DoubtKind::Ruler => say!(doubt_ruler),
-        DoubtKind::FromZero => say!(doubt_from_zero),
-        DoubtKind::NotTransposed => say!(doubt_not_transposed),
-        DoubtKind::NoIndexes => say!(doubt_no_indexes),
-        DoubtKind::OneTerm => say!(doubt_one_term, text),
-        DoubtKind::TermAndCommand => say!(doubt_term_and_command, text),
-        DoubtKind::NoPair => say!(doubt_no_pair, text),
-        DoubtKind::IndexFirst => say!(doubt_index_first, text),
-        DoubtKind::TermFirst => say!(doubt_term_first, text),
-        DoubtKind::OneLog => say!(doubt_one_log, text),
-        DoubtKind::OnlyName => say!(doubt_only_name, text),
-        DoubtKind::Command => say!(doubt_command, text),
-        DoubtKind::Remark => say!(doubt_remark, text),
-        DoubtKind::OwnTerm => say!(doubt_own_term, text),
-        DoubtKind::FormerLeader => say!(doubt_former_leader, text),
-        DoubtKind::Comment => say!(doubt_comment),
-        DoubtKind::CommentedRuler => say!(doubt_commented_ruler),
+        DoubtKind::NoRuler => sentence!(doubt_no_ruler, text),
+        DoubtKind::Ruler => sentence!(doubt_ruler),
+        DoubtKind::FromZero => sentence!(doubt_from_zero),
+        DoubtKind::NotTransposed => sentence!(doubt_not_transposed),
+        DoubtKind::NoIndexes => sentence!(doubt_no_indexes),
+        DoubtKind::OneTerm => sentence!(doubt_one_term, text),
+        DoubtKind::TermAndCommand => sentence!(doubt_term_and_command, text),
+        DoubtKind::NoPair => sentence!(doubt_no_pair, text),
+        DoubtKind::IndexFirst => sentence!(doubt_index_first, text),
+        DoubtKind::TermFirst => sentence!(doubt_term_first, text),
+        DoubtKind::OneLog => sentence!(doubt_one_log, text),
+        DoubtKind::OnlyName => sentence!(doubt_only_name, text),
+        DoubtKind::Command => sentence!(doubt_command, text),
+        DoubtKind::Remark => sentence!(doubt_remark, text),
+        DoubtKind::OwnTerm => sentence!(doubt_own_term, text),
+        DoubtKind::FormerLeader => sentence!(doubt_former_leader, text),
+        DoubtKind::Comment => sentence!(doubt_comment),
+        DoubtKind::CommentedRuler => sentence!(doubt_commented_ruler),
     };
-    say!(doubt, line = doubt.line, reading)
+    sentence!(doubt, line = doubt.line, reading)
 }
 
-/// Puts the answers into sentences.
+/// Says why there is no run.
+pub fn no_run(error: &RunError) -> Text {
+    match error {
+        RunError::Impossible => sentence!(run_impossible),
+        RunError::Undecided => sentence!(run_undecided),
+        RunError::NotInTable => sentence!(run_not_in_table),
+        RunError::Crashed => sentence!(run_crashed),
+        RunError::CannotWin => sentence!(run_cannot_win),
+        RunError::NotLost => sentence!(run_not_lost),
+        RunError::TooLong => sentence!(run_too_long),
+        RunError::Derailed(reason) => sentence!(run_derailed, reason),
+    }
+}
+
+/// Puts the answers into English.
 pub fn sentences(table: &Table, answers: &Answers) -> Sentences {
+    let texts = texts(table, answers);
+    Sentences {
+        occurs: texts.occurs.english(),
+        winners: texts.winners.english(),
+        ballots: texts.ballots.iter().map(Text::english).collect(),
+        fates: fates(table, answers),
+        assumptions: texts.assumptions.iter().map(Text::english).collect(),
+    }
+}
+
+/// Puts the answers into sentences whose language is still open.
+pub fn texts(table: &Table, answers: &Answers) -> Texts {
     let ballots = answers.ballots.iter().enumerate();
     let assumptions = [
-        Some(say!(assumes_paper)),
-        Some(say!(assumes_quiet)),
-        table.term.is_none().then(|| say!(assumes_any_term)),
+        Some(sentence!(assumes_paper)),
+        Some(sentence!(assumes_quiet)),
+        table.term.is_none().then(|| sentence!(assumes_any_term)),
         table
             .rows
             .iter()
             .any(|row| row.crashed)
-            .then(|| say!(assumes_restart)),
-        (table.first_index > 1).then(|| say!(assumes_prefix, index = table.first_index)),
+            .then(|| sentence!(assumes_restart)),
+        (table.first_index > 1).then(|| sentence!(assumes_prefix, index = table.first_index)),
         table
             .rows
             .iter()
             .any(|row| row.log.is_none())
-            .then(|| say!(assumes_unknown)),
+            .then(|| sentence!(assumes_unknown)),
     ];
-    Sentences {
+    Texts {
         occurs: occurs(table, answers),
         winners: winners(table, answers),
         ballots: ballots
             .map(|(row, votes)| ballot(table, row, votes))
             .collect(),
-        fates: fates(table, answers),
         assumptions: assumptions.into_iter().flatten().collect(),
     }
 }
 
-pub(super) fn title(omits_no_ops: bool) -> String {
+pub(super) fn title(omits_no_ops: bool) -> Text {
     if omits_no_ops {
-        say!(title_without_no_ops)
+        sentence!(title_without_no_ops)
     } else {
-        say!(title)
-    }
-}
-
-pub(super) fn highest_term(term: u32) -> String {
-    say!(highest_term, term)
-}
-
-pub(super) fn fate_label(fate: Fate) -> String {
-    match fate {
-        Fate::Safe => say!(label_safe),
-        Fate::MayBeLost => say!(label_may_be_lost),
-        Fate::NeverCommitted => say!(label_never_committed),
-        Fate::Undecided => say!(label_undecided),
+        sentence!(title)
     }
 }
 
 /// Returns the short note beside a row of a picture.
 pub(super) fn row_note(table: &Table, answers: Option<&Answers>, row: usize) -> String {
-    let mut notes = Vec::from_iter(table.rows[row].leader.then(|| say!(note_leader)));
+    let mut notes = Vec::from_iter(table.rows[row].leader.then(|| labels::LEADER.to_owned()));
     if table.rows[row].crashed {
-        notes.push(say!(note_crashed));
+        notes.push(labels::CRASHED.into());
     } else if let Some(ballot) = answers.map(|it| &it.ballots[row]) {
         let voters = names(table, &ballot.voters);
         notes.push(match ballot.wins {
-            Some(true) => say!(note_wins, voters),
-            Some(false) => say!(note_loses, voters),
-            None => say!(label_undecided),
+            Some(true) => sentence!(note_wins, voters).english(),
+            Some(false) => sentence!(note_loses, voters).english(),
+            None => labels::fate_label(Fate::Undecided),
         });
     }
     notes.join(", ")
 }
 
-fn occurs(table: &Table, answers: &Answers) -> String {
+pub(crate) fn occurs(table: &Table, answers: &Answers) -> Text {
     let reason = answers.obstacle.as_ref().map(|it| obstacle(table, it));
     let (size, further) = (table.rows.len(), &answers.further_replicas);
     let verdict = match (reason, answers.later_term, table.term) {
-        (Some(reason), Some(term), Some(highest)) => say!(impossible_yet, highest, reason, term),
-        (Some(reason), ..) if !further.is_empty() => say!(impossible_alone, size, reason),
-        (Some(reason), ..) => say!(impossible, reason),
-        _ if answers.occurs.is_none() => say!(occurs_undecided),
-        (None, Some(term), _) => say!(occurs_later, term),
-        (None, None, _) => say!(occurs),
+        (Some(reason), Some(term), Some(highest)) => {
+            sentence!(impossible_yet, highest, reason, term)
+        }
+        (Some(reason), ..) if !further.is_empty() => sentence!(impossible_alone, size, reason),
+        (Some(reason), ..) => sentence!(impossible, reason),
+        _ if answers.occurs.is_none() => sentence!(occurs_undecided),
+        (None, Some(term), _) => sentence!(occurs_later, term),
+        (None, None, _) => sentence!(occurs),
     };
     if further.is_empty() {
         return verdict;
     }
-    let rows: Vec<String> = further.iter().map(|name| format!("`{name}: ?`")).collect();
-    let offer = say!(
+    let rows = further.iter().map(|name| format!("`{name}: ?`"));
+    let offer = sentence!(
         occurs_in_larger,
-        size = size + rows.len(),
-        rows = rows.join(", ")
+        size = size + further.len(),
+        rows = Text::list(Join::Items, rows)
     );
-    [verdict, offer].join(" ")
+    verdict.then(offer)
 }
 
-fn obstacle(table: &Table, obstacle: &Obstacle) -> String {
+fn obstacle(table: &Table, obstacle: &Obstacle) -> Text {
     let of = |row: usize| &table.rows[row].name;
     let majority = table.majority();
     match obstacle {
-        Obstacle::Gap { at } => say!(gap, name = of(at.row), index = at.index),
-        Obstacle::TermFalls { at } => say!(term_falls, name = of(at.row), index = at.index),
+        Obstacle::Gap { at } => sentence!(gap, name = of(at.row), index = at.index),
+        Obstacle::TermFalls { at } => sentence!(term_falls, name = of(at.row), index = at.index),
         Obstacle::TermTooHigh { at, term } => {
-            say!(term_too_high, name = of(at.row), index = at.index, term)
+            sentence!(term_too_high, name = of(at.row), index = at.index, term)
         }
-        Obstacle::TwoBeginnings { at, other, term } => say!(
+        Obstacle::TwoBeginnings { at, other, term } => sentence!(
             two_beginnings,
             term,
             name = of(at.row),
@@ -164,20 +189,20 @@ fn obstacle(table: &Table, obstacle: &Obstacle) -> String {
             at,
             other,
             differ_at,
-        } => say!(
+        } => sentence!(
             two_pasts,
             name = of(at.row),
             index = at.index,
             other = of(other.row),
             differ_at
         ),
-        Obstacle::TwoCommands { at, other } => say!(
+        Obstacle::TwoCommands { at, other } => sentence!(
             two_commands,
             name = of(at.row),
             index = at.index,
             other = of(other.row)
         ),
-        Obstacle::LeaderLacks { at, leader, term } => say!(
+        Obstacle::LeaderLacks { at, leader, term } => sentence!(
             leader_lacks,
             name = of(at.row),
             index = at.index,
@@ -188,14 +213,14 @@ fn obstacle(table: &Table, obstacle: &Obstacle) -> String {
             term,
             candidate,
             refusers,
-        } => say!(
+        } => sentence!(
             no_majority,
             name = of(*candidate),
             majority,
             term,
             refusers = names(table, refusers)
         ),
-        Obstacle::LeaderOutdated { leader, refusers } => say!(
+        Obstacle::LeaderOutdated { leader, refusers } => sentence!(
             leader_outdated,
             name = of(*leader),
             majority,
@@ -204,38 +229,39 @@ fn obstacle(table: &Table, obstacle: &Obstacle) -> String {
     }
 }
 
-fn winners(table: &Table, answers: &Answers) -> String {
+fn winners(table: &Table, answers: &Answers) -> Text {
     let with = |wins| {
         let rows: Vec<usize> = (0..table.rows.len())
             .filter(|&row| answers.ballots[row].wins == wins)
             .collect();
         (!rows.is_empty()).then(|| names(table, &rows))
     };
-    let certain = with(Some(true)).map(|names| say!(winners, names));
-    let undecided = with(None).map(|names| say!(winners_undecided, names));
-    let parts: Vec<String> = certain.into_iter().chain(undecided).collect();
+    let certain = with(Some(true)).map(|names| sentence!(winners, names));
+    let undecided = with(None).map(|names| sentence!(winners_undecided, names));
+    let parts = certain
+        .unwrap_or_default()
+        .then(undecided.unwrap_or_default());
     if parts.is_empty() {
-        say!(no_winner)
+        sentence!(no_winner)
     } else {
-        parts.join(" ")
+        parts
     }
 }
 
-fn ballot(table: &Table, row: usize, ballot: &Ballot) -> String {
+fn ballot(table: &Table, row: usize, ballot: &Ballot) -> Text {
     let (name, majority) = (&table.rows[row].name, table.majority());
     let voters = names(table, &ballot.voters);
     let verdict = match ballot.wins {
-        _ if table.rows[row].crashed => say!(ballot_crashed, name),
-        Some(true) if ballot.voters.len() < majority => say!(wins_again, name),
-        Some(true) => say!(wins, name, voters),
-        Some(false) => say!(loses, name, majority, voters),
-        None => say!(ballot_undecided, name, majority, voters),
+        _ if table.rows[row].crashed => sentence!(ballot_crashed, name),
+        Some(true) if ballot.voters.len() < majority => sentence!(wins_again, name),
+        Some(true) => sentence!(wins, name, voters),
+        Some(false) => sentence!(loses, name, majority, voters),
+        None => sentence!(ballot_undecided, name, majority, voters),
     };
     let names = names(table, &ballot.refusers);
     match ballot.refusers.len() {
         0 => verdict,
-        1 => [verdict, say!(refuser, names)].join(" "),
-        _ => [verdict, say!(refusers, names)].join(" "),
+        count => verdict.then(sentence!(refusers, count, names)),
     }
 }
 
@@ -245,17 +271,20 @@ fn fates(table: &Table, answers: &Answers) -> Vec<String> {
     }
     let list = |fate| entries_with(table, answers, fate);
     let sentences = [
-        Some(list(Fate::Safe).map_or_else(|| say!(none_safe), |entries| say!(safe, entries))),
-        list(Fate::MayBeLost).map(|entries| say!(may_be_lost, entries)),
-        list(Fate::NeverCommitted).map(|entries| say!(never_committed, entries)),
-        list(Fate::Undecided).map(|entries| say!(fate_undecided, entries)),
+        Some(list(Fate::Safe).map_or_else(
+            || Text::Plain(labels::NONE_SAFE.into()),
+            |entries| sentence!(safe, entries),
+        )),
+        list(Fate::MayBeLost).map(|entries| sentence!(may_be_lost, entries)),
+        list(Fate::NeverCommitted).map(|entries| sentence!(never_committed, entries)),
+        list(Fate::Undecided).map(|entries| sentence!(fate_undecided, entries)),
     ];
-    sentences.into_iter().flatten().collect()
+    sentences.iter().flatten().map(Text::english).collect()
 }
 
 /// Lists the entries that have a fate. Rows with the same range of indexes are named together.
-fn entries_with(table: &Table, answers: &Answers, fate: Fate) -> Option<String> {
-    let mut groups: Vec<(String, Vec<usize>)> = Vec::new();
+fn entries_with(table: &Table, answers: &Answers, fate: Fate) -> Option<Text> {
+    let mut groups: Vec<(Text, Vec<usize>)> = Vec::new();
     for (row, fates) in answers.fates.iter().enumerate() {
         let mut index = table.first_index;
         for run in fates.chunk_by(PartialEq::eq) {
@@ -268,32 +297,13 @@ fn entries_with(table: &Table, answers: &Answers, fate: Fate) -> Option<String> 
             }
         }
     }
-    let parts: Vec<String> = groups
+    let parts: Vec<Text> = groups
         .iter()
-        .map(|(entries, rows)| say!(entries_of, entries, names = names(table, rows)))
+        .map(|(entries, rows)| sentence!(entries_of, entries, names = names(table, rows)))
         .collect();
-    (!parts.is_empty()).then(|| parts.join("; "))
+    (!parts.is_empty()).then(|| Text::list(Join::Clauses, parts))
 }
 
-pub(crate) fn entries<T: Copy + PartialEq + std::fmt::Display>(first: T, last: T) -> String {
-    if first == last {
-        say!(entry, index = first)
-    } else {
-        say!(entries, first, last)
-    }
-}
-
-fn names(table: &Table, rows: &[usize]) -> String {
-    let names: Vec<&str> = rows
-        .iter()
-        .map(|&row| table.rows[row].name.as_str())
-        .collect();
-    list(&names)
-}
-
-pub(crate) fn list(names: &[&str]) -> String {
-    match names.split_last() {
-        Some((last, others)) if !others.is_empty() => say!(and, others = others.join(", "), last),
-        _ => names.concat(),
-    }
+fn names(table: &Table, rows: &[usize]) -> Text {
+    Text::list(Join::And, rows.iter().map(|&row| &table.rows[row].name))
 }

@@ -26,7 +26,7 @@ pub use performance::{
 };
 pub use script::{TEXT_BYTES_MAX, is_story};
 pub use svg::{panels, svg};
-pub use tables::of_table;
+pub use tables::{WrittenLine, lines_of_table, of_table};
 
 use crate::link::{LinkError, pack_as, unpack_as};
 use crate::sim::Recording;

@@ -2,10 +2,10 @@
 //!
 //! Replicas count from 1, in the order of their names. At the end of a message, 0 is the client.
 
+use raftarium_sentence::{Text, sentence};
 use serde::Serialize;
 
 use crate::sim::view::{MessageKind, RoleKind};
-use crate::text::say;
 
 /// A story, performed to its end or to the first line that cannot happen.
 #[derive(Clone, Debug, Default, Serialize)]
@@ -20,7 +20,7 @@ pub struct StoryPerformance {
     /// The changed rules that the text names, even if its bugs are switched off.
     pub rules: Vec<StoryRule>,
     /// The doubts about the opening table, as sentences.
-    pub doubts: Vec<String>,
+    pub doubts: Vec<Text>,
     /// All replicas before the first step.
     pub opening: Vec<ReplicaChange>,
     /// The steps. There is at least one, unless the text is not understood or its table cannot occur.
@@ -42,7 +42,7 @@ pub struct StoryRule {
     /// False for a bug that is switched off.
     pub applies: bool,
     /// The label of the figure, which says what changes, and for which replicas.
-    pub text: String,
+    pub text: Text,
 }
 
 /// The lines up to a caption. A story without captions has a step for each line.
@@ -58,7 +58,7 @@ pub struct PerformedStep {
     /// The events in order. A step that only shows the cluster has none.
     pub events: Vec<PerformedEvent>,
     /// A sentence for each request that still waits at the end of the step, with the reason.
-    pub waiting: Vec<String>,
+    pub waiting: Vec<Text>,
 }
 
 /// One movement of the picture: messages travel together, and then replicas change.
@@ -68,7 +68,7 @@ pub struct PerformedEvent {
     /// The number of the line that causes the event.
     pub line: usize,
     /// The sentences that describe it. A routine reply has none.
-    pub sentences: Vec<String>,
+    pub sentences: Vec<Text>,
     /// The messages that travel.
     pub messages: Vec<StoryMessage>,
     /// The replicas that differ afterwards.
@@ -92,7 +92,7 @@ pub struct StoryMessage {
     /// The sender's term, or 0 for a message of a client or to one.
     pub term: u64,
     /// A short label. It is empty for a heartbeat.
-    pub label: String,
+    pub label: Text,
     /// The `prevLogIndex` that the message asks about or rejects.
     pub prev_log_index: Option<u64>,
     /// The end of its journey in this event.
@@ -166,7 +166,7 @@ pub struct StoryHarm {
     )]
     pub kind: &'static str,
     /// A sentence with the author's names.
-    pub text: String,
+    pub text: Text,
     /// The replicas at which it shows, the harmed one first.
     pub replicas: Vec<u16>,
     /// The entry that it concerns.
@@ -184,6 +184,20 @@ pub struct StoryError {
     pub message: String,
     /// True if the text is not understood. Otherwise the line cannot happen, or is a false claim.
     pub is_syntax: bool,
+    /// @internal The message, for the page to translate.
+    pub text: Text,
+}
+
+impl StoryError {
+    /// Returns the error of a line that is understood, but cannot happen.
+    pub(super) fn new(line: usize, text: Text) -> Self {
+        Self {
+            line,
+            message: text.english(),
+            is_syntax: false,
+            text,
+        }
+    }
 }
 
 impl ReplicaChange {
@@ -212,14 +226,15 @@ impl StoryPerformance {
     /// Returns a sentence for each rule, and the doubts.
     pub fn notes(&self) -> Vec<String> {
         let note = |rule: &StoryRule| match (rule.is_bug, rule.applies) {
-            (true, true) => say!(bug, text = rule.text),
-            (true, false) => say!(bug_off, text = rule.text),
-            (false, _) => say!(rule, text = rule.text),
+            (true, true) => sentence!(bug, text = rule.text),
+            (true, false) => sentence!(bug_off, text = rule.text),
+            (false, _) => sentence!(rule, text = rule.text),
         };
         self.rules
             .iter()
             .map(note)
             .chain(self.doubts.clone())
+            .map(|note| note.english())
             .collect()
     }
 

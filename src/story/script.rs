@@ -1,11 +1,12 @@
 //! Reads the text of a story: its settings, its opening table and its lines.
 
+use raftarium_sentence::{Text, sentence};
+
 use super::grammar::{Delivery, Group, Statement, has_verb, replica, statement};
 use super::performance::StoryError;
-use super::tokens::{Token, caption, is_comment, tokens};
+use super::tokens::{Token, caption, in_half_width, is_comment, tokens};
 use crate::figure::{Reading, Row, Table, words};
 use crate::sim::scenario::RuleName;
-use crate::text::say;
 
 /// The greatest length of a story's text.
 pub const TEXT_BYTES_MAX: usize = 1024 * 1024;
@@ -19,7 +20,7 @@ pub(super) struct Script {
     pub(super) table: Option<Table>,
     /// The number of the table's first line.
     pub(super) table_line: usize,
-    pub(super) doubts: Vec<String>,
+    pub(super) doubts: Vec<Text>,
     pub(super) first_index: usize,
     /// Each changed rule, with the replicas that have it.
     pub(super) rules: Vec<(RuleName, Group)>,
@@ -42,7 +43,7 @@ pub(super) enum Setting {
 
 /// True if the text is more than a table of logs.
 pub fn is_story(text: &str) -> bool {
-    let text = normalised(text);
+    let text = in_half_width(&normalised(text));
     // All lines of a table that is quoted in Markdown look like captions.
     let has_captions = lines(&text).any(|(_, line)| caption(line).is_some());
     let mut others = lines(&text).filter(|(_, line)| caption(line).is_none());
@@ -57,6 +58,11 @@ impl Script {
                 "A story has at most {LINES_MAX} lines and {TEXT_BYTES_MAX} bytes."
             )));
         }
+        // A name or a value may hold full-width signs, so they are replaced only in a text that has no other reading.
+        Self::read_exactly(&text).or_else(|_| Self::read_exactly(&in_half_width(&text)))
+    }
+
+    fn read_exactly(text: &str) -> Result<Self, StoryError> {
         // The names come first, because all other lines need them.
         let mut script = Self {
             first_index: 1,
@@ -64,7 +70,7 @@ impl Script {
         };
         let (mut table, mut others) = (Vec::new(), Vec::new());
         let (mut has_begun, mut has_colons) = (false, false);
-        for (number, line) in lines(&text) {
+        for (number, line) in lines(text) {
             match setting(line) {
                 Some((Setting::Replicas, names)) => script.read_names(names).map_err(at(number))?,
                 Some(_) => others.push((number, line)),
@@ -173,7 +179,7 @@ impl Script {
         self.doubts = doubts.iter().map(words::doubt).collect();
         let unknown = table.rows.iter().filter(|row| row.log.is_none());
         self.doubts
-            .extend(unknown.map(|row| say!(unknown_log, name = row.name)));
+            .extend(unknown.map(|row| sentence!(unknown_log, name = row.name)));
         (self.first_index, self.table_line) = (table.first_index, first);
         self.table = Some(table);
         Ok(())
@@ -258,7 +264,7 @@ fn is_event(line: &str) -> bool {
         .starts_with(|next: char| next.is_ascii_digit() || next == '?')
         || log.trim().starts_with("empty");
     let has_verb =
-        |text: &str| tokens(text.trim_end_matches('.')).is_ok_and(|words| has_verb(&words));
+        |text: &str| tokens(text.trim_end_matches(['.', '。'])).is_ok_and(|words| has_verb(&words));
     // A colon without a space after it is part of a name, such as `host:80`.
     if log.starts_with(' ') && tokens(start).is_ok() {
         !is_log && has_verb(start)
@@ -287,8 +293,7 @@ fn lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
 
 fn at(line: usize) -> impl Fn(String) -> StoryError {
     move |message| StoryError {
-        line,
-        message,
         is_syntax: true,
+        ..StoryError::new(line, Text::Plain(message))
     }
 }

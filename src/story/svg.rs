@@ -1,5 +1,7 @@
 //! Draws the end of each step as a small panel, as the paper's Figure 8 does.
 
+use raftarium_sentence::{Join, Text};
+
 use super::performance::{PerformedStep, ReplicaChange, StoryHarm, StoryPerformance};
 use crate::export::svg::{Colours, escaped};
 use crate::figure::svg::{PANEL, SMALL_CHARACTER, TERMS, width_of, wrap};
@@ -64,7 +66,8 @@ pub fn svg(story: &StoryPerformance) -> String {
             &format!("{}. {}", number + 1, caption(step)),
         ));
         parts.extend(
-            harm_in(step).map(|harm| paragraph(x, &mut y, layout.width, danger, &harm.text)),
+            harm_in(step)
+                .map(|harm| paragraph(x, &mut y, layout.width, danger, &harm.text.english())),
         );
         for note in &step.waiting {
             parts.push(paragraph(
@@ -72,7 +75,7 @@ pub fn svg(story: &StoryPerformance) -> String {
                 &mut y,
                 layout.width,
                 layout.colours.muted,
-                note,
+                &note.english(),
             ));
         }
         bottom = bottom.max(y + MARGIN);
@@ -284,10 +287,7 @@ fn caption(step: &PerformedStep) -> String {
     let line = step.events.last().map(|event| event.line);
     let events = step.events.iter().filter(|event| Some(event.line) == line);
     step.caption.clone().unwrap_or_else(|| {
-        events
-            .flat_map(|event| event.sentences.clone())
-            .collect::<Vec<_>>()
-            .join(" ")
+        Text::list(Join::Sentences, events.flat_map(|event| &event.sentences)).english()
     })
 }
 

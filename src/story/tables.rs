@@ -1,18 +1,49 @@
 //! Writes the moves of a table of logs as the lines of a story.
 
+use raftarium_sentence::{Text, sentence};
+use serde::Serialize;
+
 use super::grammar::is_keyword;
 use super::script::setting;
 use super::tokens::quote;
+use crate::figure::labels::entries;
 use crate::figure::moves::{Log, Move};
-use crate::figure::words::entries;
 use crate::figure::{RunError, RunRequest, Table};
-use crate::text::say;
+
+/// A line of a table's story.
+#[derive(Debug, Serialize)]
+#[serde(untagged)]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub enum WrittenLine {
+    /// A setting, a log or an event, which is the same in every language.
+    Code(String),
+    /// The end of a step.
+    Caption {
+        /// The text after the `>`.
+        caption: Text,
+    },
+}
+
+/// Returns [`lines_of_table`] as one text, with English captions.
+///
+/// # Errors
+/// As [`lines_of_table`].
+pub fn of_table(table: &Table, request: RunRequest) -> Result<String, RunError> {
+    let english = |line| match line {
+        WrittenLine::Code(code) => code + "\n",
+        WrittenLine::Caption { caption } => format!("> {}\n", caption.english()),
+    };
+    Ok(lines_of_table(table, request)?
+        .into_iter()
+        .map(english)
+        .collect())
+}
 
 /// Returns the story that demonstrates an answer about a table. It chooses possible contents for unknown logs.
 ///
 /// # Errors
 /// Fails if the logs have no known history, or if the requested future is impossible.
-pub fn of_table(table: &Table, request: RunRequest) -> Result<String, RunError> {
+pub fn lines_of_table(table: &Table, request: RunRequest) -> Result<Vec<WrittenLine>, RunError> {
     let history = table.history()?;
     let mut writer = Writer {
         table,
@@ -28,14 +59,14 @@ pub fn of_table(table: &Table, request: RunRequest) -> Result<String, RunError> 
         writer.begin_with_table();
         writer.future(request, &moves);
     }
-    Ok(writer.lines.join("\n") + "\n")
+    Ok(writer.lines)
 }
 
 struct Writer<'a> {
     table: &'a Table,
     /// The names as a story must write them.
     names: Vec<String>,
-    lines: Vec<String>,
+    lines: Vec<WrittenLine>,
     logs: Vec<Log>,
     term: u32,
     leader: Option<usize>,
@@ -46,10 +77,13 @@ impl Writer<'_> {
         let Table {
             rows, first_index, ..
         } = self.table;
-        self.lines
-            .push(format!("replicas: {}", self.names.join(" ")));
-        self.lines
-            .extend((*first_index > 1).then(|| format!("first index: {first_index}")));
+        self.lines.push(WrittenLine::Code(format!(
+            "replicas: {}",
+            self.names.join(" ")
+        )));
+        self.lines.extend(
+            (*first_index > 1).then(|| WrittenLine::Code(format!("first index: {first_index}"))),
+        );
         for step in moves {
             self.play(step);
         }
@@ -75,7 +109,7 @@ impl Writer<'_> {
             .leader
             .filter(|&row| rows[row].leader && !rows[row].crashed);
         if self.lines.len() > written {
-            self.caption(&say!(caption_given));
+            self.caption(sentence!(caption_given));
         }
     }
 
@@ -85,8 +119,14 @@ impl Writer<'_> {
             Some((name, log)) if setting(line).is_some() => format!("{}:{log}", quote(name)),
             _ => line.to_owned(),
         };
-        self.lines = self.table.to_string().lines().map(unmistakable).collect();
-        self.caption(&say!(caption_given));
+        self.lines = self
+            .table
+            .to_string()
+            .lines()
+            .map(unmistakable)
+            .map(WrittenLine::Code)
+            .collect();
+        self.caption(sentence!(caption_given));
     }
 
     fn future(&mut self, request: RunRequest, moves: &[Move]) {
@@ -97,10 +137,10 @@ impl Writer<'_> {
                 let (name, term) = (&rows[row].name, self.term + 1);
                 let wins = self.table.wins_next(&self.logs, row);
                 self.campaign(row, if wins { "wins" } else { "loses" }, term);
-                self.caption(&if wins {
-                    say!(caption_wins, name, term)
+                self.caption(if wins {
+                    sentence!(caption_wins, name, term)
                 } else {
-                    say!(caption_loses, name, term)
+                    sentence!(caption_loses, name, term)
                 });
             }
             RunRequest::Loss { row, index } => {
@@ -111,7 +151,7 @@ impl Writer<'_> {
                     self.play(step);
                 }
                 self.lines.pop();
-                self.caption(&say!(caption_lost, index, name = rows[row].name));
+                self.caption(sentence!(caption_lost, index, name = rows[row].name));
             }
             RunRequest::Repair { row: leader } => {
                 for step in moves.iter().filter(|step| step.appends > 0) {
@@ -126,7 +166,7 @@ impl Writer<'_> {
                             self.write(row, "restarts");
                         }
                         self.write(leader, &format!("sends to {}", self.names[row]));
-                        self.caption(&say!(
+                        self.caption(sentence!(
                             caption_repaired,
                             name = given.name,
                             leader = rows[leader].name
@@ -178,10 +218,10 @@ impl Writer<'_> {
             }
         }
         let name = &self.table.rows[leader].name;
-        self.caption(&if first <= last {
-            say!(caption_appends, name, term, entries = entries(first, last))
+        self.caption(if first <= last {
+            sentence!(caption_appends, name, term, entries = entries(first, last))
         } else {
-            say!(caption_wins, name, term)
+            sentence!(caption_wins, name, term)
         });
     }
 
@@ -195,11 +235,12 @@ impl Writer<'_> {
     }
 
     fn write(&mut self, row: usize, event: &str) {
-        self.lines.push(format!("{} {event}", self.names[row]));
+        self.lines
+            .push(WrittenLine::Code(format!("{} {event}", self.names[row])));
     }
 
-    fn caption(&mut self, text: &str) {
-        self.lines.push(format!("> {text}"));
+    fn caption(&mut self, caption: Text) {
+        self.lines.push(WrittenLine::Caption { caption });
     }
 }
 

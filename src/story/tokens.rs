@@ -1,5 +1,6 @@
 //! Splits a line into words.
 
+use crate::figure::half_width;
 use crate::text::printable::{is_printed, printed};
 
 /// The greatest length of a name, a key or a value. Any key then fits into the store.
@@ -108,6 +109,28 @@ pub(super) fn excerpt(text: &str) -> String {
 pub(super) fn caption(line: &str) -> Option<String> {
     line.strip_prefix(['>', '＞'])
         .map(|text| printed(text.trim()))
+}
+
+/// Replaces the signs that an input method types by their ASCII forms, except in captions and quotation marks.
+pub(super) fn in_half_width(text: &str) -> String {
+    let mut plain = String::new();
+    for line in text.split_inclusive('\n') {
+        if let Some(caption) = line.trim_start().strip_prefix(['>', '＞', '》']) {
+            plain.extend([">", caption]);
+            continue;
+        }
+        let (mut is_quoted, mut is_escaped) = (false, false);
+        for sign in line.chars() {
+            is_quoted ^= !is_escaped && (QUOTES.contains(&sign) || "‘’«»「」".contains(sign));
+            is_escaped = !is_escaped && sign == '\\';
+            plain.push(match sign {
+                _ if is_quoted => sign,
+                '》' if plain.ends_with('-') => '>',
+                _ => half_width(sign),
+            });
+        }
+    }
+    plain
 }
 
 fn is_space(character: char) -> bool {

@@ -1,16 +1,18 @@
 //! Recognises the lines that give titles or indexes to the columns.
 
+use raftarium_sentence::{Text, sentence};
+
 use super::line::Line;
 use super::markup::is_rule;
 use super::names::{are_kin, is_label, stem};
 use super::tokens::{
     DELIMITERS, OPENING, begins_entry, counts_up, has_digit, has_letter, is_mark, is_number,
-    keyword, words,
+    keyword, quoted, words,
 };
 use super::tuples::has_tuples;
 use super::{
     COMMIT_NAMES, DoubtKind, FIRST_INDEX_MAX, HEADINGS, INDEX_NAMES, REPLICAS_MAX, Reader,
-    TERM_NAMES, TITLE_ADVICE, set_once,
+    TERM_NAMES, set_once,
 };
 
 impl Reader {
@@ -21,7 +23,7 @@ impl Reader {
         text: &str,
         line: &Line,
         below: &[(usize, String)],
-    ) -> Result<bool, String> {
+    ) -> Result<bool, Text> {
         let Line {
             ref name,
             rest,
@@ -45,7 +47,7 @@ impl Reader {
         {
             numbers = words(text).filter_map(|word| word.parse().ok()).collect();
             if numbers.len() < 2 || !counts_up(&numbers) || !is_first && next.is_some() {
-                return Err("begin with the replica's name and a colon, as in `a: 1 1 4`".into());
+                return Err(sentence!(only_numbers));
             }
             if !is_first
                 && (numbers[0] > 1
@@ -70,7 +72,7 @@ impl Reader {
         let is_heading = !has_colon && (is_first && is_rule_at(0) && !is_log || is_titled);
         if is_heading {
             if !is_first {
-                return Err(format!("write a colon after every name; {TITLE_ADVICE}"));
+                return Err(sentence!(no_colon));
             }
             check_heading(rest)?;
             if numbers.is_empty() {
@@ -103,15 +105,15 @@ impl Reader {
             return Ok(false);
         }
         if name.is_empty() && (has_colon || !is_first && (next.is_some() || numbers.len() < 2)) {
-            return Err("the replica has no name; write a line such as `a: 1 1 4`".into());
+            return Err(sentence!(no_name));
         }
         if !has_colon && !is_first && next.is_some() && numbers.len() > 1 {
-            return Err(format!("indexes follow a log; {TITLE_ADVICE}"));
+            return Err(sentence!(late_indexes));
         }
         // The first index would be wrong if the first column had no number.
         let first_cell = rest.trim_start_matches('\t').split(DELIMITERS).next();
         if numbers.first() != Some(&1) && !first_cell.is_some_and(has_digit) {
-            return Err("the first column has no index; write it as in `first index: 10`".into());
+            return Err(sentence!(no_first_index));
         }
         let other = next
             .as_ref()
@@ -124,7 +126,7 @@ impl Reader {
         self.ruler(number, &numbers).map(|()| true)
     }
 
-    pub(super) fn ruler(&mut self, line: usize, numbers: &[usize]) -> Result<(), String> {
+    pub(super) fn ruler(&mut self, line: usize, numbers: &[usize]) -> Result<(), Text> {
         let first = match numbers {
             [0, _, ..] if counts_up(numbers) => {
                 self.doubt(line, DoubtKind::FromZero, "");
@@ -132,18 +134,16 @@ impl Reader {
             }
             [first @ 1..=FIRST_INDEX_MAX, ..] if counts_up(numbers) => *first,
             _ => {
-                return Err(format!(
-                    "indexes must count up from a number from 1 to {FIRST_INDEX_MAX}, as in `first index: 10`"
-                ));
+                return Err(sentence!(bad_indexes, most = FIRST_INDEX_MAX));
             }
         };
         self.has_columns |= numbers.len() > 1 && self.drafts.is_empty();
-        set_once(&mut self.first_index, first, "the first index")
+        set_once(&mut self.first_index, first, sentence!(first_index_twice))
     }
 }
 
 /// Refuses a column for each replica's term or commit index, whose numbers would pass for entries.
-fn check_heading(titles: &str) -> Result<(), String> {
+fn check_heading(titles: &str) -> Result<(), Text> {
     let titles = titles
         .split(DELIMITERS)
         .map(keyword)
@@ -151,9 +151,7 @@ fn check_heading(titles: &str) -> Result<(), String> {
     let (state, logs): (Vec<_>, Vec<_>) = titles
         .partition(|title| TERM_NAMES.contains(&&**title) || COMMIT_NAMES.contains(&&**title));
     match state.first() {
-        Some(title) if !logs.is_empty() => Err(format!(
-            "leave out the column {title:?}; a row holds only a name and a log"
-        )),
+        Some(title) if !logs.is_empty() => Err(sentence!(state_column, text = quoted(title))),
         _ => Ok(()),
     }
 }

@@ -1,5 +1,7 @@
 //! Gives each replica a line of its own, if lines were joined or the logs run downwards.
 
+use raftarium_sentence::sentence;
+
 use super::markup::{is_comment, is_rule};
 use super::names::{are_kin, is_label, stem};
 use super::tokens::{
@@ -86,11 +88,12 @@ pub(super) fn transposed(lines: &Lines) -> Option<Transposed> {
     }
     logs.extend(lines.iter().filter(|(_, text)| is_setting(text)).cloned());
     Some(Transposed {
-        lines: is_aligned.then_some(logs).ok_or_else(|| {
-            error(*line, "the logs run downwards, but their cells are not below the names; write `|` between the columns")
-        }),
+        lines: is_aligned
+            .then_some(logs)
+            .ok_or_else(|| error(*line, sentence!(not_aligned))),
         line: *line,
-        is_certain: !corner.is_empty() && INDEX_NAMES.contains(&&*corner) || HEADINGS.iter().any(|title| title.starts_with(&*family)),
+        is_certain: !corner.is_empty() && INDEX_NAMES.contains(&&*corner)
+            || HEADINGS.iter().any(|title| title.starts_with(&*family)),
     })
 }
 

@@ -1,14 +1,13 @@
 //! Reads one line: a name, then entries and marks.
 
+use raftarium_sentence::{Text, sentence};
+
 use super::names::stem;
 use super::tokens::{
-    DELIMITERS, OPENING, begins_entry, check_text, has_any, is_mark, is_separator, not_a_term,
+    DELIMITERS, OPENING, begins_entry, has_any, is_mark, is_printable, is_separator, not_a_term,
     outside, quoted, quoted_name, take_bracketed, take_word, term, words,
 };
-use super::{Entry, Reader, Row, set_once};
-
-const DOTS_ADVICE: &str =
-    "dots leave entries open; write them all, or skip the first ones as in `first index: 10`";
+use super::{CHARACTERS_MAX, Entry, Reader, Row, set_once};
 
 /// A line, split after its name.
 pub(super) struct Line<'a> {
@@ -71,12 +70,12 @@ impl<'a> Line<'a> {
 
 impl Reader {
     /// Reads the text after a name into the row's log and marks.
-    pub(super) fn cells(&mut self, mut rest: &str, row: &mut Row) -> Result<(), String> {
+    pub(super) fn cells(&mut self, mut rest: &str, row: &mut Row) -> Result<(), Text> {
         let mut log = Vec::new();
         let (mut is_unknown, mut is_marked, mut is_cell_empty) = (false, false, true);
         while let Some(next) = rest.chars().next() {
             if !log.is_empty() && begins_pair(rest) {
-                return Err("write only the term of each entry, without its index".into());
+                return Err(sentence!(pair));
             }
             if is_separator(next) {
                 // An empty cell is a gap. Gaps at the end only pad the row, and are removed below.
@@ -91,7 +90,7 @@ impl Reader {
             if next.is_ascii_digit() {
                 // `leader 8` could mean a term as well as an entry.
                 if is_marked && !log.is_empty() {
-                    return Err("a number follows `leader` or `crashed`; give the highest term in a line such as `term: 8`".into());
+                    return Err(sentence!(number_after_mark));
                 }
                 log.push(Some(entry(&mut rest)?));
                 continue;
@@ -110,16 +109,13 @@ impl Reader {
                     set_once(
                         &mut self.term,
                         term(take_word(&mut rest))?,
-                        "the highest term",
+                        sentence!(term_twice),
                     )?;
                 }
                 "#" | "//" => break,
-                "..." | "…" => return Err(DOTS_ADVICE.into()),
+                "..." | "…" => return Err(sentence!(dots)),
                 _ => {
-                    return Err(format!(
-                        "{} is not a term, `_`, `?`, `crashed` or `leader`; write a command as in `4(x=1)`",
-                        quoted(word)
-                    ));
+                    return Err(sentence!(unknown_word, text = quoted(word)));
                 }
             }
         }
@@ -127,7 +123,7 @@ impl Reader {
             log.pop();
         }
         if is_unknown && !log.is_empty() {
-            return Err("`?` stands for a whole log, so the line cannot have entries too".into());
+            return Err(sentence!(partly_unknown));
         }
         row.log = (!is_unknown).then_some(log);
         Ok(())
@@ -141,7 +137,7 @@ fn begins_pair(text: &str) -> bool {
 }
 
 /// Takes a term and its command from the beginning of `rest`.
-fn entry(rest: &mut &str) -> Result<Entry, String> {
+fn entry(rest: &mut &str) -> Result<Entry, Text> {
     let start = *rest;
     let (digits, after) = start.split_at(
         start
@@ -168,7 +164,9 @@ fn entry(rest: &mut &str) -> Result<Entry, String> {
     } else {
         None
     };
-    command.map_or(Ok(()), |text| check_text(text, "a command"))?;
+    if !command.is_none_or(is_printable) {
+        return Err(sentence!(bad_command, most = CHARACTERS_MAX));
+    }
     Ok(Entry {
         term: term(digits)?,
         command: command.map(String::from),

@@ -28,6 +28,20 @@ pub(super) fn plain_lines(text: &str) -> Lines {
     lines
 }
 
+/// Returns the ASCII sign for which an input method types this one. Other signs stay.
+pub(crate) fn half_width(sign: char) -> char {
+    match sign {
+        '！'..='～' => {
+            char::from_u32(u32::from(sign) - u32::from('！') + u32::from('!')).unwrap_or(sign)
+        }
+        '\u{3000}' | '\u{a0}' => ' ',
+        '、' => ',',
+        '【' => '[',
+        '】' => ']',
+        _ => sign,
+    }
+}
+
 /// True for the line under a heading, and for the edge of a box.
 pub(super) fn is_rule(line: &str) -> bool {
     (line.contains('-') || has_any(line, "=_") && line.trim().len() > 2 && !line.contains(':'))
@@ -108,19 +122,12 @@ fn plain(line: &str) -> String {
                 '('
             }
             '>' if std::mem::take(&mut is_in_angles) => ')',
-            '！'..='～' => {
-                char::from_u32(u32::from(sign) - u32::from('！') + u32::from('!')).unwrap_or(sign)
-            }
-            '\u{3000}' | '\u{a0}' => ' ',
-            '、' => ',',
             '。' if rest.is_empty() => ' ',
-            '【' => '[',
-            '】' => ']',
             '⟨' | '〈' => '(',
             '⟩' | '〉' => ')',
             '│' | '┃' | '║' | '┆' | '┊' => '|',
             '─'..='╿' => '-',
-            _ => sign,
+            _ => half_width(sign),
         });
     }
     plain

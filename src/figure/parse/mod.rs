@@ -6,6 +6,9 @@
 //! Notations are recognised by their shape. If a text has two readings, the plain one is taken, with a [`Doubt`].
 //! No choice depends on whether the logs can occur, because quizzes show impossible tables on purpose.
 
+// The submodules use the macro that this defines.
+include!(concat!(env!("OUT_DIR"), "/figure.rs"));
+
 mod doubts;
 mod heading;
 mod layout;
@@ -17,14 +20,16 @@ mod tuples;
 
 use std::str::FromStr;
 
+use raftarium_sentence::{Text, sentence};
 use serde::Serialize;
 
 use super::table::{Entry, Row, Table};
 pub use doubts::{Doubt, DoubtKind};
 use line::Line;
+pub(crate) use markup::half_width;
 use markup::is_rule;
 use names::{Note, stem};
-use tokens::{DELIMITERS, OPENING, check_text, is_mark, keyword, quoted, term, words};
+use tokens::{DELIMITERS, OPENING, is_mark, is_printable, keyword, quoted, term, words};
 
 /// The greatest length of a table's text.
 pub const TEXT_BYTES_MAX: usize = 256 * 1024;
@@ -54,9 +59,6 @@ const INDEX_NAMES: [&str; 12] = [
 const COMMIT_NAMES: [&str; 4] = ["commit", "committed", "commit index", "commitindex"];
 /// Titles of the column of names.
 const HEADINGS: [&str; 4] = ["replica", "server", "node", "name"];
-const CASES_ADVICE: &str =
-    "write one case at a time, with one line such as `a: 1 1 4` for each replica";
-const TITLE_ADVICE: &str = "if an earlier line is a title, begin it with `#`";
 
 /// A mistake in the text of a table.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, thiserror::Error)]
@@ -71,6 +73,8 @@ pub struct TableError {
     pub line: usize,
     /// A description of the mistake.
     pub reason: String,
+    /// @internal The reason, for the page to translate.
+    pub text: Text,
 }
 
 /// A table, and the places where its text could also mean another table.
@@ -95,10 +99,7 @@ impl FromStr for Reading {
 
     fn from_str(text: &str) -> Result<Self, TableError> {
         if text.len() > TEXT_BYTES_MAX {
-            return Err(error(
-                1,
-                &format!("a table has at most {TEXT_BYTES_MAX} bytes"),
-            ));
+            return Err(error(1, sentence!(too_many_bytes, most = TEXT_BYTES_MAX)));
         }
         let text = text
             .replace("\r\n", "\n")
@@ -147,10 +148,7 @@ impl FromStr for Reading {
                 }
                 Err(_) if lines.len() > 1 => {}
                 _ => {
-                    return Err(error(
-                        before + 1,
-                        "a comment runs into the next row, as if lines were joined; remove the comment, or put the table into `<pre>`",
-                    ));
+                    return Err(error(before + 1, sentence!(comment_hides_row)));
                 }
             }
         }
@@ -204,14 +202,11 @@ impl Reader {
             if !is_rule(line) {
                 reader
                     .line(*number, line.trim_start(), &lines[place + 1..])
-                    .map_err(|reason| error(*number, &reason))?;
+                    .map_err(|reason| error(*number, reason))?;
             }
         }
         if reader.drafts.is_empty() {
-            return Err(error(
-                1,
-                "there is no log; write a line such as `a: 1 1 4` for each replica, with no `#` or `//` before it",
-            ));
+            return Err(error(1, sentence!(no_log)));
         }
         let is_plain = reader.rows().is_ok();
         reader.rewrite_tuples(is_plain)?;
@@ -228,7 +223,7 @@ impl Reader {
         })
     }
 
-    fn line(&mut self, number: usize, text: &str, below: &[(usize, String)]) -> Result<(), String> {
+    fn line(&mut self, number: usize, text: &str, below: &[(usize, String)]) -> Result<(), Text> {
         let line = Line::split(text);
         let Line {
             rest, has_colon, ..
@@ -239,15 +234,13 @@ impl Reader {
                 return Ok(());
             }
             if COMMIT_NAMES.contains(&&*key) {
-                return Err(
-                    "leave out the commit index; the answers say which entries are safe".into(),
-                );
+                return Err(sentence!(commit_row));
             }
             if TERM_NAMES.contains(&&*key) {
                 return match words(rest).collect::<Vec<_>>()[..] {
-[word] => set_once(&mut self.term, term(word)?, "the highest term"),
-_ => Err("write one number for the highest term, as in `term: 8`, and each log on one line after its replica's name, as in `a: 1 1 4`".into()),
-};
+                    [word] => set_once(&mut self.term, term(word)?, sentence!(term_twice)),
+                    _ => Err(sentence!(one_highest_term)),
+                };
             }
         }
         if !has_colon
@@ -256,40 +249,36 @@ _ => Err("write one number for the highest term, as in `term: 8`, and each log o
             && !text.contains(DELIMITERS)
             && !rest.contains(OPENING)
         {
-            return Err("this is not a log; write a name and a colon, as in `a: 1 1 4`, or begin a remark with `#`".into());
+            return Err(sentence!(not_a_log));
         }
         if stem(&line.name).is_none()
             && words(rest).any(|word| word == line.name && !is_mark(word))
             && !has_colon
         {
-            return Err(format!(
-                "{} occurs twice in the line; {CASES_ADVICE}",
-                quoted(&line.name)
-            ));
+            return Err(sentence!(name_twice, text = quoted(&line.name)));
         }
         // A title such as `Figure 7` would otherwise pass for a log.
         if *self.has_colons.get_or_insert(has_colon) != has_colon {
-            return Err(format!("write a colon after every name; {TITLE_ADVICE}"));
+            return Err(sentence!(no_colon));
         }
         self.draft(number, &line)
     }
 
-    fn draft(&mut self, number: usize, line: &Line) -> Result<(), String> {
+    fn draft(&mut self, number: usize, line: &Line) -> Result<(), Text> {
         let mut note = Note::default();
         let name = if line.is_quoted {
             &line.name
         } else {
             note.take_from_name(&line.name)
         };
-        check_text(name, "a name")?;
+        if !is_printable(name) {
+            return Err(sentence!(bad_name, most = CHARACTERS_MAX));
+        }
         if self.drafts.iter().any(|other| other.name == name) {
-            return Err(format!(
-                "there is already a replica {}; {CASES_ADVICE}",
-                quoted(name)
-            ));
+            return Err(sentence!(replica_twice, text = quoted(name)));
         }
         if self.drafts.len() == REPLICAS_MAX {
-            return Err(format!("a table has at most {REPLICAS_MAX} replicas"));
+            return Err(sentence!(too_many_replicas, most = REPLICAS_MAX));
         }
         let [before, log, after] = names::split_remarks(line.rest);
         for remark in [before, after] {
@@ -319,18 +308,12 @@ _ => Err("write one number for the highest term, as in `term: 8`, and each log o
                 leader: false,
             };
             self.cells(&log, &mut row)
-                .map_err(|reason| error(line, &reason))?;
+                .map_err(|reason| error(line, reason))?;
             if row.log.as_ref().is_some_and(|log| log.len() > ENTRIES_MAX) {
-                return Err(error(
-                    line,
-                    &format!("a log has at most {ENTRIES_MAX} entries"),
-                ));
+                return Err(error(line, sentence!(too_many_entries, most = ENTRIES_MAX)));
             }
             if row.leader && rows.iter().any(|other| other.leader) {
-                return Err(error(
-                    line,
-                    "there is already a leader; mark only the leader of the highest term",
-                ));
+                return Err(error(line, sentence!(leader_twice)));
             }
             rows.push(row);
         }
@@ -374,20 +357,21 @@ _ => Err("write one number for the highest term, as in `term: 8`, and each log o
     }
 }
 
-fn error(line: usize, reason: &str) -> TableError {
+fn error(line: usize, text: Text) -> TableError {
     TableError {
         line,
-        reason: reason.into(),
+        reason: text.english(),
+        text,
     }
 }
 
 fn set_once<T: Copy + PartialEq>(
     setting: &mut Option<T>,
     value: T,
-    name: &str,
-) -> Result<(), String> {
+    conflict: Text,
+) -> Result<(), Text> {
     if *setting.get_or_insert(value) == value {
         return Ok(());
     }
-    Err(format!("an earlier line gives another value for {name}"))
+    Err(conflict)
 }

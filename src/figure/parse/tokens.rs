@@ -1,5 +1,7 @@
 //! The words, numbers and brackets of a table's text.
 
+use raftarium_sentence::{Text, sentence};
+
 use super::{CHARACTERS_MAX, TERM_MAX};
 
 pub(super) const OPENING: [char; 3] = ['(', '[', '{'];
@@ -7,13 +9,13 @@ pub(super) const CLOSING: [char; 3] = [')', ']', '}'];
 pub(super) const DELIMITERS: [char; 4] = [',', ';', '|', '\t'];
 
 /// Takes a pair of brackets from the beginning of `rest`, and returns the text between them.
-pub(super) fn take_bracketed<'a>(rest: &mut &'a str) -> Result<&'a str, String> {
+pub(super) fn take_bracketed<'a>(rest: &mut &'a str) -> Result<&'a str, Text> {
     let mut depth = 0;
     let end = rest.find(|c| {
         depth += i32::from(OPENING.contains(&c)) - i32::from(CLOSING.contains(&c));
         depth == 0
     });
-    let end = end.ok_or("a command lacks its closing bracket")?;
+    let end = end.ok_or_else(|| sentence!(open_bracket))?;
     let inside = rest[1..end].trim();
     *rest = &rest[end + 1..];
     Ok(inside)
@@ -25,7 +27,7 @@ pub(super) fn take_word<'a>(rest: &mut &'a str) -> &'a str {
     word
 }
 
-pub(super) fn term(word: &str) -> Result<u32, String> {
+pub(super) fn term(word: &str) -> Result<u32, Text> {
     let term = word
         .parse()
         .ok()
@@ -33,24 +35,16 @@ pub(super) fn term(word: &str) -> Result<u32, String> {
     term.ok_or_else(|| not_a_term(word))
 }
 
-pub(super) fn not_a_term(word: &str) -> String {
+pub(super) fn not_a_term(word: &str) -> Text {
     if word == "0" {
-        return "terms begin at 1; leave out a placeholder of term 0, or add 1 to every term"
-            .into();
+        return sentence!(term_zero);
     }
-    format!(
-        "{} is not a term; write whole numbers from 1 to {TERM_MAX}, with spaces between them",
-        quoted(word)
-    )
+    sentence!(not_a_term, text = quoted(word), most = TERM_MAX)
 }
 
-pub(super) fn check_text(text: &str, kind: &str) -> Result<(), String> {
-    if (1..=CHARACTERS_MAX).contains(&text.chars().count()) && !text.contains(char::is_control) {
-        return Ok(());
-    }
-    Err(format!(
-        "{kind} has 1 to {CHARACTERS_MAX} printable characters"
-    ))
+/// True if the text has the length and the characters of a name or a command.
+pub(super) fn is_printable(text: &str) -> bool {
+    (1..=CHARACTERS_MAX).contains(&text.chars().count()) && !text.contains(char::is_control)
 }
 
 pub(super) fn quoted(text: &str) -> String {

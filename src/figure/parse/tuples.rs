@@ -3,6 +3,8 @@
 //! One entry does not show which of its numbers is the index, so the whole table decides: indexes count up in every
 //! log. The choice never depends on whether the logs can occur.
 
+use raftarium_sentence::sentence;
+
 use super::doubts::DoubtKind;
 use super::tokens::{
     CLOSING, OPENING, has_digit, is_mark, is_number, is_separator, keyword, outside, quoted,
@@ -170,11 +172,8 @@ impl Reader {
             return Ok(None);
         }
         if !counts(index) {
-            let reason = format!(
-                "neither number in entries such as {} counts up from the same index in every log; write only the term of each entry, without its index",
-                quoted(&last.text)
-            );
-            return Err(error(line, &reason));
+            let reason = sentence!(no_index_in_pairs, text = quoted(&last.text));
+            return Err(error(line, reason));
         }
         if !is_labelled && (is_plain || !(is_evident || is_either)) {
             self.doubt(
@@ -184,7 +183,7 @@ impl Reader {
             );
         }
         self.ruler(line, &[start, start + 1])
-            .map_err(|reason| error(line, &reason))?;
+            .map_err(|reason| error(line, reason))?;
         Ok(Some(term))
     }
 }

@@ -1,12 +1,13 @@
 //! Checks the author's claims against the cluster.
 
+use raftarium_sentence::{Text, sentence};
+
 use super::clients::label;
 use super::{Director, Outcome};
 use crate::kv::Answer;
 use crate::raft::ReplicaId;
 use crate::sim::view::RoleKind;
 use crate::story::grammar::Claim;
-use crate::text::say;
 
 impl Director<'_> {
     /// Checks a claim. The error is the fact that contradicts it.
@@ -30,7 +31,7 @@ impl Director<'_> {
                 require(
                     holds,
                     if is_unelected {
-                        say!(not_elected, name = self.name(id))
+                        sentence!(not_elected, name = self.name(id))
                     } else {
                         self.role_fact(id)
                     },
@@ -42,7 +43,7 @@ impl Director<'_> {
             Claim::Term(replicas, term) => each(replicas, &|id| {
                 require(
                     self.term(id) == *term,
-                    say!(is_in_term, name = self.name(id), term = self.term(id)),
+                    sentence!(is_in_term, name = self.name(id), term = self.term(id)),
                 )
             }),
             Claim::Log(replicas, terms) => each(replicas, &|id| self.check_log(id, terms)),
@@ -57,7 +58,7 @@ impl Director<'_> {
                 let commit = self.running(id)?.commit_index().0;
                 require(
                     (index <= commit) == holds,
-                    say!(commit_index, name = self.name(id), index = commit),
+                    sentence!(commit_index, name = self.name(id), index = commit),
                 )
             }),
             &Claim::EntryCommitted {
@@ -72,9 +73,9 @@ impl Director<'_> {
                 require(
                     (index <= last) == holds,
                     if last == 0 {
-                        say!(nothing_committed)
+                        sentence!(nothing_committed)
                     } else {
-                        say!(committed_through, index = last)
+                        sentence!(committed_through, index = last)
                     },
                 )
             }
@@ -88,9 +89,9 @@ impl Director<'_> {
                 require(
                     is_committed == *holds,
                     if is_committed {
-                        say!(put_committed, command)
+                        sentence!(put_committed, command)
                     } else {
-                        say!(put_not_committed, command)
+                        sentence!(put_not_committed, command)
                     },
                 )
             }
@@ -102,13 +103,13 @@ impl Director<'_> {
     }
 
     /// Returns a sentence with a replica's role and term.
-    pub(super) fn role_fact(&self, id: ReplicaId) -> String {
+    pub(super) fn role_fact(&self, id: ReplicaId) -> Text {
         let (name, term) = (self.name(id), self.term(id));
         match self.role(id) {
-            None => say!(has_crashed, name),
-            Some(RoleKind::Leader) => say!(is_leader, name, term),
-            Some(RoleKind::Follower) => say!(is_follower, name, term),
-            Some(_) => say!(is_candidate, name, term),
+            None => sentence!(has_crashed, name),
+            Some(RoleKind::Leader) => sentence!(is_leader, name, term),
+            Some(RoleKind::Follower) => sentence!(is_follower, name, term),
+            Some(_) => sentence!(is_candidate, name, term),
         }
     }
 
@@ -126,9 +127,9 @@ impl Director<'_> {
         require(
             terms == claimed,
             if terms.is_empty() {
-                say!(log_empty, name)
+                sentence!(log_empty, name)
             } else {
-                say!(log_terms, name, terms = texts.join(" "))
+                sentence!(log_terms, name, terms = texts.join(" "))
             },
         )
     }
@@ -139,12 +140,12 @@ impl Director<'_> {
         let value = &pairs
             .iter()
             .find(|pair| pair.key == key)
-            .ok_or_else(|| say!(stores_nothing, name, key, index))?
+            .ok_or_else(|| sentence!(stores_nothing, name, key, index))?
             .value;
-        require(value == claimed, say!(stores, name, key, value, index))
+        require(value == claimed, sentence!(stores, name, key, value, index))
     }
 }
 
-fn require(holds: bool, fact: String) -> Outcome {
+fn require(holds: bool, fact: Text) -> Outcome {
     if holds { Ok(()) } else { Err(fact) }
 }

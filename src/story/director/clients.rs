@@ -2,17 +2,18 @@
 
 use std::mem::take;
 
+use raftarium_sentence::{Text, ToText, sentence};
+
 use super::messages::replica_at;
 use super::{Director, Outcome};
 use crate::figure::assignment;
-use crate::figure::words::entries;
+use crate::figure::labels::entries;
 use crate::kv::{Answer, ClientId, Operation};
 use crate::raft::{Replica, ReplicaId};
 use crate::sim::action::Action;
 use crate::sim::scenario::ReadMode;
 use crate::sim::view::{BodyView, ClientBodyView, Endpoint, EntryView, MessageView};
 use crate::story::MessageFate;
-use crate::text::say;
 
 /// The earlier clients stay free for a reader who takes over.
 const FIRST_CLIENT: usize = 4;
@@ -61,7 +62,7 @@ impl Director<'_> {
     ) -> Outcome {
         self.running(at)?;
         let label = label(operation);
-        let sentence = say!(client_sends, command = label, name = self.name(at));
+        let sentence = sentence!(client_sends, command = label, name = self.name(at));
         let message = self.add_client(Request {
             operation: operation.clone(),
             label,
@@ -82,7 +83,7 @@ impl Director<'_> {
     ) -> Outcome {
         let last = self.leading(leader)?.log().last_index().0;
         if count > 0 {
-            self.narrate(say!(
+            self.narrate(sentence!(
                 appends,
                 name = self.name(leader),
                 entries = entries(last + 1, last + count)
@@ -122,10 +123,10 @@ impl Director<'_> {
             .requests
             .iter()
             .rposition(is_meant)
-            .ok_or_else(|| say!(nothing_to_retry))?;
+            .ok_or_else(|| sentence!(nothing_to_retry))?;
         let request = &mut self.requests[number];
         (request.at, request.reply, request.state) = (at, reply, State::Waiting);
-        self.narrate(say!(
+        self.narrate(sentence!(
             client_retries,
             command = self.requests[number].label,
             name = self.name(at)
@@ -167,15 +168,17 @@ impl Director<'_> {
                 _ => None,
             };
             let (label, sentence) = match &answer {
-                Some(Answer::Value { value: Some(value) }) => {
-                    (value.clone(), say!(answers_value, name, command, value))
-                }
-                Some(Answer::Value { value: None }) => {
-                    (say!(label_nothing), say!(answers_nothing, name, command))
-                }
-                Some(_) => (say!(label_ok), say!(answers_saved, name, command)),
+                Some(Answer::Value { value: Some(value) }) => (
+                    value.to_text(),
+                    sentence!(answers_value, name, command, value),
+                ),
+                Some(Answer::Value { value: None }) => (
+                    sentence!(label_nothing),
+                    sentence!(answers_nothing, name, command),
+                ),
+                Some(_) => (sentence!(label_ok), sentence!(answers_saved, name, command)),
                 None => (
-                    say!(label_not_leader),
+                    sentence!(label_not_leader),
                     self.turned_away(&self.requests[number]),
                 ),
             };
@@ -184,7 +187,7 @@ impl Director<'_> {
             self.requests[number].state = State::Failed;
             // A redirect is only shown, because the simulator's client would follow it.
             if fate == MessageFate::Lost {
-                self.narrate(say!(answer_lost));
+                self.narrate(sentence!(answer_lost));
             } else if let Some(answer) = answer {
                 self.requests[number].state = State::Answered(answer);
                 self.act(Action::Deliver {
@@ -206,7 +209,7 @@ impl Director<'_> {
             request.state = State::Failed;
             self.event
                 .sentences
-                .push(say!(gets_no_answer, command = request.label));
+                .push(sentence!(gets_no_answer, command = request.label));
         }
     }
 
@@ -216,7 +219,7 @@ impl Director<'_> {
             .any(|request| request.at == id && request.state == State::Waiting && request.is_read())
     }
 
-    pub(super) fn waiting_requests(&self) -> Vec<String> {
+    pub(super) fn waiting_requests(&self) -> Vec<Text> {
         let waiting: Vec<&Request> = self
             .requests
             .iter()
@@ -227,7 +230,7 @@ impl Director<'_> {
             .iter()
             .map(|request| self.why_waiting(request));
         reasons
-            .chain((earlier > 0).then(|| say!(requests_wait, count = waiting.len())))
+            .chain((earlier > 0).then(|| sentence!(requests_wait, count = waiting.len())))
             .collect()
     }
 
@@ -237,25 +240,25 @@ impl Director<'_> {
             .requests
             .iter()
             .rfind(|request| request.is_read())
-            .ok_or_else(|| say!(no_read))?;
+            .ok_or_else(|| sentence!(no_read))?;
         let (name, command) = (self.name(read.at), &read.label);
         let expected = expected.map_or(State::Waiting, State::Answered);
         match &read.state {
             state if *state == expected => Ok(()),
             State::Answered(Answer::Value { value: Some(value) }) => {
-                Err(say!(answers_value, name, command, value))
+                Err(sentence!(answers_value, name, command, value))
             }
-            State::Answered(_) => Err(say!(answers_nothing, name, command)),
+            State::Answered(_) => Err(sentence!(answers_nothing, name, command)),
             State::Waiting => Err(self.why_waiting(read)),
-            State::Failed | State::Unseen => Err(say!(gets_no_answer, command)),
+            State::Failed | State::Unseen => Err(sentence!(gets_no_answer, command)),
         }
     }
 
     /// Returns an entry's command as the author wrote it.
-    pub(super) fn command_of(&self, entry: &EntryView) -> String {
+    pub(super) fn command_of(&self, entry: &EntryView) -> Text {
         entry.command.as_ref().map_or_else(
-            || say!(label_no_op),
-            |command| self.command_by(command.client).into(),
+            || sentence!(label_no_op),
+            |command| self.command_by(command.client).to_text(),
         )
     }
 
@@ -265,7 +268,7 @@ impl Director<'_> {
 
     fn add_client(&mut self, request: Request) -> Outcome<MessageView> {
         if self.requests.len() >= REQUESTS_MAX.into() {
-            return Err(say!(too_many_requests, count = REQUESTS_MAX));
+            return Err(sentence!(too_many_requests, count = REQUESTS_MAX));
         }
         let client = client_of(self.requests.len());
         let operation = request.operation.clone();
@@ -291,7 +294,7 @@ impl Director<'_> {
         );
         self.show(
             message,
-            self.requests[number].label.clone(),
+            self.requests[number].label.to_text(),
             MessageFate::Arrives,
         );
         self.act(Action::Deliver {
@@ -299,7 +302,7 @@ impl Director<'_> {
         })?;
         if self.running(at)?.log().last_index().0 == index {
             self.requests[number].index = index;
-            let sentence = say!(
+            let sentence = sentence!(
                 appends,
                 name = self.name(at),
                 entries = entries(index, index)
@@ -308,21 +311,21 @@ impl Director<'_> {
         } else if !self.leads(at) {
             self.requests[number].index = 0;
         } else if !self.requests[number].is_read() {
-            self.narrate(say!(already_appended, name = self.name(at)));
+            self.narrate(sentence!(already_appended, name = self.name(at)));
         }
         Ok(())
     }
 
-    fn turned_away(&self, request: &Request) -> String {
+    fn turned_away(&self, request: &Request) -> Text {
         let (name, command) = (self.name(request.at), &request.label);
         match self.running(request.at).ok().and_then(Replica::leader) {
-            _ if request.index > 0 => say!(no_longer_leads, name, command),
-            Some(leader) => say!(redirects, name, command, other = self.name(leader)),
-            None => say!(turns_away, name, command),
+            _ if request.index > 0 => sentence!(no_longer_leads, name, command),
+            Some(leader) => sentence!(redirects, name, command, other = self.name(leader)),
+            None => sentence!(turns_away, name, command),
         }
     }
 
-    fn why_waiting(&self, request: &Request) -> String {
+    fn why_waiting(&self, request: &Request) -> Text {
         let Request {
             label: command,
             at,
@@ -332,14 +335,16 @@ impl Director<'_> {
         let (name, majority) = (self.name(*at), self.majority());
         if request.is_read() {
             return if self.has_own_commit(*at) {
-                say!(waits_for_round, command, name)
+                sentence!(waits_for_round, command, name)
             } else {
-                say!(waits_for_own_commit, command, name)
+                sentence!(waits_for_own_commit, command, name)
             };
         }
         match self.copies(*at, *index) {
-            count if count < majority => say!(waits_for_copies, command, name, count, majority),
-            _ => say!(waits_for_commit, command, name),
+            count if count < majority => {
+                sentence!(waits_for_copies, command, name, count, majority)
+            }
+            _ => sentence!(waits_for_commit, command, name),
         }
     }
 }

@@ -1,5 +1,7 @@
 //! Performs `times out`, `asks`, `wins` and `loses`.
 
+use raftarium_sentence::{Join, Text, sentence};
+
 use super::messages::replica_at;
 use super::{Director, Outcome};
 use crate::raft::rules::{Voter, decide_vote_by};
@@ -9,7 +11,6 @@ use crate::sim::action::Action;
 use crate::sim::view::{MessageKind, MessageView};
 use crate::story::grammar::Delivery;
 use crate::story::{MessageFate, StoryHarm};
-use crate::text::say;
 
 /// A replica's latest vote. The director remembers it, because a replica with a bug may not.
 pub(super) struct Vote {
@@ -24,15 +25,15 @@ impl Director<'_> {
         let own = self.running(id)?.term().0;
         let (name, term) = (self.name(id), term.unwrap_or(own + 1));
         if self.leads(id) {
-            return Err(say!(still_leads, name, term = own));
+            return Err(sentence!(still_leads, name, term = own));
         }
         if term <= own {
-            return Err(say!(term_passed, name, term = own));
+            return Err(sentence!(term_passed, name, term = own));
         }
         self.narrate(if term == own + 1 {
-            say!(times_out, name, term)
+            sentence!(times_out, name, term)
         } else {
-            say!(times_out_often, name, term)
+            sentence!(times_out_often, name, term)
         });
         let (replica, sentences) = (id.into(), self.event.sentences.len());
         for _ in own..term {
@@ -67,23 +68,23 @@ impl Director<'_> {
         candidate: ReplicaId,
         voters: &[ReplicaId],
         delivery: Delivery,
-    ) -> Outcome<Vec<String>> {
+    ) -> Outcome<Vec<Text>> {
         self.running(candidate)?;
         let voters = self.receivers(candidate, voters, delivery.request)?;
         if voters.is_empty() {
-            self.narrate(say!(reaches_nobody, name = self.name(candidate)));
+            self.narrate(sentence!(reaches_nobody, name = self.name(candidate)));
             return Ok(Vec::new());
         }
         let mut copies = Vec::new();
         for &voter in &voters {
             let request = self
                 .vote_request(candidate, voter)
-                .ok_or_else(|| say!(no_candidate, name = self.name(candidate)))?;
+                .ok_or_else(|| sentence!(no_candidate, name = self.name(candidate)))?;
             copies.extend(self.act(Action::Duplicate {
                 message: request.id,
             })?);
         }
-        self.narrate(say!(
+        self.narrate(sentence!(
             asks,
             name = self.name(candidate),
             names = self.names(&voters)
@@ -130,9 +131,13 @@ impl Director<'_> {
         match (wins, self.leads(candidate)) {
             (true, false) => {
                 reasons.extend(self.tally(candidate));
-                Err(say!(cannot_win, name, reasons = reasons.join(" ")))
+                Err(sentence!(
+                    cannot_win,
+                    name,
+                    reasons = Text::list(Join::Sentences, reasons)
+                ))
             }
-            (false, true) => Err(say!(does_not_lose, name)),
+            (false, true) => Err(sentence!(does_not_lose, name)),
             _ => Ok(()),
         }
     }
@@ -179,18 +184,20 @@ impl Director<'_> {
             theirs,
             VotePurpose::Election,
         ) {
-            VoteDecision::OlderTerm { current } => say!(refuses_older_term, name, term = current.0),
-            VoteDecision::AlreadyVoted { candidate } if candidate == id => {
-                say!(refuses_as_candidate, name, term = term.0)
+            VoteDecision::OlderTerm { current } => {
+                sentence!(refuses_older_term, name, term = current.0)
             }
-            VoteDecision::AlreadyVoted { candidate } => say!(
+            VoteDecision::AlreadyVoted { candidate } if candidate == id => {
+                sentence!(refuses_as_candidate, name, term = term.0)
+            }
+            VoteDecision::AlreadyVoted { candidate } => sentence!(
                 refuses_second_vote,
                 name,
                 other = self.name(candidate),
                 term = term.0
             ),
-            _ if by_length => say!(refuses_shorter_log, name, other),
-            _ => say!(
+            _ if by_length => sentence!(refuses_shorter_log, name, other),
+            _ => sentence!(
                 refuses_older_log,
                 name,
                 other,
@@ -209,8 +216,8 @@ impl Director<'_> {
         }
     }
 
-    fn tally(&self, candidate: ReplicaId) -> Option<String> {
-        Some(say!(
+    fn tally(&self, candidate: ReplicaId) -> Option<Text> {
+        Some(sentence!(
             tally,
             name = self.name(candidate),
             count = self.votes_of(candidate)?,
@@ -233,7 +240,7 @@ impl Director<'_> {
         };
         if let Some(first) = self.votes.iter().find(conflicts) {
             let (first, second) = (self.name(first.candidate), self.name(vote.candidate));
-            let text = say!(
+            let text = sentence!(
                 votes_twice,
                 name = self.name(vote.voter),
                 term = vote.term,

@@ -1,17 +1,18 @@
 //! Performs crashes, restarts and splits of the network.
 
+use raftarium_sentence::sentence;
+
 use super::messages::replica_at;
 use super::{Director, Outcome};
 use crate::raft::ReplicaId;
 use crate::sim::action::Action;
 use crate::story::grammar::Group;
-use crate::text::say;
 
 impl Director<'_> {
     pub(super) fn crash(&mut self, replicas: &[ReplicaId]) -> Outcome {
         for id in self.or_running(replicas) {
             self.running(id)?;
-            self.narrate(say!(crashes, name = self.name(id)));
+            self.narrate(sentence!(crashes, name = self.name(id)));
             self.act(Action::crash(id))?;
             self.waiting
                 .vote_requests
@@ -25,9 +26,9 @@ impl Director<'_> {
         for id in self.or_those(replicas, &|id| self.running(id).is_err()) {
             let name = self.name(id);
             if self.running(id).is_ok() {
-                return Err(say!(is_running, name));
+                return Err(sentence!(is_running, name));
             }
-            self.narrate(say!(restarts, name));
+            self.narrate(sentence!(restarts, name));
             self.act(Action::Restart { replica: id.into() })?;
         }
         Ok(())
@@ -37,16 +38,16 @@ impl Director<'_> {
     pub(super) fn split(&mut self, sides: &[Group]) -> Outcome {
         self.sides = sides.to_vec();
         if sides.is_empty() {
-            self.narrate(say!(heals));
+            self.narrate(sentence!(heals));
             return self.act(Action::HealAll {}).map(drop);
         }
         let members = |side| self.names(&self.or_those(&[], &|id| self.side(id) == side));
-        let names: Vec<String> = self
+        let names = self
             .all()
             .filter(|&id| self.side(id) == id)
             .map(members)
-            .collect();
-        self.narrate(say!(splits, sides = names.join(" | ")));
+            .reduce(|first, second| sentence!(sides, first, second));
+        self.narrate(sentence!(splits, sides = names.unwrap_or_default()));
         let groups = sides
             .iter()
             .map(|side| side.iter().map(|&id| id.into()).collect())

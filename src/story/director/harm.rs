@@ -1,45 +1,46 @@
 //! Describes the world's notices, above all the broken properties, with the author's names.
 
+use raftarium_sentence::{Text, sentence};
+
 use super::Director;
 use crate::raft::{LogIndex, ReplicaId};
 use crate::sim::notice::TraceEvent;
 use crate::sim::property::NO_STALE_READ;
 use crate::sim::violation::Violation;
 use crate::story::{StoryHarm, StoryPerformance};
-use crate::text::say;
 
 impl Director<'_> {
     pub(super) fn describe_notice(&mut self, notice: &TraceEvent) {
         let sentence = match *notice {
             TraceEvent::LeaderElected { replica, term } => {
-                say!(is_elected, name = self.name(replica), term = term.0)
+                sentence!(is_elected, name = self.name(replica), term = term.0)
             }
             TraceEvent::SteppedDown { replica, term } => {
-                say!(steps_down, name = self.name(replica), term = term.0)
+                sentence!(steps_down, name = self.name(replica), term = term.0)
             }
             TraceEvent::Committed {
                 replica,
                 commit_index,
-            } => say!(commits, name = self.name(replica), index = commit_index.0),
+            } => sentence!(commits, name = self.name(replica), index = commit_index.0),
             TraceEvent::LogTruncated {
                 replica,
                 last_index,
             } if last_index.0 < self.picture.log(replica).len() as u64 => {
-                say!(
+                sentence!(
                     truncates,
                     name = self.name(replica),
                     index = last_index.0 + 1
                 )
             }
             TraceEvent::SnapshotInstalled { replica, index } => {
-                say!(installs, name = self.name(replica), index = index.0)
+                sentence!(installs, name = self.name(replica), index = index.0)
             }
             TraceEvent::StaleRead {
                 replica,
                 committed_index,
                 ..
             } => {
-                let text = say!(
+                let text = sentence!(
                     harm_stale_read,
                     name = self.name(replica),
                     index = committed_index.0
@@ -70,7 +71,7 @@ impl Director<'_> {
     }
 
     /// Notes a bug that breaks no safety property, but prevents progress.
-    pub(super) fn note_stall(&mut self, text: String, id: ReplicaId, index: Option<u64>) {
+    pub(super) fn note_stall(&mut self, text: Text, id: ReplicaId, index: Option<u64>) {
         self.note_harm(harm("stalled", text, &[id], index.map(LogIndex)));
     }
 
@@ -87,7 +88,7 @@ impl Director<'_> {
     }
 
     fn harm_of(&self, violation: &Violation) -> StoryHarm {
-        let rule = violation.property().statement;
+        let rule = violation.property().statement_text();
         let name = |id| self.name(id);
         let at_entry = |kind, text, id, index| harm(kind, text, &[id], Some(index));
         match *violation {
@@ -96,15 +97,15 @@ impl Director<'_> {
                 first,
                 second,
             } => {
-                let text = say!(harm_two_leaders, names = self.names(&[first, second]), term);
+                let text = sentence!(harm_two_leaders, names = self.names(&[first, second]), term);
                 harm("two_leaders", text, &[second, first], None)
             }
             Violation::LeaderCompleteness { leader, index, .. } => {
-                let text = say!(harm_leader_lacks, name = name(leader), index);
+                let text = sentence!(harm_leader_lacks, name = name(leader), index);
                 at_entry("committed_lost", text, leader, index)
             }
             Violation::CommittedStays { replica, index } => {
-                let text = say!(harm_replaced, name = name(replica), index);
+                let text = sentence!(harm_replaced, name = name(replica), index);
                 at_entry("committed_lost", text, replica, index)
             }
             Violation::IndexOrder {
@@ -113,28 +114,31 @@ impl Director<'_> {
                 last,
                 ..
             } if commit > last => {
-                let text = say!(harm_deleted, name = name(replica), index = commit);
+                let text = sentence!(harm_deleted, name = name(replica), index = commit);
                 at_entry("committed_lost", text, replica, commit)
             }
-            Violation::CommittedOnQuorum { replica, index } => {
-                at_entry("no_majority", say!(harm_no_majority, index), replica, index)
-            }
+            Violation::CommittedOnQuorum { replica, index } => at_entry(
+                "no_majority",
+                sentence!(harm_no_majority, index),
+                replica,
+                index,
+            ),
             Violation::StateMachineSafety { replica, index }
             | Violation::EqualState { replica, index } => {
-                let text = say!(harm_other_state, name = name(replica), index);
+                let text = sentence!(harm_other_state, name = name(replica), index);
                 at_entry("disagree", text, replica, index)
             }
             Violation::LogMatching { replica, index, .. } => {
-                let text = say!(harm_other_log, name = name(replica), index);
+                let text = sentence!(harm_other_log, name = name(replica), index);
                 at_entry("disagree", text, replica, index)
             }
             Violation::ExactlyOnce { index, client, .. } => {
                 let appliers = self.or_those(&[], &|id| self.commit_index(id) >= index.0);
-                let text = say!(harm_applied_twice, command = self.command_by(client), index);
+                let text = sentence!(harm_applied_twice, command = self.command_by(client), index);
                 harm("applied_twice", text, &appliers, Some(index))
             }
             Violation::WriteBeforeSend { replica, to, .. } => {
-                let text = say!(harm_not_on_disk, name = name(replica), other = name(to));
+                let text = sentence!(harm_not_on_disk, name = name(replica), other = name(to));
                 harm("not_on_disk", text, &[replica], None)
             }
             Violation::MatchIndex {
@@ -144,16 +148,16 @@ impl Director<'_> {
                 ..
             } => {
                 let (name, other) = (name(leader), name(follower));
-                let text = say!(harm_match_index, name, other, index);
+                let text = sentence!(harm_match_index, name, other, index);
                 at_entry("broken", text, follower, index)
             }
             Violation::NeverBack { replica, .. }
             | Violation::OneVoteATerm { replica, .. }
             | Violation::IndexOrder { replica, .. } => {
-                let text = say!(harm_at, name = name(replica), rule);
+                let text = sentence!(harm_at, name = name(replica), rule);
                 harm("broken", text, &[replica], None)
             }
-            _ => harm("broken", say!(harm, rule), &[], None),
+            _ => harm("broken", sentence!(harm, rule), &[], None),
         }
     }
 }
@@ -184,7 +188,7 @@ fn gravity(harm: &StoryHarm) -> u8 {
 
 fn harm(
     kind: &'static str,
-    text: String,
+    text: Text,
     replicas: &[ReplicaId],
     index: Option<LogIndex>,
 ) -> StoryHarm {

@@ -2,13 +2,14 @@
 
 use std::mem::take;
 
+use raftarium_sentence::{Text, sentence};
+
 use super::{Director, Outcome};
 use crate::raft::{Body, ReplicaId};
 use crate::sim::action::Action;
 use crate::sim::view::{BodyView, Endpoint, MessageKind, MessageView};
 use crate::story::grammar::{Delivery, Group};
 use crate::story::{MessageFate, StoryMessage};
-use crate::text::say;
 
 /// The messages that a line may still use.
 #[derive(Default)]
@@ -47,7 +48,7 @@ impl Director<'_> {
         &mut self,
         requests: &[MessageView],
         delivery: Delivery,
-    ) -> Outcome<Vec<String>> {
+    ) -> Outcome<Vec<Text>> {
         let earlier = self.event.sentences.len();
         let replies = self.travel(requests, delivery.request)?;
         let sentences = self.event.sentences[earlier..].to_vec();
@@ -60,7 +61,7 @@ impl Director<'_> {
         let mut messages = self.waiting.delayed.clone();
         messages.retain(|message| at.is_empty() || at.contains(&replica_at(message.to)));
         if messages.is_empty() {
-            return Err(say!(nothing_delayed));
+            return Err(sentence!(nothing_delayed));
         }
         let replies = self.deliver_late(&messages)?;
         self.waiting.late_replies.extend(replies);
@@ -76,7 +77,7 @@ impl Director<'_> {
                 .filter(|message| !is_request(message)),
         );
         if replies.is_empty() {
-            return Err(say!(no_reply_waits));
+            return Err(sentence!(no_reply_waits));
         }
         self.deliver_late(&replies).map(drop)
     }
@@ -105,7 +106,7 @@ impl Director<'_> {
     }
 
     /// Adds a message to the picture.
-    pub(super) fn show(&mut self, message: &MessageView, label: String, fate: MessageFate) {
+    pub(super) fn show(&mut self, message: &MessageView, label: Text, fate: MessageFate) {
         let prev_log_index = match self.body(message) {
             Some(Body::AppendEntries { prev_log, .. }) => Some(prev_log.index.0),
             Some(Body::AppendRejected { prev_log_index, .. }) => Some(prev_log_index.0),
@@ -133,7 +134,7 @@ impl Director<'_> {
     fn reaches(&self, from: ReplicaId, to: ReplicaId) -> Outcome {
         self.running(to)?;
         if self.side(from) != self.side(to) {
-            return Err(say!(
+            return Err(sentence!(
                 is_split,
                 name = self.name(from),
                 other = self.name(to)
@@ -148,7 +149,7 @@ impl Director<'_> {
             let (from, to) = (replica_at(message.from), replica_at(message.to));
             self.reaches(from, to)?;
             self.waiting.delayed.retain(|other| other.id != message.id);
-            self.narrate(say!(
+            self.narrate(sentence!(
                 arrives_late,
                 name = self.name(from),
                 other = self.name(to),
@@ -171,14 +172,14 @@ impl Director<'_> {
             match fate {
                 MessageFate::Arrives => replies.extend(self.deliver(message)?),
                 MessageFate::Lost if !is_request(message) => {
-                    self.narrate(say!(reply_lost, name, other));
+                    self.narrate(sentence!(reply_lost, name, other));
                 }
-                MessageFate::Lost => self.narrate(say!(message_lost, name, other)),
+                MessageFate::Lost => self.narrate(sentence!(message_lost, name, other)),
                 MessageFate::Delayed => {
                     self.narrate(if is_request(message) {
-                        say!(message_delayed, name, other)
+                        sentence!(message_delayed, name, other)
                     } else {
-                        say!(reply_delayed, name, other)
+                        sentence!(reply_delayed, name, other)
                     });
                     self.waiting.delayed.push(*message);
                 }
@@ -206,13 +207,17 @@ impl Director<'_> {
             }
             (Some(request), Some(reply)) => self.describe_rejection(&request, reply),
             _ if is_ignored && self.world.violation().is_none() => {
-                self.narrate(say!(ignores, name = self.name(to), other = self.name(from)));
+                self.narrate(sentence!(
+                    ignores,
+                    name = self.name(to),
+                    other = self.name(from)
+                ));
             }
             _ => {}
         }
         if self.leads(to) && self.term(to) < message.term.0 {
             self.note_stall(
-                say!(harm_still_leads, name = self.name(to), term = message.term),
+                sentence!(harm_still_leads, name = self.name(to), term = message.term),
                 to,
                 None,
             );
@@ -221,7 +226,7 @@ impl Director<'_> {
             .next_index(to, from)
             .filter(|&index| Some(index) < next_index)
         {
-            self.narrate(say!(
+            self.narrate(sentence!(
                 lowers_next_index,
                 name = self.name(to),
                 other = self.name(from),
@@ -231,23 +236,23 @@ impl Director<'_> {
         Ok(reply)
     }
 
-    fn label(&self, message: &MessageView) -> String {
+    fn label(&self, message: &MessageView) -> Text {
         match message.kind {
-            MessageKind::RequestVote => say!(label_vote),
-            MessageKind::VoteGranted => say!(label_yes),
-            MessageKind::AppendAccepted => say!(label_ok),
-            MessageKind::VoteDenied | MessageKind::AppendRejected => say!(label_no),
-            MessageKind::InstallSnapshot => say!(label_snapshot),
+            MessageKind::RequestVote => sentence!(label_vote),
+            MessageKind::VoteGranted => sentence!(label_yes),
+            MessageKind::AppendAccepted => sentence!(label_ok),
+            MessageKind::VoteDenied | MessageKind::AppendRejected => sentence!(label_no),
+            MessageKind::InstallSnapshot => sentence!(label_snapshot),
             _ => match self
                 .world
                 .message_detail(message.id)
                 .as_ref()
                 .map(|detail| &detail.entries[..])
             {
-                None | Some([]) => String::new(),
+                None | Some([]) => Text::default(),
                 Some([entry]) if !self.command_of(entry).is_empty() => self.command_of(entry),
-                Some([entry]) => say!(label_entry, index = entry.index.0),
-                Some(entries) => say!(label_entries, count = entries.len()),
+                Some([entry]) => sentence!(label_entry, index = entry.index.0),
+                Some(entries) => sentence!(label_entries, count = entries.len()),
             },
         }
     }

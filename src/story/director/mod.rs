@@ -19,23 +19,23 @@ mod setup;
 
 use std::mem::take;
 
+use raftarium_sentence::{Join, Text, ToText, sentence};
+
 use super::grammar::{Group, Statement};
 use super::performance::{PerformedEvent, PerformedStep, StoryError, StoryPerformance};
 use super::script::{Line, Script};
-use crate::figure::words::list;
 use crate::raft::{Replica, ReplicaId};
 use crate::sim::Recorder;
 use crate::sim::action::{Action, MessageId};
 #[cfg(doc)]
 use crate::sim::scenario::Rules;
 use crate::sim::view::{Endpoint, MessageView};
-use crate::text::say;
 
 /// A bound on the work. A story of 200 lines takes a few thousand events.
 const EVENTS_MAX: u64 = 500_000;
 
 /// The error is the reason why a line cannot happen.
-type Outcome<T = ()> = Result<T, String>;
+type Outcome<T = ()> = Result<T, Text>;
 
 pub(super) struct Director<'a> {
     script: &'a Script,
@@ -75,11 +75,7 @@ impl Director<'_> {
             }
             self.step.last_line = line.number;
             if let Err(message) = self.perform(line) {
-                self.performance.error = Some(StoryError {
-                    line: line.number,
-                    message,
-                    is_syntax: false,
-                });
+                self.performance.error = Some(StoryError::new(line.number, message));
                 self.end_step(None);
                 break;
             }
@@ -101,9 +97,11 @@ impl Director<'_> {
         match &line.statement {
             Statement::Caption(_) => return Ok(()),
             Statement::Claim(claim) => {
-                return self.check(claim).map_err(|fact| say!(false_claim, fact));
+                return self
+                    .check(claim)
+                    .map_err(|fact| sentence!(false_claim, fact));
             }
-            _ if self.world.violation().is_some() => return Err(say!(cluster_stopped)),
+            _ if self.world.violation().is_some() => return Err(sentence!(cluster_stopped)),
             _ => {}
         }
         let outcome = self.dispatch(line);
@@ -169,18 +167,18 @@ impl Director<'_> {
     /// Applies an action, and returns the messages for replicas that it causes.
     fn act(&mut self, action: Action) -> Outcome<Vec<MessageView>> {
         if self.world.events() >= EVENTS_MAX {
-            return Err(say!(too_long, count = EVENTS_MAX));
+            return Err(sentence!(too_long, count = EVENTS_MAX));
         }
         let repeat = self.world.newest_repeat();
         let may_send = !matches!(action, Action::Drop { .. });
         self.world
             .apply(action)
-            .map_err(|refused| refused.to_string())?;
+            .map_err(|refused| refused.to_text())?;
         for notice in self.world.take_notices() {
             self.describe_notice(&notice.what);
         }
         if self.world.newest_repeat() > repeat && self.performance.broken.is_empty() {
-            self.narrate(say!(skips_repeat, index = self.world.newest_repeat()));
+            self.narrate(sentence!(skips_repeat, index = self.world.newest_repeat()));
         }
         let mut sent = Vec::new();
         if may_send {
@@ -196,7 +194,7 @@ impl Director<'_> {
         Ok(sent)
     }
 
-    fn narrate(&mut self, sentence: String) {
+    fn narrate(&mut self, sentence: Text) {
         self.event.sentences.push(sentence);
     }
 
@@ -232,8 +230,8 @@ impl Director<'_> {
         &self.script.names[usize::from(id.0) - 1]
     }
 
-    fn names(&self, ids: &[ReplicaId]) -> String {
-        list(&ids.iter().map(|&id| self.name(id)).collect::<Vec<_>>())
+    fn names(&self, ids: &[ReplicaId]) -> Text {
+        Text::list(Join::And, ids.iter().map(|&id| self.name(id)))
     }
 
     fn all(&self) -> impl Iterator<Item = ReplicaId> + use<> {
@@ -247,7 +245,7 @@ impl Director<'_> {
     fn running(&self, id: ReplicaId) -> Outcome<&Replica> {
         self.world
             .running_replica(id)
-            .ok_or_else(|| say!(has_crashed, name = self.name(id)))
+            .ok_or_else(|| sentence!(has_crashed, name = self.name(id)))
     }
 
     fn leads(&self, id: ReplicaId) -> bool {

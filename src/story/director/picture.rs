@@ -117,7 +117,8 @@ impl Director<'_> {
                 let entry = self.world.entry(id, LogIndex(place as u64 + 1)).ok()??;
                 Some(StoryEntry {
                     term: entry.term.0,
-                    command: self.command_of(&entry),
+                    // The page recognises a no-op by its English name, and translates it when it draws the cell.
+                    command: self.command_of(&entry).english(),
                 })
             })
         };

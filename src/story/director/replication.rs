@@ -1,14 +1,15 @@
 //! Performs `sends` and `takes a snapshot`.
 
+use raftarium_sentence::{Text, sentence};
+
 use super::messages::replica_at;
 use super::{Director, Outcome};
-use crate::figure::words::entries;
+use crate::figure::labels::entries;
 use crate::raft::{Body, CommitDecision, Progress, Replica, ReplicaId};
 use crate::sim::action::Action;
 use crate::sim::scenario::Protocol;
 use crate::sim::view::MessageView;
 use crate::story::grammar::{Delivery, Group};
-use crate::text::say;
 
 impl Director<'_> {
     /// Exchanges messages until the followers have the leader's log, or its entries up to `through`.
@@ -23,17 +24,17 @@ impl Director<'_> {
         let (name, last) = (self.name(leader), through.unwrap_or(log.last_index().0));
         match through {
             Some(index) if index == 0 || index > log.last_index().0 => {
-                return Err(say!(lacks_entry, name, index));
+                return Err(sentence!(lacks_entry, name, index));
             }
             Some(index) if index < log.base().index.0 => {
-                return Err(say!(entry_in_snapshot, name, index));
+                return Err(sentence!(entry_in_snapshot, name, index));
             }
-            _ if named == [leader] => return Err(say!(sends_to_itself, name)),
+            _ if named == [leader] => return Err(sentence!(sends_to_itself, name)),
             _ => {}
         }
         let followers = self.receivers(leader, named, delivery.request)?;
         if followers.is_empty() {
-            self.narrate(say!(reaches_nobody, name));
+            self.narrate(sentence!(reaches_nobody, name));
             return Ok(());
         }
         // A directed leader takes this setting as the last index to send.
@@ -93,9 +94,9 @@ impl Director<'_> {
         let (replica, name) = (self.running(id)?, self.name(id));
         let index = replica.commit_index().0;
         if index <= replica.log().base().index.0 {
-            return Err(say!(nothing_to_snapshot, name));
+            return Err(sentence!(nothing_to_snapshot, name));
         }
-        self.narrate(say!(takes_snapshot, name, index));
+        self.narrate(sentence!(takes_snapshot, name, index));
         self.act(Action::TakeSnapshot { replica: id.into() })
             .map(drop)
     }
@@ -103,21 +104,23 @@ impl Director<'_> {
     pub(super) fn describe_rejection(&mut self, request: &Body, reply: &MessageView) {
         let name = self.name(replica_at(reply.from));
         let sentence = match (request, self.body(reply)) {
-            (_, Some(Body::AppendStale)) => say!(rejects_older_term, name, term = reply.term.0),
+            (_, Some(Body::AppendStale)) => {
+                sentence!(rejects_older_term, name, term = reply.term.0)
+            }
             (
                 Body::AppendEntries { prev_log, .. },
                 Some(Body::AppendRejected { conflict_term, .. }),
             ) => {
                 let index = prev_log.index.0;
                 match conflict_term {
-                    Some(term) => say!(
+                    Some(term) => sentence!(
                         rejects_conflict,
                         name,
                         index,
                         term = term.0,
                         other_term = prev_log.term.0
                     ),
-                    None => say!(rejects_gap, name, index),
+                    None => sentence!(rejects_gap, name, index),
                 }
             }
             _ => return,
@@ -130,7 +133,7 @@ impl Director<'_> {
         if self.leads(id) {
             Ok(replica)
         } else {
-            Err(say!(not_leader, fact = self.role_fact(id)))
+            Err(sentence!(not_leader, fact = self.role_fact(id)))
         }
     }
 
@@ -187,9 +190,13 @@ impl Director<'_> {
             .filter(|&own| self.copies(id, own) >= self.majority())
         {
             Some(own) => {
-                self.note_stall(say!(harm_not_committed, name, index = own), id, Some(own));
+                self.note_stall(
+                    sentence!(harm_not_committed, name, index = own),
+                    id,
+                    Some(own),
+                );
             }
-            None => self.narrate(say!(older_term, name, index, term)),
+            None => self.narrate(sentence!(older_term, name, index, term)),
         }
         Ok(())
     }
@@ -206,7 +213,7 @@ impl Director<'_> {
         let mut messages = self.act(Action::Tick { replica: leader })?;
         messages.retain(|message| followers.contains(&replica_at(message.to)));
         // Followers that get the same contents share a sentence.
-        let mut groups: Vec<(String, Group)> = Vec::new();
+        let mut groups: Vec<(Text, Group)> = Vec::new();
         for message in &messages {
             let (contents, to) = (self.contents(message), replica_at(message.to));
             match groups.iter_mut().find(|(known, _)| *known == contents) {
@@ -215,7 +222,7 @@ impl Director<'_> {
             }
         }
         for (contents, group) in groups {
-            self.narrate(say!(
+            self.narrate(sentence!(
                 sends,
                 name = self.name(leader),
                 contents,
@@ -225,7 +232,7 @@ impl Director<'_> {
         self.exchange(&messages, delivery).map(drop)
     }
 
-    fn contents(&self, message: &MessageView) -> String {
+    fn contents(&self, message: &MessageView) -> Text {
         match self.body(message) {
             Some(Body::AppendEntries { prev_log, .. }) if message.entries > 0 => entries(
                 prev_log.index.0 + 1,
@@ -234,10 +241,10 @@ impl Director<'_> {
             Some(Body::AppendEntries { leader_commit, .. })
                 if leader_commit.0 > self.commit_index(replica_at(message.to)) =>
             {
-                say!(heartbeat_with_commit, index = leader_commit.0)
+                sentence!(heartbeat_with_commit, index = leader_commit.0)
             }
-            Some(Body::InstallSnapshot { .. }) => say!(its_snapshot),
-            _ => say!(heartbeat),
+            Some(Body::InstallSnapshot { .. }) => sentence!(its_snapshot),
+            _ => sentence!(heartbeat),
         }
     }
 }

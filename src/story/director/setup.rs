@@ -1,5 +1,7 @@
 //! Makes the world for a script, and releases it afterwards.
 
+use raftarium_sentence::sentence;
+
 use super::clients::{REQUESTS_MAX, client_of};
 use super::messages::Waiting;
 use super::picture::Picture;
@@ -18,16 +20,11 @@ use crate::story::script::{Line, Script};
 use crate::story::{
     Bugs, PerformedEvent, PerformedStep, StoryError, StoryPerformance, StoryRule, of_table,
 };
-use crate::text::say;
 
 impl<'a> Director<'a> {
     /// Creates a cluster that has the script's table and rules.
     pub(in crate::story) fn new(script: &'a Script, bugs: Bugs) -> Result<Self, StoryError> {
-        let at_table = |message| StoryError {
-            line: script.table_line,
-            message,
-            is_syntax: false,
-        };
+        let at_table = |message| StoryError::new(script.table_line, message);
         let history = script
             .table
             .as_ref()
@@ -123,11 +120,11 @@ impl<'a> Director<'a> {
 
     fn described_rules(&self, bugs: Bugs) -> Vec<StoryRule> {
         let described = self.script.rules.iter().map(|(rule, holders)| {
-            let title = rule.title();
+            let title = rule.title_text();
             let text = if holders.is_empty() {
-                title.into()
+                title
             } else {
-                say!(rule_at, title, names = self.names(holders))
+                sentence!(rule_at, title, names = self.names(holders))
             };
             StoryRule {
                 name: rule.name().into(),
@@ -145,12 +142,12 @@ fn history(table: &Table) -> Outcome<Vec<Line>> {
     let text = of_table(table, RunRequest::History {}).map_err(|_| {
         let answers = table.answers(STEPS_MAX);
         if answers.occurs == Some(true) {
-            say!(table_too_long)
+            sentence!(table_too_long)
         } else {
-            words::sentences(table, &answers).occurs
+            words::occurs(table, &answers)
         }
     })?;
-    Ok(Script::read(&text).map_err(|error| error.message)?.lines)
+    Ok(Script::read(&text).map_err(|error| error.text)?.lines)
 }
 
 /// Returns the world's rules, and the flaws of the whole cluster. An action switches those on, so that a reader who
@@ -207,7 +204,7 @@ fn scenario(script: &Script, clients: u16, bugs: Bugs) -> Scenario {
     ];
     let has_bugs = bugs == Bugs::On && script.rules.iter().any(|(rule, _)| rule.is_bug());
     let mut scenario = Scenario {
-        title: say!(title),
+        title: text!(title).into(),
         replicas: u16::try_from(script.names.len()).expect("a story has few replicas"),
         // A bug often breaks a property long before it does the harm that the author means to show.
         stopped_by: has_bugs.then(Vec::new),

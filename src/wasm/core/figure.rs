@@ -1,18 +1,19 @@
 //! The live clusters of tables of logs, which need the simulator.
 
-use raftarium::figure::{self, Table};
+use raftarium::figure::{self, Table, words};
 use serde_wasm_bindgen::to_value;
 use wasm_bindgen::prelude::*;
 
 use crate::json::take;
 
-/// Returns a recording that opens as an ordinary cluster with a table's logs.
+/// Returns a recording that opens as an ordinary cluster with a table's logs, or the reason why there is none.
 ///
 /// # Errors
-/// If the text is not a table, or no run leads to it.
-#[wasm_bindgen(js_name = liveFigure, unchecked_return_type = "Recording")]
+/// If the text is not a table.
+#[wasm_bindgen(js_name = liveFigure, unchecked_return_type = "{ Ok: Recording } | { Err: Text }")]
 pub fn live_figure(text: &str) -> Result<JsValue, JsError> {
-    Ok(to_value(&text.parse::<Table>()?.live()?)?)
+    let recording = text.parse::<Table>()?.live();
+    Ok(to_value(&recording.as_ref().map_err(words::no_run))?)
 }
 
 /// True if this is the scenario of a figure's run whose leaders write no opening no-op. Its flaw is then not a broken

@@ -1,6 +1,6 @@
 //! Stories. Each call keeps no state and does a bounded amount of work, so it runs in the page itself.
 
-use raftarium::figure::Table;
+use raftarium::figure::{Table, words};
 use raftarium::story::{self, Bugs};
 use serde_wasm_bindgen::to_value;
 use wasm_bindgen::prelude::*;
@@ -41,16 +41,17 @@ pub fn take_over_story(text: &str, is_mended: bool, steps: usize) -> Result<Stri
     Ok(story::take_over(text, bugs(is_mended), steps)?.to_json())
 }
 
-/// Returns the story that demonstrates an answer about a table.
+/// Returns the story that demonstrates an answer about a table, or the reason why there is none.
 ///
 /// # Errors
-/// If the text is not a table, or there is no such run.
-#[wasm_bindgen(js_name = storyOfFigure)]
+/// If the text is not a table, or the request is malformed.
+#[wasm_bindgen(js_name = storyOfFigure, unchecked_return_type = "{ Ok: WrittenLine[] } | { Err: Text }")]
 pub fn story_of_figure(
     text: &str,
     #[wasm_bindgen(unchecked_param_type = "FigureRunRequest")] request: &JsValue,
-) -> Result<String, JsError> {
-    Ok(story::of_table(&text.parse::<Table>()?, take(request)?)?)
+) -> Result<JsValue, JsError> {
+    let lines = story::lines_of_table(&text.parse::<Table>()?, take(request)?);
+    Ok(to_value(&lines.as_ref().map_err(words::no_run))?)
 }
 
 /// True if the text has a caption or an event, and so is more than a table.

@@ -11,21 +11,26 @@ use wasm_bindgen::prelude::*;
 #[derive(Serialize)]
 #[serde(untagged)]
 enum Parsed {
-    Table { table: Table, doubts: Vec<String> },
-    Error { error: TableError },
+    Table {
+        table: Table,
+        doubts: Vec<words::Text>,
+    },
+    Error {
+        error: TableError,
+    },
 }
 
 #[derive(Serialize)]
 struct Solution {
     answers: Answers,
-    sentences: words::Sentences,
+    sentences: words::Texts,
 }
 
 /// Reads a table, with a sentence for each doubt. A mistake is returned as data, because it is usual while a reader types.
 ///
 /// # Errors
 /// If the result can't be passed to JavaScript.
-#[wasm_bindgen(js_name = readFigure, unchecked_return_type = "{ table: FigureTable; doubts: string[]; error?: undefined } | { table?: undefined; doubts?: undefined; error: FigureError }")]
+#[wasm_bindgen(js_name = readFigure, unchecked_return_type = "{ table: FigureTable; doubts: Text[]; error?: undefined } | { table?: undefined; doubts?: undefined; error: FigureError }")]
 pub fn read_figure(text: &str) -> Result<JsValue, JsValue> {
     let parsed = match text.parse() {
         Ok(Reading { table, doubts }) => Parsed::Table {
@@ -56,7 +61,7 @@ pub fn write_figure(
 pub fn answer_figure(text: &str) -> Result<JsValue, JsValue> {
     let table: Table = text.parse().map_err(JsError::from)?;
     let answers = table.answers(STEPS_MAX);
-    let sentences = words::sentences(&table, &answers);
+    let sentences = words::texts(&table, &answers);
     Ok(to_value(&Solution { answers, sentences })?)
 }
 

@@ -8,6 +8,7 @@ use raftarium::raft::variant::{Variant, VariantKind};
 use raftarium::sim::scenario::{Ruled, Timers};
 use raftarium::sim::{Recording, World};
 use raftarium::story::{self, Bugs, PerformedEvent, StoryPerformance, perform, take_over};
+use raftarium_sentence::Text;
 
 const EXAMPLES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/src/story/examples");
 
@@ -35,7 +36,8 @@ fn played(text: &str) -> StoryPerformance {
 
 fn sentences(story: &StoryPerformance) -> Vec<String> {
     events(story)
-        .flat_map(|event| event.sentences.clone())
+        .flat_map(|event| &event.sentences)
+        .map(Text::english)
         .collect()
 }
 
@@ -272,6 +274,50 @@ fn spelling_makes_no_difference_and_names_stay_text() {
 }
 
 #[test]
+fn a_story_can_be_typed_with_an_input_method() {
+    let plain = played(
+        "replicas: A B C; A: 1(y=2); A wins term 3 with B C; put x=1 at A; split A B | C; A -> B, once; > 好，（一）",
+    );
+    for text in [
+        "replicas：A；B、C; A：１（y＝２）; A wins term\u{3000}３ with B，C。; put x＝１ at A; split A、B｜C; A-》B；once; 》好，（一）",
+        "＃ 注; ｒｅｐｌｉｃａｓ：Ａ Ｂ Ｃ; A: 1(y=2); Ａ ｗｉｎｓ term 3; put x=1 at A; split C; A－＞B，once; ＞好，（一）",
+    ] {
+        let story = played(text);
+        assert_eq!(sentences(&story), sentences(&plain), "{text}");
+        assert_eq!(story.steps[0].caption.as_deref(), Some("好，（一）"));
+    }
+    assert!(story::is_story("A：１\nA wins。"));
+    for text in [
+        "replicas: 甲（一）; 甲（一） wins",
+        "replicas: “甲（一）”; “甲（一）” wins term ２",
+    ] {
+        assert_eq!(played(text).names, ["甲（一）"]);
+    }
+}
+
+#[test]
+fn a_chinese_caption_fills_its_lines_and_keeps_its_punctuation_and_words() {
+    for length in 10..24 {
+        let caption = "字".repeat(length) + "，领导者（甲）降低nextIndex。";
+        let picture = story::svg(&played(&format!("replicas: A; > {caption}")));
+        let picture = roxmltree::Document::parse(&picture).unwrap();
+        let texts = picture
+            .root_element()
+            .children()
+            .filter(|node| node.has_tag_name("text"));
+        let lines: Vec<&str> = texts.filter_map(|node| node.text()).collect();
+        assert_eq!(lines.concat(), format!("1. {caption}"));
+        assert!(
+            lines.len() > 1 && lines[0].starts_with("1. 字"),
+            "{lines:?}"
+        );
+        for part in ["字，", "（甲）", "nextIndex。"] {
+            assert!(lines.iter().any(|line| line.contains(part)), "{lines:?}");
+        }
+    }
+}
+
+#[test]
 fn a_repair_names_each_rejection_and_a_request_says_why_it_waits() {
     let said = sentences(&played(&example("backs-up-by-one"))).join(" ");
     for index in [4, 3, 2] {
@@ -281,7 +327,11 @@ fn a_repair_names_each_rejection_and_a_request_says_why_it_waits() {
         assert!(said.contains(&expected), "{said}");
     }
     assert_eq!(
-        played(&example("lost-write")).steps[0].waiting,
+        played(&example("lost-write")).steps[0]
+            .waiting
+            .iter()
+            .map(Text::english)
+            .collect::<Vec<_>>(),
         ["x=1 waits: S1 knows of 2 of the 3 copies that it needs."]
     );
 }

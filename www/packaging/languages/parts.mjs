@@ -13,9 +13,7 @@ export const SECTIONS = {
 /** The subjects that the scripts and the wasm module of a table use. */
 const TABLE = [
   "status",
-  "requests",
   "majorities",
-  "speech",
   "figure-labels",
   "language",
   "frame",
@@ -23,8 +21,6 @@ const TABLE = [
   "figure",
   "stage",
   "controls",
-  "names",
-  "counts",
 ];
 /** The first picture borrows these sentences, and the title of lesson 1. */
 const BORROWED = [

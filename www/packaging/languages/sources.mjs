@@ -24,6 +24,10 @@ const CONTENT_FIELDS = [
   ...["hints", "why", "happened", "learned", "without", "with", "good", "bad", "head"],
 ];
 
+const STORIES = "src/story/examples";
+/** The core writes these titles into recordings, so the page meets them as content. */
+const RECORDED = ["figure.title", "figure.title_without_no_ops", "narration.title"];
+
 /** Returns each message once, in the order of its file. @returns {Message[]} */
 export function messages() {
   const all = [
@@ -36,6 +40,7 @@ export function messages() {
       english: readFileSync(join(ROOT, file), "utf8").replaceAll("\r\n", "\n").trim(),
       file,
     })),
+    ...filesIn([STORIES], ".txt").flatMap(captionsIn),
   ];
   const seen = new Set();
   return all.filter(({ key, english }) => !seen.has(key || english) && seen.add(key || english));
@@ -43,7 +48,9 @@ export function messages() {
 
 /** @param {any} value @param {string} key @param {string} file @returns {Message[]} */
 function sentencesIn(value, key, file) {
-  if (typeof value === "string") return [{ key, english: value, file }];
+  if (typeof value === "string") {
+    return [{ key: RECORDED.includes(key) ? "" : key, english: value, file }];
+  }
   if ("one" in value && "other" in value) {
     return [{ key, english: value.one, plural: value.other, file }];
   }
@@ -57,6 +64,12 @@ function contentIn(value, field) {
   return Object.entries(value ?? {}).flatMap(([name, item]) =>
     contentIn(item, /^\d/.test(name) ? field : name),
   );
+}
+
+/** Returns the title and the captions of an example story. @param {string} file @returns {Message[]} */
+function captionsIn(file) {
+  const texts = readFileSync(join(ROOT, file), "utf8").match(/(?<=^[#>] ).+/gm) ?? [];
+  return texts.map((english) => ({ key: "", english, file }));
 }
 
 function filesIn(/** @type {string[]} */ folders, ending = ".json") {

@@ -2,8 +2,9 @@
 import guide from "../../../src/text/en/guide.json" with { type: "json" };
 import type { Goal, Notice, Simulation, View } from "../../pkg/raftarium.js";
 import { endingIn } from "../core/world/details.js";
-import { outcomeText, spaced } from "../text/message-words.js";
+import { outcomeText } from "../text/message-words.js";
 import { duration, replicaName } from "../text/names.js";
+import { spaced } from "../text/notation.js";
 import { joined, say } from "../text/say.js";
 import { PERSON } from "../wasm/person.js";
 

@@ -1,8 +1,8 @@
 /** Chooses the sentences below a table, and the runs that demonstrate them. */
-import figure from "../../../src/text/en/figure.json" with { type: "json" };
+import figure from "../../../src/text/en/figure-labels.json" with { type: "json" };
 import words from "../../../src/text/en/logs.json" with { type: "json" };
 import type { FigureCell, FigureRunRequest } from "../../pkg/raftarium.js";
-import { say } from "../text/say.js";
+import { say, worded } from "../text/say.js";
 import type { Given } from "./given.js";
 
 export interface Finding {
@@ -16,6 +16,7 @@ export interface Finding {
 /** A run that the reader can start. */
 export interface Demo {
   readonly label: string;
+  /** A getter, because the language may change during the run. */
   readonly title: string;
   readonly request: FigureRunRequest;
 }
@@ -40,11 +41,13 @@ export function findingsOf(given: Given, choice: Choice): Finding[] {
 }
 
 export function occurrence(given: Given): Finding {
-  const text = given.sentences.occurs;
+  const text = worded(given.sentences.occurs);
   const isImpossible = given.answers.occurs === false;
   const history = {
     label: words.run_history,
-    title: words.title_history,
+    get title() {
+      return words.title_history;
+    },
     request: { history: {} },
   };
   const claim = given.answers.further_replicas.length > 0 ? words.too_few : words.impossible;
@@ -57,20 +60,27 @@ export function election(given: Given, row: number): Finding {
   const { crashed, leader } = given.table.rows[row] ?? {};
   const repair = {
     label: words.run_repair,
-    title: say(words.title_repair, { name: given.name(row) }),
+    get title() {
+      return say(words.title_repair, { name: given.name(row) });
+    },
     request: { repair: { row } },
   };
   const canLead = leader || given.answers.ballots[row]?.wins;
   return {
-    claim: given.sentences.winners,
-    reason: given.sentences.ballots[row] ?? "",
+    claim: worded(given.sentences.winners),
+    reason: worded(given.sentences.ballots[row] ?? ""),
     demos: crashed ? [] : runnable(given, [vote(given, row), ...(canLead ? [repair] : [])]),
   };
 }
 
 export function vote(given: Given, row: number): Demo {
-  const title = say(words.title_vote, { name: given.name(row) });
-  return { label: words.run_vote, title, request: { election: { row } } };
+  return {
+    label: words.run_vote,
+    get title() {
+      return say(words.title_vote, { name: given.name(row) });
+    },
+    request: { election: { row } },
+  };
 }
 
 /** Names the safe entries. Also describes the chosen entry, or else the first one that is not safe. */
@@ -103,7 +113,9 @@ function aboutEntry(given: Given, cell: FigureCell): Pick<Finding, "reason" | "d
   const loss = runnable(given, [
     {
       label: say(words.run_loss, { index }),
-      title: say(words.title_loss, { index, name }),
+      get title() {
+        return say(words.title_loss, { index, name });
+      },
       request: { loss: cell },
     },
   ]);

@@ -1,26 +1,26 @@
-/** A table of logs, and the core's answers about it. `tablesInstance()` must be loaded, and for a run also the core. */
+/** A table of logs, and the core's answers about it. `tablesInstance()` must be loaded. */
 import words from "../../../src/text/en/logs.json" with { type: "json" };
-import {
-  type FigureCell,
-  type FigureRunRequest,
-  type FigureTable,
-  liveFigure,
-  type Recording,
-  storyOfFigure,
-} from "../../pkg/raftarium.js";
-import { listed, replicaName } from "../text/names.js";
-import { say } from "../text/say.js";
-import { enterCore, omitsNoOps } from "../wasm/load.js";
+import type { FigureCell, FigureError, FigureTable, Text } from "../../pkg/raftarium.js";
+import { say, worded } from "../text/say.js";
 import { enterTables, type Tables } from "../wasm/tables.js";
 
 /** The most columns that the core reads. */
 export const COLUMNS_MAX = 60;
 
-const origins = new WeakMap<object, Given>();
+/** A mistake in a table's text. Its message follows the language, because it stays on the screen. */
+export class TableError extends Error {
+  readonly line: number;
+  readonly #reason: Text;
 
-/** Returns the table from which a cluster's source was made, if it was. */
-export function originOf(source: object | string): Given | undefined {
-  return typeof source === "object" ? origins.get(source) : undefined;
+  constructor({ line, text }: FigureError) {
+    super();
+    this.line = line;
+    this.#reason = text;
+  }
+
+  override get message(): string {
+    return say(words.mistake, { line: this.line, reason: worded(this.#reason) });
+  }
 }
 
 export class Given {
@@ -28,7 +28,7 @@ export class Given {
   /** The table in its canonical form. */
   readonly text: string;
   /** A sentence for each place where the source has a second reading. */
-  readonly doubts: readonly string[];
+  readonly doubts: readonly Text[];
   #solution: ReturnType<Tables["answerFigure"]> | undefined;
 
   /** Reads a table. Throws an error that names the line of a mistake. */
@@ -36,7 +36,7 @@ export class Given {
     const text = typeof source === "string" ? source : write(source);
     const { table, doubts, error } = enterTables(({ readFigure }) => readFigure(text));
     if (error) {
-      throw new Error(say(words.mistake, { line: error.line, reason: error.reason }));
+      throw new TableError(error);
     }
     this.table = table;
     this.doubts = doubts;
@@ -93,30 +93,6 @@ export class Given {
     return new Given(
       this.text + this.answers.further_replicas.map((name) => `${name}: ?\n`).join(""),
     );
-  }
-
-  /** Returns the text of the story that demonstrates an answer. Throws the reason if there is none. */
-  story(request: FigureRunRequest): string {
-    return enterCore(() => storyOfFigure(this.text, request));
-  }
-
-  /** Returns a live cluster with these logs. The laboratory numbers its replicas, so the story maps the names. */
-  laboratory(): Recording {
-    const recording = enterCore(() => liveFigure(this.text));
-    const names = this.table.rows.map(({ name }) => name);
-    const pairs = names.map((name, row) =>
-      say(words.renamed, { name, replica: replicaName(row + 1) }),
-    );
-    const isRenamed = names.some((name, row) => name !== replicaName(row + 1));
-    const story = [
-      isRenamed && say(words.story, { names: listed(pairs) }),
-      omitsNoOps(recording.scenario) && words.no_ops_so_far,
-    ]
-      .filter(Boolean)
-      .join(" ");
-    recording.scenario.story = story;
-    origins.set(recording, this);
-    return recording;
   }
 
   /** Returns the HTML that shows this table. Markdown and MDX leave character references alone. */

@@ -4,15 +4,15 @@
  */
 import { html, nothing } from "lit";
 import { live } from "lit/directives/live.js";
-import figure from "../../../src/text/en/figure.json" with { type: "json" };
+import figure from "../../../src/text/en/figure-labels.json" with { type: "json" };
 import words from "../../../src/text/en/logs.json" with { type: "json" };
 import type { FigureCell } from "../../pkg/raftarium.js";
 import type { Entry, Replica } from "../picture/scene.js";
-import { FATE_LABELS } from "../stage/paint/given/phrases.js";
+import { fateLabels } from "../stage/paint/given/phrases.js";
 import { cellBox, type Sheet, type SheetPlan } from "../stage/paint/given/plan.js";
 import type { Rect } from "../stage/paint/layout.js";
-import { say } from "../text/say.js";
-import { hasModifier } from "../ui/keys.js";
+import { joined, say } from "../text/say.js";
+import { hasModifier, isComposing } from "../ui/keys.js";
 import { styled } from "../ui/styled.js";
 import type { Choice } from "./findings.js";
 
@@ -40,12 +40,15 @@ export interface Grid {
 export function grid(options: Grid) {
   const { scene, first, last, heading, remarks } = options.sheet;
   const indices = Array.from({ length: last - first + 1 }, (_, at) => first + at);
-  const notes = scene.replicas.map(({ note }) =>
-    [note?.verdict, note?.details.join(" ")].filter(Boolean).join(": "),
-  );
+  const notes = scene.replicas.map(({ note }) => {
+    const details = note?.details.join(" ");
+    return note?.verdict && details
+      ? say(words.note, { verdict: note.verdict, voters: details })
+      : (note?.verdict ?? details);
+  });
   const hasNotes = notes.some(Boolean);
   return html`<table @keydown=${move}>
-    <caption>${unseen([words.caption, ...remarks].join(" "))}</caption>
+    <caption>${unseen(joined("sentences", [words.caption, ...remarks]))}</caption>
     <thead>
       <tr>
         <th scope="col">${unseen(words.replica)}</th>
@@ -70,7 +73,9 @@ function nameCell(options: Grid, { id, name, role }: Replica) {
   const row = id - 1;
   const place = at(options, plan.bands[0]?.rows[row]?.name);
   // The votes have replaced the note that names the leader.
-  const text = unseen(role === "leader" && sheet.heading ? `${name}, ${figure.note_leader}` : name);
+  const text = unseen(
+    role === "leader" && sheet.heading ? joined("phrases", [name, figure.note_leader]) : name,
+  );
   if (!choose) {
     return html`<span class="spot" title=${name} ${place}>${text}</span>`;
   }
@@ -98,7 +103,8 @@ function entryCell(options: Grid, { id, name, log }: Replica, index: number) {
     pick();
   };
   const typed = ({ target }: Event) => {
-    const { value } = target as HTMLInputElement;
+    // An input method may type full-width digits.
+    const value = (target as HTMLInputElement).value.normalize("NFKC");
     // A slip of the finger keeps the entry.
     edit(
       { row, index },
@@ -110,18 +116,19 @@ function entryCell(options: Grid, { id, name, log }: Replica, index: number) {
   const hasHint = isNext && (end - index) * plan.cells.pitch >= HINT_WIDTH;
   return html`<input class="spot" inputmode="numeric" autocomplete="off" maxlength=${TERM_DIGITS} ${at(options, box)}
       aria-label=${say(words.term_field, { index, name })} title=${text} placeholder=${isNext ? "+" : nothing}
-      tabindex=${stop} .value=${live(String(entry?.term ?? ""))} @focus=${select} @click=${select} @input=${typed}
+      tabindex=${stop} .value=${live(String(entry?.term ?? ""))} @focus=${select} @click=${select}
+      @input=${(event: InputEvent) => event.isComposing || typed(event)} @compositionend=${typed}
     />${hasHint && box ? html`<span class="hint" aria-hidden="true" ${at(options, { ...box, x: box.x + box.w, w: HINT_WIDTH })}>${words.type_a_term}</span>` : nothing}`;
 }
 
 function describe({ term, command, fate, isGap, isMarked }: Entry): string {
   const parts = [
-    isGap ? words.gap : term,
+    isGap ? words.gap : term?.toString(),
     command,
-    fate && FATE_LABELS[fate],
+    fate && fateLabels()[fate],
     isMarked && words.marked,
   ];
-  return parts.filter(Boolean).join(", ");
+  return joined("phrases", parts);
 }
 
 function unseen(text: string | undefined) {
@@ -143,7 +150,7 @@ function move(event: KeyboardEvent): void {
   const control = event.target as HTMLInputElement;
   const step = MOVES[control.matches("input") ? arrowFor(event.key, control.value) : event.key];
   const [cell, row] = [control.closest<HTMLTableCellElement>("td, th"), control.closest("tr")];
-  if (!step || !cell || !row || hasModifier(event)) {
+  if (!step || !cell || !row || hasModifier(event) || isComposing(event)) {
     return;
   }
   event.preventDefault();
@@ -156,7 +163,7 @@ function move(event: KeyboardEvent): void {
 
 /** A log is typed like its text: a space leads to the next entry, and Backspace to the one before. */
 function arrowFor(key: string, value: string): string {
-  if ([" ", ",", "Enter"].includes(key)) {
+  if ([" ", ",", "、", "Enter"].includes(key.normalize("NFKC"))) {
     return "ArrowRight";
   }
   return key === "Backspace" && value === "" ? "ArrowLeft" : key;

@@ -1,10 +1,12 @@
 /** Makes the pictures of a table: for the screen, for paper and for a file. */
+
 import words from "../../../src/text/en/logs.json" with { type: "json" };
 import { defaultTheme, type Theme } from "../canvas/palette.js";
 import { SketchBrush } from "../canvas/sketch-brush.js";
 import { newContext, type Still } from "../canvas/still.js";
 import { planSheet, type Sheet, type SheetPlan } from "../stage/paint/given/plan.js";
 import { type Emphasis, paintSheet } from "../stage/paint/given/sheet.js";
+import { worded } from "../text/say.js";
 import type { Given } from "./given.js";
 import { sheetOf } from "./scene.js";
 
@@ -43,7 +45,7 @@ export function paperPicture(given: Given, hasAnswers: boolean): Still {
 export function filePicture(given: Given, hasAnswers: boolean, doubts = given.doubts): Still {
   const sheet = {
     ...sheetOf(given, hasAnswers),
-    sentences: hasAnswers ? [...doubts, given.sentences.occurs] : doubts,
+    sentences: (hasAnswers ? [...doubts, given.sentences.occurs] : doubts).map(worded),
   };
   const theme = defaultTheme("light");
   const plan = planOf(sheet, theme, FILE_WIDTH_MAX);

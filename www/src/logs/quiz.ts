@@ -1,5 +1,7 @@
 /** The questions of a quiz, and the replies to a reader's answers. A question that the search left open is not asked. */
+
 import words from "../../../src/text/en/logs.json" with { type: "json" };
+import { joined } from "../text/say.js";
 import { election, type Finding, firstChoice, occurrence, safety } from "./findings.js";
 import type { Given } from "./given.js";
 
@@ -68,7 +70,7 @@ function askSafe(given: Given): Question {
 function graded(isCorrect: boolean, { claim, reason, demos }: Finding): Finding {
   return {
     claim: isCorrect ? words.correct : words.wrong,
-    reason: `${claim} ${reason}`.trim(),
+    reason: joined("sentences", [claim, reason]),
     demos: demos.slice(0, 1),
     tone: isCorrect ? "good" : "bad",
   };

@@ -1,4 +1,5 @@
 /** The laboratory's dialog around the editor. It starts a cluster from a table, and gives a table's tag. */
+
 import { css, html, nothing } from "lit";
 import controls from "../../../src/text/en/controls.json" with { type: "json" };
 import words from "../../../src/text/en/logs.json" with { type: "json" };
@@ -13,7 +14,8 @@ import { notLoadedText, retryButton } from "../ui/retry.js";
 import { shared } from "../ui/shared.css.js";
 import { PAPER_FIGURES } from "./examples.js";
 import { tableOf } from "./from-cluster.js";
-import { Given, originOf } from "./given.js";
+import { Given } from "./given.js";
+import { originOf } from "./to-cluster.js";
 
 const EDITOR = new Lazy(async () => {
   const { RaftEditor } = await import("../story/editor/raft-editor.js");

@@ -1,19 +1,24 @@
 /** Plays a table's run as a story, in the place of the table. It is downloaded on first use. */
+
 import { html, nothing } from "lit";
 import { keyed } from "lit/directives/keyed.js";
 import controls from "../../../src/text/en/controls.json" with { type: "json" };
 import words from "../../../src/text/en/logs.json" with { type: "json" };
 import player from "../../../src/text/en/story-player.json" with { type: "json" };
+import type { WrittenLine } from "../../pkg/raftarium.js";
 import { RaftStory } from "../story/raft-story.js";
 import { backIcon, copyIcon } from "../ui/icons.js";
 import type { Demo } from "./findings.js";
 import type { Given } from "./given.js";
 import type { RaftLogs } from "./raft-logs.js";
+import { storyOf, storyText } from "./to-cluster.js";
+
+export { clusterOf } from "./to-cluster.js";
 
 export class Run {
   readonly #host: RaftLogs;
   readonly #demo: Demo;
-  readonly #text: string;
+  readonly #lines: readonly WrittenLine[];
   readonly #choosesLogs: boolean;
   /** The control that started the run, and gets the focus back. */
   readonly #opener: HTMLElement | undefined;
@@ -24,7 +29,7 @@ export class Run {
     RaftStory.define();
     this.#host = host;
     this.#demo = demo;
-    this.#text = given.story(demo.request);
+    this.#lines = storyOf(given, demo.request);
     this.#choosesLogs = given.table.rows.some(({ log }) => !log);
     this.#opener = opener;
   }
@@ -61,6 +66,10 @@ export class Run {
       </details>
     </div>`;
     return keyed(this, run);
+  }
+
+  get #text(): string {
+    return storyText(this.#lines);
   }
 
   async #copy(): Promise<void> {

@@ -1,10 +1,12 @@
 /** Makes the scene of a table of logs, with or without its answers. */
-import figure from "../../../src/text/en/figure.json" with { type: "json" };
+
+import figure from "../../../src/text/en/figure-labels.json" with { type: "json" };
+import language from "../../../src/text/en/language.json" with { type: "json" };
 import words from "../../../src/text/en/logs.json" with { type: "json" };
 import type { FigureRow } from "../../pkg/raftarium.js";
 import type { Replica, RowNote } from "../picture/scene.js";
 import type { Sheet } from "../stage/paint/given/plan.js";
-import { say } from "../text/say.js";
+import { joined, say } from "../text/say.js";
 import type { Given } from "./given.js";
 
 export function sheetOf(given: Given, hasAnswers: boolean): Sheet {
@@ -36,11 +38,8 @@ export function sheetOf(given: Given, hasAnswers: boolean): Sheet {
 }
 
 function stateNote({ leader, crashed }: FigureRow): RowNote {
-  const marks = [
-    ...(leader ? [figure.note_leader] : []),
-    ...(crashed ? [figure.note_crashed] : []),
-  ];
-  return { details: marks.length > 0 ? [marks.join(", ")] : [] };
+  const marks = joined("phrases", [leader && figure.note_leader, crashed && figure.note_crashed]);
+  return { details: marks ? [marks] : [] };
 }
 
 function ballotNote(given: Given, row: number): RowNote {
@@ -48,7 +47,9 @@ function ballotNote(given: Given, row: number): RowNote {
   if (wins === undefined) {
     return { details: [figure.label_undecided] };
   }
-  const comma = given.table.rows.some(({ name }) => name.includes(" ")) ? "," : "";
+  // Each voter is placed on its own, so it takes the separator with it.
+  const hasSpaces = given.table.rows.some(({ name }) => name.includes(" "));
+  const comma = hasSpaces ? say(language.items, { first: "", second: "" }).trim() : "";
   return {
     verdict: wins ? words.yes : words.no,
     details: voters.map((voter, at) => given.name(voter) + (at < voters.length - 1 ? comma : "")),

@@ -1,4 +1,5 @@
 /** The inside of `<raft-logs>`: its picture, answers and runs. */
+
 import { html, nothing, type ReactiveController } from "lit";
 import { guard } from "lit/directives/guard.js";
 import controls from "../../../src/text/en/controls.json" with { type: "json" };
@@ -9,9 +10,10 @@ import type { Theme } from "../canvas/palette.js";
 import { fontScale } from "../canvas/pixels.js";
 import { asSvgElement, themeAt } from "../canvas/still.js";
 import { savePicture } from "../controls/save-picture.js";
+import { inLanguageOf, loadLanguage } from "../loading/languages.js";
 import { Lazy } from "../loading/lazy.js";
 import { STORY_PLAYER } from "../story/raft-story.js";
-import { say } from "../text/say.js";
+import { joined, say, worded } from "../text/say.js";
 import { dialogHeader } from "../ui/dialog.js";
 import { Printout } from "../ui/printout.js";
 import { notLoadedText, retryButton } from "../ui/retry.js";
@@ -46,10 +48,11 @@ interface State {
   /** The table with the reader's changes. */
   readonly given?: Given | undefined;
   /** The reason why there is no table. */
-  readonly mistake?: string | undefined;
+  readonly mistake?: unknown;
   readonly choice?: Choice | undefined;
   readonly guesses: Guesses;
-  readonly status?: string | undefined;
+  /** Makes its sentence during an update, which has the language of this table. */
+  readonly status?: (() => string) | undefined;
   /** True if the status reports a failed download. */
   readonly offersRetry?: boolean | undefined;
   readonly showsAssumptions?: boolean | undefined;
@@ -81,7 +84,9 @@ export class TableView implements ReactiveController {
       this.#need();
       host.renderNow();
       const { given } = this.#state;
-      return given && asSvgElement(paperPicture(given, this.#reveals(given)));
+      return (
+        given && inLanguageOf(host, () => asSvgElement(paperPicture(given, this.#reveals(given))))
+      );
     });
     host.addEventListener("focusin", () => this.#need(), { once: true });
     host.addController(this);
@@ -116,16 +121,16 @@ export class TableView implements ReactiveController {
   render() {
     const { given, written, mistake, status, offersRetry, run } = this.#state;
     if (!given) {
-      return unread(this.#host, mistake);
+      return unread(this.#host, mistake ? errorText(mistake) : undefined);
     }
     const room = this.#asks && !this.#isNeeded ? expectedHeight(this.#host) : "0";
     return html`${run?.render(() => this.#set({ run: undefined }))}
       <div class="figure" ${styled({ "min-height": room })}>
         ${this.#printout.place()} ${this.#picture(given)}
         <div class="below">
-          ${written?.doubts.map((doubt) => html`<p class="doubt" role="note">${doubt}</p>`)}
+          ${written?.doubts.map((doubt) => html`<p class="doubt" role="note">${worded(doubt)}</p>`)}
           ${this.#answers(given)}
-          <p class="status" role="status">${status ?? nothing}${offersRetry ? retryButton() : nothing}</p>
+          <p class="status" role="status">${status?.() ?? nothing}${offersRetry ? retryButton() : nothing}</p>
         </div>
       </div>
       ${this.#tools(given)} ${this.#laboratory()}`;
@@ -188,9 +193,8 @@ export class TableView implements ReactiveController {
       html`<button class="quiet" aria-label=${about ?? nothing} @click=${use}>${label}</button>`;
     const save = async (hasAnswers: boolean) => {
       const name = `${this.#host.id || "logs"}${hasAnswers ? "-answers" : ""}`;
-      this.#set({
-        status: await savePicture(filePicture(given, hasAnswers, written?.doubts), name, "SVG"),
-      });
+      const said = await savePicture(filePicture(given, hasAnswers, written?.doubts), name, "SVG");
+      this.#set({ status: () => said });
     };
     const opens = !this.#host.onEdit && reveals && given.answers.occurs;
     return html`<div class="tools">
@@ -204,7 +208,7 @@ export class TableView implements ReactiveController {
           ${reveals ? tool(words.save_bare, () => save(false), words.save_bare_about) : nothing}
         </span>
       </div>
-      ${asks && this.#isNeeded ? html`<p class="small assumptions ${showsAssumptions ? "" : "on-paper"}">${given.sentences.assumptions.join(" ")}</p>` : nothing}`;
+      ${asks && this.#isNeeded ? html`<p class="small assumptions ${showsAssumptions ? "" : "on-paper"}">${joined("sentences", given.sentences.assumptions.map(worded))}</p>` : nothing}`;
   }
 
   /** The laboratory opens over the page, because an embedding page has no address for one. */
@@ -249,7 +253,7 @@ export class TableView implements ReactiveController {
       this.#set({ written, mistake: undefined });
     } catch (error) {
       this.#show(undefined);
-      this.#set({ written: undefined, mistake: errorText(error) });
+      this.#set({ written: undefined, mistake: error });
     }
   }
 
@@ -332,12 +336,14 @@ export class TableView implements ReactiveController {
       this.#set({ choice: { row } });
       void this.#play(vote(given, row), link);
     } else {
-      this.#set({ status: say(words.no_such_replica, { name }) });
+      this.#set({ status: () => say(words.no_such_replica, { name }) });
     }
   }
 
   async #open(given: Given): Promise<void> {
-    await this.#attempt(() => this.#set({ laboratory: given.laboratory() }));
+    // The cluster needs the rest of the language, which would replace the translation of its story later.
+    await loadLanguage(this.#host, "all");
+    await this.#attempt(({ clusterOf }) => this.#set({ laboratory: clusterOf(given) }));
     this.#host.renderRoot.querySelector("dialog")?.showModal();
   }
 
@@ -348,10 +354,10 @@ export class TableView implements ReactiveController {
       return false;
     }
     try {
-      start(runs);
+      inLanguageOf(this.#host, () => start(runs));
       this.#set({ status: undefined });
     } catch (error) {
-      this.#set({ status: say(words.no_run, { reason: errorText(error) }) });
+      this.#set({ status: () => say(words.no_run, { reason: errorText(error) }) });
     }
     await this.#host.updateComplete;
     return true;
@@ -359,11 +365,11 @@ export class TableView implements ReactiveController {
 
   /** Returns `undefined` if the reader has done something else in this table during the download. */
   async #downloadRuns() {
-    this.#set({ status: stageWords.loading });
+    this.#set({ status: () => stageWords.loading });
     let waiting = this.#state;
     const runs = await RUNS.loadOrReport((error) => {
       if (this.#state === waiting) {
-        this.#set({ status: notLoadedText(error), offersRetry: true });
+        this.#set({ status: () => notLoadedText(error), offersRetry: true });
         waiting = this.#state;
       }
     });

@@ -14,7 +14,7 @@ function childrenOf(parent: Node): string {
   for (const node of parent.childNodes) {
     if (node.nodeType === Node.TEXT_NODE) {
       // Typographic filters curl the quotation marks around a name.
-      text += node.textContent?.replaceAll(/^(\s*)“(.*)”:/gm, '$1"$2":');
+      text += node.textContent?.replaceAll(/^(\s*)“(.*)”[:：]/gm, '$1"$2":');
     } else if (node.nodeType === Node.ELEMENT_NODE) {
       const element = node as Element;
       text = element.matches(BLOCKS)

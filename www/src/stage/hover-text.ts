@@ -6,7 +6,8 @@ import type { Subject } from "../picture/subject.js";
 import { entryLine, holdersText } from "../text/entries.js";
 import { clientText, replicaLabel } from "../text/labels.js";
 import { messageText } from "../text/messages.js";
-import { labelled, notationText, replicaName } from "../text/names.js";
+import { labelled, replicaName } from "../text/names.js";
+import { notationText } from "../text/notation.js";
 import { joined } from "../text/say.js";
 import { findMessage } from "../wasm/in-flight.js";
 

@@ -1,4 +1,5 @@
 /** Paints a story with the stage's painters, in two layers: the logs, and everything that messages pass. */
+
 import stage from "../../../src/text/en/stage.json" with { type: "json" };
 import words from "../../../src/text/en/story-player.json" with { type: "json" };
 import type { Brush } from "../canvas/brush.js";
@@ -20,7 +21,8 @@ import { drawDirections, drawDots, drawPlates, drawWays } from "../stage/paint/w
 import { islandsOf } from "../stage/paint/world/partitions.js";
 import { PlateArranger } from "../stage/paint/world/plates.js";
 import { drawRowGroups } from "../stage/paint/world/row-groups.js";
-import { say } from "../text/say.js";
+import { notationText } from "../text/notation.js";
+import { joined, say } from "../text/say.js";
 import { PERSON } from "../wasm/person.js";
 import { gridOf, ROLE, type StoryPlan } from "./plan.js";
 import type { Frame, Moment } from "./scenes.js";
@@ -113,21 +115,26 @@ export function describe({ scene }: Moment, hasCommands: boolean): string {
     const { name, log, store } = replica;
     const entries = [
       ...(log?.snapshot ? [say(stage.snapshot_up_to, { index: log.snapshot })] : []),
-      ...(log?.entries ?? []).map(({ term, command }) =>
-        hasCommands && command ? `${term} (${command})` : term,
+      ...(log?.entries ?? []).map(({ term = 0, command }) =>
+        hasCommands && command
+          ? say(words.entry, { term, command: notationText(command) })
+          : String(term),
       ),
     ];
-    const values = store?.pairs.map(({ key, value }) => `${key} = ${value}`).join(", ");
-    return say(words.replica, {
+    const values = joined(
+      "phrases",
+      store?.pairs.map(({ key, value }) => `${key} = ${value}`) ?? [],
+    );
+    return say(hasCommands && values ? words.replica_with_store : words.replica, {
       name,
       role: roleName(replica),
       term: termText(replica),
-      log: entries.join(", ") || stage.no_entries,
+      log: joined("items", entries) || stage.no_entries,
       commit: log?.commit ?? 0,
-      store: hasCommands && values ? say(stage.holds, { values }) : "",
+      values,
     });
   });
-  return sentences.join(" ");
+  return joined("sentences", sentences);
 }
 
 function drawReplica(

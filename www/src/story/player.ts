@@ -1,4 +1,5 @@
 /** The inside of `<raft-story>`: its picture, its steps and its controls. */
+
 import { html, LitElement, nothing } from "lit";
 import { live } from "lit/directives/live.js";
 import logs from "../../../src/text/en/logs.json" with { type: "json" };
@@ -12,9 +13,10 @@ import {
 } from "../../pkg/raftarium.js";
 import { OWN_REM } from "../canvas/pixels.js";
 import { themeAt } from "../canvas/still.js";
+import { inLanguageOf } from "../loading/languages.js";
 import { Ticker } from "../report/player/ticker.js";
 import { listed, replicaName } from "../text/names.js";
-import { say } from "../text/say.js";
+import { joined, say, worded } from "../text/say.js";
 import { definePart } from "../ui/define.js";
 import { download } from "../ui/download.js";
 import { backIcon, nextIcon, restartIcon } from "../ui/icons.js";
@@ -27,7 +29,7 @@ import { pictureOf, REM } from "./picture.js";
 import { playerStyle } from "./player.css.js";
 import type { RaftStepDetail } from "./raft-story.js";
 import { eventMs, frameOf, type Step, stepsOf } from "./scenes.js";
-import { spoken, stepList } from "./step-list.js";
+import { paragraph, spoken, stepList } from "./step-list.js";
 
 /** A hidden element is laid out for the usual width, and a very narrow one is scaled down. */
 const WIDTH = { usual: 700, least: 280 };
@@ -132,6 +134,10 @@ export class StoryPlayer extends LitElement {
     this.requestUpdate();
   }
 
+  languageChanged(): void {
+    this.#makeScenes();
+  }
+
   override focus(): void {
     this.#find(".primary")?.focus({ preventScroll: true });
   }
@@ -166,7 +172,7 @@ export class StoryPlayer extends LitElement {
     return html`${story && this.#recording ? this.#cluster(story) : nothing}
       <div class="figure ${this.#recording ? "on-paper" : ""}" role="group" aria-label=${words.story}>
         ${story && this.#rules(story)} ${story && step && this.#stage(story, step)}
-        ${story?.doubts.map((doubt) => html`<p class="remark muted">${doubt}</p>`)}
+        ${story?.doubts.map((doubt) => html`<p class="remark muted">${worded(doubt)}</p>`)}
         ${this.#error()}
       </div>
       <div class="tools">
@@ -179,7 +185,7 @@ export class StoryPlayer extends LitElement {
   #rules({ rules }: StoryPerformance) {
     const isMended = this.#isMended;
     const [bugs, variants] = [true, false].map((isBug) =>
-      rules.flatMap((rule) => (rule.is_bug === isBug ? rule.text : [])).join(" "),
+      paragraph(rules.flatMap((rule) => (rule.is_bug === isBug ? rule.text : []))),
     );
     const label = isMended
       ? html`<strong class="good">${words.mended}</strong> <s>${bugs}</s>`
@@ -200,7 +206,7 @@ export class StoryPlayer extends LitElement {
         <button class="quiet" title=${words.again} aria-label=${words.again} @click=${() => this.play(this.step)}>${restartIcon}</button>
         <button aria-disabled=${this.step === 1} @click=${() => this.move(-1)}>${backIcon}${words.back}</button>
         <button class="primary" aria-disabled=${this.step === this.steps} @click=${() => this.move(1)}>${words.next}${nextIcon}</button>
-        <p class="unseen" aria-live="polite">${say(words.step, { step: this.step, steps: this.steps })}: ${spoken(step)}</p>
+        <p class="unseen" aria-live="polite">${say(words.step_spoken, { step: this.step, steps: this.steps, text: spoken(step) })}</p>
       </div>`;
   }
 
@@ -233,7 +239,7 @@ export class StoryPlayer extends LitElement {
         <strong class=${this.#isMended ? "good" : "bad"}>${say(words.line, { line: error.line })}</strong>
         <span class="mono">${this.#text?.split("\n")[error.line - 1]}</span>
       </p>
-      <p>${error.message} <span class="muted">${this.steps > 0 ? words.stops : nothing}</span></p>
+      <p>${worded(error.text)} <span class="muted">${this.steps > 0 ? words.stops : nothing}</span></p>
     </div>`;
   }
 
@@ -247,7 +253,7 @@ export class StoryPlayer extends LitElement {
     const keep = (event: KeyboardEvent) => event.key.length === 1 && event.stopPropagation();
     return html`<div class="live" @keydown=${keep}>
       <div class="bar">
-        <p>${say(words.live, { step: this.step })} ${pairs.length > 0 ? say(words.names, { names: listed(pairs) }) : nothing}</p>
+        <p>${joined("sentences", [say(words.live, { step: this.step }), pairs.length > 0 && say(words.names, { names: listed(pairs) })])}</p>
         <button @click=${() => this.#takeOver(false)}>${backIcon}${words.leave}</button>
       </div>
       <raft-cluster paused level="steps" layout="rows" parts="ring logs stores form" .scenario=${this.#recording}></raft-cluster>
@@ -261,8 +267,7 @@ export class StoryPlayer extends LitElement {
   #perform(isMended: boolean): void {
     this.#isMended = isMended;
     this.#story = this.#callCore(performStory);
-    this.#steps = this.#story ? stepsOf(this.#story) : [];
-    this.#picture = undefined;
+    this.#makeScenes();
     this.#panels = [];
     // Some PDF tools switch the medium before they load the page.
     if (matchMedia("print").matches) {
@@ -270,6 +275,11 @@ export class StoryPlayer extends LitElement {
     }
     this.#seek();
     this.#announce();
+  }
+
+  #makeScenes(): void {
+    this.#steps = inLanguageOf(this, () => (this.#story ? stepsOf(this.#story) : []));
+    this.#picture = undefined;
   }
 
   /** Stops after this many events of the current step, or at its end. */
@@ -321,7 +331,7 @@ export class StoryPlayer extends LitElement {
       this.#status = "";
       return enterCore(() => call(this.#text ?? "", this.#isMended));
     } catch (error) {
-      this.#status = say(words.failed, { reason: errorText(error) });
+      this.#status = inLanguageOf(this, () => say(words.failed, { reason: errorText(error) }));
       return undefined;
     }
   }

@@ -1,4 +1,5 @@
 /** Turns a performance into scenes. It needs no browser and no simulator. */
+
 import words from "../../../src/text/en/story-player.json" with { type: "json" };
 import type {
   PerformedEvent,
@@ -10,6 +11,7 @@ import type {
 } from "../../pkg/raftarium.js";
 import type { Entry, Message, Replica, Scene } from "../picture/scene.js";
 import { IS_REPLY } from "../text/messages.js";
+import { worded } from "../text/say.js";
 import { PERSON } from "../wasm/person.js";
 
 /** The events of a long step share its time. */
@@ -151,7 +153,7 @@ function messageOf(
     kind,
     term,
     share: hasStopped ? HALFWAY : share,
-    label: [label, isLost ? words.lost : ""].filter(Boolean),
+    label: [worded(label), isLost ? words.lost : ""].filter(Boolean),
     isReply: IS_REPLY[kind],
     isHeld: hasStopped && !isLost,
     isLost,

@@ -2,10 +2,13 @@
  * Renders a story's steps as one list, which screen readers read and printers print. On screen the items lie on top of
  * one another and only the current one shows, so the list keeps the height of the longest.
  */
+
 import { html, nothing } from "lit";
 import { guard } from "lit/directives/guard.js";
 import { unsafeHTML } from "lit/directives/unsafe-html.js";
 import words from "../../../src/text/en/story-player.json" with { type: "json" };
+import type { Text } from "../../pkg/raftarium.js";
+import { joined, worded } from "../text/say.js";
 import { hasModifier, itemAfter } from "../ui/keys.js";
 import type { Step } from "./scenes.js";
 
@@ -32,7 +35,11 @@ export function stepList(steps: readonly Step[], place: Place, panels: readonly 
 /** Returns the text that a screen reader says when a step is shown. */
 export function spoken({ caption, events, waiting }: Step): string {
   const told = caption ? [caption] : events.flatMap(({ sentences }) => sentences);
-  return [...told, ...events.flatMap(({ harm }) => harm?.text ?? []), ...waiting].join(" ");
+  return paragraph([...told, ...events.flatMap(({ harm }) => harm?.text ?? []), ...waiting]);
+}
+
+export function paragraph(sentences: readonly Text[]): string {
+  return joined("sentences", sentences.map(worded));
 }
 
 function item({ caption, events, waiting }: Step, place: Place | undefined, panel = "") {
@@ -40,7 +47,7 @@ function item({ caption, events, waiting }: Step, place: Place | undefined, pane
   const harmAt = events.findLastIndex(({ harm }) => harm);
   const harm = events[harmAt]?.harm;
   const lines = events.map(({ sentences }, at) => {
-    const [text, isTold] = [sentences.join(" "), at === place?.told];
+    const [text, isTold] = [paragraph(sentences), at === place?.told];
     const line = place
       ? html`<button aria-current=${isTold} tabindex=${isTold ? 0 : -1} @click=${() => place.seek(at + 1)}>${text}</button>`
       : text;
@@ -50,8 +57,8 @@ function item({ caption, events, waiting }: Step, place: Place | undefined, pane
     <div class="panel">${unsafeHTML(panel)}</div>
     ${caption ? html`<p class="caption" dir="auto">${caption}</p>` : nothing}
     <ol class="sentences" @keydown=${move}>${lines}</ol>
-    ${harm ? html`<p class="note bad ${done > harmAt ? "" : "later"}">${harm.text}</p>` : nothing}
-    ${waiting.length > 0 ? html`<p class="note ${done < events.length ? "later" : ""}">${waiting.join(" ")}</p>` : nothing}
+    ${harm ? html`<p class="note bad ${done > harmAt ? "" : "later"}">${worded(harm.text)}</p>` : nothing}
+    ${waiting.length > 0 ? html`<p class="note ${done < events.length ? "later" : ""}">${paragraph(waiting)}</p>` : nothing}
   </li>`;
 }
 

@@ -9,7 +9,8 @@ import type {
   View,
 } from "../../pkg/raftarium.js";
 import { type Cases, match, type Payload, tagOf } from "../wasm/match.js";
-import { answerText, notationText, replicaName } from "./names.js";
+import { answerText, replicaName } from "./names.js";
+import { notationText, spaced } from "./notation.js";
 import { say } from "./say.js";
 
 export interface Words {
@@ -353,9 +354,4 @@ function appendWords(
     return taught.logs ? say(words.committed_up_to, { index: commit }) : words.it_is_saved;
   }
   return taught.terms ? say(words.i_lead_term, { term }) : words.i_lead;
-}
-
-/** Returns the short form of a command with room around its sign: “x=7” becomes “x = 7”. */
-export function spaced(command: string): string {
-  return notationText(command).replace("=", " = ");
 }

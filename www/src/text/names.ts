@@ -254,8 +254,3 @@ export function labelled(label: string, text: string): string {
 export function remarked(text: string, remark: string): string {
   return remark ? say(words.remarked, { text, remark }) : text;
 }
-
-/** Translates the core's short notation of entries, whose only word is “no-op”. */
-export function notationText(short: string): string {
-  return short.replaceAll(/(?<=^|, )no-op(?=$|[, ])/g, words.no_op);
-}

@@ -1,4 +1,5 @@
 /** The picture of a table of logs, without a browser. */
+
 import { expect, test } from "@playwright/test";
 import { SketchBrush } from "../../src/canvas/sketch-brush.js";
 import { PAPER_FIGURES } from "../../src/logs/examples.js";
@@ -6,10 +7,13 @@ import { sheetOf } from "../../src/logs/scene.js";
 import { cellBox, planSheet, type Sheet } from "../../src/stage/paint/given/plan.js";
 import { paintSheet } from "../../src/stage/paint/given/sheet.js";
 import { contains } from "../../src/stage/paint/layout.js";
+import { ENGLISH } from "../../src/text/language.js";
+import { worded } from "../../src/text/say.js";
 import { inkOf, isText } from "../geometry/ink.js";
 import { illegible } from "../geometry/legibility.js";
 import { THEME } from "../geometry/pictures.js";
 import { DEJAVU } from "../geometry/ruler.js";
+import { CHINESE, inLanguage, PSEUDO, strayEnglish } from "../languages.js";
 import { FROM_TEN, given, LARGEST, SEVEN, TRAP } from "./tables.js";
 
 const WIDTHS = [280, 328, 480, 700, 1400];
@@ -34,32 +38,57 @@ function draw(sheet: Sheet, width: number) {
 }
 
 for (const [name, text] of Object.entries(TABLES)) {
-  test(`every entry of the table “${name}” is legible, below its index`, () => {
-    const logs = given(text);
-    for (const width of WIDTHS) {
+  for (const language of [ENGLISH, CHINESE]) {
+    test(`every entry of the table “${name}” is legible, below its index (${language.code})`, () =>
+      inLanguage(language, () => {
+        const logs = given(text);
+        for (const width of WIDTHS) {
+          for (const hasAnswers of [false, true]) {
+            const drawn = draw(sheetOf(logs, hasAnswers), width);
+            expect(illegible(drawn, width < 700 ? /Frankfurt/ : undefined), `${width} px`).toEqual(
+              [],
+            );
+            const read = (row: number, index: number) => {
+              const box = cellBox(drawn.plan, row, index);
+              const heading = drawn.texts.some(
+                ({ text, x }) => box && text === `${index}` && x === box.x + box.w / 2,
+              );
+              return drawn.texts
+                .flatMap(({ text, x, y }) => (heading && box && contains(box, x, y) ? text : []))
+                .join("")
+                .replaceAll(/\s/g, "");
+            };
+            const { rows, first_index: first } = logs.table;
+            expect(
+              rows.map(({ log }, row) => log?.map((_, column) => read(row, first + column))),
+            ).toEqual(
+              rows.map(({ log }) =>
+                log?.map((entry) => `${entry?.term ?? ""}${entry?.command ?? ""}`),
+              ),
+            );
+          }
+        }
+      }));
+  }
+}
+
+test("a picture has no English outside the catalogue", () =>
+  inLanguage(PSEUDO, () => {
+    for (const text of [SEVEN, TRAP, TABLES.impossible]) {
       for (const hasAnswers of [false, true]) {
-        const drawn = draw(sheetOf(logs, hasAnswers), width);
-        expect(illegible(drawn, width < 700 ? /Frankfurt/ : undefined), `${width} px`).toEqual([]);
-        const read = (row: number, index: number) => {
-          const box = cellBox(drawn.plan, row, index);
-          const heading = drawn.texts.some(
-            ({ text, x }) => box && text === `${index}` && x === box.x + box.w / 2,
-          );
-          return drawn.texts
-            .flatMap(({ text, x, y }) => (heading && box && contains(box, x, y) ? text : []))
-            .join("")
-            .replaceAll(/\s/g, "");
-        };
-        const { rows, first_index: first } = logs.table;
-        expect(
-          rows.map(({ log }, row) => log?.map((_, column) => read(row, first + column))),
-        ).toEqual(
-          rows.map(({ log }) => log?.map((entry) => `${entry?.term ?? ""}${entry?.command ?? ""}`)),
-        );
+        const { texts } = draw(sheetOf(given(text), hasAnswers), 700);
+        expect(texts.flatMap(({ text }) => strayEnglish(text))).toEqual([]);
       }
     }
-  });
-}
+  }));
+
+test("a Chinese sentence wraps within its picture", () =>
+  inLanguage(CHINESE, () => {
+    const logs = given("甲：２，１");
+    const drawn = draw({ ...sheetOf(logs, true), sentences: [worded(logs.sentences.occurs)] }, 280);
+    expect(drawn.plan.sentences.lines.length).toBeGreaterThan(1);
+    expect(illegible(drawn)).toEqual([]);
+  }));
 
 test("Figure 7 stays in one piece on a phone, and has its votes beside it in a column of text", () => {
   const sheet = sheetOf(given(SEVEN), true);

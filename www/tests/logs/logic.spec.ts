@@ -1,4 +1,5 @@
 /** The answers, runs, quiz and editing of a table of logs, without a browser. */
+
 import { expect, test } from "@playwright/test";
 import { omitsNoOps } from "../../pkg/raftarium.js";
 import { goOn, inCopy, playedTo } from "../../src/core/world/copies.js";
@@ -9,9 +10,12 @@ import type { Given } from "../../src/logs/given.js";
 import { candidateIn, rowNamed } from "../../src/logs/links.js";
 import { questionsOf } from "../../src/logs/quiz.js";
 import { sheetOf } from "../../src/logs/scene.js";
+import { clusterOf, storyOf, storyText } from "../../src/logs/to-cluster.js";
 import type { Scene } from "../../src/picture/scene.js";
 import { seatedClients } from "../../src/stage/scene/simulated.js";
 import { flawsText } from "../../src/text/flaws.js";
+import { translated, worded } from "../../src/text/say.js";
+import { inLanguage, PSEUDO, strayEnglish } from "../languages.js";
 import { perform } from "../story/stories.js";
 import { FROM_TEN, given, SEVEN, TRAP } from "./tables.js";
 
@@ -20,7 +24,7 @@ const termsOf = (scene: Scene | undefined) =>
 
 /** Returns the scenes after the first and the last step of a run. */
 function play(logs: Given, { request }: Demo) {
-  const { steps } = perform(logs.story(request));
+  const { steps } = perform(storyText(storyOf(logs, request)));
   return { first: steps[0]?.end.scene, last: steps.at(-1)?.end.scene };
 }
 
@@ -133,7 +137,7 @@ test("a link names a table and a replica", () => {
 
 test("the laboratory's cluster gives its table back, shows no bug, and lives on", () => {
   for (const logs of [PAPER_FIGURES[6], PAPER_FIGURES[7]].map(given)) {
-    const recording = logs.laboratory();
+    const recording = clusterOf(logs);
     inCopy(recording, recording.seed, (world) => {
       playedTo(world, recording.end?.events ?? 0);
       expect(tableOf(world, logs)?.rows).toEqual(logs.table.rows);
@@ -146,4 +150,38 @@ test("the laboratory's cluster gives its table back, shows no bug, and lives on"
       expect(world.view().replicas.filter(({ commit_index }) => commit_index < 8)).toEqual([]);
     });
   }
+});
+
+test("answers, doubts, quizzes and runs have no English outside the catalogue", () =>
+  inLanguage(PSEUDO, () => {
+    const tables = [SEVEN, TRAP, FROM_TEN, "a: 2 1", "a: 112\nb: ?\nc: ?"].map(given);
+    const texts = tables.flatMap((logs) => {
+      const questions = questionsOf(logs);
+      const findings = [
+        ...logs.table.rows.flatMap((_, row) => findingsOf(logs, { row })),
+        ...questions.map(({ reply }) => reply([0])),
+      ];
+      const captions = ({ request }: Demo) =>
+        storyText(storyOf(logs, request)).match(/^>.*/gm) ?? [];
+      return [
+        ...[...logs.doubts, ...logs.sentences.assumptions].map(worded),
+        ...questions.flatMap(({ text, options }) => [text, ...options.map(({ label }) => label)]),
+        ...findings.flatMap(({ claim, reason }) => [claim, reason]),
+        ...findings
+          .flatMap(({ demos }) => demos)
+          .flatMap((demo) => [demo.label, demo.title, ...captions(demo)]),
+      ];
+    });
+    expect(strayEnglish(texts.join("\n"))).toEqual([]);
+    expect(() => given("a: 1\nb: x")).toThrow(/2: ⟦"x" /);
+    expect(() => clusterOf(given("a: 2 1"))).toThrow(/^⟦/);
+  }));
+
+test("a table's recording is the same in every language, and is translated for display", () => {
+  const english = clusterOf(given(SEVEN));
+  return inLanguage(PSEUDO, () => {
+    expect(clusterOf(given(SEVEN))).toEqual(english);
+    const { title, story } = english.scenario;
+    expect([title, story].flatMap((text) => strayEnglish(translated(String(text))))).toEqual([]);
+  });
 });

@@ -6,7 +6,8 @@ import type { Replica, Scene } from "../../picture/scene.js";
 import { type Cell, cellOf } from "../../stage/paint/logs/cells.js";
 import { harmIn } from "../../stage/scene/find-harm.js";
 import { sceneNow } from "../../stage/scene/simulated.js";
-import { commandText, outcomeText, spaced } from "../../text/message-words.js";
+import { commandText, outcomeText } from "../../text/message-words.js";
+import { spaced } from "../../text/notation.js";
 import { translated } from "../../text/say.js";
 import type { Cause, Chapter, Endings } from "../course/course.js";
 

@@ -2,8 +2,9 @@
 import words from "../../../../src/text/en/harm.json" with { type: "json" };
 import type { Simulation, TraceEvent, View, Violation } from "../../../pkg/raftarium.js";
 import type { Evidence, Harm } from "../../picture/harm.js";
-import { commandText, spaced } from "../../text/message-words.js";
+import { commandText } from "../../text/message-words.js";
 import { replicaName } from "../../text/names.js";
+import { spaced } from "../../text/notation.js";
 import { say } from "../../text/say.js";
 import { payloadOf } from "../../wasm/match.js";
 import { isJoint } from "../../wasm/membership.js";

@@ -7,12 +7,14 @@ import logs from "../../../../src/text/en/logs.json" with { type: "json" };
 import { type Recording, storyLink } from "../../../pkg/raftarium.js";
 import { PAPER_FIGURES } from "../../logs/examples.js";
 import { manual } from "../../own/manual.js";
+import { currentLanguage } from "../../text/language.js";
 import { say } from "../../text/say.js";
 import { anyLanguage } from "../../ui/any-language.js";
 import { palette, shared } from "../../ui/shared.css.js";
 import { errorText } from "../../wasm/errors.js";
 import { enterCore } from "../../wasm/load.js";
 import { figureIn } from "../link.js";
+import { translatedExample } from "./captions.js";
 import { Drafts } from "./drafts.js";
 import { RaftEditor } from "./raft-editor.js";
 
@@ -21,13 +23,7 @@ const FILES = import.meta.glob<string>("../../../../src/story/examples/*.txt", {
   import: "default",
   eager: true,
 });
-const STORIES = Object.values(FILES)
-  .map(titled)
-  .sort((a, b) => a.title.localeCompare(b.title));
-const TABLES = Object.entries(PAPER_FIGURES).map(([number, text]) => ({
-  title: say(logs.figure_number, { number }),
-  text,
-}));
+const STORIES = Object.values(FILES);
 const FIRST_TEXT = FILES["../../../../src/story/examples/figure-8.txt"] ?? "";
 
 /** This fragment opens the newest draft. */
@@ -102,16 +98,22 @@ export class RaftEditorPage extends anyLanguage(LitElement) {
         <h2>${words.title}</h2>
         <p class="muted">${words.about} ${manual("stories", words.manual)}</p>
       </header>
-      <raft-editor form="block" .text=${this.text} .base=${location.href.split(/[?#]/)[0]} .onEdit=${this.#edit} .onStart=${start}>
+      <raft-editor form="block" .text=${this.text} .base=${location.href.split(/[?#]/)[0]} .shownAs=${shownAs} .onEdit=${this.#edit} .onStart=${start}>
         ${warning ? html`<p role="alert">${warning}</p>` : nothing} ${this.#choices()}
       </raft-editor>`;
   }
 
   #choices() {
+    const { code } = currentLanguage();
+    const stories = STORIES.map(titled).sort((a, b) => a.title.localeCompare(b.title, code));
+    const tables = Object.entries(PAPER_FIGURES).map(([number, text]) => ({
+      title: say(logs.figure_number, { number }),
+      text,
+    }));
     const groups = [
       { label: words.drafts, texts: this.#drafts.all.map(titled) },
-      { label: words.stories, texts: STORIES },
-      { label: words.tables, texts: TABLES },
+      { label: words.stories, texts: stories },
+      { label: words.tables, texts: tables },
     ].filter(({ texts }) => texts.length > 0);
     const shown = groups.flatMap(({ texts }) => texts).findLast(({ text }) => text === this.text);
     const option = (choice: { title: string; text: string }) =>
@@ -170,9 +172,13 @@ export class RaftEditorPage extends anyLanguage(LitElement) {
   }
 }
 
+function shownAs(text: string): string {
+  return translatedExample(text, STORIES);
+}
+
 /** Names a text after its first line. */
 function titled(text: string) {
-  return { title: /[^\s#>].{0,70}/u.exec(text)?.[0] ?? "", text };
+  return { title: /[^\s#>].{0,70}/u.exec(shownAs(text))?.[0] ?? "", text };
 }
 
 declare global {

@@ -2,6 +2,7 @@
  * `<raft-editor>`: the text of a story or a table beside its figure. The site's page and the laboratory's
  * dialog both show it. They keep the text, and put their choice of examples into its slot.
  */
+
 import { html, LitElement, nothing, type PropertyValues } from "lit";
 import { classMap } from "lit/directives/class-map.js";
 import { live } from "lit/directives/live.js";
@@ -10,9 +11,11 @@ import words from "../../../../src/text/en/editor.json" with { type: "json" };
 import logs from "../../../../src/text/en/logs.json" with { type: "json" };
 import { type Recording, storyLink, storySvg } from "../../../pkg/raftarium.js";
 import { savePicture } from "../../controls/save-picture.js";
+import { inLanguageOf } from "../../loading/languages.js";
 import type { Given } from "../../logs/given.js";
 import { filePicture } from "../../logs/picture.js";
 import { RaftLogs } from "../../logs/raft-logs.js";
+import { clusterOf } from "../../logs/to-cluster.js";
 import { ATTRIBUTES } from "../../logs/written.js";
 import { say } from "../../text/say.js";
 import { definePart } from "../../ui/define.js";
@@ -28,12 +31,7 @@ import { fencedBlock, storyTag } from "./take-away.js";
 /** The figure waits for a pause in typing, because half a word is nearly always a mistake. */
 const PAUSE_MS = 300;
 
-const FORMS = {
-  block: { name: words.block, about: words.block_field, copy: words.copy_block },
-  tag: { name: words.tag, about: logs.tag_field, copy: logs.copy_tag },
-  link: { name: words.link, about: words.link_field, copy: words.copy_link },
-};
-type Form = keyof typeof FORMS;
+type Form = "block" | "tag" | "link";
 
 export class RaftEditor extends LitElement {
   static override properties = {
@@ -53,6 +51,8 @@ export class RaftEditor extends LitElement {
   declare onEdit: (text: string, isRewritten?: boolean) => void;
   /** Opens a table's cluster in the laboratory. */
   declare onStart: ((cluster: Recording) => void) | undefined;
+  /** Returns a story as its figure shows it, with the same lines. */
+  declare shownAs: ((text: string) => string) | undefined;
   declare private reading: Reading;
   /** The lines of the step that the figure shows. */
   declare private marked: RaftStepDetail | undefined;
@@ -69,6 +69,10 @@ export class RaftEditor extends LitElement {
 
   get #field() {
     return this.renderRoot.querySelector<HTMLTextAreaElement>("#text");
+  }
+
+  languageChanged(): void {
+    this.#read();
   }
 
   override willUpdate(changed: PropertyValues): void {
@@ -110,8 +114,8 @@ export class RaftEditor extends LitElement {
       const looks = classMap({
         now: firstLine <= at + 1 && at + 1 <= lastLine,
         wrong: at + 1 === mistake?.line,
-        caption: /^\s*>/.test(line),
-        muted: /^\s*#/.test(line),
+        caption: /^\s*[>＞》]/.test(line),
+        muted: /^\s*[#＃]/.test(line),
       });
       return html`<div class=${looks}>${line}</div>`;
     });
@@ -121,6 +125,7 @@ export class RaftEditor extends LitElement {
         aria-invalid=${mistake !== undefined} aria-describedby=${mistake ? "mistake" : nothing}
         .value=${live(this.text)}
         @input=${this.#type}
+        @compositionend=${this.#type}
         @blur=${this.#endTyping}
         @click=${this.#followCaret}
         @keyup=${({ key }: KeyboardEvent) => /^(Arrow|Page|Home|End)/.test(key) && this.#followCaret()}
@@ -134,7 +139,7 @@ export class RaftEditor extends LitElement {
       const mark = ({ detail }: CustomEvent<RaftStepDetail>) => {
         this.marked = detail;
       };
-      return html`<raft-story .text=${text} @raft-step=${mark}></raft-story>`;
+      return html`<raft-story .text=${this.shownAs?.(text) ?? text} @raft-step=${mark}></raft-story>`;
     }
     return tag
       ? html`<raft-logs answers editable .onEdit=${({ text }: Given) => this.onEdit(text, this.text.trim() !== table?.text.trim())}>${text}</raft-logs>`
@@ -144,19 +149,20 @@ export class RaftEditor extends LitElement {
   #takeAway() {
     const { table, steps } = this.reading;
     const { value = "", refusal } = this.#wrapped();
-    const forms = (Object.keys(FORMS) as Form[]).filter((form) => form !== "link" || this.base);
+    const labels = formLabels();
+    const forms = (Object.keys(labels) as Form[]).filter((form) => form !== "link" || this.base);
     const choose = (form: Form) => {
       this.form = form;
       this.status = "";
     };
     return html`<div class="row" role="group" aria-label=${words.take_away}>
-        ${forms.map((form) => html`<button aria-pressed=${form === this.form} @click=${() => choose(form)}>${FORMS[form].name}</button>`)}
+        ${forms.map((form) => html`<button aria-pressed=${form === this.form} @click=${() => choose(form)}>${labels[form].name}</button>`)}
         <button ?disabled=${!table && !steps?.length} @click=${this.#save}>${words.svg}</button>
       </div>
-      <label for="wrapped">${FORMS[this.form].about}</label>
+      <label for="wrapped">${labels[this.form].about}</label>
       <textarea id="wrapped" class="mono" rows="3" readonly .value=${value}></textarea>
       <div class="row">
-        <button class="primary" ?disabled=${value === ""} @click=${this.#copy}>${FORMS[this.form].copy}</button>
+        <button class="primary" ?disabled=${value === ""} @click=${this.#copy}>${labels[this.form].copy}</button>
         <p role="status">${refusal ?? this.status}</p>
       </div>`;
   }
@@ -182,12 +188,15 @@ export class RaftEditor extends LitElement {
     }
   }
 
-  #type(): void {
+  #type(event: InputEvent | CompositionEvent): void {
     this.#typed = this.#field?.value ?? "";
     this.text = this.#typed;
     this.onEdit(this.text);
     clearTimeout(this.#pause);
-    this.#pause = setTimeout(() => this.#endTyping(), PAUSE_MS);
+    // The letters in an input method are not yet the text that the author means.
+    if (!(event instanceof InputEvent && event.isComposing)) {
+      this.#pause = setTimeout(() => this.#endTyping(), PAUSE_MS);
+    }
   }
 
   #endTyping(): void {
@@ -199,7 +208,7 @@ export class RaftEditor extends LitElement {
 
   #read(): void {
     this.#typed = undefined;
-    this.reading = read(this.text);
+    this.reading = inLanguageOf(this, () => read(this.text));
     this.status = "";
   }
 
@@ -229,7 +238,7 @@ export class RaftEditor extends LitElement {
 
   #start(table: Given): void {
     try {
-      this.onStart?.(table.laboratory());
+      this.onStart?.(clusterOf(table));
     } catch (error) {
       this.status = say(logs.no_run, { reason: errorText(error) });
     }
@@ -237,7 +246,7 @@ export class RaftEditor extends LitElement {
 
   async #save(): Promise<void> {
     const { text, table } = this.reading;
-    const svg = () => storySvg(text, false);
+    const svg = () => storySvg(this.shownAs?.(text) ?? text, false);
     this.status = table
       ? await savePicture(filePicture(table, true), "logs-answers", "SVG")
       : download("story.svg", "image/svg+xml", enterCore(svg));
@@ -253,4 +262,12 @@ export class RaftEditor extends LitElement {
       this.status = controls.copy_from_the_field;
     }
   }
+}
+
+function formLabels() {
+  return {
+    block: { name: words.block, about: words.block_field, copy: words.copy_block },
+    tag: { name: words.tag, about: logs.tag_field, copy: logs.copy_tag },
+    link: { name: words.link, about: words.link_field, copy: words.copy_link },
+  };
 }

@@ -2,11 +2,10 @@
 
 import words from "../../../../src/text/en/editor.json" with { type: "json" };
 import { isStory, type PerformedStep, performStory } from "../../../pkg/raftarium.js";
-import { Given } from "../../logs/given.js";
-import { say } from "../../text/say.js";
+import { Given, TableError } from "../../logs/given.js";
+import { say, worded } from "../../text/say.js";
 import { errorText } from "../../wasm/errors.js";
 import { enterCore } from "../../wasm/load.js";
-import { enterTables } from "../../wasm/tables.js";
 
 export interface Reading {
   readonly text: string;
@@ -33,7 +32,7 @@ function readStory(text: string): Reading {
   const { steps, error } = enterCore(() => performStory(text, false));
   const mistake = error && {
     line: error.line,
-    message: say(words.mistake, { line: error.line, reason: error.message }),
+    message: say(words.mistake, { line: error.line, reason: worded(error.text) }),
   };
   return { text, tag: "raft-story", steps, mistake };
 }
@@ -42,7 +41,7 @@ function readTable(text: string): Reading {
   try {
     return { text, tag: "raft-logs", table: new Given(text) };
   } catch (error) {
-    const line = enterTables(({ readFigure }) => readFigure(text)).error?.line;
+    const line = error instanceof TableError ? error.line : undefined;
     return { text, tag: "raft-logs", mistake: { line, message: errorText(error) } };
   }
 }

@@ -8,8 +8,8 @@ import type { Picture } from "../../../stage/paint/drawing.js";
 import { clamp, HEADER, PHONE_WIDTH, type Rect } from "../../../stage/paint/layout.js";
 import { measured } from "../../../stage/paint/world/labels.js";
 import { drawPlate } from "../../../stage/paint/world/messages.js";
-import { spaced } from "../../../text/message-words.js";
 import { duration, replicaName } from "../../../text/names.js";
+import { spaced } from "../../../text/notation.js";
 import { say } from "../../../text/say.js";
 
 /** The axis is at least this many true leases long, and leaves room after the last event. */

@@ -1,5 +1,5 @@
 /** Breaks the notes and the legend of a table of given logs into lines. */
-import figure from "../../../../../src/text/en/figure.json" with { type: "json" };
+import figure from "../../../../../src/text/en/figure-labels.json" with { type: "json" };
 import words from "../../../../../src/text/en/logs.json" with { type: "json" };
 import type { FigureFate } from "../../../../pkg/raftarium.js";
 import type { Brush } from "../../../canvas/brush.js";
@@ -7,12 +7,6 @@ import type { RowNote, Scene } from "../../../picture/scene.js";
 
 export const PHRASE = { size: 13, line: 16, gap: 6 };
 export const LEGEND = { swatch: 15, indent: 22, gap: 20, line: 22 };
-export const FATE_LABELS: Record<FigureFate, string> = {
-  safe: figure.label_safe,
-  may_be_lost: figure.label_may_be_lost,
-  never_committed: figure.label_never_committed,
-  undecided: figure.label_undecided,
-};
 
 interface Phrase {
   readonly text: string;
@@ -24,6 +18,15 @@ interface Phrase {
 export interface PlacedPhrase extends Phrase {
   readonly x: number;
   readonly line: number;
+}
+
+export function fateLabels(): Record<FigureFate, string> {
+  return {
+    safe: figure.label_safe,
+    may_be_lost: figure.label_may_be_lost,
+    never_committed: figure.label_never_committed,
+    undecided: figure.label_undecided,
+  };
 }
 
 export function flowNote(brush: Brush, note: RowNote | undefined, room: number): PlacedPhrase[] {
@@ -44,19 +47,11 @@ export function flowLegend(
 ): PlacedPhrase[] {
   const entries = replicas.flatMap(({ log }) => log?.entries ?? []);
   brush.font("left", 400, PHRASE.size);
-  const fates = (Object.entries(FATE_LABELS) as [FigureFate, string][])
+  const fates = (Object.entries(fateLabels()) as [FigureFate, string][])
     .filter(([fate]) => entries.some((entry) => entry.fate === fate))
     .map(([fate, text]) => ({ fate, text, w: LEGEND.indent + brush.width(text) }));
   const texts = fates.length > 0 ? remarks : [words.number_is_term, ...remarks];
   return flow([...fates, ...measured(brush, texts)], room, LEGEND.gap);
-}
-
-/** Breaks a sentence between its words, and returns the lines. */
-export function linesOf(brush: Brush, sentence: string, room: number): string[] {
-  const placed = flow(measured(brush, sentence.split(" ")), room, brush.width(" "));
-  return Array.from({ length: lineCount(placed) }, (_, at) =>
-    placed.flatMap(({ line, text }) => (line === at ? text : [])).join(" "),
-  );
 }
 
 export function lineCount(phrases: readonly PlacedPhrase[]): number {

@@ -3,8 +3,10 @@
  * means every entry. So this table grows downwards: its notes move below their rows, and long logs
  * continue in further bands.
  */
+
 import words from "../../../../../src/text/en/logs.json" with { type: "json" };
 import type { Brush } from "../../../canvas/brush.js";
+import { wrapped } from "../../../canvas/lines.js";
 import type { Scene } from "../../../picture/scene.js";
 import { clamp, type Rect } from "../layout.js";
 import {
@@ -12,7 +14,6 @@ import {
   flowNote,
   LEGEND,
   lineCount,
-  linesOf,
   PHRASE,
   type PlacedPhrase,
   widthOf,
@@ -112,7 +113,8 @@ export function planSheet(brush: Brush, width: number, sheet: Sheet): SheetPlan 
     phrases: flowLegend(brush, scene, texts, width - margin - left),
   };
   const right = Math.max(notes.x + notes.w, left + widthOf(legend.phrases));
-  const lines = (sheet.sentences ?? []).flatMap((text) => linesOf(brush, text, right - margin));
+  brush.font("left", 400, PHRASE.size);
+  const lines = (sheet.sentences ?? []).flatMap((text) => wrapped(brush, text, right - margin));
   const sentences = { y: legend.y + lineCount(legend.phrases) * LEGEND.line, lines };
   const height = sentences.y + lines.length * LEGEND.line + EDGE;
   return {

@@ -9,7 +9,7 @@ import type { Brush } from "../../../canvas/brush.js";
 import { TEXT_MIN } from "../../../canvas/canvas-text.js";
 import { termPaint } from "../../../canvas/palette.js";
 import type { Entry, Log } from "../../../picture/scene.js";
-import { spaced } from "../../../text/message-words.js";
+import { spaced } from "../../../text/notation.js";
 import { say } from "../../../text/say.js";
 import { clamp, type Rect } from "../layout.js";
 import { SHEET } from "../marks/shapes.js";

@@ -3,7 +3,7 @@ import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../../canvas/brush.js";
 import { TEXT_MIN } from "../../../canvas/canvas-text.js";
 import type { Client } from "../../../picture/scene.js";
-import { spaced } from "../../../text/message-words.js";
+import { spaced } from "../../../text/notation.js";
 import { say } from "../../../text/say.js";
 import { groundsOf, type Picture } from "../drawing.js";
 import { drawTorn } from "../harm/signs.js";
