@@ -118,6 +118,13 @@ export const glossaryStyles = css`
     text-underline-offset: 0.2em;
     cursor: help;
   }
+  .word:lang(zh) {
+    text-underline-offset: 0.3em;
+    word-break: keep-all;
+  }
+  .word-tip:lang(zh) {
+    line-height: 1.55;
+  }
   .word-tip {
     inset: auto;
     width: max-content;

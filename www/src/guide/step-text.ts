@@ -151,6 +151,9 @@ export const nameStyles = css`
     color: oklch(from var(--_term) clamp(0, (0.6 - l) * 1000, 1) 0 0);
     font-size: 0.94em;
   }
+  .name.term:lang(zh) {
+    margin-inline-start: 0.2em;
+  }
   .name[data-lit] {
     outline: 2px solid var(--_accent);
   }

@@ -18,6 +18,7 @@ type Faults = Generator<string>;
 
 /** A cut's line ends at most this far from the rim of a disc. */
 const LINK_REACH = 16;
+const patterns = new Map<string, RegExp>();
 
 /** Returns a sentence for each difference between the picture and the state. */
 export function untrue(drawn: Drawn, state: ClusterState): string[] {
@@ -256,11 +257,14 @@ function* inClient(drawn: Drawn, { queued }: ClusterState): Faults {
 
 /** True if a text is a sentence of the catalogue, apart from spaces. `value` is the pattern for its placeholders. */
 function matches(sentence: string, text: string, value: string): boolean {
-  const pattern = sentence
-    .replaceAll(" ", "")
-    .replaceAll(/[+.?()|]/g, "\\$&")
-    .replaceAll(/\{\w+\}/g, value);
-  return new RegExp(`^${pattern}$`).test(text.replaceAll(" ", ""));
+  const pattern = () =>
+    sentence
+      .replaceAll(" ", "")
+      .replaceAll(/[+.?()|]/g, "\\$&")
+      .replaceAll(/\{\w+\}/g, value);
+  const known = patterns.get(sentence + value) ?? new RegExp(`^${pattern()}$`);
+  patterns.set(sentence + value, known);
+  return known.test(text.replaceAll(" ", ""));
 }
 
 /** True if a shown text is the real one, apart from spaces, or its beginning with an ellipsis. */

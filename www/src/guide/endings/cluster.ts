@@ -2,7 +2,7 @@
 import words from "../../../../src/text/en/harm.json" with { type: "json" };
 import stage from "../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../canvas/brush.js";
-import { wrapped } from "../../canvas/lines.js";
+import { HAN, wrapped } from "../../canvas/lines.js";
 import { termPaint } from "../../canvas/palette.js";
 import { drawSign } from "../../stage/paint/harm/signs.js";
 import { type Disc, type Rect, type Seat, sized } from "../../stage/paint/layout.js";
@@ -160,11 +160,12 @@ function drawCause(
       room,
     );
   brush.font("center", 400, size);
+  const leading = HAN.test(translated(text)) ? 1.3 : 1.15;
   for (const [at, part] of wrapped(brush, translated(text), room).entries()) {
     brush.text(
       part,
       middle,
-      area.y + LEVELS.text * area.h + at * 1.15 * size,
+      area.y + LEVELS.text * area.h + at * leading * size,
       wrong ? danger.edge : ink,
     );
   }

@@ -87,6 +87,13 @@ export const columnStyles = css`
     line-height: 1.555;
     white-space: pre-line;
   }
+  /* Chinese characters fill their squares, so they need more room between them. */
+  .words p:lang(zh) {
+    line-height: 1.6;
+  }
+  :is(h2, h3):lang(zh) {
+    letter-spacing: 0;
+  }
   .words p + p {
     margin-block-start: 0.75rem;
   }

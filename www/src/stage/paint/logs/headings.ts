@@ -2,6 +2,7 @@
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../../canvas/brush.js";
 import { TEXT_MIN } from "../../../canvas/canvas-text.js";
+import { HAN } from "../../../canvas/lines.js";
 import { say } from "../../../text/say.js";
 import { HEADER, type LogsPlan, type Rect } from "../layout.js";
 import { drawFold } from "./cells.js";
@@ -88,7 +89,9 @@ export function drawLogLegend(
   explainsTerms: boolean,
 ): void {
   const { muted, plain } = brush.theme;
-  const [y, end] = [box.y + box.h / 2, box.x + box.w];
+  // Chinese is taller than capitals, and would touch the outline around the last row's voter.
+  const drop = HAN.test(words.not_committed) ? 2 : 0;
+  const [y, end] = [box.y + box.h / 2 + drop, box.x + box.w];
   let { x } = box;
   const write = (text: string) => {
     brush.text(text, x + SWATCH + 6, y, muted);
