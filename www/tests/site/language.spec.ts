@@ -100,8 +100,9 @@ test("the lessons can be translated", { tag: "@all" }, async ({ page }) => {
   await check(cluster.locator("raft-why .answer"));
   await page.keyboard.press("Escape");
   await visit("lessons", "raft-lessons li");
-  await visit("lesson-1.2", "raft-guide button");
-  await visit("lesson-1.quiz.1", "raft-lessons .answers, raft-quiz button");
+  await visit("lesson-1.2", ".answers");
+  await visit("lesson-1.3.2", "raft-guide button");
+  await visit("lesson-3.quiz.1", "raft-lessons button");
   await visit("lesson-1.9.3", "raft-endings canvas");
   await visit("exam", "raft-lessons button");
   await visit("exam-after.1", "raft-guide button");

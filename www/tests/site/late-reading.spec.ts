@@ -35,6 +35,21 @@ function earlyReads(code: string): string[] {
   }
   const isFrom = (source: RegExp, node: ESTree.Node | null) =>
     source.test(imports.get(nameOf(node)) ?? "");
+  // A group of sentences may be kept, as its properties follow the language.
+  const isGroup = ({ object, property }: ESTree.MemberExpression) => {
+    const file = join(
+      SOURCES,
+      "../../src",
+      WORDS.exec(imports.get(nameOf(object)) ?? "")?.[0] ?? "",
+    );
+    const value = JSON.parse(readFileSync(file, "utf8"))[nameOf(property)];
+    return typeof value === "object" && !("other" in value);
+  };
+  const isKeptGroup = ({ id, init }: ESTree.VariableDeclarator) =>
+    id.type === "Identifier" &&
+    init?.type === "MemberExpression" &&
+    isFrom(WORDS, init.object) &&
+    isGroup(init);
   const reads: string[] = [];
   const call = (callee: ESTree.Node) => {
     const body =
@@ -47,13 +62,18 @@ function earlyReads(code: string): string[] {
     if (typeof value !== "object" || value === null) return;
     const node = value as ESTree.Node;
     if (/Function/.test(node.type) || (node.type === "PropertyDefinition" && !node.static)) return;
+    // Thrown errors are English.
+    if (node.type === "ThrowStatement" || (node.type === "VariableDeclarator" && isKeptGroup(node)))
+      return;
     if (
       (node.type === "MemberExpression" && isFrom(WORDS, node.object)) ||
       (node.type === "SpreadElement" && isFrom(WORDS, node.argument)) ||
       (node.type === "VariableDeclarator" &&
         node.id.type === "ObjectPattern" &&
         isFrom(WORDS, node.init)) ||
-      (node.type === "CallExpression" && isFrom(WORDING, node.callee))
+      (node.type === "CallExpression" &&
+        isFrom(WORDING, node.callee) &&
+        nameOf(node.callee) !== "replicaName")
     ) {
       reads.push(code.slice(node.start, node.end));
       return;
@@ -85,9 +105,11 @@ test("no module reads a sentence while it loads", () => {
 });
 
 test("a read is early in a constant, a static field, or a function that one of them calls", () => {
-  const readsIn = (code: string) => earlyReads(`import words from "../text/en/a.json"; ${code}`);
+  const readsIn = (code: string) =>
+    earlyReads(`import words from "../text/en/names.json"; ${code}`);
   for (const early of [
     "const A = { label: words.a };",
+    "const A = words.a;",
     "class A { static label = words.a; }",
     "const A = [1].map(() => words.a);",
     "const A = label(); function label() { return words.a; }",
