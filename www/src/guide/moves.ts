@@ -62,7 +62,7 @@ function moveName(action: Action, { offers }: Task, origin: typeof BUILT_IN): st
       return say(words.move_save, { key: operation.put.key, value: operation.put.value });
     }
   }
-  return buttonName(action) ?? actionText(action).replace(/\.$/, "");
+  return buttonName(action) ?? actionText(action).replace(/\p{Sentence_Terminal}$/u, "");
 }
 
 /** Returns the words for an action on one replica or link, if the action names its replicas by number. */

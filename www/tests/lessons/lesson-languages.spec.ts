@@ -1,6 +1,7 @@
 /** The lessons in other languages than English. These tests run in Node. */
 import { env } from "node:process";
 import { expect, test } from "@playwright/test";
+import { pseudoLanguage } from "../../packaging/languages/catalogue.mjs";
 import { withGuide } from "../../src/guide/controller.js";
 import { EXAM, placeText } from "../../src/guide/course/course.js";
 import { endingsAt, endUsOf } from "../../src/guide/endings/ending.js";
@@ -20,12 +21,14 @@ import { watchText } from "../../src/guide/watch.js";
 import { Spotlight } from "../../src/picture/spotlight.js";
 import { ENGLISH, Language } from "../../src/text/language.js";
 import { draw, expectNoFaults } from "../geometry/pictures.js";
-import { CHINESE, inLanguage, PSEUDO, strayEnglish } from "../languages.js";
+import { CHINESE, inLanguage, strayEnglish } from "../languages.js";
 import { textIn, textsIn } from "../rendered.js";
 import { type Learner, put, withLearner } from "./learner.js";
 import { CHAPTERS } from "./lesson-files.js";
 import { illegibleIn } from "./lesson-sketch.js";
 
+/** The pseudo-language with Chinese lists, whose “and” would otherwise count as English. */
+const PSEUDO = new Language("en-XA", "zh-Hans").add(pseudoLanguage());
 /** A small translation that stays the same when the real one is corrected. */
 const SAMPLE = new Language("zh-Hans").add({
   content: {},

@@ -6,6 +6,7 @@
 import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import type { Brush } from "../../../canvas/brush.js";
 import { TEXT_MIN } from "../../../canvas/canvas-text.js";
+import { HAN } from "../../../canvas/lines.js";
 import { termPaint } from "../../../canvas/palette.js";
 import type { Replica } from "../../../picture/scene.js";
 import { replicaName } from "../../../text/names.js";
@@ -167,6 +168,8 @@ function drawTexts(
     );
   }
   if (term) {
+    // Chinese reaches below the baseline, where a small disc has its badge.
+    top -= HAN.test(term) ? 1 : 0;
     brush
       .font("center", 400, size)
       .squeezed(term, x, nextLine(size + LEADING), ink, SHARES.termWidth * r);
