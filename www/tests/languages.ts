@@ -14,7 +14,8 @@ for (const name of readdirSync(FOLDER)) {
 }
 
 export const CHINESE = new Language("zh-Hans").add(compile("zh-Hans"));
-export const PSEUDO = new Language("en-XA").add(pseudoLanguage());
+/** `Intl` joins its lists in Spanish, so that an “and” can only be stray English. The plural rules are the same. */
+export const PSEUDO = new Language("en-XA", "es-MX").add(pseudoLanguage());
 
 /** Runs a test's body in a language. Later tests of the same worker get English again. */
 export async function inLanguage<T>(language: Language, body: () => T | Promise<T>): Promise<T> {

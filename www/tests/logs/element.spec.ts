@@ -52,7 +52,12 @@ test("typing a term updates the answers", async ({ page }) => {
   const table = await notes(page, `<raft-logs answers editable>${SEVEN}</raft-logs>`);
   await table.getByLabel("Term of entry 5 of b").click();
   expect(await violations(page, { within: ["raft-logs"] })).toEqual([]);
-  await page.keyboard.type("5");
+  // An input method may give a full-width digit, and uses the space bar to choose it.
+  await table
+    .getByLabel("Term of entry 5 of b")
+    .dispatchEvent("keydown", { key: " ", isComposing: true });
+  await page.keyboard.insertText("５");
+  await expect(table.getByLabel("Term of entry 5 of b")).toHaveValue("5");
   await expect(table).toContainText("Term 5 had one leader.");
   await page.keyboard.press("Backspace");
   await page.keyboard.type("4x 5 5 6 6 6");
