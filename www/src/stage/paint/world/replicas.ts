@@ -169,7 +169,7 @@ function drawTexts(
   }
   if (term) {
     // Chinese reaches below the baseline, where a small disc has its badge.
-    top -= HAN.test(term) ? 1 : 0;
+    top -= r < BOTH_CAPTIONS_FROM && HAN.test(term) ? 2 : 0;
     brush
       .font("center", 400, size)
       .squeezed(term, x, nextLine(size + LEADING), ink, SHARES.termWidth * r);
