@@ -368,6 +368,7 @@ function onServersToo(site) {
     import { RaftCluster } from "raftarium";
     import { ready, Simulation } from "raftarium/core";
     await import("raftarium/inline");
+    await import("raftarium/${LANGUAGE_FILE}");
     await ready();
     const world = new Simulation(JSON.stringify({ replicas: 3 }), 7);
     world.proceedUntil(2_000_000, 100_000);

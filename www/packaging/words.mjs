@@ -11,13 +11,25 @@ const STAGE = /\/text\/en\/stages\/([\w-]+)\.md$/;
 
 /** Makes each imported file of the catalogue follow the current language. @returns {import("vite").Plugin} */
 export function words() {
+  let runtime = RUNTIME;
   return {
     name: "raftarium:words",
     enforce: "pre",
+    configureServer() {
+      // The development server does not resolve the imports of a JSON file.
+      runtime = "/src/text/language.ts";
+    },
+    handleHotUpdate({ file, server }) {
+      if (!file.endsWith(runtime)) return undefined;
+      // A hot update would give that file a new address, and so the page a second copy.
+      server.ws.send({ type: "full-reload" });
+      return [];
+    },
     load: {
       filter: { id: STAGE },
       handler: (id) =>
         subjectModule(
+          runtime,
           `stage-text.${STAGE.exec(id)?.[1]}`,
           JSON.stringify(stageText(readFileSync(id, "utf8"), id)),
         ),
@@ -26,7 +38,7 @@ export function words() {
       order: "post",
       filter: { id: ENGLISH },
       handler: (_, id) => ({
-        code: subjectModule(ENGLISH.exec(id)?.[1] ?? "", readFileSync(id, "utf8")),
+        code: subjectModule(runtime, ENGLISH.exec(id)?.[1] ?? "", readFileSync(id, "utf8")),
         map: null,
         moduleType: "js",
       }),
@@ -36,8 +48,12 @@ export function words() {
 }
 
 /** Returns the module for a file of the catalogue. */
-function subjectModule(/** @type {string} */ subject, /** @type {string} */ json) {
-  return `import { translatable } from ${JSON.stringify(RUNTIME)};
+function subjectModule(
+  /** @type {string} */ runtime,
+  /** @type {string} */ subject,
+  /** @type {string} */ json,
+) {
+  return `import { translatable } from ${JSON.stringify(runtime)};
     export default /* @__PURE__ */ translatable("${subject}", ${json});`;
 }
 

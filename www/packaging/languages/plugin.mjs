@@ -45,7 +45,8 @@ export function languages(build) {
     },
     configureServer({ middlewares, watcher, moduleGraph, ws }) {
       middlewares.use(`/${PARTS}`, (request, response, next) => {
-        const file = files().find(({ name }) => request.url === `/${name}`);
+        // The hash may be that of an earlier edit.
+        const file = files().find(({ code, part }) => request.url?.startsWith(`/${code}.${part}-`));
         if (file) response.setHeader("Content-Type", "application/json").end(file.source);
         else next();
       });

@@ -22,6 +22,6 @@ export function retryButton(retry: () => Promise<void> = retryDownloads) {
 }
 
 /** Gives the style sheets below an element the text of a part that is still on its way. */
-export function placeholderText() {
+export function placeholderText(): unknown {
   return styled({ "--_not-loaded": JSON.stringify(words.not_loaded_yet) });
 }

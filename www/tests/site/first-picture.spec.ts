@@ -1,8 +1,10 @@
 /** The picture that the page shows before its core has arrived, and the change to the live cluster. */
+
 import { fileURLToPath } from "node:url";
 import type { Locator, Page } from "@playwright/test";
 import { createServer } from "vite";
 import { firstPicture } from "../../packaging/first-picture.mjs";
+import { words } from "../../packaging/words.mjs";
 import { call, clickOnStage, expect, ready, test } from "../cluster.js";
 
 test.use({ freshContext: true });
@@ -189,19 +191,24 @@ test.describe("without JavaScript", () => {
   });
 });
 
-test("the development server has the picture too, and the switch", async () => {
+test("the development server has the picture too, and can change its language", async () => {
   const server = await createServer({
     root: fileURLToPath(new URL("../..", import.meta.url)),
     configFile: false,
-    plugins: [firstPicture()],
+    plugins: [words(), firstPicture()],
     optimizeDeps: { noDiscovery: true },
-    server: { middlewareMode: true, ws: false, watch: null },
+    server: { middlewareMode: true, ws: false, watch: null, fs: { allow: [".."] } },
   });
   const html = await server.transformIndexHtml(
     "/",
     "<body><!-- languages --><!-- first picture --></body>",
   );
+  const subject = await server.transformRequest(
+    `/@fs${new URL("../../../src/text/en/page.json", import.meta.url).pathname}`,
+  );
   await server.close();
+  // Under any other address, the browser would run a second copy, which stays English.
+  expect(subject?.code).toContain('from "/src/text/language.ts"');
   expect(html).toContain(TITLE);
   expect(html).toContain('<option value="zh-Hans"');
   expect(html).toContain("opens-other");
