@@ -63,7 +63,7 @@ export class RaftInspector extends Part {
       dl.pairs {
         grid-template-columns: fit-content(35%) minmax(max-content, 1fr) auto 1fr;
       }
-      dl.pairs dd {
+      dl.pairs :is(dd, dt:lang(zh)) {
         overflow-wrap: break-word;
       }
       dl.pairs .wide {

@@ -5,7 +5,7 @@
 import words from "../../../../src/text/en/lanes.json" with { type: "json" };
 import { fit } from "../../canvas/canvas-text.js";
 import { termPaint } from "../../canvas/palette.js";
-import { say } from "../../text/say.js";
+import { joined, say } from "../../text/say.js";
 import { faultText, signed } from "../model/descriptions.js";
 import type { Pen } from "./pen.js";
 import { BAND, type Row } from "./rows.js";
@@ -58,7 +58,7 @@ export function drawStrip(pen: Pen, { reigns = [], faults = [], y }: Row): void 
       if (guessed) {
         pen.notch(box);
       }
-      const texts = [`${name}, ${say(words.term, { term })}`, name];
+      const texts = [joined("phrases", [name, say(words.term, { term })]), name];
       pen.within(
         box,
         texts.map((text) => signed(text, guessed)),
