@@ -186,11 +186,12 @@ export class Controller extends Store {
   attempt(action: Action, by: By = "person"): boolean {
     const { run, frame } = this;
     const inverse = run && frame && inverseOf(action, run, frame.view);
-    const done = this.attemptQuietly(action);
+    const reason = this.#tryAction(action);
+    const done = reason === undefined;
     if (done && inverse) {
       this.set({ undoable: [...this.state.undoable, inverse].slice(-UNDOABLE_MAX) });
     }
-    const cameOfIt = done ? { done: {} } : { refused: { reason: this.state.status } };
+    const cameOfIt = done ? { done: {} } : { refused: { reason } };
     this.#report(by, { acted: { action } }, cameOfIt);
     return done;
   }
@@ -200,14 +201,19 @@ export class Controller extends Store {
    * undo. Used for actions that the page performs itself.
    */
   attemptQuietly(action: Action): boolean {
+    return this.#tryAction(action) === undefined;
+  }
+
+  /** Returns the reason for a refusal in English, for the host. The status line has the reader's language. */
+  #tryAction(action: Action): string | undefined {
     try {
       this.session.world().call("apply", action);
       this.loop?.resync();
       this.say("");
-      return true;
+      return undefined;
     } catch (error) {
       this.#explain(error);
-      return false;
+      return errorText(error);
     }
   }
 

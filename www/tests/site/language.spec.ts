@@ -58,7 +58,7 @@ function textsOf(page: Page): Promise<string[]> {
 
 /** Waits for a part of a screen, and checks the whole page. */
 async function check(part: Locator): Promise<void> {
-  await expect(part.filter({ visible: true }).first()).toBeVisible({ timeout: 15_001 });
+  await expect(part.filter({ visible: true }).first()).toBeVisible();
   await nextFrames(part.page(), 2);
   const stray = strayEnglish((await textsOf(part.page())).join("\n"));
   expect
