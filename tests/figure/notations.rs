@@ -15,7 +15,7 @@ fn clear_notations_raise_no_doubt() {
     let plain = [
         "> a: 1 1 2 / > / > b: 1",
         "a：１，１、２ / b：【1】",
-        "a：\u{3000}１；１\u{3000}２。 / b：（１）",
+        "a：\u{3000}１；１；２。 / b：（１）",
         "a: 1.1 1.2 2.3 / b: 1.1",
         "a: [{term: 1, index: 1}, {term: 1, index: 2}, {term: 2, index: 3}] / b: [{term: 1, index: 1}]",
         "│ a: 1 1 2 │ / │ ↑ │ / │ b: 1 │",
