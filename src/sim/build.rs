@@ -13,7 +13,15 @@ fn main() {
         let list = generate::list(&package.join(folder), title);
         generate::write(name, &list);
     }
-    for subject in ["statements", "violations"] {
+    for subject in [
+        "phrases",
+        "refused",
+        "statements",
+        "stranded",
+        "violations",
+        "watchdog",
+        "why",
+    ] {
         generate::sentences(&package.join("text/en"), subject);
     }
 }

@@ -109,6 +109,7 @@
 //! | [`goal`] | conditions on a run, for lessons |
 //! | [`causality`] | the graph of causes and effects between the events in part of a run |
 //! | `replay` | recordings, a world's history, and rewinding |
+//! | `text` | the sentences for users, and the phrases that they share |
 //! | `schedule`, `digest`, `footprint` | the event queue; the hash chain; the estimate of memory use |
 //!
 //! # Simplifications
@@ -133,6 +134,7 @@ pub mod scenario;
 mod schedule;
 mod server;
 mod stranded;
+mod text;
 pub mod view;
 mod watchdog;
 pub mod why;

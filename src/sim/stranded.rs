@@ -6,12 +6,16 @@
 
 use raftarium_raft::flaw::Flaw;
 use raftarium_raft::{Body as RaftBody, LogIndex, ProgressState, Replica, ReplicaId, Term};
+use raftarium_sentence::{Text, sentence};
 use serde::Serialize;
 
 use crate::network::Network;
 use crate::network::packet::{Body, Packet};
 use crate::server::Server;
+use crate::text::as_sentence;
 use crate::world::World;
+
+include!(concat!(env!("OUT_DIR"), "/stranded.rs"));
 
 /// The flaws (deliberately broken rules) that turn off the detection of stranded followers. Under them,
 /// `matchIndex` does not represent an acknowledgement, or a follower accepts entries after a gap.
@@ -82,20 +86,46 @@ impl StrandedFollower {
             return None;
         }
         let (replica, leader, term) = (follower.id(), leader.id(), leader.term());
-        Some(Self {
+        let mut stranded = Self {
             replica,
             leader,
             term,
             last_index,
             match_index,
-            why: why(replica, leader, term, last_index, match_index),
-            remedy: format!(
-                "A new term repairs {replica}, for example after a restart of {leader}. A snapshot repairs \
-                 it only after {leader} has deleted entry {}, which it keeps for {replica} as long as \
-                 catch_up_bytes allows.",
-                match_index.next()
-            ),
-        })
+            why: String::new(),
+            remedy: String::new(),
+        };
+        [stranded.why, stranded.remedy] = stranded.texts().map(|text| text.english());
+        Some(stranded)
+    }
+
+    /// Returns `why` and `remedy` for translation.
+    pub(crate) fn texts(&self) -> [Text; 2] {
+        [self.why_text(), as_sentence(self.remedy_clause())]
+    }
+
+    pub(crate) fn why_text(&self) -> Text {
+        let Self {
+            replica,
+            leader,
+            term,
+            last_index,
+            match_index,
+            ..
+        } = *self;
+        let consequence = sentence!(never_sent, term, leader, replica);
+        match last_index {
+            LogIndex(0) => sentence!(log_empty, replica, match_index, leader)
+                .then(consequence)
+                .then(sentence!(new_number)),
+            _ => sentence!(log_ends, replica, match_index, leader, last_index).then(consequence),
+        }
+    }
+
+    /// Returns the remedy without its last full stop.
+    pub(crate) fn remedy_clause(&self) -> Text {
+        let (replica, leader, index) = (self.replica, self.leader, self.match_index.next());
+        sentence!(remedy, replica, leader, index)
     }
 }
 
@@ -118,26 +148,4 @@ fn carries_old_entries(
         _ => false,
     };
     is_old && (message.from, message.to, message.term) == (leader.id(), follower, leader.term())
-}
-
-fn why(
-    replica: ReplicaId,
-    leader: ReplicaId,
-    term: Term,
-    last_index: LogIndex,
-    match_index: LogIndex,
-) -> String {
-    let (log, advice) = match last_index {
-        LogIndex(0) => (
-            "is empty".to_owned(),
-            " An empty replica should join under a new number, because a leader cannot distinguish its old replies \
-             from its new ones.",
-        ),
-        _ => (format!("ends at entry {last_index}"), ""),
-    };
-    format!(
-        "{replica} has acknowledged entry {match_index} to {leader}, but its log {log}. In term {term}, {leader} will \
-         never send the missing entries again, because matchIndex only grows (Figure 2). So {replica} rejects all \
-         newer entries, and cannot help to commit them.{advice}"
-    )
 }

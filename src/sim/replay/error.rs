@@ -1,10 +1,13 @@
 //! The errors of recordings and timelines.
 
 use raftarium_raft::{NUMBER_MAX, ReplicaId};
+use raftarium_sentence::{Text, ToText, display_in_english, sentence};
 
 use super::limits::{BEHAVIOUR, BRANCHES_MAX, FORMAT, FORMAT_RULES_LOST, NAME_CHARS_MAX};
 use crate::scenario::ScenarioError;
 use crate::world::Refused;
+
+include!(concat!(env!("OUT_DIR"), "/refused.rs"));
 
 /// The reason why a recording is invalid or cannot be replayed.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
@@ -73,14 +76,12 @@ pub enum BranchFault {
 }
 
 /// The reason why an intervention (a recorded external action) cannot be replayed.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ReplayFault {
     /// The world refused the action.
-    #[error(transparent)]
-    Refused(#[from] Refused),
+    Refused(Refused),
     /// The recorded time of the intervention cannot be reached: it does not lie between the times of the
     /// events before and after it.
-    #[error("after {after_events} events it is {now_us} us, not {at_us} us")]
     OutOfTime {
         /// The number of events before the intervention.
         after_events: u64,
@@ -90,14 +91,8 @@ pub enum ReplayFault {
         at_us: u64,
     },
     /// The intervention is listed after one that occurred later.
-    #[error("it is out of order")]
     OutOfOrder,
     /// The recording was made by a version in which worlds behave differently.
-    #[error(
-        "{fault} (made by another version of Raftarium, or by hand: the run differs from {}.{:06} s on)",
-        .at_us / 1_000_000,
-        .at_us % 1_000_000
-    )]
     OtherVersion {
         /// The time of the intervention, in microseconds.
         at_us: u64,
@@ -106,7 +101,35 @@ pub enum ReplayFault {
     },
 }
 
+display_in_english!(ReplayFault);
+
+impl std::error::Error for ReplayFault {}
+
+impl From<Refused> for ReplayFault {
+    fn from(refused: Refused) -> Self {
+        Self::Refused(refused)
+    }
+}
+
 impl ReplayFault {
+    /// Returns the reason for translation.
+    #[doc(hidden)]
+    pub fn text(&self) -> Text {
+        match *self {
+            Self::Refused(ref refused) => refused.text(),
+            Self::OutOfTime {
+                after_events,
+                now_us,
+                at_us,
+            } => sentence!(out_of_time, after_events, now_us, at_us),
+            Self::OutOfOrder => sentence!(out_of_order),
+            Self::OtherVersion { at_us, ref fault } => {
+                let seconds = format!("{}.{:06}", at_us / 1_000_000, at_us % 1_000_000);
+                sentence!(other_version, reason = fault.text(), seconds)
+            }
+        }
+    }
+
     /// Wraps this error in `OtherVersion` if the recording's `behaviour` differs from this version's. An
     /// `OutOfOrder` error stays unchanged.
     pub(crate) fn made_by(self, behaviour: u32, at_us: u64) -> Self {
@@ -119,50 +142,70 @@ impl ReplayFault {
 }
 
 /// The reason why a timeline refuses a request.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TimelineError {
     /// The world refused the action.
-    #[error(transparent)]
-    Refused(#[from] Refused),
+    Refused(Refused),
     /// The recording has reached its size limit and cannot take more actions from outside.
-    #[error(
-        "this run has {actions} actions, the most that a recording can hold: save it, and start another run"
-    )]
     RecordingFull {
         /// The number of actions already recorded.
         actions: u64,
     },
     /// A recorded intervention could not be replayed. The timeline no longer follows the recording.
-    #[error("the recording can't be replayed: {0}")]
     OtherThanRecorded(ReplayFault),
     /// The requested event has not happened yet. Holds the number of events so far.
-    #[error("only {0} events have happened")]
     NotYet(u64),
     /// The requested event count or time is too large for any world to reach.
-    #[error("must be 0 to {NUMBER_MAX}, not {0}")]
     Beyond(u64),
     /// There is no such replica.
-    #[error("there is no replica {}", .0.0)]
     NoSuchReplica(ReplicaId),
     /// There is no such branch.
-    #[error("there is no branch {0}")]
     NoSuchBranch(u32),
     /// The first branch can't be deleted, because all other branches descend from it.
-    #[error("the first branch can't be deleted: all others branch off it")]
     FirstBranch,
     /// The maximum number of branches has been reached.
-    #[error("the recording has the maximum number of branches: delete one first")]
     TooManyBranches,
     /// The branch can't be restored: it was deleted too long ago, or not at all.
-    #[error("branch {0} can't be restored: it was deleted too long ago, or was never deleted")]
     NotDeleted(u32),
     /// The branch can't be restored, because its parent has since been deleted.
-    #[error("branch {0} can't be restored before its parent branch")]
     ParentDeleted(u32),
     /// The requested overview covers no time, or asks for zero or too many time intervals (buckets).
-    #[error("buckets: must be 1 to 2,048, and the interval must end after it begins")]
     Buckets,
     /// A name is too long or contains a control character.
-    #[error("a name has at most {NAME_CHARS_MAX} characters, on one line")]
     Name,
+}
+
+impl TimelineError {
+    /// Returns the reason for translation.
+    #[doc(hidden)]
+    pub fn text(&self) -> Text {
+        match *self {
+            Self::Refused(ref refused) => refused.text(),
+            Self::RecordingFull { actions } => sentence!(recording_full, actions),
+            Self::OtherThanRecorded(ref fault) => sentence!(not_replayed, reason = fault.text()),
+            Self::NotYet(events) => sentence!(not_yet, events),
+            Self::NoSuchReplica(id) => Refused::NoSuchReplica(id).text(),
+            Self::NoSuchBranch(id) => sentence!(no_branch, id),
+            Self::FirstBranch => sentence!(first_branch),
+            Self::TooManyBranches => sentence!(too_many_branches),
+            Self::NotDeleted(id) => sentence!(not_deleted, id),
+            Self::ParentDeleted(id) => sentence!(parent_deleted, id),
+            Self::Name => sentence!(name, limit = NAME_CHARS_MAX),
+            // Only a program can cause these two errors.
+            Self::Beyond(number) => format!("must be 0 to {NUMBER_MAX}, not {number}").to_text(),
+            Self::Buckets => {
+                "buckets: must be 1 to 2,048, and the interval must end after it begins".to_text()
+            }
+        }
+    }
+}
+
+display_in_english!(TimelineError);
+
+impl std::error::Error for TimelineError {}
+
+impl From<Refused> for TimelineError {
+    fn from(refused: Refused) -> Self {
+        Self::Refused(refused)
+    }
 }

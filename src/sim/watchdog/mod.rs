@@ -39,6 +39,7 @@ use litemap::LiteMap;
 use progress::{ChangeProgress, CommitProgress, ElectionProgress, FirstSnapshot, Newcomer};
 use raftarium_raft::kv::ClientId;
 use raftarium_raft::{Leader, LogIndex, ProgressState, Replica, ReplicaId};
+use raftarium_sentence::Text;
 use reach::Reach;
 pub(super) use sight::WorldSight;
 use timeouts::Timeouts;
@@ -46,7 +47,7 @@ use timeouts::Timeouts;
 use super::checkers::Configuration;
 use super::scenario::action::Action;
 use super::server::{Server, TermLeader};
-use super::view::trace::{Stuck, TraceEvent};
+use super::view::trace::Stuck;
 
 /// The factor by which the wait grows between repeated reports of the same stall.
 const AGAIN: u64 = 10;
@@ -54,6 +55,13 @@ const AGAIN: u64 = 10;
 const LOOKS: u64 = 4;
 /// The minimum time between two inspections, in microseconds.
 const LOOK_US_MIN: u64 = 1_000;
+
+/// The fields of a `TraceEvent::Stuck`, with an explanation that can still be translated.
+pub(super) struct Report {
+    pub(super) what: Stuck,
+    pub(super) since_us: u64,
+    pub(super) why: Text,
+}
 
 /// The state that the watchdog keeps between inspections.
 #[derive(Clone, Debug, Default)]
@@ -238,7 +246,7 @@ impl Watchdog {
     }
 
     /// Inspects the world, and returns a report for each kind of progress that is overdue.
-    pub(super) fn look(&mut self, world: &WorldSight<'_>) -> Vec<TraceEvent> {
+    pub(super) fn look(&mut self, world: &WorldSight<'_>) -> Vec<Report> {
         let now_us = world.now_us;
         let reach = Reach::of(world);
         let timeouts = Timeouts::of(world, &reach);
@@ -282,7 +290,7 @@ impl Watchdog {
         world: &WorldSight<'_>,
         reach: &Reach,
         timeouts: &Timeouts,
-    ) -> Option<TraceEvent> {
+    ) -> Option<Report> {
         let now_us = world.now_us;
         let quorum = reach.quorum(self.committed.as_ref());
         let holds_out = self
@@ -300,7 +308,7 @@ impl Watchdog {
             self.before = Past::of(world);
         }
         let (since_us, quorum) = (since_us?, quorum?);
-        Some(TraceEvent::Stuck {
+        Some(Report {
             why: words::no_leader(world, reach, &quorum, &self.before, since_us),
             what: Stuck::Election { quorum },
             since_us,
@@ -312,7 +320,7 @@ impl Watchdog {
         world: &WorldSight<'_>,
         leader: &Replica,
         timeouts: &Timeouts,
-    ) -> Option<TraceEvent> {
+    ) -> Option<Report> {
         let (id, term, index) = (leader.id(), leader.term(), leader.commit_index());
         let waits = leader.log().last_index() > index;
         let like = waits.then_some(CommitProgress {
@@ -320,7 +328,7 @@ impl Watchdog {
             commit_index: index,
         });
         let since_us = self.commit.watch(world.now_us, like, timeouts.commit_us)?;
-        Some(TraceEvent::Stuck {
+        Some(Report {
             why: words::commit(world, leader, since_us),
             what: Stuck::Commit {
                 leader: id,
@@ -338,7 +346,7 @@ impl Watchdog {
         replica: &Replica,
         leader: &Leader,
         timeouts: &Timeouts,
-    ) -> Option<TraceEvent> {
+    ) -> Option<Report> {
         let like = self.newcomers(reach, replica, leader);
         let newcomers: Vec<_> = like.iter().flatten().map(|it| it.id).collect();
         let like = like.map(|newcomers| ChangeProgress {
@@ -346,7 +354,7 @@ impl Watchdog {
             newcomers,
         });
         let since_us = self.change.watch(world.now_us, like, timeouts.commit_us)?;
-        Some(TraceEvent::Stuck {
+        Some(Report {
             why: words::change(world, replica, leader, &newcomers, since_us),
             what: Stuck::Change {
                 leader: replica.id(),
@@ -412,7 +420,7 @@ impl Watchdog {
         timeouts: &Timeouts,
         passed_us: u64,
         reported: bool,
-    ) -> Option<TraceEvent> {
+    ) -> Option<Report> {
         let Some(timeout_us) = timeouts.answer_us else {
             self.requests.clear();
             return None;
@@ -457,7 +465,7 @@ impl Watchdog {
         let others = late.count();
         self.request_reports += 1;
         self.requests_again_us = now_us + longer(timeout_us, self.request_reports);
-        Some(TraceEvent::Stuck {
+        Some(Report {
             why: words::request(world, leader, client, others, pending.since_us),
             what: Stuck::Request {
                 client,

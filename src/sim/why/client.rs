@@ -2,53 +2,51 @@
 
 use raftarium_raft::kv::{ClientId, Operation};
 use raftarium_raft::{LogIndex, Position, ReplicaId};
+use raftarium_sentence::sentence;
 
-use super::{Why, entry, message, read, replica};
+use super::{Explanation, entry, message, read, replica};
 use crate::causality::Trail;
 use crate::client::Client;
 use crate::network::packet::Body;
 use crate::server::{Server, Volatile};
+use crate::text::as_sentence;
 use crate::view::{CommandView, Endpoint, Status};
 use crate::world::World;
 
-pub(super) fn why(world: &World, id: ClientId) -> Option<Why> {
+pub(super) fn why(world: &World, id: ClientId) -> Option<Explanation> {
     let mut why = of_client(world, world.clients.get(id)?);
     why.trail.get_or_insert(Trail::Request(id));
     Some(why)
 }
 
-fn of_client(world: &World, client: &Client) -> Why {
+fn of_client(world: &World, client: &Client) -> Explanation {
     let id = client.id();
-    let name = format!("Client {}", id.0);
     if client.is_away() {
-        return Why::new(format!(
-            "{name} is disconnected: it sends nothing, and answers to it are lost."
-        ))
-        .by("thesis §6.3")
-        .needs(["It must reconnect.".into()]);
+        return Explanation::new(sentence!(client_away, client = id.0))
+            .by("thesis §6.3")
+            .needs([sentence!(must_reconnect)]);
     }
     let Some(request) = client.current() else {
         let answer = if client.has_been_asked() {
-            format!("{name} is idle: each of its requests was answered or abandoned.")
+            sentence!(client_done, client = id.0)
         } else {
-            format!("{name} is idle: it has not sent a request yet.")
+            sentence!(client_idle, client = id.0)
         };
-        return Why::new(answer);
+        return Explanation::new(answer);
     };
     let sequence = request.sequence;
     let Some(asked) = request.asked() else {
         let hint = match client.believed_leader() {
-            Some(leader) => format!("It believes that {leader} leads."),
-            None => "It does not know who the leader is.".into(),
+            Some(leader) => sentence!(client_believes, leader),
+            None => sentence!(client_no_leader),
         };
-        return Why::new(format!(
-            "{name} waits a moment before it asks again: request #{sequence} has no answer yet. {hint}"
-        ))
-        .by("§8")
-        .needs([match world.leader() {
-            Some(leader) => format!("{leader} leads: the client must ask it."),
-            None => format!("{}.", replica::no_leader(world)),
-        }]);
+        return Explanation::new(sentence!(client_waits, client = id.0, sequence))
+            .then(hint)
+            .by("§8")
+            .needs([match world.leader() {
+                Some(leader) => sentence!(must_ask, leader),
+                None => as_sentence(replica::no_leader(world)),
+            }]);
     };
     // Check whether the request or its reply is still in flight.
     let under_way = world.network.packets().find(|packet| match &packet.body {
@@ -65,14 +63,14 @@ fn of_client(world: &World, client: &Client) -> Why {
     if let Some(packet) = under_way {
         let what = match (&packet.body, packet.to) {
             (Body::Request { .. }, Endpoint::Replica(to)) => {
-                format!("Its request is on its way to {to}")
+                sentence!(request_on_way, to)
             }
-            (Body::Answer { .. }, _) => "The answer is on its way".into(),
-            (Body::Busy { .. }, _) => "A reply that the leader is too busy is on its way".into(),
-            _ => "A reply that redirects it to another replica is on its way".into(),
+            (Body::Answer { .. }, _) => sentence!(answer_on_way),
+            (Body::Busy { .. }, _) => sentence!(busy_on_way),
+            _ => sentence!(redirect_on_way),
         };
-        let answer = format!("{what}, {}.", message::arrival(packet));
-        return Why::new(answer).from(Trail::Message(packet.id));
+        let answer = message::arrival(&what, packet);
+        return Explanation::new(answer).from(Trail::Message(packet.id));
     }
     let server = world.server(asked);
     let is_read = matches!(request.operation, Operation::Get { .. });
@@ -87,19 +85,16 @@ fn at_server(
     client: ClientId,
     is_read: bool,
     sequence: u64,
-) -> Why {
+) -> Explanation {
     let id = server.id();
-    let asked = format!("Client {} has asked {id}", client.0);
     let Some(volatile) = server.volatile() else {
-        return Why::new(format!("{asked}, which has crashed: no answer will come."))
-            .needs(["After its timeout, the client retries or gives up.".into()])
+        return Explanation::new(sentence!(asked_crashed, client = client.0, id))
+            .needs([sentence!(retries)])
             .from(Trail::Role(id));
     };
     if server.status() == Status::Paused {
-        return Why::new(format!("{asked}, which is paused."))
-            .needs([format!(
-                "{id} must be resumed. Otherwise the client asks another replica after its timeout."
-            )])
+        return Explanation::new(sentence!(asked_paused, client = client.0, id))
+            .needs([sentence!(resume_or_retry, id)])
             .from(Trail::Role(id));
     }
     // Compare the sequence number, because the replica may still owe the answer to an earlier request that
@@ -111,8 +106,8 @@ fn at_server(
     if let Some(Position { index, term }) = owed.map(|owed| owed.position)
         && server.log().term_at(index) == Some(term)
     {
-        let taken = format!("{id} accepted the request, and has it in its log as entry {index}.");
-        return entry::why(world, server, index).after(&taken);
+        let taken = sentence!(request_accepted, id, index);
+        return entry::why(world, server, index).after(taken);
     }
     if is_read && let Some(why) = read::waits(world, id, volatile, client) {
         return why;
@@ -120,7 +115,6 @@ fn at_server(
     if volatile.waits_here(client) {
         return waits(world, server, volatile);
     }
-    let sent = format!("Client {} has sent request #{sequence} to {id}", client.0);
     let why = match done_as(world, id, client, sequence) {
         Some(index) => {
             // A leader answers when it applies an entry that it has added in its current term.
@@ -128,56 +122,42 @@ fn at_server(
             let has_answered = replica.leadership().is_some()
                 && server.log().term_at(index) == Some(replica.term())
                 && index <= volatile.last_applied;
-            let answer = if has_answered {
-                "the answer was lost"
+            entry::why(world, server, index).after(if has_answered {
+                sentence!(sent_answer_lost, client = client.0, sequence, id, index)
             } else {
-                "no answer is on its way"
-            };
-            entry::why(world, server, index).after(&format!(
-                "{sent}, which has it in its log as entry {index}, but {answer}."
-            ))
+                sentence!(sent_no_answer, client = client.0, sequence, id, index)
+            })
         }
-        None if server.disk().is_writing() => Why::new(format!(
-            "{sent}, but no answer is on its way: the reply waits for {id}'s disk, or the request or the reply was lost."
-        )),
-        None => Why::new(format!(
-            "{sent}, but no answer is on its way: the request or the reply was lost."
-        )),
+        None if server.disk().is_writing() => {
+            Explanation::new(sentence!(sent_disk, client = client.0, sequence, id))
+        }
+        None => Explanation::new(sentence!(sent_lost, client = client.0, sequence, id)),
     };
-    why.by("§8").needs([ASKS_AGAIN.into()])
+    why.by("§8")
+        .needs([sentence!(retries).then(sentence!(session_protects))])
 }
 
-const ASKS_AGAIN: &str = "After its timeout, the client retries or gives up. Its session keeps a command from being applied twice.";
-
 /// Explains why a replica is holding a request instead of serving or redirecting it.
-fn waits(world: &World, server: &Server, volatile: &Volatile) -> Why {
+fn waits(world: &World, server: &Server, volatile: &Volatile) -> Explanation {
     let id = server.id();
     let replica = &volatile.replica;
     if replica.leadership().is_some_and(|it| it.transfer.is_some()) {
         let leads = replica::why(world, server);
-        return Why {
-            answer: format!(
-                "The request waits at the leader, {id}, which accepts no commands while it hands over."
-            ),
+        return Explanation {
+            answer: sentence!(waits_handover, id),
             rule: "thesis §3.10",
             ..leads
         };
     }
-    let (which, needs) = match replica.leader() {
-        Some(leader) if leader == id => (
-            "has no room for more entries".into(),
-            format!("{id} must commit some of its entries first."),
-        ),
+    let (answer, needs) = match replica.leader() {
+        Some(leader) if leader == id => (sentence!(waits_room, id), sentence!(must_commit, id)),
         Some(leader) => (
-            format!("has not heard from {leader} recently"),
-            format!("{id} must hear from a leader, or become one."),
+            sentence!(waits_silence, id, leader),
+            sentence!(must_hear_from, id),
         ),
-        None => (
-            "knows of no leader that could accept it".into(),
-            format!("{id} must hear of a leader, or become one."),
-        ),
+        None => (sentence!(waits_leader, id), sentence!(must_hear_of, id)),
     };
-    Why::new(format!("The request waits at {id}, which {which}."))
+    Explanation::new(answer)
         .by("§8")
         .needs([needs])
         .from(Trail::Role(id))

@@ -4,33 +4,36 @@ use raftarium_raft::{
     Body as RaftBody, CorrectDecision, Decision, Leader, LogIndex, Position, ProgressState,
     Replica, ReplicaId, Replication, Role,
 };
+use raftarium_sentence::{Text, sentence};
 
 use super::quorum::Tally;
 use super::words::{Hindrances, grouped, hindrances, names, sentences};
-use super::{Why, latest_broken};
+use super::{Explanation, latest_broken};
 use crate::network::packet::{Body, Packet};
 use crate::view::Status;
 use crate::world::World;
 
 /// Explains how many copies of an entry the leader has counted, and what it is waiting for. The answer does
 /// not say whether the entry is committed, because another leader may have committed it.
-pub(super) fn why(world: &World, replica: &Replica, leader: &Leader, index: LogIndex) -> Why {
+pub(super) fn why(
+    world: &World,
+    replica: &Replica,
+    leader: &Leader,
+    index: LogIndex,
+) -> Explanation {
     let (id, current, log) = (replica.id(), replica.term(), replica.log());
     let term = log.term_at(index).unwrap_or_default();
     let copies = copies(replica, leader, index);
-    let mut answer = format!("As far as {id} knows, it is on {}.", copies.count());
+    let mut answer = sentence!(copies, id, voters = copies.count());
     if !copies.is_quorum() {
-        answer = format!("{answer} {}", copies.majority());
+        answer = answer.then(copies.majority());
     }
     if term != current {
-        let enough = if copies.is_quorum() {
-            "That is a majority, but"
+        answer = answer.then(if copies.is_quorum() {
+            sentence!(older_majority, id, current)
         } else {
-            "Even a majority would not be enough:"
-        };
-        answer = format!(
-            "{answer} {enough} {id} leads term {current}, and a leader may only count copies of entries from its own term."
-        );
+            sentence!(older_minority, id, current)
+        });
     }
     let rule = match (term == current, replica.membership().is_joint()) {
         (false, _) if copies.is_quorum() => "§5.4.2, Figure 8",
@@ -43,22 +46,18 @@ pub(super) fn why(world: &World, replica: &Replica, leader: &Leader, index: LogI
     let needs = match first_own.filter(|_| log.last().term == current) {
         _ if term == current => confirmations(world, replica, leader, index),
         Some(first) => {
-            let together = format!(
-                "{id} will mark it as committed together with entry {first}, which is from term {current}."
-            );
+            let together = sentence!(together, id, first, current);
             [vec![together], confirmations(world, replica, leader, first)].concat()
         }
-        None => vec![format!(
-            "{id} has no entry from term {current} yet. Once it commits one, all earlier entries count as committed too."
-        )],
+        None => vec![sentence!(no_own_entry, id, current)],
     };
     let volatile = world.server(id).volatile();
     let is_of_commits = |correct| matches!(correct, CorrectDecision::Commit(_));
-    Why {
+    Explanation {
         decision: replica
             .commit_decision()
             .map(|decision| Decision::Commit { decision }),
-        ..Why::new(answer)
+        ..Explanation::new(answer)
     }
     .by(rule)
     .needs(needs)
@@ -76,12 +75,7 @@ fn copies(replica: &Replica, leader: &Leader, index: LogIndex) -> Tally {
 }
 
 /// Returns sentences that describe which acknowledgements a leader still needs for an entry of its own term.
-fn confirmations(
-    world: &World,
-    replica: &Replica,
-    leader: &Leader,
-    index: LogIndex,
-) -> Vec<String> {
+fn confirmations(world: &World, replica: &Replica, leader: &Leader, index: LogIndex) -> Vec<Text> {
     let (id, term) = (replica.id(), replica.term());
     let mut copies = copies(replica, leader, index);
     if copies.is_quorum() {
@@ -92,11 +86,7 @@ fn confirmations(
     let (gone, hopeful): (Vec<_>, Vec<_>) = wanted
         .iter()
         .partition(|&&voter| has_moved_on(world, replica, voter, index));
-    let is = if gone.len() == 1 { "is" } else { "are" };
-    let rejects = format!(
-        "{} {is} in a later term, and will reject {id}'s entries (§5.1).",
-        names(&gone)
-    );
+    let rejects = sentence!(will_reject, replicas = names(&gone), id, count = gone.len());
     // Give up on voters that are in a later term, unless a joint configuration precedes the entry. That
     // configuration may be committed first, and the entry then no longer needs the old voters.
     let may_change = replica.membership().is_joint() && replica.membership_index() < index;
@@ -104,13 +94,15 @@ fn confirmations(
         copies.give_up_on(&gone);
     }
     if !copies.is_reachable() {
-        let hopeless = format!("{id} can no longer commit entry {index}: {rejects}");
+        let hopeless = sentence!(hopeless, id, index, rejects);
         return [vec![hopeless], sentences(clauses)].concat();
     }
 
-    let mut needs = vec![format!(
-        "For entry {index}, {id} needs a confirmation from {}.",
-        copies.missing()
+    let mut needs = vec![sentence!(
+        needs_confirmation,
+        index,
+        id,
+        voters = copies.missing()
     )];
     needs.extend((!gone.is_empty()).then_some(rejects));
     // Some voters may hold the entry although their acknowledgement cannot reach the leader.
@@ -126,9 +118,7 @@ fn confirmations(
     }));
     needs.extend(sentences(clauses));
     if replica.config().settings.replication == Replication::QuorumFirst {
-        needs.push(format!(
-            "To save messages, {id} sends an entry first only to as many replicas as it needs for a majority. The others get it with the next heartbeat."
-        ));
+        needs.push(sentence!(quorum_first, id));
     }
     needs
 }
@@ -158,64 +148,58 @@ fn unconfirmed(
     leader: ReplicaId,
     follower: ReplicaId,
     Position { term, index }: Position,
-) -> String {
+) -> Text {
     let server = world.server(follower);
     if world.log_of(follower).term_at(index) != Some(term) {
         return on_the_way(world, leader, follower);
     }
     if server.disk().durable.log.term_at(index) == Some(term) {
-        return format!("the entry is on disk, but the confirmation has not reached {leader} yet");
+        return sentence!(on_disk, leader);
     }
-    format!(
-        "the entry is only in memory. It counts once it is on disk, and a write takes up to {} ms",
-        server.disk().latency_us_max().div_ceil(1000)
+    sentence!(
+        in_memory,
+        ms = server.disk().latency_us_max().div_ceil(1000)
     )
 }
 
 /// Describes what a leader is doing to bring the log of a follower up to date.
-pub(super) fn on_the_way(world: &World, leader: ReplicaId, follower: ReplicaId) -> String {
+pub(super) fn on_the_way(world: &World, leader: ReplicaId, follower: ReplicaId) -> Text {
     let volatile = world.server(leader).volatile();
     let Some((replica, Role::Leader(it))) = volatile.map(|it| (&it.replica, it.replica.role()))
     else {
-        return format!("{leader} is not the leader, and sends nothing");
+        return sentence!(sends_nothing, leader);
     };
     let Some(progress) = it.followers.get(follower) else {
-        return format!("{follower} is not a member, so {leader} sends it nothing");
+        return sentence!(not_a_member, follower, leader);
     };
     if let Some(stranded) = world.stranded(leader, follower) {
         // Omit the final full stop, which the caller adds.
-        return format!("{} {}", stranded.why, stranded.remedy.trim_end_matches('.'));
+        return stranded.why_text().then(stranded.remedy_clause());
     }
     let held = progress.match_index;
     match &progress.state {
-        ProgressState::Probe { .. } => format!(
-            "{leader} is looking for the last entry that both logs share, and is trying entry {}",
-            progress.next_index.previous()
-        ),
-        ProgressState::Replicate { window } if window.is_empty() => format!(
-            "as far as {leader} knows, the logs match up to entry {held}, and no message with newer entries is unanswered"
-        ),
+        ProgressState::Probe { .. } => {
+            sentence!(probing, leader, index = progress.next_index.previous())
+        }
+        ProgressState::Replicate { window } if window.is_empty() => {
+            sentence!(window_empty, leader, held)
+        }
         ProgressState::Replicate { window } => {
-            let full = window.len() >= replica.config().settings.window_messages;
-            format!(
-                "as far as {leader} knows, the logs match up to entry {held}; {} still unanswered{}",
-                match window.len() {
-                    1 => "1 message with newer entries is".into(),
-                    many => format!("{many} messages with newer entries are"),
-                },
-                if full {
-                    ", and no more may be sent until one is answered"
-                } else {
-                    ""
-                }
-            )
+            let count = window.len();
+            if count >= replica.config().settings.window_messages {
+                sentence!(window_full, leader, held, count)
+            } else {
+                sentence!(window, leader, held, count)
+            }
         }
         ProgressState::Snapshot {
             snapshot, offset, ..
-        } => format!(
-            "{leader} is sending its snapshot up to entry {}, because its log no longer has the entries that are needed: {offset} of {} bytes so far",
-            snapshot.last.index,
-            snapshot.data.len()
+        } => sentence!(
+            sending_snapshot,
+            leader,
+            index = snapshot.last.index,
+            offset,
+            total = snapshot.data.len()
         ),
     }
 }

@@ -1,56 +1,54 @@
 //! Uses the event graph to explain what happened to a message that is no longer in flight.
 
 use raftarium_raft::flaw::Flaws;
-use raftarium_raft::{Decision, MatchDecision, ReplicaId, VoteDecision, VotePurpose};
+use raftarium_raft::{
+    CommitDecision, Decision, MatchDecision, ReplicaId, VoteDecision, VotePurpose,
+};
+use raftarium_sentence::{Text, ToText, sentence};
 
-use super::message::{committing, mismatch};
-use super::words::{caveat, seconds};
-use super::{Why, vote};
+use super::message::mismatch;
+use super::words::{caveat, role_name};
+use super::{Explanation, vote};
 use crate::causality::{CausalGraph, Happening, HappeningId, Outcome, Trail, What};
 use crate::scenario::action::MessageId;
+use crate::text::seconds;
 use crate::view::Endpoint;
 use crate::view::trace::LossCause;
 use crate::world::World;
 
 /// Explains what has happened to a message up to the world's current event. Returns `None` if the graph does
 /// not record its outcome.
-pub(super) fn why(graph: &CausalGraph, message: MessageId, world: &World) -> Option<Why> {
+pub(super) fn why(graph: &CausalGraph, message: MessageId, world: &World) -> Option<Explanation> {
     let id = graph.find(Trail::Message(message), world.events())?;
     let happening = graph.get(id)?;
     let at = seconds(happening.at_us);
     let why = match &happening.what {
-        What::Lost { cause, .. } => Why::new(format!(
-            "It was lost at {at}, and never arrived ({}).",
-            lost(*cause)
-        )),
+        What::Lost { cause, .. } => Explanation::new(sentence!(was_lost, at, cause = lost(*cause))),
         What::Received {
             letter: summary,
             outcome,
         } => {
             let to = match summary.to {
-                Endpoint::Replica(id) => id.to_string(),
-                Endpoint::Client(id) => format!("client {}", id.0),
+                Endpoint::Replica(id) => id.to_text(),
+                Endpoint::Client(id) => sentence!(client, client = id.0),
             };
             match outcome {
                 Outcome::Taken => {
                     let own = happening.replica().map(|id| world.server(id).flaws());
                     taken(graph, id, happening, &to, own.unwrap_or(world.flaws()))
                 }
-                Outcome::Refused(refusal) => Why::new(format!(
-                    "{to} refused it at {at}: {refusal}. A correct replica never sends such a message."
-                )),
-                Outcome::OlderTerm { current } => Why::new(format!(
-                    "{to} ignored it at {at}: it is from term {}, and {to} was already in term {current}.",
-                    summary.term
-                ))
-                .by("§5.1"),
-                Outcome::NotAsked { role } => Why::new(format!(
-                    "{to} ignored it at {at}: it was a {role} by then, and was not waiting for such an answer."
-                ))
-                .by("§5.2"),
-                Outcome::NothingNew => {
-                    Why::new(format!("{to} received it at {at}, but it contained nothing new."))
+                Outcome::Refused(refusal) => {
+                    Explanation::new(sentence!(was_refused, to, at, refusal = refusal.text()))
                 }
+                Outcome::OlderTerm { current } => {
+                    Explanation::new(sentence!(was_old, to, at, term = summary.term, current))
+                        .by("§5.1")
+                }
+                Outcome::NotAsked { role } => {
+                    Explanation::new(sentence!(was_unasked, to, at, role = role_name(*role)))
+                        .by("§5.2")
+                }
+                Outcome::NothingNew => Explanation::new(sentence!(was_nothing_new, to, at)),
             }
         }
         // The graph shows the message as sent, but neither received nor lost.
@@ -60,15 +58,15 @@ pub(super) fn why(graph: &CausalGraph, message: MessageId, world: &World) -> Opt
 }
 
 /// Returns a short phrase for the cause of a message's loss, for use in brackets.
-pub(super) fn lost(cause: LossCause) -> &'static str {
+pub(super) fn lost(cause: LossCause) -> Text {
     match cause {
-        LossCause::Chance => "at random",
-        LossCause::Hand => "dropped by hand",
-        LossCause::Cut => "the link was cut",
-        LossCause::Dead => "the receiver had crashed",
-        LossCause::Away => "the client was disconnected",
-        LossCause::Replaced => "the sender's disk had been replaced",
-        LossCause::Crowded => "the network was full",
+        LossCause::Chance => sentence!(loss_chance),
+        LossCause::Hand => sentence!(loss_hand),
+        LossCause::Cut => sentence!(loss_cut),
+        LossCause::Dead => sentence!(loss_dead),
+        LossCause::Away => sentence!(loss_away),
+        LossCause::Replaced => sentence!(loss_replaced),
+        LossCause::Crowded => sentence!(loss_crowded),
     }
 }
 
@@ -77,9 +75,9 @@ fn taken(
     graph: &CausalGraph,
     id: HappeningId,
     happening: &Happening,
-    to: &str,
+    to: &Text,
     flaws: Flaws,
-) -> Why {
+) -> Explanation {
     let at = seconds(happening.at_us);
     // The receiver's immediate decisions belong to the same event as the receipt.
     let later = (id.0 + 1..).map(HappeningId);
@@ -90,54 +88,58 @@ fn taken(
         What::Decided(decision) if graph.causes(other).any(|cause| cause == id) => Some(decision),
         _ => None,
     });
-    let decided = decisions.find_map(|it| Some((it, outcome(happening.replica()?, it, flaws)?)));
-    let Some((decision, Reaction { what, rule })) = decided else {
-        return Why::new(format!("{to} received it at {at}."));
-    };
-    Why::new(format!("{to} received it at {at}, and {what}."))
-        .by(rule)
-        .needs(caveat(flaws))
-        .decided(decision)
-}
-
-/// A replica's reaction to a message.
-struct Reaction {
-    /// A clause that says what the replica did.
-    what: String,
-    /// The section that states the rule.
-    rule: &'static str,
+    decisions
+        .find_map(|decision| outcome(happening.replica()?, &at, decision, flaws))
+        .unwrap_or_else(|| Explanation::new(sentence!(received, to, at)))
 }
 
 /// Describes what a replica did with a message according to `decision`, and cites the rule. Returns `None`
 /// unless the decision is about a vote, a log match or a commit.
-fn outcome(replica: ReplicaId, decision: Decision, flaws: Flaws) -> Option<Reaction> {
-    let (what, rule) = match decision {
+fn outcome(to: ReplicaId, at: &str, decision: Decision, flaws: Flaws) -> Option<Explanation> {
+    let (answer, rule) = match decision {
         Decision::Vote {
             candidate,
             decision,
             purpose,
             ..
         } => {
-            let reason = vote::reason(replica, candidate, decision, purpose, flaws);
-            let rule = vote::rule(replica, candidate, decision, flaws).section;
-            let did = match (purpose, decision == VoteDecision::Granted) {
-                (VotePurpose::PreVote, true) => "said that it would vote",
-                (_, true) => "voted",
-                (_, false) => "refused to vote",
+            let reason = vote::reason(to, candidate, decision, purpose, flaws);
+            let rule = vote::rule(to, candidate, decision, flaws).section;
+            let answer = match (purpose, decision == VoteDecision::Granted) {
+                (VotePurpose::PreVote, true) => {
+                    sentence!(received_pre_vote, to, at, candidate, reason)
+                }
+                (_, true) => sentence!(received_vote, to, at, candidate, reason),
+                (_, false) => sentence!(received_no_vote, to, at, candidate, reason),
             };
-            (format!("{did} for {candidate}: {reason}"), rule)
+            (answer, rule)
         }
         Decision::Match {
             decision: MatchDecision::Matched,
             ..
-        } => ("accepted it, because the logs match".into(), "§5.3"),
-        Decision::Match { decision, .. } => {
-            (format!("rejected it: {}", mismatch(decision)), "§5.3")
-        }
+        } => (sentence!(received_match, to, at), "§5.3"),
+        Decision::Match { decision, .. } => (
+            sentence!(received_mismatch, to, at, reason = mismatch(decision)),
+            "§5.3",
+        ),
         Decision::Commit { decision } => {
-            (format!("could {}", committing(decision)), "§5.3, §5.4.2")
+            let answer = match decision {
+                CommitDecision::Advanced { to: index } => sentence!(received_commit, to, at, index),
+                CommitDecision::NoQuorum { index } => sentence!(received_no_quorum, to, at, index),
+                CommitDecision::OlderTerm {
+                    index,
+                    term,
+                    current,
+                } => sentence!(received_older_term, to, at, index, term, current),
+            };
+            (answer, "§5.3, §5.4.2")
         }
         _ => return None,
     };
-    Some(Reaction { what, rule })
+    Some(
+        Explanation::new(answer)
+            .by(rule)
+            .needs(caveat(flaws))
+            .decided(decision),
+    )
 }

@@ -4,13 +4,15 @@
 //! crash. The checkers remember it. A replica's commit index says only what that replica knows.
 
 use raftarium_raft::{CommitDecision, Decision, LogIndex, Position, ReplicaId, Term};
+use raftarium_sentence::{Text, sentence};
 
 use super::counting::{self, on_the_way};
-use super::words::{capital, entry, hindrance, leader_of, names, seconds};
-use super::{Why, words};
+use super::words::{entry, hindrance, leader_of, names};
+use super::{Explanation, words};
 use crate::causality::Trail;
 use crate::server::volatile::DECISIONS_MAX;
 use crate::server::{Server, Volatile};
+use crate::text::{as_sentence, seconds};
 use crate::view::Status;
 use crate::world::World;
 
@@ -46,44 +48,43 @@ pub(super) fn is_committed(world: &World, server: &Server, index: LogIndex) -> b
     term.is_some() && term == world.committed_term(index)
 }
 
-pub(super) fn why(world: &World, server: &Server, index: LogIndex) -> Why {
+pub(super) fn why(world: &World, server: &Server, index: LogIndex) -> Explanation {
     let (id, log) = (server.id(), server.log());
     if index.0 == 0 || index > log.last_index() {
         return absent(world, server, index);
     }
     if index <= log.base().index {
-        return Why::new(format!(
-            "Entry {index} is committed, and is in {id}'s snapshot, which covers the log up to entry {}.",
-            snapshot_index(server)
+        return Explanation::new(sentence!(
+            in_snapshot,
+            index,
+            id,
+            last = snapshot_index(server)
         ))
         .by("§7");
     }
     let term = log.term_at(index).unwrap_or_default();
     let fate = fate(world, index, term);
-    let about = capital(&entry(index, term));
+    let entry = entry(index, term).capital();
     let verdict = match fate {
-        Fate::Committed => format!("{about} is committed."),
-        Fate::Open => format!("{about} is not committed."),
-        Fate::Replaced(other) => format!(
-            "{about} is not committed: a leader has committed a different entry {index}, from term {other}."
-        ),
+        Fate::Committed => sentence!(committed, entry),
+        Fate::Open => sentence!(not_committed, entry),
+        Fate::Replaced(other) => sentence!(replaced, entry, index, other),
         Fate::Forgotten => {
-            format!("{about} is too old for the simulator to say whether it is committed.")
+            sentence!(forgotten, entry)
         }
     };
     let Some(volatile) = server.volatile() else {
-        return Why::new(format!(
-            "{verdict} {id} has crashed. The entry is on its disk, but its commit index is not."
-        ))
-        .by("Figure 2")
-        .needs([format!("{id} must be restarted.")])
-        .from(Trail::Role(id));
+        return Explanation::new(sentence!(entry_crashed, id))
+            .after(verdict)
+            .by("Figure 2")
+            .needs([sentence!(must_restart, id)])
+            .from(Trail::Role(id));
     };
     let replica = &volatile.replica;
     if index <= replica.commit_index() {
         return match fate {
             Fate::Committed | Fate::Forgotten => known(server, volatile, index, term),
-            Fate::Open | Fate::Replaced(_) => claimed(server, volatile, &about, fate),
+            Fate::Open | Fate::Replaced(_) => claimed(server, volatile, &entry, fate),
         }
         .from(Trail::Committed { replica: id, index });
     }
@@ -92,18 +93,16 @@ pub(super) fn why(world: &World, server: &Server, index: LogIndex) -> Why {
         Fate::Committed
             if server.restarts > 0 && replica.commit_index() <= snapshot_index(server) =>
         {
-            format!(
-                "{about} is committed, but {id} does not know that. {id} has been restarted, and a replica forgets its commit index when it crashes."
-            )
+            sentence!(committed_restarted, entry, id)
         }
-        Fate::Committed => format!("{about} is committed, but {id} does not know that yet."),
+        Fate::Committed => sentence!(committed_unknown, entry, id),
         _ => verdict,
     };
     match replica.leadership() {
         Some(leader) => counting::why(world, replica, leader, index),
         None => at_follower(world, server, Position { term, index }, fate),
     }
-    .after(&verdict)
+    .after(verdict)
     .from(Trail::Appended { replica: id, index })
 }
 
@@ -118,40 +117,33 @@ fn snapshot_index(server: &Server) -> LogIndex {
 }
 
 /// Explains why the replica has no entry at `index`.
-fn absent(world: &World, server: &Server, index: LogIndex) -> Why {
+fn absent(world: &World, server: &Server, index: LogIndex) -> Explanation {
     let id = server.id();
     let last = world.log_of(id).last_index();
-    let why = Why::new(format!(
-        "{id} has no entry {index}: its log ends at entry {last}."
-    ))
-    .by("§5.3");
+    let why = Explanation::new(sentence!(absent, id, index, last)).by("§5.3");
     let Some(leader) = world.leader().filter(|&leader| leader != id) else {
-        return why.needs(["Only a leader adds entries: a client must send it a command.".into()]);
+        return why.needs([sentence!(only_leader_adds)]);
     };
     if world.log_of(leader).last_index() < index {
-        return why.needs([format!(
-            "The leader, {leader}, has no such entry either: a client must send it a command."
-        )]);
+        return why.needs([sentence!(leader_lacks, leader)]);
     }
     if let Some(stranded) = world.stranded(leader, id) {
-        return why.needs([stranded.why, stranded.remedy]);
+        return why.needs(stranded.texts());
     }
     why.needs([match hindrance(world, leader, id) {
-        Some(hindrance) => format!("{leader} has it, but {hindrance}."),
-        None => format!(
-            "The leader, {leader}, has it. {}.",
-            capital(&on_the_way(world, leader, id))
-        ),
+        Some(hindrance) => sentence!(leader_has_but, leader, hindrance),
+        None => sentence!(leader_has, leader).then(as_sentence(on_the_way(world, leader, id))),
     }])
 }
 
 /// Explains an entry that is committed, for a replica that knows it is committed.
-fn known(server: &Server, volatile: &Volatile, index: LogIndex, term: Term) -> Why {
+fn known(server: &Server, volatile: &Volatile, index: LogIndex, term: Term) -> Explanation {
     let (id, replica) = (server.id(), &volatile.replica);
-    let applied = if index <= volatile.last_applied {
-        format!("and applied to {id}'s store")
+    let entry = entry(index, term).capital();
+    let verdict = if index <= volatile.last_applied {
+        sentence!(applied, entry, id)
     } else {
-        format!("but not applied to {id}'s store yet")
+        sentence!(not_applied, entry, id)
     };
     let advanced_to = |decision| match decision {
         Decision::Commit {
@@ -182,31 +174,22 @@ fn known(server: &Server, volatile: &Volatile, index: LogIndex, term: Term) -> W
                 .chain([id])
                 .collect();
             holding.sort_unstable();
-            let when = match decided.filter(|_| is_first && term == replica.term()) {
-                Some(made) => format!(", and marked it as committed at {}", seconds(made.at_us)),
-                None => String::new(),
+            let leads = match decided.filter(|_| is_first && term == replica.term()) {
+                Some(made) => sentence!(leads_marked, id, at = seconds(made.at_us)),
+                None => sentence!(leads, id),
             };
-            format!(
-                "{id} leads{when}. As far as {id} knows, the entry is on {}.",
-                names(&holding)
-            )
+            leads.then(sentence!(entry_is_on, id, replicas = names(&holding)))
         }
         None if index <= snapshot_index(server) => {
-            format!("{id}'s snapshot covers it, and only committed entries go into a snapshot.")
+            sentence!(snapshot_covers_it, id)
         }
         // The replica has made no commit decision as a leader since it started.
         None if volatile.latest.commit.is_none() => {
-            format!(
-                "A leader told {id} that it is committed, in the leaderCommit field of a message."
-            )
+            sentence!(leader_told, id)
         }
-        None => String::from(
-            "A leader decides what is committed, and tells the others in the leaderCommit field of its \
-             messages.",
-        ),
+        None => sentence!(leader_decides),
     };
-    let about = capital(&entry(index, term));
-    let why = Why::new(format!("{about} is committed, {applied}. {how}")).broken(broken);
+    let why = Explanation::new(verdict.then(how)).broken(broken);
     match decided {
         Some(made) => why.by("§5.3, §5.4.2").decided(made.decision),
         None => why.by("§5.3"),
@@ -215,121 +198,100 @@ fn known(server: &Server, volatile: &Volatile, index: LogIndex, term: Term) -> W
 
 /// Explains an entry that a replica's commit index covers, although the checkers do not count the entry as
 /// committed.
-fn claimed(server: &Server, volatile: &Volatile, about: &str, fate: Fate) -> Why {
+fn claimed(server: &Server, volatile: &Volatile, entry: &Text, fate: Fate) -> Explanation {
     let id = server.id();
     let answer = match fate {
-        Fate::Replaced(other) => format!(
-            "{about} is committed according to {id}, but a leader had already committed a different entry in its place, from term {other}."
-        ),
-        _ if server.disk().is_writing() && volatile.latest.commit.is_some() => format!(
-            "{about} is about to be committed: {id} has counted enough copies, but its own disk is still writing. A crash of {id} before that write ends would undo the decision."
-        ),
+        Fate::Replaced(other) => sentence!(claimed_replaced, entry, id, other),
+        _ if server.disk().is_writing() && volatile.latest.commit.is_some() => {
+            sentence!(claimed_writing, entry, id)
+        }
         _ => {
-            format!("{about} is committed according to {id}, but the checkers cannot confirm that.")
+            sentence!(claimed, entry, id)
         }
     };
-    Why::new(answer)
+    Explanation::new(answer)
         .by("§5.3")
         .broken(super::latest_broken(volatile, |_| true))
 }
 
 /// Explains what a non-leader is waiting for when its commit index is below the entry.
-fn at_follower(world: &World, server: &Server, at: Position, fate: Fate) -> Why {
+fn at_follower(world: &World, server: &Server, at: Position, fate: Fate) -> Explanation {
     let Position { term, index } = at;
     let id = server.id();
     let on_disk = if server.disk().durable.log.term_at(index) == Some(term) {
-        String::new()
+        Text::default()
     } else {
-        format!(" It is not on {id}'s disk yet.")
+        sentence!(not_on_disk, id)
     };
     let Some(leader) = leader_of(world, server) else {
-        let mut why = without_leader(world, server, at);
-        why.answer += &on_disk;
-        return why;
+        return without_leader(world, server, at).then(on_disk);
     };
     let leader_id = leader.id();
     if let Some(stranded) = world.stranded(leader_id, id) {
-        return Why::new(format!("{id} rejects the messages of {leader_id}."))
+        return Explanation::new(sentence!(rejects_leader, id, leader = leader_id))
             .by("§5.3")
-            .needs([stranded.why, stranded.remedy]);
+            .needs(stranded.texts());
     }
     let leading = leader.volatile().map(|volatile| &volatile.replica);
     let answer = match leader.log().term_at(index) {
-        Some(there) if there != term => format!(
-            "It conflicts with the log of the leader, {leader_id}: there entry {index} is from term {there}. {id} will delete its own entry, and all after it, as soon as {leader_id}'s entries arrive."
-        ),
-        None if leader.log().last_index() < index => format!(
-            "It is not in the log of the leader, {leader_id}. {id} will delete it as soon as {leader_id} sends an entry that conflicts with {id}'s log."
-        ),
+        Some(there) if there != term => sentence!(conflicts, leader = leader_id, index, there, id),
+        None if leader.log().last_index() < index => {
+            sentence!(not_in_leader, leader = leader_id, id)
+        }
         _ if matches!(fate, Fate::Replaced(_)) && leader.log().base().index > index => {
-            format!(
-                "{id} will delete its own entry when it installs the snapshot of the leader, {leader_id}."
-            )
+            sentence!(snapshot_deletes, id, leader = leader_id)
         }
         _ => match leading.and_then(|replica| Some((replica, replica.leadership()?))) {
             Some((replica, leadership)) if replica.commit_index() < index => {
-                let mut there = counting::why(world, replica, leadership, index);
-                there.answer += &on_disk;
-                return there.after(&format!(
-                    "{id} follows {leader_id}, which counts the copies."
-                ));
+                return counting::why(world, replica, leadership, index)
+                    .then(on_disk)
+                    .after(sentence!(leader_counts, id, leader = leader_id));
             }
-            _ => format!(
-                "The leader, {leader_id}, has marked entry {index} as committed, and tells its followers \
-                 in the leaderCommit field of its messages."
-            ),
+            _ => sentence!(leader_marked, leader = leader_id, index),
         },
     };
-    let but = hindrance(world, leader_id, id).map(|hindrance| format!("But {hindrance}."));
-    Why::new(answer + &on_disk).by("§5.3").needs(but)
+    let but = hindrance(world, leader_id, id).map(|hindrance| sentence!(but, hindrance));
+    Explanation::new(answer.then(on_disk)).by("§5.3").needs(but)
 }
 
 /// Explains what a replica is waiting for when it does not follow a current leader.
-fn without_leader(world: &World, server: &Server, Position { term, index }: Position) -> Why {
+fn without_leader(
+    world: &World,
+    server: &Server,
+    Position { term, index }: Position,
+) -> Explanation {
     let id = server.id();
     let followed = server
         .volatile()
         .and_then(|volatile| volatile.replica.leader());
     let knows = match followed {
-        None => format!("{id} knows of no leader"),
+        None => sentence!(knows_no_leader, id),
         Some(gone) if world.server(gone).status() == Status::Crashed => {
-            format!("{id} follows {gone}, which has crashed")
+            sentence!(follows_crashed, id, gone)
         }
-        Some(gone) => format!("{id} follows {gone}, which is no longer the leader"),
+        Some(gone) => sentence!(follows_former, id, gone),
     };
     // The replica would reject a leader of an earlier term.
     let leader = world.leader().map(|leader| world.server(leader));
     let needs = match leader.filter(|leader| leader.term() >= server.term()) {
-        None => format!(
-            "{id} must hear from a leader of term {} or later, or become one.",
-            server.term()
-        ),
+        None => sentence!(must_hear_term, id, term = server.term()),
         Some(leader) => {
             let other = leader.id();
             let has = match leader.log().term_at(index) {
-                Some(there) if there == term => format!("{other} has the same entry."),
-                Some(there) => format!(
-                    "{other} has a different entry there, from term {there}: {id} will delete its own when \
-                     that entry arrives."
-                ),
+                Some(there) if there == term => sentence!(has_same, other),
+                Some(there) => sentence!(has_different, other, there, id),
                 None if index < leader.log().base().index => {
-                    format!("{other}'s snapshot covers entry {index}.")
+                    sentence!(snapshot_covers, other, index)
                 }
-                None => format!(
-                    "{other} has no entry there: {id} will delete its own if {other} sends a different one."
-                ),
+                None => sentence!(has_none, other, id),
             };
             let but = hindrance(world, other, id).map(|hindrance| format!(" But {hindrance}."));
-            format!(
-                "{other} leads term {}. {has}{}",
-                leader.term(),
-                but.unwrap_or_default()
-            )
+            sentence!(leads_term, other, term = leader.term())
+                .then(has)
+                .then(but.unwrap_or_default())
         }
     };
-    Why::new(format!(
-        "{knows}, and only a leader can say what is committed."
-    ))
-    .by("§5.3")
-    .needs([needs])
+    Explanation::new(sentence!(only_leader_says, knows))
+        .by("§5.3")
+        .needs([needs])
 }

@@ -11,6 +11,8 @@
 //! may. So no copy is stepped then: the rule is evaluated directly, and the answer reports only its decision,
 //! and that a rule is broken.
 
+include!(concat!(env!("OUT_DIR"), "/why.rs"));
+
 mod change;
 mod client;
 mod counting;
@@ -25,8 +27,10 @@ mod vote;
 mod words;
 
 use raftarium_raft::kv::ClientId;
+use raftarium_raft::source::cited;
 use raftarium_raft::{CorrectDecision, Decision, LogIndex, ReplicaId};
-use serde::{Deserialize, Serialize};
+use raftarium_sentence::Text;
+use serde::{Deserialize, Serialize, Serializer};
 
 use super::causality::{CausalGraph, Trail};
 use super::replay::Timeline;
@@ -98,17 +102,54 @@ pub struct Why {
     pub trail: Option<Trail>,
 }
 
-impl Why {
-    fn new(answer: impl Into<String>) -> Self {
+/// A `Why` for translation, with the same fields.
+#[doc(hidden)]
+#[derive(Clone, Debug, Default, Serialize)]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub struct Explanation {
+    answer: Text,
+    #[serde(serialize_with = "serialize_source")]
+    #[cfg_attr(target_family = "wasm", tsify(type = "Text"))]
+    rule: &'static str,
+    #[serde(skip)]
+    decision: Option<Decision>,
+    needs: Vec<Text>,
+    broken: Option<Text>,
+    trail: Option<Trail>,
+}
+
+fn serialize_source<S: Serializer>(source: &str, serializer: S) -> Result<S::Ok, S::Error> {
+    cited(source).serialize(serializer)
+}
+
+impl Explanation {
+    fn new(answer: Text) -> Self {
         Self {
-            answer: answer.into(),
+            answer,
             ..Self::default()
         }
     }
 
+    fn english(self) -> Why {
+        Why {
+            answer: self.answer.english(),
+            rule: self.rule,
+            decision: self.decision,
+            needs: self.needs.iter().map(Text::english).collect(),
+            broken: self.broken.as_ref().map(Text::english),
+            trail: self.trail,
+        }
+    }
+
     /// Prepends a sentence to the answer.
-    fn after(mut self, sentence: &str) -> Self {
-        self.answer = format!("{sentence} {}", self.answer);
+    fn after(mut self, sentence: Text) -> Self {
+        self.answer = sentence.then(self.answer);
+        self
+    }
+
+    /// Appends a sentence to the answer, unless the sentence is empty.
+    fn then(mut self, sentence: Text) -> Self {
+        self.answer = self.answer.then(sentence);
         self
     }
 
@@ -117,7 +158,7 @@ impl Why {
         self
     }
 
-    fn needs(mut self, needs: impl IntoIterator<Item = String>) -> Self {
+    fn needs(mut self, needs: impl IntoIterator<Item = Text>) -> Self {
         self.needs.extend(needs);
         self
     }
@@ -132,7 +173,7 @@ impl Why {
         self
     }
 
-    fn broken(mut self, broken: Option<String>) -> Self {
+    fn broken(mut self, broken: Option<Text>) -> Self {
         self.broken = broken;
         self
     }
@@ -142,6 +183,10 @@ impl World {
     /// Answers a question about the world's current state. Returns `None` if the replica or client does not
     /// exist, or for `Question::Moment`, which only a timeline can answer.
     pub fn why(&self, question: Question) -> Option<Why> {
+        self.explain(question).map(Explanation::english)
+    }
+
+    fn explain(&self, question: Question) -> Option<Explanation> {
         match question {
             Question::Entry { replica, index } => {
                 Some(entry::why(self, self.known_server(replica)?, index))
@@ -174,24 +219,30 @@ impl Timeline {
     /// earlier events. To explain a message that has already arrived or been lost, it needs the event graph
     /// `traced`.
     pub fn why(&self, question: Question, traced: Option<&CausalGraph>) -> Option<Why> {
+        self.explain(question, traced).map(Explanation::english)
+    }
+
+    /// Returns the answer of [`why`](Self::why) for translation.
+    #[doc(hidden)]
+    pub fn explain(&self, question: Question, traced: Option<&CausalGraph>) -> Option<Explanation> {
         let world = self.world();
         match question {
             Question::Moment {} => Some(match moment::latest(self.important_notices().rev()) {
-                Some(event) => moment::why(world, &event, self.recent(0)),
+                Some(event) => moment::why(self, &event),
                 None => replica::cluster(world),
             }),
             Question::Message { message } if world.network.get(message).is_none() => {
                 let ended = traced.and_then(|it| ended::why(it, message, world));
-                ended.or_else(|| world.why(question))
+                ended.or_else(|| world.explain(question))
             }
-            _ => world.why(question),
+            _ => world.explain(question),
         }
     }
 }
 
 /// Finds the latest of the replica's recent decisions that a flaw (a deliberately broken rule) made wrong,
 /// and describes that flaw. `is` filters the decisions by what a correct replica would have decided.
-fn latest_broken(volatile: &Volatile, is: impl Fn(CorrectDecision) -> bool) -> Option<String> {
+fn latest_broken(volatile: &Volatile, is: impl Fn(CorrectDecision) -> bool) -> Option<Text> {
     volatile
         .decisions
         .iter()

@@ -1,15 +1,17 @@
 //! Explains why the last significant event happened: the meaning of a pin on the timeline, or the reason why
 //! the world has stopped.
 
-use raftarium_input::plain::counted;
 use raftarium_raft::{CorrectDecision, Decision, QuorumDecision, ReplicaId, Term};
+use raftarium_sentence::{Join, Text, ToText, sentence};
 
-use super::words::{broken, caveat, seconds};
-use super::{Why, ended, read, replica};
+use super::words::{broken, caveat, on_purpose};
+use super::{Explanation, ended, read, replica};
 use crate::causality::Trail;
-use crate::property::violation::{Violation, disks_fault};
+use crate::property::violation::{Violation, blamed_disks};
+use crate::replay::Timeline;
 use crate::scenario::RuleName;
 use crate::server::Server;
+use crate::text::seconds;
 use crate::view::trace::{Notice, TraceEvent};
 use crate::view::{Endpoint, MessageKind, RoleKind};
 use crate::world::World;
@@ -87,16 +89,15 @@ fn is_significant(notice: &Notice) -> bool {
     )
 }
 
-/// Explains why an event happened. `recent` holds all recent notices, including those of lost messages.
-pub(super) fn why<'n>(
-    world: &World,
-    &LastEvent { notice, led }: &LastEvent<'_>,
-    recent: impl Iterator<Item = &'n Notice>,
-) -> Why {
+/// Explains why an event happened.
+pub(super) fn why(timeline: &Timeline, &LastEvent { notice, led }: &LastEvent<'_>) -> Explanation {
+    let world = timeline.world();
     let at = seconds(notice.at_us);
     let why = match &notice.what {
         TraceEvent::Violated { violation } => violated(world, violation, &at),
-        TraceEvent::Stuck { why, .. } => Why::new(why.clone()).broken(broken_anywhere(world)),
+        TraceEvent::Stuck { why, .. } => {
+            Explanation::new(timeline.report_text(why)).broken(broken_anywhere(world))
+        }
         &TraceEvent::StaleRead {
             replica,
             client,
@@ -105,25 +106,33 @@ pub(super) fn why<'n>(
             ..
         } => {
             let served = read::served(world, world.server(replica));
-            Why {
-                answer: format!(
-                    "At {at}, {replica} gave client {} a stale answer: it only includes entries up to {read_index}, though an earlier answer to a client included entry {committed_index}. {}",
-                    client.0, served.answer
-                ),
+            Explanation {
+                answer: sentence!(
+                    stale,
+                    at,
+                    replica,
+                    client = client.0,
+                    read_index,
+                    committed_index
+                )
+                .then(served.answer),
                 broken: served.broken.or_else(|| broken_anywhere(world)),
                 ..served
             }
         }
         &TraceEvent::ElectionStarted { replica, term } => {
-            let mut why = role(world, replica, term, "started an election", &at);
-            let lost = unheard(world, replica, notice.at_us, recent);
+            let why = match current_role(world, replica, term) {
+                Some(now) => now.then(sentence!(it_started, at)),
+                None => Explanation::new(sentence!(started, replica, term, at)).by("§5.2"),
+            };
+            let lost = unheard(world, replica, notice.at_us, timeline.recent(0));
             let cause = lost.or_else(|| slow_leader(world, replica, notice.at_us));
-            why.answer.extend(cause);
-            why
+            why.then(cause.unwrap_or_default())
         }
-        &TraceEvent::LeaderElected { replica, term } => {
-            role(world, replica, term, "was elected leader", &at)
-        }
+        &TraceEvent::LeaderElected { replica, term } => match current_role(world, replica, term) {
+            Some(now) => now.then(sentence!(it_was_elected, at)),
+            None => Explanation::new(sentence!(elected, replica, term, at)).by("§5.2"),
+        },
         &TraceEvent::SteppedDown { replica, term } => {
             stepped_down(world, replica, led.unwrap_or(term), term, &at, false)
         }
@@ -133,56 +142,47 @@ pub(super) fn why<'n>(
         TraceEvent::LogTruncated {
             replica,
             last_index,
-        } => Why::new(format!(
-            "At {at}, {replica} deleted the entries after entry {last_index} of its log: they conflicted with the entries of a newer log that it was sent."
-        ))
-        .by("§5.3")
-        .needs(caveat(world.flaws())),
-        TraceEvent::MembershipAppended { replica, .. } => Why::new(format!(
-            "At {at}, {replica} added a new configuration to its log. It takes effect as soon as it is in the log, before it is committed."
-        ))
-        .by("§6"),
-        TraceEvent::MembershipCommitted { replica, .. } => Why::new(format!(
-            "At {at}, {replica} marked a configuration as committed: enough voters had stored it."
-        ))
-        .needs(caveat(world.flaws()))
-        .by("§6"),
-        TraceEvent::Transfer { replica, decision } => Why::new(format!(
-            "At {at}, {replica} made a decision about a handover: {decision}."
-        ))
-        .by("thesis §3.10"),
-        TraceEvent::SnapshotInstalled { replica, index } => Why::new(format!(
-            "At {at}, {replica} installed a snapshot that it was sent, which covers everything up to entry {index}: the entries that it was missing were no longer in the sender's log."
-        ))
-        .by("§7"),
-        TraceEvent::SessionRenewed { client, .. } => Why::new(format!(
-            "At {at}, client {} had to open a new session. The store had ended the old one, which had not \
-             been used for too long. So the store could not tell whether it had already applied the \
-             command, and did nothing.",
-            client.0
-        ))
-        .by("thesis §6.3"),
+        } => Explanation::new(sentence!(truncated, at, replica, last_index))
+            .by("§5.3")
+            .needs(caveat(world.flaws())),
+        TraceEvent::MembershipAppended { replica, .. } => {
+            Explanation::new(sentence!(configuration_added, at, replica)).by("§6")
+        }
+        TraceEvent::MembershipCommitted { replica, .. } => {
+            Explanation::new(sentence!(configuration_committed, at, replica))
+                .needs(caveat(world.flaws()))
+                .by("§6")
+        }
+        TraceEvent::Transfer { replica, decision } => {
+            Explanation::new(sentence!(handover, at, replica, decision = decision.text()))
+                .by("thesis §3.10")
+        }
+        TraceEvent::SnapshotInstalled { replica, index } => {
+            Explanation::new(sentence!(snapshot_installed, at, replica, index)).by("§7")
+        }
+        TraceEvent::SessionRenewed { client, .. } => {
+            Explanation::new(sentence!(new_session, at, client = client.0)).by("thesis §6.3")
+        }
         TraceEvent::GaveUp {
             client, attempts, ..
-        } => Why::new(format!(
-            "At {at}, client {} gave up: it had asked {} without an answer. It does not know whether its \
-             request was applied, or will be later.",
-            client.0,
-            counted(attempts, "time")
-        ))
+        } => Explanation::new(
+            sentence!(gave_up, at, client = client.0, count = attempts)
+                .then(sentence!(outcome_unknown)),
+        )
         .by("§8"),
-        _ => Why::default(),
+        _ => Explanation::default(),
     };
     why.from(Trail::Event(notice.event))
 }
 
 /// Explains which property was broken, and what is to blame.
-fn violated(world: &World, violation: &Violation, at: &str) -> Why {
+fn violated(world: &World, violation: &Violation, at: &str) -> Explanation {
     let property = violation.property();
+    let reason = world.violation_text(violation);
     let what = if world.broken().contains(violation) {
-        "A property was broken"
+        sentence!(property_broken, at, reason)
     } else {
-        "The simulation stopped"
+        sentence!(stopped, at, reason)
     };
     let stranded = match *violation {
         Violation::MatchIndex {
@@ -193,33 +193,23 @@ fn violated(world: &World, violation: &Violation, at: &str) -> Why {
     // If the follower has less of the log than it acknowledged and the leader cannot repair that, explain
     // this instead of blaming a disk, because a late reply can cause it too.
     let (blame, needs) = match stranded {
-        Some(stranded) => (String::new(), vec![stranded.why, stranded.remedy]),
-        None => (disks_fault(world.forgetful()), Vec::new()),
+        Some(stranded) => (None, stranded.texts().into()),
+        None => (blamed_disks(world.forgetful()), Vec::new()),
     };
-    Why::new(format!(
-        "{what} at {at}: {}. This must always hold: {}{blame}",
-        world.describe(violation),
-        property.statement,
-    ))
-    .needs(needs)
-    .by(property.source)
-    .broken(broken_anywhere(world))
+    Explanation::new(what)
+        .then(sentence!(must_hold, statement = property.statement_text()))
+        .then(blame.unwrap_or_default())
+        .needs(needs)
+        .by(property.source)
+        .broken(broken_anywhere(world))
 }
 
-/// Explains why a replica started an election or was elected in `term`. If it is running, is still in that
-/// term and is not a follower, the answer also describes its current state.
-fn role(world: &World, id: ReplicaId, term: Term, became: &str, at: &str) -> Why {
+/// Explains a replica's current state, if it is running and is still a candidate or the leader in `term`.
+fn current_role(world: &World, id: ReplicaId, term: Term) -> Option<Explanation> {
     let server = world.server(id);
     let is_still = server.role() != RoleKind::Follower
         && server.running().is_some_and(|it| it.replica.term() == term);
-    if !is_still {
-        return Why::new(format!("{id} {became} in term {term} at {at}.")).by("§5.2");
-    }
-    let now = replica::why(world, server);
-    Why {
-        answer: format!("{} It {became} at {at}.", now.answer),
-        ..now
-    }
+    is_still.then(|| replica::why(world, server))
 }
 
 /// Returns a sentence about leader messages to replica `id` that were lost shortly before it started an
@@ -229,7 +219,7 @@ fn unheard<'n>(
     id: ReplicaId,
     at_us: u64,
     recent: impl Iterator<Item = &'n Notice>,
-) -> Option<String> {
+) -> Option<Text> {
     let timing = world.scenario.timing;
     let timeout_us = u64::from(world.timers.election_timeout_ticks_max) * timing.tick_us;
     let lately = at_us.saturating_sub(timeout_us)..=at_us;
@@ -246,19 +236,18 @@ fn unheard<'n>(
     });
     let losses: Vec<_> = lost.collect();
     let &(from, cause) = losses.last()?;
-    let messages = match losses.iter().filter(|&&loss| loss == (from, cause)).count() {
-        1 => "a message".into(),
-        many => format!("{many} messages"),
-    };
-    Some(format!(
-        " Just before, {messages} from {from} had been lost ({}).",
-        ended::lost(cause)
+    let count = losses.iter().filter(|&&loss| loss == (from, cause)).count();
+    Some(sentence!(
+        just_lost,
+        count,
+        from,
+        cause = ended::lost(cause)
     ))
 }
 
 /// Explains why a replica that started an election had not heard from a running leader although no message
 /// was lost. The leader's heartbeats may be too rare, still in flight, or waiting for its disk.
-fn slow_leader(world: &World, id: ReplicaId, at_us: u64) -> Option<String> {
+fn slow_leader(world: &World, id: ReplicaId, at_us: u64) -> Option<Text> {
     let candidate = world.server(id).running()?;
     let leads = |it: &&Server| it.id() != id && it.role() == RoleKind::Leader && it.is_running();
     let leader = world.servers.iter().filter(leads);
@@ -270,24 +259,24 @@ fn slow_leader(world: &World, id: ReplicaId, at_us: u64) -> Option<String> {
     let shortest_ms = ms(timeouts.election_timeout_ticks_min, world.server(id));
     let longest_ms = ms(timeouts.election_timeout_ticks_max, world.server(id));
     if heartbeat_ms >= shortest_ms {
-        return Some(format!(
-            " The leader, {from}, sends a heartbeat every {heartbeat_ms} ms, but {id} waits only {shortest_ms} to {longest_ms} ms for one."
+        return Some(sentence!(
+            rare_heartbeats,
+            from,
+            heartbeat_ms,
+            id,
+            shortest_ms,
+            longest_ms
         ));
     }
     let sent = world.network.packets().filter(|it| {
         (it.from, it.to) == (Endpoint::Replica(from), Endpoint::Replica(id)) && it.sent_us < at_us
     });
     if let Some(sent_us) = sent.map(|it| it.sent_us).min() {
-        return Some(format!(
-            " A message that the leader, {from}, had sent at {} was still on its way.",
-            seconds(sent_us)
-        ));
+        return Some(sentence!(slow_message, from, at = seconds(sent_us)));
     }
     leader.disk().is_writing().then(|| {
         let latency_ms = leader.disk().latency_us_max().div_ceil(1_000);
-        format!(
-            " The messages of the leader, {from}, wait for its disk, where a write takes up to {latency_ms} ms."
-        )
+        sentence!(slow_disk, from, latency_ms)
     })
 }
 
@@ -299,34 +288,19 @@ fn stepped_down(
     term: Term,
     at: &str,
     lost_quorum: bool,
-) -> Why {
+) -> Explanation {
     let (reason, rule) = if lost_quorum {
-        (
-            "for a whole election timeout no majority had answered it".to_owned(),
-            "thesis §6.2",
-        )
+        (sentence!(down_no_majority), "thesis §6.2")
     } else if led < term {
-        (
-            format!("it heard of term {term}, and a leader of an earlier term steps down at once"),
-            "§5.1",
-        )
+        (sentence!(down_later_term, term), "§5.1")
     } else if world.flaws().any_ever() || !world.forgetful().is_empty() {
-        (
-            "its configuration gave it no vote, or it heard of another leader in the same term"
-                .to_owned(),
-            "§5.2, §6",
-        )
+        (sentence!(down_other_leader), "§5.2, §6")
     } else {
-        (
-            "the configuration in which it has no vote was committed".to_owned(),
-            "§6",
-        )
+        (sentence!(down_no_vote), "§6")
     };
-    let why = Why::new(format!(
-        "{id}, which led term {led}, stepped down at {at}: {reason}."
-    ));
+    let why = Explanation::new(sentence!(stepped_down, id, led, at, reason));
     let decision = QuorumDecision::Lost;
-    Why {
+    Explanation {
         decision: lost_quorum.then_some(Decision::Quorum { decision }),
         ..why.by(rule)
     }
@@ -337,7 +311,7 @@ fn stepped_down(
 /// that most recently affected a replica's decision. The store's flaws leave no recorded decision, so all
 /// flaws that were ever enabled are candidates too. A variant records no decision either, so each one that is a
 /// bug is named.
-fn broken_anywhere(world: &World) -> Option<String> {
+fn broken_anywhere(world: &World) -> Option<Text> {
     let running = world.servers.iter().filter_map(|it| it.volatile());
     let all = running.flat_map(|it| &it.decisions);
     let decided = all.filter_map(|it| match it.decision {
@@ -359,9 +333,13 @@ fn broken_anywhere(world: &World) -> Option<String> {
         .iter()
         .filter(|rule| matches!(rule.name, RuleName::Variant(_)) && rule.name.is_bug())
         .map(|rule| {
-            let (source, story) = (rule.name.source(), rule.name.story());
-            format!("A rule is broken on purpose here ({rule}; {source}). {story}")
+            let name = rule.name.name();
+            let name = match rule.replica {
+                Some(id) => sentence!(rule_in, name, id),
+                None => name.to_text(),
+            };
+            on_purpose(&name, rule.name.source(), rule.name.story_text())
         });
-    let all: Vec<String> = flaw.into_iter().chain(variants).collect();
-    (!all.is_empty()).then(|| all.join(" "))
+    let all: Vec<Text> = flaw.into_iter().chain(variants).collect();
+    (!all.is_empty()).then(|| Text::list(Join::Sentences, all))
 }

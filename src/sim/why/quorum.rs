@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 
 use raftarium_raft::{Membership, ReplicaId};
+use raftarium_sentence::{Join, Text, sentence};
 
 use super::words::{listed, names};
 
@@ -13,9 +14,16 @@ pub(super) struct Tally {
     halves: Vec<Half>,
 }
 
+/// The voters that a half consists of.
+#[derive(Clone, Copy)]
+enum Voters {
+    All,
+    Old,
+    New,
+}
+
 struct Half {
-    /// The noun for this half's members: "voter", "old voter" or "new voter".
-    noun: &'static str,
+    kind: Voters,
     size: usize,
     agreeing: Vec<ReplicaId>,
     others: Vec<ReplicaId>,
@@ -30,17 +38,41 @@ impl Half {
         self.majority().saturating_sub(self.agreeing.len())
     }
 
-    fn nouns(&self, count: usize) -> String {
-        format!("{}{}", self.noun, if count == 1 { "" } else { "s" })
+    fn count_text(&self) -> Text {
+        let (part, count) = (self.agreeing.len(), self.size);
+        let voters = match self.kind {
+            Voters::All => sentence!(of_voters, part, count),
+            Voters::Old => sentence!(of_old_voters, part, count),
+            Voters::New => sentence!(of_new_voters, part, count),
+        };
+        match part {
+            0 => voters,
+            _ => sentence!(named, voters, replicas = names(&self.agreeing)),
+        }
+    }
+
+    fn missing_text(&self) -> Text {
+        let count = self.missing();
+        let voters = match self.kind {
+            Voters::All => sentence!(more_voters, count),
+            Voters::Old => sentence!(more_old_voters, count),
+            Voters::New => sentence!(more_new_voters, count),
+        };
+        let join = if count == self.others.len() {
+            Join::And
+        } else {
+            Join::Or
+        };
+        sentence!(named, voters, replicas = listed(&self.others, join))
     }
 }
 
 impl Tally {
     pub(super) fn of(membership: &Membership, agrees: impl Fn(ReplicaId) -> bool) -> Self {
-        let half = |noun, voters: &BTreeSet<ReplicaId>| {
+        let half = |kind, voters: &BTreeSet<ReplicaId>| {
             let (agreeing, others) = voters.iter().partition(|&&id| agrees(id));
             Half {
-                noun,
+                kind,
                 size: voters.len(),
                 agreeing,
                 others,
@@ -48,11 +80,11 @@ impl Tally {
         };
         let halves = if membership.is_joint() {
             vec![
-                half("old voter", &membership.outgoing),
-                half("new voter", &membership.voters),
+                half(Voters::Old, &membership.outgoing),
+                half(Voters::New, &membership.voters),
             ]
         } else {
-            vec![half("voter", &membership.voters)]
+            vec![half(Voters::All, &membership.voters)]
         };
         Self { halves }
     }
@@ -82,52 +114,22 @@ impl Tally {
     }
 
     /// Returns a count such as "2 of 5 voters (R1 and R2)", with one count per half in a joint configuration.
-    pub(super) fn count(&self) -> String {
-        let counts = self.halves.iter().map(|half| {
-            let count = format!(
-                "{} of {} {}",
-                half.agreeing.len(),
-                half.size,
-                half.nouns(half.size)
-            );
-            if half.agreeing.is_empty() {
-                count
-            } else {
-                format!("{count} ({})", names(&half.agreeing))
-            }
-        });
-        counts.collect::<Vec<_>>().join(" and ")
+    pub(super) fn count(&self) -> Text {
+        Text::list(Join::And, self.halves.iter().map(Half::count_text))
     }
 
     /// Returns the sentence "A majority is 3.", or one that names the majority of each half.
-    pub(super) fn majority(&self) -> String {
+    pub(super) fn majority(&self) -> Text {
         match &self.halves[..] {
-            [old, new] => format!(
-                "The joint configuration needs both majorities: {} of the old voters and {} of the new voters.",
-                old.majority(),
-                new.majority()
-            ),
-            halves => format!("A majority is {}.", halves[0].majority()),
+            [old, new] => sentence!(both_majorities, old = old.majority(), new = new.majority()),
+            halves => sentence!(majority, size = halves[0].majority()),
         }
     }
 
     /// Describes the missing voters, for example "1 more old voter (R2 or R3) and 2 more new voters (R2, R3,
     /// R4 or R5)".
-    pub(super) fn missing(&self) -> String {
-        let parts = self.short_halves().map(|half| {
-            let more = half.missing();
-            let joint = if more == half.others.len() {
-                "and"
-            } else {
-                "or"
-            };
-            format!(
-                "{more} more {} ({})",
-                half.nouns(more),
-                listed(&half.others, joint)
-            )
-        });
-        parts.collect::<Vec<_>>().join(" and ")
+    pub(super) fn missing(&self) -> Text {
+        Text::list(Join::And, self.short_halves().map(Half::missing_text))
     }
 
     fn short_halves(&self) -> impl Iterator<Item = &Half> {

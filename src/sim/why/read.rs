@@ -3,71 +3,49 @@
 
 use raftarium_raft::kv::ClientId;
 use raftarium_raft::{CorrectDecision, Decision, ReadDecision, ReplicaId};
+use raftarium_sentence::{Text, sentence};
 
-use super::words::{Hindrances, hindrance, hindrances, leads_too, names, rate, sentences, ticks};
-use super::{Why, entry, latest_broken};
+use super::words::{Hindrances, hindrance, hindrances, leads_too, names, rate, sentences};
+use super::{Explanation, entry, latest_broken};
 use crate::causality::Trail;
 use crate::server::{Server, Volatile};
+use crate::text::ticks;
 use crate::world::World;
 
 /// Explains how a replica handled its latest read that bypasses the log: how it served the read, or why it
 /// did not.
-pub(super) fn served(world: &World, server: &Server) -> Why {
+pub(super) fn served(world: &World, server: &Server) -> Explanation {
     let id = server.id();
     let Some(volatile) = server.volatile() else {
-        return Why::new(format!("{id} has crashed, so it serves no reads.")).from(Trail::Role(id));
+        return Explanation::new(sentence!(read_crashed, id)).from(Trail::Role(id));
     };
     let Some(decided) = &volatile.latest.read else {
-        return Why::new(format!(
-            "{id} has served no read without the log since it was started: either no such read has reached it, or reads go through the log, where each is an entry like any other."
-        ))
-        .by("thesis §6.4");
+        return Explanation::new(sentence!(read_none, id)).by("thesis §6.4");
     };
     let Decision::Read { decision } = decided.decision else {
-        return Why::default();
+        return Explanation::default();
     };
     let (answer, rule) = match decision {
         ReadDecision::Lease { index, ticks_left } => (
-            format!(
-                "{id} decided to answer the last read from its own store, with the log applied at least up \
-                 to entry {index}, without asking the others: it trusted its lease, which by its clock was \
-                 valid for another {}.",
-                ticks(ticks_left)
-            ),
+            sentence!(read_lease, id, index, time = ticks(ticks_left)),
             "thesis §6.4.1",
         ),
-        ReadDecision::Round { round, index, .. } => (
-            format!(
-                "The last read had to see the log up to entry {index}. By the rule, it had to wait for a majority to answer round {round} of {id}'s heartbeats, which shows that no other leader has been elected."
-            ),
-            "thesis §6.4",
-        ),
-        ReadDecision::NoOwnCommit { term } => (
-            format!(
-                "The last read had to wait: {id} had not committed an entry from its own term {term} yet, so it could not know which entries a read must see."
-            ),
-            "§8",
-        ),
-        ReadDecision::Forwarded { leader } => (
-            format!(
-                "For the last read, {id} asked its leader, {leader}, which entries the read must see. A follower answers such a read once its own store has them."
-            ),
-            "thesis §6.4",
-        ),
-        ReadDecision::NoLeader => (
-            format!("{id} could not serve the last read: it knew of no leader."),
-            "thesis §6.4",
-        ),
+        ReadDecision::Round { round, index, .. } => {
+            (sentence!(read_round, index, round, id), "thesis §6.4")
+        }
+        ReadDecision::NoOwnCommit { term } => (sentence!(read_waited, id, term), "§8"),
+        ReadDecision::Forwarded { leader } => {
+            (sentence!(read_forwarded, id, leader), "thesis §6.4")
+        }
+        ReadDecision::NoLeader => (sentence!(read_no_leader, id), "thesis §6.4"),
     };
     // A lease assumes that there is no other leader and that clocks are accurate. Mention where that does not
     // hold.
-    let mut doubts: Vec<String> = leads_too(world, id).into_iter().collect();
+    let mut doubts: Vec<Text> = leads_too(world, id).into_iter().collect();
     if let (ReadDecision::Lease { .. }, Some(rate)) = (decision, rate(server)) {
-        doubts.push(format!(
-            "{id}'s clock runs {rate}, and a lease is only safe while the clocks are accurate."
-        ));
+        doubts.push(sentence!(lease_clock, id, rate));
     }
-    Why::new(answer)
+    Explanation::new(answer)
         .by(rule)
         .needs(doubts)
         .decided(decided.decision)
@@ -77,12 +55,6 @@ pub(super) fn served(world: &World, server: &Server) -> Why {
         .from(Trail::Read(id))
 }
 
-/// Formats replica names with the matching verb: “R2 has”, “R2 and R3 have”.
-fn have(ids: &[ReplicaId]) -> String {
-    let verb = if ids.len() == 1 { "has" } else { "have" };
-    format!("{} {verb}", names(ids))
-}
-
 /// Explains what a client's read is waiting for at replica `id`. Returns `None` if no such read is waiting
 /// there.
 pub(super) fn waits(
@@ -90,12 +62,14 @@ pub(super) fn waits(
     id: ReplicaId,
     volatile: &Volatile,
     client: ClientId,
-) -> Option<Why> {
+) -> Option<Explanation> {
     if let Some(index) = volatile.ready_read_of(client) {
         return Some(
-            Why::new(format!(
-                "The read must see the log up to entry {index}, but {id}'s store is only at entry {}.",
-                volatile.last_applied
+            Explanation::new(sentence!(
+                read_store_behind,
+                index,
+                id,
+                applied = volatile.last_applied
             ))
             .by("thesis §6.4")
             .needs([entry::why(world, world.server(id), index).answer])
@@ -116,17 +90,10 @@ pub(super) fn waits(
         (Some(_), ReadDecision::NoOwnCommit { .. }) if !has_own_commit => {
             let first = replica.commit_index().next();
             let own = entry::why(world, world.server(id), first);
-            (
-                format!(
-                    "{id} leads term {term}, but has not committed an entry from that term yet, so it can't know which entries a read must see."
-                ),
-                vec![own.answer],
-            )
+            (sentence!(read_waits, id, term), vec![own.answer])
         }
         (Some(leader), _) => {
-            let mut needs = vec![
-                "A majority must answer, which shows that no other leader has been elected.".into(),
-            ];
+            let mut needs = vec![sentence!(majority_must_answer)];
             if let ReadDecision::Round { round, .. } = decision {
                 let waiting = leader
                     .followers
@@ -135,28 +102,28 @@ pub(super) fn waits(
                 let silent: Vec<ReplicaId> = waiting.map(|(other, _)| other).collect();
                 let Hindrances { mut clauses, free } = hindrances(world, id, &silent);
                 if !free.is_empty() {
-                    clauses.push(format!("{} still to answer round {round}", have(&free)));
+                    clauses.push(sentence!(
+                        still_to_answer,
+                        replicas = names(&free),
+                        round,
+                        count = free.len()
+                    ));
                 }
                 needs.extend(sentences(clauses));
             }
-            (
-                format!(
-                    "Before it serves the read, {id} asks a majority whether it is still the leader."
-                ),
-                needs,
-            )
+            (sentence!(read_asks_majority, id), needs)
         }
         (None, ReadDecision::Forwarded { leader }) => (
-            format!("{id} has asked its leader, {leader}, which entries the read must see."),
+            sentence!(read_asks_leader, id, leader),
             vec![match hindrance(world, id, leader) {
-                Some(hindrance) => format!("But {hindrance}."),
-                None => format!("{} must answer.", names(&[leader])),
+                Some(hindrance) => sentence!(but, hindrance),
+                None => sentence!(must_answer, leader),
             }],
         ),
         _ => return None,
     };
     Some(
-        Why::new(answer)
+        Explanation::new(answer)
             .by("thesis §6.4")
             .needs(needs)
             .decided(Decision::Read { decision })

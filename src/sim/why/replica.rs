@@ -4,37 +4,32 @@ use raftarium_raft::{
     Candidate, CorrectDecision, Decision, ElectionDecision, Leader, Replica, ReplicaId, Role, Term,
     Transfer, VotePurpose,
 };
+use raftarium_sentence::{Join, Text, sentence};
 
 use super::quorum::Tally;
 use super::words::{
-    Hindrances, grouped, hindrance, hindrances, leads_too, names, rate, seconds, sentences,
-    silence, ticks,
+    Hindrances, grouped, hindrance, hindrances, leads_too, names, rate, sentences, shortened,
+    silence,
 };
-use super::{Why, vote};
+use super::{Explanation, vote};
 use crate::causality::Trail;
 use crate::server::{Server, Volatile};
+use crate::text::{as_sentence, seconds, ticks};
 use crate::view::{RoleKind, Status};
 use crate::world::World;
 
-pub(super) fn why(world: &World, server: &Server) -> Why {
+pub(super) fn why(world: &World, server: &Server) -> Explanation {
     let id = server.id();
     let Some(volatile) = server.running() else {
-        let (is, needs) = match server.status() {
-            Status::Paused => (
-                "is paused: it does nothing, and messages to it are queued",
-                "be resumed",
-            ),
-            _ if server.disk().corrupt => (
-                "has crashed and its disk is corrupt, so it can't be restarted with that disk",
-                "get an empty disk, and then be restarted",
-            ),
-            _ => (
-                "has crashed: its clock has stopped, and messages to it are lost",
-                "be restarted",
-            ),
+        let (answer, needs) = match server.status() {
+            Status::Paused => (sentence!(is_paused, id), sentence!(must_resume, id)),
+            _ if server.disk().corrupt => {
+                (sentence!(is_corrupt, id), sentence!(must_replace_disk, id))
+            }
+            _ => (sentence!(has_crashed, id), sentence!(must_restart, id)),
         };
-        return Why::new(format!("{id} {is}."))
-            .needs([format!("{id} must {needs}.")])
+        return Explanation::new(answer)
+            .needs([needs])
             .from(Trail::Role(id));
     };
     let why = match volatile.replica.role() {
@@ -45,22 +40,23 @@ pub(super) fn why(world: &World, server: &Server) -> Why {
     };
     with_stranded(world, id, why)
         .needs(removed(world, server))
-        .needs(rate(server).map(|rate| format!("{id}'s clock runs {rate}, and so do its timers.")))
+        .needs(rate(server).map(|rate| sentence!(clock, id, rate)))
 }
 
 /// Extends the explanation `why` if the replica has lost acknowledged entries that its leader will not send
 /// again, or if it is the leader of such followers.
-fn with_stranded(world: &World, id: ReplicaId, mut why: Why) -> Why {
+fn with_stranded(world: &World, id: ReplicaId, mut why: Explanation) -> Explanation {
     let all = world.stranded_followers();
     if let Some(own) = all.iter().find(|follower| follower.replica == id) {
-        why.needs.insert(0, own.remedy.clone());
-        return why.after(&own.why);
+        let [cause, remedy] = own.texts();
+        why.needs.insert(0, remedy);
+        return why.after(cause);
     }
     match &all[..] {
         [first, others @ ..] if first.leader == id => {
             let others: Vec<ReplicaId> = others.iter().map(|other| other.replica).collect();
-            let likewise = format!("{} cannot catch up for the same reason.", names(&others));
-            why.needs([first.why.clone(), first.remedy.clone()])
+            let likewise = sentence!(same_reason, replicas = names(&others));
+            why.needs(first.texts())
                 .needs((!others.is_empty()).then_some(likewise))
         }
         _ => why,
@@ -69,7 +65,7 @@ fn with_stranded(world: &World, id: ReplicaId, mut why: Why) -> Why {
 
 /// Returns a sentence saying that the replica was removed from the membership without knowing it (§6), if
 /// that is the case.
-fn removed(world: &World, server: &Server) -> Option<String> {
+fn removed(world: &World, server: &Server) -> Option<Text> {
     let (id, leader) = (server.id(), world.server(world.leader()?));
     let there = &leader.volatile()?.replica;
     let is_committed = there.membership_index() <= there.commit_index();
@@ -79,69 +75,61 @@ fn removed(world: &World, server: &Server) -> Option<String> {
     // not have heard that the replica was added.
     let is_later = server.volatile()?.replica.membership_index() < there.membership_index();
     (is_committed && is_later && believes && !is_member).then(|| {
-        format!(
-            "{id} was removed from the membership, but does not know it: the members ({}; leader {}) ignore it (§6).",
-            names(&there.membership().members().into_iter().collect::<Vec<_>>()),
-            leader.id()
+        sentence!(
+            removed,
+            id,
+            replicas = names(&there.membership().members().into_iter().collect::<Vec<_>>()),
+            leader = leader.id()
         )
     })
 }
 
-fn leads(world: &World, replica: &Replica, leader: &Leader) -> Why {
+fn leads(world: &World, replica: &Replica, leader: &Leader) -> Explanation {
     let (id, term) = (replica.id(), replica.term());
     let membership = replica.membership();
     let reached = |other| other == id || hindrance(world, id, other).is_none();
     let reachable = Tally::of(membership, reached);
     let elected = if replica.flaws().any_ever() {
-        "it counted enough votes"
+        sentence!(leads_counted, id, term)
     } else {
-        "a majority voted for it"
+        sentence!(leads_elected, id, term)
     };
-    let mut why = Why::new(format!(
-        "{id} leads term {term}: {elected}, and it has not heard of a later term."
-    ))
-    .needs(leads_too(world, id))
-    .by("§5.2");
+    let mut why = Explanation::new(elected)
+        .needs(leads_too(world, id))
+        .by("§5.2");
     let volatile = world.server(id).volatile();
     let by_flaw = volatile.and_then(|it| super::latest_broken(it, is_of_elections));
     why = why.broken(by_flaw);
     if let Some(Transfer { to, .. }) = leader.transfer {
         why = why.needs([match hindrance(world, id, to) {
-            Some(hindrance) => format!(
-                "It is handing over to {to}, and accepts no commands meanwhile. But {hindrance}, so it \
-                 will give up the handover after an election timeout (thesis §3.10)."
-            ),
-            None => format!(
-                "It is handing over to {to}, and accepts no commands meanwhile (thesis §3.10)."
-            ),
+            Some(hindrance) => sentence!(handing_over_but, to, hindrance),
+            None => sentence!(handing_over, to),
         }]);
     }
     if !reachable.is_quorum() {
         let hindrances = hindrances(world, id, &reachable.wanted()).clauses;
-        let of_each = if membership.is_joint() {
-            " of both the old and the new voters"
+        let hindrances = Text::list(Join::Clauses, hindrances);
+        why = why.then(if membership.is_joint() {
+            sentence!(no_joint_majority, hindrances)
         } else {
-            ""
-        };
-        why.answer = format!(
-            "{} But it can't commit new entries, because it can't exchange messages with a majority{of_each} ({}).",
-            why.answer,
-            hindrances.join("; ")
-        );
+            sentence!(no_majority, hindrances)
+        });
         why = why.needs([if replica.config().settings.check_quorum {
-            "Check quorum is on, so it will step down if this lasts for two election timeouts (thesis §6.2)."
-                .into()
+            sentence!(check_quorum_on)
         } else {
-            "Check quorum is off (thesis §6.2), so it does not notice that it has lost its majority, and \
-             keeps leading until it hears of a later term."
-                .into()
+            sentence!(check_quorum_off)
         }]);
     }
     why.from(Trail::Role(id))
 }
 
 /// Explains which votes a candidate or pre-candidate still lacks, and why.
-fn campaigns(world: &World, replica: &Replica, candidate: &Candidate, pre_vote: bool) -> Why {
+fn campaigns(
+    world: &World,
+    replica: &Replica,
+    candidate: &Candidate,
+    pre_vote: bool,
+) -> Explanation {
     let (id, term, membership) = (replica.id(), replica.term(), replica.membership());
     let has_voted = |id| candidate.votes.contains(&id);
     let votes = Tally::of(membership, has_voted);
@@ -149,24 +137,21 @@ fn campaigns(world: &World, replica: &Replica, candidate: &Candidate, pre_vote: 
         .all_voters()
         .filter(|&voter| !has_voted(voter))
         .collect();
-    let (what, goal, rule) = if pre_vote {
+    let (voters, missing) = (votes.count(), votes.missing());
+    let (answer, goal, rule) = if pre_vote {
         (
-            format!(
-                "{id} asks whether it could win term {}: it has a yes from",
-                Term(term.0 + 1)
-            ),
-            "start the election",
+            sentence!(is_pre_candidate, id, term = Term(term.0 + 1), voters),
+            sentence!(to_start, missing),
             "thesis §9.6",
         )
     } else {
         (
-            format!("{id} is a candidate in term {term}: it has votes from"),
-            "win",
+            sentence!(is_candidate, id, term, voters),
+            sentence!(to_win, missing),
             "§5.2",
         )
     };
-    let missing = (!votes.is_quorum()).then(|| format!("To {goal}, it needs {}.", votes.missing()));
-    let mut needs = Vec::from_iter(missing);
+    let mut needs = Vec::from_iter((!votes.is_quorum()).then_some(goal));
     let purpose = match (pre_vote, candidate.transfer) {
         (true, _) => VotePurpose::PreVote,
         (false, true) => VotePurpose::Transfer,
@@ -180,14 +165,12 @@ fn campaigns(world: &World, replica: &Replica, candidate: &Candidate, pre_vote: 
     let (elapsed, timeout) = replica.timer();
     let left = timeout.saturating_sub(elapsed);
     let wait = if is_far_off(world.server(id), left) {
-        "over a minute".to_owned()
+        sentence!(over_a_minute)
     } else {
         ticks(left)
     };
-    needs.push(format!(
-        "If nothing changes for {wait}, its election timer runs out again."
-    ));
-    Why::new(format!("{what} {}. {}", votes.count(), votes.majority()))
+    needs.push(sentence!(runs_out_again, wait));
+    Explanation::new(answer.then(votes.majority()))
         .by(rule)
         .needs(needs)
         .from(Trail::Role(id))
@@ -200,85 +183,63 @@ fn is_far_off(server: &Server, ticks_left: u32) -> bool {
 }
 
 /// Explains whom a follower follows, and when it will start an election or why it cannot.
-fn follows(world: &World, server: &Server, volatile: &Volatile) -> Why {
+fn follows(world: &World, server: &Server, volatile: &Volatile) -> Explanation {
     let id = server.id();
     let replica = &volatile.replica;
     let decision = replica.election_decision();
     let leader = replica.leader();
     let follows = match leader {
-        Some(leader) => format!("{id} follows {leader}"),
-        None => format!("{id} knows of no leader"),
+        Some(leader) => sentence!(follows, id, leader),
+        None => sentence!(knows_no_leader, id),
     };
     let silent = leader.and_then(|leader| {
         let why = silence(world, leader, id)?;
-        Some(format!("No new message will come from {leader}: {why}."))
+        Some(sentence!(leader_silent, leader, why))
     });
     let (answer, rule, needs) = match decision {
-        _ if !may_start_election(replica) => (
-            format!("{follows}. It can't start an election: it has no vote in its configuration."),
-            "§6",
-            "A membership change would have to give it a vote.".into(),
-        ),
+        _ if !may_start_election(replica) => (sentence!(not_a_voter), "§6", sentence!(needs_vote)),
         ElectionDecision::Waiting { elapsed, timeout }
             if is_far_off(server, timeout.saturating_sub(elapsed)) =>
         {
-            (
-                format!(
-                    "{follows}. It is not starting an election: its election timer has over a minute left."
-                ),
-                "§5.2",
-                "“Time out” makes that timer run out at once.".into(),
-            )
+            (sentence!(timer_far_off), "§5.2", sentence!(time_out))
         }
         ElectionDecision::Waiting { elapsed, timeout } => {
             let left = timeout.saturating_sub(elapsed);
             let due = server.clock().next_us.map(|next_us| {
                 let rest = u64::from(left.max(1) - 1) * server.clock().period_us();
-                format!(", until {}", seconds(next_us + rest))
+                seconds(next_us + rest)
             });
+            let time = ticks(left);
+            let mut needs = match due {
+                Some(at) => sentence!(will_start_at, time, at),
+                None => sentence!(will_start, time),
+            };
+            if replica.config().settings.pre_vote {
+                needs = needs.then(sentence!(asks_first));
+            }
             (
-                format!(
-                    "{follows}. It is not starting an election: its election timer has run {elapsed} of {}.",
-                    ticks(timeout)
-                ),
+                sentence!(timer_running, elapsed, time = ticks(timeout)),
                 "§5.2",
-                format!(
-                    "It will start one if it hears from no leader for another {}{}, and grants no vote meanwhile.{}",
-                    ticks(left),
-                    due.unwrap_or_default(),
-                    if replica.config().settings.pre_vote {
-                        " It first asks the others whether it could win."
-                    } else {
-                        ""
-                    }
-                ),
+                needs,
             )
         }
         ElectionDecision::Promised { ticks_left } => (
-            format!(
-                "{follows}. Its election timer has run out, but it is not starting an election: it has promised a leader to vote for no other replica yet, or may have promised that before it was restarted."
-            ),
+            sentence!(timer_promised),
             "thesis §6.4.1",
-            format!("It will start one after another {}.", ticks(ticks_left)),
+            sentence!(will_start_after, time = ticks(ticks_left)),
         ),
         ElectionDecision::NotAVoter
         | ElectionDecision::TermExhausted
-        | ElectionDecision::LogFull => (
-            format!("{follows}. It can't start an election: there is no higher term or index."),
-            "",
-            String::new(),
-        ),
+        | ElectionDecision::LogFull => (sentence!(exhausted), "", Text::default()),
         ElectionDecision::Leading
         | ElectionDecision::Start { .. }
         | ElectionDecision::StartPreVote { .. } => (
-            format!(
-                "{follows}. Its election timer has run out: it starts an election at its next tick."
-            ),
+            sentence!(timer_run_out),
             "§5.2",
-            "It must keep running until then.".into(),
+            sentence!(must_keep_running),
         ),
     };
-    Why::new(answer)
+    Explanation::new(as_sentence(follows).then(answer))
         .by(rule)
         .needs(Some(needs).filter(|it| !it.is_empty()))
         .needs(silent)
@@ -305,12 +266,12 @@ fn is_of_elections(correct: CorrectDecision) -> bool {
 }
 
 /// Explains why the cluster has its current leader, or has none.
-pub(super) fn cluster(world: &World) -> Why {
+pub(super) fn cluster(world: &World) -> Explanation {
     if let Some(leader) = world.leader() {
         return why(world, world.server(leader));
     }
     let needs = world.servers.iter().map(|server| why(world, server).answer);
-    let needs = sentences(needs.map(|it| it.trim_end_matches('.').to_owned()));
+    let needs = shortened(needs.collect());
     let no_leader = no_leader(world);
     let running = world.servers.iter().filter_map(Server::running);
     let replicas = running.map(|volatile| &volatile.replica);
@@ -325,33 +286,32 @@ pub(super) fn cluster(world: &World) -> Why {
         .filter(|voters| !voters.is_quorum() && !replicas.clone().any(can_win));
     let Some(voters) = too_few else {
         let is_campaigning = |it: &&Server| it.role() != RoleKind::Follower;
-        let why = Why::new(format!("{no_leader}.")).by("§5.2").needs(needs);
+        let why = Explanation::new(as_sentence(no_leader))
+            .by("§5.2")
+            .needs(needs);
         return match world.servers.iter().find(is_campaigning) {
             Some(server) => why.from(Trail::Role(server.id())),
             None => why,
         };
     };
-    let why = Why::new(format!(
-        "{no_leader}, and no new election can succeed with only {} running. {}",
-        voters.count(),
-        voters.majority()
-    ));
-    Why {
+    let why = Explanation::new(sentence!(too_few, no_leader, voters = voters.count()))
+        .then(voters.majority());
+    Explanation {
         trail: voters.wanted().last().map(|&id| Trail::Role(id)),
         ..why
     }
     .by("§5.2")
-    .needs([format!("An election needs {}.", voters.missing())])
+    .needs([sentence!(election_needs, voters = voters.missing())])
     .needs(needs)
 }
 
 /// Returns a clause saying that there is no running leader. The wording allows for a paused leader, which
 /// still considers itself the leader.
-pub(super) fn no_leader(world: &World) -> &'static str {
+pub(super) fn no_leader(world: &World) -> Text {
     let mut servers = world.servers.iter();
     if servers.any(|server| server.role() == RoleKind::Leader) {
-        "No leader is running"
+        sentence!(no_leader_running)
     } else {
-        "There is no leader"
+        sentence!(no_leader)
     }
 }

@@ -1,39 +1,39 @@
 //! Explains why a replica voted as it did, and how it would vote now (§5.2, §5.4.1).
 
-use raftarium_input::plain::counted;
 use raftarium_raft::flaw::{Flaw, Flaws};
+use raftarium_raft::source::cited;
 use raftarium_raft::variant::Variant;
 use raftarium_raft::{
     Body, CorrectDecision, Decision, Input, Message, Replica, ReplicaId, VoteDecision, VotePurpose,
 };
+use raftarium_sentence::{Text, ToText, sentence};
 
-use super::words::{older_log, seconds, ticks};
-use super::{Why, latest_broken};
+use super::words::older_log;
+use super::{Explanation, latest_broken};
 use crate::causality::Trail;
 use crate::server::{Server, Volatile};
+use crate::text::{seconds, some_leader, ticks};
 use crate::view::DecisionView;
 
 /// Explains a replica's vote in its current term, and its last answer to a candidate.
-pub(super) fn last(server: &Server) -> Why {
+pub(super) fn last(server: &Server) -> Explanation {
     let id = server.id();
     let Some(volatile) = server.volatile() else {
-        return Why::new(format!("{id} has crashed, so it can't vote.")).from(Trail::Role(id));
+        return Explanation::new(sentence!(vote_crashed, id)).from(Trail::Role(id));
     };
     let (term, vote) = (volatile.replica.term(), volatile.replica.voted_for());
     let current = match vote {
-        Some(vote) if vote == id => format!(
-            "In term {term}, {id} voted for itself, as every candidate does when it starts an election."
-        ),
-        Some(vote) => format!("In term {term}, {id} voted for {vote}."),
-        None => format!("{id} has no vote on record in term {term}."),
+        Some(vote) if vote == id => sentence!(voted_itself, term, id),
+        Some(vote) => sentence!(voted_for, term, id, vote),
+        None => sentence!(not_voted, id, term),
     };
     let Some(decided) = &volatile.latest.vote else {
-        let unasked = format!("No vote request has reached {id} since it was started.");
-        return Why::new(format!("{current} {unasked}")).by("§5.2");
+        let unasked = sentence!(not_asked, id);
+        return Explanation::new(current.then(unasked)).by("§5.2");
     };
     match decided.decision {
         Decision::Vote { term: asked, .. } if asked < term && vote == Some(id) => {
-            Why::new(current).by("§5.2").from(Trail::Role(id))
+            Explanation::new(current).by("§5.2").from(Trail::Role(id))
         }
         Decision::Vote {
             term: asked,
@@ -41,12 +41,12 @@ pub(super) fn last(server: &Server) -> Why {
             decision: VoteDecision::Granted,
             ..
         } if asked == term => answered(volatile, decided),
-        _ => answered(volatile, decided).after(&current),
+        _ => answered(volatile, decided).after(current),
     }
 }
 
 /// Explains how a replica answered a request for its vote.
-fn answered(volatile: &Volatile, decided: &DecisionView) -> Why {
+fn answered(volatile: &Volatile, decided: &DecisionView) -> Explanation {
     let id = volatile.replica.id();
     let Decision::Vote {
         candidate,
@@ -55,27 +55,22 @@ fn answered(volatile: &Volatile, decided: &DecisionView) -> Why {
         decision,
     } = decided.decision
     else {
-        return Why::default();
+        return Explanation::default();
     };
     let at = seconds(decided.at_us);
     let reason = reason(id, candidate, decision, purpose, volatile.replica.flaws());
     let granted = decision == VoteDecision::Granted;
-    let reason = match purpose {
-        VotePurpose::Transfer if granted => {
-            format!(
-                "{reason}. {candidate} started the election because the leader asked it to take over"
-            )
-        }
-        _ => reason,
+    let mut answer = match (purpose, granted) {
+        (VotePurpose::PreVote, true) => sentence!(gave_pre_vote, at, id, candidate, reason),
+        (VotePurpose::PreVote, false) => sentence!(refused_pre_vote, at, id, candidate, reason),
+        (_, true) => sentence!(gave_vote, at, id, candidate, term, reason),
+        (_, false) => sentence!(refused_vote, at, id, candidate, term, reason),
     };
-    let did = match (purpose, granted) {
-        (VotePurpose::PreVote, true) => format!("told {candidate} that it would vote for it"),
-        (VotePurpose::PreVote, false) => format!("told {candidate} that it would not vote for it"),
-        (_, true) => format!("voted for {candidate} in term {term}"),
-        (_, false) => format!("refused to vote for {candidate} in term {term}"),
-    };
+    if granted && purpose == VotePurpose::Transfer {
+        answer = answer.then(sentence!(asked_to_take_over, candidate));
+    }
     let Rule { section, needs } = rule(id, candidate, decision, volatile.replica.flaws());
-    Why::new(format!("At {at}, {id} {did}: {reason}."))
+    Explanation::new(answer)
         .by(section)
         .needs(needs)
         .decided(decided.decision)
@@ -93,60 +88,51 @@ pub(super) fn reason(
     decision: VoteDecision,
     purpose: VotePurpose,
     flaws: Flaws,
-) -> String {
+) -> Text {
     let skips_a_check = (flaws.broken().chain(flaws.mended()))
         .any(|flaw| matches!(flaw, Flaw::VotesTwice | Flaw::IgnoresOlderLog));
     let by_length = flaws.has_variant(Variant::LongestLogWins);
     match decision {
         VoteDecision::LogOutOfDate { ours, theirs } if by_length && theirs.index < ours.index => {
-            format!(
-                "its voting rule, which is broken on purpose, compares only lengths: the candidate's log has {}, and the voter's has {}",
-                counted(theirs.index.0, "entry"),
-                ours.index
-            )
+            sentence!(reason_length, count = theirs.index, ours = ours.index)
         }
         VoteDecision::Granted if skips_a_check || by_length => {
-            "its voting rule, which was broken on purpose in this run, allowed that".into()
+            sentence!(reason_broken)
         }
         // A pre-vote is about the next term, so a vote in this term does not matter.
         VoteDecision::Granted if purpose == VotePurpose::PreVote => {
-            format!("{candidate}'s log is at least as up to date as {voter}'s")
+            sentence!(reason_up_to_date, candidate, voter)
         }
-        VoteDecision::Granted => format!(
-            "{candidate}'s log is at least as up to date as {voter}'s, and {voter} had no other vote on record in that term"
-        ),
-        VoteDecision::OlderTerm { current } => format!("it was already in term {current}"),
+        VoteDecision::Granted => sentence!(reason_granted, candidate, voter),
+        VoteDecision::OlderTerm { current } => sentence!(reason_term, current),
         VoteDecision::AlreadyVoted { candidate } if candidate == voter => {
-            "candidates vote for themselves".into()
+            sentence!(reason_candidate)
         }
         VoteDecision::AlreadyVoted { candidate } => {
-            format!("its vote in that term went to {candidate}")
+            sentence!(reason_voted, candidate)
         }
         VoteDecision::LogOutOfDate { ours, theirs } => older_log(ours, theirs),
         VoteDecision::LeaderAlive {
             leader: Some(leader),
             ..
         } if leader == voter => {
-            "it was the leader itself, and a working leader refuses such requests".into()
+            sentence!(reason_leader)
         }
         VoteDecision::LeaderAlive {
             leader,
             elapsed,
             keeps_for,
             ..
-        } => format!(
-            "it had heard from {} {} before, and refuses such requests for {} after that",
-            leader.map_or("a leader".into(), |leader| leader.to_string()),
+        } => {
+            let (leader, time) = (some_leader(leader), ticks(keeps_for));
             match elapsed {
-                0 => "just".into(),
-                _ => ticks(elapsed),
-            },
-            ticks(keeps_for)
-        ),
-        VoteDecision::Promised { ticks_left } => format!(
-            "it had promised a leader to vote for no other replica for {}",
-            ticks(ticks_left)
-        ),
+                0 => sentence!(reason_just_heard, leader, time),
+                _ => sentence!(reason_heard, leader, elapsed = ticks(elapsed), time),
+            }
+        }
+        VoteDecision::Promised { ticks_left } => {
+            sentence!(reason_promised, time = ticks(ticks_left))
+        }
     }
 }
 
@@ -155,7 +141,7 @@ pub(super) struct Rule {
     /// The section of the paper or the thesis that states the rule.
     pub(super) section: &'static str,
     /// For a denied vote, a sentence that says what would have to change.
-    pub(super) needs: Option<String>,
+    pub(super) needs: Option<Text>,
 }
 
 /// Returns the rule for a vote decision.
@@ -167,41 +153,29 @@ pub(super) fn rule(
 ) -> Rule {
     let (section, needs) = match decision {
         VoteDecision::Granted => ("§5.2, §5.4.1", None),
-        VoteDecision::OlderTerm { current } => (
-            "§5.1",
-            Some(format!(
-                "{candidate} would have to start an election in term {current} or later."
-            )),
-        ),
-        VoteDecision::AlreadyVoted { .. } => (
-            "§5.2",
-            Some(format!(
-                "{candidate} would have to start an election in a later term: {voter} has one vote per term."
-            )),
-        ),
+        VoteDecision::OlderTerm { current } => {
+            ("§5.1", Some(sentence!(needs_term, candidate, current)))
+        }
+        VoteDecision::AlreadyVoted { .. } => {
+            ("§5.2", Some(sentence!(needs_later_term, candidate, voter)))
+        }
         VoteDecision::LogOutOfDate { ours, .. } if flaws.has_variant(Variant::LongestLogWins) => (
             "§5.4.1",
-            Some(format!(
-                "{candidate}'s log would have to reach entry {}.",
-                ours.index
-            )),
+            Some(sentence!(needs_length, candidate, index = ours.index)),
         ),
         VoteDecision::LogOutOfDate { ours, .. } => (
             "§5.4.1",
-            Some(format!(
-                "{candidate}'s log would have to reach entry {} from term {}, or to end with an entry from a later term.",
-                ours.index, ours.term
+            Some(sentence!(
+                needs_log,
+                candidate,
+                index = ours.index,
+                term = ours.term
             )),
         ),
         VoteDecision::LeaderAlive {
             leader: Some(leader),
             ..
-        } if leader == voter => (
-            "thesis §6.2",
-            Some(format!(
-                "{voter} would have to step down first, as it does when it no longer hears from a majority."
-            )),
-        ),
+        } if leader == voter => ("thesis §6.2", Some(sentence!(needs_step_down, voter))),
         VoteDecision::LeaderAlive {
             leader,
             elapsed,
@@ -209,18 +183,16 @@ pub(super) fn rule(
             ..
         } => (
             "thesis §4.2.3",
-            Some(format!(
-                "{voter} would have to hear nothing from {} for {}.",
-                leader.map_or("its leader".into(), |leader| leader.to_string()),
-                counted(keeps_for.saturating_sub(elapsed), "more tick")
+            Some(sentence!(
+                needs_silence,
+                voter,
+                leader = leader.map_or_else(|| sentence!(its_leader), |leader| leader.to_text()),
+                count = keeps_for.saturating_sub(elapsed)
             )),
         ),
         VoteDecision::Promised { ticks_left } => (
             "thesis §6.4.1",
-            Some(format!(
-                "{} would have to pass.",
-                counted(ticks_left, "more tick")
-            )),
+            Some(sentence!(needs_ticks, count = ticks_left)),
         ),
     };
     Rule { section, needs }
@@ -229,18 +201,18 @@ pub(super) fn rule(
 /// Returns a clause that says how a voter would answer the candidate now, by passing a vote request to a copy
 /// of the voter. If the voter is not running, has already granted the vote, or has ever had a flaw, the
 /// clause only describes the current state. The caller puts the voter's name before the clause.
-pub(super) fn would(voter: &Server, candidate: &Replica, purpose: VotePurpose) -> String {
+pub(super) fn would(voter: &Server, candidate: &Replica, purpose: VotePurpose) -> Text {
     let (id, from) = (voter.id(), candidate.id());
     let Some(volatile) = voter.running() else {
-        return "it is not running".into();
+        return sentence!(not_running);
     };
     let replica = &volatile.replica;
     let has_voted = (replica.term(), replica.voted_for()) == (candidate.term(), Some(from));
     if has_voted && purpose != VotePurpose::PreVote {
-        return format!("the vote is granted, but has not reached {from}");
+        return sentence!(vote_on_way, from);
     }
     if replica.flaws().any_ever() {
-        return "no vote has arrived".into();
+        return sentence!(no_vote_arrived);
     }
     let last_log = candidate.log().last();
     let body = Body::RequestVote { last_log, purpose };
@@ -252,12 +224,12 @@ pub(super) fn would(voter: &Server, candidate: &Replica, purpose: VotePurpose) -
         _ => None,
     });
     match decision {
-        Some(VoteDecision::Granted) => "a request that arrived now would be granted".into(),
+        Some(VoteDecision::Granted) => sentence!(would_grant),
         Some(decision) => {
             let rule = rule(id, from, decision, replica.flaws()).section;
             let reason = reason(id, from, decision, purpose, replica.flaws());
-            format!("no vote, because {reason} ({rule})")
+            sentence!(no_vote_because, reason, rule = cited(rule))
         }
-        None => "no vote".into(),
+        None => sentence!(no_vote),
     }
 }

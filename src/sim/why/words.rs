@@ -4,90 +4,79 @@
 use std::collections::BTreeMap;
 
 use raftarium_raft::flaw::{Flaw, Flaws};
+use raftarium_raft::source::cited;
 use raftarium_raft::variant::Variant;
 use raftarium_raft::{
     CommitDecision, CorrectDecision, LogIndex, Position, ReplicaId, VoteDecision,
 };
+use raftarium_sentence::{Join, Text, ToText, sentence};
 
 use crate::server::Server;
+use crate::text::as_sentence;
 use crate::view::{RoleKind, Status};
 use crate::world::World;
 
 /// Formats a list of replicas: “R1”, “R1 and R2”, “R1, R2 and R3”.
-pub(super) fn names(ids: &[ReplicaId]) -> String {
-    listed(ids, "and")
+pub(super) fn names(ids: &[ReplicaId]) -> Text {
+    listed(ids, Join::And)
 }
 
 /// The maximum number of replicas listed in full. A longer list names only the first few.
 const NAMED_MAX: usize = 9;
 
-pub(super) fn listed(ids: &[ReplicaId], joint: &str) -> String {
-    let mut names: Vec<String> = ids.iter().map(ToString::to_string).collect();
+pub(super) fn listed(ids: &[ReplicaId], join: Join) -> Text {
+    let mut names: Vec<Text> = ids.iter().map(ToText::to_text).collect();
     if names.len() > NAMED_MAX {
         let others = names.len() - 3;
         names.truncate(3);
-        names.push(format!("{others} others"));
+        names.push(sentence!(others, others));
     }
-    match &names[..] {
-        [] => "none".into(),
-        [one] => one.clone(),
-        [first @ .., last] => format!("{} {joint} {last}", first.join(", ")),
-    }
-}
-
-/// Formats a number of ticks: “1 tick”, “2 ticks”.
-pub(super) fn ticks(ticks: u32) -> String {
-    match ticks {
-        1 => "1 tick".into(),
-        _ => format!("{ticks} ticks"),
+    if names.is_empty() {
+        sentence!(none)
+    } else {
+        Text::list(join, names)
     }
 }
 
-pub(super) fn seconds(us: u64) -> String {
-    format!("{}.{:03} s", us / 1_000_000, us / 1_000 % 1_000)
+/// Names and describes a rule that is broken on purpose.
+pub(super) fn on_purpose(rule: &dyn ToText, source: &str, story: Text) -> Text {
+    sentence!(on_purpose, rule = rule.to_text(), source = cited(source)).then(story)
 }
 
 /// Describes a deliberately broken rule, and what the correct rule would have decided.
-pub(super) fn broken(flaw: Flaw, correct: CorrectDecision) -> String {
-    let rule = format!(
-        "A rule is broken on purpose here ({}; {}). {}",
-        flaw.name(),
-        flaw.source(),
-        flaw.story()
-    );
+pub(super) fn broken(flaw: Flaw, correct: CorrectDecision) -> Text {
+    let rule = on_purpose(&flaw.name(), flaw.source(), flaw.story_text());
     let decision = match correct {
         CorrectDecision::Commit(CommitDecision::OlderTerm {
             index,
             term,
             current,
-        }) => format!(
-            "entry {index} is from term {term}, and a leader of term {current} may only count copies of entries from its own term, so it may not commit anything yet"
-        ),
+        }) => sentence!(correct_older_term, index, term, current),
         CorrectDecision::Commit(CommitDecision::NoQuorum { index }) => {
-            format!("no quorum has stored entry {index}, so it may not be committed yet")
+            sentence!(correct_no_quorum, index)
         }
         CorrectDecision::Commit(CommitDecision::Advanced { to }) => {
-            format!("only the entries up to {to} may be committed")
+            sentence!(correct_commit, to)
         }
         CorrectDecision::Vote(VoteDecision::AlreadyVoted { candidate }) => {
-            format!("no vote, because its vote in this term went to {candidate}")
+            sentence!(correct_voted, candidate)
         }
         CorrectDecision::Vote(VoteDecision::LogOutOfDate { ours, theirs }) => {
-            format!("no vote, because {}", older_log(ours, theirs))
+            sentence!(correct_no_vote, reason = older_log(ours, theirs))
         }
         CorrectDecision::Match(_) => {
-            "the follower must reject the entries, because the logs do not match".into()
+            sentence!(correct_match)
         }
-        CorrectDecision::Read(_) => "the read must wait".into(),
-        CorrectDecision::Change(_) => "the change must wait".into(),
+        CorrectDecision::Read(_) => sentence!(correct_read),
+        CorrectDecision::Change(_) => sentence!(correct_change),
         CorrectDecision::Vote(_) | CorrectDecision::Otherwise {} => return rule,
     };
-    format!("{rule} The correct rule says: {decision}.")
+    rule.then(sentence!(correct_rule, decision))
 }
 
 /// An obstacle that prevents two replicas from communicating.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Hindrance {
+pub(super) enum Hindrance {
     Crashed,
     Paused,
     Cut,
@@ -113,33 +102,31 @@ impl Hindrance {
 
     /// Describes the obstacle in a clause, such as “R2 and R3 have crashed” or “the links R1 → R2 and R3 are
     /// cut”.
-    fn of(self, from: ReplicaId, to: &[ReplicaId]) -> String {
-        let others = names(to);
-        let (has, is, link) = match to {
-            [_] => ("has", "is", "the link"),
-            _ => ("have", "are", "the links"),
+    pub(super) fn of(self, from: ReplicaId, to: &[ReplicaId]) -> Text {
+        let count = to.len();
+        let (from, to) = match self {
+            Self::CutBack | Self::ClogBack => (names(to), from.to_text()),
+            _ => (from.to_text(), names(to)),
         };
         match self {
-            Self::Crashed => format!("{others} {has} crashed"),
-            Self::Paused => format!("{others} {is} paused"),
-            Self::Cut => format!("{link} {from} → {others} {is} cut"),
-            Self::CutBack => format!("{link} {others} → {from} {is} cut"),
-            Self::Clogged => format!("{link} {from} → {others} {is} clogged"),
-            Self::ClogBack => format!("{link} {others} → {from} {is} clogged"),
+            Self::Crashed => sentence!(crashed, replicas = to, count),
+            Self::Paused => sentence!(paused, replicas = to, count),
+            Self::Cut | Self::CutBack => sentence!(cut, from, to, count),
+            Self::Clogged | Self::ClogBack => sentence!(clogged, from, to, count),
         }
     }
 }
 
 /// Returns a clause that explains why the running replica `from` cannot communicate with `to`, or `None` if
 /// it can.
-pub(super) fn hindrance(world: &World, from: ReplicaId, to: ReplicaId) -> Option<String> {
+pub(super) fn hindrance(world: &World, from: ReplicaId, to: ReplicaId) -> Option<Text> {
     Hindrance::between(world, from, to).map(|it| it.of(from, &[to]))
 }
 
 /// The obstacles between one replica and several others.
 pub(super) struct Hindrances {
     /// One clause for each kind of obstacle.
-    pub(super) clauses: Vec<String>,
+    pub(super) clauses: Vec<Text>,
     /// The replicas that are reachable.
     pub(super) free: Vec<ReplicaId>,
 }
@@ -163,10 +150,10 @@ pub(super) fn hindrances(world: &World, from: ReplicaId, others: &[ReplicaId]) -
 
 /// Returns a clause that explains why no message from `from` can reach `to`, if that is the case. Obstacles
 /// in the opposite direction are ignored.
-pub(super) fn silence(world: &World, from: ReplicaId, to: ReplicaId) -> Option<String> {
+pub(super) fn silence(world: &World, from: ReplicaId, to: ReplicaId) -> Option<Text> {
     match world.server(from).status() {
-        Status::Crashed => return Some(format!("{from} has crashed")),
-        Status::Paused => return Some(format!("{from} is paused")),
+        Status::Crashed => return Some(Hindrance::Crashed.of(to, &[from])),
+        Status::Paused => return Some(Hindrance::Paused.of(to, &[from])),
         Status::Running => {}
     }
     let hindrance = Hindrance::between(world, from, to)?;
@@ -177,9 +164,9 @@ pub(super) fn silence(world: &World, from: ReplicaId, to: ReplicaId) -> Option<S
 /// Groups replicas that have the same text, and returns one clause per group, such as “R2 and R3: no vote”.
 pub(super) fn grouped(
     replicas: impl IntoIterator<Item = ReplicaId>,
-    text_of: impl Fn(ReplicaId) -> String,
-) -> Vec<String> {
-    let mut groups: Vec<(String, Vec<ReplicaId>)> = Vec::new();
+    text_of: impl Fn(ReplicaId) -> Text,
+) -> Vec<Text> {
+    let mut groups: Vec<(Text, Vec<ReplicaId>)> = Vec::new();
     for id in replicas {
         let text = text_of(id);
         match groups.iter_mut().find(|(other, _)| *other == text) {
@@ -189,51 +176,39 @@ pub(super) fn grouped(
     }
     let groups = groups.into_iter();
     groups
-        .map(|(text, ids)| format!("{}: {text}", names(&ids)))
+        .map(|(text, ids)| sentence!(group, replicas = names(&ids), text))
         .collect()
 }
 
-/// Turns clauses into sentences. A long list is cut short and ends with the number of omitted clauses.
-pub(super) fn sentences(clauses: impl IntoIterator<Item = String>) -> Vec<String> {
+/// Turns clauses into sentences, and shortens a long list.
+pub(super) fn sentences(clauses: Vec<Text>) -> Vec<Text> {
+    shortened(clauses.into_iter().map(as_sentence).collect())
+}
+
+/// Cuts a long list of sentences short, and ends it with the number of omitted ones.
+pub(super) fn shortened(mut all: Vec<Text>) -> Vec<Text> {
     const SENTENCES_MAX: usize = 6;
-    let mut all: Vec<String> = clauses.into_iter().map(|it| sentence(&it)).collect();
     if all.len() > SENTENCES_MAX {
         let more = all.len() - SENTENCES_MAX + 1;
         all.truncate(SENTENCES_MAX - 1);
-        all.push(format!("The same goes for {more} more."));
+        all.push(sentence!(same_for_more, more));
     }
     all
 }
 
-/// Turns a clause into a sentence by capitalising it and adding a full stop.
-pub(super) fn sentence(clause: &str) -> String {
-    format!("{}.", capital(clause))
-}
-
-pub(super) fn capital(text: &str) -> String {
-    let mut text = text.to_owned();
-    if let Some(first) = text.get_mut(..1) {
-        first.make_ascii_uppercase();
-    }
-    text
-}
-
 /// Returns a clause that describes how a candidate's log (`theirs`) is behind the voter's (`ours`).
-pub(super) fn older_log(ours: Position, theirs: Position) -> String {
-    let end = |it: Position| match it.index.0 {
-        0 => "is empty".to_owned(),
-        _ => format!("ends at {}", entry(it.index, it.term)),
-    };
-    format!(
-        "the candidate's log is behind: it {}, and the voter's log {}",
-        end(theirs),
-        end(ours)
-    )
+pub(super) fn older_log(ours: Position, theirs: Position) -> Text {
+    // The voter's log is ahead, so it is not empty.
+    let ours = entry(ours.index, ours.term);
+    match theirs.index.0 {
+        0 => sentence!(log_empty, ours),
+        _ => sentence!(log_behind, theirs = entry(theirs.index, theirs.term), ours),
+    }
 }
 
 /// If replica `id` considers itself leader while another replica leads a later term, returns a sentence that
 /// says so.
-pub(super) fn leads_too(world: &World, id: ReplicaId) -> Option<String> {
+pub(super) fn leads_too(world: &World, id: ReplicaId) -> Option<Text> {
     let term = |id| Some(world.server(id).volatile()?.replica.term());
     let leader = world.leader().filter(|&leader| leader != id)?;
     let (own, later) = (term(id)?, term(leader)?);
@@ -242,16 +217,17 @@ pub(super) fn leads_too(world: &World, id: ReplicaId) -> Option<String> {
         .server(id)
         .flaws()
         .has_variant(Variant::IgnoresHigherTerm);
-    let cause = if ignores {
-        "ignores higher terms"
-    } else {
-        "has not heard of it"
-    };
-    (leads && own < later).then(|| format!("{leader} leads term {later} now, but {id} {cause}."))
+    (leads && own < later).then(|| {
+        if ignores {
+            sentence!(later_ignored, leader, later, id)
+        } else {
+            sentence!(later_unknown, leader, later, id)
+        }
+    })
 }
 
 /// Describes the error of a server's clock, such as “2 % too fast”. Returns `None` for an accurate clock.
-pub(super) fn rate(server: &Server) -> Option<String> {
+pub(super) fn rate(server: &Server) -> Option<Text> {
     let ppm = server.clock().rate_ppm();
     let off = ppm.abs_diff(1_000_000);
     let percent = match (off / 10_000, off % 10_000) {
@@ -260,16 +236,18 @@ pub(super) fn rate(server: &Server) -> Option<String> {
             .trim_end_matches('0')
             .to_owned(),
     };
-    let way = if ppm > 1_000_000 { "fast" } else { "slowly" };
-    (off > 0).then(|| format!("{percent} % too {way}"))
+    (off > 0).then(|| {
+        if ppm > 1_000_000 {
+            sentence!(too_fast, percent)
+        } else {
+            sentence!(too_slowly, percent)
+        }
+    })
 }
 
 /// Returns a warning for an explanation that assumes correct rules, if a rule is or was broken on purpose.
-pub(super) fn caveat(flaws: Flaws) -> Option<String> {
-    flaws.any_ever().then(|| {
-        "This explanation assumes correct rules, but a rule was broken on purpose in this run."
-            .into()
-    })
+pub(super) fn caveat(flaws: Flaws) -> Option<Text> {
+    flaws.any_ever().then(|| sentence!(caveat))
 }
 
 /// Returns the server that a replica follows, provided that server is still a leader.
@@ -279,7 +257,16 @@ pub(super) fn leader_of<'w>(world: &'w World, server: &Server) -> Option<&'w Ser
     leader.volatile()?.replica.leadership().map(|_| leader)
 }
 
+pub(super) fn role_name(role: RoleKind) -> Text {
+    match role {
+        RoleKind::Follower => sentence!(follower),
+        RoleKind::PreCandidate => sentence!(pre_candidate),
+        RoleKind::Candidate => sentence!(candidate),
+        RoleKind::Leader => sentence!(leader),
+    }
+}
+
 /// Formats an entry's position: “entry 3 from term 2”.
-pub(super) fn entry(index: LogIndex, term: raftarium_raft::Term) -> String {
-    format!("entry {index} from term {term}")
+pub(super) fn entry(index: LogIndex, term: raftarium_raft::Term) -> Text {
+    sentence!(position, index, term)
 }

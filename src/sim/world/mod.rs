@@ -451,9 +451,7 @@ impl World {
             last_applied: observers.checkers.last_applied(),
             elections_won: observers.counters.elections_won,
         });
-        for what in stuck {
-            self.observers.emit(what);
-        }
+        observers.on_reports(stuck);
     }
 }
 

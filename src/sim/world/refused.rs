@@ -2,6 +2,7 @@
 
 use raftarium_raft::kv::ClientId;
 use raftarium_raft::{ChangeDecision, CompactDecision, ReplicaId, TransferDecision};
+use raftarium_sentence::{Text, ToText, display_in_english, sentence};
 
 use crate::client::QUEUE_MAX;
 use crate::property::violation::Violation;
@@ -9,17 +10,16 @@ use crate::scenario::ScenarioError;
 use crate::scenario::action::{MessageId, Target};
 use crate::view::Status;
 
+include!(concat!(env!("OUT_DIR"), "/refused.rs"));
+
 /// The reason why an action was refused. A refused action changes nothing.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Refused {
     /// The world has stopped because a property was violated.
-    #[error("the simulation has stopped: a property is broken")]
     Stopped(Violation),
     /// The action exceeds a limit, or refers to something that cannot exist.
-    #[error(transparent)]
-    Invalid(#[from] ScenarioError),
+    Invalid(ScenarioError),
     /// The replica's status does not allow the action.
-    #[error("{replica} {}", state(*.status))]
     Unsuitable {
         /// The replica that the action targets.
         replica: ReplicaId,
@@ -27,24 +27,18 @@ pub enum Refused {
         status: Status,
     },
     /// The replica's disk is corrupt, so the replica cannot use it.
-    #[error("the disk of {replica} is corrupt")]
     Corrupt {
         /// The replica whose disk is corrupt.
         replica: ReplicaId,
     },
     /// The replica's disk cannot be replaced, because the replica is a member, or would become one if a
     /// configuration in some log were committed. With an empty disk it would forget its vote and its entries.
-    #[error(
-        "{replica} is a member or may become one, and with an empty disk it would forget its vote; remove it \
-         from the cluster first"
-    )]
     StillMember {
         /// The replica whose disk was to be replaced.
         replica: ReplicaId,
     },
     /// The replica's disk cannot be replaced yet, because another replica still believes that it belongs to
     /// the cluster.
-    #[error("{to} does not know that {replica} was removed")]
     RemovalUnknown {
         /// The replica that was removed.
         replica: ReplicaId,
@@ -54,66 +48,81 @@ pub enum Refused {
     /// The replica's disk cannot be replaced, because the replica was once a majority by itself. With an
     /// empty disk it would receive that old configuration again as part of the log, and could then elect
     /// itself.
-    #[error(
-        "{replica} was once a majority by itself, and with an empty disk it would act as one again"
-    )]
     OnceAlone {
         /// The replica whose disk was to be replaced.
         replica: ReplicaId,
     },
     /// There is no such replica.
-    #[error("there is no replica {}", .0.0)]
     NoSuchReplica(ReplicaId),
     /// No replica matches the target, or the only match is already used elsewhere in the same action. A
     /// replica cannot have a link to itself or be in two groups.
-    #[error("no replica matches \"{0}\"")]
     NobodyFits(Target),
     /// The message has arrived, or was lost, or has never been sent.
-    #[error("message {} is not in the network", .0.0)]
     NoSuchMessage(MessageId),
     /// The message is already stopped: it is held explicitly, or waits in a clogged link or at a paused
     /// replica.
-    #[error("message {} is already held", .0.0)]
     AlreadyHeld(MessageId),
     /// The message is not explicitly held, so it cannot be released.
-    #[error("message {} is not held", .0.0)]
     NotHeld(MessageId),
     /// There is no such client.
-    #[error("there is no client {}", .0.0)]
     NoSuchClient(ClientId),
     /// The client's queue of operations is full.
-    #[error(
-        "client {} has {QUEUE_MAX} operations waiting, which is the limit: wait until some are answered",
-        .0.0
-    )]
     QueueFull(ClientId),
     /// The client is already disconnected.
-    #[error("client {} is already disconnected", .0.0)]
     Away(ClientId),
     /// The client is not disconnected.
-    #[error("client {} is not disconnected", .0.0)]
     NotAway(ClientId),
     /// The leader refuses the membership change, for the given reason.
-    #[error("the membership can't change now: {0}")]
     NoChange(ChangeDecision),
     /// The leader refuses to transfer leadership, for the given reason.
-    #[error("the leader can't hand over now: {0}")]
     NoTransfer(TransferDecision),
     /// No snapshot can be taken, because the last snapshot already covers everything that has been applied.
-    #[error("no snapshot can be taken now: {0}")]
     NoSnapshot(CompactDecision),
     /// The action is of a kind that only the simulator schedules, such as a finished disk write, and it is
     /// not the next scheduled event.
-    #[error("it is not due")]
     NotDue,
 }
 
-/// Returns a verb phrase for a replica's status, to follow the replica's name.
-fn state(status: Status) -> &'static str {
-    match status {
-        Status::Running => "is running",
-        Status::Paused => "is paused",
-        Status::Crashed => "has crashed",
+impl Refused {
+    /// Returns the reason for translation.
+    #[doc(hidden)]
+    pub fn text(&self) -> Text {
+        match *self {
+            Self::Stopped(_) => sentence!(stopped),
+            Self::Invalid(ref error) => error.to_text(),
+            Self::Unsuitable { replica, status } => match status {
+                Status::Running => sentence!(running, replica),
+                Status::Paused => sentence!(paused, replica),
+                Status::Crashed => sentence!(crashed, replica),
+            },
+            Self::Corrupt { replica } => sentence!(corrupt, replica),
+            Self::StillMember { replica } => sentence!(still_member, replica),
+            Self::RemovalUnknown { replica, to } => sentence!(removal_unknown, to, replica),
+            Self::OnceAlone { replica } => sentence!(once_alone, replica),
+            Self::NoSuchReplica(ReplicaId(id)) => sentence!(no_replica, id),
+            Self::NobodyFits(target) => sentence!(no_match, target),
+            Self::NoSuchMessage(MessageId(id)) => sentence!(no_message, id),
+            Self::AlreadyHeld(MessageId(id)) => sentence!(already_held, id),
+            Self::NotHeld(MessageId(id)) => sentence!(not_held, id),
+            Self::NoSuchClient(ClientId(id)) => sentence!(no_client, id),
+            Self::QueueFull(ClientId(id)) => sentence!(queue_full, id, limit = QUEUE_MAX),
+            Self::Away(ClientId(id)) => sentence!(away, id),
+            Self::NotAway(ClientId(id)) => sentence!(not_away, id),
+            Self::NoChange(decision) => sentence!(no_change, reason = decision.text()),
+            Self::NoTransfer(decision) => sentence!(no_handover, reason = decision.text()),
+            Self::NoSnapshot(decision) => sentence!(no_snapshot, reason = decision.text()),
+            Self::NotDue => sentence!(not_due),
+        }
+    }
+}
+
+display_in_english!(Refused);
+
+impl std::error::Error for Refused {}
+
+impl From<ScenarioError> for Refused {
+    fn from(error: ScenarioError) -> Self {
+        Self::Invalid(error)
     }
 }
 

@@ -12,6 +12,7 @@ use raftarium_raft::kv::{Answer, ClientId, Command};
 use raftarium_raft::{
     Body as RaftBody, Decision, LogIndex, Message, ReadDecision, ReplicaId, Term,
 };
+use raftarium_sentence::Text;
 
 use super::lease::Leases;
 use super::servers::Servers;
@@ -29,7 +30,7 @@ use crate::server::Server;
 use crate::server::output::{Applied, Fact, Served, Stepped};
 use crate::view::Counters;
 use crate::view::trace::{LossCause, Notice, TraceEvent};
-use crate::watchdog::Watchdog;
+use crate::watchdog::{Report, Watchdog};
 
 /// The number of most recent events whose notices are kept until the caller takes them.
 const NOTICES_EVENTS: u64 = 1_000;
@@ -50,6 +51,8 @@ pub(crate) struct Observers {
     pub(crate) counters: Counters,
     /// Detects missing progress. It only observes, and is not part of the world's state.
     pub(super) watchdog: Watchdog,
+    /// The explanations from the watchdog's latest inspection, until a timeline takes them.
+    pub(crate) reports: Vec<Text>,
     pub(super) leases: Leases,
     /// Records the event graph, if tracing is enabled. It is not part of the world's state.
     pub(crate) tracer: Option<Box<Tracer>>,
@@ -80,6 +83,7 @@ impl Observers {
             digest: Digest::new(seed),
             counters: Counters::default(),
             watchdog: Watchdog::default(),
+            reports: Vec::new(),
             leases: Leases::default(),
             tracer: None,
             violation: None,
@@ -150,6 +154,24 @@ impl Observers {
     /// Records that a timed action was skipped because it was not possible.
     pub(super) fn on_skipped(&mut self, action: Action) {
         self.emit(TraceEvent::Skipped { action });
+    }
+
+    /// Records the results of an inspection by the watchdog.
+    pub(super) fn on_reports(&mut self, reports: Vec<Report>) {
+        self.reports.clear();
+        for Report {
+            what,
+            since_us,
+            why,
+        } in reports
+        {
+            self.emit(TraceEvent::Stuck {
+                what,
+                since_us,
+                why: why.english(),
+            });
+            self.reports.push(why);
+        }
     }
 
     // --- servers ---
