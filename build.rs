@@ -8,6 +8,8 @@ const SUBJECTS: &[&str] = &[
     "figure",
     "figure-labels",
     "interventions",
+    "links",
+    "observed",
     "narration",
     "notices",
     "requests",

@@ -1,11 +1,14 @@
 //! Converts Rust errors to JavaScript errors. Other modules create their errors through `throw` in this
 //! module.
 
-use js_sys::{Error, Object};
+use js_sys::{Error, Object, Reflect};
+use raftarium_sentence::Text;
 use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
+use super::values::give_text;
+use crate::link::LinkError;
 use crate::sim::scenario::ScenarioError;
 use crate::sim::{Refused, ReplayError, TimelineError};
 
@@ -51,6 +54,23 @@ pub(super) fn scenario_error(error: ScenarioError) -> JsValue {
     input_error(SimulationErrorCode::Scenario, "scenario", error)
 }
 
+/// Like [`scenario_error`], for a source that may be a link.
+pub(super) fn source_error(source: &str, error: ScenarioError) -> JsValue {
+    // `ScenarioError` is frozen, and keeps only the English of its cause.
+    let cause = LinkError::of(source).filter(|cause| cause.to_string() == error.fault);
+    match cause {
+        Some(cause) => with_text(scenario_error(error), &cause.text()),
+        None => scenario_error(error),
+    }
+}
+
+/// Adds the internal field `text` to an error: its reason, for the page to translate.
+pub(super) fn with_text(error: JsValue, text: &Text) -> JsValue {
+    // If this fails, the page shows the English message.
+    let _ = give_text(Some(text)).and_then(|text| Reflect::set(&error, &"text".into(), &text));
+    error
+}
+
 pub(super) fn action_error(error: ScenarioError) -> JsValue {
     input_error(SimulationErrorCode::Action, "action", error)
 }
@@ -80,10 +100,11 @@ fn input_error(code: SimulationErrorCode, whole: &str, mut error: ScenarioError)
 
 pub(super) fn refused(refused: impl Into<TimelineError>) -> JsValue {
     let refused = refused.into();
-    let message = refused.to_string();
+    let text = refused.text();
+    let message = text.english();
     match refused {
         TimelineError::Refused(Refused::Stopped(_)) => {
-            throw(SimulationErrorCode::Stopped, None, message)
+            with_text(throw(SimulationErrorCode::Stopped, None, message), &text)
         }
         TimelineError::Refused(Refused::Invalid(error)) => action_error(error),
         TimelineError::Beyond(_) => argument("to", &message),
@@ -93,7 +114,7 @@ pub(super) fn refused(refused: impl Into<TimelineError>) -> JsValue {
         TimelineError::NoSuchReplica(_) => argument("replica", &message),
         TimelineError::Name => argument("name", &message),
         TimelineError::Buckets => argument("buckets", &message),
-        _ => throw(SimulationErrorCode::Refused, None, message),
+        _ => with_text(throw(SimulationErrorCode::Refused, None, message), &text),
     }
 }
 

@@ -3,7 +3,7 @@
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
-use super::error::{SimulationErrorCode, throw};
+use super::error::{SimulationErrorCode, throw, with_text};
 use super::rules::give_with_rules;
 use super::simulation::Simulation;
 use super::values::{give, json_text, take};
@@ -69,5 +69,9 @@ fn link_error(error: &LinkError) -> JsValue {
         LinkError::Contents(error) => Some(error.path.clone()),
         _ => None,
     };
-    throw(SimulationErrorCode::Link, path, error.to_string())
+    let text = error.text();
+    with_text(
+        throw(SimulationErrorCode::Link, path, text.english()),
+        &text,
+    )
 }

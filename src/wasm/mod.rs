@@ -40,6 +40,7 @@ mod logs;
 mod rules;
 mod sheet;
 mod simulation;
+mod texts;
 mod timeline;
 mod trace;
 mod values;
@@ -65,6 +66,8 @@ pub use lists::{
 pub use rules::{RuleStory, variants};
 pub use sheet::{CheckedTask, check_code, join_codes, seed_of_number};
 pub use simulation::{Due, MessageField, Simulation};
+#[doc(hidden)]
+pub use texts::{RuleTexts, rule_texts};
 pub use trace::{CutsSince, HappeningField, HappeningKind, TraceBeginning};
 
 use error::throw;

@@ -1,5 +1,5 @@
-//! Adds the fields to JavaScript's objects that the frozen Rust types lack: a run's further rules, and the first vote
-//! of a replica that voted twice.
+//! Adds the fields to JavaScript's objects that the frozen Rust types lack: a run's further rules, the first vote
+//! of a replica that voted twice, and the watchdog's report for translation.
 
 use js_sys::{Array, Reflect};
 use serde::Serialize;
@@ -7,7 +7,7 @@ use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
 use super::simulation::Simulation;
-use super::values::give;
+use super::values::{give, give_text};
 use crate::raft::ReplicaId;
 use crate::raft::variant::Variant;
 use crate::sim::notice::{Notice, TraceEvent};
@@ -102,14 +102,29 @@ impl Simulation {
 
     pub(super) fn give_notice(&self, notice: &Notice) -> Result<Ts<Notice>, JsValue> {
         let object = give(notice)?;
-        if let TraceEvent::Violated { violation } = &notice.what {
-            self.add_first_vote(
-                violation,
-                object.js_value(),
-                &["what", "violated", "violation"],
-            )?;
-        }
+        self.add_to_event(&notice.what, object.js_value(), &["what"])?;
         Ok(object)
+    }
+
+    /// Adds the further fields to the event at `path`.
+    pub(super) fn add_to_event(
+        &self,
+        event: &TraceEvent,
+        object: JsValue,
+        path: &[&str],
+    ) -> Result<(), JsValue> {
+        match event {
+            TraceEvent::Violated { violation } => self.add_first_vote(
+                violation,
+                object,
+                &[path, &["violated", "violation"]].concat(),
+            ),
+            TraceEvent::Stuck { why, .. } => {
+                let text = give_text(Some(&self.timeline.report_text(why)))?;
+                set(object, &[path, &["stuck"]].concat(), "text", &text)
+            }
+            _ => Ok(()),
+        }
     }
 
     /// Adds the field `first_vote` to the violation at `path`, if a second vote caused that violation.

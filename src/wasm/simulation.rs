@@ -4,7 +4,7 @@ use js_sys::{Float64Array, Reflect};
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
-use super::error::{action_error, argument, not_followed, refused, scenario_error};
+use super::error::{action_error, argument, not_followed, refused, scenario_error, source_error};
 use super::rules::give_with_rules;
 use super::values::{
     endpoint, events_at_once, give, js_number, json_text, replica_id, small, take_action, whole,
@@ -389,7 +389,7 @@ fn timeline(text: &str, seed: Option<u64>, fresh_seed: Option<u64>) -> Result<Ti
         rules,
     } = match Shipped::by_name(text) {
         Some(shipped) => Ruled::plain(Document::Scenario(Box::new(shipped.scenario()))),
-        None => Document::read_with_rules(text).map_err(scenario_error)?,
+        None => Document::read_with_rules(text).map_err(|error| source_error(text, error))?,
     };
     let mut recording = match document {
         Document::Recording(recording) => *recording,

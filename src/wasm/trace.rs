@@ -13,7 +13,6 @@ use crate::raft::Decision;
 use crate::sim::causality::{
     Beginning, CausalGraph, Happening, HappeningId, MessageSummary, Outcome, What,
 };
-use crate::sim::notice::TraceEvent;
 use crate::sim::view::LinkView;
 use crate::sim::{TraceProgress, Tracing};
 
@@ -212,11 +211,8 @@ impl Simulation {
             .get(id)
             .ok_or_else(|| argument("id", "there is no such event"))?;
         let object = give(happening)?;
-        if let What::Noted(event) = &happening.what
-            && let TraceEvent::Violated { violation } = &**event
-        {
-            let path = ["what", "noted", "violated", "violation"];
-            self.add_first_vote(violation, object.js_value(), &path)?;
+        if let What::Noted(event) = &happening.what {
+            self.add_to_event(event, object.js_value(), &["what", "noted"])?;
         }
         Ok(object)
     }

@@ -1,6 +1,7 @@
 //! Converts values to and from JavaScript, and validates them.
 
 use js_sys::{JSON, JsString, Number, Object};
+use raftarium_sentence::Text;
 use serde::{Serialize, de::DeserializeOwned};
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
@@ -22,6 +23,11 @@ pub(super) fn give<T: Tsify + Serialize>(value: &T) -> Result<Ts<T>, JsValue> {
             "the result could not be passed to JavaScript: that is a bug in this program, not in Raft";
         throw(SimulationErrorCode::Refused, None, message.to_owned())
     })
+}
+
+/// Converts a text that the page translates. `None` becomes `undefined`.
+pub(super) fn give_text(text: Option<&Text>) -> Result<JsValue, JsValue> {
+    Ok(serde_wasm_bindgen::to_value(&text)?)
 }
 
 /// Returns a JavaScript value as JSON text. A string is taken to be JSON text already. Fails if the text has

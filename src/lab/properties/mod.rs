@@ -5,6 +5,8 @@
 mod margin;
 mod trials;
 
+use raftarium_raft::source::cited;
+use raftarium_sentence::Text;
 use serde::Serialize;
 
 pub use self::margin::{Headcount, Margin};
@@ -22,9 +24,9 @@ pub struct PropertyReport {
     /// The property's stable name.
     pub name: &'static str,
     /// The property's statement.
-    pub statement: &'static str,
+    pub statement: Text,
     /// The property's source, such as a section of the paper.
-    pub source: &'static str,
+    pub source: Text,
     /// The property's current state.
     pub state: PropertyState,
     /// The event that violated the property, or a stale read that is not counted as a violation because the
@@ -90,8 +92,8 @@ fn standings(world: &World, trials: &Trials) -> Vec<PropertyReport> {
         };
         PropertyReport {
             name: property.name,
-            statement: property.statement,
-            source: property.source,
+            statement: property.statement_text(),
+            source: cited(property.source),
             state,
             breach: breach.cloned(),
             margin: Margin::of(property, world, &view, trials).filter(|_| breach.is_none()),

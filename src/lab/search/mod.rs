@@ -9,6 +9,7 @@ mod future;
 mod shrink;
 mod tally;
 
+use raftarium_sentence::Text;
 use serde::{Deserialize, Serialize};
 
 use self::future::{Future, Present};
@@ -60,7 +61,7 @@ pub struct SearchReport {
     /// successful one.
     pub tried: Vec<Tried>,
     /// Sentences that list the kinds of events that occurred in no future.
-    pub never: Vec<&'static str>,
+    pub never: Vec<Text>,
     /// For each part of an `all` goal, the number of futures in which it held at some time.
     pub parts: Vec<u64>,
     /// For each property, the number of futures that ended at its violation before they could reach the goal.

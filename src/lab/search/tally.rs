@@ -1,11 +1,14 @@
 //! Counts what a search has tried, so that the user can judge a search that found nothing.
 
+use raftarium_sentence::{Template, Text, template};
 use serde::{Deserialize, Serialize};
 
 use super::SearchReport;
 use super::future::Future;
 use crate::sim::action::Action;
 use crate::sim::scenario::StoryEvent;
+
+include!(concat!(env!("OUT_DIR"), "/observed.rs"));
 
 /// A kind of fault that a search may inject.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -80,22 +83,16 @@ pub struct Stopped {
 
 /// Kinds of events, each with the sentence that the report shows if the event occurred in no future. Such a
 /// search has not tested the related rules.
-const NEVER: [(StoryEvent, &str); 9] = [
-    (StoryEvent::LeaderElected, "No leader was elected."),
-    (StoryEvent::SteppedDown, "No leader stepped down."),
-    (StoryEvent::Committed, "No entry was committed."),
-    (StoryEvent::Answered, "No client got an answer."),
-    (StoryEvent::LogTruncated, "No entry was overwritten."),
-    (
-        StoryEvent::WriteInterrupted,
-        "No crash interrupted a disk write.",
-    ),
-    (
-        StoryEvent::MembershipCommitted,
-        "The membership never changed.",
-    ),
-    (StoryEvent::Transfer, "No leader handed over."),
-    (StoryEvent::SnapshotInstalled, "No snapshot was installed."),
+const NEVER: [(StoryEvent, Template); 9] = [
+    (StoryEvent::LeaderElected, template!(never_elected)),
+    (StoryEvent::SteppedDown, template!(never_stepped_down)),
+    (StoryEvent::Committed, template!(never_committed)),
+    (StoryEvent::Answered, template!(never_answered)),
+    (StoryEvent::LogTruncated, template!(never_overwritten)),
+    (StoryEvent::WriteInterrupted, template!(never_interrupted)),
+    (StoryEvent::MembershipCommitted, template!(never_changed)),
+    (StoryEvent::Transfer, template!(never_handed_over)),
+    (StoryEvent::SnapshotInstalled, template!(never_installed)),
 ];
 
 impl SearchReport {
@@ -105,7 +102,7 @@ impl SearchReport {
                 .iter()
                 .map(|&kind| Tried { kind, times: 0 })
                 .collect(),
-            never: NEVER.map(|(_, sentence)| sentence).into(),
+            never: NEVER.map(|(_, sentence)| sentence.into()).into(),
             parts: vec![0; parts],
             ..Self::default()
         }
@@ -121,7 +118,7 @@ impl SearchReport {
             tried.times += future.faults().filter(|&it| it == tried.kind).count() as u64;
         }
         for (_, sentence) in NEVER.iter().filter(|(it, _)| future.seen.contains(it)) {
-            self.never.retain(|it| it != sentence);
+            self.never.retain(|it| *it != Text::from(*sentence));
         }
         for (times, part) in self
             .parts

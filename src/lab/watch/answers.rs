@@ -6,6 +6,7 @@
 
 use std::collections::BTreeMap;
 
+use raftarium_sentence::Text;
 use serde::Serialize;
 
 use super::backdrop::{Backdrop, lane};
@@ -29,6 +30,8 @@ const POLLS_MAX: usize = 500;
 pub struct Answers {
     /// The operations with their linearization or first contradiction, the faults and the leaders.
     pub run: Run,
+    /// The text of each of the run's faults, for translation.
+    pub fault_texts: Vec<Option<Text>>,
     /// The time from which all operations are included.
     pub from_us: u64,
     /// True if the window has no room for later operations.
@@ -159,6 +162,7 @@ impl<const KEPT: usize> Observer for Listener<KEPT> {
         run.undecided = first_wrong_us.is_none() && (run.undecided || self.was_undecided);
         Answers {
             run,
+            fault_texts: self.backdrop.fault_texts(world),
             from_us: self.from_us,
             is_full: self.is_full(),
             first_wrong_us,

@@ -3,6 +3,8 @@
 
 use std::collections::{BTreeSet, VecDeque};
 
+use raftarium_sentence::{Join, Text, ToText, sentence};
+
 use crate::judge::run::{Clock, Fault, FaultKind, Role, Run, State};
 use crate::raft::ReplicaId;
 use crate::sim::World;
@@ -10,6 +12,8 @@ use crate::sim::action::Action;
 use crate::sim::notice::{Notice, TraceEvent};
 use crate::sim::scenario::LinkQuality;
 use crate::sim::view::{ReplicaView, RoleKind, Status, View};
+
+include!(concat!(env!("OUT_DIR"), "/observed.rs"));
 
 /// The number of recent faults, and of recent leader changes, that are kept.
 const KEPT_MAX: usize = 2_000;
@@ -23,7 +27,7 @@ const USUAL_RATE_PPM: std::ops::RangeInclusive<u32> = 900_000..=1_100_000;
 struct Trouble {
     kind: FaultKind,
     nodes: Vec<usize>,
-    text: Option<String>,
+    text: Option<Text>,
 }
 
 /// A fault that has not ended yet.
@@ -33,26 +37,34 @@ struct Ongoing {
     from_us: u64,
 }
 
+/// A [`Fault`], and its text for translation.
+#[derive(Clone)]
+struct Described {
+    fault: Fault,
+    text: Option<Text>,
+}
+
 impl Ongoing {
-    fn until(self, until_us: u64) -> Fault {
+    fn until(self, until_us: u64) -> Described {
         let Trouble { kind, nodes, text } = self.trouble;
-        Fault {
+        let fault = Fault {
             // A fault of a clock has its replica.
             names_cut_links: kind == FaultKind::Other && nodes.is_empty(),
             kind,
             nodes,
             from_us: self.from_us,
             until_us,
-            text,
+            text: text.as_ref().map(Text::english),
             guessed: false,
-        }
+        };
+        Described { fault, text }
     }
 }
 
 #[derive(Clone, Default)]
 pub(super) struct Backdrop {
     lasting: Vec<Ongoing>,
-    ended: VecDeque<Fault>,
+    ended: VecDeque<Described>,
     /// For each replica, the term in which it is leader, if it is.
     leads: Vec<Option<u64>>,
     states: VecDeque<State>,
@@ -109,9 +121,7 @@ impl Backdrop {
     /// Returns the faults and leader changes so far as a `Run` without client operations.
     pub(super) fn run(&self, world: &World) -> Run {
         let end_us = world.now_us();
-        let lasting = self.lasting.iter().map(|it| it.clone().until(end_us));
-        let mut faults: Vec<Fault> = self.ended.iter().cloned().chain(lasting).collect();
-        faults.sort_by_key(|it| it.from_us);
+        let faults = self.faults(end_us).map(|it| it.fault).collect();
         Run {
             seed: Some(world.seed()),
             clock: Clock::Virtual,
@@ -121,6 +131,18 @@ impl Backdrop {
             states: self.states.iter().cloned().collect(),
             ..Run::default()
         }
+    }
+
+    /// Returns the text of each fault of the [run](Self::run), for translation.
+    pub(super) fn fault_texts(&self, world: &World) -> Vec<Option<Text>> {
+        self.faults(world.now_us()).map(|it| it.text).collect()
+    }
+
+    fn faults(&self, end_us: u64) -> impl Iterator<Item = Described> {
+        let lasting = self.lasting.iter().map(|it| it.clone().until(end_us));
+        let mut faults: Vec<_> = self.ended.iter().cloned().chain(lasting).collect();
+        faults.sort_by_key(|it| it.fault.from_us);
+        faults.into_iter()
     }
 
     fn look(&mut self, view: &View) {
@@ -144,8 +166,9 @@ impl Backdrop {
             .lasting
             .extract_if(.., |it| !troubles.contains(&it.trouble));
         let over = over.map(|it| it.until(at_us));
-        self.ended
-            .extend(over.filter(|it| it.from_us < at_us || it.kind == FaultKind::Kill));
+        self.ended.extend(over.filter(|Described { fault, .. }| {
+            fault.from_us < at_us || fault.kind == FaultKind::Kill
+        }));
         troubles.retain(|new| self.lasting.iter().all(|it| it.trouble != *new));
         for trouble in troubles {
             self.lasting.push(Ongoing {
@@ -181,15 +204,17 @@ fn trouble_of(replica: &ReplicaView) -> Option<Trouble> {
     let (kind, text) = match replica.status {
         Status::Crashed => (FaultKind::Kill, None),
         Status::Paused => (FaultKind::Pause, None),
-        _ if replica.stalled_until_us.is_some() => (FaultKind::Other, Some("stopped clock")),
-        _ if rate_ppm < *USUAL_RATE_PPM.start() => (FaultKind::Other, Some("slow clock")),
-        _ if rate_ppm > *USUAL_RATE_PPM.end() => (FaultKind::Other, Some("fast clock")),
+        _ if replica.stalled_until_us.is_some() => {
+            (FaultKind::Other, Some(sentence!(stopped_clock)))
+        }
+        _ if rate_ppm < *USUAL_RATE_PPM.start() => (FaultKind::Other, Some(sentence!(slow_clock))),
+        _ if rate_ppm > *USUAL_RATE_PPM.end() => (FaultKind::Other, Some(sentence!(fast_clock))),
         Status::Running => return None,
     };
     Some(Trouble {
         kind,
         nodes: vec![lane(replica.id)],
-        text: text.map(String::from),
+        text,
     })
 }
 
@@ -212,14 +237,15 @@ fn partitions(view: &View) -> Vec<Trouble> {
         .filter(|(a, b)| islands.iter().any(|it| it.contains(a) && it.contains(b)));
     let mut named = within.filter_map(|&(a, b)| {
         if are_apart(a, b) {
-            (a < b).then(|| format!("between R{} and R{}", a + 1, b + 1))
+            (a < b).then(|| sentence!(between, first = a + 1, second = b + 1))
         } else {
-            Some(format!("from R{} to R{}", a + 1, b + 1))
+            Some(sentence!(one_way, from = a + 1, to = b + 1))
         }
     });
-    let mut links: Vec<String> = named.by_ref().take(LINKS_NAMED).collect();
-    links.extend(named.next().map(|_| "…".into()));
-    let text = (!links.is_empty()).then(|| format!("no messages {}", links.join(", ")));
+    let mut links: Vec<Text> = named.by_ref().take(LINKS_NAMED).collect();
+    links.extend(named.next().map(|_| "…".to_text()));
+    let text =
+        (!links.is_empty()).then(|| sentence!(no_messages, links = Text::list(Join::Items, links)));
 
     islands.sort_by_key(Vec::len);
     islands.pop();

@@ -5,6 +5,7 @@
 
 use std::collections::BTreeMap;
 
+use raftarium_sentence::Text;
 use serde::Serialize;
 
 use super::backdrop::Backdrop;
@@ -30,6 +31,8 @@ pub struct Series {
     pub samples: Vec<Sample>,
     /// The faults and the leaders.
     pub run: Run,
+    /// The text of each of the run's faults, for translation.
+    pub fault_texts: Vec<Option<Text>>,
 }
 
 /// The measurements of one time interval. The interval includes its end time.
@@ -136,6 +139,7 @@ impl Observer for Sampler {
             width_us: self.width_us,
             samples: samples.collect(),
             run: self.backdrop.run(world),
+            fault_texts: self.backdrop.fault_texts(world),
         }
     }
 }

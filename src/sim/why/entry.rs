@@ -285,7 +285,7 @@ fn without_leader(
                 }
                 None => sentence!(has_none, other, id),
             };
-            let but = hindrance(world, other, id).map(|hindrance| format!(" But {hindrance}."));
+            let but = hindrance(world, other, id).map(|hindrance| sentence!(but, hindrance));
             sentence!(leads_term, other, term = leader.term())
                 .then(has)
                 .then(but.unwrap_or_default())

@@ -132,12 +132,12 @@ fn campaigns(
 ) -> Explanation {
     let (id, term, membership) = (replica.id(), replica.term(), replica.membership());
     let has_voted = |id| candidate.votes.contains(&id);
-    let votes = Tally::of(membership, has_voted);
+    let tally = Tally::of(membership, has_voted);
     let silent: Vec<_> = membership
         .all_voters()
         .filter(|&voter| !has_voted(voter))
         .collect();
-    let (voters, missing) = (votes.count(), votes.missing());
+    let (voters, missing) = (tally.count(), tally.missing());
     let (answer, goal, rule) = if pre_vote {
         (
             sentence!(is_pre_candidate, id, term = Term(term.0 + 1), voters),
@@ -151,7 +151,7 @@ fn campaigns(
             "§5.2",
         )
     };
-    let mut needs = Vec::from_iter((!votes.is_quorum()).then_some(goal));
+    let mut needs = Vec::from_iter((!tally.is_quorum()).then_some(goal));
     let purpose = match (pre_vote, candidate.transfer) {
         (true, _) => VotePurpose::PreVote,
         (false, true) => VotePurpose::Transfer,
@@ -170,7 +170,7 @@ fn campaigns(
         ticks(left)
     };
     needs.push(sentence!(runs_out_again, wait));
-    Explanation::new(answer.then(votes.majority()))
+    Explanation::new(answer.then(tally.majority()))
         .by(rule)
         .needs(needs)
         .from(Trail::Role(id))

@@ -136,8 +136,9 @@ fn an_acknowledged_write_leaves_its_majority_only_on_disks_that_lose_it() {
         report.parts.iter().all(|it| (1..100).contains(it)),
         "{report:?}"
     );
-    assert!(report.never.contains(&"The membership never changed."));
-    assert!(!report.never.contains(&"No leader was elected."));
+    let never = |english| report.never.iter().any(|text| text.english() == english);
+    assert!(never("The membership never changed."));
+    assert!(!never("No leader was elected."));
     order.faults.push(FaultKind::Disks);
     // This seed finds it within a hundred runs, and others take much longer.
     order.seed = 3;

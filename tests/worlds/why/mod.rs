@@ -10,6 +10,7 @@ mod entries;
 mod flaws;
 mod reports;
 mod stories;
+mod translation;
 mod truth;
 
 use raftarium::kv::ClientId;
