@@ -10,6 +10,7 @@ import { aimAtLeader, misledTo } from "../core/requests.js";
 import type { State } from "../core/state.js";
 import { menuStyle } from "../menus/menu.css.js";
 import { menu, menuLine } from "../menus/menu.js";
+import { shownError } from "../text/failures.js";
 import { datum, labelled, operationText, replicaName } from "../text/names.js";
 import { driftOf, type ReadModeName, readModeNames, readModeOf } from "../text/read-modes.js";
 import { say } from "../text/say.js";
@@ -18,7 +19,7 @@ import { personIcon } from "../ui/icons.js";
 import { Part } from "../ui/part.js";
 import { scrollable } from "../ui/scrollable.js";
 import { shared } from "../ui/shared.css.js";
-import { errorText, NoWorldError } from "../wasm/errors.js";
+import { NoWorldError } from "../wasm/errors.js";
 import { PERSON } from "../wasm/person.js";
 import { formStyle } from "./client-form.css.js";
 import { answered, type RequestState, sent, waiting } from "./request-state.js";
@@ -202,7 +203,7 @@ export class RaftClientForm extends Part {
       // Another world clears the form, so a missing world here means a move in time.
       const hasMoved = error instanceof NoWorldError && this.controller.run;
       showLatest(() => ({
-        text: labelled(operationText(operation), hasMoved ? words.moved_away : errorText(error)),
+        text: labelled(operationText(operation), hasMoved ? words.moved_away : shownError(error)),
         state: "failed",
       }));
     }

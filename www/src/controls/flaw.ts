@@ -6,9 +6,9 @@ import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/controls.json" with { type: "json" };
 import type { View } from "../../pkg/raftarium.js";
 import type { Controller } from "../core/controller.js";
-import { bugsAmong, flawStory, flawsText, ruleText } from "../text/flaws.js";
-import { replicaName, replicaNames } from "../text/names.js";
-import { say } from "../text/say.js";
+import { bugsAmong, flawsText, ruleStory, ruleText } from "../text/flaws.js";
+import { replicaName, replicaNames, sentence } from "../text/names.js";
+import { joined, say, worded } from "../text/say.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 import { furtherBugs } from "../wasm/rules.js";
@@ -63,14 +63,19 @@ export class RaftFlaw extends Part {
       return undefined;
     }
     const { explains } = this;
-    const stories = bugsAmong(view.flaws, this.controller.run)
-      .map((flaw) => flawStory(flaw)?.story)
-      .concat(furtherBugs(view).map(({ story }) => story))
-      .join(" ");
-    const idle = this.controller.state.run?.look((world) => world.idleFlaw());
+    const bugs = [
+      ...bugsAmong(view.flaws, this.controller.run),
+      ...furtherBugs(view).map(({ name }) => name),
+    ];
+    const stories = joined(
+      "sentences",
+      bugs.map((name) => ruleStory(name).story),
+    );
+    const only = view.flaws.length === 1 ? view.flaws[0] : undefined;
+    const idle = only && this.controller.state.run?.look((world) => world.idleText(only));
     return html`<p role="note">
-      <strong>${text}${explains ? "." : nothing}</strong> ${explains ? stories : nothing}
-      ${idle === undefined ? nothing : html`<br />${say(words.no_difference, { reason: idle })}`}
+      <strong>${explains ? sentence(text) : text}</strong> ${explains ? stories : nothing}
+      ${idle === undefined ? nothing : html`<br />${say(words.no_difference, { reason: worded(idle) })}`}
     </p>`;
   }
 }

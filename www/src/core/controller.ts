@@ -7,6 +7,7 @@
 import words from "../../../src/text/en/status.json" with { type: "json" };
 import type { Action, Answer, Operation, ReadMode } from "../../pkg/raftarium.js";
 import { type Subject, sameSubject } from "../picture/subject.js";
+import { shownError } from "../text/failures.js";
 import { entryThatMatters } from "../wasm/committed.js";
 import { CoreError, errorText, NoWorldError } from "../wasm/errors.js";
 import { plain } from "../wasm/load.js";
@@ -550,7 +551,7 @@ export class Controller extends Store {
       this.session.recover();
       return;
     }
-    this.say(errorText(error));
+    this.say(shownError(error));
     if (this.run || !(error instanceof NoWorldError)) {
       this.send("raft-error", failureOf(error));
     }

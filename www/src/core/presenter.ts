@@ -9,6 +9,7 @@ import { momentText } from "../text/branches.js";
 import { withNotices } from "../text/events/journal.js";
 import { isAlarming, noticeText, staleReadText } from "../text/events/notices.js";
 import { diskFaultText, lossText, violationText } from "../text/events/violations.js";
+import { shownError } from "../text/failures.js";
 import { flawsText } from "../text/flaws.js";
 import { sentence, sentenceCase } from "../text/names.js";
 import { joined, say } from "../text/say.js";
@@ -144,7 +145,7 @@ export class Presenter implements FrameSink {
     } else if (isSimulationError(error)) {
       // For example, a recorded action could not be applied. The world itself is unchanged.
       controller.pause();
-      const message = () => say(words.action_failed, { reason: sentenceCase(error.message) });
+      const message = () => say(words.action_failed, { reason: sentenceCase(shownError(error)) });
       controller.fail({ ...failureOf(error), message });
     } else if (controller.playing || errorText(error) !== this.#lastError) {
       // Pausing requests another frame, which will probably fail in the same way. Report the error

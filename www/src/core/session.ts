@@ -7,7 +7,7 @@
  */
 import words from "../../../src/text/en/failures.json" with { type: "json" };
 import type { Notice, View } from "../../pkg/raftarium.js";
-import { givenUp, howFar, loadingText } from "../text/failures.js";
+import { givenUp, howFar, loadingText, shownError } from "../text/failures.js";
 import { inEnglish } from "../text/language.js";
 import { count } from "../text/names.js";
 import { joined, say } from "../text/say.js";
@@ -395,7 +395,7 @@ export class Session implements Resident {
       if (!(error instanceof CoreError && controller.run)) {
         const failure = failureOf(error);
         const key = failure.path === "link" ? "link_not_opened" : "not_runnable";
-        const message = () => say(words[key], { reason: failure.message.replace(/^link: /, "") });
+        const message = () => say(words[key], { reason: shownError(error).replace(/^link: /, "") });
         controller.fail({ ...failure, message });
       }
       return false;

@@ -2,7 +2,7 @@
 import { css, html, nothing } from "lit";
 import words from "../../../src/text/en/menus.json" with { type: "json" };
 import type { ShippedTitle } from "../../pkg/raftarium.js";
-import { flawStory } from "../text/flaws.js";
+import { ruleStory } from "../text/flaws.js";
 import { say, translated } from "../text/say.js";
 import { type Chapter, chaptersOf } from "../text/stories.js";
 import { itemAfter } from "../ui/keys.js";
@@ -136,7 +136,7 @@ export class RaftStories extends Part {
         const flaw = shipped.find((other) => other.name === name)?.flaw;
         const text =
           typeof story === "string" ? story : story.map((step) => translated(step.say)).join(" ");
-        return [name, `${text} ${flaw === undefined ? "" : (flawStory(flaw)?.title ?? "")}`];
+        return [name, `${text} ${flaw === undefined ? "" : ruleStory(flaw).title}`];
       }),
     );
     return this.#texts;

@@ -8,7 +8,7 @@ import { storyNow, storySeed } from "../core/time/story.js";
 import type { RunningWorld } from "../core/world/running-world.js";
 import { actionText, isRoutine } from "../text/actions.js";
 import { isChanged } from "../text/branches.js";
-import { bugsAmong, flawStory, flawText, ruleText } from "../text/flaws.js";
+import { bugsAmong, flawText, ruleStory, ruleText } from "../text/flaws.js";
 import { keepPairs, seconds } from "../text/names.js";
 import { say, translated } from "../text/say.js";
 import { commandButton } from "../ui/command-button.js";
@@ -153,10 +153,14 @@ export class RaftStoryPanel extends Part {
       return nothing;
     }
     const { title } = run.scenario;
-    const flaws = bugsAmong(frame?.view.flaws ?? [], run).flatMap((flaw) => flawStory(flaw) ?? []);
+    const flaws = bugsAmong(frame?.view.flaws ?? [], run);
     const changes = [
-      ...flaws.map((flaw) => ({ ...flaw, is_bug: true, label: flawText(flaw.name) })),
-      ...(frame?.view.rules ?? []).map((rule) => ({ ...rule, label: ruleText(rule) })),
+      ...flaws.map((flaw) => ({ ...ruleStory(flaw), is_bug: true, label: flawText(flaw) })),
+      ...(frame?.view.rules ?? []).map((rule) => ({
+        ...rule,
+        ...ruleStory(rule.name),
+        label: ruleText(rule),
+      })),
     ];
     return html`
       <h2>${translated(title) || words.your_own_scenario}</h2>

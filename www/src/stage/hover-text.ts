@@ -5,9 +5,9 @@ import type { RunningWorld } from "../core/world/running-world.js";
 import type { Subject } from "../picture/subject.js";
 import { entryLine, holdersText } from "../text/entries.js";
 import { clientText, replicaLabel } from "../text/labels.js";
+import { carriedText } from "../text/message-words.js";
 import { messageText } from "../text/messages.js";
 import { labelled, replicaName } from "../text/names.js";
-import { notationText } from "../text/notation.js";
 import { joined } from "../text/say.js";
 import { findMessage } from "../wasm/in-flight.js";
 
@@ -20,11 +20,9 @@ export function hoverText(subject: Subject, { view, messages }: Frame, run: Runn
     }
     case "message": {
       const message = findMessage(messages, subject.id);
-      const carried = message && run.details.message(subject.id)?.short;
-      return (
-        message &&
-        (carried ? labelled(messageText(message), notationText(carried)) : messageText(message))
-      );
+      const detail = message && run.details.message(subject.id);
+      const carried = detail && carriedText(detail);
+      return message && (carried ? labelled(messageText(message), carried) : messageText(message));
     }
     case "entry": {
       const { replica, index } = subject;

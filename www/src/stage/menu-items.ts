@@ -17,7 +17,7 @@ import {
 } from "../text/action-menus.js";
 import { messageText } from "../text/messages.js";
 import { clientName, replicaName, sentence, stateName } from "../text/names.js";
-import { counted, joined, say } from "../text/say.js";
+import { counted, joined, say, worded } from "../text/say.js";
 import { findMessage, readMessages } from "../wasm/in-flight.js";
 import { configurationOf, standingIn } from "../wasm/membership.js";
 
@@ -60,7 +60,8 @@ export function menuFor(subject: Subject, frame: Frame, state: State): Menu | un
   const menu = wholeMenu(subject, frame, state);
   const refused = (item: MenuItem) => {
     const action = "action" in item ? item.action : item.needs;
-    return action && state.run?.look((world) => world.refusal(action));
+    const reason = action && state.run?.look((world) => world.refusalText(action));
+    return reason && worded(reason);
   };
   return (
     menu && { ...menu, items: menu.items.map((item) => ({ ...item, refused: refused(item) })) }

@@ -1,10 +1,10 @@
 /** Describes the flaws, which are rules of Raft that are broken on purpose. */
 import words from "../../../src/text/en/failures.json" with { type: "json" };
-import type { Flaw, FlawStory, RuleStory, View } from "../../pkg/raftarium.js";
-import { flaws } from "../wasm/load.js";
+import type { Flaw, RuleStory, RuleTexts, View } from "../../pkg/raftarium.js";
+import { ruleTexts } from "../wasm/load.js";
 import { furtherBugs } from "../wasm/rules.js";
 import { replicaName } from "./names.js";
-import { say } from "./say.js";
+import { say, worded } from "./say.js";
 
 /** The thesis adds this rule, but the paper's Figure 2 does not have it. */
 export const NO_OPENING_NO_OP: Flaw = "no-entry-at-start";
@@ -16,15 +16,15 @@ export function bugsAmong(flaws: readonly Flaw[], run: Run): Flaw[] {
   return flaws.filter((flaw) => !run?.omitsNoOps || flaw !== NO_OPENING_NO_OP);
 }
 
-let known: readonly FlawStory[] | undefined;
+const known = new Map<string, RuleTexts | undefined>();
 
-/**
- * Returns the title and description of a flaw, a rule of Raft that is broken on purpose. The core
- * must be loaded.
- */
-export function flawStory(flaw: Flaw): FlawStory | undefined {
-  known ??= flaws();
-  return known.find(({ name }) => name === flaw);
+/** Returns the title, the description and the source of a flaw or a variant. The core must be loaded. */
+export function ruleStory(name: string): Record<keyof RuleTexts, string> {
+  if (!known.has(name)) {
+    known.set(name, ruleTexts(name));
+  }
+  const { title = name, story = "", source = "" } = known.get(name) ?? {};
+  return { title: worded(title), story: worded(story), source: worded(source) };
 }
 
 /**
@@ -32,11 +32,11 @@ export function flawStory(flaw: Flaw): FlawStory | undefined {
  * older terms".
  */
 export function flawTitle(flaw: Flaw): string {
-  return asClause(flawStory(flaw)?.title ?? flaw);
+  return asClause(ruleStory(flaw).title);
 }
 
 function asClause(title: string): string {
-  return title.charAt(0).toLowerCase() + title.slice(1).replace(/\.$/, "");
+  return title.charAt(0).toLowerCase() + title.slice(1).replace(/\p{Sentence_Terminal}$/u, "");
 }
 
 /**
@@ -48,8 +48,8 @@ export function flawText(flaw: Flaw): string {
 }
 
 /** Returns the label of a variant, or of one replica's flaw. */
-export function ruleText({ title, is_bug, replica: id }: RuleStory): string {
-  const rule = asClause(title);
+export function ruleText({ name, is_bug, replica: id }: RuleStory): string {
+  const rule = asClause(ruleStory(name).title);
   if (id === undefined) {
     return is_bug ? say(words.flaw_text, { flaw: rule }) : say(words.variant_text, { rule });
   }

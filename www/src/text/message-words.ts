@@ -1,4 +1,5 @@
 /** The texts that messages show on the stage, phrased as their senders would say them. */
+import counts from "../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../src/text/en/speech.json" with { type: "json" };
 import type {
   Answer,
@@ -11,7 +12,7 @@ import type {
 import { type Cases, match, type Payload, tagOf } from "../wasm/match.js";
 import { answerText, replicaName } from "./names.js";
 import { notationText, spaced } from "./notation.js";
-import { say } from "./say.js";
+import { counted, say } from "./say.js";
 
 export interface Words {
   readonly lines: readonly string[];
@@ -85,7 +86,7 @@ export function briefWords(
   if (detail && isHeartbeat(detail, taught)) {
     return { lines: [] };
   }
-  const text = briefTexts()[kind] ?? (notationText(detail?.short ?? "") || words.brief_nothing);
+  const text = briefTexts()[kind] ?? ((detail && carriedText(detail)) || words.brief_nothing);
   return { lines: text === "" ? [] : [text] };
 }
 
@@ -132,6 +133,11 @@ export function sampleWords(kind: MessageKind): Words {
  */
 export function lostWords(kind: MessageKind): Words {
   return { lines: [`✕ ${lostTexts()[kind] ?? words.lost_message}`] };
+}
+
+/** Returns the short notation of a message's command or only entry, or else the number of its entries. */
+export function carriedText({ short, entries }: MessageDetail): string {
+  return entries.length > 1 ? counted(counts.entries, entries.length) : notationText(short);
 }
 
 /** Returns the full text of a request or reply, in one or two short sentences. */
@@ -276,7 +282,7 @@ function sentencesOf(
     read_index_answer: ({ index }) => say(words.read_index_answer, { index }),
     timeout_now: () => words.timeout_now,
     fetch_log: ({ after }) => say(words.fetch_log, { index: after.index }),
-    fetched_entries: () => notationText(detail.short) || words.brief_nothing,
+    fetched_entries: () => carriedText(detail) || words.brief_nothing,
     request: ({ command: { operation } }) =>
       "get" in operation
         ? say(words.read, { key: operation.get.key })
@@ -316,7 +322,6 @@ function appendWords(
 ): string | Words {
   const {
     view: { from, to, term },
-    short,
     entries,
   } = detail;
   const [sender, receiver] = [from, to].map((end) =>
@@ -337,13 +342,13 @@ function appendWords(
         })
       : say(words.do_you_have_entry, { index: before.index });
     const addition =
-      entries.length > 0 ? [say(words.then_add, { entries: notationText(short) })] : [];
+      entries.length > 0 ? [say(words.then_add, { entries: carriedText(detail) })] : [];
     return { lines: [question, ...addition], asks: before.index };
   }
   if (!isHeartbeat(detail, taught)) {
     return taught.logs && entries.length === 1
-      ? say(words.store_as, { entries: notationText(short), index: before.index + 1 })
-      : say(words.store, { entries: notationText(short) });
+      ? say(words.store_as, { entries: carriedText(detail), index: before.index + 1 })
+      : say(words.store, { entries: carriedText(detail) });
   }
   if (sender?.role === "leader" && sender.waiting_reads > 0) {
     return words.do_i_lead;

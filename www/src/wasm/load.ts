@@ -61,7 +61,6 @@ function callCore<T>(call: () => T): T {
 export const courseFiles = () => callCore(core.courseFiles);
 export const defaultChoice = () => callCore(core.defaultChoice);
 export const flawedScenarios = () => callCore(core.flawedScenarios);
-export const flaws = () => callCore(core.flaws);
 export const freshSeed = () => callCore(core.freshSeed);
 export const isDocument = (head: string) => callCore(() => core.isDocument(head));
 export const isLink = (text: string) => callCore(() => core.isLink(text));
@@ -69,6 +68,7 @@ export const isTestFile = (text: string) => callCore(() => core.isTestFile(text)
 export const messageKinds = () => callCore(core.messageKinds);
 export const omitsNoOps = (scenario: core.Scenario) => callCore(() => core.omitsNoOps(scenario));
 export const openLink = (text: string) => callCore(() => core.openLink(text));
+export const ruleTexts = (name: string) => callCore(() => core.ruleTexts(name));
 export const shippedScenarios = () => callCore(core.shippedScenarios);
 export const shippedTitles = () => callCore(core.shippedTitles);
 export const variants = () => callCore(core.variants);

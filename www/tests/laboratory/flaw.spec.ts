@@ -1,18 +1,20 @@
 /** Tests that a deliberately broken rule is announced wherever its world is shown. */
 
-import { readFileSync } from "node:fs";
+import bugs from "../../../src/raft/text/en/bugs.json" with { type: "json" };
 import { RaftFlaw } from "../../src/controls/flaw.js";
 import { call, expect, openPage } from "../cluster.js";
 import { opener, openMenu, showTab } from "../menus.mjs";
 import { textIn } from "../rendered.js";
 import { test } from "./model.js";
 
-/** The core's source file, which has the title that the page shows for each flaw. */
-const source = readFileSync(new URL("../../../src/raft/flaw.rs", import.meta.url), "utf8");
+/** The catalogue has each flaw's title under the flaw's name. */
 const TITLES = new Map(
-  [...source.matchAll(/= "([a-z-]+)" \{\s*title: "(.)([^"]*)\."/g)].map(
-    ([, name = "", first = "", rest]) => [name, `${first.toLowerCase()}${rest}`],
-  ),
+  Object.entries(bugs)
+    .filter(([key]) => !key.endsWith("_story"))
+    .map(([key, title]) => [
+      key.replaceAll("_", "-"),
+      title.charAt(0).toLowerCase() + title.slice(1, -1),
+    ]),
 );
 const textOf = (name: string) => `Bug on purpose: ${TITLES.get(name)}`;
 

@@ -4,9 +4,9 @@ import { live } from "lit/directives/live.js";
 import controls from "../../../../src/text/en/controls.json" with { type: "json" };
 import words from "../../../../src/text/en/flaws.json" with { type: "json" };
 import type { Flaw, RuleStory, View } from "../../../pkg/raftarium.js";
-import { bugsAmong, flawStory } from "../../text/flaws.js";
-import { replicaNames } from "../../text/names.js";
-import { say } from "../../text/say.js";
+import { bugsAmong, ruleStory } from "../../text/flaws.js";
+import { remarked, replicaNames } from "../../text/names.js";
+import { joined, say, worded } from "../../text/say.js";
 import { panel } from "../../ui/panel.css.js";
 import { Part } from "../../ui/part.js";
 import { shared } from "../../ui/shared.css.js";
@@ -113,9 +113,8 @@ export class RaftFlaws extends Part {
   }
 
   #switch(flaw: Flaw, view: View) {
-    const known = flawStory(flaw);
     const broken = view.flaws.includes(flaw);
-    const reason = broken && this.controller.run?.look((world) => world.whyIdle(flaw));
+    const reason = broken && this.controller.run?.look((world) => world.idleText(flaw));
     return html`<div class="flaw">
       <label>
         <input
@@ -125,18 +124,18 @@ export class RaftFlaws extends Part {
           .checked=${live(broken)}
           @change=${({ target }: Event) => this.#set(flaw, (target as HTMLInputElement).checked)}
         />
-        ${known?.title}
+        ${ruleStory(flaw).title}
       </label>
       <div id=${flaw}>
         ${broken ? nothing : onlyIn(flaw, view)}
-        ${broken ? html`<p class="muted">${known?.story} (${flaw}; ${known?.source})</p>` : nothing}
-        ${reason ? html`<p>${say(controls.no_difference, { reason })}</p>` : nothing}
+        ${broken ? description(flaw) : nothing}
+        ${reason ? html`<p>${say(controls.no_difference, { reason: worded(reason) })}</p>` : nothing}
         ${bugsAmong(view.mended_flaws, this.controller.run).includes(flaw) ? html`<p class="muted">${words.mended}</p>` : nothing}
       </div>
     </div>`;
   }
 
-  #variantSwitch({ name, title, story, source, is_bug }: RuleStory, view: View) {
+  #variantSwitch({ name, is_bug }: RuleStory, view: View) {
     const isOn = view.rules?.some((rule) => rule.name === name) ?? false;
     return html`<div class="flaw ${is_bug ? "" : "correct"}">
       <label>
@@ -147,11 +146,11 @@ export class RaftFlaws extends Part {
           .checked=${live(isOn)}
           @change=${() => this.#restart(name, !isOn, view)}
         />
-        ${title}
+        ${ruleStory(name).title}
       </label>
       <div id=${name}>
         ${is_bug ? nothing : html`<p class="muted">${words.correct}</p>`}
-        ${isOn ? html`<p class="muted">${story} (${name}; ${source})</p>` : nothing}
+        ${isOn ? description(name) : nothing}
         ${onlyIn(name, view)}
       </div>
     </div>`;
@@ -198,4 +197,9 @@ function onlyIn(name: string, { rules = [] }: View) {
   return ids.length > 0
     ? html`<p>${say(words.only_in, { replicas: replicaNames(ids) })}</p>`
     : nothing;
+}
+
+function description(name: string) {
+  const { story, source } = ruleStory(name);
+  return html`<p class="muted">${remarked(story, joined("clauses", [name, source]))}</p>`;
 }

@@ -8,7 +8,7 @@ import type { Moment, PropertyReport } from "../../../pkg/raftarium.js";
 import { noticeText } from "../../text/events/notices.js";
 import { diskFaultText, violationText } from "../../text/events/violations.js";
 import { listed, replicaName, seconds } from "../../text/names.js";
-import { joined, say, shown } from "../../text/say.js";
+import { joined, say, shown, worded } from "../../text/say.js";
 import { panel } from "../../ui/panel.css.js";
 import { Part } from "../../ui/part.js";
 import { shared } from "../../ui/shared.css.js";
@@ -64,7 +64,7 @@ export class RaftProperties extends Part {
     return html`<li class=${state} data-property=${name}>
       <details>
         <summary>${titleOf(standing)} <span class="state">${stateText}</span></summary>
-        <p>${statement} <cite>${source}</cite></p>
+        <p>${worded(statement)} <cite>${worded(source)}</cite></p>
         ${margin && html`<p class="margin">${marginText(margin)}</p>`}
         ${breach ? nothing : last}
       </details>

@@ -9,7 +9,7 @@ import words from "../../../../src/text/en/search.json" with { type: "json" };
 import type { Find, SearchReport } from "../../../pkg/raftarium.js";
 import { actionText } from "../../text/actions.js";
 import { duration, seconds } from "../../text/names.js";
-import { count, counted, joined, say } from "../../text/say.js";
+import { count, counted, joined, say, worded } from "../../text/say.js";
 import { hasBug } from "../../wasm/rules.js";
 import { toStage } from "../to-stage.js";
 import { faultNames, type Hunt, type Job, type Search } from "./hunt.js";
@@ -141,6 +141,6 @@ function inVain({ controller }: Hunt, { origin, request, question }: Search, rep
         ${report.tried.map(({ kind, times }) => html`<tr><td>${faultNames()[kind]}</td><td>${count(times)}</td></tr>`)}
       </table>
       <h3 ?hidden=${report.never.length === 0}>${words.never}</h3>
-      <ul class="facts">${report.never.map((text) => html`<li>${text}</li>`)}</ul>
+      <ul class="facts">${report.never.map((text) => html`<li>${worded(text)}</li>`)}</ul>
     </details>`;
 }

@@ -4,9 +4,10 @@ import words from "../../../../src/text/en/watch.json" with { type: "json" };
 import type { Controller } from "../../core/controller.js";
 import { faultText } from "../../report/model/descriptions.js";
 import { Lanes } from "../../report/model/lanes.js";
-import type { Operation, Run } from "../../report/run.js";
+import type { Operation } from "../../report/run.js";
 import { seconds } from "../../text/names.js";
-import { joined, say } from "../../text/say.js";
+import { joined, say, worded } from "../../text/say.js";
+import type { Answers, Series } from "./reports.js";
 
 /**
  * The workload that the start button sets. It has few keys, so that operations conflict, and a low
@@ -28,11 +29,12 @@ class LiveLanes extends Lanes {
  * Builds the diagram lanes for the live run. First changes some labels in `run` (the user's client,
  * crashes, pending operations) from the judge's wording to the laboratory's.
  */
-export function lanesOf(run: Run): Lanes {
+export function lanesOf({ run, fault_texts }: Answers | Series): Lanes {
   run.clients[0] = words.you;
-  run.faults = run.faults.map((it) =>
-    it.kind === "kill" ? { ...it, kind: "other", text: words.crashed } : it,
-  );
+  run.faults = run.faults.map((fault, at) => {
+    const text = fault.kind === "kill" ? words.crashed : fault_texts[at];
+    return text ? { ...fault, kind: "other", text: worded(text) } : fault;
+  });
   run.operations = run.operations.map((it) => ({ ...it, ...operationWords(it) }));
   return new LiveLanes(run);
 }

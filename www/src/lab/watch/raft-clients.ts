@@ -99,15 +99,16 @@ export class RaftClients extends Part {
 
   protected override willUpdate(): void {
     const { frame, seeking, playing } = this.controller.state;
-    const [run, before] = [this.#follow.report?.run, this.#lanes?.run];
-    if (!run) {
+    const { report } = this.#follow;
+    if (!report) {
       this.#lanes = undefined;
       this.#isZoomed = false;
       return;
     }
+    const [run, before] = [report.run, this.#lanes?.run];
     let { span, cursorUs, picked } = this.look;
     if (run !== before) {
-      this.#lanes = lanesOf(run);
+      this.#lanes = lanesOf(report);
       this.#wantsFailure ||= !playing && run.failure !== undefined && !before?.failure;
       // An operation's place in the list may change from one report to the next.
       const { kind, lane, us } = picked ?? {};

@@ -201,7 +201,7 @@ export class RaftPlots extends Part {
   protected override willUpdate(): void {
     const { report } = this.#follow;
     if (report?.run !== this.#lanes?.run) {
-      this.#lanes = report && lanesOf(report.run);
+      this.#lanes = report && lanesOf(report);
       this.#intervals = report ? intervalsOf(report) : [];
     }
   }

@@ -1,9 +1,10 @@
 /** The reports of the observers in `src/lab/watch`, where each field is documented. */
-import type { Counters } from "../../../pkg/raftarium.js";
+import type { Counters, Text } from "../../../pkg/raftarium.js";
 import type { Run } from "../../report/run.js";
 
 export interface Answers {
   readonly run: Run;
+  readonly fault_texts: readonly (Text | null)[];
   readonly from_us: number;
   readonly is_full: boolean;
   readonly first_wrong_us: number | null;
@@ -13,6 +14,7 @@ export interface Series {
   readonly width_us: number;
   readonly samples: readonly Sample[];
   readonly run: Run;
+  readonly fault_texts: readonly (Text | null)[];
 }
 
 export interface Sample {

@@ -5,14 +5,14 @@
  */
 import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/inspector.json" with { type: "json" };
-import type { Question, Trail, Why } from "../../../pkg/raftarium.js";
+import type { Explanation, Question, Trail } from "../../../pkg/raftarium.js";
 import { HappeningField } from "../../../pkg/raftarium.js";
 import type { Frame } from "../../core/session.js";
 import type { State } from "../../core/state.js";
 import { Trace } from "../../core/time/trace.js";
 import { happeningText } from "../../text/events/happenings.js";
 import { seconds } from "../../text/names.js";
-import { say } from "../../text/say.js";
+import { say, worded } from "../../text/say.js";
 import { momentStyle } from "../../ui/moments.css.js";
 import { panel } from "../../ui/panel.css.js";
 import { Part } from "../../ui/part.js";
@@ -177,7 +177,7 @@ export class RaftWhy extends Part {
     if (!asked) {
       return nothing;
     }
-    const why = this.controller.run?.look((world) => world.why(asked.question));
+    const why = this.controller.run?.look((world) => world.explain(asked.question));
     return html`<section aria-label=${words.why}>
       ${questions.length > 1 ? this.#choice(asked) : html`<p class="asked">${asked.label}</p>`}
       ${why ? this.#answer(why) : html`<p class="muted">${words.there_is_no_answer_to_this}</p>`}
@@ -200,15 +200,16 @@ export class RaftWhy extends Part {
     </div>`;
   }
 
-  #answer({ answer, rule, needs, broken, trail }: Why) {
+  #answer({ answer, rule, needs, broken, trail }: Explanation) {
+    const source = worded(rule);
     return html`
-      ${broken === undefined ? nothing : html`<p class="broken">${broken}</p>`}
-      <p class="answer">${answer}${rule === "" ? nothing : html` <span class="rule">(${rule})</span>`}</p>
+      ${broken === undefined ? nothing : html`<p class="broken">${worded(broken)}</p>`}
+      <p class="answer">${worded(answer)}${source === "" ? nothing : html` <span class="rule">${say(words.source, { source })}</span>`}</p>
       ${
         needs.length === 0
           ? nothing
           : html`<ul class="needs">
-              ${needs.map((need) => html`<li>${need}</li>`)}
+              ${needs.map((need) => html`<li>${worded(need)}</li>`)}
             </ul>`
       }
       ${trail === undefined || this.brief ? nothing : this.#led(trail)}

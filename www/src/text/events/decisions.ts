@@ -19,7 +19,7 @@ import type {
   VoteDecision,
 } from "../../../pkg/raftarium.js";
 import { type Cases, match } from "../../wasm/match.js";
-import { flawStory, NO_OPENING_NO_OP } from "../flaws.js";
+import { NO_OPENING_NO_OP, ruleStory } from "../flaws.js";
 import { bytesText, replicaName, sentence } from "../names.js";
 import { counted, joined, say } from "../say.js";
 
@@ -67,15 +67,15 @@ const DECISIONS: Cases<Decision, string> = {
   keep: ({ follower, decision }) => keepText(replicaName(follower), decision),
   transfer: ({ decision }) => transferText(decision),
   broken: ({ flaw, rightly }) => {
-    const story = flawStory(flaw);
+    const { story, source } = ruleStory(flaw);
     // The run of a table of logs may do this without breaking a rule.
-    if (flaw === NO_OPENING_NO_OP && story) {
-      return story.story;
+    if (flaw === NO_OPENING_NO_OP) {
+      return story;
     }
-    const broken = say(words.rule_broken_in_full, { flaw, source: story?.source ?? "" });
+    const broken = say(words.rule_broken_in_full, { flaw, source });
     const right = match(rightly, CORRECT_DECISIONS);
     return right === ""
-      ? `${broken} ${story?.story ?? ""}`
+      ? joined("sentences", [broken, story])
       : say(words.by_the_rule_in_full, { broken, right });
   },
 };

@@ -9,6 +9,7 @@ import type {
   Endpoint,
   LossCause,
   Notice,
+  Text,
   TraceEvent,
 } from "../../../pkg/raftarium.js";
 import { type Cases, match, type Payload, type Tag, tagOf } from "../../wasm/match.js";
@@ -26,7 +27,7 @@ import {
   replicaName,
   sentence,
 } from "../names.js";
-import { count, counted, joined, say } from "../say.js";
+import { count, counted, joined, say, worded } from "../say.js";
 import { changeText, keepText, transferText } from "./decisions.js";
 import { refusalText } from "./refusals.js";
 import { violationText } from "./violations.js";
@@ -134,7 +135,8 @@ const NOTICES: Cases<TraceEvent, string> = {
   // --- alarms ---
   stale_read: (read) =>
     joined("sentences", [staleReadText(read), sentence(match(read.voided_by, VOIDED))]),
-  stuck: ({ why }) => why,
+  // `src/wasm/rules.rs` adds the field `text`.
+  stuck: (stuck) => ("text" in stuck ? worded(stuck.text as Text) : stuck.why),
   violated: ({ violation }) => violationText(violation),
 };
 
