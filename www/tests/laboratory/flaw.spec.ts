@@ -1,5 +1,6 @@
 /** Tests that a deliberately broken rule is announced wherever its world is shown. */
 
+import { readFileSync } from "node:fs";
 import bugs from "../../../src/raft/text/en/bugs.json" with { type: "json" };
 import { RaftFlaw } from "../../src/controls/flaw.js";
 import { call, expect, openPage } from "../cluster.js";
