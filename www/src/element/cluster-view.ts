@@ -99,7 +99,7 @@ export class ClusterView implements ReactiveController {
     this.given.endTag();
     const language = loadLanguage(this.#host, "all");
     if (language) {
-      this.given.waitFor(language);
+      this.controller.session.waitFor(language);
     }
     this.controller.session.attach();
   }

@@ -68,7 +68,10 @@ test("the story, the journal, the menus and “Why?” of every scenario can be 
       ];
     });
     expect(new Set(texts).size).toBeGreaterThan(2000);
-    expect(strayEnglish(texts.join("\n"))).toEqual([]);
+    // A flaw's name is what an address or a file calls it, and a value of the store is data.
+    const flaws = lab.controller.state.shipped.flatMap(({ flaw }) => flaw ?? []);
+    const data = new RegExp([...flaws, "x = [a-z]+"].join("|"), "g");
+    expect(strayEnglish(texts.join("\n").replaceAll(data, ""))).toEqual([]);
   }));
 
 test("links, files, digests and events are the same in every language", async ({ lab }) => {

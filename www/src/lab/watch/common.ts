@@ -32,8 +32,18 @@ class LiveLanes extends Lanes {
 export function lanesOf({ run, fault_texts }: Answers | Series): Lanes {
   run.clients[0] = words.you;
   run.faults = run.faults.map((fault, at) => {
-    const text = fault.kind === "kill" ? words.crashed : fault_texts[at];
-    return text ? { ...fault, kind: "other", text: worded(text) } : fault;
+    const text = fault_texts[at];
+    if (!text && fault.kind !== "kill") {
+      return fault;
+    }
+    return {
+      ...fault,
+      kind: "other",
+      // The saved table reads this in English.
+      get text() {
+        return text ? worded(text) : words.crashed;
+      },
+    };
   });
   run.operations = run.operations.map((it) => ({ ...it, ...operationWords(it) }));
   return new LiveLanes(run);
