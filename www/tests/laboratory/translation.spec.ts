@@ -98,3 +98,13 @@ test("links, files, digests and events are the same in every language", async ({
   expect(strayEnglish(pseudo.shown)).toEqual([]);
   expect(lab.journal).not.toContain("⟦");
 });
+
+test("the watchdog's report and the error of a cut link can be translated", ({ lab }) =>
+  inLanguage(PSEUDO, () => {
+    lab.open("pre-vote-resets-timer", 6e6);
+    expect(lab.simulation.journal(1000).some(({ what }) => "stuck" in what)).toBe(true);
+    const { alarms } = lab;
+    expect(alarms).not.toEqual([]);
+    expect(lab.controller.open("#run.1.abcd")).toBe(false);
+    expect(strayEnglish(`${alarms}\n${lab.controller.state.failure}`)).toEqual([]);
+  }));
