@@ -11,6 +11,7 @@ import { pointOn } from "../canvas/pixels.js";
 import { commandOf, spokenKeys } from "../core/commands.js";
 import type { Frame } from "../core/session.js";
 import type { State } from "../core/state.js";
+import { loadLanguage } from "../loading/languages.js";
 import { harmText } from "../picture/harm.js";
 import type { StageParts } from "../picture/look.js";
 import { majoritiesText } from "../picture/majorities.js";
@@ -173,7 +174,10 @@ export class RaftStage extends Part {
       this.#stage?.release();
     } else if (!this.drawn && !run) {
       this.#fit();
-      this.#stage?.drawPlaceholder(placeholderScene(this.#size));
+      // The placeholder has labels. Their language causes another update when it arrives.
+      if (this.isConnected && !loadLanguage(this, "all")) {
+        this.#stage?.drawPlaceholder(placeholderScene(this.#size));
+      }
     }
     placeLogTools(this.renderRoot, this.#stage);
     this.#placePartition();
