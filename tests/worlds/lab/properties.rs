@@ -86,7 +86,11 @@ fn nothing_is_tested_before_anything_happens() {
     let it = Observed::new(Scenario::default());
     let all = it.trials.report(&it.world);
     assert_eq!(all.len(), WATCHED.len());
-    assert!(all[..5].iter().all(|it| it.source.ends_with("Figure 3")));
+    assert!(
+        all[..5]
+            .iter()
+            .all(|it| it.source.english().ends_with("Figure 3"))
+    );
     assert!(
         all.iter()
             .all(|it| it.state == PropertyState::Untested && it.margin.is_none())
