@@ -16,6 +16,7 @@ import { harmText } from "../picture/harm.js";
 import type { StageParts } from "../picture/look.js";
 import { majoritiesText } from "../picture/majorities.js";
 import { type Subject, sameSubject } from "../picture/subject.js";
+import { clusterRoot } from "../ui/cluster-root.js";
 import { hasModifier, PANELS_KEY, switchFocus } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
@@ -175,7 +176,7 @@ export class RaftStage extends Part {
     } else if (!this.drawn && !run) {
       this.#fit();
       // The placeholder has labels. Their language causes another update when it arrives.
-      if (this.isConnected && !loadLanguage(this, "all")) {
+      if (!loadLanguage(clusterRoot(this)?.host ?? this, "all")) {
         this.#stage?.drawPlaceholder(placeholderScene(this.#size));
       }
     }
