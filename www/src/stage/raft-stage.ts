@@ -11,7 +11,7 @@ import { pointOn } from "../canvas/pixels.js";
 import { commandOf, spokenKeys } from "../core/commands.js";
 import type { Frame } from "../core/session.js";
 import type { State } from "../core/state.js";
-import { loadLanguage } from "../loading/languages.js";
+import { inLanguageOf, loadLanguage } from "../loading/languages.js";
 import { harmText } from "../picture/harm.js";
 import type { StageParts } from "../picture/look.js";
 import { majoritiesText } from "../picture/majorities.js";
@@ -176,8 +176,9 @@ export class RaftStage extends Part {
     } else if (!this.drawn && !run) {
       this.#fit();
       // The placeholder has labels. Their language causes another update when it arrives.
-      if (!loadLanguage(clusterRoot(this)?.host ?? this, "all")) {
-        this.#stage?.drawPlaceholder(placeholderScene(this.#size));
+      const cluster = clusterRoot(this)?.host;
+      if (cluster && !loadLanguage(cluster, "all")) {
+        inLanguageOf(cluster, () => this.#stage?.drawPlaceholder(placeholderScene(this.#size)));
       }
     }
     placeLogTools(this.renderRoot, this.#stage);
