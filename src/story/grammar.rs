@@ -1,5 +1,7 @@
 //! The statements of a story, and the patterns of words that express them.
 
+use raftarium_sentence::{Join, Text, sentence};
+
 use super::performance::MessageFate;
 use super::tokens::{Token, excerpt, tokens};
 use crate::kv::Operation;
@@ -256,7 +258,7 @@ pub(super) fn is_keyword(name: &str) -> bool {
 }
 
 /// Reads a line that is neither a caption nor a setting.
-pub(super) fn statement(line: &str, names: &[String]) -> Result<(Statement, Delivery), String> {
+pub(super) fn statement(line: &str, names: &[String]) -> Result<(Statement, Delivery), Text> {
     let ends_in_name = names.iter().any(|name| line.ends_with(name));
     let words = tokens(if ends_in_name {
         line
@@ -279,8 +281,12 @@ pub(super) fn statement(line: &str, names: &[String]) -> Result<(Statement, Deli
         return match statement {
             Statement::Ask { .. } | Statement::Send { .. } => Ok((statement, delivery)),
             Statement::Request { .. } | Statement::Retry { .. }
-                if delivery.request == MessageFate::Arrives && delivery.reply == MessageFate::Lost => Ok((statement, delivery)),
-            _ => Err("Only `sends` and `asks` can end in `once`, `lost` or `delayed`. A request can end in `reply lost`.".into()),
+                if delivery.request == MessageFate::Arrives
+                    && delivery.reply == MessageFate::Lost =>
+            {
+                Ok((statement, delivery))
+            }
+            _ => Err(sentence!(syntax_delivery)),
         };
     }
     // The line is wrong. If it would be right with other names, a name is the likely mistake.
@@ -290,14 +296,11 @@ pub(super) fn statement(line: &str, names: &[String]) -> Result<(Statement, Deli
     }
     let example =
         example_for(&words).unwrap_or("`A wins`, `put x=1 at A`, `A sends to B` or `> a caption`");
-    Err(format!(
-        "“{}” is not understood. Write one event in each line, such as {example}.",
-        excerpt(line)
-    ))
+    Err(sentence!(syntax_unknown, line = excerpt(line), example))
 }
 
 /// Returns the replica that a word names.
-pub(super) fn replica(word: &Token, names: &[String]) -> Result<ReplicaId, String> {
+pub(super) fn replica(word: &Token, names: &[String]) -> Result<ReplicaId, Text> {
     find_name(word, names).ok_or_else(|| no_such_replica(&word.text, names))
 }
 
@@ -310,17 +313,16 @@ fn find_name(word: &Token, names: &[String]) -> Option<ReplicaId> {
     Some(id)
 }
 
-fn no_such_replica(name: &str, names: &[String]) -> String {
-    let has_spaces = names.iter().any(|name| name.contains(' '));
-    let advice = if has_spaces {
-        " A name with spaces needs quotation marks."
-    } else {
-        ""
-    };
-    format!(
-        "There is no replica “{name}”. The replicas are {}.{advice}",
-        names.join(", ")
-    )
+fn no_such_replica(name: &str, names: &[String]) -> Text {
+    let mistake = sentence!(
+        syntax_stranger,
+        name,
+        names = Text::list(Join::Items, names)
+    );
+    if names.iter().any(|name| name.contains(' ')) {
+        return mistake.then(sentence!(syntax_spaces));
+    }
+    mistake
 }
 
 fn example_for(words: &[Token]) -> Option<&'static str> {
@@ -330,7 +332,7 @@ fn example_for(words: &[Token]) -> Option<&'static str> {
     Some(example)
 }
 
-fn split(words: &[Token], names: &[String]) -> Result<Statement, String> {
+fn split(words: &[Token], names: &[String]) -> Result<Statement, Text> {
     let mut groups = vec![Group::new()];
     for word in words {
         if word.is("|/from") || word.text == "/" {
@@ -339,7 +341,7 @@ fn split(words: &[Token], names: &[String]) -> Result<Statement, String> {
         }
         let id = replica(word, names)?;
         if groups.iter().any(|group| group.contains(&id)) {
-            return Err(format!("{} is named twice.", word.text));
+            return Err(sentence!(syntax_side_twice, name = word.text));
         }
         groups[0].push(id);
     }
@@ -348,7 +350,7 @@ fn split(words: &[Token], names: &[String]) -> Result<Statement, String> {
         .first()
         .is_none_or(|group| group.len() == names.len())
     {
-        return Err("A split needs two sides, as in `split A B | C D E`.".into());
+        return Err(sentence!(syntax_split));
     }
     Ok(Statement::Split(groups))
 }
@@ -388,9 +390,9 @@ struct Matches {
 }
 
 impl Matches {
-    fn checked(self) -> Result<Self, String> {
+    fn checked(self) -> Result<Self, Text> {
         if self.numbers.iter().any(|&number| number > NUMBER_MAX) {
-            return Err(format!("A number is at most {NUMBER_MAX}."));
+            return Err(sentence!(syntax_number, most = NUMBER_MAX));
         }
         Ok(self)
     }

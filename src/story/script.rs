@@ -43,10 +43,16 @@ pub(super) enum Setting {
 
 /// True if the text is more than a table of logs.
 pub fn is_story(text: &str) -> bool {
-    let text = in_half_width(&normalised(text));
+    let text = normalised(text);
+    let narrow = in_half_width(&text);
+    // Full-width signs in a table's commands may look like an event once they are replaced.
+    has_story_lines(&text) || has_story_lines(&narrow) && Script::read(&narrow).is_ok()
+}
+
+fn has_story_lines(text: &str) -> bool {
     // All lines of a table that is quoted in Markdown look like captions.
-    let has_captions = lines(&text).any(|(_, line)| caption(line).is_some());
-    let mut others = lines(&text).filter(|(_, line)| caption(line).is_none());
+    let has_captions = lines(text).any(|(_, line)| caption(line).is_some());
+    let mut others = lines(text).filter(|(_, line)| caption(line).is_none());
     others.any(|(_, line)| has_captions || setting(line).is_some() || is_event(line))
 }
 
@@ -54,8 +60,10 @@ impl Script {
     pub(super) fn read(text: &str) -> Result<Self, StoryError> {
         let text = normalised(text);
         if text.len() > TEXT_BYTES_MAX || text.lines().count() > LINES_MAX {
-            return Err(at(1)(format!(
-                "A story has at most {LINES_MAX} lines and {TEXT_BYTES_MAX} bytes."
+            return Err(at(1)(sentence!(
+                syntax_too_long,
+                lines = LINES_MAX,
+                bytes = TEXT_BYTES_MAX
             )));
         }
         // A name or a value may hold full-width signs, so they are replaced only in a text that has no other reading.
@@ -91,9 +99,7 @@ impl Script {
         }
         script.read_table(&table)?;
         if script.names.is_empty() {
-            return Err(at(1)(
-                "Begin with the names, as in `replicas: S1 S2 S3`, or with a table of logs.".into(),
-            ));
+            return Err(at(1)(sentence!(syntax_no_names)));
         }
         for (number, line) in others {
             script.read_line(number, line).map_err(at(number))?;
@@ -101,27 +107,23 @@ impl Script {
         Ok(script)
     }
 
-    fn read_names(&mut self, text: &str) -> Result<(), String> {
+    fn read_names(&mut self, text: &str) -> Result<(), Text> {
         let words = tokens(text)?;
         if !self.names.is_empty() {
-            return Err("An earlier line has already named the replicas.".into());
+            return Err(sentence!(syntax_names_again));
         }
         if !(1..=REPLICAS_MAX).contains(&words.len()) {
-            return Err(format!("A story has 1 to {REPLICAS_MAX} replicas."));
+            return Err(sentence!(syntax_replicas, most = REPLICAS_MAX));
         }
         if let [word] = &words[..]
             && !word.is_quoted
             && word.text.parse::<usize>().is_ok()
         {
-            return Err(
-                "Give the names instead of their number, as in `replicas: S1 S2 S3`.".into(),
-            );
+            return Err(sentence!(syntax_count_for_names));
         }
         for Token { text, .. } in words {
             if self.names.contains(&text) {
-                return Err(format!(
-                    "“{text}” is named twice. A name with spaces needs quotation marks."
-                ));
+                return Err(sentence!(syntax_name_twice, text));
             }
             self.names.push(text);
         }
@@ -148,20 +150,14 @@ impl Script {
         }
         let Reading { mut table, doubts } =
             text.join("\n").parse::<Reading>().map_err(|error| {
-                at(error.line.max(first))(format!(
-                    "This is neither an event nor a line of a table: {}.",
-                    error.reason
-                ))
+                at(error.line.max(first))(sentence!(syntax_neither, reason = error.text))
             })?;
         if let Some(row) = table
             .rows
             .iter()
             .find(|row| !self.names.is_empty() && !self.names.contains(&row.name))
         {
-            return Err(at(first)(format!(
-                "The table has a log for “{}”, which `replicas:` does not name.",
-                row.name
-            )));
+            return Err(at(first)(sentence!(syntax_unnamed_log, name = row.name)));
         }
         if !self.names.is_empty() {
             let row_of = |name: &String| {
@@ -185,11 +181,11 @@ impl Script {
         Ok(())
     }
 
-    fn read_line(&mut self, number: usize, line: &str) -> Result<(), String> {
+    fn read_line(&mut self, number: usize, line: &str) -> Result<(), Text> {
         match setting(line) {
             Some((Setting::NoOp, value)) => match &tokens(value)?[..] {
                 [word] if word.is("yes/no") => self.has_no_ops = word.is("yes"),
-                _ => return Err("Write `no-op: yes` or `no-op: no`.".into()),
+                _ => return Err(sentence!(syntax_no_op)),
             },
             Some((_, value)) => self.read_rules(&tokens(value)?)?,
             None => {
@@ -207,7 +203,7 @@ impl Script {
         Ok(())
     }
 
-    fn read_rules(&mut self, words: &[Token]) -> Result<(), String> {
+    fn read_rules(&mut self, words: &[Token]) -> Result<(), Text> {
         let (rules, holders) = words.split_at(
             words
                 .iter()
@@ -215,9 +211,7 @@ impl Script {
                 .unwrap_or(words.len()),
         );
         if rules.is_empty() || holders.len() == 1 {
-            return Err(
-                "Write a line such as `bug: votes-twice`, or `bug: votes-twice at S2`.".into(),
-            );
+            return Err(sentence!(syntax_rule));
         }
         let holders: Group = holders
             .iter()
@@ -227,15 +221,9 @@ impl Script {
         for Token { text, .. } in rules {
             let rule = RuleName::by_name(&text.to_ascii_lowercase())
                 .filter(|rule| !matches!(rule, RuleName::Variant(variant) if !variant.is_offered()))
-                .ok_or_else(|| {
-                    format!(
-                        "There is no bug or rule “{text}”. The manual's page on stories lists them."
-                    )
-                })?;
+                .ok_or_else(|| sentence!(syntax_unknown_rule, text))?;
             if self.rules.iter().any(|(known, _)| *known == rule) {
-                return Err(format!(
-                    "“{text}” is named twice. Name all its replicas in one line."
-                ));
+                return Err(sentence!(syntax_rule_twice, text));
             }
             self.rules.push((rule, holders.clone()));
         }
@@ -291,9 +279,9 @@ fn lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
         .filter(move |(_, line)| !line.is_empty() && !is_comment(line) && !is_wrapping(line))
 }
 
-fn at(line: usize) -> impl Fn(String) -> StoryError {
+fn at(line: usize) -> impl Fn(Text) -> StoryError {
     move |message| StoryError {
         is_syntax: true,
-        ..StoryError::new(line, Text::Plain(message))
+        ..StoryError::new(line, message)
     }
 }

@@ -1,5 +1,7 @@
 //! Splits a line into words.
 
+use raftarium_sentence::{Text, sentence};
+
 use crate::figure::half_width;
 use crate::text::printable::{is_printed, printed};
 
@@ -38,7 +40,7 @@ impl Token {
 }
 
 /// Returns the words of a line, without commas, "and" and a comment.
-pub(super) fn tokens(mut rest: &str) -> Result<Vec<Token>, String> {
+pub(super) fn tokens(mut rest: &str) -> Result<Vec<Token>, Text> {
     let sign_at = |text: &str| SIGNS.into_iter().find(|(sign, _)| text.starts_with(sign));
     let plain = |text: &str| Token {
         text: text.into(),
@@ -71,9 +73,7 @@ pub(super) fn tokens(mut rest: &str) -> Result<Vec<Token>, String> {
         if !(1..=CHARACTERS_MAX).contains(&token.text.chars().count())
             || token.text.contains(char::is_control)
         {
-            return Err(format!(
-                "A name, a key or a value has 1 to {CHARACTERS_MAX} printable characters."
-            ));
+            return Err(sentence!(syntax_word, most = CHARACTERS_MAX));
         }
         if is_value || !token.is("and/&") {
             tokens.push(token);
@@ -137,7 +137,7 @@ fn is_space(character: char) -> bool {
     character.is_whitespace() || COMMAS.contains(&character)
 }
 
-fn take_quoted(rest: &mut &str, quotes: &[char]) -> Result<Token, String> {
+fn take_quoted(rest: &mut &str, quotes: &[char]) -> Result<Token, Text> {
     let mut characters = rest.chars();
     characters.next();
     let mut text = String::new();
@@ -155,5 +155,5 @@ fn take_quoted(rest: &mut &str, quotes: &[char]) -> Result<Token, String> {
             Some(character)
         });
     }
-    Err("A closing quotation mark is missing.".into())
+    Err(sentence!(syntax_quote))
 }

@@ -286,6 +286,7 @@ fn a_story_can_be_typed_with_an_input_method() {
         assert_eq!(sentences(&story), sentences(&plain), "{text}");
         assert_eq!(story.steps[0].caption.as_deref(), Some("好，（一）"));
     }
+    assert!(!story::is_story("S1：1（set x；get y）"));
     assert!(story::is_story("A：１\nA wins。"));
     for text in [
         "replicas: 甲（一）; 甲（一） wins",
