@@ -19,7 +19,7 @@ mod setup;
 
 use std::mem::take;
 
-use raftarium_sentence::{Join, Text, ToText, sentence};
+use raftarium_sentence::{Join, Text, sentence};
 
 use super::grammar::{Group, Statement};
 use super::performance::{PerformedEvent, PerformedStep, StoryError, StoryPerformance};
@@ -173,7 +173,7 @@ impl Director<'_> {
         let may_send = !matches!(action, Action::Drop { .. });
         self.world
             .apply(action)
-            .map_err(|refused| refused.to_text())?;
+            .map_err(|refused| refused.text())?;
         for notice in self.world.take_notices() {
             self.describe_notice(&notice.what);
         }
