@@ -9,6 +9,23 @@ import { replaceForms, updated, writeCatalogue } from "./update.mjs";
 /** @typedef {{ key: string, english?: string, text: string | Record<string, string> }} Translated */
 
 const CATEGORIES = ["zero", "one", "two", "few", "many", "other"];
+/** These keys held a part of a sentence, with the punctuation that attached it. */
+const FRAGMENTS = [
+  "stage.is_selected",
+  "stage.sharing_hint",
+  "inspector.is_silent",
+  "inspector.log_is_kept",
+  "inspector.steps_waiting",
+  "inspector.is_writing",
+  "inspector.ticks_next_in",
+  "failures.actions_lost",
+  "failures.requests_lost",
+];
+/** The singular of these sentences had a key of its own. */
+const SINGULARS = new Map([
+  ["figure.refusers", "figure.refuser"],
+  ["situation.needs_yeses", "situation.needs_one_yes"],
+]);
 /** One build runs the bundler several times. */
 const printed = new Set();
 
@@ -41,13 +58,16 @@ export function prepareLanguage(/** @type {string} */ name, texts = TEXTS) {
 export function converted(folder, code, before, wanted) {
   const catalogue = updated(code, before, wanted);
   const { translations, obsolete = {} } = catalogue;
-  const byName = new Map(wanted.map((message) => [message.key || message.english, message]));
+  const byName = new Map(
+    wanted.map((message) => [message.name || message.key || message.english, message]),
+  );
   const unused = [];
   /** @type {Map<string, string>} */
   const seen = new Map();
-  for (const { key, english = key, text } of sentencesOf(folder)) {
-    const message = byName.get(english);
-    const entry = message && translations[key]?.[message.english];
+  for (const { key, english = key, text } of withPlurals(sentencesOf(folder))) {
+    // English that has no singular is one sentence, whose key ends in `other`.
+    const message = byName.get(english) ?? byName.get(movedKey(key)) ?? byName.get(`${key}.other`);
+    const entry = message && translations[message.key]?.[message.english];
     const written = typeof text === "string" ? text : JSON.stringify(text);
     if (!entry) {
       obsolete[key] = {
@@ -70,13 +90,31 @@ export function converted(folder, code, before, wanted) {
       others,
     );
     entry.comments = { ...entry.comments, flag: "", previous: "" };
-    const problem = problemOf(code, entry, message);
+    const problem = FRAGMENTS.includes(key) ? "outdated" : problemOf(code, entry, message);
     if (problem) {
       entry.comments.flag = "fuzzy";
       unused.push(`${english} (${problem})`);
     }
   }
   return { catalogue, unused };
+}
+
+/** Two subjects have each lost some of their sentences to a new one. */
+function movedKey(/** @type {string} */ key) {
+  return key.replace(/^report\./, "lanes.").replace(/^figure\./, "figure-labels.");
+}
+
+/** Joins each of `SINGULARS` with its plural. @param {Translated[]} sentences @returns {Translated[]} */
+function withPlurals(sentences) {
+  let result = sentences;
+  for (const [key, singular] of SINGULARS) {
+    const [one, other] = [singular, key].map((name) => result.find((it) => it.key === name)?.text);
+    if (typeof one === "string" && typeof other === "string") {
+      result = result.filter((it) => it.key !== key && it.key !== singular);
+      result.push({ key, text: { one, other: other.replace("{missing}", "{count}") } });
+    }
+  }
+  return result;
 }
 
 /** `bench.json` is the former name of `workbench.json`. It sorts first, so the newer file wins. @returns {Translated[]} */

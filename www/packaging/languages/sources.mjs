@@ -9,6 +9,7 @@ import { fileURLToPath } from "node:url";
  * @property {string} key The subject and the key, such as `harm.titles.two_votes`. Content has none.
  * @property {string} english The sentence, or its singular.
  * @property {string} [plural]
+ * @property {string} [name] The key of a sentence of the catalogue that is translated as content.
  * @property {string} file The first file that has the message, from the project's root.
  */
 
@@ -49,7 +50,9 @@ export function messages() {
 /** @param {any} value @param {string} key @param {string} file @returns {Message[]} */
 function sentencesIn(value, key, file) {
   if (typeof value === "string") {
-    return [{ key: RECORDED.includes(key) ? "" : key, english: value, file }];
+    return [
+      { ...(RECORDED.includes(key) ? { key: "", name: key } : { key }), english: value, file },
+    ];
   }
   if ("one" in value && "other" in value) {
     return [{ key, english: value.one, plural: value.other, file }];
@@ -60,6 +63,8 @@ function sentencesIn(value, key, file) {
 /** @param {unknown} value @param {string} field @returns {string[]} */
 function contentIn(value, field) {
   if (typeof value === "string") return value && CONTENT_FIELDS.includes(field) ? [value] : [];
+  // A step's `about` lists the things that its picture highlights.
+  if (field === "about" && Array.isArray(value)) return [];
   // The items of a list, and texts that are keyed by a step's number, belong to the field around them.
   return Object.entries(value ?? {}).flatMap(([name, item]) =>
     contentIn(item, /^\d/.test(name) ? field : name),

@@ -520,7 +520,7 @@ export class Controller extends Store {
     this.set({ helpShown: shown });
   }
 
-  override fail(failure: WordedFailure, harm?: string): void {
+  override fail(failure: WordedFailure, harm?: WordedFailure["message"]): void {
     // A listener may close the world that the message describes.
     const message = englishMessage(failure);
     super.fail(failure, harm);

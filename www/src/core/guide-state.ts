@@ -3,6 +3,7 @@
  * changes this state.
  */
 import type * as core from "../../pkg/raftarium.js";
+import type { Wording } from "../text/language.js";
 import type { WorldSource } from "./world/running-world.js";
 
 /**
@@ -84,17 +85,17 @@ export interface GuideState {
    * A description of the action with which the user left the story. While the solution is being
    * shown, it describes the solution's latest move instead.
    */
-  readonly did: string | undefined;
+  readonly did: Wording | undefined;
   /** True if the step's task is solved, by the user or by playing the solution. */
   readonly solved: boolean;
   /** The number of hints given so far. */
   readonly hints: number;
   /** The feedback on an attempt that did not reach the goal. */
-  readonly notYet: string | undefined;
+  readonly notYet: Wording | undefined;
   /** A description of what the goal still needs, after moves that may well lead to it. */
-  readonly missing?: string | undefined;
+  readonly missing?: Wording | undefined;
   /** A description of what the learner's latest move or answer led to, with the measured times. */
-  readonly outcome: string | undefined;
+  readonly outcome: Wording | undefined;
   /**
    * The number of actions that the user has made in this attempt at the task, not counting client
    * requests.

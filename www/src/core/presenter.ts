@@ -180,7 +180,7 @@ export class Presenter implements FrameSink {
       this.#controller.pause();
       this.#controller.halted = true;
       this.#controller.say("");
-      this.#controller.fail({ message, code: "stopped" }, harm());
+      this.#controller.fail({ message, code: "stopped" }, harm);
     };
     if (violation && this.#controller.playing) {
       const loss = () =>

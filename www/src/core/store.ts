@@ -3,7 +3,7 @@
  * through events.
  */
 import type { Notice } from "../../pkg/raftarium.js";
-import { inEnglish } from "../text/language.js";
+import { inEnglish, spelled, type Wording } from "../text/language.js";
 import type { Failure, RaftClusterEventMap } from "./events.js";
 import type { Platform } from "./platform.js";
 import type { Frame } from "./session.js";
@@ -28,7 +28,7 @@ export interface Observer {
 }
 
 /** A failure whose message can be made twice: in the reader's language, and in English for the host. */
-export type WordedFailure = Omit<Failure, "message"> & { message: string | (() => string) };
+export type WordedFailure = Omit<Failure, "message"> & { message: Wording };
 
 export function englishMessage({ message }: WordedFailure): string {
   return typeof message === "string" ? message : inEnglish(message);
@@ -42,6 +42,7 @@ export class Store {
   readonly #observers = new Set<Observer>();
   #state: State;
   #sending = 0;
+  #failed: { message: Wording; harm: Wording | undefined; run: State["run"] } | undefined;
 
   constructor(host: EventTarget, platform: Platform, state: State) {
     this.platform = platform;
@@ -87,13 +88,14 @@ export class Store {
   }
 
   /** Reports a failure to the host, and displays it until the user closes the message. */
-  fail(failure: WordedFailure, harm?: string): void {
+  fail(failure: WordedFailure, harm?: Wording): void {
     const unopened = failure.code === "link" || failure.code === "scenario";
+    this.#failed = { message: failure.message, harm, run: harm ? this.#state.run : undefined };
     this.set({
-      failure: typeof failure.message === "string" ? failure.message : failure.message(),
+      failure: spelled(failure.message),
       unopened,
       offersRetry: false,
-      harm,
+      harm: harm && spelled(harm),
       givenUp: failure.recording,
     });
     this.send("raft-error", { ...failure, message: englishMessage(failure) });
@@ -103,6 +105,15 @@ export class Store {
   failDownload(message: WordedFailure["message"]): void {
     this.fail({ message, code: "page" });
     this.set({ offersRetry: true });
+  }
+
+  /** Makes the displayed failure again, in the current language. @internal */
+  rewordFailure(): void {
+    const { message, harm, run } = this.#failed ?? {};
+    // The description of a harm reads its world, which may have been closed.
+    if (message && this.#state.failure && (!harm || run === this.#state.run)) {
+      this.set({ failure: spelled(message), harm: harm && spelled(harm) });
+    }
   }
 
   closeFailure(): void {

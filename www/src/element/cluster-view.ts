@@ -105,6 +105,7 @@ export class ClusterView implements ReactiveController {
   }
 
   languageChanged(): void {
+    this.controller.rewordFailure();
     this.controller.refreshTheme();
     this.controller.redraw();
   }

@@ -260,7 +260,7 @@ export class RaftCluster extends anyDocument(LitElement) {
     this.select(replicas);
   }
 
-  /** The sentence in the status line. */
+  /** The sentence in the status line, as it is displayed: in the reader's language. */
   get status(): string {
     return this.#view?.controller.state.status ?? "";
   }

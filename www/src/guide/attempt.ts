@@ -15,6 +15,7 @@ import type { Controller } from "../core/controller.js";
 import type { GuideState, Step, Task } from "../core/guide-state.js";
 import type { Homework } from "../exercise/homework.js";
 import { actionText } from "../text/actions.js";
+import type { Wording } from "../text/language.js";
 import { operationText } from "../text/names.js";
 import { joined, say } from "../text/say.js";
 import { enterCore } from "../wasm/load.js";
@@ -147,11 +148,11 @@ export class Attempt {
     this.moves = [...this.moves, ...actionsIn(did).map((action) => ({ at_us, do: action }))];
     this.#change({ made: [...state.made, ...actionsIn(did)], textUs: undefined, ...NO_VERDICT });
     if (!allows(step, did)) {
-      this.#change({ phase: "left", did: didText(did) });
+      this.#change({ phase: "left", did: () => didText(did) });
       this.#playback.runUntil(Number.POSITIVE_INFINITY);
     } else if (used > (task?.actions ?? used)) {
       this.#change({ used });
-      this.#end(words.one_too_many);
+      this.#end(() => words.one_too_many);
     } else {
       this.#change({ phase: task ? "trying" : "waiting", used, corrected: false });
       if (task?.reads !== undefined && counts) {
@@ -305,7 +306,7 @@ export class Attempt {
       }
     } else {
       const wrong = wrongIn(question, state.chosen);
-      this.#change(wrong ? { notYet: wrong.why ?? lessons.try_another } : { solved: true });
+      this.#change(wrong ? { notYet: wrong.why ?? (() => lessons.try_another) } : { solved: true });
       this.#handIn();
     }
   }
@@ -380,7 +381,7 @@ export class Attempt {
     } else if (next) {
       this.#toShow = rest;
       this.#controller.attemptQuietly(next.do);
-      this.#change({ did: moveText(next.do, task, state) });
+      this.#change({ did: () => moveText(next.do, task, state) });
       this.#playback.later(() => this.#showOn(task));
     }
   }
@@ -411,7 +412,7 @@ export class Attempt {
     const [goal, ...cases] = run?.look((world) => world.goals()) ?? [];
     const loss = lossIn(this.#deadEnds, cases.slice(task.not_yet.length), state.made);
     const rest = this.#rest && nowUs >= this.#rest.us ? this.#rest : undefined;
-    const stop = this.#controller.frame?.view.violation && words.checker_stopped;
+    const stop = this.#controller.frame?.view.violation && (() => words.checker_stopped);
     const reason = loss?.reason ?? rest?.loss ?? stop;
     const isMeasured = limitIn(task.goal) !== undefined;
     if (goal?.since) {
@@ -425,15 +426,15 @@ export class Attempt {
         reached: found ?? false,
         ended: found === false,
         outcome: isMeasured ? this.#outcome(task) : undefined,
-        notYet: found === false ? lessons.harm_anyway : undefined,
+        notYet: found === false ? () => lessons.harm_anyway : undefined,
       });
       this.#handIn();
     } else if (reason) {
       this.#end(reason);
     } else if (nowUs >= task.until_us) {
-      const miss = task.not_yet[this.#miss]?.say ?? task.hints[state.hints] ?? words.not_it;
+      const miss = task.not_yet[this.#miss]?.say ?? task.hints[state.hints];
       this.#end(
-        joined("sentences", [lessonText(state, miss), words.time_is_over]),
+        () => joined("sentences", [lessonText(state, miss ?? words.not_it), words.time_is_over]),
         this.#outcome(task),
       );
     } else if (rest) {
@@ -442,7 +443,7 @@ export class Attempt {
   }
 
   /** Ends an attempt that can no longer be won. */
-  #end(notYet: string, outcome?: string): void {
+  #end(notYet: Wording, outcome?: Wording): void {
     this.stop();
     this.#change({ phase: "waiting", notYet, outcome, ended: true });
     this.#controller.pause();
@@ -462,7 +463,7 @@ export class Attempt {
     }
   }
 
-  #outcome({ goal }: Task): string | undefined {
+  #outcome({ goal }: Task): Wording | undefined {
     const fromUs = this.#playback.endUs(this.#state?.at ?? 0);
     return this.#playback.run?.look((world) => outcomeOf(world, goal, fromUs));
   }

@@ -353,7 +353,7 @@ export class Guide implements GuideListener {
     if (task && !task.guess && nowUs < this.#playback.endUs(state.at)) {
       this.#controller.pause();
       this.#arrive(state.at);
-      this.#change({ notYet: assigned.too_early });
+      this.#change({ notYet: () => assigned.too_early });
     } else {
       this.#attempt.acted(did);
     }

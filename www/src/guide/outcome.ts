@@ -12,15 +12,15 @@ const words = guide.outcomes;
 const NOTICES = 200;
 
 /** Describes the run since `fromUs`, with the times that a goal may depend on. */
-export function outcomeOf(world: Simulation, goal: Goal, fromUs: number): string {
+export function outcomeOf(world: Simulation, goal: Goal, fromUs: number): () => string {
   const notices = world.journal(NOTICES).filter(({ at_us }) => at_us >= fromUs);
   const view = world.view();
-  const texts = [electionText(notices), requestText(notices, view, goal)];
+  const texts = () => [electionText(notices), requestText(notices, view, goal)];
   // An answer from before the election must not read as its result.
   const electedUs = notices.findLast(({ what }) => "leader_elected" in what)?.at_us ?? 0;
   const endedUs = view.clients[PERSON - 1]?.current ? undefined : endingIn(notices, PERSON)?.at_us;
   const isAnswerFirst = endedUs !== undefined && endedUs < electedUs;
-  return joined("sentences", isAnswerFirst ? texts.reverse() : texts);
+  return () => joined("sentences", isAnswerFirst ? texts().reverse() : texts());
 }
 
 /** Returns the time within which a goal wants a request answered, if it sets one. */

@@ -3,6 +3,7 @@ import words from "../../../src/text/en/guide.json" with { type: "json" };
 import type { Action, AttemptSoFar, Goal, GoalView } from "../../pkg/raftarium.js";
 import type { GuideState, Task } from "../core/guide-state.js";
 import { outcome } from "../core/world/copies.js";
+import { inEnglish, spelled, type Wording } from "../text/language.js";
 import { joined } from "../text/say.js";
 import type { DeadEnd } from "./course/course.js";
 import { earlyMiss, isOnTheWay, nextMoveInUs } from "./fairness.js";
@@ -17,7 +18,7 @@ const CIRCLE_TIMES = 3;
 /** A moment from which a task can no longer be won, and the reason. */
 export interface Loss {
   readonly us: number;
-  readonly reason: string;
+  readonly reason: Wording;
 }
 
 /** A planned pause. */
@@ -28,7 +29,7 @@ export interface Rest {
   readonly miss: number;
   readonly hasWaited?: boolean;
   /** The reason why the task is lost by then, if it is. */
-  readonly loss?: string;
+  readonly loss?: Wording;
 }
 
 /** Returns the goal of a task, followed by the conditions of its `not_yet` cases. */
@@ -60,13 +61,13 @@ export function verdictAt(
     timerUs >= task.until_us &&
     task.solution.some((move) => "time_out" in move.do) &&
     !state.made.some((move) => "time_out" in move);
-  const advice = waitsInVain && words.timers_are_slow;
+  const advice = () => waitsInVain && words.timers_are_slow;
   if (text !== undefined && holding === miss && (isComplete || earlyMiss(task, miss, state))) {
-    return { notYet: joined("sentences", [lessonText(state, text), advice]) };
+    return { notYet: () => joined("sentences", [lessonText(state, text), advice()]) };
   }
   // The cases of the ten lessons are true at any pause. A teacher's may describe only a finished try.
-  const missing = (state.place && lessonText(state, text)) || words.not_reached;
-  return { missing: joined("sentences", [missing, advice]) };
+  const missing = () => (state.place && lessonText(state, text)) || words.not_reached;
+  return { missing: () => joined("sentences", [missing(), advice()]) };
 }
 
 /**
@@ -83,11 +84,12 @@ export function withWayOut(
     return verdict;
   }
   const kind = verdict.notYet === undefined ? "missing" : "notYet";
-  given.push(verdict[kind]);
-  const times = given.filter((advice) => advice === verdict[kind]).length;
+  const english = inEnglish(() => spelled(verdict[kind]));
+  given.push(english);
+  const times = given.filter((advice) => advice === english).length;
   return times < CIRCLE_TIMES
     ? verdict
-    : { [kind]: joined("sentences", [verdict[kind], words.way_out]) };
+    : { [kind]: () => joined("sentences", [spelled(verdict[kind]), words.way_out]) };
 }
 
 /** True if a dead end applies after the moves `made`. */
@@ -147,7 +149,7 @@ export function lossWithoutMoves(
   }
   const [goal, ...cases] = outcome(recording, goals, { from_us, to_us: until_us });
   const miss = cases.findIndex(({ holds }) => holds);
-  const text = lessonText(state, task.not_yet[miss]?.say) || words.not_it;
-  const reason = joined("sentences", [text, words.no_action_left]);
+  const text = () => lessonText(state, task.not_yet[miss]?.say) || words.not_it;
+  const reason = () => joined("sentences", [text(), words.no_action_left]);
   return goal?.since ? undefined : { us: cases[miss]?.since?.at_us ?? from_us, reason };
 }

@@ -341,8 +341,8 @@ export class TableView implements ReactiveController {
   }
 
   async #open(given: Given): Promise<void> {
-    // The cluster needs the rest of the language, which would replace the translation of its story later.
-    await loadLanguage(this.#host, "all");
+    // The cluster will wait for the rest of the language, so it downloads beside the code.
+    void loadLanguage(this.#host, "all");
     await this.#attempt(({ clusterOf }) => this.#set({ laboratory: clusterOf(given) }));
     this.#host.renderRoot.querySelector("dialog")?.showModal();
   }

@@ -8,9 +8,8 @@ import {
   type Text,
   type WrittenLine,
 } from "../../pkg/raftarium.js";
-import { currentLanguage, ENGLISH, withLanguage } from "../text/language.js";
 import { listed, replicaName } from "../text/names.js";
-import { joined, say, worded } from "../text/say.js";
+import { joined, recorded, say, worded } from "../text/say.js";
 import { enterCore, omitsNoOps } from "../wasm/load.js";
 import type { Given } from "./given.js";
 
@@ -36,16 +35,14 @@ export function storyText(lines: readonly WrittenLine[]): string {
 /** Returns a live cluster with these logs. Throws the reason if there is none. */
 export function clusterOf(given: Given): Recording {
   const recording = orThrow(enterCore(() => liveFigure(given.text)));
-  // A recording is the same in every language, so the laboratory translates its story as content.
-  const english = withLanguage(ENGLISH, () => introduction(given, recording));
-  currentLanguage().content.set(english, introduction(given, recording));
-  recording.scenario.story = english;
+  const lacksNoOps = omitsNoOps(recording.scenario);
+  recording.scenario.story = recorded(() => introduction(given, lacksNoOps));
   origins.set(recording, given);
   return recording;
 }
 
 /** The laboratory numbers its replicas, so a sentence maps the names. */
-function introduction({ table }: Given, { scenario }: Recording): string {
+function introduction({ table }: Given, lacksNoOps: boolean): string {
   const names = table.rows.map(({ name }) => name);
   const pairs = names.map((name, row) =>
     say(words.renamed, { name, replica: replicaName(row + 1) }),
@@ -53,7 +50,7 @@ function introduction({ table }: Given, { scenario }: Recording): string {
   const isRenamed = names.some((name, row) => name !== replicaName(row + 1));
   return joined("sentences", [
     isRenamed && say(words.story, { names: listed(pairs) }),
-    omitsNoOps(scenario) && words.no_ops_so_far,
+    lacksNoOps && words.no_ops_so_far,
   ]);
 }
 

@@ -83,8 +83,12 @@ export class StoryPlayer extends LitElement {
 
   read(text: string): void {
     if (text !== this.#text) {
+      // A change of language rewrites the title and the captions, and must not undo what the reader did.
+      const [before, after] = [this.#text, text].map((it) => it?.replaceAll(/^([#>]) .+/gm, "$1"));
+      const recording = this.#recording;
       this.#text = text;
-      this.#perform(false);
+      this.#perform(before === after && this.#isMended);
+      this.#recording = before === after ? recording : undefined;
     }
   }
 

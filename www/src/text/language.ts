@@ -18,6 +18,13 @@ export interface Translations {
   readonly content: Readonly<Record<string, string>>;
 }
 
+/** A text that is kept for a while. As a function, it follows a change of language. */
+export type Wording = string | (() => string);
+
+export function spelled(text: Wording = ""): string {
+  return typeof text === "string" ? text : text();
+}
+
 export class Language {
   /** The tag for `lang` and `Intl`, such as `zh-Hans`. */
   readonly code: string;

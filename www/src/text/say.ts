@@ -12,6 +12,9 @@ export type { Forms };
 /** The ways to join items, which `Join` in `src/sentence/lib.rs` describes. */
 export type Join = Extract<Text, { join: unknown }>["join"];
 
+/** The functions that made the texts of `recorded`, by their English. */
+const makers = new Map<string, () => string>();
+
 /** Formats a number with digit grouping, such as "12,345". */
 export function count(value: number): string {
   return currentLanguage().numbers.format(value);
@@ -65,13 +68,13 @@ export function sentenceCase(text: string): string {
 
 /** Translates a text of a lesson or a built-in scenario for display. The data, and so each link, keeps the English. */
 export function translated(english: string): string {
-  return currentLanguage().content.get(english) ?? english;
+  return currentLanguage().content.get(english) ?? makers.get(english)?.() ?? english;
 }
 
 /** Returns the English of a text that goes into links and files, and lets `translated` find the reader's wording. */
 export function recorded(make: () => string): string {
   const english = inEnglish(make);
-  currentLanguage().content.set(english, make());
+  makers.set(english, make);
   return english;
 }
 

@@ -97,6 +97,9 @@ test("links, files, digests and events are the same in every language", async ({
   expect(strayEnglish(english.shown)).toHaveLength(2);
   expect(strayEnglish(pseudo.shown)).toEqual([]);
   expect(lab.journal).not.toContain("⟦");
+  controller.rewordFailure();
+  expect(controller.state.failure).toBe(english.shown.split("\n")[1]);
+  expect(controller.state.failure).toContain(controller.state.harm);
 });
 
 test("the watchdog's report and the error of a cut link can be translated", ({ lab }) =>

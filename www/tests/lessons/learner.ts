@@ -11,6 +11,7 @@ import { stepWords } from "../../src/guide/panel/words.js";
 import { hasForm } from "../../src/guide/state.js";
 import type { Subject } from "../../src/picture/subject.js";
 import { menuFor } from "../../src/stage/menu-items.js";
+import { spelled } from "../../src/text/language.js";
 import { readMessages } from "../../src/wasm/in-flight.js";
 import { PERSON } from "../../src/wasm/person.js";
 import { Driver, FRAMES_MAX } from "../driver.js";
@@ -20,8 +21,16 @@ import { CHAPTERS } from "./lesson-files.js";
 export class Learner extends Driver {
   readonly guide = withGuide(this.controller).guide;
 
-  get state(): GuideState {
-    return this.controller.state.guide as GuideState;
+  /** The guide's state, with its verdict spelled out in the current language. */
+  get state() {
+    const state = this.controller.state.guide as GuideState;
+    const [did, notYet, missing, outcome] = [
+      state?.did,
+      state?.notYet,
+      state?.missing,
+      state?.outcome,
+    ].map((text) => text && spelled(text));
+    return state && { ...state, did, notYet, missing, outcome };
   }
 
   /** The template of the step's text and the feedback under it. */
@@ -53,7 +62,7 @@ export class Learner extends Driver {
   }
 
   /** Makes each move, and watches until the guide waits again. */
-  play(...moves: Action[]): GuideState {
+  play(...moves: Action[]) {
     for (const move of moves) {
       if (!this.controller.attempt(move)) {
         throw new Error(this.controller.state.status);

@@ -19,7 +19,7 @@ import { stepParts } from "../../src/guide/stage/style.js";
 import { piecesOf } from "../../src/guide/step-text.js";
 import { watchText } from "../../src/guide/watch.js";
 import { Spotlight } from "../../src/picture/spotlight.js";
-import { ENGLISH, Language } from "../../src/text/language.js";
+import { ENGLISH, Language, withLanguage } from "../../src/text/language.js";
 import { draw, expectNoFaults } from "../geometry/pictures.js";
 import { CHINESE, inLanguage, strayEnglish } from "../languages.js";
 import { textIn, textsIn } from "../rendered.js";
@@ -201,14 +201,17 @@ test("progress, codes, recordings and the subjects of pictures are the same in e
   }
 });
 
-test("the verdict on a failed try has no stray English", () =>
-  inLanguage(
-    PSEUDO,
-    withLearner((learner) => {
-      learner.open("lesson-10.5.2");
-      expect(learner.play(put("1")).notYet).toBeDefined();
-      const paused = learner.feedback;
-      learner.watchUntil(() => false);
-      expect(strayEnglish(`${paused}\n${learner.feedback}`)).toEqual([]);
-    }),
-  ));
+test(
+  "a verdict follows a change of language",
+  withLearner((learner) => {
+    const expectTranslated = () => {
+      expect(learner.state.outcome).toBeTruthy();
+      expect(strayEnglish(withLanguage(PSEUDO, () => learner.feedback))).toEqual([]);
+    };
+    learner.open("lesson-10.5.2");
+    expect(learner.play(put("1")).notYet).toBeDefined();
+    expectTranslated();
+    learner.watchUntil(() => false);
+    expectTranslated();
+  }),
+);

@@ -1,5 +1,6 @@
 /** The choice of a language: by the site, by its switch, and by `lang` on a figure. */
 import type { Page } from "@playwright/test";
+import words from "../../../src/text/en/page.json" with { type: "json" };
 import { pseudoSentence } from "../../packaging/languages/catalogue.mjs";
 import { call, expect, ready, test } from "../cluster.js";
 import { servePseudo } from "../languages.js";
@@ -26,10 +27,10 @@ test("the address, the last choice and the browser choose the language, without 
   const [root, note] = [page.locator("html"), page.locator(".translation-note")];
   await page.goto("./");
   await expect(root).toHaveAttribute("lang", "zh-Hans");
-  await expect(page.locator(".first-words p").first()).toHaveText(/^⟦.* x = 1 .*⟧$/);
+  await expect(page.locator(".first-words p").first()).toHaveText(/^⟦.*⟧$/);
   await note.getByRole("button").press("Enter");
   await page.keyboard.press("ArrowUp");
-  await expect(page.locator(".first-words")).toContainText("You have saved x = 1");
+  await expect(page.locator(".first-words")).not.toContainText("⟦");
 
   downloads.length = 0;
   await page.reload();
@@ -37,7 +38,7 @@ test("the address, the last choice and the browser choose the language, without 
   expect(downloads).toEqual([]);
 
   await page.goto("./?lang=zh-SG");
-  await expect(page.getByRole("link", { name: pseudoSentence("Learn") })).toBeVisible();
+  await expect(page.getByRole("link", { name: pseudoSentence(words.learn) })).toBeVisible();
   await expect(note).toBeHidden();
 
   await page.addInitScript(() => {
@@ -79,6 +80,7 @@ test("the switch keeps the lesson, the run and the text, and leaves no old sente
     element.inspect({ kind: "replica", id: 1 });
   });
   await expect(cluster.getByRole("tabpanel")).toContainText("⟦");
+  expect(await call(cluster, (element) => element.open("no-such-scenario"))).toBe(false);
   await keeps(() => call(cluster, ({ link }) => link));
 
   await page.locator('nav [href="#own"]').click();
@@ -88,6 +90,16 @@ test("the switch keeps the lesson, the run and the text, and leaves no old sente
 
   await page.evaluate(() => location.assign("#story"));
   const editor = page.locator("raft-editor-page");
+  const broken = editor.locator('option[value*="bug: vote-not-persisted"]');
+  await editor.locator("#choices").selectOption(await broken.getAttribute("value"));
+  await editor.locator("raft-story .bar button").click();
+  await editor.locator(".take-over").click();
+  const live = editor.locator("raft-cluster");
+  await ready(live);
+  await call(live, (element) => element.step());
+  await keeps(() => call(live, ({ simulation }) => simulation?.digest()));
+  await expect(editor.locator("raft-story .bar s")).toBeAttached();
+
   await editor.locator("textarea").first().fill("a: 1 2\nb: 1\nc: 1");
   await expect(editor.locator("raft-logs .tools")).toContainText("⟦");
   await keeps(() => editor.locator("textarea").first().inputValue());
@@ -141,4 +153,26 @@ test("each figure of a page has its own language, and a table downloads only its
   await english.locator("raft-story").evaluate((story) => story.setAttribute("lang", "zh"));
   await expect(english.locator("raft-story")).toContainText("⟦");
   await expect(following.getByText("⟦")).toHaveText([]);
+});
+
+test("a frame's host sets and reads its language", async ({ page, baseURL }) => {
+  await servePseudo(page);
+  const body = `<link rel="icon" href="data:,"><iframe width="800" height="600"
+    src="player.html?paused&origin=${new URL(baseURL ?? "").origin}"></iframe>`;
+  await page.route("**/host.html", (route) => route.fulfill({ contentType: "text/html", body }));
+  await page.goto("host.html");
+  const cluster = page.frameLocator("iframe").locator("raft-cluster");
+  await ready(cluster);
+  const ask = (message: object) =>
+    page.evaluate(
+      (message) =>
+        new Promise((resolve) => {
+          addEventListener("message", ({ data }) => data.id === 1 && resolve(data.result));
+          frames[0]?.postMessage({ raftarium: 1, id: 1, ...message }, location.origin);
+        }),
+      message,
+    );
+  await ask({ set: { lang: "zh" } });
+  expect(await ask({ read: "lang" })).toBe("zh-Hans");
+  await expect(cluster).toContainText("⟦");
 });

@@ -3,7 +3,7 @@ import { expect, test } from "@playwright/test";
 import counts from "../../../src/text/en/counts.json" with { type: "json" };
 import harm from "../../../src/text/en/harm.json" with { type: "json" };
 import { Language } from "../../src/text/language.js";
-import { counted, joined, say, worded } from "../../src/text/say.js";
+import { counted, joined, recorded, say, translated, worded } from "../../src/text/say.js";
 import { inLanguage } from "../languages.js";
 
 const partial = new Language("zh-Hans").add({
@@ -42,4 +42,9 @@ test("the core's keys and arguments become a sentence in each language", async (
     });
   expect(text()).toBe("3 votes from R1, R2 and R3");
   expect(await inLanguage(partial, text)).toBe("R1、R2 和 R3 投了 3 票");
+});
+
+test("a recorded text is translated into a language that is chosen later", async () => {
+  const english = recorded(() => counted(counts.entries, 7));
+  expect(await inLanguage(partial, () => translated(english))).toBe("7 个条目");
 });

@@ -3,6 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "@playwright/test";
 import { po } from "gettext-parser";
+import figure from "../../../src/text/en/figure.json" with { type: "json" };
 import { compile, pluralCategories, readCatalogue } from "../../packaging/languages/catalogue.mjs";
 import { prepareLanguage } from "../../packaging/languages/folder.mjs";
 import { messages } from "../../packaging/languages/sources.mjs";
@@ -97,6 +98,14 @@ test("a folder of version 0.4 becomes a gettext file that keeps every sentence",
     "harm.json": { titles: { two_votes: "Zwei Stimmen" } },
     "counts.json": { entries: { one: "ein Eintrag", few: "wenige", other: "{count} Einträge" } },
     "page.json": { all_stories: "Ausgemustert", learn: "{falsch}" },
+    "report.json": { nobody: "niemand" },
+    "figure.json": {
+      title: "Titel",
+      label_safe: "sicher",
+      refuser: "{names} ist",
+      refusers: "{names} sind",
+    },
+    "stage.json": { is_selected: ", markiert" },
     "bench.json": { [bench]: "Werkbank" },
     "stories/a.json": { [story]: "Erste Fassung", Gone: "Fort" },
     "stories/b.json": { [story]: "Geschichte" },
@@ -112,15 +121,18 @@ test("a folder of version 0.4 becomes a gettext file that keeps every sentence",
     sentences: {
       "harm.titles.two_votes": "Zwei Stimmen",
       "counts.entries": { one: "ein Eintrag", other: "{count} Einträge" },
+      "lanes.nobody": "niemand",
+      "figure-labels.label_safe": "sicher",
+      "figure.refusers": { one: "{names} ist", other: "{names} sind" },
       [`workbench.${bench}`]: "Werkbank",
       [`stage-text.${stage}.task`]: expect.stringContaining("<h3>Regeln</h3>"),
       [`stage-text.${stage}.hint`]: "<p>b</p>\n",
     },
-    content: { [story]: "Geschichte" },
+    content: { [story]: "Geschichte", [figure.title]: "Titel" },
   });
   const text = readFileSync(join(texts, "de.po"), "utf8");
   expect(
-    ["wenige", "Ausgemustert", "{falsch}", "Erste Fassung", '"Fort"'].filter(
+    ["wenige", ", markiert", "Ausgemustert", "{falsch}", "Erste Fassung", '"Fort"'].filter(
       (kept) => !text.includes(kept),
     ),
   ).toEqual([]);
@@ -140,4 +152,8 @@ test("a tag matches by its language and its script", () => {
     "../x",
   ];
   expect(tags.filter((tag) => matching(tag, ["zh-Hans"]))).toEqual(tags.slice(0, 5));
+});
+
+test("the subjects of a step's picture are not offered for translation", () => {
+  expect(messages().filter(({ key, english }) => !key && english === "client")).toEqual([]);
 });

@@ -129,7 +129,8 @@ export class Sharing {
    */
   async copy(link: string, lacks = ""): Promise<void> {
     try {
-      await this.#controller.platform.copy(link);
+      const { platform } = this.#controller;
+      await platform.copy(link).finally(platform.resumeLanguage);
       this.#controller.set({ link: undefined });
       this.#controller.say(joined("sentences", [words.link_copied, lacks]));
     } catch {

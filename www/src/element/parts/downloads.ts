@@ -55,16 +55,19 @@ export class Downloads {
 
   async #request<T>(code: Lazy<T>): Promise<T> {
     const controller = this.#controller;
-    let message: string | undefined;
+    let message: (() => string) | undefined;
     const value = await code.loadOrReport((error) => {
       controller.platform.resumeLanguage?.();
-      message = notLoadedText(error);
+      message = () => notLoadedText(error);
       this.#failed.add(code);
-      controller.failDownload(() => notLoadedText(error));
+      controller.failDownload(message);
     });
     this.#failed.delete(code);
-    if (message !== undefined && controller.state.failure === message) {
-      controller.closeFailure();
+    if (message) {
+      controller.platform.resumeLanguage?.();
+      if (controller.state.failure === message()) {
+        controller.closeFailure();
+      }
     }
     return value;
   }

@@ -21,7 +21,7 @@ const ONLY_RISKS: readonly HarmKind[] = ["two_votes", "not_on_disk", "broken"];
 export interface Consequence {
   /** The time to which the run should play, if that is not the end of the task. */
   readonly endUs?: number | undefined;
-  readonly text: string;
+  readonly text: () => string;
 }
 
 /**
@@ -37,7 +37,7 @@ export function actAgainst(controller: Controller, ruling: Ruling): Consequence 
     return newest && world.message(newest.id);
   });
   if (!message || !(yes || flaw)) {
-    return { text: words.cannot_be_done };
+    return { text: () => words.cannot_be_done };
   }
   const { id, sent_us: sentUs, arrive_us: arriveUs } = message.view;
   const isDone = (world: Simulation) => hasSucceeded(world, ruling, message);
@@ -58,26 +58,27 @@ export function actAgainst(controller: Controller, ruling: Ruling): Consequence 
     return harmAhead(controller);
   }
   controller.attemptQuietly({ drop: { message: id } });
-  let vote: string | undefined;
+  let vote: (() => string) | undefined;
   const endUs = firstTime(controller, (world) => {
     const hasEnded = isDone(world);
     vote = hasEnded ? laterVote(world, ruling) : undefined;
     return hasEnded;
   });
-  const answer =
+  const answer = () =>
     "commit" in ruling.case
       ? words.you_waited
       : say(words.you_refused, { sender: replicaName(incoming.from) });
-  const delay = delayText(ruling, sentUs, usualUs, endUs);
-  return { endUs, text: joined("sentences", [answer, vote, delay]) };
+  const delay = () => delayText(ruling, sentUs, usualUs, endUs);
+  return { endUs, text: () => joined("sentences", [answer(), vote?.(), delay()]) };
 }
 
 /** Explains the vote that the learner's replica has given by itself, since the picture shows it. */
-function laterVote(world: Simulation, { case: facts, incoming }: Ruling): string | undefined {
+function laterVote(world: Simulation, { case: facts, incoming }: Ruling) {
   const { leader, replicas } = world.view();
   const hasVoted = leader !== incoming.to && replicas[incoming.to - 1]?.voted_for === leader;
   return "vote" in facts && leader !== undefined && hasVoted
-    ? say(words.voted_later, { replica: replicaName(incoming.to), winner: replicaName(leader) })
+    ? () =>
+        say(words.voted_later, { replica: replicaName(incoming.to), winner: replicaName(leader) })
     : undefined;
 }
 
@@ -116,7 +117,7 @@ function harmAhead(controller: Controller): Consequence {
   let seen: string | undefined;
   let changedUs: number | undefined;
   const before = controller.run?.look((world) => world.view().replicas) ?? [];
-  let emptied: string[] = [];
+  let emptied: number[] = [];
   firstTime(controller, (world) => {
     const view = world.view();
     const harm = harmIn(world, view);
@@ -134,16 +135,20 @@ function harmAhead(controller: Controller): Consequence {
           ({ status, last_applied }, at) =>
             status === "running" && last_applied === 0 && before[at]?.last_applied,
         )
-        .map(({ id }) => say(words.store_emptied, { replica: replicaName(id) }));
+        .map(({ id }) => id);
     }
     return view.violation !== undefined || world.nowUs >= (changedUs ?? world.nowUs) + SETTLED_US;
   });
   if (changedUs !== undefined) {
-    return { endUs: changedUs, text: joined("sentences", [words.harm_followed, ...emptied]) };
+    const note = (id: number) => say(words.store_emptied, { replica: replicaName(id) });
+    return {
+      endUs: changedUs,
+      text: () => joined("sentences", [words.harm_followed, ...emptied.map(note)]),
+    };
   }
   return {
     endUs: stoppedUs,
-    text:
+    text: () =>
       stoppedUs === undefined ? say(words.no_harm, { time: duration(AHEAD_US) }) : words.stopped,
   };
 }

@@ -7,6 +7,7 @@ import words from "../../../../src/text/en/guide.json" with { type: "json" };
 import lessons from "../../../../src/text/en/lessons.json" with { type: "json" };
 import type { GuideState, Task } from "../../core/guide-state.js";
 import { codeField } from "../../exercise/student.js";
+import { spelled, type Wording } from "../../text/language.js";
 import { joined, say } from "../../text/say.js";
 import { playIcon, restartIcon, stepBackIcon } from "../../ui/icons.js";
 import type { Guide } from "../guide.js";
@@ -132,11 +133,11 @@ function undoButton(guide: Guide) {
   return html`<button @click=${() => guide.undo()}>${stepBackIcon} ${lessons.undo}</button>`;
 }
 
-function sentences(state: GuideState, ...texts: (string | undefined)[]) {
+function sentences(state: GuideState, ...texts: (Wording | undefined)[]) {
   return unbroken(
     joined(
       "sentences",
-      texts.map((text) => lessonText(state, text)),
+      texts.map((text) => lessonText(state, spelled(text))),
     ),
   );
 }

@@ -6,6 +6,7 @@ import words from "../../../../src/text/en/guide.json" with { type: "json" };
 import lessons from "../../../../src/text/en/lessons.json" with { type: "json" };
 import type { GuideState, Step } from "../../core/guide-state.js";
 import { sheetSummary } from "../../exercise/student.js";
+import { spelled } from "../../text/language.js";
 import { counted, joined, say, translated } from "../../text/say.js";
 import { situationOf } from "../../text/situation.js";
 import { storyAfter } from "../../text/stories.js";
@@ -63,7 +64,7 @@ function mistakeNote({ mistake }: GuideState) {
 function leftWords({ state: { frame } }: GuidedController, { exercise, did }: GuideState) {
   const now = frame && situationOf(frame.view);
   return html`<h2>${exercise ? assigned.not_allowed : words.you_have_left_the_story}</h2>
-    <p>${say(words.not_in_the_story, { did: did ?? "" })}</p>
+    <p>${say(words.not_in_the_story, { did: spelled(did) })}</p>
     ${now ? html`<p><b>${words.now}</b> ${joined("sentences", [now.first, now.more])}</p>` : nothing}`;
 }
 

@@ -288,7 +288,8 @@ export class RaftComparison extends Part {
     const { controller } = this;
     this.#stop();
     try {
-      const recording = (await this.#worker.run("comparedRuns", { request, seed }))[side];
+      const runs = this.#worker.run("comparedRuns", { request, seed });
+      const recording = (await runs.finally(controller.platform.resumeLanguage))[side];
       const name = SIDE_NAMES[side];
       recording.scenario.title = recorded(() => say(words.watched_title, { seed, side: name }));
       recording.scenario.story = recorded(() =>

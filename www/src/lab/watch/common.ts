@@ -15,6 +15,9 @@ import type { Answers, Series } from "./reports.js";
  */
 const WORKLOAD = { clients: 3, operations_per_second: 40, reads: "1/2", keys: 2 } as const;
 
+/** The operations of each run as the core wrote them, for a change of language. */
+const originals = new WeakMap<object, readonly Operation[]>();
+
 /**
  * A variant of `Lanes` that formats times like the laboratory's clock, so that the two displays
  * agree.
@@ -45,7 +48,9 @@ export function lanesOf({ run, fault_texts }: Answers | Series): Lanes {
       },
     };
   });
-  run.operations = run.operations.map((it) => ({ ...it, ...operationWords(it) }));
+  const operations = originals.get(run) ?? run.operations;
+  originals.set(run, operations);
+  run.operations = operations.map((it) => ({ ...it, ...operationWords(it) }));
   return new LiveLanes(run);
 }
 

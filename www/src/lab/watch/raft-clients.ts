@@ -97,6 +97,13 @@ export class RaftClients extends Part {
    */
   #wantsFocus = false;
 
+  languageChanged(): void {
+    const { report } = this.#follow;
+    if (report && report.run === this.#lanes?.run) {
+      this.#lanes = lanesOf(report);
+    }
+  }
+
   protected override willUpdate(): void {
     const { frame, seeking, playing } = this.controller.state;
     const { report } = this.#follow;
