@@ -6,6 +6,7 @@ import { formFor } from "../text/language.js";
 import { replicaName, replicaNames } from "../text/names.js";
 import { joined, say, shown } from "../text/say.js";
 import { situationOf, slowTimersText, unawareText, waitOf } from "../text/situation.js";
+import { space } from "../text/spacing.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 import { COLUMN, WINDOW } from "../ui/widths.css.js";
@@ -53,14 +54,14 @@ export class RaftSituation extends Part {
     const { first, more } = situationOf(view, slowTimers);
     const caughtUp = catchUpText(this.controller.state);
     if (caughtUp) {
-      return html`<p><b>${first}</b> ${joined("sentences", [caughtUp, more])}</p>`;
+      return html`<p><b>${first}</b>${space()}${joined("sentences", [caughtUp, more])}</p>`;
     }
     const { playing, speed } = this.controller.state;
     // With a broken rule, the leader may not count as Raft does.
     const showsEntries = !more && !hasBug(view) && !(playing && speed > READABLE_SPEED_MAX);
     const waiting = showsEntries ? this.#waiting(view) : undefined;
     const news = more || joined("sentences", [crashedText(view), slowTimers]);
-    return html`<p>${waiting ?? html`<b>${first}</b> ${news || (showsEntries ? unawareText(view) : "")}`}</p>`;
+    return html`<p>${waiting ?? html`<b>${first}</b>${space()}${news || (showsEntries ? unawareText(view) : "")}`}</p>`;
   }
 
   #waiting({ replicas }: View) {

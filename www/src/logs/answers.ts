@@ -1,6 +1,7 @@
 /** Renders the answers below a table, and the questions of its quiz. */
 import { html, nothing } from "lit";
 import words from "../../../src/text/en/logs.json" with { type: "json" };
+import { space } from "../text/spacing.js";
 import { playIcon } from "../ui/icons.js";
 import type { Demo, Finding } from "./findings.js";
 import type { Question } from "./quiz.js";
@@ -9,7 +10,7 @@ type Play = (demo: Demo, opener: HTMLElement) => void;
 
 export function findingRow({ claim, reason, demos, tone }: Finding, play: Play, isMain = false) {
   return html`<div class="finding">
-    <p tabindex="-1"><strong class=${tone ?? nothing}>${claim}</strong> ${reason}</p>
+    <p tabindex="-1"><strong class=${tone ?? nothing}>${claim}</strong>${space()}${reason}</p>
     <div class="demos">
       ${demos.map(
         (

@@ -77,6 +77,9 @@ export const playerStyle = css`
     color: var(--_muted);
     font-style: italic;
   }
+  .note:lang(zh) {
+    font-style: normal;
+  }
   .note.bad {
     color: var(--_danger);
     font-style: normal;

@@ -27,3 +27,8 @@ export function spaced(parts: readonly unknown[]): string {
   }
   return text + gap;
 }
+
+/** Returns the space after a full stop or a colon, for where markup divides a text. Chinese has none. */
+export function space(): string {
+  return currentLanguage().code.startsWith("zh") ? "" : " ";
+}

@@ -9,6 +9,8 @@ import { css } from "lit";
 export const reset = css`
   :host {
     all: initial;
+    /* Chromium resets the language too, and may then draw Chinese with Japanese glyphs. */
+    -webkit-locale: revert-layer;
     /* Inherit these, so that a host that hides a container also hides this element. */
     visibility: inherit;
     pointer-events: inherit;

@@ -16,7 +16,7 @@ test("English breaks only at spaces", () => {
 });
 
 test("Chinese breaks between words, and keeps its punctuation with them", () => {
-  const text = "领导者（R1）说：“条目 3、4 已提交。”跟随者等了 1.5 ms……然后超时，发起选举！";
+  const text = "领导者（R1）说：“把条目 3、4 提交。”跟随者等了 1.5 ms……然后超时，发起选举！";
   for (let room = 1; room <= text.length; room += 1) {
     const lines = wrapped(brush, text, room);
     expect(lines.join("").replaceAll(" ", "")).toBe(text.replaceAll(" ", ""));
@@ -25,4 +25,10 @@ test("Chinese breaks between words, and keeps its punctuation with them", () => 
     expect(lines.join("\n")).toMatch(/领导者.*R1.*跟随者.*1\.5.*选举/s);
   }
   expect(halves("已经提交，却又丢失")).toEqual(["已经提交，", "却又丢失"]);
+});
+
+test("a Chinese label keeps a number with its noun, and a verb whole", () => {
+  expect(wrapped(brush, "任期 1 的条目 3", 1)).toEqual(["任期 1", "的", "条目 3"]);
+  expect(wrapped(brush, "x=1 已保存", 5)).toEqual(["x=1", "已保存"]);
+  expect(wrapped(brush, "把 y=2 存为条目 4", 7)).toEqual(["把 y=2", "存为条目 4"]);
 });

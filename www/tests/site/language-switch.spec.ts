@@ -144,6 +144,7 @@ test("each figure of a page has its own language, and a table downloads only its
   for (const tag of ["raft-cluster", "raft-story", "raft-logs"]) {
     await expect(following.locator(tag)).toContainText("⟦");
   }
+  await expect(following.locator("raft-logs")).toHaveCSS("-webkit-locale", /zh/);
   await expect(english.getByText("⟦")).toHaveText([]);
   await expect(following.getByText(/\b(the|term|leader)\b/)).toHaveText([]);
   expect(await following.locator("raft-logs").ariaSnapshot()).toBe(withOwnPart);

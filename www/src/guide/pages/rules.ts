@@ -5,6 +5,7 @@ import words from "../../../../src/text/en/lessons.json" with { type: "json" };
 import stageWords from "../../../../src/text/en/stages.json" with { type: "json" };
 import { addressOf, STAGE_AFTER_LESSON, titleOf } from "../../own/stage-names.js";
 import { say, shown, translated } from "../../text/say.js";
+import { space } from "../../text/spacing.js";
 import { type Chapter, ESSENTIALS, EXAM } from "../course/course.js";
 import type { School } from "../course/school.js";
 import { type BigButton, bigButton } from "../panel/big-button.js";
@@ -36,7 +37,7 @@ export function lessonEnd(school: School, chapter: number, ownsPage: boolean): S
     words: html`<h2>${say(isDone ? words.lesson_done : words.end_of_lesson, { number: chapter + 1 })}</h2>
       ${isDone ? nothing : html`<p>${words.to_complete}</p>`}
       ${chapter + 1 === ESSENTIALS ? html`<p>${words.essentials_over}</p>` : nothing}
-      <p>${guideWords.next_story_is} <b>${translated(next?.title ?? "")}</b></p>`,
+      <p>${guideWords.next_story_is}${space()}<b>${translated(next?.title ?? "")}</b></p>`,
     buttons: html`${bigButton(afterLesson(school, chapter))}${backRow(back)}`,
     note: html`<p class="links">
       ${lastTask ? html`<button class="link" @click=${() => school.open(lastTask.place, lastTask.step)}>${words.try_last_task}</button>` : nothing}

@@ -91,6 +91,10 @@ export const columnStyles = css`
   .words p:lang(zh) {
     line-height: 1.6;
   }
+  /* Avoid a last line of one character. */
+  :is(p, li):lang(zh) {
+    text-wrap-style: pretty;
+  }
   :is(h2, h3):lang(zh) {
     letter-spacing: 0;
   }

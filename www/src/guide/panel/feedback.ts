@@ -9,6 +9,7 @@ import type { GuideState, Task } from "../../core/guide-state.js";
 import { codeField } from "../../exercise/student.js";
 import { spelled, type Wording } from "../../text/language.js";
 import { joined, say } from "../../text/say.js";
+import { space } from "../../text/spacing.js";
 import { playIcon, restartIcon, stepBackIcon } from "../../ui/icons.js";
 import type { Guide } from "../guide.js";
 import { solutionText } from "../moves.js";
@@ -40,18 +41,18 @@ function verdict(state: GuideState) {
   }
   if (notYet !== undefined) {
     const lead = reached ? lessons.not_quite : state.ended ? words.cannot_be_won : words.not_yet;
-    return html`<p class="not"><b>${lead}</b> ${sentences(state, state.outcome, notYet)}</p>`;
+    return html`<p class="not"><b>${lead}</b>${space()}${sentences(state, state.outcome, notYet)}</p>`;
   }
   return hints === 0 || reached || phase === "showing"
     ? nothing
-    : html`<p class="hint"><b>${say(words.hint_of, { hint: hints, count: task.hints.length })}</b> ${sentences(state, task.hints[hints - 1])}</p>`;
+    : html`<p class="hint"><b>${say(words.hint_of, { hint: hints, count: task.hints.length })}</b>${space()}${sentences(state, task.hints[hints - 1])}</p>`;
 }
 
 function soFar(state: GuideState) {
   const { outcome, missing, phase } = state;
   return missing === undefined || phase !== "waiting"
     ? nothing
-    : html`<p class="so-far"><b>${words.so_far}</b> ${sentences(state, outcome, missing)}</p>`;
+    : html`<p class="so-far"><b>${words.so_far}</b>${space()}${sentences(state, outcome, missing)}</p>`;
 }
 
 /** Renders whether a guess was correct, followed by the outcome and the lesson to draw from it. */
@@ -59,9 +60,9 @@ function guessVerdict(state: GuideState, { happened, learned }: Task) {
   const { solved, notYet, outcome } = state;
   const story = joined("sentences", [lessonText(state, happened), lessonText(state, learned)]);
   if (solved) {
-    return html`<p class="yes"><b>${lessons.right}</b> ${sentences(state, story)}</p>`;
+    return html`<p class="yes"><b>${lessons.right}</b>${space()}${sentences(state, story)}</p>`;
   }
-  return html`<p class="not"><b>${lessons.not_quite}</b> ${sentences(state, mistakeIn(state), notYet ?? story, outcome)}
+  return html`<p class="not"><b>${lessons.not_quite}</b>${space()}${sentences(state, mistakeIn(state), notYet ?? story, outcome)}
     ${notYet && story ? html`<span class="story">${sentences(state, story)}</span>` : nothing}</p>`;
 }
 
@@ -89,7 +90,7 @@ function success(state: GuideState, task: Task) {
   const { shown, reached, made, outcome } = state;
   const praise = reached ? lessons.right : shown ? words.one_way : `✓ ${words.done}`;
   const isShorter = task.solution.length > 0 && task.solution.length < made.length;
-  return html`<p class="yes"><b>${praise}</b> ${sentences(state, outcome, reached ? undefined : task.happened, task.learned)}</p>
+  return html`<p class="yes"><b>${praise}</b>${space()}${sentences(state, outcome, reached ? undefined : task.happened, task.learned)}</p>
     ${isShorter && !shown ? html`<p class="way">${lessons.short_way} ${sentences(state, solutionText(task, state))}</p>` : nothing}`;
 }
 

@@ -5,6 +5,7 @@ import words from "../../../../src/text/en/guide.json" with { type: "json" };
 import type { GuideState } from "../../core/guide-state.js";
 import { flawTitle, ruleText } from "../../text/flaws.js";
 import { say } from "../../text/say.js";
+import { space } from "../../text/spacing.js";
 import type { GuidedController } from "../controller.js";
 import { EXAM } from "../course/course.js";
 
@@ -27,7 +28,7 @@ export function flawNote(
         ? html`<button class="switch" aria-label=${words.switch_on} title=${words.switch_on} @click=${() => school.openAfter(place)}></button>`
         : nothing
     }
-    <span><b>${words.broken_on_purpose}</b> ${isSecret ? words.has_a_bug : say(words.here, { flaw: flawTitle(flaw) })}</span>
+    <span><b>${words.broken_on_purpose}</b>${space()}${isSecret ? words.has_a_bug : say(words.here, { flaw: flawTitle(flaw) })}</span>
   </p>`;
 }
 

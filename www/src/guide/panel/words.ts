@@ -9,6 +9,7 @@ import { sheetSummary } from "../../exercise/student.js";
 import { spelled } from "../../text/language.js";
 import { counted, joined, say, translated } from "../../text/say.js";
 import { situationOf } from "../../text/situation.js";
+import { space } from "../../text/spacing.js";
 import { storyAfter } from "../../text/stories.js";
 import type { GuidedController } from "../controller.js";
 import { factsOf } from "../decide/facts.js";
@@ -33,7 +34,7 @@ export function stepWords(controller: GuidedController, state: GuideState) {
     return html`<h2>${words.end_of_story}</h2>
       <p>${unbroken(lessonText(state, lesson.learned ?? step?.task?.learned ?? step?.say))}</p>
       ${mistakeNote(state)}
-      ${next ? html`<p>${words.next_story_is} <b>${translated(next.title)}</b></p>` : nothing}`;
+      ${next ? html`<p>${words.next_story_is}${space()}<b>${translated(next.title)}</b></p>` : nothing}`;
   }
   if (state.textUs !== undefined) {
     return html`<h2 class="muted">${unbroken(lessonText(state, lesson.title))}</h2>
@@ -54,7 +55,9 @@ export function stepWords(controller: GuidedController, state: GuideState) {
 }
 
 function mistakeNote({ mistake }: GuideState) {
-  return mistake ? html`<p class="mistake"><b>${words.story_mistake}</b> ${mistake}</p>` : nothing;
+  return mistake
+    ? html`<p class="mistake"><b>${words.story_mistake}</b>${space()}${mistake}</p>`
+    : nothing;
 }
 
 /**
@@ -65,7 +68,7 @@ function leftWords({ state: { frame } }: GuidedController, { exercise, did }: Gu
   const now = frame && situationOf(frame.view);
   return html`<h2>${exercise ? assigned.not_allowed : words.you_have_left_the_story}</h2>
     <p>${say(words.not_in_the_story, { did: spelled(did) })}</p>
-    ${now ? html`<p><b>${words.now}</b> ${joined("sentences", [now.first, now.more])}</p>` : nothing}`;
+    ${now ? html`<p><b>${words.now}</b>${space()}${joined("sentences", [now.first, now.more])}</p>` : nothing}`;
 }
 
 /** Says how to begin a task, and says if the task completes its lesson. */
