@@ -10,6 +10,7 @@ use raftarium_sentence::Text;
 use serde::Serialize;
 
 use super::backdrop::{Backdrop, lane};
+use super::labels::{Labels, labels};
 use crate::history::{self, Answer, Completion, History, Operation, Value};
 use crate::judge::{self, Run};
 use crate::kv::{self, ClientId};
@@ -32,6 +33,8 @@ pub struct Answers {
     pub run: Run,
     /// The text of each of the run's faults, for translation.
     pub fault_texts: Vec<Option<Text>>,
+    /// The labels of each of the run's operations.
+    pub labels: Vec<Labels>,
     /// The time from which all operations are included.
     pub from_us: u64,
     /// True if the window has no room for later operations.
@@ -152,7 +155,7 @@ impl<const KEPT: usize> Observer for Listener<KEPT> {
     }
 
     fn report(&self, world: &World) -> Answers {
-        let mut run = self.judged(world);
+        let (mut run, history) = self.judged(world);
         let first_wrong_us = self
             .first_wrong_us
             .or(run.failure.as_ref().map(|it| it.at_us));
@@ -160,7 +163,11 @@ impl<const KEPT: usize> Observer for Listener<KEPT> {
         // and would be explained wrongly.
         run.failure.take_if(|it| Some(it.at_us) != first_wrong_us);
         run.undecided = first_wrong_us.is_none() && (run.undecided || self.was_undecided);
+        let operations = history.records().iter().zip(&run.operations);
         Answers {
+            labels: operations
+                .map(|(record, judged)| labels(record, judged))
+                .collect(),
             run,
             fault_texts: self.backdrop.fault_texts(world),
             from_us: self.from_us,
@@ -213,7 +220,7 @@ impl<const KEPT: usize> Listener<KEPT> {
         open.collect()
     }
 
-    fn judged(&self, world: &World) -> Run {
+    fn judged(&self, world: &World) -> (Run, History) {
         let open = self.open(world);
         let calls: Vec<&Call> = self.older.iter().chain(&self.window).chain(&open).collect();
         let TimedHistory { history, moments } = history_of(&calls);
@@ -240,13 +247,13 @@ impl<const KEPT: usize> Listener<KEPT> {
         {
             failure.limit_to_recent();
         }
-        run
+        (run, history)
     }
 
     /// Judges the window for the last time, and forgets its older half.
     fn move_window(&mut self, world: &World) {
         if self.first_wrong_us.is_none() && !self.has_lost_track {
-            let run = self.judged(world);
+            let (run, _) = self.judged(world);
             self.first_wrong_us = run.failure.map(|it| it.at_us);
             self.was_undecided |= run.undecided;
         }

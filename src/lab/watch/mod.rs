@@ -2,4 +2,5 @@
 
 pub mod answers;
 mod backdrop;
+mod labels;
 pub mod series;

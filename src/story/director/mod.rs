@@ -171,9 +171,7 @@ impl Director<'_> {
         }
         let repeat = self.world.newest_repeat();
         let may_send = !matches!(action, Action::Drop { .. });
-        self.world
-            .apply(action)
-            .map_err(|refused| refused.text())?;
+        self.world.apply(action).map_err(|refused| refused.text())?;
         for notice in self.world.take_notices() {
             self.describe_notice(&notice.what);
         }

@@ -4,7 +4,6 @@ import words from "../../../../src/text/en/watch.json" with { type: "json" };
 import type { Controller } from "../../core/controller.js";
 import { faultText } from "../../report/model/descriptions.js";
 import { Lanes } from "../../report/model/lanes.js";
-import type { Operation } from "../../report/run.js";
 import { seconds } from "../../text/names.js";
 import { joined, say, worded } from "../../text/say.js";
 import type { Answers, Series } from "./reports.js";
@@ -14,9 +13,6 @@ import type { Answers, Series } from "./reports.js";
  * rate, so that each operation is legible.
  */
 const WORKLOAD = { clients: 3, operations_per_second: 40, reads: "1/2", keys: 2 } as const;
-
-/** The operations of each run as the core wrote them, for a change of language. */
-const originals = new WeakMap<object, readonly Operation[]>();
 
 /**
  * A variant of `Lanes` that formats times like the laboratory's clock, so that the two displays
@@ -32,7 +28,8 @@ class LiveLanes extends Lanes {
  * Builds the diagram lanes for the live run. First changes some labels in `run` (the user's client,
  * crashes, pending operations) from the judge's wording to the laboratory's.
  */
-export function lanesOf({ run, fault_texts }: Answers | Series): Lanes {
+export function lanesOf(report: Answers | Series): Lanes {
+  const { run, fault_texts } = report;
   run.clients[0] = words.you;
   run.faults = run.faults.map((fault, at) => {
     const text = fault_texts[at];
@@ -48,9 +45,15 @@ export function lanesOf({ run, fault_texts }: Answers | Series): Lanes {
       },
     };
   });
-  const operations = originals.get(run) ?? run.operations;
-  originals.set(run, operations);
-  run.operations = operations.map((it) => ({ ...it, ...operationWords(it) }));
+  run.operations = run.operations.map((operation, at) => {
+    const { asked, answer } = ("labels" in report && report.labels[at]) || operation;
+    const isOpen = operation.ended_us === undefined;
+    return {
+      ...operation,
+      asked: worded(asked),
+      answer: isOpen ? words.under_way : worded(answer),
+    };
+  });
   return new LiveLanes(run);
 }
 
@@ -104,18 +107,4 @@ export function situationAt(lanes: Lanes, us: number): string {
 /** Seeks to a moment of the shown branch, clamped to the time that has been simulated. */
 export function goTo({ time }: Controller, us: number): void {
   time.seek({ to: { time_us: Math.round(Math.max(0, Math.min(us, time.endUs))) } });
-}
-
-/** Translates an operation. A run holds it in the notation of the judge, which has only English. */
-function operationWords({ request, asked, answer, ended_us }: Operation) {
-  const sentences: Record<string, string | undefined> = words;
-  const question = sentences[`asked_${request?.type}`];
-  const found = /^not swapped, found (.*)/s.exec(answer)?.[1];
-  const reply = found
-    ? say(words.answer_found, { found })
-    : sentences[`answer_${answer.replace(" ", "_")}`];
-  return {
-    asked: question ? say(question, { values: asked.slice(asked.indexOf(" ") + 1) }) : asked,
-    answer: ended_us === undefined ? words.under_way : (reply ?? answer),
-  };
 }

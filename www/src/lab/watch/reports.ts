@@ -5,6 +5,7 @@ import type { Run } from "../../report/run.js";
 export interface Answers {
   readonly run: Run;
   readonly fault_texts: readonly (Text | null)[];
+  readonly labels: readonly { readonly asked: Text; readonly answer: Text }[];
   readonly from_us: number;
   readonly is_full: boolean;
   readonly first_wrong_us: number | null;
