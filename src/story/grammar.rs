@@ -93,35 +93,32 @@ pub(super) struct Delivery {
     pub(super) once: bool,
 }
 
-/// The words of which every statement has one, each with the example that an error gives.
-const VERBS: [(&str, &str); 16] = [
-    ("times/time", "`A times out`"),
-    ("asks", "`A asks B C`"),
-    ("wins/loses", "`A wins`, or `A wins term 3 with B C`"),
-    ("retries", "`the client retries at A`"),
-    (
-        "returns/waits",
-        "`the read returns 1`, in the line after `get x at A`",
-    ),
-    ("put/get/gets", "`put x=1 at A`, or `get x at A`"),
-    ("appends", "`A appends 2 entries`"),
+/// The words of which every statement has one, each with the examples that an error gives.
+const VERBS: [(&str, &[&str]); 16] = [
+    ("times/time", &["A times out"]),
+    ("asks", &["A asks B C"]),
+    ("wins/loses", &["A wins", "A wins term 3 with B C"]),
+    ("retries", &["the client retries at A"]),
+    ("returns/waits", &["the read returns 1"]),
+    ("put/get/gets", &["put x=1 at A", "get x at A"]),
+    ("appends", &["A appends 2 entries"]),
     (
         "sends",
-        "`A sends to B C`, or `A sends entry 2 to B, reply lost`",
+        &["A sends to B C", "A sends entry 2 to B, reply lost"],
     ),
-    ("arrives/arrive", "`the delayed message arrives`"),
+    ("arrives/arrive", &["the delayed message arrives"]),
     (
         "crashes/crash/restarts/restart/reboots/reboot",
-        "`A crashes`, `A restarts` or `A reboots`",
+        &["A crashes", "A restarts", "A reboots"],
     ),
-    ("takes/take/snapshots", "`A takes a snapshot`"),
-    ("split/heal/heals", "`split A B | C D E`, or `heal`"),
-    ("leads/lead", "`A leads term 2`"),
-    ("has/have", "`A has 1 1 2`, with the terms of its entries"),
-    ("stores/store", "`A stores x=1`"),
+    ("takes/take/snapshots", &["A takes a snapshot"]),
+    ("split/heal/heals", &["split A B | C D E", "heal"]),
+    ("leads/lead", &["A leads term 2"]),
+    ("has/have", &["A has 1 1 2"]),
+    ("stores/store", &["A stores x=1"]),
     (
         "is/are",
-        "`entry 2 is committed`, `A is a follower` or `A is in term 2`",
+        &["entry 2 is committed", "A is a follower", "A is in term 2"],
     ),
 ];
 
@@ -294,8 +291,7 @@ pub(super) fn statement(line: &str, names: &[String]) -> Result<(Statement, Deli
     if let Some(stranger) = matcher.find(rest).and_then(|(found, _)| found.stranger) {
         return Err(no_such_replica(&stranger, names));
     }
-    let example =
-        example_for(&words).unwrap_or("`A wins`, `put x=1 at A`, `A sends to B` or `> a caption`");
+    let example = example_for(&words).unwrap_or_else(|| sentence!(syntax_examples));
     Err(sentence!(syntax_unknown, line = excerpt(line), example))
 }
 
@@ -325,11 +321,16 @@ fn no_such_replica(name: &str, names: &[String]) -> Text {
     mistake
 }
 
-fn example_for(words: &[Token]) -> Option<&'static str> {
-    let (_, example) = VERBS
+fn example_for(words: &[Token]) -> Option<Text> {
+    let (verbs, examples) = VERBS
         .iter()
         .find(|(verbs, _)| words.iter().any(|word| word.is(verbs)))?;
-    Some(example)
+    let example = Text::list(Join::Or, examples.iter().map(|line| format!("`{line}`")));
+    Some(match *verbs {
+        "returns/waits" => sentence!(syntax_after_read, example),
+        "has/have" => sentence!(syntax_with_terms, example),
+        _ => example,
+    })
 }
 
 fn split(words: &[Token], names: &[String]) -> Result<Statement, Text> {

@@ -2,11 +2,11 @@
 
 export const HAN = /\p{sc=Han}/u;
 const WIDE = /[\p{sc=Han}\u3001-\u303f\uff01-\uff60]/u;
-/** The segmenter takes the suffix of a role, as in 领导者, for a word. */
-const NEVER_FIRST = /^[\p{Pe}\p{Pf}\p{Terminal_Punctuation}…—·%者 ]/u;
-/** It also splits 已保存 and 存为. A term or an entry stays with its number. */
+/** The segmenter takes the affixes of words such as 领导者, 存为 and 已保存 for words of their own. */
+const NEVER_FIRST = /^[\p{Pe}\p{Pf}\p{Terminal_Punctuation}…—·%者为 ]/u;
 const NEVER_LAST = /[\p{Ps}\p{Pi}已] *$/u;
-const NEVER_APART = /存\n为|(任期|条目)\n\d/;
+/** A term or an entry stays with its number. */
+const NEVER_APART = /(任期|条目)\n\d/;
 
 let segmenter: Intl.Segmenter | undefined;
 
@@ -58,7 +58,8 @@ function breaksIn(text: string): number[] {
   for (const index of wordStarts(text)) {
     const pair = text.charAt(index - 1) + text.charAt(index);
     const isGap = index > 0 && pair[0] !== " " && (pair[1] === " " || WIDE.test(pair));
-    const [before, after] = [text.slice(0, index), text.slice(startAfter(text, index))];
+    const before = text.slice(Math.max(0, index - 2), index);
+    const after = text.charAt(startAfter(text, index));
     const isBound =
       NEVER_LAST.test(before) || NEVER_FIRST.test(after) || NEVER_APART.test(`${before}\n${after}`);
     if (isGap && !isBound) {

@@ -3,6 +3,7 @@ import { html, nothing } from "lit";
 import words from "../../../src/text/en/status.json" with { type: "json" };
 import { startStatuses } from "../core/presenter.js";
 import type { State } from "../core/state.js";
+import { space } from "../text/spacing.js";
 import { scrollable } from "../ui/scrollable.js";
 
 /** Renders the line. A figure without controls mentions neither its moment nor the button “Play”. */
@@ -10,7 +11,9 @@ export function statusLine({ status, quietStatus, stepped }: State, hasControls:
   const isAboutPlayback = status === quietStatus || startStatuses().includes(status);
   const text = isAboutPlayback && !hasControls ? "" : status;
   const label =
-    text && stepped ? html`<b>${stepped === "back" ? words.undone : words.just_now}</b> ` : nothing;
+    text && stepped
+      ? html`<b>${stepped === "back" ? words.undone : words.just_now}</b>${space()}`
+      : nothing;
   // An empty line stays in the page, because screen readers ignore a live region that is new.
   return html`<p class="status" role="status" tabindex="-1" ?data-quiet=${text === "" || text === quietStatus} ${scrollable()}>${label}${text}</p>`;
 }

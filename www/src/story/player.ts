@@ -17,6 +17,7 @@ import { inLanguageOf } from "../loading/languages.js";
 import { Ticker } from "../report/player/ticker.js";
 import { listed, replicaName } from "../text/names.js";
 import { joined, say, worded } from "../text/say.js";
+import { space } from "../text/spacing.js";
 import { definePart } from "../ui/define.js";
 import { download } from "../ui/download.js";
 import { backIcon, nextIcon, restartIcon } from "../ui/icons.js";
@@ -193,9 +194,9 @@ export class StoryPlayer extends LitElement {
     );
     const label = isMended
       ? html`<strong class="good">${words.mended}</strong> <s>${bugs}</s>`
-      : html`<strong class="bad">${words.broken}</strong> ${bugs}`;
+      : html`<strong class="bad">${words.broken}</strong>${space()}${bugs}`;
     return html`${bugs ? html`<div class="bar"><p>${label}</p><button @click=${() => this.#perform(!isMended)}>${isMended ? words.break : words.mend}</button></div>` : nothing}
-      ${variants ? html`<div class="bar"><p><strong>${words.variant}</strong> ${variants}</p></div>` : nothing}`;
+      ${variants ? html`<div class="bar"><p><strong>${words.variant}</strong>${space()}${variants}</p></div>` : nothing}`;
   }
 
   #stage(story: StoryPerformance, step: Step) {
@@ -243,7 +244,7 @@ export class StoryPlayer extends LitElement {
         <strong class=${this.#isMended ? "good" : "bad"}>${say(words.line, { line: error.line })}</strong>
         <span class="mono">${this.#text?.split("\n")[error.line - 1]}</span>
       </p>
-      <p>${worded(error.text)} <span class="muted">${this.steps > 0 ? words.stops : nothing}</span></p>
+      <p>${worded(error.text)}${space()}<span class="muted">${this.steps > 0 ? words.stops : nothing}</span></p>
     </div>`;
   }
 

@@ -17,7 +17,7 @@ test("one slider moves both endings, which stack on a phone and can be saved", {
   expect((await boxOf(off)).y).toBe((await boxOf(on)).y);
   await cluster.getByRole("slider").fill("290000");
   for (const panel of [off, on]) {
-    await expect(panel).toHaveAccessibleName(/R1: x = 1. R2: x = 1. R3: x = 1$/);
+    await expect(panel).toHaveAccessibleName(/R1: x = 1. R2: x = 1. R3: x = 1\.$/);
   }
   const saved = page.waitForEvent("download");
   await press(cluster, "Save this picture");

@@ -9,6 +9,7 @@ import { PAPER_FIGURES } from "../../logs/examples.js";
 import { manual } from "../../own/manual.js";
 import { currentLanguage } from "../../text/language.js";
 import { say } from "../../text/say.js";
+import { space } from "../../text/spacing.js";
 import { anyLanguage } from "../../ui/any-language.js";
 import { palette, shared } from "../../ui/shared.css.js";
 import { errorText } from "../../wasm/errors.js";
@@ -96,7 +97,7 @@ export class RaftEditorPage extends anyLanguage(LitElement) {
       this.dispatchEvent(new CustomEvent("raft-watch", { detail }));
     return html`<header>
         <h2>${words.title}</h2>
-        <p class="muted">${words.about} ${manual("stories", words.manual)}</p>
+        <p class="muted">${words.about}${space()}${manual("stories", words.manual)}</p>
       </header>
       <raft-editor form="block" .text=${this.text} .base=${location.href.split(/[?#]/)[0]} .shownAs=${shownAs} .onEdit=${this.#edit} .onStart=${start}>
         ${warning ? html`<p role="alert">${warning}</p>` : nothing} ${this.#choices()}
