@@ -22,7 +22,7 @@ export async function usesLanguageFile(browser, site) {
   writeFileSync(join(site, "before.html"), `<!doctype html><script src="${LANGUAGE_FILE}"></script>${table}`);
 
   await visit("raftarium.html");
-  assert.equal(await page.locator(".language").isVisible(), false);
+  assert.equal(await page.locator(".language:not([hidden])").count(), 0);
   await visit("after.html");
   await page.getByRole("button", { name: "Save" }).first().waitFor();
   assert.deepEqual(scripts, ["raftarium.js"]);

@@ -32,7 +32,7 @@ export function startLanguage(): void {
   note.querySelector("button")?.addEventListener("click", () => {
     store(NOTE_KEY, root.lang);
     note.hidden = true;
-    choice.focus();
+    document.querySelector<HTMLElement>("header summary")?.focus();
   });
   if (code !== "en") {
     const reveal = () => root.classList.remove("translating");

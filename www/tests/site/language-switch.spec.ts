@@ -29,7 +29,9 @@ test("the address, the last choice and the browser choose the language, without 
   await expect(root).toHaveAttribute("lang", "zh-Hans");
   await expect(page.locator(".first-words p").first()).toHaveText(/^⟦.*⟧$/);
   await note.getByRole("button").press("Enter");
-  await page.keyboard.press("ArrowUp");
+  for (const key of ["Enter", "Tab", "ArrowUp"]) {
+    await page.keyboard.press(key);
+  }
   await expect(page.locator(".first-words")).not.toContainText("⟦");
 
   downloads.length = 0;
@@ -48,7 +50,8 @@ test("the address, the last choice and the browser choose the language, without 
   await page.setViewportSize({ width: 360, height: 640 });
   await page.goto("./?lang=!");
   await expect(root).toHaveAttribute("lang", "en");
-  await expect(page.locator(".globe")).toBeInViewport({ ratio: 1 });
+  await page.locator("header summary").click();
+  await expect(page.locator(".language")).toBeInViewport({ ratio: 1 });
   expect(await root.evaluate(({ scrollWidth }) => scrollWidth)).toBe(360);
 });
 
@@ -62,10 +65,12 @@ test("the switch keeps the lesson, the run and the text, and leaves no old sente
   const translated = page.getByText("⟦");
   const keeps = async (work: () => Promise<unknown>) => {
     const before = await work();
+    await page.locator("header summary").click();
     await choice.selectOption("en");
     await expect(translated).toHaveText([]);
     expect(await work()).toEqual(before);
     await choice.selectOption("zh-Hans");
+    await page.keyboard.press("Escape");
   };
   await ready(cluster);
   await expect(cluster.locator("raft-guide h2")).toContainText("⟦");
