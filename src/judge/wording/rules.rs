@@ -49,7 +49,7 @@ impl fmt::Display for Breach {
             Self::AppliesRefused => write!(out, "applied a command that Start had refused"),
             Self::HoldsUp => write!(out, "holds up a command"),
             Self::ForgetsCommitted => write!(out, "forgot a committed entry"),
-            Self::LosesCommitted => write!(out, "lost a committed entry"),
+            Self::LosesCommitted => write!(out, "lost or misreported a committed entry"),
             Self::ForgetsAccepted => write!(out, "forgot an entry that it had accepted"),
             Self::LosesAccepted => write!(out, "lost an entry that it had accepted"),
             Self::AppliesOlderTerm => write!(out, "committed an entry from an earlier term"),

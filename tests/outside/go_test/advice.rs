@@ -126,6 +126,10 @@ impl Scene {
     }
 }
 
+fn heartbeat(term: i64) -> Value {
+    json!({ "Term": term, "PrevLogIndex": 0, "PrevLogTerm": 0, "Entries": [], "LeaderCommit": 0 })
+}
+
 #[test]
 fn a_retry_after_a_wrong_index_is_not_an_entry_that_has_moved() {
     let mut scene = Scene::led();
@@ -306,4 +310,61 @@ fn a_large_state_is_blamed_on_snapshot_only_if_that_never_shrinks_it() {
         let failure = scene.end(&Ending::Failed("Raft size too large".into()));
         assert_eq!(failure.may_be(Cause::LogNotCompacted), !has_shrunk);
     }
+}
+
+#[test]
+fn votes_for_a_later_term_do_not_explain_a_leader_of_an_earlier_one() {
+    for (asked, led, causes) in [
+        (1, 0, &[][..]),
+        (2, 1, &[]),
+        (1, 2, &[Cause::VotesMiscounted]),
+    ] {
+        let mut scene = Scene::connected();
+        let args = json!({ "Term": asked, "LastLogIndex": 0, "LastLogTerm": 0 });
+        let reply = json!({ "Term": asked - 1, "VoteGranted": true });
+        scene.broadcast("RequestVote", &args, &reply);
+        scene.request(1, "AppendEntries", &heartbeat(led));
+        let failure = scene.end(&Ending::Failed("no agreement".into()));
+        let has_culprit = failure.steps.iter().any(|step| step.is_culprit);
+        assert!(failure.what.contains("acted as the leader"), "{failure:?}");
+        assert_eq!((&failure.causes[..], has_culprit), (causes, false));
+    }
+}
+
+#[test]
+fn an_index_that_a_former_leader_reused_is_a_cause_only_if_it_was_copied() {
+    for (is_copied, causes) in [(true, &[Cause::IndexReused][..]), (false, &[])] {
+        let mut scene = Scene::led();
+        scene.start(100, 1);
+        scene.start(101, 1);
+        if is_copied {
+            scene.append(0, &[100], 0, true);
+        }
+        scene.request(1, "AppendEntries", &heartbeat(2));
+        let ending = Ending::Panicked("panic".into());
+        let run = scene
+            .recording
+            .check(Lab::default(), &ending, scene.now_us)
+            .unwrap();
+        let is_noted = run
+            .notes
+            .iter()
+            .any(|note| note.contains("from Start for 101"));
+        assert_eq!(run.failure.unwrap().causes, causes);
+        assert_eq!(is_noted, !is_copied);
+    }
+}
+
+#[test]
+fn a_wrong_last_term_does_not_prove_that_an_entry_is_lost() {
+    let mut scene = Scene::replicated();
+    scene.apply(0, 100, 1);
+    let args = json!({ "Term": 2, "LastLogIndex": 1, "LastLogTerm": -1 });
+    scene.add(
+        1,
+        "request",
+        &json!({ "id": 1, "to": 2, "method": "RequestVote", "args": args }),
+    );
+    let failure = scene.end(&Ending::Failed("no agreement".into()));
+    assert_eq!(failure.title, "n1 lost or misreported a committed entry");
 }

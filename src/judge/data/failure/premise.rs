@@ -55,7 +55,7 @@ pub(crate) enum Premise {
     Hang,
     /// The blamed peer is not the latest leader.
     Follower,
-    /// The blamed peer has just got a reply to a request for votes.
+    /// The blamed peer has just got a reply to a request for votes, for the term that it leads or an earlier one.
     VoteReply,
     /// An `InstallSnapshot` has reached the blamed peer.
     SnapshotReceived,

@@ -163,7 +163,13 @@ impl Replay {
             .as_ref()
             .is_none_or(|failure| failure.causes != [Cause::StartIndex])
         {
-            self.watch.failure = self.starts.reuse.take().or(self.watch.failure.take());
+            if let Some(reuse) = self.starts.take_harmful_reuse(&self.watch) {
+                self.watch.failure = Some(reuse);
+            } else if let Some(reuse) = self.starts.first_reuse() {
+                self.recorder
+                    .run
+                    .note(&format!("This mistake may be unrelated: {}.", reuse.what));
+            }
         }
         let is_partial =
             self.watch.failure.is_none() && (self.watch.doubt.take().is_some() || is_full);

@@ -8,6 +8,7 @@ use serde_json::Value as Json;
 use super::Commands;
 use crate::data::command::Command;
 use crate::data::failure::{Breach, Cause, Failure, LabAct};
+use crate::mit::replies::Meaning;
 use crate::mit::{Verdict, Watch, When};
 
 /// A call of `Start` that has returned true.
@@ -22,8 +23,8 @@ pub(super) struct Accepted {
 pub(super) struct Starts {
     /// The calls whose commands no peer has applied yet, oldest first.
     pub(super) pending: Vec<Accepted>,
-    /// The first index that a leader has returned for two commands.
-    pub(super) reuse: Option<Failure>,
+    /// By term: the first index that its leader has returned for two commands.
+    reuses: BTreeMap<i64, (i64, Failure)>,
     /// The first applied index whose command was never given to `Start`.
     pub(super) own_index: Option<i64>,
     /// The latest command by term and index.
@@ -42,13 +43,32 @@ impl Starts {
                 .insert((term, index), (when, call.value.clone()))
             && value != call.value
             && watch.restart_since(when.node, first.at_us).is_none()
-            && self.reuse.is_none()
+            && !self.reuses.contains_key(&term)
         {
             let did = returned(&call.value, index, term);
             let failure = watch.blame(when, Breach::InvalidIndex, did, &[Cause::IndexReused]);
-            self.reuse = Some(*watch.though(failure, first, returned(&value, index, term)));
+            let failure = watch.though(failure, first, returned(&value, index, term));
+            self.reuses.insert(term, (index, *failure));
         }
         self.pending.push(call);
+    }
+
+    /// Takes the first reused index that can have done harm: its leader is the latest, or has had that index copied.
+    pub(super) fn take_harmful_reuse(&mut self, watch: &Watch) -> Option<Failure> {
+        let (&term, _) = self.reuses.iter().find(|&(&term, &(index, _))| {
+            watch.votes.last_led_term() == Some(term)
+                || watch.calls.history.iter().any(|call| {
+                    call.term() == Some(term)
+                        && call.end() >= Some(index)
+                        && call.reply.is_some()
+                        && !call.says(Meaning::No)
+                })
+        })?;
+        self.reuses.remove(&term).map(|(_, failure)| failure)
+    }
+
+    pub(super) fn first_reuse(&self) -> Option<&Failure> {
+        self.reuses.values().next().map(|(_, failure)| failure)
     }
 
     pub(super) fn check_apply(

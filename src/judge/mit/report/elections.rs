@@ -61,9 +61,17 @@ impl Watch {
             request.and_then(|call| self.request_step(call, RpcEvent::NewTermInRequest { term })),
             reply.and_then(|call| self.reply_step(call, RpcEvent::NewTermInReply { term })),
         ];
+        // Every peer starts in term 0, and a term below its own is no news either.
+        let passed_us = self
+            .calls
+            .history
+            .iter()
+            .find(|call| call.caller == when.node && call.term() > Some(term))
+            .map_or(u64::MAX, |call| call.out.sent_us);
         steps
             .into_iter()
             .flatten()
+            .filter(|step| term > 0 && step.at_us <= passed_us)
             .min_by_key(|step| step.at_us)
             .map(Story::of)
     }

@@ -38,12 +38,14 @@ impl Watch {
                 .max()
                 .max(led)
         };
-        let has_led =
-            led.is_some() || matches!(did, Some(LabAct::Led { .. } | LabAct::LedMinority { .. }));
+        let claimed = match did {
+            Some(&(LabAct::Led { term, .. } | LabAct::LedMinority { term, .. })) => Some(term),
+            _ => None,
+        };
         Some(match premise {
             Premise::Election if term().is_some() => true,
             Premise::SecondElection if term() > Some(1) => true,
-            Premise::Leader if has_led => true,
+            Premise::Leader if led.or(claimed).is_some() => true,
             Premise::Request if self.applies.commands_started() > 0 => true,
             Premise::Hang if self.stuck.is_some() => true,
             Premise::Responsive => self.stuck.is_none(),
@@ -62,7 +64,9 @@ impl Watch {
             // A named test stops clocks, so a reply may take effect much later.
             Premise::VoteReply => calls().any(|call| {
                 is_blamed(call.caller)
-                    && call.vote().is_some()
+                    && call
+                        .vote()
+                        .is_some_and(|vote| claimed.is_none_or(|term| vote.term <= term))
                     && is_within(
                         call.returned_us(),
                         self.test.map_or(ELECTED_US_MAX, |_| failure.at_us),
