@@ -21,7 +21,7 @@ fn sources(folder: &Path) -> Vec<PathBuf> {
         }
         if path.is_dir() {
             files.extend(sources(&path));
-        } else {
+        } else if path.extension().is_some_and(|extension| extension == "rs") {
             files.push(path);
         }
     }
@@ -72,10 +72,7 @@ fn imports_point_down() {
     let mut upward = Vec::new();
     for path in sources(root) {
         let parts: Vec<_> = path.strip_prefix(root).unwrap().iter().collect();
-        if ["Cargo.toml", "lib.rs", "layers.rs"]
-            .iter()
-            .any(|&name| parts == [name])
-        {
+        if ["lib.rs", "layers.rs"].iter().any(|&name| parts == [name]) {
             continue;
         }
         let own = LAYERS.iter().position(|&layer| parts[0] == layer);
