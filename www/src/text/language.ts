@@ -30,17 +30,18 @@ export class Language {
   readonly code: string;
   readonly sentences = new Map<string, string | Forms>();
   readonly content = new Map<string, string>();
-  readonly numbers: Intl.NumberFormat;
-  readonly plurals: Intl.PluralRules;
-  readonly and: Intl.ListFormat;
-  readonly or: Intl.ListFormat;
+  readonly #locale: string;
+  #formats: ReturnType<typeof formatsFor> | undefined;
 
   constructor(code: string, locale = code) {
     this.code = code;
-    this.numbers = new Intl.NumberFormat(locale);
-    this.plurals = new Intl.PluralRules(locale);
-    this.and = new Intl.ListFormat(locale);
-    this.or = new Intl.ListFormat(locale, { type: "disjunction" });
+    this.#locale = locale;
+  }
+
+  /** Made on first use, because this file must also load in a browser that is too old to have them. */
+  get formats() {
+    this.#formats ??= formatsFor(this.#locale);
+    return this.#formats;
   }
 
   add({ sentences, content }: Translations): this {
@@ -103,7 +104,9 @@ export function translatable<Words extends object>(subject: string, words: Words
 
 /** Returns the form for a number. An untranslated sentence keeps the plural rules of English. */
 export function formFor(forms: Forms, count: number): string {
-  return forms[(languageOfForms.get(forms) ?? ENGLISH).plurals.select(count)] ?? forms.other;
+  return (
+    forms[(languageOfForms.get(forms) ?? ENGLISH).formats.plurals.select(count)] ?? forms.other
+  );
 }
 
 function addGetters(prefix: string, group: object): void {
@@ -115,4 +118,13 @@ function addGetters(prefix: string, group: object): void {
       addGetters(key, english);
     }
   }
+}
+
+function formatsFor(locale: string) {
+  return {
+    numbers: new Intl.NumberFormat(locale),
+    plurals: new Intl.PluralRules(locale),
+    and: new Intl.ListFormat(locale),
+    or: new Intl.ListFormat(locale, { type: "disjunction" }),
+  };
 }

@@ -17,7 +17,7 @@ const makers = new Map<string, () => string>();
 
 /** Formats a number with digit grouping, such as "12,345". */
 export function count(value: number): string {
-  return currentLanguage().numbers.format(value);
+  return currentLanguage().formats.numbers.format(value);
 }
 
 /**
@@ -54,7 +54,7 @@ export function shown(sentence: string, values: Record<string, unknown>): unknow
 export function joined(join: Join, items: readonly (string | undefined | false)[]): string {
   const texts = items.filter((item): item is string => Boolean(item));
   if (join === "and" || join === "or") {
-    const parts = currentLanguage()[join].formatToParts(texts);
+    const parts = currentLanguage().formats[join].formatToParts(texts);
     return spaced(parts.map(({ value }) => value));
   }
   const separator = shown(words[join], {}).join("");
