@@ -119,3 +119,14 @@ test("a story is no longer told as true once somebody has changed the run", asyn
   await note.getByRole("button", { name: "Start again" }).click();
   await expect(note).toBeHidden();
 });
+
+test("time runs at its speed even if a host calls play() before every frame", ({ lab }) => {
+  lab.open({ replicas: 3 });
+  lab.controller.speed = 1;
+  for (let frame = 0; frame < 4; frame += 1) {
+    lab.controller.play();
+    lab.drawFrame();
+  }
+  // The first frame only starts the clock.
+  expect(lab.view.now_us).toBe(300_000);
+});

@@ -96,9 +96,13 @@ export class FrameLoop {
    * follows the speed again.
    */
   follow(flow: Flow | undefined): void {
+    // A host that calls `play()` before every frame would otherwise stop the clock.
+    if (flow !== this.#flow || !this.#playing) {
+      this.#lastMs = undefined;
+    }
     this.#flow = flow;
     this.tempo = undefined;
-    this.skipWallTime();
+    this.redraw();
   }
 
   /**
