@@ -36,7 +36,7 @@ const unlessWritten = directive(UnlessWritten);
 /**
  * Renders a number field, which calls `set` with the typed number clamped to the bounds, or with
  * `value` if the text is not a number. Once the edit is over, the next render shows `value` again,
- * whatever was typed.
+ * whatever was typed. With a step of 1, the number is rounded.
  */
 export function numberField(
   label: string,
@@ -47,7 +47,8 @@ export function numberField(
   const change = (event: Event) => {
     const box = event.target as HTMLInputElement;
     written.delete(box);
-    const typed = box.valueAsNumber;
+    // The core would refuse a fraction with an error that is meant for authors of scenarios.
+    const typed = step === 1 ? Math.round(box.valueAsNumber) : box.valueAsNumber;
     set(Number.isFinite(typed) ? Math.min(Math.max(typed, min), max) : value);
   };
   return html`<label class="field">

@@ -34,7 +34,7 @@ export function planForm(
             )
           : [
               numberField(settings.replicas, plan.replicas, { min: 2, max: 51 }, (it) =>
-                set({ replicas: Math.round(it) }),
+                set({ replicas: it }),
               ),
               numberField(
                 words.latency,
@@ -44,7 +44,7 @@ export function planForm(
               ),
             ]
       }
-      ${numberField(words.seeds, plan.seeds, { min: 30, max: 2000 }, (it) => set({ seeds: Math.round(it) }))}
+      ${numberField(words.seeds, plan.seeds, { min: 30, max: 2000 }, (it) => set({ seeds: it }))}
     </div>
     <div class="cards">
       ${SIDES.map((side) => {

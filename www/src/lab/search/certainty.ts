@@ -10,10 +10,9 @@ import { momentText } from "../../text/branches.js";
 import { noticeText } from "../../text/events/notices.js";
 import { labelled, seconds } from "../../text/names.js";
 import { count, say } from "../../text/say.js";
-import { checkField } from "../../ui/fields.js";
+import { checkField, numberField } from "../../ui/fields.js";
 import { toStage } from "../to-stage.js";
 import { failuresIn } from "./failures.js";
-import { wholeField } from "./forms.js";
 import type { Certainty, Hunt } from "./hunt.js";
 import { jobControls } from "./results.js";
 
@@ -90,7 +89,7 @@ function happenedAt(notices: readonly Notice[], at: Moment): string | undefined 
 function choices(hunt: Hunt) {
   const { futures, keepActions } = hunt.choices;
   return html`<div class="fields">
-    ${wholeField(words.futures, futures, { min: 10, max: 1000 }, (futures) => hunt.choose({ futures }))}
+    ${numberField(words.futures, futures, { min: 10, max: 1000 }, (futures) => hunt.choose({ futures }))}
     ${checkField(words.keep_actions, keepActions, (keepActions) => hunt.choose({ keepActions }))}
   </div>`;
 }

@@ -54,20 +54,11 @@ export function faultChoices(hunt: Hunt) {
       ${(Object.keys(faultNames()) as FaultKind[]).map(check)}
     </div>
     <div class="fields">
-      ${wholeField(words.faults_max, faultsMax, { min: 1, max: 100 }, (faultsMax) => hunt.choose({ faultsMax }))}
-      ${wholeField(words.future_s, runS, { min: 1, max: 60 }, (runS) => hunt.choose({ runS }))}
-      ${wholeField(words.search_s, searchS, { min: 1, max: 600 }, (searchS) => hunt.choose({ searchS }))}
+      ${numberField(words.faults_max, faultsMax, { min: 1, max: 100 }, (faultsMax) => hunt.choose({ faultsMax }))}
+      ${numberField(words.future_s, runS, { min: 1, max: 60 }, (runS) => hunt.choose({ runS }))}
+      ${numberField(words.search_s, searchS, { min: 1, max: 600 }, (searchS) => hunt.choose({ searchS }))}
     </div>
   </details>`;
-}
-
-export function wholeField(
-  label: string,
-  value: number,
-  limits: { min: number; max: number },
-  set: (value: number) => void,
-) {
-  return numberField(label, value, limits, (typed) => set(Math.round(typed)));
 }
 
 function draftForm(hunt: Hunt, ids: number[]) {
@@ -124,7 +115,7 @@ function blanks(it: Condition, ids: number[], change: (values: Partial<Condition
       change({ replica: id === "any" ? id : Number(id) }),
     ),
     state: choiceField(labels.state, it.state, words.states, (state) => change({ state })),
-    number: wholeField(labels.number, it.number, { min: 0, max: ids.length }, (number) =>
+    number: numberField(labels.number, it.number, { min: 0, max: ids.length }, (number) =>
       change({ number }),
     ),
     event: choiceField(labels.event, it.event, words.events, (event) => change({ event })),

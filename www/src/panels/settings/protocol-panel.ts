@@ -152,7 +152,7 @@ export class RaftProtocolPanel extends Part {
       <h2>${words.chance}</h2>
       <p class="muted">${words.chance_about}</p>
       <div class="fields">
-        ${numberField(words.seed_from_here, seed ?? first, { max: Number.MAX_SAFE_INTEGER }, (typed) => this.#attempt({ reseed: { seed: Math.round(typed) } }))}
+        ${numberField(words.seed_from_here, seed ?? first, { max: Number.MAX_SAFE_INTEGER }, (seed) => this.#attempt({ reseed: { seed } }))}
       </div>
     `;
   }
