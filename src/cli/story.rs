@@ -47,7 +47,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
             .and_then(|page| page.split('#').next());
         writeln!(out, "{}#{fragment}", page.unwrap_or_default())?;
     } else if let Some(target) = &options.svg {
-        let picture = story::svg(&performance);
+        let picture = story::svg(&performance, &Text::english);
         if target.as_os_str() == "-" {
             out.write_all(picture.as_bytes())?;
         } else {
@@ -80,7 +80,7 @@ fn report(performance: &StoryPerformance) -> Value {
 
 fn print(performance: &StoryPerformance, out: &mut impl Write) -> io::Result<()> {
     for note in performance.notes() {
-        writeln!(out, "{note}\n")?;
+        writeln!(out, "{}\n", note.english())?;
     }
     for (number, step) in (1..).zip(&performance.steps) {
         let heading = format!(

@@ -224,7 +224,7 @@ impl PerformedStep {
 
 impl StoryPerformance {
     /// Returns a sentence for each rule, and the doubts.
-    pub fn notes(&self) -> Vec<String> {
+    pub fn notes(&self) -> Vec<Text> {
         let note = |rule: &StoryRule| match (rule.is_bug, rule.applies) {
             (true, true) => sentence!(bug, text = rule.text),
             (true, false) => sentence!(bug_off, text = rule.text),
@@ -234,7 +234,6 @@ impl StoryPerformance {
             .iter()
             .map(note)
             .chain(self.doubts.clone())
-            .map(|note| note.english())
             .collect()
     }
 

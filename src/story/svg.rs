@@ -1,12 +1,11 @@
 //! Draws the end of each step as a small panel, as the paper's Figure 8 does.
 
-use raftarium_sentence::{Join, Text};
+use raftarium_sentence::{Join, Text, sentence};
 
-use super::performance::{PerformedStep, ReplicaChange, StoryHarm, StoryPerformance};
+use super::performance::{PerformedStep, ReplicaChange, StoryEntry, StoryHarm, StoryPerformance};
 use crate::export::svg::{Colours, escaped};
 use crate::figure::svg::{PANEL, SMALL_CHARACTER, TERMS, width_of, wrap};
 use crate::sim::view::RoleKind;
-use crate::text::say;
 
 const MARGIN: usize = 10;
 /// The top of the first row, below the indexes.
@@ -25,18 +24,28 @@ const COLUMNS_MAX: usize = 60;
 const CENTRED: &str = r#" text-anchor="middle""#;
 const BOLD: &str = r#" font-weight="700""#;
 
+/// Puts a text into the reader's language, as [`Text::english`] does for English.
+type Translate<'a> = &'a dyn Fn(&Text) -> String;
+
 /// Returns a picture of each step, without its caption.
-pub fn panels(story: &StoryPerformance) -> Vec<String> {
-    let layout = Layout::of(story);
+pub fn panels(story: &StoryPerformance, translate: Translate) -> Vec<String> {
+    let layout = Layout::of(story, translate);
     let panels = layout.panels().into_iter().zip(&story.steps);
     panels
-        .map(|(body, step)| file(layout.width, layout.height, &caption(step), &body))
+        .map(|(body, step)| {
+            file(
+                layout.width,
+                layout.height,
+                &caption(step, translate),
+                &body,
+            )
+        })
         .collect()
 }
 
 /// Returns one picture of all steps, with their captions, the changed rules and any error.
-pub fn svg(story: &StoryPerformance) -> String {
-    let layout = Layout::of(story);
+pub fn svg(story: &StoryPerformance, translate: Translate) -> String {
+    let layout = Layout::of(story, translate);
     let Colours {
         ink,
         danger,
@@ -63,11 +72,11 @@ pub fn svg(story: &StoryPerformance) -> String {
             &mut y,
             layout.width,
             ink,
-            &format!("{}. {}", number + 1, caption(step)),
+            &format!("{}. {}", number + 1, caption(step, translate)),
         ));
         parts.extend(
             harm_in(step)
-                .map(|harm| paragraph(x, &mut y, layout.width, danger, &harm.text.english())),
+                .map(|harm| paragraph(x, &mut y, layout.width, danger, &translate(&harm.text))),
         );
         for note in &step.waiting {
             parts.push(paragraph(
@@ -75,7 +84,7 @@ pub fn svg(story: &StoryPerformance) -> String {
                 &mut y,
                 layout.width,
                 layout.colours.muted,
-                &note.english(),
+                &translate(note),
             ));
         }
         bottom = bottom.max(y + MARGIN);
@@ -83,7 +92,7 @@ pub fn svg(story: &StoryPerformance) -> String {
     let error = story.error.iter().map(|error| {
         (
             danger,
-            say!(error, line = error.line, message = error.message),
+            sentence!(error, line = error.line, message = error.text),
         )
     });
     for (colour, note) in story
@@ -97,15 +106,17 @@ pub fn svg(story: &StoryPerformance) -> String {
             &mut bottom,
             width - 2 * MARGIN,
             colour,
-            &note,
+            &translate(&note),
         ));
     }
-    file(width, bottom + MARGIN, &say!(title), &parts.join("\n"))
+    let title = translate(&sentence!(title));
+    file(width, bottom + MARGIN, &title, &parts.join("\n"))
 }
 
 /// The measures that all panels of a story share.
 struct Layout<'a> {
     story: &'a StoryPerformance,
+    translate: Translate<'a>,
     colours: Colours,
     /// The number of entries before the story's first index.
     hidden: usize,
@@ -118,7 +129,7 @@ struct Layout<'a> {
 }
 
 impl<'a> Layout<'a> {
-    fn of(story: &'a StoryPerformance) -> Self {
+    fn of(story: &'a StoryPerformance, translate: Translate<'a>) -> Self {
         let hidden = story.first_index.saturating_sub(1);
         let (mut last, mut characters) = (0, 0);
         let events = story.steps.iter().flat_map(|step| &step.events);
@@ -129,7 +140,7 @@ impl<'a> Layout<'a> {
         {
             last = last.max(change.kept + change.appended.len());
             for entry in change.appended.iter().filter(|_| story.has_commands) {
-                characters = characters.max(width_of(&entry.command));
+                characters = characters.max(width_of(&command(entry, translate)));
             }
         }
         let name_width = story
@@ -146,6 +157,7 @@ impl<'a> Layout<'a> {
         let columns = last.saturating_sub(hidden).min(COLUMNS_MAX);
         Self {
             story,
+            translate,
             colours: Colours::of(false),
             hidden,
             columns,
@@ -218,7 +230,7 @@ impl<'a> Layout<'a> {
                 baseline,
                 muted,
                 r#" font-size="10""#,
-                &say!(label_term, term = replica.term),
+                &(self.translate)(&sentence!(label_term, term = replica.term)),
             ));
             // Lines between rows can't show a side whose rows are apart, so each side has a colour.
             if replicas.iter().any(|other| other.side != replica.side) {
@@ -267,11 +279,27 @@ impl<'a> Layout<'a> {
         let label = if self.story.has_commands {
             let small = [CENTRED, r#" font-size="10""#].concat();
             text(middle, y + CELL / 2 - 1, ink, &bold, &term)
-                + &text(middle, y + CELL - 4, ink, &small, &entry.command)
+                + &text(
+                    middle,
+                    y + CELL - 4,
+                    ink,
+                    &small,
+                    &command(entry, self.translate),
+                )
         } else {
             text(middle, y + CELL * 2 / 3, ink, &bold, &term)
         };
         format!(r#"<rect x="{x}" y="{y}" width="{width}" height="{CELL}" rx="5" {paint}/>{label}"#)
+    }
+}
+
+/// Translates the name of a no-op. Any other command is the author's own text.
+fn command(entry: &StoryEntry, translate: Translate) -> String {
+    let no_op = sentence!(label_no_op);
+    if entry.command == no_op.english() {
+        translate(&no_op)
+    } else {
+        entry.command.clone()
     }
 }
 
@@ -283,11 +311,12 @@ fn harm_in(step: &PerformedStep) -> Option<&StoryHarm> {
 }
 
 /// Returns the author's caption, or else the sentences about the step's last line.
-fn caption(step: &PerformedStep) -> String {
+fn caption(step: &PerformedStep, translate: Translate) -> String {
     let line = step.events.last().map(|event| event.line);
     let events = step.events.iter().filter(|event| Some(event.line) == line);
     step.caption.clone().unwrap_or_else(|| {
-        Text::list(Join::Sentences, events.flat_map(|event| &event.sentences)).english()
+        let sentences = events.flat_map(|event| &event.sentences);
+        translate(&Text::list(Join::Sentences, sentences))
     })
 }
 

@@ -1,7 +1,10 @@
 //! Stories. Each call keeps no state and does a bounded amount of work, so it runs in the page itself.
 
+use js_sys::{Error, Function, Reflect};
 use raftarium::figure::{Table, words};
+use raftarium::link::LinkError;
 use raftarium::story::{self, Bugs};
+use raftarium_sentence::Text;
 use serde_wasm_bindgen::to_value;
 use wasm_bindgen::prelude::*;
 
@@ -9,6 +12,24 @@ use crate::json::take;
 
 fn bugs(is_mended: bool) -> Bugs {
     if is_mended { Bugs::Off } else { Bugs::On }
+}
+
+/// Calls the page's function for a text. If that fails, the text stays English.
+fn translated(translate: &Function, text: &Text) -> String {
+    to_value(text)
+        .ok()
+        .and_then(|text| translate.call1(&JsValue::NULL, &text).ok()?.as_string())
+        .unwrap_or_else(|| text.english())
+}
+
+/// Makes an error with the field `text`, which the page translates.
+fn link_error(cause: &LinkError) -> JsValue {
+    let error = Error::new(&cause.to_string());
+    if let Ok(text) = to_value(&cause.text()) {
+        // If this fails, the page shows the English message.
+        let _ = Reflect::set(&error, &"text".into(), &text);
+    }
+    error.into()
 }
 
 /// Performs a story; if it is mended, without its bugs. A mistake is returned as data.
@@ -22,14 +43,24 @@ pub fn perform_story(text: &str, is_mended: bool) -> Result<JsValue, JsError> {
 
 /// Returns a picture of each step in SVG, without its caption.
 #[wasm_bindgen(js_name = storyPanels)]
-pub fn story_panels(text: &str, is_mended: bool) -> Vec<String> {
-    story::panels(&story::perform(text, bugs(is_mended)))
+pub fn story_panels(
+    text: &str,
+    is_mended: bool,
+    #[wasm_bindgen(unchecked_param_type = "(text: Text) => string")] translate: &Function,
+) -> Vec<String> {
+    let story = story::perform(text, bugs(is_mended));
+    story::panels(&story, &|text| translated(translate, text))
 }
 
 /// Returns an SVG file with all steps and their captions.
 #[wasm_bindgen(js_name = storySvg)]
-pub fn story_svg(text: &str, is_mended: bool) -> String {
-    story::svg(&story::perform(text, bugs(is_mended)))
+pub fn story_svg(
+    text: &str,
+    is_mended: bool,
+    #[wasm_bindgen(unchecked_param_type = "(text: Text) => string")] translate: &Function,
+) -> String {
+    let story = story::perform(text, bugs(is_mended));
+    story::svg(&story, &|text| translated(translate, text))
 }
 
 /// Returns a recording, as JSON, that opens as a live cluster after this many steps.
@@ -65,8 +96,8 @@ pub fn is_story(text: &str) -> bool {
 /// # Errors
 /// If the text is too long for a link.
 #[wasm_bindgen(js_name = storyLink)]
-pub fn story_link(text: &str) -> Result<String, JsError> {
-    Ok(story::link(text)?)
+pub fn story_link(text: &str) -> Result<String, JsValue> {
+    story::link(text).map_err(|error| link_error(&error))
 }
 
 /// Returns the text in an address or a fragment.
@@ -74,6 +105,6 @@ pub fn story_link(text: &str) -> Result<String, JsError> {
 /// # Errors
 /// If the link is damaged or too new.
 #[wasm_bindgen(js_name = openStoryLink)]
-pub fn open_story_link(address: &str) -> Result<String, JsError> {
-    Ok(story::open(address)?)
+pub fn open_story_link(address: &str) -> Result<String, JsValue> {
+    story::open(address).map_err(|error| link_error(&error))
 }

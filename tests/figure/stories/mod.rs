@@ -51,7 +51,7 @@ fn every_example_plays_to_its_end_and_can_be_drawn() {
             story.doubts.is_empty() && perform(&text, Bugs::Off).broken.is_empty(),
             "{text}"
         );
-        roxmltree::Document::parse(&story::svg(&story)).unwrap();
+        roxmltree::Document::parse(&story::svg(&story, &Text::english)).unwrap();
     }
 }
 
@@ -263,7 +263,7 @@ fn spelling_makes_no_difference_and_names_stay_text() {
         "\u{feff}REPLICAS： 甲, \"New York\" and <b>&\r\n\r\n甲 WINS With “New York”.\r\nPut x = 1 AT 甲 # one\r\n甲->'New York', and <b>&\r\n> </text> & it's",
     );
     assert_eq!(story.logs(), [[1]; 3]);
-    let picture = story::svg(&story);
+    let picture = story::svg(&story, &Text::english);
     let picture = roxmltree::Document::parse(&picture).unwrap();
     for text in ["<b>&", "New York", "1. </text> & it's"] {
         assert!(
@@ -300,7 +300,10 @@ fn a_story_can_be_typed_with_an_input_method() {
 fn a_chinese_caption_fills_its_lines_and_keeps_its_punctuation_and_words() {
     for length in 10..24 {
         let caption = "字".repeat(length) + "，领导者（甲）降低nextIndex。";
-        let picture = story::svg(&played(&format!("replicas: A; > {caption}")));
+        let picture = story::svg(
+            &played(&format!("replicas: A; > {caption}")),
+            &Text::english,
+        );
         let picture = roxmltree::Document::parse(&picture).unwrap();
         let texts = picture
             .root_element()
@@ -360,5 +363,14 @@ fn a_redirect_a_deposed_leader_and_a_skipped_repeat_are_described() {
         (example("retry"), "Entry 3 repeats an earlier request"),
     ] {
         assert!(sentences(&played(&text)).concat().contains(part), "{text}");
+    }
+}
+
+#[test]
+fn a_picture_translates_its_labels_but_not_the_authors_text() {
+    let story = played("no-op: yes\nreplicas: a b c\na wins\nput x=1 at a\n> My caption");
+    let picture = story::svg(&story, &|text| text.english().to_uppercase());
+    for label in [">TERM 1<", ">NO-OP<", ">x=1<", "My caption"] {
+        assert!(picture.contains(label), "{label} is not in {picture}");
     }
 }

@@ -4,6 +4,7 @@ use raftarium::flaw::Flaw;
 use raftarium::raft::variant::Variant;
 use raftarium::rng::Pcg32;
 use raftarium::story::{Bugs, StoryPerformance, perform, svg, take_over};
+use raftarium_sentence::Text;
 
 use crate::model::{below, pick};
 use crate::seeds::seeds;
@@ -96,7 +97,7 @@ fn random_stories_with_any_bug_can_be_drawn() {
             pick(rng, &["", "", " at A"])
         );
         let (text, story) = grow(rng, &bug, 40);
-        roxmltree::Document::parse(&svg(&story)).expect(&text);
+        roxmltree::Document::parse(&svg(&story, &Text::english)).expect(&text);
     }
 }
 

@@ -180,7 +180,11 @@ function drawRole(brush: Brush, plan: StoryPlan, { box, strip }: GridRow, replic
   }
   brush.font("left", weight, 12);
   write(role, colour);
-  const forms = [term, say(stage.term, { term: replica.term ?? 0 }), `t${replica.term}`];
+  const forms = [
+    term,
+    say(stage.term, { term: replica.term ?? 0 }),
+    say(stage.term_short, { term: replica.term ?? 0 }),
+  ];
   write(brush.font("left", 400, 12).firstFitting(forms, box.x + box.w - x) ?? "", muted);
 }
 

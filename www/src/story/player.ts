@@ -4,13 +4,7 @@ import { html, LitElement, nothing } from "lit";
 import { live } from "lit/directives/live.js";
 import logs from "../../../src/text/en/logs.json" with { type: "json" };
 import words from "../../../src/text/en/story-player.json" with { type: "json" };
-import {
-  performStory,
-  type StoryPerformance,
-  storyPanels,
-  storySvg,
-  takeOverStory,
-} from "../../pkg/raftarium.js";
+import { performStory, type StoryPerformance, takeOverStory } from "../../pkg/raftarium.js";
 import { OWN_REM } from "../canvas/pixels.js";
 import { themeAt } from "../canvas/still.js";
 import { inLanguageOf } from "../loading/languages.js";
@@ -26,6 +20,7 @@ import { Printout } from "../ui/printout.js";
 import { shared } from "../ui/shared.css.js";
 import { errorText } from "../wasm/errors.js";
 import { enterCore, loadCore } from "../wasm/load.js";
+import { panelsOf, svgFileOf } from "./panels.js";
 import { pictureOf, REM } from "./picture.js";
 import { playerStyle } from "./player.css.js";
 import type { RaftStepDetail } from "./raft-story.js";
@@ -130,7 +125,7 @@ export class StoryPlayer extends LitElement {
   }
 
   svg(): string {
-    return this.#callCore(storySvg) ?? "";
+    return this.#callCore(svgFileOf) ?? "";
   }
 
   refreshTheme(): void {
@@ -273,11 +268,6 @@ export class StoryPlayer extends LitElement {
     this.#isMended = isMended;
     this.#story = this.#callCore(performStory);
     this.#makeScenes();
-    this.#panels = [];
-    // Some PDF tools switch the medium before they load the page.
-    if (matchMedia("print").matches) {
-      this.#drawPanels();
-    }
     this.#seek();
     this.#announce();
   }
@@ -285,6 +275,11 @@ export class StoryPlayer extends LitElement {
   #makeScenes(): void {
     this.#steps = inLanguageOf(this, () => (this.#story ? stepsOf(this.#story) : []));
     this.#picture = undefined;
+    this.#panels = [];
+    // Some PDF tools switch the medium before they load the page.
+    if (matchMedia("print").matches) {
+      this.#drawPanels();
+    }
   }
 
   /** Stops after this many events of the current step, or at its end. */
@@ -326,7 +321,7 @@ export class StoryPlayer extends LitElement {
   }
 
   #drawPanels(): void {
-    this.#panels = this.#callCore(storyPanels) ?? [];
+    this.#panels = this.#callCore(panelsOf) ?? [];
   }
 
   /** Calls the core with the story. If that fails, the status says why. */
@@ -334,7 +329,7 @@ export class StoryPlayer extends LitElement {
     this.requestUpdate();
     try {
       this.#status = "";
-      return enterCore(() => call(this.#text ?? "", this.#isMended));
+      return inLanguageOf(this, () => enterCore(() => call(this.#text ?? "", this.#isMended)));
     } catch (error) {
       this.#status = inLanguageOf(this, () => say(words.failed, { reason: errorText(error) }));
       return undefined;

@@ -2,15 +2,13 @@
 import counts from "../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../src/text/en/failures.json" with { type: "json" };
 import type { Text } from "../../pkg/raftarium.js";
-import { errorText, isSimulationError } from "../wasm/errors.js";
+import { errorText } from "../wasm/errors.js";
 import { count } from "./names.js";
 import { counted, joined, say, worded } from "./say.js";
 
 /** Returns an error's message for display. The core adds `text` to refusals and to errors of links. */
 export function shownError(error: unknown): string {
-  return isSimulationError(error) && "text" in error
-    ? worded(error.text as Text)
-    : errorText(error);
+  return error instanceof Error && "text" in error ? worded(error.text as Text) : errorText(error);
 }
 
 /** Explains why the core could not be loaded, and what the page's author can do about it. */

@@ -6,12 +6,13 @@ import type { Locator, Page } from "@playwright/test";
 import { pseudoSentence } from "../../packaging/languages/catalogue.mjs";
 import { SIGHTS, TABS } from "../../src/core/state.js";
 import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import type { RaftStory } from "../../src/story/raft-story.js";
 import { SYSTEMS } from "../../src/text/snippets.js";
 import { call, expect, goTo, nextFrames, openPage, test } from "../cluster.js";
 import { servePseudo, strayEnglish } from "../languages.js";
 import { hurry, openScreen } from "../lessons/lesson-screens.js";
 import { SEVEN } from "../logs/tables.js";
-import { FAULTS } from "../story/stories.js";
+import { example, FAULTS } from "../story/stories.js";
 
 declare const painted: Set<string>;
 
@@ -132,6 +133,11 @@ test("the laboratory can be translated", { tag: "@all" }, async ({ page }) => {
     await cluster.evaluate(({ controller }: RaftCluster, tab) => controller.showTab(tab), tab);
     await check(cluster.locator(parts[tab] ?? tab));
   }
+  await call(cluster, ({ controller }) => controller.showTab("settings"));
+  const clients = cluster.locator("raft-workload-panel input").nth(1);
+  await clients.fill("2.6");
+  await clients.blur();
+  await expect(clients).toHaveValue("3");
   for (const sight of SIGHTS) {
     await cluster.evaluate(({ controller }: RaftCluster, sight) => controller.showAs(sight), sight);
     await check(cluster.locator(parts[sight] ?? "raft-stage"));
@@ -202,4 +208,20 @@ test("a table and a story can be translated", { tag: "@all" }, async ({ page }) 
   await expect(page.locator("raft-logs")).toContainText("⟦");
   await page.locator("raft-story").scrollIntoViewIfNeeded();
   await check(page.locator("raft-story").getByRole("button", { name: "⟦" }));
+  await page.emulateMedia({ media: "print" });
+  await check(page.locator("raft-story .panel svg"));
+  const file = await page.locator("raft-story").evaluate((story: RaftStory) => story.svg());
+  expect(file).toMatch(/^<svg xml:lang="zh-Hans".*⟦/s);
+  expect(strayEnglish(file.replaceAll(/<[^>]*>|&\w+;/g, "\n"))).toEqual([]);
+});
+
+test("the editor explains a damaged link, and offers its examples, in translation", async ({
+  page,
+}) => {
+  await page.goto("?lang=zh-Hans#story.1.AAAA");
+  await check(page.locator("raft-editor-page [role=alert]"));
+  await page.locator("#choices").selectOption(example("one-command"));
+  for (const field of ["#text", "#wrapped"]) {
+    await expect(page.locator(field)).toHaveValue(/^> ⟦/m);
+  }
 });

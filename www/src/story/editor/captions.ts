@@ -1,11 +1,9 @@
-/** Translates the examples for display. The editor's text, and so each link and draft, keeps the English. */
+/** Translates the examples for display. Until it is edited, an example has the same link in every language. */
 import { translated } from "../../text/say.js";
 
-/** Translates the title and the captions that a story still has from its example. An author's own lines stay. */
+/** Translates the title and the captions of an example. An author's own text stays. */
 export function translatedExample(text: string, examples: readonly string[]): string {
-  const title = text.slice(0, text.indexOf("\n") + 1);
-  const shipped = examples.find((example) => title && example.startsWith(title))?.split("\n");
-  return text.replaceAll(/^([#>] )(.+)/gm, (line, sign, english) =>
-    shipped?.includes(line) ? sign + translated(english) : line,
-  );
+  return examples.includes(text)
+    ? text.replaceAll(/^([#>] )(.+)/gm, (_, sign, english) => sign + translated(english))
+    : text;
 }

@@ -9,7 +9,7 @@ import { live } from "lit/directives/live.js";
 import controls from "../../../../src/text/en/controls.json" with { type: "json" };
 import words from "../../../../src/text/en/editor.json" with { type: "json" };
 import logs from "../../../../src/text/en/logs.json" with { type: "json" };
-import { type Recording, storyLink, storySvg } from "../../../pkg/raftarium.js";
+import { type Recording, storyLink } from "../../../pkg/raftarium.js";
 import { savePicture } from "../../controls/save-picture.js";
 import { inLanguageOf } from "../../loading/languages.js";
 import type { Given } from "../../logs/given.js";
@@ -17,12 +17,14 @@ import { filePicture } from "../../logs/picture.js";
 import { RaftLogs } from "../../logs/raft-logs.js";
 import { clusterOf } from "../../logs/to-cluster.js";
 import { ATTRIBUTES } from "../../logs/written.js";
+import { shownError } from "../../text/failures.js";
 import { say } from "../../text/say.js";
 import { definePart } from "../../ui/define.js";
 import { download } from "../../ui/download.js";
 import { shared } from "../../ui/shared.css.js";
 import { errorText } from "../../wasm/errors.js";
 import { enterCore } from "../../wasm/load.js";
+import { svgFileOf } from "../panels.js";
 import { type RaftStepDetail, RaftStory } from "../raft-story.js";
 import { editorStyle } from "./editor.css.js";
 import { type Reading, read } from "./reading.js";
@@ -51,7 +53,7 @@ export class RaftEditor extends LitElement {
   declare onEdit: (text: string, isRewritten?: boolean) => void;
   /** Opens a table's cluster in the laboratory. */
   declare onStart: ((cluster: Recording) => void) | undefined;
-  /** Returns a story as its figure shows it, with the same lines. */
+  /** Returns a story in the reader's language, with the same lines. An edit begins from that text. */
   declare shownAs: ((text: string) => string) | undefined;
   declare private reading: Reading;
   /** The lines of the step that the figure shows. */
@@ -69,6 +71,10 @@ export class RaftEditor extends LitElement {
 
   get #field() {
     return this.renderRoot.querySelector<HTMLTextAreaElement>("#text");
+  }
+
+  #shown(text = this.text): string {
+    return this.shownAs?.(text) ?? text;
   }
 
   languageChanged(): void {
@@ -110,20 +116,22 @@ export class RaftEditor extends LitElement {
   #lines() {
     const { mistake, steps } = this.reading;
     const { firstLine = 0, lastLine = 0 } = (steps?.length && this.marked) || {};
-    const lines = this.text.split("\n").map((line, at) => {
-      const looks = classMap({
-        now: firstLine <= at + 1 && at + 1 <= lastLine,
-        wrong: at + 1 === mistake?.line,
-        caption: /^\s*[>＞》]/.test(line),
-        muted: /^\s*[#＃]/.test(line),
+    const lines = this.#shown()
+      .split("\n")
+      .map((line, at) => {
+        const looks = classMap({
+          now: firstLine <= at + 1 && at + 1 <= lastLine,
+          wrong: at + 1 === mistake?.line,
+          caption: /^\s*[>＞》]/.test(line),
+          muted: /^\s*[#＃]/.test(line),
+        });
+        return html`<div class=${looks}>${line}</div>`;
       });
-      return html`<div class=${looks}>${line}</div>`;
-    });
     return html`<div class="field mono"><div>
       <div class="lines" aria-hidden="true">${lines}</div>
       <textarea id="text" spellcheck="false" autocapitalize="off" autocorrect="off"
         aria-invalid=${mistake !== undefined} aria-describedby=${mistake ? "mistake" : nothing}
-        .value=${live(this.text)}
+        .value=${live(this.#shown())}
         @input=${this.#type}
         @compositionend=${this.#type}
         @blur=${this.#endTyping}
@@ -139,7 +147,7 @@ export class RaftEditor extends LitElement {
       const mark = ({ detail }: CustomEvent<RaftStepDetail>) => {
         this.marked = detail;
       };
-      return html`<raft-story .text=${this.shownAs?.(text) ?? text} @raft-step=${mark}></raft-story>`;
+      return html`<raft-story .text=${this.#shown(text)} @raft-step=${mark}></raft-story>`;
     }
     return tag
       ? html`<raft-logs answers editable .onEdit=${({ text }: Given) => this.onEdit(text, this.text.trim() !== table?.text.trim())}>${text}</raft-logs>`
@@ -173,18 +181,20 @@ export class RaftEditor extends LitElement {
     if (!tag) {
       return {};
     }
+    // A block or a tag has the translated captions. A link is the same in every language.
+    const shown = this.#shown(text);
     if (this.form === "block") {
       return {
-        value: fencedBlock(tag, steps || ATTRIBUTES.test(text) ? text : `# answers\n${text}`),
+        value: fencedBlock(tag, steps || ATTRIBUTES.test(text) ? shown : `# answers\n${text}`),
       };
     }
     if (this.form === "tag") {
-      return { value: steps ? storyTag(text) : (table?.tag() ?? "") };
+      return { value: steps ? storyTag(shown) : (table?.tag() ?? "") };
     }
     try {
       return { value: `${this.base}#${enterCore(() => storyLink(text))}` };
     } catch (error) {
-      return { refusal: say(words.no_link, { reason: errorText(error) }) };
+      return { refusal: say(words.no_link, { reason: shownError(error) }) };
     }
   }
 
@@ -213,7 +223,7 @@ export class RaftEditor extends LitElement {
   }
 
   #followCaret(): void {
-    void this.#showLine(this.text.slice(0, this.#field?.selectionStart).split("\n").length);
+    void this.#showLine(this.#shown().slice(0, this.#field?.selectionStart).split("\n").length);
   }
 
   /** Shows the step that has this line, or else the last one. */
@@ -228,7 +238,7 @@ export class RaftEditor extends LitElement {
   }
 
   #select(line = 1): void {
-    const lines = this.text.split("\n").slice(0, line);
+    const lines = this.#shown().split("\n").slice(0, line);
     const end = lines.join("\n").length;
     this.#field?.setSelectionRange(end - (lines.at(-1)?.length ?? 0), end);
     this.#field?.focus();
@@ -246,7 +256,7 @@ export class RaftEditor extends LitElement {
 
   async #save(): Promise<void> {
     const { text, table } = this.reading;
-    const svg = () => storySvg(this.shownAs?.(text) ?? text, false);
+    const svg = () => svgFileOf(this.#shown(text), false);
     this.status = table
       ? await savePicture(filePicture(table, true), "logs-answers", "SVG")
       : download("story.svg", "image/svg+xml", enterCore(svg));

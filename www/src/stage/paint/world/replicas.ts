@@ -116,7 +116,9 @@ function drawTexts(
     return text;
   };
   const terms =
-    replica.term === undefined ? [] : [say(words.term, { term: replica.term }), `t${replica.term}`];
+    replica.term === undefined
+      ? []
+      : [say(words.term, { term: replica.term }), say(words.term_short, { term: replica.term })];
   const shownTerms = isCrashed || look.hidesTerms ? [] : terms;
   const term =
     caption(shownTerms, 400, SHARES.termWidth) ??
@@ -235,7 +237,7 @@ function drawSmallName(brush: Brush, seat: Seat, replica: Replica, ink: string):
     brush.shape(CROSS, x, y, r * 0.4).stroke(theme.muted, 2);
   } else if (r >= SMALL.named && inside) {
     brush.text(inside, x, y, ink);
-    outside = term === undefined ? "" : `t${term}`;
+    outside = term === undefined ? "" : say(words.term_short, { term });
   }
   if (outside && (r >= SMALL.labelled || !follows)) {
     const label = outsideLabel(seat);
