@@ -66,6 +66,10 @@ export type Phase =
   /** The user has gone past the last step of a standalone story or an exercise. */
   | "over";
 
+/** The facts about clients that the stage notes only where they matter. */
+export const TOPICS = ["sessions", "sends_once"] as const;
+export type Topic = (typeof TOPICS)[number];
+
 export interface GuideState {
   readonly lesson: Script;
   /** True for an author's own story or exercise, which never leads to the built-in ones. */
@@ -109,6 +113,8 @@ export interface GuideState {
   readonly undone?: boolean;
   /** The position in the lessons, or `undefined` for a standalone story. */
   readonly place: Place | undefined;
+  /** The topics that the lesson lists for this place. */
+  readonly topics?: readonly Topic[] | undefined;
   /** The indexes of the answers that the user has chosen. */
   readonly chosen: readonly number[];
   /** True if the solution was shown, in which case the user gets no credit for the task. */

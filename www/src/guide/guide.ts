@@ -108,8 +108,10 @@ export class Guide implements GuideListener {
     const exercise = this.homework.begin(lesson);
     const isOwn = !this.#place && !this.#isBuiltIn(run);
     this.#checks = isOwn ? new StepChecks(this.#playback, lesson) : undefined;
+    const place = this.#place;
+    const topics = place && this.school.topicsAt(place);
     this.#controller.set({
-      guide: { lesson, isOwn, at: 0, phase: "waiting", ...FRESH, place: this.#place, exercise },
+      guide: { lesson, isOwn, at: 0, phase: "waiting", ...FRESH, place, topics, exercise },
     });
     this.#place = undefined;
     if (exercise?.asksNumber) {

@@ -2,9 +2,8 @@
 import words from "../../../src/text/en/guide.json" with { type: "json" };
 import type { GuideState } from "../core/guide-state.js";
 import { replicaName } from "../text/names.js";
-import { say, translated } from "../text/say.js";
+import { joined, say, translated } from "../text/say.js";
 import type { School } from "./course/school.js";
-import { listed } from "./listed.js";
 
 /** Returns the lesson's own sentence. In a teacher's lesson, names the replicas that the step is `about`. */
 export function watchText({ chapters }: School, { lesson, at, place, phase }: GuideState): string {
@@ -18,6 +17,6 @@ export function watchText({ chapters }: School, { lesson, at, place, phase }: Gu
       ? []
       : replicaName(("cell" in subject ? subject.cell : subject).replica),
   );
-  const replicas = listed("and", [...new Set(names)]);
+  const replicas = joined("and", [...new Set(names)]);
   return replicas ? say(words.watch_replicas, { replicas }) : words.watch;
 }

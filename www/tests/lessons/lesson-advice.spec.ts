@@ -1,6 +1,7 @@
 /** The lessons say where to look and how to go on, and give no answer away. */
 import { expect, test } from "@playwright/test";
 import words from "../../../src/text/en/guide.json" with { type: "json" };
+import stage from "../../../src/text/en/stage.json" with { type: "json" };
 import { EXAM, placeText } from "../../src/guide/course/course.js";
 import { questionsAsked } from "../../src/guide/course/outline.js";
 import { factsOf } from "../../src/guide/stage/facts.js";
@@ -50,7 +51,7 @@ test(
     learner.guide.letRun();
     expect(learner.feedback).toBe("Watch what R3 gets from R1.");
     const own = { ...learner.state, place: undefined };
-    expect(watchText(learner.guide.school, own)).toBe("Watch R3, R1, and R2.");
+    expect(watchText(learner.guide.school, own)).toBe("Watch R3, R1 and R2.");
   }),
 );
 
@@ -126,6 +127,19 @@ test(
     learner.guide.check();
     learner.watch();
     expect(expiredAt()).toEqual([1]);
+  }),
+);
+
+test(
+  "the stage says that a client sends once only in the parts that list this topic",
+  withLearner((learner) => {
+    const notedIn = (address: string) => {
+      learner.open(address);
+      const { facts } = factsOf(learner.state, learner.controller.session.world(), learner.view);
+      return facts.remarks.some(({ lines }) => lines.includes(stage.sends_once));
+    };
+    // All three clusters have such a client.
+    expect(["lesson-7.4", "lesson-7.5", "lesson-7.7"].map(notedIn)).toEqual([true, true, false]);
   }),
 );
 

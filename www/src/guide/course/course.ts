@@ -1,6 +1,6 @@
 /** The types and addresses of the ten lessons and the exam. */
 import type { Goal } from "../../../pkg/raftarium.js";
-import type { CoursePage, Place } from "../../core/guide-state.js";
+import type { CoursePage, Place, Topic } from "../../core/guide-state.js";
 import { Lazy } from "../../loading/lazy.js";
 
 /** A file of `src/lesson/course`: a lesson, or the exam. */
@@ -23,6 +23,8 @@ export interface Chapter {
   readonly watch?: Readonly<Record<string, string>>;
   /** The same for the run that follows a move or an answer in the step's task. */
   readonly watch_task?: Readonly<Record<string, string>>;
+  /** For each topic, the numbers of the parts whose stage notes it. */
+  readonly topics?: { readonly [Name in Topic]?: readonly number[] };
   readonly endings?: readonly Endings[];
   /** The number of a part whose reader sets the rate in its action `set_clock` with a slider. */
   readonly clock_trial?: number;

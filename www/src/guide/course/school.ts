@@ -2,7 +2,13 @@
 import firstLesson from "../../../../src/lesson/course/01.json" with { type: "json" };
 import { readLesson } from "../../../pkg/raftarium.js";
 import type { Controller } from "../../core/controller.js";
-import type { CoursePage, GuideState, Place } from "../../core/guide-state.js";
+import {
+  type CoursePage,
+  type GuideState,
+  type Place,
+  TOPICS,
+  type Topic,
+} from "../../core/guide-state.js";
 import type { State } from "../../core/state.js";
 import type { WorldSource } from "../../core/world/running-world.js";
 import { enterCore } from "../../wasm/load.js";
@@ -109,6 +115,10 @@ export class School {
     const all =
       place && at === lesson.steps.length - 1 ? this.chapters[place.chapter]?.endings : undefined;
     return all?.find(({ on }) => on - 1 === place?.part);
+  }
+
+  topicsAt({ chapter, part }: Place): Topic[] {
+    return TOPICS.filter((topic) => this.chapters[chapter]?.topics?.[topic]?.includes(part + 1));
   }
 
   /** Returns the part, if its reader tries the rates of a clock. */

@@ -1,8 +1,7 @@
 /** Says which things on the stage a task lets the learner act on. */
 import words from "../../../../src/text/en/guide.json" with { type: "json" };
 import type { Step } from "../../core/guide-state.js";
-import { say } from "../../text/say.js";
-import { listed } from "../listed.js";
+import { joined, say } from "../../text/say.js";
 
 /** The actions and groups of actions that each kind of thing offers. */
 const THINGS = [
@@ -42,8 +41,8 @@ export function meansText({ may, task }: Step): string {
   );
   if (task?.offers.length) {
     return things.length > 0
-      ? say(words.buttons_or_things, { things: listed("or", things) })
+      ? say(words.buttons_or_things, { things: joined("or", things) })
       : words.use_buttons;
   }
-  return things.length > 0 ? say(words.select_things, { things: listed("or", things) }) : "";
+  return things.length > 0 ? say(words.select_things, { things: joined("or", things) }) : "";
 }

@@ -4,7 +4,7 @@
  */
 import words from "../../../../src/text/en/stage.json" with { type: "json" };
 import type { EntryView, MessageDetail, ReplicaView, View } from "../../../pkg/raftarium.js";
-import type { GuideState } from "../../core/guide-state.js";
+import { type GuideState, TOPICS, type Topic } from "../../core/guide-state.js";
 import { type Latencies, latenciesAfter, SLOW_US, timesOf } from "../../core/world/latencies.js";
 import type { RunningWorld } from "../../core/world/running-world.js";
 import type { Facts, NumberedCell, Remark } from "../../picture/scene.js";
@@ -16,7 +16,6 @@ import { duration, replicaName } from "../../text/names.js";
 import { joined, say } from "../../text/say.js";
 import { PERSON } from "../../wasm/person.js";
 import { hasBug } from "../../wasm/rules.js";
-import { EXAM } from "../course/course.js";
 
 export interface MessageNotes {
   /** True if client requests are labelled with their sequence numbers. */
@@ -32,7 +31,8 @@ export function factsOf(
 ): { facts: Facts; notes: MessageNotes } {
   const { details, scenario } = run;
   const latencies = latenciesAfter(scenario, run.actionsUntil(view.now_us));
-  const hasSessions = isAboutSessions(guide, view);
+  const topics = guide.topics ?? topicsOf(guide, run, view);
+  const hasSessions = topics.includes("sessions");
   const replicas = view.replicas.length > LINKED_MAX ? [] : view.replicas;
   const running = replicas.filter(({ status }) => status !== "crashed");
   const remarks: Remark[] = [];
@@ -63,9 +63,7 @@ export function factsOf(
       cells.push(...numberedCells(replica, entries, isCorrect && session?.number === 1));
     }
   }
-  // The lesson's own text decides, so that the picture is the same in every language.
-  const sendsOnce = scenario.clients.attempts_max === 1 && step?.say.includes("only once");
-  const once = sendsOnce ? [words.sends_once] : [];
+  const once = topics.includes("sends_once") ? [words.sends_once] : [];
   const { far, near } = distances(latencies, replicas);
   if (once.length + far.length > 0) {
     const brief = [...once, ...far];
@@ -82,16 +80,16 @@ export function factsOf(
   return { facts: { remarks, slowLinks: slowLinks(latencies, replicas.length), cells }, notes };
 }
 
-/**
- * True if the lesson's text mentions client sessions. The explanations that follow tasks are
- * searched too, but only in a shipped lesson that is not the exam and has no broken rule, because
- * they could otherwise give a bug away.
- */
-function isAboutSessions({ lesson, place }: GuideState, { flaws }: View): boolean {
-  const isOpen = place !== undefined && place.chapter !== EXAM && flaws.length === 0;
-  return lesson.steps
-    .flatMap((step) => [step.say, (isOpen && step.task?.learned) || ""])
-    .some((text) => /session/i.test(text));
+/** Chooses the topics of a standalone story. An author's own file has no field for them, so its text decides. */
+function topicsOf({ isOwn, lesson, at }: GuideState, { scenario }: RunningWorld, { flaws }: View) {
+  const isTopic: Record<Topic, boolean | undefined> = {
+    sessions: isOwn
+      ? lesson.steps.some(({ say }) => /session/i.test(say))
+      : scenario.store.session_expiry_us > 0 || flaws.includes("snapshot-without-sessions"),
+    sends_once:
+      isOwn && scenario.clients.attempts_max === 1 && lesson.steps[at]?.say.includes("only once"),
+  };
+  return TOPICS.filter((topic) => isTopic[topic]);
 }
 
 /** Describes a session by its last request. An expired session has none. */
