@@ -4,6 +4,7 @@
 import { css, html } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import words from "../../../src/text/en/legend.json" with { type: "json" };
+import { shrinkCanvas } from "../canvas/pixels.js";
 import type { State } from "../core/state.js";
 import { watchedIn } from "../picture/subject.js";
 import {
@@ -33,7 +34,7 @@ const pins = () =>
 
 export class RaftLegend extends Part {
   static override properties = { whole: { state: true } };
-  static override readonly draws = ["frame", "inspected", "colours"] as const;
+  static override readonly draws = ["frame", "inspected", "colours", "offScreen"] as const;
   /** True if all symbols are explained, and not only those on the stage. */
   declare private whole: boolean;
   /**
@@ -93,6 +94,9 @@ export class RaftLegend extends Part {
   override updated(): void {
     for (const canvas of this.renderRoot.querySelectorAll("canvas")) {
       drawLegendShape(canvas, canvas.dataset.kind as LegendKind);
+      if (this.controller.state.offScreen) {
+        shrinkCanvas(canvas);
+      }
     }
   }
 

@@ -77,9 +77,13 @@ export const canvasStyle = css`
  * frame, and only after a change.
  */
 export abstract class Drawn extends ReportPart {
+  static override properties: PropertyDeclarations = { offScreen: { attribute: false } };
+  declare offScreen: boolean | undefined;
+
   protected readonly surface = new Surface(this, {
     resized: () => this.requestUpdate(),
     colours: () => getComputedStyle(this).color,
+    isOffScreen: () => this.offScreen === true,
     plain: true,
   });
 

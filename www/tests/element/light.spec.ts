@@ -1,7 +1,7 @@
 /** Tests `raftarium.mjs`: the files that a page fetches, its look meanwhile, and a page with many figures. */
 import type { Page } from "@playwright/test";
 import type { RaftCluster } from "../../src/element/raft-cluster.js";
-import { call, expect, nextFrames, ready, replica, test } from "../cluster.js";
+import { call, expect, goTo, nextFrames, ready, replica, test } from "../cluster.js";
 
 const TABLE = "<raft-logs answers>\nS1: 5 6 7\nS2: 5 8\nS3: 5 8\n</raft-logs>";
 const WINNERS = "S2 and S3 can win the next election.";
@@ -237,6 +237,37 @@ test.describe("on a phone", () => {
     expect(await canvas.evaluate(corner)).toBeGreaterThan(200);
     await page.evaluate(() => scrollTo(0, 0));
     await expect.poll(ratio).toBe(2);
+  });
+
+  test("off screen, the instruments and the legend keep one pixel for each CSS pixel", async ({
+    page,
+  }) => {
+    await openLight(
+      page,
+      '<raft-cluster paused instruments scenario="stale-lease" style="margin-bottom: 300vh"></raft-cluster>',
+    );
+    const cluster = page.locator("raft-cluster");
+    await ready(cluster);
+    await goTo(cluster, 1_000_000);
+    for (const part of ["clients", "plots", "legend"] as const) {
+      await cluster.evaluate(
+        ({ controller }: RaftCluster, part) =>
+          part === "legend" ? controller.showTab(part) : controller.showAs(part),
+        part,
+      );
+      const canvas = page.locator(`raft-${part} canvas`).first();
+      const ratio = () =>
+        canvas.evaluate((it: HTMLCanvasElement) => Math.round(it.width / it.clientWidth));
+      for (const [top, expected] of [
+        [0, 3],
+        [2000, 1],
+        [0, 3],
+      ] as const) {
+        await page.evaluate((top) => scrollTo(0, top), top);
+        await expect.poll(ratio, part).toBe(expected);
+        await expect.poll(() => canvas.evaluate(isPainted), part).toBe(true);
+      }
+    }
   });
 
   test("a table works out its answers when it is near, focused or printed", async ({ page }) => {

@@ -33,7 +33,7 @@ definePart("raft-report-diagram", ReportDiagram);
 definePart("raft-report-list", ReportList);
 
 export class RaftClients extends Part {
-  static override readonly draws = ["frame"] as const;
+  static override readonly draws = ["frame", "offScreen"] as const;
   static override properties = { isList: { state: true } };
   static override styles = [
     shared,
@@ -200,7 +200,7 @@ export class RaftClients extends Part {
         isList
           ? html`<raft-report-list kind="operation" .lanes=${lanes} .look=${look} .lookAt=${this.#lookAt}></raft-report-list>`
           : html`<raft-report-diagram .lanes=${lanes} .look=${look} .lookAt=${this.#lookAt}
-              @keydown=${this.#key}></raft-report-diagram>`
+              .offScreen=${this.controller.state.offScreen} @keydown=${this.#key}></raft-report-diagram>`
       }
       <p class="judgement">
         <span aria-live="polite">${this.#picked(lanes)}</span>

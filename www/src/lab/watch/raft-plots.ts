@@ -2,8 +2,10 @@
 import { css, html } from "lit";
 import language from "../../../../src/text/en/language.json" with { type: "json" };
 import words from "../../../../src/text/en/watch.json" with { type: "json" };
+import { shrinkCanvas } from "../../canvas/pixels.js";
 import { momentAt, type Span, shareOf, showing } from "../../canvas/time-scale.js";
 import type { Frame } from "../../core/session.js";
+import type { State } from "../../core/state.js";
 import { toolsStyle, zoomButtons } from "../../report/diagram/tools.js";
 import { faultText } from "../../report/model/descriptions.js";
 import type { Lanes } from "../../report/model/lanes.js";
@@ -32,7 +34,7 @@ const STEPS: Record<string, number> = {
 };
 
 export class RaftPlots extends Part {
-  static override readonly draws = ["frame", "span", "colours"] as const;
+  static override readonly draws = ["frame", "span", "colours", "offScreen"] as const;
   static override properties = { pointedUs: { state: true }, enlarged: { state: true } };
   static override styles = [
     shared,
@@ -175,6 +177,14 @@ export class RaftPlots extends Part {
     this.#destroyPlots();
   }
 
+  override stateChanged(before: State, after: State): void {
+    super.stateChanged(before, after);
+    // A uPlot does not know that its canvas was shrunk.
+    if (before.offScreen && !after.offScreen) {
+      this.#destroyPlots();
+    }
+  }
+
   #destroyPlots(): void {
     this.#sizes.disconnect();
     // A uPlot listens on the window until it is destroyed.
@@ -285,6 +295,11 @@ export class RaftPlots extends Part {
   }
 
   protected override updated(): void {
+    if (this.controller.state.offScreen) {
+      this.#sizes.disconnect();
+      this.renderRoot.querySelectorAll("canvas").forEach(shrinkCanvas);
+      return;
+    }
     if (this.isConnected && this.#plots.length === 0) {
       const charts = this.enlarged ? [this.enlarged] : CHARTS;
       const boxes = this.renderRoot.querySelectorAll<HTMLElement>("section:not([hidden]) .plot");
