@@ -192,6 +192,7 @@ export class RaftGuide extends Part {
     const act = this.renderRoot.querySelector(".act")?.getBoundingClientRect();
     const isAtEdge = act !== undefined && act.bottom >= this.getBoundingClientRect().bottom - 1;
     const hiddenPx = this.scrollHeight - this.clientHeight - this.scrollTop;
+    this.toggleAttribute("scrolled", this.scrollTop > 0);
     this.hasMore = isAtEdge && hiddenPx >= HIDDEN_PX_MIN;
     const endings = this.renderRoot.querySelector("raft-endings")?.shadowRoot;
     const second = endings?.querySelector("canvas:last-of-type")?.getBoundingClientRect();

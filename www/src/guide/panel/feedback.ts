@@ -91,7 +91,7 @@ function success(state: GuideState, task: Task) {
   const praise = reached ? lessons.right : shown ? words.one_way : `✓ ${words.done}`;
   const isShorter = task.solution.length > 0 && task.solution.length < made.length;
   return html`<p class="yes"><b>${praise}</b>${space()}${sentences(state, outcome, reached ? undefined : task.happened, task.learned)}</p>
-    ${isShorter && !shown ? html`<p class="way">${lessons.short_way} ${sentences(state, solutionText(task, state))}</p>` : nothing}`;
+    ${isShorter && !shown ? html`<p class="way">${lessons.short_way}${space()}${sentences(state, solutionText(task, state))}</p>` : nothing}`;
 }
 
 /** Renders a note that tells the learner either to watch the cluster or to make the next move. */

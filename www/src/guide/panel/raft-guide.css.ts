@@ -35,6 +35,10 @@ export const guideStyles = css`
     :host([tight]) :is(h2, .where) {
       box-shadow: -4px 0 var(--_column);
     }
+    /* Without an edge, a text whose first lines are under the heading seems to begin in mid-sentence. */
+    :host([tight][scrolled]) h2 {
+      box-shadow: -4px 0 var(--_column), 0 5px 4px -4px var(--_muted);
+    }
   }
   .flaw {
     display: flex;

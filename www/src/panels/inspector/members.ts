@@ -8,6 +8,7 @@ import words from "../../../../src/text/en/inspector.json" with { type: "json" }
 import type { MembershipView, ReplicaDetail, ReplicaView } from "../../../pkg/raftarium.js";
 import { count, membershipText, percentText, replicaName, replicaNames } from "../../text/names.js";
 import { counted, type Forms, say, shown } from "../../text/say.js";
+import { space } from "../../text/spacing.js";
 import { halvesOf, isJoint, standingIn } from "../../wasm/membership.js";
 import { fact } from "./facts.js";
 
@@ -108,7 +109,8 @@ function halves(
     ${halvesOf(membership).map(({ name, voters, needed }) => {
       const agreeing = voters.filter(agrees).length;
       const names = voters.map(
-        (id) => html` <span>${replicaName(id)} ${agrees(id) ? "✓" : "–"}</span>`,
+        (id, at) =>
+          html`${at === 0 ? space() : " "}<span>${replicaName(id)} ${agrees(id) ? "✓" : "–"}</span>`,
       );
       const quorum = counted(agreeing >= needed ? words.enough : words.needed, needed);
       const agreed = say(unit, { agreeing: count(agreeing), count: voters.length });

@@ -13,6 +13,7 @@ import { Trace } from "../../core/time/trace.js";
 import { happeningText } from "../../text/events/happenings.js";
 import { seconds } from "../../text/names.js";
 import { say, worded } from "../../text/say.js";
+import { space } from "../../text/spacing.js";
 import { momentStyle } from "../../ui/moments.css.js";
 import { panel } from "../../ui/panel.css.js";
 import { Part } from "../../ui/part.js";
@@ -204,7 +205,7 @@ export class RaftWhy extends Part {
     const source = worded(rule);
     return html`
       ${broken === undefined ? nothing : html`<p class="broken">${worded(broken)}</p>`}
-      <p class="answer">${worded(answer)}${source === "" ? nothing : html` <span class="rule">${say(words.source, { source })}</span>`}</p>
+      <p class="answer">${worded(answer)}${source === "" ? nothing : html`${space()}<span class="rule">${say(words.source, { source })}</span>`}</p>
       ${
         needs.length === 0
           ? nothing

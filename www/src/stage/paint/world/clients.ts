@@ -152,14 +152,14 @@ function drawTornCard(
 ): void {
   const { ink } = brush.theme;
   const { x, y, w, h } = boxAround(seat);
-  const indent = SHARES.textAt * seat.r;
-  // The client's lanes begin behind its name.
+  brush.font("center", 700, Math.max(TEXT_MIN, Math.round(SHARES.name * seat.r)));
+  const padding = SHARES.padding * seat.r;
+  const indent = clamp(SHARES.textAt * seat.r, brush.width(name) + padding, w / 3);
+  // The client's lanes begin underneath its name.
   brush.box(x, y, indent, h, seat.r / 2).fill(groundsOf(brush.theme, layout).ground);
   brush
     .shape(PERSON_SHAPE, x + indent / 2, seat.y - SHARES.line * seat.r, SHARES.figure * seat.r)
     .fill(ink);
-  brush
-    .font("center", 700, Math.max(TEXT_MIN, Math.round(SHARES.name * seat.r)))
-    .squeezed(name, x + indent / 2, seat.y + SHARES.state * seat.r, ink, indent - 2);
+  brush.squeezed(name, x + indent / 2, seat.y + SHARES.state * seat.r, ink, indent - padding);
   drawTorn(brush, discIn({ x: x + indent, y: y + 3, w: w - indent, h: h - 6 }), command);
 }
