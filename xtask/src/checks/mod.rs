@@ -25,7 +25,7 @@ struct Check {
     tier: Tier,
     lane: Lane,
     needs: &'static [&'static Program],
-    /// The checks that build the input of this one. They are earlier in the list, and none of them runs alone.
+    /// The checks that build the input of this one. They are earlier in the list, and in the first phase.
     after: &'static [&'static str],
     /// Does the set-up, and returns the commands to run.
     commands: fn() -> Result<Vec<Command>, Failure>,
@@ -41,14 +41,26 @@ enum Tier {
     Named,
 }
 
-/// A tier runs the two lanes side by side, since a compiler or a browser often uses only one processor.
+/// A sequence of checks that run one after the other.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Lane {
     Compiler,
     Browser,
-    /// The check depends on real time, so it runs when both lanes have finished.
-    Alone,
+    Page,
+    RealTime,
+    /// The checks in real time that run replicas in Go, Python or JavaScript.
+    RealTimeLanguages,
 }
+
+/// The lanes of a phase run side by side, and the next phase waits for all of them.
+const PHASES: [&[Lane]; 3] = [
+    // A compiler or a browser often uses only one processor.
+    &[Lane::Compiler, Lane::Browser],
+    // A page plays in real time while its test waits, so other work would make it draw more frames.
+    &[Lane::Page],
+    // These tests fail on a busy machine. They mostly wait, so one processor is enough for each lane.
+    &[Lane::RealTime, Lane::RealTimeLanguages],
+];
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Status {
@@ -203,7 +215,7 @@ fn choose(names: &[String]) -> Vec<&'static Check> {
     chosen
 }
 
-/// Runs the two lanes side by side, and then the checks that run alone. `passes` runs one check.
+/// Runs the checks phase by phase. `passes` runs one check.
 fn in_lanes(
     checks: &[&Check],
     missing: &[&Program],
@@ -215,11 +227,13 @@ fn in_lanes(
         checks.retain(|check| check.lane == lane);
         in_order(&checks, missing, &results, &passes);
     };
-    thread::scope(|scope| {
-        scope.spawn(|| run_lane(Lane::Browser));
-        run_lane(Lane::Compiler);
-    });
-    run_lane(Lane::Alone);
+    for lanes in PHASES {
+        thread::scope(|scope| {
+            for &lane in lanes {
+                scope.spawn(move || run_lane(lane));
+            }
+        });
+    }
     results.after(&[])
 }
 

@@ -1,5 +1,3 @@
-use std::sync::Mutex;
-
 use super::*;
 use crate::programs::{CHROMEDRIVER, CHROMIUM, FIREFOX, GO, NODE, NPM};
 
@@ -24,7 +22,11 @@ fn each_check_has_its_own_name_and_follows_the_checks_that_it_needs() {
         assert!(earlier(check.name).is_none(), "{}", check.name);
         for name in check.after {
             let needed = earlier(name).unwrap_or_else(|| panic!("{name}"));
-            assert!(needed.lane != Lane::Alone, "{} and {name}", check.name);
+            assert!(
+                PHASES[0].contains(&needed.lane),
+                "{} and {name}",
+                check.name
+            );
         }
     }
 }
@@ -76,9 +78,7 @@ fn a_missing_program_skips_only_its_checks_and_fails_the_run() {
 #[test]
 fn without_firefox_the_other_sites_are_tested_after_their_input() {
     let finished = in_lanes(&chosen(&["embeds"]), &[&FIREFOX], |_| true);
-    let mut names: Vec<&str> = finished.iter().map(|check| check.name).collect();
-    // These two run side by side, so either may finish first.
-    names[2..4].sort_unstable();
+    let names: Vec<&str> = finished.iter().map(|check| check.name).collect();
     assert_eq!(
         names.join(" "),
         "site shipped embeds-node embeds-python embeds"
@@ -130,13 +130,11 @@ fn no_check_needs_one_that_another_rust_may_fail() {
 }
 
 #[test]
-fn checks_in_real_time_run_after_all_others() {
-    let lanes = Mutex::new(Vec::new());
-    in_lanes(&chosen(&[ALL]), &[], |check| {
-        lanes.lock().unwrap().push(check.lane);
-        true
-    });
-    let lanes = lanes.into_inner().unwrap();
-    let first = lanes.iter().position(|lane| *lane == Lane::Alone).unwrap();
-    assert!(lanes[first..].iter().all(|lane| *lane == Lane::Alone));
+fn every_check_runs_and_those_in_real_time_run_last() {
+    let checks = chosen(&[ALL]);
+    let finished = in_lanes(&checks, &[], |_| true);
+    assert_eq!(finished.len(), checks.len());
+    let is_in_real_time =
+        |check: &Finished| check.name.starts_with("real-time") || check.name == "packages";
+    assert!(finished.iter().map(is_in_real_time).is_sorted());
 }
