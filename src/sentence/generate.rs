@@ -7,9 +7,9 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
-use std::{env, fs};
+use std::{env, fs, io};
 
-use serde_json::Value;
+pub use jzon::JsonValue;
 
 /// Writes `SUBJECT.rs` with the macro `text!` for the file `SUBJECT.json` in `folder`. `text!(key)` is the English
 /// sentence as a literal. The macro's other rules serve `sentence!`.
@@ -17,14 +17,18 @@ pub fn sentences(folder: &Path, subject: &str) {
     let path = folder.join(subject).with_extension("json");
     println!("cargo:rerun-if-changed={}", path.display());
     let mut code = String::from("macro_rules! text {\n");
-    for (key, value) in read(&path).as_object().expect("a subject is an object") {
+    for (key, value) in read(&path)
+        .as_object()
+        .expect("a subject is an object")
+        .iter()
+    {
         let mut names = BTreeSet::new();
-        let forms = match (value, &value["other"], &value["one"]) {
-            (Value::String(sentence), ..) => {
+        let forms = match [value, &value["other"], &value["one"]].map(JsonValue::as_str) {
+            [Some(sentence), ..] => {
                 writeln!(code, "({key}) => {{ {sentence:?} }};").expect("it is a string");
-                sentence.clone()
+                sentence.to_owned()
             }
-            (_, Value::String(other), Value::String(one)) => {
+            [_, Some(other), Some(one)] => {
                 names.insert("count");
                 format!("{other}\0{one}")
             }
@@ -47,7 +51,7 @@ pub fn sentences(folder: &Path, subject: &str) {
 /// that a new file need not be named anywhere. `arguments` returns the code that goes between the name and the text.
 ///
 /// Where the files' order matters, their names begin with a number, which is not part of `name`.
-pub fn list(folder: &Path, arguments: impl Fn(&Value) -> String) -> String {
+pub fn list(folder: &Path, arguments: impl Fn(&JsonValue) -> String) -> String {
     // Watch the folder, so that adding a file also triggers a rebuild.
     println!("cargo:rerun-if-changed={}", folder.display());
     let entries = fs::read_dir(folder).expect("the folder is part of the package");
@@ -66,8 +70,9 @@ pub fn list(folder: &Path, arguments: impl Fn(&Value) -> String) -> String {
     code + "]\n"
 }
 
-fn read(path: &Path) -> Value {
-    let json = fs::read(path).and_then(|bytes| Ok(serde_json::from_slice(&bytes)?));
+fn read(path: &Path) -> JsonValue {
+    let json =
+        fs::read_to_string(path).and_then(|text| jzon::parse(&text).map_err(io::Error::other));
     json.unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 

@@ -7,8 +7,9 @@
 
 #[cfg(feature = "generate")]
 pub mod generate;
+#[cfg(feature = "serde")]
 mod json;
-#[cfg(test)]
+#[cfg(all(test, feature = "serde"))]
 mod tests;
 
 use std::fmt::Display;
@@ -65,8 +66,12 @@ pub enum Text {
 }
 
 /// The way in which items are joined.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, serde::Serialize)]
-#[serde(rename_all = "snake_case")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[cfg_attr(
+    feature = "serde",
+    derive(serde::Serialize),
+    serde(rename_all = "snake_case")
+)]
 pub enum Join {
     /// “a, b and c”
     And,
@@ -118,6 +123,7 @@ impl Template {
         self.part(0).unwrap_or_default().split_terminator(' ')
     }
 
+    #[cfg(feature = "serde")]
     fn key(self) -> &'static str {
         self.part(1).unwrap_or_default()
     }

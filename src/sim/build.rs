@@ -1,7 +1,6 @@
 //! Generates the lists of the scenarios that ship with the simulator, and the macros for the sentences of `text/en`.
 
-use raftarium_sentence::generate;
-use serde_json::Value;
+use raftarium_sentence::generate::{self, JsonValue};
 
 fn main() {
     let package = generate::package();
@@ -28,7 +27,7 @@ fn main() {
 
 /// Returns a scenario's title, formatted as an argument for the generated list, so that a menu of scenarios
 /// does not have to parse any file.
-fn title(scenario: &Value) -> String {
+fn title(scenario: &JsonValue) -> String {
     let title = scenario["title"].as_str();
     format!("{:?}, ", title.expect("a shipped scenario has a title"))
 }
