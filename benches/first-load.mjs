@@ -3,6 +3,7 @@
 //     cargo xtask build && node benches/first-load.mjs
 //
 //     --against DIR   the www/dist of another build, measured in turn with this one; prints the ratios
+//     --skip NAME     leaves out a visit, such as `story` if the other build has no stories
 //     --rounds N      how often each build is measured (5); the table has the medians
 //     --json          one JSON object instead of the table
 //
@@ -17,6 +18,7 @@ import { DIST, launch, quantile } from "./browser.mjs";
 const { values: options } = parseArgs({
   options: {
     against: { type: "string" },
+    skip: { type: "string" },
     rounds: { type: "string", default: "5" },
     json: { type: "boolean", default: false },
   },
@@ -56,7 +58,7 @@ async function visit({ address }, name, isThrottled = true) {
 const browser = await launch();
 const servers = await Promise.all([DIST, options.against].filter(Boolean).map(serveVisits));
 const rows = [];
-for (const name of Object.keys(VISITS)) {
+for (const name of Object.keys(VISITS).filter((name) => name !== options.skip)) {
   const builds = servers.map((server) => ({ server, times: [] }));
   // The servers compress their files during this visit, which does not count.
   for (const server of servers) await visit(server, name, false);
