@@ -13,6 +13,7 @@
 //! - The cluster has `"candidates_catch_up": false`, no workload, only the keys `x` and `y`, and logs of at most eight
 //!   entries.
 //! - The file's `watch` and `watch_task` say where to look while a step or its task plays.
+//! - The file's `topics` lists the parts whose stage shows sessions, or says that the client never retries.
 //! - The learner must act or answer on one of any four screens in a row.
 //! - To shorten a part, list steps in `skipped` instead of deleting them, so that their addresses keep working.
 //! - `endings` pairs a part without a rule and a part with it. Each of its `causes` has a goal, `so`, which a test

@@ -31,7 +31,7 @@ export function factsOf(
 ): { facts: Facts; notes: MessageNotes } {
   const { details, scenario } = run;
   const latencies = latenciesAfter(scenario, run.actionsUntil(view.now_us));
-  const topics = guide.topics ?? topicsOf(guide, run, view);
+  const topics = guide.topics ?? topicsOf(guide, run);
   const hasSessions = topics.includes("sessions");
   const replicas = view.replicas.length > LINKED_MAX ? [] : view.replicas;
   const running = replicas.filter(({ status }) => status !== "crashed");
@@ -81,11 +81,11 @@ export function factsOf(
 }
 
 /** Chooses the topics of a standalone story. An author's own file has no field for them, so its text decides. */
-function topicsOf({ isOwn, lesson, at }: GuideState, { scenario }: RunningWorld, { flaws }: View) {
+function topicsOf({ isOwn, lesson, at }: GuideState, { scenario }: RunningWorld) {
   const isTopic: Record<Topic, boolean | undefined> = {
     sessions: isOwn
       ? lesson.steps.some(({ say }) => /session/i.test(say))
-      : scenario.store.session_expiry_us > 0 || flaws.includes("snapshot-without-sessions"),
+      : scenario.store.session_expiry_us > 0,
     sends_once:
       isOwn && scenario.clients.attempts_max === 1 && lesson.steps[at]?.say.includes("only once"),
   };
