@@ -9,7 +9,7 @@
 pub mod generate;
 #[cfg(feature = "serde")]
 mod json;
-#[cfg(all(test, feature = "serde"))]
+#[cfg(test)]
 mod tests;
 
 use std::fmt::Display;

@@ -1,5 +1,3 @@
-use serde_json::json;
-
 use crate::{Join, Text, sentence};
 
 macro_rules! text {
@@ -21,7 +19,10 @@ fn english_has_plurals_lists_and_capitals() {
 }
 
 #[test]
+#[cfg(feature = "serde")]
 fn the_page_gets_the_key_and_the_arguments() {
+    use serde_json::json;
+
     let names = &Text::list(Join::Or, ["a"]);
     let expected = json!({
         "key": "why.votes",

@@ -12,8 +12,9 @@ const FAULTS: &str = "delay,loss,duplicate,partition,pause,kill";
 
 /// Returns the summary of runs that must pass.
 fn passes(options: &[&str]) -> Value {
+    let folder = tempfile::tempdir().expect("a folder can be made");
     let judged = program::command()
-        .current_dir(env!("CARGO_TARGET_TMPDIR"))
+        .current_dir(&folder)
         .args(["judge", "--json", "--wait", "60"])
         .args(options)
         .arg("--")
@@ -34,8 +35,9 @@ fn our_core_passes_in_lock_step_and_outlives_kills() {
 
 #[test]
 fn our_core_passes_every_stage() {
+    let folder = tempfile::tempdir().expect("a folder can be made");
     let judged = program::command()
-        .current_dir(env!("CARGO_TARGET_TMPDIR"))
+        .current_dir(&folder)
         .args(["judge", "--stage", "all", "--lock-step", "--seed", "1"])
         .args(["--wait", "60", "--"])
         .arg(example("maelstrom_node"))
