@@ -210,7 +210,7 @@ pub(super) const CHECKS: &[Check] = &[
         after: &[],
         commands: || Ok(vec![commands::doc()]),
     },
-    // This check ends its lane, because it can use both processors if the other lane has finished.
+    // This check is late in its lane, because it can use both processors if the other lane has finished.
     Check {
         name: "virtual-time",
         about: "native tests that need Go 1.26",
@@ -288,7 +288,7 @@ pub(super) const CHECKS: &[Check] = &[
         name: "embeds-python",
         about: "a cluster in Sphinx, Jupyter, Hugo and pandoc",
         tier: Tier::Second,
-        lane: Lane::Browser,
+        lane: Lane::Compiler,
         needs: &[&NODE, &CHROMIUM, &VENV],
         after: &["shipped"],
         commands: || Ok(vec![commands::embeds("python")?]),
@@ -306,7 +306,7 @@ pub(super) const CHECKS: &[Check] = &[
         name: "promises",
         about: "everything public is pinned in tests/promises",
         tier: Tier::Second,
-        lane: Lane::Browser,
+        lane: Lane::Compiler,
         needs: &[&NODE],
         after: &["shipped"],
         commands: || promises::check().map(|()| Vec::new()),

@@ -58,7 +58,7 @@ const PHASES: [&[Lane]; 3] = [
     &[Lane::Compiler, Lane::Browser],
     // A page plays in real time while its test waits, so other work would make it draw more frames.
     &[Lane::Page],
-    // These tests fail on a busy machine. They mostly wait, so one processor is enough for each lane.
+    // These tests can fail on a busy machine, but spend most of their time waiting.
     &[Lane::RealTime, Lane::RealTimeLanguages],
 ];
 

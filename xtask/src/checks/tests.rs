@@ -78,7 +78,9 @@ fn a_missing_program_skips_only_its_checks_and_fails_the_run() {
 #[test]
 fn without_firefox_the_other_sites_are_tested_after_their_input() {
     let finished = in_lanes(&chosen(&["embeds"]), &[&FIREFOX], |_| true);
-    let names: Vec<&str> = finished.iter().map(|check| check.name).collect();
+    let mut names: Vec<&str> = finished.iter().map(|check| check.name).collect();
+    // These two run side by side, so either may finish first.
+    names[2..4].sort_unstable();
     assert_eq!(
         names.join(" "),
         "site shipped embeds-node embeds-python embeds"
