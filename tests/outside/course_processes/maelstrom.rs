@@ -63,8 +63,8 @@ fn our_core_keeps_its_log_short_after_a_large_batch() {
 
 #[test]
 fn our_core_passes_the_strict_test_with_snapshots() {
-    let report = "strict-node.html";
-    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(report);
+    let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join("strict-node.html");
+    let report = path.to_str().expect("it is UTF-8");
     let _ = fs::remove_file(&path);
     passes(&["--strict", "--lock-step", "--seed", "1", "--report", report]);
     let report = fs::read_to_string(path);
