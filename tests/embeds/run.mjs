@@ -16,7 +16,6 @@ import { dirname, join, resolve } from "node:path";
 import { argv, env, exit, getuid } from "node:process";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { promisify } from "node:util";
-import { spareFrames } from "../../www/tests/fixture/spare-frames.mjs";
 import { PINNED_FONTS } from "../../www/tests/fonts.mjs";
 import { useEverything } from "./everything.mjs";
 import { addFences, keepsFencesAfterNavigation, showsFences } from "./fences.mjs";
@@ -515,9 +514,6 @@ function frameOf(page) {
   return page.frames().find((each) => /(embed|frame|player)\.html/.test(each.url())) ?? page.mainFrame();
 }
 
-/** Frames are rendered in software. With this pause between them, virtual time still runs at its full speed. */
-const BETWEEN_FRAMES_MS = 80;
-
 /** Opens a page, and collects the errors that it throws or logs. */
 async function open(browser, address, { offline = false, before, light } = {}) {
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
@@ -534,7 +530,6 @@ async function open(browser, address, { offline = false, before, light } = {}) {
     // mdBook adds a hash to the name.
     await page.route(/\/raftarium(-\w+)?\.js(\?|$)/, (route) => route.fulfill({ contentType: "text/javascript", body }));
   }
-  await page.addInitScript(spareFrames, BETWEEN_FRAMES_MS);
   if (before) await page.addInitScript(before);
   await page.goto(address);
   if (offline) complaints.length = 0;
