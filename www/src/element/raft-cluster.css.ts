@@ -24,8 +24,8 @@ export const layout = css`
     display: flex;
     flex-direction: column;
     height: 100%;
+    /* Rounded corners here, around those of the stage, would make the browser composite each frame twice. */
     overflow: auto;
-    border-radius: 10px;
   }
   .cluster > * {
     flex: none;
@@ -85,7 +85,6 @@ export const layout = css`
     grid-template: minmax(auto, 1fr) max-content minmax(min(13rem, 40dvh), auto) / minmax(0, 1fr);
     gap: 0;
     padding: 0;
-    border-radius: 0;
   }
   .cluster.guided .banner {
     position: absolute;
