@@ -47,11 +47,9 @@ mod requirements;
 mod resends;
 mod roles;
 mod scripts;
-mod services;
+pub mod services;
 pub mod shrink;
 mod steps;
-#[cfg(test)]
-mod tests;
 mod workload;
 
 use clients::Client;

@@ -8,8 +8,9 @@ pub(super) const NAMES: [&str; 4] = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"];
 pub(super) const NOTE: &str = "The replicas use Maelstrom's services. Here these never fail and never give an old value, though seq-kv and lww-kv may do so there.";
 const BYTES_MAX: usize = 64 << 20;
 
+/// The state of all services.
 #[derive(Debug, Default)]
-pub(super) struct Services {
+pub struct Services {
     /// The stored values as JSON, by service and key.
     held: BTreeMap<String, String>,
     bytes: usize,
@@ -18,7 +19,7 @@ pub(super) struct Services {
 
 impl Services {
     /// Executes a request to a service, and returns the body of the answer.
-    pub(super) fn serve(&mut self, service: &str, asked: &Json) -> Json {
+    pub fn serve(&mut self, service: &str, asked: &Json) -> Json {
         let error = |code: u32, text: &str| json!({ "type": "error", "code": code, "text": text });
         let key = format!("{service} {}", asked["key"]);
         let held: Option<Json> = self

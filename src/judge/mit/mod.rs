@@ -35,8 +35,6 @@ mod report;
 mod rpc;
 mod service;
 mod tally;
-#[cfg(test)]
-mod tests;
 mod views;
 mod votes;
 

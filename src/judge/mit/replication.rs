@@ -118,7 +118,8 @@ impl Term {
 }
 
 impl Watch {
-    pub(super) fn understands_entries(&self) -> bool {
+    /// True if the entries in the solution's RPCs can be read, so that its commits can be checked.
+    pub fn understands_entries(&self) -> bool {
         self.replication.is_confirmed && self.tally.obstacles.commits.is_none()
     }
 

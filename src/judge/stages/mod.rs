@@ -13,8 +13,6 @@
 
 pub(crate) mod lab_settings;
 pub mod named;
-#[cfg(test)]
-mod tests;
 
 pub use crate::data::costs::{Cost, Mean, Measures};
 pub use crate::data::rule::{Rule, Statement};

@@ -8,12 +8,14 @@ mod replica;
 
 use replica::{Cluster, Design};
 
-use super::Stage;
-use super::Stage::{Clients, Disk, Elections, Repair, Replication, Snapshots, Store};
-use crate::data::evidence::Evidence;
-use crate::engine::lock_step;
-use crate::engine::shrink::shrink;
-use crate::{Run, Settings};
+use raftarium_judge::engine::lock_step;
+use raftarium_judge::engine::shrink::shrink;
+use raftarium_judge::evidence::Evidence;
+use raftarium_judge::stages::Stage;
+use raftarium_judge::stages::Stage::{
+    Clients, Disk, Elections, Repair, Replication, Snapshots, Store,
+};
+use raftarium_judge::{Run, Settings};
 
 /// Returns the design of a solution that is complete up to `stage` and has short timeouts, with these
 /// variations and bugs.
@@ -45,7 +47,7 @@ const CLEVER: Design = Design {
 fn judge(settings: &Settings, design: Design) -> Run {
     let mut settings = settings.clone();
     if design.traits.contains("sampled") {
-        crate::mit::adjust(&mut settings);
+        raftarium_judge::mit::adjust(&mut settings);
     }
     lock_step::run(&settings, &mut Cluster::new(design)).expect("nothing stops it")
 }
@@ -289,7 +291,7 @@ fn a_slow_repair_is_waited_for_and_then_undecided_in_every_mode() {
         assert_eq!(run.failure, None, "seed {seed}");
         doubts.extend(run.doubt);
     }
-    assert!(doubts.contains(&crate::data::failure::Doubt::SlowRepair));
+    assert!(doubts.contains(&raftarium_judge::failure::Doubt::SlowRepair));
 }
 
 #[test]
@@ -297,5 +299,8 @@ fn a_replica_without_a_disk_hears_that_first() {
     let failure = judge(&Settings::strict(1), solution(Clients, "no-op never-saves"))
         .failure
         .unwrap();
-    assert_eq!(failure.causes[0], crate::data::failure::Cause::NothingSaved);
+    assert_eq!(
+        failure.causes[0],
+        raftarium_judge::failure::Cause::NothingSaved
+    );
 }

@@ -1,7 +1,8 @@
 //! Shows that each named test can fail: it is run on planted bugs that do what its title forbids.
 
+use raftarium_judge::stages::named::{Status, Test};
+
 use super::{judge, solution};
-use crate::stages::named::{Status, Test};
 
 /// Each test, with the variations that its bugs need, and those bugs. `replica` has their code.
 #[rustfmt::skip]

@@ -1,8 +1,9 @@
 //! A failed test names the mistake that was made, and quotes its rule only if that rule broke.
 
+use raftarium_judge::failure::Cause;
+use raftarium_judge::stages::named::Test;
+
 use super::{judge, solution};
-use crate::data::failure::Cause;
-use crate::stages::named::Test;
 
 /// Each case has a test, a planted bug, the causes, and whether the test's rule is quoted.
 #[rustfmt::skip]

@@ -1,9 +1,9 @@
 //! Tests that a command that was printed to repeat a run keeps repeating that run.
 
+use raftarium_judge::Settings;
 use serde_json::json;
 
 use super::{run, store};
-use crate::Settings;
 
 /// Returns a checksum of everything that the judge decided in a run with kills and traffic between replicas.
 fn checksum(settings: &Settings) -> u64 {

@@ -11,12 +11,11 @@ mod snapshots;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
+use raftarium_judge::Said;
+use raftarium_judge::engine::lock_step::Nodes;
+use raftarium_judge::stages::Stage;
 use raftarium_raft::rng::Pcg32;
 use serde_json::{Value as Json, json};
-
-use crate::Said;
-use crate::data::stage::Stage;
-use crate::engine::lock_step::Nodes;
 
 /// The time of a timer that a bug has stopped.
 const NEVER_US: u64 = 1 << 40;

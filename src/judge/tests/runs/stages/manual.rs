@@ -1,12 +1,12 @@
 //! The manual mode, over solutions that run in this process.
 
+use raftarium_judge::engine::manual::{Action, Field, Offence, Play, Replay, TimedAction, replay};
+use raftarium_judge::run::{Lost, Outcome};
+use raftarium_judge::stages::Stage;
+use raftarium_judge::stages::named::Test;
 use raftarium_raft::rng::Pcg32;
 
 use super::{Cluster, judge, solution};
-use crate::data::run::{Lost, Outcome};
-use crate::data::stage::Stage;
-use crate::engine::manual::{Action, Field, Offence, Play, Replay, TimedAction, replay};
-use crate::stages::named::Test;
 
 const SECOND_US: u64 = 1_000_000;
 

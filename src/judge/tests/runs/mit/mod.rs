@@ -6,12 +6,11 @@ mod renamed;
 mod services;
 mod warnings;
 
+use raftarium_judge::failure::{Cause, Kind};
+use raftarium_judge::mit::{Lab, Watch};
+use raftarium_judge::run::{Failure, FaultKind, Line, Lost, Message};
+use raftarium_judge::{Order, Run, Said, Settings};
 use serde_json::{Value as Json, json};
-
-use super::{Lab, Watch};
-use crate::data::failure::{Cause, Kind};
-use crate::data::run::{Failure, FaultKind, Line, Lost, Message};
-use crate::{Order, Run, Said, Settings};
 
 /// Commands that write 1001 and 1002 to key 0.
 const X: i64 = 10_010_000;
@@ -27,14 +26,15 @@ struct Scene {
 
 impl Scene {
     fn new() -> Self {
+        Self::in_lab(Lab::default())
+    }
+
+    fn in_lab(mut lab: Lab) -> Self {
         let settings = Settings {
             first_node: 0,
             ..Settings::new(1)
         };
-        let lab = Lab {
-            root: "/lab".into(),
-            ..Lab::default()
-        };
+        lab.root = "/lab".into();
         let mut scene = Self {
             watch: Watch::new(&settings, lab),
             run: Run {
@@ -507,8 +507,11 @@ fn a_panic_names_the_students_line() {
 
 #[test]
 fn a_solution_of_2021_that_resumes_after_its_own_form_of_snapshot_is_undecided() {
-    let mut scene = Scene::with_commit();
-    scene.watch.lab.ignores_saved_snapshot = true;
+    let mut scene = Scene::in_lab(Lab {
+        ignores_saved_snapshot: true,
+        ..Lab::default()
+    });
+    scene.commit_first();
     scene.append(0, 1, 1, (1, 1), &[(1, Y)], true);
     scene.boot(0, -1);
     scene.apply(0, 2, Y);

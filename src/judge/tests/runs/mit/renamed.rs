@@ -1,8 +1,9 @@
 //! RPCs whose fields are not named as in Figure 2.
 
+use raftarium_judge::evidence::{Status, Topic};
+use raftarium_judge::stages::Stage;
+
 use super::*;
-use crate::data::evidence::{Status, Topic};
-use crate::data::stage::Stage;
 
 /// Returns the forms of a reply, as its fields for yes and for no.
 fn forms() -> Vec<[Json; 2]> {

@@ -1,12 +1,12 @@
 //! A pass must not claim more than the run has shown, and a requirement must fail a store that does not meet it.
 
+use raftarium_judge::evidence::{Status, Topic};
+use raftarium_judge::failure::Kind;
+use raftarium_judge::run::FaultKind;
+use raftarium_judge::{Required, Run, Settings};
 use serde_json::{Value as Json, json};
 
 use super::{Services, assert_fails_with, reply, run, store};
-use crate::data::evidence::{Status, Topic};
-use crate::data::failure::Kind;
-use crate::data::run::FaultKind;
-use crate::{Required, Run, Settings};
 
 fn requiring(failover: bool, durability: bool) -> Settings {
     Settings {

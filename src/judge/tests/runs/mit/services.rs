@@ -1,8 +1,9 @@
 //! The contract between a peer and the judge's service, and logs that count from 0.
 
+use raftarium_judge::failure::{Clue, Names, Seconds, Symptom};
+use raftarium_judge::script::{Condition, Step};
+
 use super::*;
-use crate::data::failure::{Clue, Names, Seconds, Symptom};
-use crate::data::script::{Condition, Step};
 
 fn from_zero() -> Scene {
     let mut scene = Scene::new();

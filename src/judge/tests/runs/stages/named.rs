@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use raftarium_judge::stages::Stage;
+use raftarium_judge::stages::named::{Status, Test};
+
 use super::{CLEVER, Design, SLOW, judge, solution};
-use crate::data::stage::Stage;
-use crate::stages::named::{Status, Test};
 
 #[test]
 fn every_rule_has_a_test_and_every_test_has_a_rule_and_a_name_of_its_own() {

@@ -1,7 +1,8 @@
 //! The habits that earn a warning, and the correct programs that resemble them.
 
+use raftarium_judge::mit::Tally;
+
 use super::*;
-use crate::mit::Tally;
 
 fn tally(mut scene: Scene, seed: u64) -> Tally {
     scene.run.seed = Some(seed);

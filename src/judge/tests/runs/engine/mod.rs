@@ -5,15 +5,14 @@ mod seeds;
 
 use std::collections::VecDeque;
 
+use raftarium_judge::compare::first_difference;
+use raftarium_judge::engine::lock_step::{self, Nodes};
+use raftarium_judge::engine::services::Services;
+use raftarium_judge::engine::shrink::shrink;
+use raftarium_judge::failure::Kind;
+use raftarium_judge::run::{Failure, FaultKind, Lost};
+use raftarium_judge::{Allowed, Run, Said, Settings};
 use serde_json::{Value as Json, json};
-
-use super::services::Services;
-use crate::checks::compare::first_difference;
-use crate::data::failure::Kind;
-use crate::data::run::{Failure, FaultKind, Lost};
-use crate::engine::lock_step::{self, Nodes};
-use crate::engine::shrink::shrink;
-use crate::{Allowed, Run, Said, Settings};
 
 /// Nodes that answer `init` automatically, and pass every message, including `init`, to a function that
 /// returns their output.
@@ -328,7 +327,7 @@ fn the_last_answer_is_the_last_even_if_no_client_waited_for_it() {
         vec![answer]
     });
     let last = run.messages.iter().rfind(|it| it.kind == "write_ok");
-    let at = crate::seconds(last.expect("there were answers").sent_us);
+    let at = raftarium_judge::seconds(last.expect("there were answers").sent_us);
     let words = format!("at {at}, for which no client was waiting");
     assert_fails_with(
         &run.failure.expect("it serves nothing"),
