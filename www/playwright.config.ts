@@ -33,6 +33,9 @@ const WITHOUT = [
   "PreconnectToSearch",
 ];
 
+/** These features parse each script while it arrives, even if the process has already compiled it. */
+const STREAMING = ["BackgroundResourceFetch", "ScriptStreaming", "SmallScriptStreaming"];
+
 export default defineConfig({
   testDir: "tests",
   outputDir: "test-results",
@@ -67,7 +70,7 @@ export default defineConfig({
             // A new tab uses the process of the last one, which has compiled the page's code.
             "--renderer-process-limit=1",
             "--process-per-site",
-            `--disable-features=${WITHOUT.join(",")}`,
+            `--disable-features=${[...WITHOUT, ...STREAMING].join(",")}`,
             ...asRoot,
           ],
           ...(chromium === undefined ? {} : { executablePath: chromium }),

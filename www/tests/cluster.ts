@@ -2,21 +2,22 @@
  * Helpers for the page tests: a page that fails on any error, and functions to inspect and operate
  * a cluster.
  */
-import { expect, type Locator, type Page } from "@playwright/test";
+import { expect, type JSHandle, type Locator, type Page } from "@playwright/test";
 import type { ReplicaView, View } from "../pkg/raftarium.js";
 import type { RaftCluster } from "../src/element/raft-cluster.js";
 
 export { test } from "./fixture/test.js";
 export { expect };
 
+/** A locator finds its element again for each call, so a test that makes hundreds of calls keeps a handle. */
+export type Cluster = Locator | JSHandle<RaftCluster>;
+
 /** Runs `body` with the element, inside the page. */
 export function call<T>(
-  cluster: Locator,
+  cluster: Cluster,
   body: (element: RaftCluster) => T | Promise<T>,
 ): Promise<T> {
-  return cluster.evaluate(
-    body as (element: SVGElement | HTMLElement) => T | Promise<T>,
-  ) as Promise<T>;
+  return (cluster as JSHandle<RaftCluster>).evaluate(body);
 }
 
 /**

@@ -5,7 +5,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { env } from "node:process";
-import type { Locator, Page } from "@playwright/test";
+import type { JSHandle, Page } from "@playwright/test";
 import type { RaftCluster } from "../../src/element/raft-cluster.js";
 import { boxAround, type Rect } from "../../src/stage/paint/layout.js";
 import { regionHeadings } from "../../src/stage/paint/world/regions.js";
@@ -26,9 +26,11 @@ const SCREENS = [
 test.use({ everyFrame: true, reducedMotion: "reduce" });
 
 /** Opens a part of the course, and returns the number of its steps. */
-function openPart(cluster: Locator, place: { chapter: number; part: number }): Promise<number> {
-  return cluster.evaluate(async (element, place) => {
-    const { controller } = element as RaftCluster;
+function openPart(
+  cluster: JSHandle<RaftCluster>,
+  place: { chapter: number; part: number },
+): Promise<number> {
+  return cluster.evaluate(async ({ controller }, place) => {
     const before = controller.run;
     controller.guide.school?.open(place);
     while (controller.run === before || controller.state.guide?.place?.part !== place.part) {
@@ -39,9 +41,8 @@ function openPart(cluster: Locator, place: { chapter: number; part: number }): P
 }
 
 /** Goes to a step, and returns a sentence for each of its subjects that the user can't see. */
-function faultsOfStep(cluster: Locator, step: number): Promise<string[]> {
-  return cluster.evaluate(async (element, step) => {
-    const { controller, shadowRoot } = element as RaftCluster;
+function faultsOfStep(cluster: JSHandle<RaftCluster>, step: number): Promise<string[]> {
+  return cluster.evaluate(async ({ controller, shadowRoot }, step) => {
     controller.guide.show(step);
     const { guide } = controller.state;
     if (guide && controller.guide.school.hidesStageAt(guide)) {
@@ -78,7 +79,7 @@ function faultsOfStep(cluster: Locator, step: number): Promise<string[]> {
 }
 
 /** Compares the values that are written at each replica with its store. Pending values are not bold. */
-function faultsOfStores(cluster: Locator): Promise<string[]> {
+function faultsOfStores(cluster: JSHandle<RaftCluster>): Promise<string[]> {
   return call(cluster, ({ controller, shadowRoot, simulation }) => {
     const stage = shadowRoot?.querySelector("raft-stage");
     if (!stage || !controller.frame) {
@@ -125,7 +126,8 @@ for (const [chapter, file] of files.sort().entries()) {
       tag,
     }, async ({ page }) => {
       await page.setViewportSize(viewport);
-      const cluster = await openPage(page, "#learn.lesson-2.2");
+      const locator = await openPage(page, "#learn.lesson-2.2");
+      const cluster = await locator.evaluateHandle((element: RaftCluster) => element);
       await expect
         .poll(() => call(cluster, ({ controller }) => controller.state.guide?.place?.chapter))
         .toBe(1);
@@ -144,7 +146,7 @@ for (const [chapter, file] of files.sort().entries()) {
           if (env.RAFTARIUM_PICTURES) {
             const name = [lesson, position + 1, step + 1].map((part) => `${part}`.padStart(2, "0"));
             const path = join(env.RAFTARIUM_PICTURES, `${viewport.width}`, `${name.join("-")}.png`);
-            await cluster.screenshot({ path });
+            await locator.screenshot({ path });
           }
         }
       }

@@ -1,16 +1,15 @@
 /** Draws a lesson's stage again as data, so that the checks of `../geometry` apply to it. */
-import type { Locator } from "@playwright/test";
 import { LESSON_STYLE } from "../../src/guide/stage/style.js";
 import { evidenceOf } from "../../src/picture/harm.js";
 import { Spotlight } from "../../src/picture/spotlight.js";
 import { boxAround, contains } from "../../src/stage/paint/layout.js";
-import { call } from "../cluster.js";
+import { type Cluster, call } from "../cluster.js";
 import { isText } from "../geometry/ink.js";
 import { illegible } from "../geometry/legibility.js";
 import { type Drawn, draw } from "../geometry/pictures.js";
 
 /** Returns the last frame, or `undefined` if the stage is hidden. */
-export async function sketchOf(cluster: Locator): Promise<Drawn | undefined> {
+export async function sketchOf(cluster: Cluster): Promise<Drawn | undefined> {
   const json = await call(cluster, ({ shadowRoot }) => {
     const stage = shadowRoot?.querySelector("raft-stage");
     const { scene, look, layout } = stage?.drawing ?? {};

@@ -4,7 +4,7 @@ import type { Locator } from "@playwright/test";
 import { clickOnStage, expect, test } from "../cluster.js";
 import { textsIn } from "../rendered.js";
 import { put, withLearner } from "./learner.js";
-import { openScreen, press } from "./lesson-screens.js";
+import { hurry, openScreen, press } from "./lesson-screens.js";
 
 const guideOf = (cluster: Locator) => cluster.locator("raft-guide");
 const paused = (cluster: Locator) => expect(guideOf(cluster)).toContainText("Paused.");
@@ -16,6 +16,7 @@ async function actOn(cluster: Locator, replica: number, action: string | RegExp)
 
 test("a lost reply gets one request into the log twice", { tag: "@journey" }, async ({ page }) => {
   const cluster = await openScreen(page, "#learn.lesson-7.2");
+  await hurry(cluster);
   await press(cluster, "Put");
   await paused(cluster);
   await press(cluster, "Lose client messages");

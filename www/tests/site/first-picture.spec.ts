@@ -6,6 +6,7 @@ import { createServer } from "vite";
 import { firstPicture } from "../../packaging/first-picture.mjs";
 import { words } from "../../packaging/words.mjs";
 import { call, clickOnStage, expect, ready, test } from "../cluster.js";
+import { hurry } from "../lessons/lesson-screens.js";
 
 test.use({ freshContext: true });
 
@@ -68,6 +69,7 @@ for (const viewport of [
     }
     const cluster = page.locator("raft-cluster");
     await ready(cluster);
+    await hurry(cluster);
     for (const [id, verdict] of [
       [3, "“x is 1”"],
       [1, "x = 1 is still there"],
@@ -125,7 +127,7 @@ test("a visitor can leave the first step before the core has arrived", async ({ 
 
 const GROUNDS = { light: [255, 255, 255], dark: [15, 20, 26] };
 /** The ground of the faded picture that stands in for the first frame. */
-const FADED = { light: [247, 248, 249], dark: [20, 26, 33] };
+const FADED = { light: [247, 247, 248], dark: [20, 26, 33] };
 for (const colorScheme of ["light", "dark"] as const) {
   test(`without its core, a stage has the ${colorScheme} ground and is not black`, async ({
     page,

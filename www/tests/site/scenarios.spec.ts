@@ -1,6 +1,7 @@
 /** Tests opening scenarios from the menu, a file, a drop or an address, including invalid ones. */
 import type { Locator, Page } from "@playwright/test";
-import { call, expect, openPage, speedUp, test, view } from "../cluster.js";
+import { call, expect, openPage, speedUp, view } from "../cluster.js";
+import { test } from "../laboratory/model.js";
 import { openMenu, openStory, showTab, use } from "../menus.mjs";
 
 const OWN = JSON.stringify({
@@ -29,24 +30,33 @@ async function drop(page: Page, cluster: Locator, text: string): Promise<void> {
   await stage.dispatchEvent("drop", { dataTransfer });
 }
 
-test("the menu runs every scenario that ships", { tag: "@all" }, async ({ page }) => {
-  test.slow();
+test("every scenario that ships runs", ({ lab }) => {
+  const correct = lab.controller.state.shipped.filter(({ flaw }) => !flaw);
+  expect(correct.length).toBeGreaterThanOrEqual(8);
+  for (const { name } of correct) {
+    lab.open(name);
+    lab.controller.speed = 20;
+    lab.playUntil(() => lab.view.events > 100);
+    expect(lab.controller.state.failure, name).toBeUndefined();
+    expect(lab.view.violation, name).toBeUndefined();
+  }
+});
+
+test("the menu lists every scenario that ships, and opens one", async ({ page }) => {
   const cluster = await openPage(page);
   await speedUp(cluster, 20);
   const menu = await openMenu(cluster, "Scenario:");
-  const correct = menu.getByRole("group", { name: /^(?!Bugs on purpose)/ }).getByRole("button");
-  await expect(correct.first()).toBeVisible();
-  const names = await correct.evaluateAll((all) =>
+  const stories = menu.getByRole("group").getByRole("button");
+  await expect(stories.first()).toBeVisible();
+  const names = await stories.evaluateAll((all) =>
     all.map((story) => (story as HTMLButtonElement).value),
   );
-  expect(names.length).toBeGreaterThanOrEqual(8);
-  // The first scenario is already open, so it comes last.
-  for (const name of names.toReversed()) {
-    await openStory(cluster, name);
-    await expect.poll(() => call(cluster, (element) => element.scenario)).toBe(name);
-    await expect.poll(async () => (await view(cluster)).events).toBeGreaterThan(100);
-    await expect(cluster.getByRole("alert")).toHaveCount(0);
-  }
+  const shipped = await call(cluster, ({ controller }) => controller.state.shipped);
+  expect(names.sort()).toEqual(shipped.map(({ name }) => name).sort());
+  await openStory(cluster, "bridge");
+  await expect.poll(() => call(cluster, (element) => element.scenario)).toBe("bridge");
+  await expect.poll(async () => (await view(cluster)).events).toBeGreaterThan(100);
+  await expect(cluster.getByRole("alert")).toHaveCount(0);
 });
 
 test("a dropped scenario file runs", async ({ page }) => {
