@@ -12,19 +12,11 @@ export async function useInstruments(frame, downloads = 0) {
   frame.page().on("request", (request) => {
     if (request.url().endsWith(".wasm")) modules.push(request.url());
   });
-  await cluster.evaluate((element) => {
-    element.level = "all";
-    element.setAttribute("instruments", "");
-    element.pause();
-    element.open("stale-lease");
-    element.controller.time.seek({ to: { time_us: 3_000_000 } });
-  });
+  await openWithInstruments(cluster);
 
   await use(cluster, "Clients");
   await shows("raft-clients", "R1 gave an old answer.");
-  await use(cluster, "Plots");
-  await cluster.locator("raft-plots .uplot canvas").first().waitFor();
-  await shows("raft-plots", /R\d leads/);
+  await showsPlots(cluster);
   await use(cluster, "Compare");
   // The comparison continues in its worker while the other instruments are tried, so keep it short.
   await cluster.locator("raft-comparison").getByText("Change the settings").click();
@@ -45,6 +37,29 @@ export async function useInstruments(frame, downloads = 0) {
   await use(cluster, "Break it from here");
   await shows("raft-search", /^Yes\./);
   assert.equal(modules.length, downloads, "only the light script fetches a module, once for all instruments");
+}
+
+/** Gets a result from one instrument. All of them start their workers in the same way, from one script. */
+export async function usePlots(frame) {
+  const cluster = frame.locator("raft-cluster").first();
+  await openWithInstruments(cluster);
+  await showsPlots(cluster);
+}
+
+function openWithInstruments(cluster) {
+  return cluster.evaluate((element) => {
+    element.level = "all";
+    element.setAttribute("instruments", "");
+    element.pause();
+    element.open("stale-lease");
+    element.controller.time.seek({ to: { time_us: 3_000_000 } });
+  });
+}
+
+async function showsPlots(cluster) {
+  await use(cluster, "Plots");
+  await cluster.locator("raft-plots .uplot canvas").first().waitFor();
+  await cluster.locator("raft-plots").getByText(/R\d leads/).first().waitFor();
 }
 
 /** Checks that a cluster under a policy without workers says why its instruments show nothing. */

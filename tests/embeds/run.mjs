@@ -20,7 +20,7 @@ import { PINNED_FONTS } from "../../www/tests/fonts.mjs";
 import { useEverything } from "./everything.mjs";
 import { addFences, keepsFencesAfterNavigation, showsFences } from "./fences.mjs";
 import { isAFigure } from "./figure.mjs";
-import { explainsThePolicy, useInstruments } from "./instruments.mjs";
+import { explainsThePolicy, useInstruments, usePlots } from "./instruments.mjs";
 import { LANGUAGE_FILE, showsChinese, usesLanguageFile } from "./languages.mjs";
 import { showsLessons } from "./lessons.mjs";
 import { checkPromisedExports } from "./promised-exports.mjs";
@@ -326,7 +326,7 @@ const SYSTEMS = {
     },
     root: "dist",
     pages: ["index.html"],
-    then: (page) => useInstruments(page.mainFrame()),
+    then: (page) => usePlots(page.mainFrame()),
   },
   "webpack-inline": {
     needs: "node",
@@ -338,7 +338,7 @@ const SYSTEMS = {
     },
     root: "dist",
     pages: ["index.html"],
-    then: (page) => useInstruments(page.mainFrame()),
+    then: (page) => usePlots(page.mainFrame()),
   },
 };
 
@@ -664,7 +664,8 @@ async function hasInstruments(browser, address, site) {
       const { page, complaints } = await open(browser, where);
       await answers(page, where);
       assert.deepEqual(page.workers(), [], where);
-      await useInstruments(frameOf(page));
+      // These pages run the same code, and the sandbox allows it the least.
+      await (where.endsWith("sandbox.html") ? useInstruments : usePlots)(frameOf(page));
       assert.deepEqual(complaints, [], where);
       await page.close();
     }
