@@ -90,7 +90,8 @@ pub(super) fn lint() -> Commands {
 pub(super) fn lint_wasm() -> Commands {
     setup::component("clippy", "clippy")?;
     setup::wasm_target()?;
-    let mut cargo = cargo_with("clippy --locked --target");
+    // `lint` covers the other packages, which add only derived types for wasm.
+    let mut cargo = cargo_with("clippy --locked --no-deps --target");
     cargo.arg(setup::WASM).args(build::shipped_options()?);
     for package in ["", "-in-browsers", "-wasm-core", "-wasm-judge"] {
         cargo.arg("--package").arg(format!("raftarium{package}"));
@@ -263,7 +264,7 @@ pub(super) fn size() -> Commands {
 }
 
 pub(super) fn page() -> Commands {
-    Ok(vec![playwright(&["--grep-invert", "@all"])?])
+    Ok(vec![playwright(&[])?])
 }
 
 pub(super) fn page_short() -> Commands {

@@ -322,8 +322,8 @@ pub(super) const CHECKS: &[Check] = &[
     },
     Check {
         name: "page-more",
-        about: "the page tests that are tagged @all",
-        tier: Tier::Second,
+        about: "only the page tests that are tagged @all",
+        tier: Tier::Named,
         lane: Lane::Page,
         needs: &[&NODE, &CHROMIUM],
         after: &["site"],
