@@ -8,10 +8,7 @@ export async function useInstruments(frame, downloads = 0) {
   const cluster = frame.locator("raft-cluster").first();
   const button = (name) => cluster.getByRole("button", { name, exact: true }).first();
   const shows = (part, text) => cluster.locator(part).getByText(text).first().waitFor();
-  const modules = [];
-  frame.page().on("request", (request) => {
-    if (request.url().endsWith(".wasm")) modules.push(request.url());
-  });
+  const modules = requestedModules(frame);
   await openWithInstruments(cluster);
 
   await use(cluster, "Clients");
@@ -42,8 +39,19 @@ export async function useInstruments(frame, downloads = 0) {
 /** Gets a result from one instrument. All of them start their workers in the same way, from one script. */
 export async function usePlots(frame) {
   const cluster = frame.locator("raft-cluster").first();
+  const modules = requestedModules(frame);
   await openWithInstruments(cluster);
   await showsPlots(cluster);
+  assert.deepEqual(modules, []);
+}
+
+/** Returns a list that collects the page's further requests for wasm modules. */
+function requestedModules(frame) {
+  const modules = [];
+  frame.page().on("request", (request) => {
+    if (request.url().endsWith(".wasm")) modules.push(request.url());
+  });
+  return modules;
 }
 
 function openWithInstruments(cluster) {

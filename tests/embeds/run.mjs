@@ -326,7 +326,7 @@ const SYSTEMS = {
     },
     root: "dist",
     pages: ["index.html"],
-    then: (page) => usePlots(page.mainFrame()),
+    then: (page) => useInstruments(page.mainFrame()),
   },
   "webpack-inline": {
     needs: "node",

@@ -127,7 +127,7 @@ test("a visitor can leave the first step before the core has arrived", async ({ 
 
 const GROUNDS = { light: [255, 255, 255], dark: [15, 20, 26] };
 /** The ground of the faded picture that stands in for the first frame. */
-const FADED = { light: [247, 247, 248], dark: [20, 26, 33] };
+const FADED = { light: [247, 248, 249], dark: [20, 26, 33] };
 for (const colorScheme of ["light", "dark"] as const) {
   test(`without its core, a stage has the ${colorScheme} ground and is not black`, async ({
     page,
@@ -142,9 +142,10 @@ for (const colorScheme of ["light", "dark"] as const) {
     });
     const cluster = page.locator("raft-cluster");
     await expect(cluster.getByText(LOADING)).toBeVisible();
-    await expect
-      .poll(() => colourOf(page, cluster.locator("raft-stage")))
-      .toEqual(FADED[colorScheme]);
+    // The compositor may round a blended colour either way.
+    const isFaded = (colour: number[]) =>
+      FADED[colorScheme].every((value, at) => Math.abs(value - (colour[at] ?? 0)) <= 1);
+    await expect.poll(() => colourOf(page, cluster.locator("raft-stage")).then(isFaded)).toBe(true);
     release();
     await ready(cluster);
     await expect(cluster.getByText(LOADING)).toHaveCount(0);

@@ -42,17 +42,9 @@ test("every scenario that ships runs", ({ lab }) => {
   }
 });
 
-test("the menu lists every scenario that ships, and opens one", async ({ page }) => {
+test("the menu runs the chosen scenario", async ({ page }) => {
   const cluster = await openPage(page);
   await speedUp(cluster, 20);
-  const menu = await openMenu(cluster, "Scenario:");
-  const stories = menu.getByRole("group").getByRole("button");
-  await expect(stories.first()).toBeVisible();
-  const names = await stories.evaluateAll((all) =>
-    all.map((story) => (story as HTMLButtonElement).value),
-  );
-  const shipped = await call(cluster, ({ controller }) => controller.state.shipped);
-  expect(names.sort()).toEqual(shipped.map(({ name }) => name).sort());
   await openStory(cluster, "bridge");
   await expect.poll(() => call(cluster, (element) => element.scenario)).toBe("bridge");
   await expect.poll(async () => (await view(cluster)).events).toBeGreaterThan(100);

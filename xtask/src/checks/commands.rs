@@ -26,7 +26,7 @@ const WITHOUT_LONG_RUNS: [&str; 3] = ["--", "--skip", "_keeps_its_budget"];
 /// Returns the commands that detect a broken change soonest.
 pub(super) fn quick() -> Commands {
     let tests = [
-        cargo_with("test --locked --lib --test golden"),
+        cargo_with("test --locked --lib --test golden --test runs"),
         cargo_with("test --locked --test worlds --test simulator -- digests:: scenarios::"),
     ];
     let first = format()?.into_iter().chain(lint_page()?);
@@ -90,7 +90,7 @@ pub(super) fn lint() -> Commands {
 pub(super) fn lint_wasm() -> Commands {
     setup::component("clippy", "clippy")?;
     setup::wasm_target()?;
-    // `lint` covers the other packages, which add only derived types for wasm.
+    // `lint` covers the other packages, which hardly differ for wasm.
     let mut cargo = cargo_with("clippy --locked --no-deps --target");
     cargo.arg(setup::WASM).args(build::shipped_options()?);
     for package in ["", "-in-browsers", "-wasm-core", "-wasm-judge"] {

@@ -210,6 +210,15 @@ pub(super) const CHECKS: &[Check] = &[
         after: &[],
         commands: || Ok(vec![commands::doc()]),
     },
+    Check {
+        name: "embeds-python",
+        about: "a cluster in Sphinx, Jupyter, Hugo and pandoc",
+        tier: Tier::Second,
+        lane: Lane::Compiler,
+        needs: &[&NODE, &CHROMIUM, &VENV],
+        after: &["shipped"],
+        commands: || Ok(vec![commands::embeds("python")?]),
+    },
     // This check is late in its lane, because it can use both processors if the other lane has finished.
     Check {
         name: "virtual-time",
@@ -283,15 +292,6 @@ pub(super) const CHECKS: &[Check] = &[
         needs: &[&NODE, &NPM, &CHROMIUM],
         after: &["shipped"],
         commands: || Ok(vec![commands::embeds("node")?]),
-    },
-    Check {
-        name: "embeds-python",
-        about: "a cluster in Sphinx, Jupyter, Hugo and pandoc",
-        tier: Tier::Second,
-        lane: Lane::Compiler,
-        needs: &[&NODE, &CHROMIUM, &VENV],
-        after: &["shipped"],
-        commands: || Ok(vec![commands::embeds("python")?]),
     },
     Check {
         name: "embeds",

@@ -37,7 +37,7 @@ enum Tier {
     First,
     /// `cargo xtask test all` runs the check.
     Second,
-    /// The check is a quick subset of others, and runs only by its name.
+    /// The check is a subset of others, and runs only by its name.
     Named,
 }
 
