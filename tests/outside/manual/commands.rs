@@ -292,16 +292,21 @@ fn is_there(command: &str) -> bool {
             .any(|start| words.join(" ").starts_with(start));
         let pairs = words.iter().zip(words.iter().skip(1));
         let named = pairs.map(|(option, name)| match *option {
-            "--test" => ["tests", "src/raft/tests", "src/sim/tests"]
-                .iter()
-                .flat_map(|tests| {
-                    [
-                        format!("{tests}/{name}.rs"),
-                        format!("{tests}/{name}/main.rs"),
-                        format!("{tests}/{name}/{name}.rs"),
-                    ]
-                })
-                .collect(),
+            "--test" => [
+                "tests",
+                "src/judge/tests",
+                "src/raft/tests",
+                "src/sim/tests",
+            ]
+            .iter()
+            .flat_map(|tests| {
+                [
+                    format!("{tests}/{name}.rs"),
+                    format!("{tests}/{name}/main.rs"),
+                    format!("{tests}/{name}/{name}.rs"),
+                ]
+            })
+            .collect(),
             "--bench" => vec![format!("benches/{name}.rs")],
             "node" => vec![(*name).to_owned()],
             _ => Vec::new(),
