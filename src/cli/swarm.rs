@@ -71,10 +71,6 @@ struct Summary {
 }
 
 pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliError> {
-    if let Some(folder) = &options.save {
-        // Create the folder first, so that a long campaign is not wasted.
-        files::make_folder(folder)?;
-    }
     // The seeds that are not run yet, and the first failing run that could not be saved.
     let (mut rest, mut unsaved) = (options.seeds.clone().unwrap_or_default(), None);
     let summary = match options.seeds {
@@ -113,6 +109,10 @@ fn campaign(
 ) -> Result<Summary, CliError> {
     let start = std::time::Instant::now();
     let interrupted = signals::finish_early()?;
+    if let Some(folder) = &options.save {
+        // Create the folder first, so that a long campaign is not wasted.
+        files::make_folder(folder)?;
+    }
     let is_over = || {
         let minutes = start.elapsed().as_secs() / 60;
         interrupted.load(Ordering::Relaxed) || options.minutes.is_some_and(|max| minutes >= max)

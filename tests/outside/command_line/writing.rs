@@ -97,25 +97,19 @@ mod real_time {
     fn a_campaign_that_is_interrupted_tells_its_result_and_how_to_go_on() {
         let folder = folder("interrupted").join("saved");
         let mut campaign = program::command()
-            .args([
-                "swarm",
-                "--seeds",
-                "1..1000001",
-                "--threads",
-                "1",
-                "--save",
-                text(&folder),
-            ])
+            .args(["swarm", "--seeds", "1..1000001", "--threads", "1", "--save"])
+            .arg(&folder)
             .stdout(Stdio::piped())
             .stderr(Stdio::piped())
             .spawn()
             .expect("it can be started");
-        // The program creates the folder first, so the folder shows that the program has started.
+        // The program creates the folder once it handles the signal.
         while !folder.exists() {
             assert_eq!(campaign.try_wait().expect("it is our child"), None);
             sleep(Duration::from_millis(20));
         }
-        sleep(Duration::from_secs(1));
+        // The machine's speed decides how many seeds run meanwhile. Any number must do, even none.
+        sleep(Duration::from_millis(300));
         let sent = Command::new("kill")
             .args(["-INT", &campaign.id().to_string()])
             .status()
@@ -123,7 +117,8 @@ mod real_time {
         assert!(sent.success());
         let told = campaign.wait_with_output().expect("it ends");
         let said = stdout(&told);
-        assert_eq!(told.status.code(), Some(1), "{said}");
+        let misses_goal = said.contains("NEVER HAPPENED");
+        assert_eq!(told.status.code(), Some(misses_goal.into()), "{said}");
         let next = said
             .lines()
             .last()
@@ -131,6 +126,10 @@ mod real_time {
         let next = next.expect("it says how to go on");
         let (next, end) = next.split_once("..").expect("a range");
         assert_eq!(end, "1000001");
-        assert!(said.contains(&format!("(seeds 1..{next})")), "{said}");
+        let done = match next {
+            "1" => "\n0 runs ".into(),
+            _ => format!("(seeds 1..{next})"),
+        };
+        assert!(said.contains(&done), "{said}");
     }
 }
