@@ -27,6 +27,8 @@ mod sheet;
 #[cfg(feature = "cli")]
 mod stages;
 #[cfg(feature = "cli")]
+mod stories;
+#[cfg(feature = "cli")]
 mod tables;
 #[path = "rust/worlds.rs"]
 mod worlds;

@@ -42,3 +42,18 @@ fn the_link_holds_the_whole_sheet_except_its_solutions() {
     assert_eq!(link.steps, file.without_solutions().steps);
     assert_eq!((link.title, link.own_seed), (file.title, true));
 }
+
+/// The page of commit bc2af024 saved this file. `www/tests/promises.spec.ts` continues from it.
+#[test]
+fn a_homework_file_earns_its_points() {
+    let file = concat!(
+        env!("CARGO_MANIFEST_DIR"),
+        "/tests/promises/saved/sheet/homework.json"
+    );
+    let work: serde_json::Value = serde_json::from_slice(&std::fs::read(file).unwrap()).unwrap();
+    let sheet = Lesson::read(FILE).expect("it is a sheet");
+    let replayed = Replayer::new(&sheet)
+        .unwrap()
+        .replay(work["code"].as_str().unwrap());
+    assert_eq!((replayed.seed, replayed.points()), (Some(4711), 4));
+}

@@ -21,7 +21,7 @@ fn tables_have_the_same_logs_and_the_same_answers() {
 }
 
 /// True if the values are equal, except for fields that only `new` has.
-fn covers(new: &Value, old: &Value) -> bool {
+pub(crate) fn covers(new: &Value, old: &Value) -> bool {
     match (new, old) {
         (Value::Object(new), Value::Object(old)) => old
             .iter()

@@ -158,3 +158,23 @@ test("notes of version 0.5.0 keep their light script, stories, frame and languag
   const cluster = page.frameLocator("iframe").locator("raft-cluster");
   await expect(cluster.getByRole("button", { name: chinese }).first()).toBeAttached();
 });
+
+test("a homework file of commit bc2af024 brings back its solutions and its code", async ({
+  page,
+}) => {
+  const work = saved("../sheet/homework.json");
+  await page.goto(`./#${saved("../sheet/sheet.link").split("#").at(-1)}`);
+  await page.getByLabel("Student number", { exact: true }).fill("4711");
+  await button(page, "Start").click();
+  const [chooser] = await Promise.all([
+    page.waitForEvent("filechooser"),
+    button(page, "Open saved work").first().click(),
+  ]);
+  await chooser.setFiles({
+    name: "work.json",
+    mimeType: "application/json",
+    buffer: Buffer.from(work),
+  });
+  await expect(page.getByText("2 of 2 tasks: 4 of 4 points")).toBeVisible();
+  await expect(page.getByLabel("Your code to hand in")).toHaveValue(JSON.parse(work).code);
+});

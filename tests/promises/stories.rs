@@ -1,0 +1,69 @@
+//! Stories, runs that were taken over from them, and a run with rules, as commit bc2af024 saved them. Each has a file
+//! and a link, and `printed.jsonl` has what that commit printed for both, except for sentences.
+
+use std::fs::read_to_string;
+
+use raftarium::document::Document;
+use raftarium::sim::scenario::Ruled;
+use raftarium::story;
+use serde_json::Value;
+
+use crate::program::{raftarium, stderr};
+use crate::tables::covers;
+
+const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/promises/saved");
+
+/// Returns the path of each saved item without its extension, and what was printed for it.
+fn saved_in(folder: &str) -> Vec<(String, Value)> {
+    let lines = read_to_string(format!("{FOLDER}/{folder}/printed.jsonl")).expect("it is there");
+    let item = |line| {
+        let saved: Value = serde_json::from_str(line).expect("it is JSON");
+        let name = saved["name"].as_str().expect("it has a name");
+        (
+            format!("{FOLDER}/{folder}/{name}"),
+            saved["printed"].clone(),
+        )
+    };
+    lines.lines().map(item).collect()
+}
+
+fn assert_prints(command: &str, file: &str, earlier: &Value) {
+    let output = raftarium(&[command, "--json", file]);
+    let printed = serde_json::from_slice(&output.stdout)
+        .unwrap_or_else(|_| panic!("{file}: {}", stderr(&output)));
+    assert!(covers(&printed, earlier), "{file}\n{earlier}\n{printed}");
+}
+
+#[test]
+fn stories_have_the_same_results_and_their_links_hold_the_whole_text() {
+    let stories = saved_in("stories");
+    assert_eq!(stories.len(), 5);
+    for (path, printed) in stories {
+        let [file, link] = ["txt", "link"].map(|extension| format!("{path}.{extension}"));
+        assert_prints("story", &file, &printed);
+        let linked = story::open(&read_to_string(link).unwrap()).unwrap();
+        assert_eq!(linked, read_to_string(file).unwrap());
+    }
+}
+
+#[test]
+fn runs_with_rules_replay_exactly_from_their_files_and_links() {
+    let runs = saved_in("with-rules");
+    assert_eq!(runs.len(), 3);
+    for (path, printed) in runs {
+        let [file, link] = ["json", "link"].map(|extension| {
+            let file = format!("{path}.{extension}");
+            assert_prints("replay", &file, &printed);
+            let Ruled { value, rules } =
+                Document::read_with_rules(&read_to_string(file).unwrap()).unwrap();
+            assert!(!rules.is_empty(), "{path}");
+            let run = value.into_recording().unwrap();
+            // `replay` ends at a bug's first failure, but the page goes on to the saved moment.
+            let shown = run.shown.expect("the page saves its moment");
+            let world = run.replay_with_rules(&rules, shown.events).unwrap();
+            assert!(shown.digest.is_some() && shown.is_as_shown(&world));
+            (rules, run.interventions, shown)
+        });
+        assert_eq!(file, link, "{path}");
+    }
+}
