@@ -5,7 +5,7 @@ use std::io::Write;
 use clap::Args;
 use raftarium::flaw::Flaw;
 use raftarium::raft::variant::Variant;
-use raftarium::sim::scenario::RuleName;
+use raftarium::sim::scenario::{RuleName, Rules};
 
 use super::{CliError, Exit, did_you_mean, write_json};
 
@@ -14,7 +14,7 @@ pub(super) struct Options {
     /// Print one JSON value per line.
     #[arg(long)]
     json: bool,
-    /// Also list the variants of the protocol, which a scenario's `rules` and a story can name.
+    /// Also list the variants of the protocol, which `--flaw`, a scenario's `rules` and a story can name.
     #[arg(long)]
     rules: bool,
 }
@@ -36,8 +36,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
             )?;
         }
     }
-    let variants = Variant::all().filter(|variant| options.rules && variant.is_offered());
-    for rule in variants.map(RuleName::Variant) {
+    for rule in variants().filter(|_| options.rules) {
         let (name, story, source) = (rule.name(), rule.story(), rule.source());
         if options.json {
             let value = serde_json::json!({
@@ -59,10 +58,31 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     Ok(Exit::Clean)
 }
 
-/// Parses the name of a flaw. The error suggests a similar name.
-pub(super) fn flaw(name: &str) -> Result<Flaw, String> {
-    Flaw::by_name(name).ok_or_else(|| {
-        let near = did_you_mean(name, Flaw::all().map(Flaw::name));
-        format!("there is no such flaw{near}; `raftarium flaws` lists their names")
+/// Parses the name of a flaw or a variant. The error suggests a similar name.
+pub(super) fn flaw(name: &str) -> Result<RuleName, String> {
+    let all = || Flaw::all().map(RuleName::Flaw).chain(variants());
+    all().find(|rule| rule.name() == name).ok_or_else(|| {
+        let near = did_you_mean(name, all().map(RuleName::name));
+        format!("there is no such flaw{near}; `raftarium flaws --rules` lists their names")
     })
+}
+
+/// Returns the scenario's flaw and the further rules of a run with these values of `--flaw` and `--fixes`.
+pub(super) fn flaw_and_rules(flaw: Option<RuleName>, fixes: bool) -> (Option<Flaw>, Rules) {
+    let rules = if fixes {
+        Rules::fixes()
+    } else {
+        Rules::default()
+    };
+    match flaw {
+        None => (None, rules),
+        Some(RuleName::Flaw(flaw)) => (Some(flaw), rules),
+        Some(variant) => (None, rules.with(variant, None)),
+    }
+}
+
+fn variants() -> impl Iterator<Item = RuleName> {
+    Variant::all()
+        .filter(|variant| variant.is_offered())
+        .map(RuleName::Variant)
 }

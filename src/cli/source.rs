@@ -6,14 +6,13 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use raftarium::adversary::{Case, simulate_with_rules};
 use raftarium::document::Document;
-use raftarium::flaw::Flaw;
 use raftarium::lesson::Lesson;
 use raftarium::link::{Shared, SharedView};
 use raftarium::sim::Recording;
-use raftarium::sim::scenario::{Ruled, Rules, Shipped};
+use raftarium::sim::scenario::{RuleName, Ruled, Rules, Shipped};
 
 use super::files::{self, Loaded};
-use super::flaws::flaw;
+use super::flaws::{flaw, flaw_and_rules};
 use super::{CliError, SEED_MAX, number_in};
 
 /// The time for which a recording without a stated end continues after its last action.
@@ -29,9 +28,9 @@ pub(super) struct Source {
     /// Run this seed of `swarm` instead of a file.
     #[arg(long, conflicts_with = "file", value_parser = number_in(0..=SEED_MAX))]
     seed: Option<u64>,
-    /// Switch on this bug in all replicas. `raftarium flaws` lists the names.
+    /// Switch on this bug or variant in all replicas. `raftarium flaws --rules` lists the names.
     #[arg(long, value_name = "NAME", conflicts_with = "file", value_parser = flaw)]
-    flaw: Option<Flaw>,
+    flaw: Option<RuleName>,
     /// Run the seed with the fixes to the protocol, as `swarm` does.
     #[arg(long, conflicts_with = "file")]
     fixes: bool,
@@ -41,12 +40,8 @@ impl Source {
     /// Returns the run to replay and check, which is generated from the seed or read from the file.
     pub(super) fn case(&self) -> Result<Ruled<Case>, CliError> {
         if let Some(seed) = self.seed {
-            let rules = if self.fixes {
-                Rules::fixes()
-            } else {
-                Rules::default()
-            };
-            let value = simulate_with_rules(seed, self.flaw, &rules).case;
+            let (flaw, rules) = flaw_and_rules(self.flaw, self.fixes);
+            let value = simulate_with_rules(seed, flaw, &rules).case;
             return Ok(Ruled { value, rules });
         }
         let Chosen {

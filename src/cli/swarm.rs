@@ -8,14 +8,13 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::thread;
 
 use clap::Args;
-use raftarium::adversary::{CHECKED, Campaign, Case, GOALS, simulate_with_rules};
-use raftarium::flaw::Flaw;
+use raftarium::adversary::{CHECKED, Campaign, Case, GOALS, MergeError, simulate_with_rules};
 use raftarium::sim::property::{self, Property};
-use raftarium::sim::scenario::{Rules, from_json_of_size};
+use raftarium::sim::scenario::{Rule, RuleName, from_json_of_size};
 use raftarium_input::plain::counted;
 use serde::{Deserialize, Serialize};
 
-use super::flaws::flaw;
+use super::flaws::{flaw, flaw_and_rules};
 use super::{COUNT_MAX, CliError, Exit, files, number_in, read, seeds, signals, work, write_json};
 
 /// The longest summary that is read, in bytes.
@@ -36,10 +35,10 @@ pub(super) struct Options {
     /// The number of threads. The results do not depend on it [default: one per core].
     #[arg(long, value_name = "N", value_parser = number_in(1..=THREADS_MAX))]
     threads: Option<usize>,
-    /// Switch on this bug in all replicas, and stop at the first seed that exposes
-    /// it. `raftarium flaws` lists the names.
+    /// Switch on this bug or variant in all replicas, and stop at the first seed that
+    /// fails. `raftarium flaws --rules` lists the names.
     #[arg(long, value_name = "NAME", value_parser = flaw)]
-    flaw: Option<Flaw>,
+    flaw: Option<RuleName>,
     /// Save the first ten failing runs in this folder, for `replay`.
     #[arg(long, value_name = "FOLDER")]
     save: Option<PathBuf>,
@@ -68,6 +67,22 @@ struct Summary {
     /// True if the runs had the fixes to the protocol, which those of older summaries did not.
     #[serde(default)]
     fixes: bool,
+    /// The value of `--flaw` if it is a variant, which the campaign's `flaw` can't hold.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    rule: Option<Rule>,
+}
+
+impl Summary {
+    /// Returns the value of `--flaw`.
+    fn flaw(&self) -> Option<RuleName> {
+        let flaw = self.campaign.flaw.map(RuleName::Flaw);
+        flaw.or(self.rule.map(|rule| rule.name))
+    }
+}
+
+/// Returns the value of [`Summary::clean`].
+fn is_clean(campaign: &Campaign, rule: Option<Rule>) -> bool {
+    campaign.is_clean() || (rule.is_some() && campaign.failures.is_empty())
 }
 
 pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliError> {
@@ -122,19 +137,15 @@ fn campaign(
     let template = "{wide_bar} {pos}/{len} runs, {per_sec}, {eta} left";
     let progress = work::bar(template, rest.end - rest.start);
     let is_found = AtomicBool::new(false);
+    let (flaw, rules) = flaw_and_rules(options.flaw, true);
     let mut campaign = Campaign {
-        flaw: options.flaw,
+        flaw,
         ..Campaign::new()
     };
     let seeds = rest
         .clone()
         .take_while(|_| !is_over() && !is_found.load(Ordering::Relaxed));
-    let simulate = |seed| {
-        (
-            seed,
-            simulate_with_rules(seed, options.flaw, &Rules::fixes()),
-        )
-    };
+    let simulate = |seed| (seed, simulate_with_rules(seed, flaw, &rules));
     work::side_by_side(threads, seeds, simulate, |results| {
         // Process the results in seed order, whichever finishes first. The saved runs and the end of the
         // campaign then don't depend on thread timing.
@@ -158,7 +169,8 @@ fn campaign(
                 }
                 let folder = options.save.as_ref();
                 let folder = folder.filter(|_| campaign.failures.len() <= SAVED_MAX);
-                if let Some(Err(error)) = folder.map(|folder| save(&result.case, seed, folder)) {
+                let saved = folder.map(|folder| save(&result.case, options.flaw, seed, folder));
+                if let Some(Err(error)) = saved {
                     progress.suspend(|| eprintln!("raftarium: {error}"));
                     unsaved.get_or_insert(error);
                 }
@@ -166,8 +178,10 @@ fn campaign(
         }
     });
     progress.finish_and_clear();
+    let rule = rules.shown().next();
     Ok(Summary {
-        clean: campaign.is_clean(),
+        clean: is_clean(&campaign, rule),
+        rule,
         fixes: true,
         elapsed_ms: u64::try_from(start.elapsed().as_millis()).unwrap_or(u64::MAX),
         campaign,
@@ -180,28 +194,33 @@ fn merged(files: &[PathBuf]) -> Result<Summary, CliError> {
         elapsed_ms: 0,
         clean: false,
         fixes: false,
+        rule: None,
     };
     for file in files {
         let text = read(file, SUMMARY_BYTES_MAX).map_err(|error| CliError::file(file, error))?;
         let part: Summary = from_json_of_size(&text, SUMMARY_BYTES_MAX)
             .map_err(|error| CliError::file(file, error))?;
+        if part.rule != sum.rule && !sum.campaign.seeds.is_empty() {
+            return Err(CliError::file(file, MergeError::OtherFlaw));
+        }
+        sum.rule = part.rule;
         let merged = sum.campaign.merge(&part.campaign);
         merged.map_err(|error| CliError::file(file, error))?;
         sum.elapsed_ms = sum.elapsed_ms.saturating_add(part.elapsed_ms);
         sum.fixes |= part.fixes;
     }
-    sum.clean = sum.campaign.is_clean();
+    sum.clean = is_clean(&sum.campaign, sum.rule);
     Ok(sum)
 }
 
-fn save(case: &Case, seed: u64, folder: &Path) -> Result<(), CliError> {
-    // Few runs depend on a fix. The others are saved without rules, so that `Case::from_json` still reads them.
+fn save(case: &Case, flaw: Option<RuleName>, seed: u64, folder: &Path) -> Result<(), CliError> {
+    // Few runs depend on a fix. The others are saved without the fixes, because `Case::from_json` reads no rules.
     let ending = |rules| {
         case.replay_with_rules(rules, |_| {})
             .ok()
             .map(|(_, world)| world.digest())
     };
-    let (plain, fixes) = (Rules::default(), Rules::fixes());
+    let [(_, plain), (_, fixes)] = [false, true].map(|fixes| flaw_and_rules(flaw, fixes));
     let rules = if ending(&plain) == ending(&fixes) {
         &plain
     } else {
@@ -217,6 +236,7 @@ fn print_summary(summary: &Summary, out: &mut impl Write) -> Result<(), CliError
         elapsed_ms,
         clean,
         fixes,
+        ..
     } = summary;
     writeln!(out, "properties that must hold in every run")?;
     for always in property::WATCHED.iter().chain(&CHECKED) {
@@ -242,8 +262,8 @@ fn print_summary(summary: &Summary, out: &mut impl Write) -> Result<(), CliError
         writeln!(out, "{worlds:>9}  {}{never}", sometimes.statement)?;
     }
     writeln!(out)?;
-    let flaw = campaign
-        .flaw
+    let flaw = summary
+        .flaw()
         .map_or_else(String::new, |flaw| format!(" --flaw {}", flaw.name()));
     let fixes = if *fixes { " --fixes" } else { "" };
     for failure in &campaign.failures {
@@ -270,9 +290,11 @@ fn print_summary(summary: &Summary, out: &mut impl Write) -> Result<(), CliError
         counted(campaign.worlds() * 1_000 / (*elapsed_ms).max(1), "seed"),
     )?;
     let never = counted(campaign.never().count(), "coverage goal");
+    let has_bug = summary.flaw().is_some_and(RuleName::is_bug);
     let verdict = match (*clean, campaign.failures.len()) {
-        (true, _) if campaign.flaw.is_some() => "the flaw was not found".into(),
-        (false, _) if campaign.flaw.is_some() => format!("the flaw was found in {worlds}"),
+        (true, _) if has_bug => "the flaw was not found".into(),
+        (false, _) if has_bug => format!("the flaw was found in {worlds}"),
+        (true, _) if summary.rule.is_some() => "no run failed".into(),
         (true, _) => "clean".into(),
         (false, 0) => format!("not tested enough: {never} not reached"),
         (false, failures) => format!("{} failed", counted(failures, "run")),

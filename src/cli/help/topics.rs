@@ -395,7 +395,7 @@ const TOPICS: &[Topic] = &[
         name: "flaws",
         examples: &[Example {
             purpose: "List the names that --flaw accepts",
-            command: "raftarium flaws",
+            command: "raftarium flaws --rules",
         }],
         details: &[
             "Each flaw is listed with a description, its source, and the properties that catch it.",

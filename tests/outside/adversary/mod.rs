@@ -1,5 +1,7 @@
 //! The adversary from the command line: campaigns, their sums, and replays.
 
+mod variants;
+
 use std::path::{Path, PathBuf};
 use std::process::Output;
 
