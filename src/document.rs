@@ -186,11 +186,11 @@ const SIGNS: [&str; 7] = [
 /// Extracts the recording from a document that contains one. A lesson's steps become the recording's story.
 fn embedded_recording(text: &str) -> Result<Ruled<Recording>, ScenarioError> {
     if lesson::is_exercise(text) {
-        return Lesson::read(text).map(|lesson| Ruled::plain(lesson.recording()));
+        return Lesson::read(text).map(|lesson| lesson.recording_with_rules());
     }
     let signs: Signs = from_json_of_size(text, Document::JSON_BYTES_MAX)?;
     if signs.0.contains(&"steps") {
-        Lesson::from_json(text).map(|lesson| Ruled::plain(lesson.recording()))
+        Lesson::from_json(text).map(|lesson| lesson.recording_with_rules())
     } else {
         Recording::held_in_json_with_rules(text)
     }

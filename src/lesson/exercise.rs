@@ -1,17 +1,11 @@
 //! Exercises: lessons that a teacher hands out, as a file or a link, and what students hand in.
 
-use std::fmt;
-
-use serde::Deserialize;
-use serde::de::value::MapAccessDeserializer;
-use serde::de::{Deserializer, Error, MapAccess, Visitor};
-
 use super::Lesson;
 use super::editions::is_world_of;
 use crate::link::{self, LeftOut, Shared, SharedView};
 use crate::raft::NUMBER_MAX;
 use crate::sim::Recording;
-use crate::sim::scenario::{Scenario, ScenarioError, Story};
+use crate::sim::scenario::{Rules, Scenario, ScenarioError, Story};
 
 /// True if the text looks like a link to an exercise, either a whole address or only its fragment.
 pub fn is_exercise(text: &str) -> bool {
@@ -43,7 +37,7 @@ impl Lesson {
                 digests: Vec::new(),
                 ..line(&self.recording)
             };
-            lesson.recording = match other.in_this_version() {
+            lesson.recording = match other.in_this_version_with_rules(&self.rules) {
                 Ok(Some(carried)) => Recording {
                     digests: Vec::new(),
                     ..carried.recording
@@ -82,8 +76,9 @@ impl Lesson {
     }
 
     /// Returns a link to the lesson, including any solutions. The caller supplies the serializer: `json` gets
-    /// the lesson and a link to its run, and must write that link in place of the recording. This lets the
-    /// page use the browser's serializer, because serde's code is large.
+    /// the lesson and a link to its run, and must write that link in place of the recording. The link holds the
+    /// rules, so that lesson has none. This lets the page use the browser's serializer, because serde's code
+    /// is large.
     #[doc(hidden)]
     pub fn link_by(
         &self,
@@ -92,11 +87,15 @@ impl Lesson {
         let mut recording = line(&self.recording);
         // The lesson's steps replace the scenario's story.
         recording.scenario = link::without_words(&recording.scenario);
-        let run = run_link(recording)?.ok_or_else(|| {
+        let run = run_link(recording, &self.rules)?.ok_or_else(|| {
             let reason = "the exercise's recording has too many actions for a link: hand out its file instead";
             ScenarioError::new("", reason)
         })?;
-        let fragment = link::pack_as(link::EXERCISE, json(self, &run).as_bytes());
+        let rest = Self {
+            rules: Rules::default(),
+            ..self.clone()
+        };
+        let fragment = link::pack_as(link::EXERCISE, json(&rest, &run).as_bytes());
         if fragment.len() <= link::WHOLE_MAX {
             return Ok(fragment);
         }
@@ -118,7 +117,7 @@ impl Lesson {
 }
 
 /// Returns the code that a student hands in: a link to the student's actions in the exercise, on the branch
-/// that is shown.
+/// that is shown. The run must have had the exercise's [rules](Lesson::rules), which the code then holds.
 ///
 /// # Errors
 /// If the recording is not a run of the exercise, or has more actions than fit in a link.
@@ -134,7 +133,15 @@ pub fn hand_in(exercise: &Lesson, recording: &Recording) -> Result<String, Scena
         }),
         ..line(recording)
     };
-    run_link(run)?.ok_or_else(|| {
+    if let Some(code) = run_link(run.clone(), &exercise.rules)? {
+        return Ok(code);
+    }
+    // A long story brings thousands of actions, whose digests don't compress. The exercise's link has none either.
+    let shorter = Recording {
+        digests: Vec::new(),
+        ..run
+    };
+    run_link(shorter, &exercise.rules)?.ok_or_else(|| {
         let reason = "there are too many actions to fit into a code: start the exercise again, and use fewer";
         ScenarioError::new("", reason)
     })
@@ -162,38 +169,17 @@ pub(super) fn line(recording: &Recording) -> Recording {
 }
 
 /// Returns a link to the run with the default view, or `None` if the link would be too long.
-pub(super) fn run_link(recording: Recording) -> Result<Option<String>, ScenarioError> {
+pub(super) fn run_link(
+    recording: Recording,
+    rules: &Rules,
+) -> Result<Option<String>, ScenarioError> {
     let shared = Shared {
         recording,
         view: SharedView::default(),
         shipped: None,
     };
-    let address = shared.link();
+    let address = shared.link_with_rules(rules);
     let address = address.map_err(|it| ScenarioError::new("recording", it.to_string()))?;
     let whole = address.left_out == LeftOut::Nothing;
     Ok(address.fragment.filter(|_| whole))
-}
-
-/// Reads a recording, or the link to one.
-pub(super) fn recording<'de, D: Deserializer<'de>>(reader: D) -> Result<Recording, D::Error> {
-    struct RecordingOrLink;
-
-    impl<'de> Visitor<'de> for RecordingOrLink {
-        type Value = Recording;
-
-        fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-            f.write_str("a recording, or the link to a run")
-        }
-
-        fn visit_str<E: Error>(self, text: &str) -> Result<Recording, E> {
-            let opened = link::open(text).map_err(E::custom)?;
-            Ok(line(&opened.recording))
-        }
-
-        fn visit_map<A: MapAccess<'de>>(self, fields: A) -> Result<Recording, A::Error> {
-            Recording::deserialize(MapAccessDeserializer::new(fields))
-        }
-    }
-
-    reader.deserialize_any(RecordingOrLink)
 }

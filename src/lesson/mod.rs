@@ -27,6 +27,7 @@ mod check;
 mod decide;
 mod editions;
 mod exercise;
+mod file;
 #[doc(hidden)]
 pub mod foresight;
 mod grade;
@@ -51,20 +52,19 @@ use serde::{Deserialize, Serialize};
 
 use crate::raft::ReplicaId;
 use crate::sim::goal::is_called;
-use crate::sim::scenario::{Scenario, ScenarioError, Story, StoryEvent, StoryStep, TimedAction};
-use crate::sim::scenario::{action::Action, from_json_of_size};
+use crate::sim::scenario::{Ruled, Rules, action::Action};
+use crate::sim::scenario::{Scenario, Story, StoryEvent, StoryStep, TimedAction};
 use crate::sim::{Goal, Recording};
 
 /// A run, with the steps that explain it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(from = "file::LessonFile")]
 #[non_exhaustive]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
 pub struct Lesson {
     /// A short name for menus.
     pub title: String,
     /// The run. In a file, this may also be a link to a run.
-    #[serde(deserialize_with = "exercise::recording")]
     pub recording: Recording,
     /// The steps: 1 to 64, with at most 16,384 bytes of `say` in total.
     pub steps: Vec<Step>,
@@ -75,6 +75,13 @@ pub struct Lesson {
     /// student number.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub own_seed: bool,
+    /// The changed rules with which the run starts. A file may list them here, or in the recording's scenario.
+    #[serde(default, skip_serializing_if = "Rules::is_empty")]
+    #[cfg_attr(
+        target_family = "wasm",
+        tsify(type = "(string | { name: string; replica: number })[]")
+    )]
+    pub rules: Rules,
 }
 
 /// A step of a lesson. It is triggered in the same way as a step of a [story](StoryStep).
@@ -276,19 +283,15 @@ impl Lesson {
     /// The maximum size of a lesson's JSON, in bytes.
     pub const JSON_BYTES_MAX: usize = Scenario::JSON_BYTES_MAX;
 
-    /// Parses a lesson and [validates](Self::validate) it.
-    ///
-    /// # Errors
-    /// Returns the first error found, with the path of its field.
-    pub fn from_json(text: &str) -> Result<Self, ScenarioError> {
-        let lesson: Self = from_json_of_size(text, Self::JSON_BYTES_MAX)?;
-        lesson.validate()?;
-        Ok(lesson)
-    }
-
     /// Returns the run with the steps as its scenario's story, so that code that follows a story also follows
     /// the lesson.
+    /// If the lesson has [rules](Self::rules), the result can't be replayed: use [`Self::recording_with_rules`].
     pub fn recording(&self) -> Recording {
+        self.recording_with_rules().without_rules()
+    }
+
+    /// Like [`recording`](Self::recording), with the lesson's rules.
+    pub fn recording_with_rules(&self) -> Ruled<Recording> {
         let steps = self.steps.iter().map(|step| StoryStep {
             say: step.say.clone(),
             at_us: step.at_us,
@@ -297,7 +300,10 @@ impl Lesson {
         });
         let mut recording = self.recording.clone();
         recording.scenario.story = Story::Steps(steps.collect());
-        recording
+        Ruled {
+            value: recording,
+            rules: self.rules.clone(),
+        }
     }
 }
 

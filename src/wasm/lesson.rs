@@ -5,6 +5,7 @@ use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
 use super::error::{SimulationErrorCode, argument_error, scenario_error, source_error, throw};
+use super::rules::give_with_rules;
 use super::simulation::Simulation;
 use super::values::{give, json_text, take, take_action, whole};
 use crate::lesson::{self, Lesson};
@@ -49,7 +50,7 @@ pub fn exercise_link(
     #[wasm_bindgen(unchecked_param_type = "string | Lesson")] lesson: &JsValue,
 ) -> Result<String, JsValue> {
     let lesson = read(lesson)?.without_solutions();
-    let object = JsValue::from(give(&lesson)?);
+    let object = JsValue::from(give_lesson(lesson.clone())?);
     let link = lesson.link_by(|_, recording| {
         // Neither call fails for an ordinary object.
         let _ = Reflect::set(&object, &"recording".into(), &recording.into());
@@ -75,10 +76,12 @@ pub(super) fn read(lesson: &JsValue) -> Result<Lesson, JsValue> {
     Lesson::read(&text).map_err(|error| source_error(&text, error))
 }
 
-/// Converts a lesson for JavaScript, with its steps as the story of its recording.
+/// Converts a lesson for JavaScript, with its steps as the story of its recording. The rules move into
+/// the scenario, so that the recording is complete.
 fn give_lesson(mut lesson: Lesson) -> Result<Ts<Lesson>, JsValue> {
-    lesson.recording = lesson.recording();
-    give(&lesson)
+    lesson.recording = lesson.recording_with_rules().value;
+    let rules = std::mem::take(&mut lesson.rules);
+    give_with_rules(&lesson, &["recording", "scenario"], &rules)
 }
 
 /// Converts the error for a link that can't be made.
@@ -104,7 +107,12 @@ impl Simulation {
         &self,
         #[wasm_bindgen(unchecked_param_type = "string | Lesson")] lesson: &JsValue,
     ) -> Result<String, JsValue> {
-        lesson::hand_in(&read(lesson)?, &self.timeline.tree()).map_err(|error| link_error(&error))
+        let (exercise, run) = (read(lesson)?, self.timeline.tree_with_rules());
+        if !run.rules.is_same(&exercise.rules) {
+            let reason = "this is not a run of the exercise: its replicas follow different rules";
+            return Err(link_error(&ScenarioError::new("", reason)));
+        }
+        lesson::hand_in(&exercise, &run.value).map_err(|error| link_error(&error))
     }
 
     /// Sets the goals that are checked after each event, replacing any earlier ones. An empty list removes

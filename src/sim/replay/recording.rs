@@ -351,7 +351,8 @@ impl Ruled<Recording> {
     }
 
     /// Returns the recording alone, for functions that can't fail. If that loses rules, no replay accepts the result.
-    pub(super) fn without_rules(mut self) -> Recording {
+    #[doc(hidden)]
+    pub fn without_rules(mut self) -> Recording {
         if !self.rules.is_empty() {
             self.value.format = FORMAT_RULES_LOST;
         }

@@ -19,8 +19,8 @@ use super::{Scenario, ScenarioError};
 const RULES_MAX: usize = 256;
 
 /// The error of a reader that has no place for rules.
-pub(super) const NOT_CARRIED: &str = "a run with further rules can't be used in a lesson or an exercise, or by a \
-                                      function without `with_rules` in its name";
+pub(super) const NOT_CARRIED: &str =
+    "this run has further rules, which this program can't use here";
 
 /// The changes to Raft's rules with which a run starts. The default is none.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -85,6 +85,13 @@ impl Rules {
     /// True if there are no further rules.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
+    }
+
+    /// True if both have the same rules, in any order.
+    #[doc(hidden)]
+    pub fn is_same(&self, other: &Self) -> bool {
+        let covers = |one: &Self, other: &Self| other.iter().all(|rule| one.0.contains(&rule));
+        covers(self, other) && covers(other, self)
     }
 
     /// Iterates over the rules, in the order in which they were added.

@@ -1,10 +1,11 @@
 //! Looks ahead in a learner's attempt at a task. `www/src/guide/attempt.ts` uses these exports.
 
-use raftarium::lesson::foresight::LookAhead;
+use raftarium::lesson::foresight::{AttemptSoFar, LookAhead};
+use raftarium::sim::scenario::Ruled;
 use serde_wasm_bindgen::to_value;
 use wasm_bindgen::prelude::*;
 
-use crate::json::take;
+use crate::json::take_with_rules;
 
 /// Predicts the result of an attempt if the learner makes no further move. With `waits_for_change`, the
 /// cluster counts as settled only after a change, or after a timeout.
@@ -16,7 +17,7 @@ pub fn foresee(
     #[wasm_bindgen(unchecked_param_type = "AttemptSoFar")] attempt: &JsValue,
     waits_for_change: bool,
 ) -> Result<JsValue, JsError> {
-    let copy = LookAhead::new(take(attempt)?)?;
+    let copy = look_ahead(attempt)?;
     Ok(to_value(&copy.foresee(waits_for_change))?)
 }
 
@@ -28,5 +29,10 @@ pub fn foresee(
 pub fn needs_flaw(
     #[wasm_bindgen(unchecked_param_type = "AttemptSoFar")] attempt: &JsValue,
 ) -> Result<bool, JsError> {
-    Ok(LookAhead::new(take(attempt)?)?.needs_flaw())
+    Ok(look_ahead(attempt)?.needs_flaw())
+}
+
+fn look_ahead(attempt: &JsValue) -> Result<LookAhead, JsError> {
+    let Ruled { value, rules } = take_with_rules(attempt)?;
+    Ok(LookAhead::new(AttemptSoFar { rules, ..value })?)
 }

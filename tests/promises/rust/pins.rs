@@ -1030,6 +1030,8 @@ fn lesson__Lesson() {
     let _: usize = Lesson::JSON_BYTES_MAX; // constant JSON_BYTES_MAX
     let _: fn(&str) -> Result<Lesson, sim::scenario::ScenarioError> = Lesson::from_json; // fn from_json
     let _: fn(&Lesson) -> sim::Recording = Lesson::recording; // fn recording
+    let _ = |it: Lesson| { let _: &sim::scenario::Rules = &it.rules; }; // .rules
+    let _: fn(&Lesson) -> sim::scenario::Ruled<sim::Recording> = Lesson::recording_with_rules; // fn recording_with_rules
 }
 
 fn lesson__NotYet() {

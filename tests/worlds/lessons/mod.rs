@@ -37,6 +37,7 @@ mod ready;
 #[path = "../../outside/export/schema.rs"]
 mod schema;
 mod sheets;
+mod with_rules;
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;

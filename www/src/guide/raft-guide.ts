@@ -113,7 +113,7 @@ export class RaftGuide extends Part {
       <div class="words" aria-live="polite">${stepWords(controller, state)}${catchUpNote(controller.state)}</div>
       ${endings ? html`<raft-endings .controller=${controller} .endings=${endings}></raft-endings>` : nothing}
       ${trial ? html`<raft-clock-trial .controller=${controller} .lesson=${trial}></raft-clock-trial>` : nothing}
-      ${flawNote(controller, state)}${ruleNotes(controller)}
+      ${flawNote(controller, state)}${ruleNotes(controller, state)}
       <div class="act">
         ${this.hasMore && !toEnding ? html`<button class="more" tabindex="-1" aria-hidden="true" @click=${this.#scrollOn}>${words.more_below} ↓</button>` : nothing}
         ${buttons(controller, state, this.#explore, toEnding)}

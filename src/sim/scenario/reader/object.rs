@@ -4,12 +4,13 @@
 //! then takes the values in the order of its field names, as if they were a list, because the code that
 //! `serde` derives for a list is half as long as the code for fields in any order.
 
+use raftarium_raft::variant::Variant;
 use serde::de::{
     Deserialize as _, DeserializeOwned, DeserializeSeed, Error as _, SeqAccess, Visitor,
 };
 
 use super::error::ReadError;
-use super::text::{FieldName, Mark, Next, Text};
+use super::text::{FieldName, Mark, Next, Text, Token};
 use crate::scenario::rules::{NOT_CARRIED, Rules};
 
 /// Parses one field of an object whose opening brace has been read, and ignores the other fields.
@@ -44,7 +45,27 @@ fn survey_scenario(
         }
         text.back_to(end);
     }
+    let flaw = names.iter().position(|name| *name == "flaw");
+    if let Some(place) = flaw.and_then(|number| places[number]) {
+        refuse_variant(text, place)?;
+    }
     Ok(places)
+}
+
+/// Fails if the field `flaw`, whose value is at `place`, names a variant. Stories and `--flaw` take both kinds of name,
+/// so "unknown" would mislead.
+fn refuse_variant(text: &mut Text<'_>, place: Mark) -> Result<(), ReadError> {
+    let end = text.mark();
+    text.back_to(place);
+    let at = text.next_at();
+    if let Ok(Token::Text(name)) = text.token()
+        && Variant::by_name(&name).is_some_and(Variant::is_offered)
+    {
+        let advice = format!(r#"this name belongs in another field: write "rules": ["{name}"]"#);
+        return Err(ReadError::said(advice).at(at).in_field("flaw"));
+    }
+    text.back_to(end);
+    Ok(())
 }
 
 /// Skips over an object, and returns the position of each named field's value, and then that of `extra`. If

@@ -32,10 +32,11 @@ export function flawNote(
   </p>`;
 }
 
-/** Names the further rules of a scenario's story. Lessons and exercises have none. */
-export function ruleNotes({ run }: GuidedController) {
+/** Names the run's further rules. Like a flaw, a bug stays secret while a task is ahead. */
+export function ruleNotes({ run }: GuidedController, { lesson, at }: GuideState) {
   const rules = run?.scenario.rules && run.look((world) => world.view().rules);
-  return rules?.map(
-    (rule) => html`<p class=${rule.is_bug ? "flaw" : "muted"}>${ruleText(rule)}</p>`,
-  );
+  const isSecret = lesson.steps.slice(at).some(({ task }) => task);
+  return rules
+    ?.filter((rule) => !(rule.is_bug && isSecret))
+    .map((rule) => html`<p class=${rule.is_bug ? "flaw" : "muted"}>${ruleText(rule)}</p>`);
 }
