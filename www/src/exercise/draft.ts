@@ -17,6 +17,7 @@ import {
   type KnownGoal,
   nameOf,
 } from "./goals.js";
+import { type Opening, openingOf } from "./opening.js";
 
 export const WRITE = "x=1";
 const SECONDS = 5;
@@ -30,6 +31,8 @@ export type Done = NonNullable<Recording["interventions"]>;
 export interface Basis {
   readonly recording: Recording;
   readonly done: Done;
+  readonly opening: Opening | undefined;
+  /** The shown time, but not before the end of the opening. */
   readonly nowUs: number;
 }
 
@@ -58,6 +61,12 @@ export interface Draft {
   readonly seconds: number;
   readonly hints: readonly string[];
   readonly ownSeed: boolean;
+}
+
+export function basisOf(recording: Recording, shownUs: number): Basis {
+  const opening = openingOf(recording);
+  const nowUs = Math.max(Math.round(shownUs), opening?.endUs ?? 0);
+  return { recording, done: recording.interventions ?? [], opening, nowUs };
 }
 
 /** Returns the exercise as the text of a lesson file. */
@@ -103,10 +112,12 @@ export function fileOf({ recording }: Basis, draft: Draft): string {
 
 /**
  * Returns a new draft. The teacher's actions are the solution, so the exercise begins before the
- * first of them.
+ * first of them, or where the teacher took over.
  */
-export function freshDraft({ recording, done, nowUs }: Basis): Draft {
-  const fromUs = done[0]?.at_us ?? nowUs;
+export function freshDraft({ recording, done: all, opening, nowUs }: Basis): Draft {
+  const before = opening?.actions ?? 0;
+  const done = all.slice(before);
+  const fromUs = opening?.endUs ?? done[0]?.at_us ?? nowUs;
   const tookS = ((done.at(-1)?.at_us ?? fromUs) - fromUs) / 1e6;
   const used = Object.values(ALLOWED).filter((names) =>
     done.some(({ action }) => names.some((name) => isCalled(action, name))),
@@ -116,7 +127,7 @@ export function freshDraft({ recording, done, nowUs }: Basis): Draft {
     title: recording.scenario.title ?? "",
     say: "",
     fromUs,
-    before: 0,
+    before,
     goal: {},
     may: (used.length > 0 ? used : [ALLOWED.crash, ALLOWED.links]).flat(),
     actions: undefined,

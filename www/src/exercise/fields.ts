@@ -48,9 +48,9 @@ export function fields({ basis, first, draft, isReached, onInput }: Form) {
     <label class="field">
       <span>${words.begins}</span>
       <select name="before">
-        ${beginnings(basis, first.original && first).map(
-          ({ before, text }) =>
-            html`<option value=${before} ?selected=${before === first.before}>${text}</option>`,
+        ${beginnings(basis, first).map(
+          ({ before, fromUs, text }, at) =>
+            html`<option value=${at} ?selected=${before === first.before && fromUs === first.fromUs}>${text}</option>`,
         )}
       </select>
     </label>
@@ -136,7 +136,7 @@ export function readFields(
 ): { draft: Draft; name: GoalName } {
   const values = new FormData(form);
   const text = (name: string) => String(values.get(name) ?? "").trim();
-  const before = Number(text("before"));
+  const { before, fromUs } = beginnings(basis, first)[Number(text("before"))] ?? first;
   const name = text("goal") as GoalName;
   const write = text("write").replace(/\s*=\s*/, "=") || WRITE;
   const checked = values.getAll("may").flatMap((group) => ALLOWED[group as Group]);
@@ -145,7 +145,7 @@ export function readFields(
     title: text("title"),
     say: text("say"),
     before,
-    fromUs: before === first.before ? first.fromUs : (basis.done[before]?.at_us ?? basis.nowUs),
+    fromUs,
     goal: name === "own" ? JSON.parse(text("own") || EXAMPLE) : goalOf(name, write),
     may: [...new Set([...checked, ...withoutGroups(first.may)])],
     actions: text("actions") === "" ? undefined : Number(text("actions")),
@@ -169,26 +169,32 @@ function editingNote({ original }: Draft) {
 /** A starting point of an exercise, with the number of actions that precede it. */
 interface Beginning {
   readonly before: number;
+  readonly fromUs: number;
   readonly text: string;
 }
 
 /**
- * Returns the options for the exercise's starting point: before one of the latest actions, or now.
- * If an existing exercise is being edited (`kept`), its starting point comes first.
+ * Returns the options for the exercise's starting point: where the teacher took over, before their first action
+ * or one of their latest, or now. If an existing exercise is being edited, its starting point comes first.
  */
-function beginnings({ done, nowUs }: Basis, kept?: Draft): Beginning[] {
-  const actions = done.map(({ at_us, action }, before) => ({
-    before,
-    text: say(words.before, { time: seconds(at_us), action: actionText(action) }),
-  }));
+function beginnings({ done, opening, nowUs }: Basis, first: Draft): Beginning[] {
+  const own = [...done.entries()].slice(opening?.actions);
+  const actions = own
+    .filter((_, at) => at === 0 || at >= own.length - BEGINNINGS_MAX)
+    .map(([before, { at_us, action }]) => ({
+      before,
+      fromUs: at_us,
+      text: say(words.before, { time: seconds(at_us), action: actionText(action) }),
+    }));
+  const { original, before, fromUs } = first;
   const all = [
-    ...actions.slice(-BEGINNINGS_MAX),
-    { before: done.length, text: say(words.now, { time: seconds(nowUs) }) },
-  ];
-  return kept
-    ? [
-        { before: kept.before, text: say(words.as_it_was, { time: seconds(kept.fromUs) }) },
-        ...all.filter(({ before }) => before !== kept.before),
-      ]
-    : all;
+    original && { before, fromUs, text: say(words.as_it_was, { time: seconds(fromUs) }) },
+    opening && { before: opening.actions, fromUs: opening.endUs, text: words.at_opening },
+    ...actions,
+    { before: done.length, fromUs: nowUs, text: say(words.now, { time: seconds(nowUs) }) },
+  ].filter((beginning) => beginning !== undefined);
+  return all.filter(
+    (one) =>
+      one === all.find((other) => other.before === one.before && other.fromUs === one.fromUs),
+  );
 }

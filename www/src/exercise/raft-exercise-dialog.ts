@@ -11,13 +11,22 @@ import { Part } from "../ui/part.js";
 import { shared } from "../ui/shared.css.js";
 import { errorText } from "../wasm/errors.js";
 import { plain } from "../wasm/load.js";
-import { type Basis, type Draft, draftOf, fileOf, freshDraft, WRITE, withGoal } from "./draft.js";
+import {
+  type Basis,
+  basisOf,
+  type Draft,
+  draftOf,
+  fileOf,
+  freshDraft,
+  WRITE,
+  withGoal,
+} from "./draft.js";
 import { isExercise } from "./exercise.js";
 import { fields, readFields } from "./fields.js";
 import { formStyles } from "./form.css.js";
 import { GOAL_NAMES, type GoalName, goalOf, type KnownGoal, nameOf } from "./goals.js";
 import { handOut } from "./hand-out.js";
-import { beyondReach, doubtOf, trialText } from "./solvable.js";
+import { badBeginning, beyondReach, doubtOf, trialText } from "./solvable.js";
 import { SECONDS_MAX, stepsUs, type Trial, tryNumbers, wayOf } from "./trial.js";
 
 /**
@@ -67,6 +76,8 @@ export class RaftExerciseDialog extends Part {
   #first!: Draft;
   /** True if the teacher wrote the instructions for students, so they must not be regenerated. */
   #hasOwnText = false;
+  /** The reason why no exercise can begin at the draft's starting point. */
+  #badBeginning: string | undefined;
 
   static override styles = [shared, dialog, formStyles];
 
@@ -135,7 +146,7 @@ export class RaftExerciseDialog extends Part {
     const report = (trial: Trial) => {
       this.trial = trial;
     };
-    report({ isRunning: true, tried: 0, idle: [], unsolved: [], hasWay: true });
+    report({ isRunning: true, tried: 0, idle: [], unsolved: [], unlike: [], hasWay: true });
     const way = wayOf(basis, draft, this.reached.at(-1));
     const start = () =>
       tryNumbers(fileOf(basis, draft), way, signal, report).catch((error: unknown) => {
@@ -180,7 +191,7 @@ export class RaftExerciseDialog extends Part {
     if (!recording || nowUs === undefined) {
       return;
     }
-    const basis = { recording, done: recording.interventions ?? [], nowUs: Math.round(nowUs) };
+    const basis = basisOf(recording, nowUs);
     const isSame =
       this.basis?.nowUs === basis.nowUs && this.basis.done.length === basis.done.length;
     if (this.basis && this.#made === controller.run && isSame) {
@@ -241,10 +252,14 @@ export class RaftExerciseDialog extends Part {
     };
     this.reached = after(basis.done.length);
     this.alone = after(draft.before);
+    this.#badBeginning = this.controller.run?.look(() => badBeginning(basis, draft));
   }
 
   /** Returns the reason why the draft is not a usable exercise, or an empty string. */
   #objection(): string {
+    if (this.#badBeginning !== undefined) {
+      return this.#badBeginning;
+    }
     const replicas = this.controller.frame?.view.replicas.length ?? Number.POSITIVE_INFINITY;
     return isSeen(this.alone.at(-1))
       ? words.by_itself

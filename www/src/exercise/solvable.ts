@@ -3,7 +3,8 @@
  * a solution is proof.
  */
 import words from "../../../src/text/en/exercise.json" with { type: "json" };
-import { type Goal, type GoalView, isCalled } from "../../pkg/raftarium.js";
+import { type Goal, type GoalView, isCalled, linkOf } from "../../pkg/raftarium.js";
+import { goOn, inCopy } from "../core/world/copies.js";
 import { say } from "../text/say.js";
 import type { Basis, Draft } from "./draft.js";
 import { NUMBERS, type Trial } from "./trial.js";
@@ -37,6 +38,20 @@ export function beyondReach(goal: Goal, replicas: number): string | undefined {
   return needed.find(Boolean) ?? (ways.every(Boolean) ? ways[0] : undefined);
 }
 
+/** Returns the reason why no student could work from the draft's starting point, whatever the goal is. */
+export function badBeginning({ recording, done }: Basis, draft: Draft): string | undefined {
+  const start = { ...recording, interventions: done.slice(0, draft.before) };
+  return inCopy(start, start.seed, (world) => {
+    goOn(world, draft.fromUs);
+    if (world.view().violation) {
+      return words.stopped;
+    }
+    // A code is a link to the whole run, including the actions before the task.
+    const scenario = { ...start.scenario, story: "" };
+    return linkOf({ recording: { ...start, scenario } }).whole ? undefined : words.no_room;
+  });
+}
+
 /**
  * Returns the reason why the teacher's own run does not solve the exercise, or `undefined` if it
  * does.
@@ -67,7 +82,7 @@ export function trialText(trial: Trial | undefined): string[] {
   if (!trial) {
     return [];
   }
-  const { isRunning, tried, idle, unsolved, hasWay } = trial;
+  const { isRunning, tried, idle, unsolved, unlike, hasWay } = trial;
   const whole = NUMBERS.length;
   if (isRunning) {
     return [say(words.trial_running, { tried, whole })];
@@ -76,7 +91,11 @@ export function trialText(trial: Trial | undefined): string[] {
     numbers
       .slice(0, 1)
       .map((number) => say(sentence, { failed: numbers.length, whole, number: String(number) }));
-  const warnings = [...warning(words.trial_idle, idle), ...warning(words.trial_unsolved, unsolved)];
+  const warnings = [
+    ...warning(words.trial_unlike, unlike),
+    ...warning(words.trial_idle, idle),
+    ...warning(words.trial_unsolved, unsolved),
+  ];
   if (!hasWay) {
     const passed = idle.length === 0 ? [say(words.trial_none_idle, { whole })] : [];
     return [...passed, ...warnings, words.trial_without_way];

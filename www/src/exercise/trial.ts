@@ -16,6 +16,7 @@ import { isSimulationError } from "../wasm/errors.js";
 import { enterCore, plain } from "../wasm/load.js";
 import type { Basis, Draft } from "./draft.js";
 import { gradedTasks } from "./exercise.js";
+import { openingOf } from "./opening.js";
 
 /** The student numbers that are tried. They are always the same, so that a result can be repeated. */
 export const NUMBERS = Array.from({ length: 50 }, (_, index) => 1_000_001 + index);
@@ -44,6 +45,8 @@ export interface Trial {
    * begins.
    */
   readonly unsolved: readonly number[];
+  /** The student numbers with which the story or table turns out differently, as when a client retries. */
+  readonly unlike: readonly number[];
   /** True if every task has a solution that could be tried. */
   readonly hasWay: boolean;
 }
@@ -111,8 +114,10 @@ export async function tryNumbers(
   report: (trial: Trial) => void,
 ): Promise<void> {
   signal.throwIfAborted();
-  const script = enterCore(() => readLesson(exercise)) as Script;
-  const tasks = gradedTasks(script).map(({ step, task }) => {
+  const original = enterCore(() => readLesson(exercise));
+  const opening = openingOf(original.recording);
+  const picture = opening && replicasAt(original, opening.endUs);
+  const tasks = gradedTasks(original as Script).map(({ step, task }) => {
     const written = task.solution.map(({ at_us, do: action }) => ({
       at_us,
       action,
@@ -126,9 +131,13 @@ export async function tryNumbers(
   const hasWay = tasks.every(({ moves }) => moves !== undefined);
   const idle = new Set<number>();
   const unsolved = new Set<number>();
+  const unlike: number[] = [];
   const pause = pauses(signal);
   for (const [index, number] of NUMBERS.entries()) {
     const lesson = enterCore(() => lessonWithSeed(exercise, number));
+    if (opening && replicasAt(lesson, opening.endUs) !== picture) {
+      unlike.push(number);
+    }
     const beginnings = stepsUs(lesson);
     for (const { step, task, moves } of tasks) {
       const fromUs = beginnings[step];
@@ -146,9 +155,21 @@ export async function tryNumbers(
       tried,
       idle: [...idle],
       unsolved: [...unsolved],
+      unlike: [...unlike],
       hasWay,
     });
   }
+}
+
+/** Describes the replicas of a lesson's run at a time, for a comparison. */
+function replicasAt({ recording }: Lesson, atUs: number): string {
+  return inCopy(recording, recording.seed, (world) => {
+    goOn(world, atUs);
+    const { replicas } = world.view();
+    return replicas
+      .map(({ status, role, term, log }) => [status, role, term, log.last_index])
+      .join();
+  });
 }
 
 /**

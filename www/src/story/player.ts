@@ -51,6 +51,8 @@ export class StoryPlayer extends LitElement {
   #position = 0;
   /** The recording of the live cluster, while the reader has taken over. */
   #recording: string | undefined;
+  /** True while that cluster shows an exercise as students will see it. */
+  #isTrying = false;
   #panels: readonly string[] = [];
   #status = "";
   #width = WIDTH.usual;
@@ -251,13 +253,25 @@ export class StoryPlayer extends LitElement {
     });
     // The cluster's shortcuts must not reach a page or a laboratory around it.
     const keep = (event: KeyboardEvent) => event.key.length === 1 && event.stopPropagation();
+    const learn = (event: Event) => {
+      event.stopPropagation();
+      this.#tryExercise(true);
+    };
+    const isTrying = this.#isTrying;
     return html`<div class="live" @keydown=${keep}>
       <div class="bar">
         <p>${joined("sentences", [say(words.live, { step: this.step }), pairs.length > 0 && say(words.names, { names: listed(pairs) })])}</p>
-        <button @click=${() => this.#takeOver(false)}>${backIcon}${words.leave}</button>
+        <button @click=${() => (isTrying ? this.#tryExercise(false) : this.#takeOver(false))}>${backIcon}${isTrying ? words.stop_trying : words.leave}</button>
       </div>
-      <raft-cluster paused level="steps" layout="rows" parts="ring logs stores form" .scenario=${this.#recording}></raft-cluster>
+      <raft-cluster paused level="steps" layout=${isTrying ? nothing : "rows"} parts=${isTrying ? "guide" : "ring logs stores form"}
+        .scenario=${this.#recording} @raft-learn=${learn}></raft-cluster>
     </div>`;
+  }
+
+  #tryExercise(isTrying: boolean): void {
+    this.#isTrying = isTrying;
+    this.requestUpdate();
+    this.#find(".live button")?.focus();
   }
 
   get #current(): Step | undefined {
@@ -304,6 +318,7 @@ export class StoryPlayer extends LitElement {
   async #takeOver(isLive: boolean): Promise<void> {
     this.#seek();
     if (isLive) {
+      this.#isTrying = false;
       this.#recording = this.#callCore((text, isMended) =>
         takeOverStory(text, isMended, this.step),
       );

@@ -11,6 +11,7 @@ import words from "../../../../src/text/en/editor.json" with { type: "json" };
 import logs from "../../../../src/text/en/logs.json" with { type: "json" };
 import { type Recording, storyLink } from "../../../pkg/raftarium.js";
 import { savePicture } from "../../controls/save-picture.js";
+import type { Controller } from "../../core/controller.js";
 import { inLanguageOf } from "../../loading/languages.js";
 import type { Given } from "../../logs/given.js";
 import { filePicture } from "../../logs/picture.js";
@@ -98,9 +99,17 @@ export class RaftEditor extends LitElement {
         ${mistake ? html`<button id="mistake" title=${words.to_mistake} @click=${() => this.#select(mistake.line)}>${mistake.message}</button>` : nothing}
         ${table && this.onStart ? html`<button class="primary" @click=${() => this.#start(table)}>${logs.open}</button>` : nothing}
       </div>
-      <div class="result">${this.#figure()}</div>
+      <div class="result" @raft-ready=${this.#shareBase}>${this.#figure()}</div>
       <div class="take-away">${this.#takeAway()}</div>
     </div>`;
+  }
+
+  /** Lets a cluster that continues the figure make links to the site, such as those to exercises. */
+  #shareBase(event: Event): void {
+    const [cluster] = event.composedPath() as { controller?: Controller }[];
+    if (cluster?.controller) {
+      cluster.controller.sharing.base = this.base;
+    }
   }
 
   /** Keeps the marked lines in sight. `scrollIntoView` would move the page as well. */

@@ -1,0 +1,141 @@
+/** Exercises that continue a story or a table of logs. */
+import {
+  exerciseLink,
+  gradeCodes,
+  liveFigure,
+  type Recording,
+  takeOverStory,
+} from "../../pkg/raftarium.js";
+import { basisOf, fileOf, freshDraft } from "../../src/exercise/draft.js";
+import { badBeginning } from "../../src/exercise/solvable.js";
+import { type Trial, tryNumbers } from "../../src/exercise/trial.js";
+import { withGuide } from "../../src/guide/controller.js";
+import { ruleNotes } from "../../src/guide/panel/flaw-note.js";
+import { PAPER_FIGURES } from "../../src/logs/examples.js";
+import { call, expect, goTo, ready, test, view } from "../cluster.js";
+import { type Learner, withLearner } from "../lessons/learner.js";
+import { use } from "../menus.mjs";
+import { example, LONG_NAMES, perform } from "../story/stories.js";
+
+test.use({ reducedMotion: "reduce" });
+
+/** A late message deletes an entry that B has applied. */
+const STOPS = `bug: stale-append-truncates
+replicas: A B C
+A wins
+put x=1 at A
+A sends to B, delayed
+put x=2 at A
+A sends to all
+the delayed message arrives`;
+
+/** Makes an exercise from an untouched cluster, opens its link, solves it, and grades the code. */
+function expectGraded(learner: Learner, recording: Recording): void {
+  const picture = () =>
+    learner.view.replicas.map(({ status, role, term, log }) => ({ status, role, term, log }));
+  learner.guide.close();
+  learner.controller.open(JSON.stringify(recording));
+  learner.goTo(recording.shown?.at_us ?? 0);
+  const shown = picture();
+  const running = learner.view.replicas.filter(({ status }) => status === "running");
+  const basis = basisOf(recording, 0);
+  expect(badBeginning(basis, freshDraft(basis))).toBeUndefined();
+  const file = fileOf(basis, { ...freshDraft(basis), goal: { running: running.length - 1 } });
+  learner.controller.open(exerciseLink(file));
+  learner.guide.open();
+  expect(picture()).toEqual(shown);
+  expect(ruleNotes(withGuide(learner.controller), learner.state) ?? []).toEqual([]);
+  const { exercise } = learner.play({ crash: { replica: running[0]?.id ?? 0 } });
+  expect(exercise?.warning).toBeUndefined();
+  expect(gradeCodes(`A ${exercise?.code}`, file, false)).toContain("1 of 1 solved it");
+}
+
+for (const [name, text, step] of [
+  ["the middle of a story", example("figure-8"), 3],
+  ["a story with a flaw", example("figure-8-with-the-bug"), 2],
+  ["a story with a variant", example("longest-log-wins"), 2],
+  ["a story with a table", `${PAPER_FIGURES[7]}\nL sends to a`, 1],
+  ["a story with long logs", LONG_NAMES, 2],
+] as const) {
+  test(
+    `an exercise continues ${name}`,
+    withLearner((learner) => expectGraded(learner, JSON.parse(takeOverStory(text, false, step)))),
+  );
+}
+
+test(
+  "an exercise continues a table of logs",
+  withLearner((learner) =>
+    expectGraded(learner, (liveFigure(PAPER_FIGURES[7]) as { Ok: Recording }).Ok),
+  ),
+);
+
+function basisAfter(text: string) {
+  return basisOf(JSON.parse(takeOverStory(text, false, perform(text).steps.length)), 0);
+}
+
+test("no exercise begins in a stopped cluster, or after more actions than a code holds", () => {
+  const objection = (text: string) => {
+    const basis = basisAfter(text);
+    return badBeginning(basis, freshDraft(basis));
+  };
+  expect(objection(STOPS)).toContain("already stopped");
+  expect(objection("first index: 900\na: 1\nb: 1\nc: 1\na wins")).toContain(
+    "would not fit into a code",
+  );
+});
+
+test("the trial of student numbers notices a story that depends on the seed", async () => {
+  const unlike = async (name: string) => {
+    const basis = basisAfter(example(name));
+    const reports: Trial[] = [];
+    const file = fileOf(basis, { ...freshDraft(basis), seconds: 0.01 });
+    await tryNumbers(file, undefined, new AbortController().signal, (trial) => reports.push(trial));
+    return reports.at(-1)?.unlike.length;
+  };
+  expect(await unlike("one-command")).toBe(0);
+  expect(await unlike("retry")).toBeGreaterThan(10);
+});
+
+test("an author takes over, makes an exercise, tries it, and comes back for its link", async ({
+  page,
+}) => {
+  await page.goto("./#story");
+  await page
+    .getByLabel("The story or the table of logs")
+    .fill("replicas: A B C\nA wins\nput x=1 at A\nA sends to B\n> Two have it.");
+  const story = page.locator("raft-story");
+  await expect(story).toContainText("Two have it.");
+  await story.getByRole("button", { name: "Take over from here" }).click();
+  const cluster = story.locator("raft-cluster");
+  await ready(cluster);
+  const crash = () =>
+    call(cluster, ({ controller }) => controller.attempt({ crash: { replica: 1 } }));
+  await goTo(cluster, 100_000);
+  await crash();
+  await goTo(cluster, 900_000);
+  await use(cluster, "Make an exercise");
+  const dialog = cluster.getByRole("dialog", { name: "Make an exercise" });
+  await expect(dialog.getByLabel("It begins").locator("option")).toHaveText([
+    /where you took over/,
+    /before this: R1 crashes/,
+    /now/,
+  ]);
+  await expect(dialog.getByLabel("Text for students")).toHaveValue(
+    "Get a new leader elected. You may crash and restart replicas.",
+  );
+  await expect(dialog.getByRole("status")).toContainText("It can be solved");
+  await dialog.getByRole("button", { name: "Try it" }).click();
+  await expect(cluster.getByRole("button", { name: "Let time run" })).toBeVisible();
+  expect((await view(cluster)).replicas.map(({ log }) => log.last_index)).toEqual([1, 1, 0]);
+  await call(cluster, ({ controller }) => {
+    controller.guide.haste = "faster";
+  });
+  await crash();
+  await expect(cluster.getByLabel("Your code to hand in")).toHaveValue(/^run\.1\./);
+
+  await story.getByRole("button", { name: "Back to the cluster" }).click();
+  await use(cluster, "Make an exercise");
+  await expect(dialog.getByRole("status")).toContainText("It can be solved");
+  await expect(dialog.getByRole("button", { name: "Copy link" })).toBeVisible();
+});
