@@ -25,7 +25,8 @@ export function openingOf({ scenario, interventions = [] }: Recording): Opening 
     TABLE_ENDING.every((name, offset) => name in (interventions[at + offset]?.action ?? {})),
   );
   const ending = interventions[start];
+  // Actions at the very start of a task count towards its goal, and the last ones restart replicas.
   return ending && scenario.timing?.election_timeout_ticks_min === TABLE_TIMEOUT_TICKS
-    ? { actions: start + TABLE_ENDING.length, endUs: ending.at_us }
+    ? { actions: start + TABLE_ENDING.length, endUs: ending.at_us + 1 }
     : undefined;
 }

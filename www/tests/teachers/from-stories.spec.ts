@@ -80,7 +80,7 @@ test("no exercise begins in a stopped cluster, or after more actions than a code
     return badBeginning(basis, freshDraft(basis));
   };
   expect(objection(STOPS)).toContain("already stopped");
-  expect(objection("first index: 900\na: 1\nb: 1\nc: 1\na wins")).toContain(
+  expect(objection("replicas: a b c\na wins\na appends 900 entries\na sends to all")).toContain(
     "would not fit into a code",
   );
 });
