@@ -1,7 +1,6 @@
 //! Reads the simulator's files. Scenarios, recordings, runs of the adversary and test files of the course are
-//! all JSON objects, and a link is an address. [`Kind::of`] distinguishes these formats. (If a file may also
-//! be a log or a report, `FileKind` in the package `raftarium-input` first decides whether it is the
-//! simulator's.)
+//! all JSON objects, and a link is an address. [`Kind::of`] distinguishes these formats. The hidden module
+//! `entrance` also recognises stories, tables and everything else that Raftarium writes.
 //!
 //! ```
 //! use raftarium::document::Document;
@@ -75,10 +74,10 @@ impl Kind {
         if lesson::is_exercise(text) {
             return Ok(Self::Holder);
         }
-        let signs: Signs = from_json_of_size(text, Document::JSON_BYTES_MAX)?;
+        let signs = signs(text)?;
         let has = |name: &str| {
             debug_assert!(SIGNS.contains(&name));
-            signs.0.contains(&name)
+            signs.contains(&name)
         };
         Ok(if has("lifetime") || has("requests") || has("tests") {
             Self::TestFile
@@ -173,15 +172,29 @@ impl Document {
 }
 
 /// The field names that identify a kind of document. `replicas`, `seed` and `events` occur in several kinds.
-const SIGNS: [&str; 7] = [
+const SIGNS: [&str; 16] = [
+    "before",
+    "beginning",
+    "campaign",
     "end",
+    "exercise",
+    "homework",
+    "initial",
     "lifetime",
+    "points",
     "recording",
     "requests",
     "scenario",
+    "solved",
     "steps",
+    "submissions",
     "tests",
 ];
+
+/// Returns the names from [`SIGNS`] that a JSON object has as fields.
+pub(crate) fn signs(text: &str) -> Result<Vec<&'static str>, ScenarioError> {
+    from_json_of_size(text, Document::JSON_BYTES_MAX).map(|Signs(names)| names)
+}
 
 /// Extracts the recording from a document that contains one. A lesson's steps become the recording's story.
 fn embedded_recording(text: &str) -> Result<Ruled<Recording>, ScenarioError> {

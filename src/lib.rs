@@ -48,6 +48,8 @@
 pub mod adversary;
 pub mod course;
 pub mod document;
+#[doc(hidden)]
+pub mod entrance;
 pub mod export;
 #[doc(hidden)]
 pub mod figure;

@@ -9,9 +9,11 @@ use clap::{Args, ValueEnum};
 use raftarium::course::{
     Choice, FileRuns, Reads as ReadsChosen, SEEDS_MAX, Table, TestFile, formats, shipped,
 };
+use raftarium::entrance::InputKind;
 use raftarium::sim::scenario::ReplicationMode;
 
-use super::{CliError, Exit, number_in, read, seeds, write_json};
+use super::input::{self, Input};
+use super::{CliError, Exit, number_in, seeds, write_json};
 
 #[derive(Args)]
 pub(super) struct Options {
@@ -117,26 +119,38 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     // Each file that can't be run shows its error in the table. Also return the first of these errors, so
     // that it is printed on the standard error.
     if let Some((path, cause)) = malformed {
-        return Err(CliError::file(path, cause));
+        return Err(CliError::file(&input::named(path), cause));
     }
     Ok(Exit::clean_if(table.lines().iter().all(FileRuns::passed)))
 }
 
 /// Adds a file to the table, even if it can't be run. In that case, returns the reason as `Some`.
 pub(super) fn add(table: &mut Table, path: &Path, name: &str) -> Result<Option<String>, CliError> {
-    match read(path, TestFile::JSON_BYTES_MAX) {
+    match read(path) {
         Ok(text) => table.add(name, &text),
-        Err(error) => table.refuse(name, &error.to_string()),
+        Err(CliError::Input(_, cause)) => table.refuse(name, &cause.to_string()),
+        Err(other) => return Err(other),
     }
     .map_err(CliError::Settings)?;
     let line = table.lines().last();
     Ok(line.and_then(|line| line.file.clone().err()))
 }
 
+/// Reads the text of a test file. The table reports its mistakes.
+fn read(path: &Path) -> Result<String, CliError> {
+    let mut input = Input::open(path, &[InputKind::TestFile])?;
+    let text = input.text(TestFile::JSON_BYTES_MAX)?;
+    let misplaced = TestFile::from_json(&text)
+        .err()
+        .and_then(|_| input.misplaced());
+    misplaced.map_or(Ok(text), Err)
+}
+
 /// Returns the table's name for the file at index `place`: the file name without its extension, or the whole
 /// path if another file would get the same name, or if that name is among `taken`.
 pub(super) fn name_of(place: usize, files: &[PathBuf], taken: &[&str]) -> String {
     let stem = |path: &Path| {
+        let path = input::named(path);
         let stem = path.file_stem().unwrap_or(path.as_os_str());
         stem.to_string_lossy().into_owned()
     };

@@ -38,8 +38,8 @@ enum Format {
 pub(super) struct Options {
     /// The format to write.
     format: Format,
-    /// A scenario, a recording, a saved run of `swarm`, a test file of the networks course, a link, or the name
-    /// of a shipped scenario.
+    /// A scenario, a recording, a story, a table of logs, a saved run of `swarm`, a test file of the networks
+    /// course, a link, or the name of a shipped scenario.
     #[arg(required_unless_present = "shipped")]
     file: Option<PathBuf>,
     /// The name of a shipped scenario, instead of a file.
@@ -98,6 +98,13 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     }
     if matches!(options.format, Format::Shiviz) {
         eprintln!("raftarium: the regular expression for ShiViz's parser is {SHIVIZ_PARSER}");
+    }
+    let is_diagram = matches!(options.format, Format::Svg | Format::Mermaid);
+    if is_diagram && chosen.is_story {
+        eprintln!(
+            "raftarium: a story's events all have the same time, and include the messages that it drops unseen; \
+             `raftarium story --svg` draws its steps"
+        );
     }
     let mut from_us = options.from;
     loop {

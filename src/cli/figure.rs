@@ -5,12 +5,15 @@ use std::io::{self, Write};
 use std::path::PathBuf;
 
 use clap::Args;
+use raftarium::entrance::InputKind;
 use raftarium::figure::words::{self, Sentences, sentences};
 use raftarium::figure::{self, Answers, Doubt, Reading, STEPS_MAX, TEXT_BYTES_MAX, Table};
 use raftarium::link::{LeftOut, Shared, SharedView};
 use serde::Serialize;
 
-use super::{CliError, Exit, files, read, write_json};
+use super::input::Input;
+use super::output::Output;
+use super::{CliError, Exit, link, write_json};
 
 #[derive(Args)]
 pub(super) struct Options {
@@ -50,11 +53,13 @@ struct DescribedDoubt<'a> {
 }
 
 pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliError> {
-    let file = &options.file;
-    let text = read(file, TEXT_BYTES_MAX).map_err(|error| CliError::file(file, error))?;
+    let mut input = Input::open(&options.file, &[InputKind::Table])?;
+    let file = &input.name();
+    let output = Output::for_svg(options.svg.as_deref(), &options.file)?;
+    let text = input.figure_text(TEXT_BYTES_MAX)?;
     let Reading { table, doubts } = &text
         .parse::<Reading>()
-        .map_err(|error| CliError::file(file, error))?;
+        .map_err(|error| input.error(error))?;
     let answers = &table.answers(STEPS_MAX);
     let sentences = &sentences(table, answers);
     if options.link {
@@ -69,17 +74,12 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
             ));
         }
         let fragment = fragment(table).map_err(|error| CliError::file(file, error))?;
-        let page = options
-            .page
-            .as_deref()
-            .and_then(|page| page.split('#').next());
-        writeln!(out, "{}#{fragment}", page.unwrap_or_default())?;
-    } else if let Some(target) = &options.svg {
+        link::print(options.page.as_deref(), &fragment, out)?;
+    } else if options.svg.is_some() {
         let picture = figure::svg(table, doubts, (!options.no_answers).then_some(answers));
-        if target.as_os_str() == "-" {
-            out.write_all(picture.as_bytes())?;
-        } else {
-            files::write(target, &picture)?;
+        match output {
+            Some(output) => output.write(&picture)?,
+            None => out.write_all(picture.as_bytes())?,
         }
     } else if options.json {
         write_json(
@@ -123,7 +123,8 @@ fn print(table: &Table, sentences: &Sentences, out: &mut impl Write) -> io::Resu
     writeln!(out, "\n{}", sentences.assumptions.join("\n"))
 }
 
-fn fragment(table: &Table) -> Result<String, Box<dyn Error>> {
+/// Returns the fragment of a link to a live cluster with the table's logs.
+pub(super) fn fragment(table: &Table) -> Result<String, Box<dyn Error>> {
     let shared = Shared {
         recording: table.live()?,
         view: SharedView {

@@ -1,15 +1,18 @@
 //! `raftarium grade`: grades the codes that students have handed in.
 
 use std::fs;
-use std::io::{self, Read as _, Write};
+use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use raftarium::grading::{self, Grading, GradingOptions};
+use raftarium::entrance::InputKind;
+use raftarium::grading::{self, Grading, GradingOptions, ReplacedFile, ResultsFormat};
 use raftarium::lesson::Lesson;
 use raftarium::sim::scenario::ScenarioError;
 
-use super::{CliError, Exit, files, open, read};
+use super::input::Input;
+use super::output::{Existing, Output};
+use super::{CliError, Exit, files};
 
 #[derive(Args)]
 pub(super) struct Options {
@@ -53,24 +56,26 @@ pub(super) struct Options {
 }
 
 pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliError> {
-    let name = files::named(&options.exercise);
-    let text = match files::link(&options.exercise) {
-        Some(link) => Ok(link.to_owned()),
-        None => read(&options.exercise, Lesson::JSON_BYTES_MAX),
-    };
-    let text = text.map_err(|error| CliError::file(&name, error))?;
+    let mut exercise = Input::open(&options.exercise, &[InputKind::Exercise])?;
+    let text = exercise.text(Lesson::JSON_BYTES_MAX)?;
     let grading = Lesson::read(&text).and_then(|exercise| Grading::new(&exercise));
-    let mut grading = grading.map_err(|error| CliError::file(&name, error))?;
-    for path in &options.codes {
-        add(&mut grading, path, false)?;
-    }
-    let faulty = |error: ScenarioError| match &*error.path {
-        "codes" => CliError::file(&options.codes[0], error.fault),
-        option => CliError::option(&format!("--{option}"), error.fault),
+    let mut grading = grading.map_err(|error| exercise.error(error))?;
+    let mut read = Inputs {
+        paths: options
+            .answers
+            .iter()
+            .chain([&options.exercise])
+            .cloned()
+            .collect(),
+        first: None,
     };
-    let answers = options.answers.as_ref().map(|file| {
-        read(file, grading::ANSWERS_BYTES_MAX).map_err(|error| CliError::file(file, error))
-    });
+    for path in &options.codes {
+        add(&mut grading, path, false, &mut read)?;
+    }
+    let answers = options.answers.as_ref();
+    let mut answers = answers
+        .map(|file| Input::open(file, &[InputKind::Answers]))
+        .transpose()?;
     let choices = GradingOptions {
         name: options.name.clone(),
         number: options.number.clone(),
@@ -78,25 +83,42 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
         points: options.points.clone(),
         into: options.into.clone(),
         canvas: options.canvas,
-        answers: answers.transpose()?,
+        answers: answers
+            .as_mut()
+            .map(|input| input.text(grading::ANSWERS_BYTES_MAX))
+            .transpose()?,
+    };
+    let faulty = |error: ScenarioError| match (&*error.path, &read.first) {
+        ("codes", Some(only)) if options.codes.len() == 1 => only.error(error.fault),
+        ("codes", _) => CliError::file(&options.codes[0], error.fault),
+        (option, _) => (answers.as_ref().and_then(Input::misplaced))
+            .filter(|_| option == "answers")
+            .unwrap_or_else(|| CliError::option(&format!("--{option}"), error.fault)),
     };
     grading.prepare(choices).map_err(faulty)?;
+    let format = grading.format(options.csv, options.json);
+    let may_replace = |old: &Existing| {
+        let text = |path: &PathBuf| path.to_string_lossy().into_owned();
+        let (path, read_as) = (text(&old.path), old.read_as.iter().map(text).collect());
+        grading.may_replace(format, &ReplacedFile { path, read_as }, &old.bytes)
+    };
+    let output = options.out.as_ref();
+    let output = output
+        .map(|file| Output::checked_by(file, &read.paths, may_replace))
+        .transpose()?;
     let sheet = grading.finish().map_err(faulty)?;
 
-    let mut review = String::new();
-    let text = if options.json {
-        serde_json::to_string(sheet.report()).map_err(io::Error::from)? + "\n"
-    } else if options.into.is_some() || options.csv && options.points.is_some() {
-        review = sheet.review();
-        sheet.gradebook()
-    } else if options.csv {
-        review = sheet.remarks();
-        sheet.csv()
-    } else {
-        sheet.text()
+    let (text, review) = match format {
+        ResultsFormat::Json => {
+            let json = serde_json::to_string(sheet.report()).map_err(io::Error::from)?;
+            (json + "\n", String::new())
+        }
+        ResultsFormat::Gradebook => (sheet.gradebook(), sheet.review()),
+        ResultsFormat::Csv => (sheet.csv(), sheet.remarks()),
+        ResultsFormat::Text => (sheet.text(), String::new()),
     };
-    match &options.out {
-        Some(file) => files::write(file, &text)?,
+    match output {
+        Some(output) => output.write(&text)?,
         None => out.write_all(text.as_bytes())?,
     }
     // A gradebook has no room for remarks, so they go to the standard error. A failure to write them is
@@ -108,8 +130,20 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     ))
 }
 
+/// The files that were read.
+struct Inputs {
+    paths: Vec<PathBuf>,
+    /// The first file of codes that the user has named, which may be meant for another command.
+    first: Option<Input>,
+}
+
 /// Adds a file, or the files in a folder and its subfolders in the order of their names.
-fn add(grading: &mut Grading, path: &Path, in_folder: bool) -> Result<(), CliError> {
+fn add(
+    grading: &mut Grading,
+    path: &Path,
+    in_folder: bool,
+    read: &mut Inputs,
+) -> Result<(), CliError> {
     let unread = |error: io::Error| CliError::file(path, files::unread(&error));
     if path.is_dir() {
         let entries = fs::read_dir(path).and_then(Iterator::collect::<io::Result<Vec<_>>>);
@@ -120,7 +154,7 @@ fn add(grading: &mut Grading, path: &Path, in_folder: bool) -> Result<(), CliErr
             let is_directory = entry.file_type().is_ok_and(|kind| kind.is_dir());
             let is_hidden = entry.file_name().as_encoded_bytes().starts_with(b".");
             if !is_hidden && (is_directory || entry.path().is_file()) {
-                add(grading, &entry.path(), true)?;
+                add(grading, &entry.path(), true, read)?;
             } else {
                 // The results still name whatever is not read.
                 let added = grading.add(&entry.path().to_string_lossy(), &[], true);
@@ -129,11 +163,13 @@ fn add(grading: &mut Grading, path: &Path, in_folder: bool) -> Result<(), CliErr
         }
         return Ok(());
     }
-    let name = path.to_string_lossy();
-    let most = grading::bytes_max(&name) as u64;
-    let mut bytes = Vec::new();
-    let read = open(path).and_then(|file| file.take(most + 1).read_to_end(&mut bytes));
-    read.map_err(unread)?;
+    let mut input = Input::open(path, &[InputKind::RunLink, InputKind::Homework])?;
+    let name = input.name().to_string_lossy().into_owned();
+    let bytes = input.bytes(grading::bytes_max(&name))?;
+    read.paths.push(path.to_owned());
+    if !in_folder {
+        read.first.get_or_insert(input);
+    }
     let added = grading.add(&name, &bytes, in_folder);
     added.map_err(|error| CliError::file(path, error.fault))
 }

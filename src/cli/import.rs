@@ -3,21 +3,27 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
-use std::io::{self, Read as _, Write};
+use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
+use raftarium::entrance::InputKind;
 use raftarium::judge::Run;
 use raftarium::judge::failure;
 use raftarium::judge::import::{self, BYTES_MAX, File, Form, ImportError, Initial, Recognised};
 use raftarium::judge::run::{Clock, FaultKind, Lost, Outcome, Reign, Role};
 
+use super::input::Input;
 use super::judge::report;
-use super::{CliError, Exit, files, open, signals, write_json};
+use super::output::{Format, Output};
+use super::{CliError, Exit, files, signals, write_json};
 
 /// The maximum number of files and folders inside the named folders. More are an error.
 const PATHS_MAX: usize = 100_000;
 /// The maximum number of rows that the summary prints for each list. A longer list shows its last rows.
 const ROWS_MAX: usize = 12;
+
+/// The importers read these kinds of our own files, and explain a report themselves.
+const ACCEPTED: &[InputKind] = &[InputKind::Trace, InputKind::History, InputKind::Report];
 
 #[derive(clap::Args)]
 pub(super) struct Options {
@@ -42,29 +48,29 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
         .report
         .as_deref()
         .or((!options.json).then_some(Path::new(report::USUAL_NAME)));
-    let target = report.and_then(|it| fs::canonicalize(it).ok());
-    if options.report.is_some()
-        && target.is_some()
-        && options
-            .paths
-            .iter()
-            .any(|it| fs::canonicalize(it).ok() == target)
-    {
-        let cause = "this is the file to read; give the report another name";
-        return Err(CliError::option("--report", cause));
-    }
+    let output = Output::optional(report, Format::Report, &paths)?;
     signals::fail_without_memory()?;
     let initial = options.initial.clone();
+    let (files, misplaced) = read(&paths)?;
+    let recognised = import::recognise_with(&files, &import::Options { initial });
+    drop(files);
     let Recognised {
         form,
         mut run,
         assumes_initial,
-    } = import::recognise_with(&read(&paths)?, &import::Options { initial })?;
+    } = match recognised {
+        Ok(recognised) => recognised,
+        Err(error) => return Err(misplaced.unwrap_or(error.into())),
+    };
+    // Almost any lines that name servers pass for a log, even those of a story.
+    if let Some(doubt) = misplaced.filter(|_| form == Form::Lines) {
+        writeln!(io::stderr(), "raftarium: {doubt}. Here it is read as a log")?;
+    }
     if assumes_initial {
         run.note("--initial VALUE sets another initial value.");
     }
-    if let Some(file) = report {
-        report::write(&run, file)?;
+    if let Some(output) = output {
+        output.write(&report::html(&run))?;
     }
     if options.json {
         write_json(&run, out)?;
@@ -115,29 +121,33 @@ fn listed(named: &[PathBuf]) -> Result<Vec<PathBuf>, CliError> {
     Ok(paths)
 }
 
-fn read(paths: &[PathBuf]) -> Result<Vec<File>, CliError> {
+/// Reads the files. If all of them are meant for other commands, also returns the error that says so.
+fn read(paths: &[PathBuf]) -> Result<(Vec<File>, Option<CliError>), CliError> {
     let names: Vec<_> = paths.iter().map(|it| it.to_string_lossy()).collect();
     let names: Vec<&str> = names
         .iter()
         .map(|it| if it == "-" { "the standard input" } else { it })
         .collect();
     let (mut files, mut room) = (Vec::new(), BYTES_MAX);
+    let mut misplaced = None;
     for ((path, name), _) in paths
         .iter()
         .zip(&names)
         .zip(import::wanted(&names))
         .filter(|&(_, is_wanted)| is_wanted)
     {
-        let mut bytes = Vec::new();
-        let length = open(path).and_then(|it| it.take(room as u64 + 1).read_to_end(&mut bytes));
-        let length = length.map_err(|error| unread(path, &error))?;
-        room = room.checked_sub(length).ok_or(ImportError::TooLong)?;
+        let mut input = Input::open(path, ACCEPTED)?;
+        let bytes = input.bytes(room)?;
+        room = room.checked_sub(bytes.len()).ok_or(ImportError::TooLong)?;
+        if files.is_empty() || misplaced.is_some() {
+            misplaced = input.misplaced();
+        }
         files.push(File {
             name: (*name).into(),
             bytes,
         });
     }
-    Ok(files)
+    Ok((files, misplaced))
 }
 
 /// True for a log of text. It may hold more than was recognised, so its summary says only what was read.

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 
 use clap::Args;
 use indicatif::ProgressBar;
+use raftarium::entrance::InputKind;
 use raftarium::history::{
     Answer, Completion, FailingPart, Fitting, History, HistoryError, Initial, Operation, Record,
     Value, Verdict,
@@ -12,6 +13,7 @@ use raftarium::history::{
 use raftarium_input::plain::counted;
 use serde_json::{Value as Json, json};
 
+use super::input::Input;
 use super::{COUNT_MAX, CliError, Exit, files, number_in, signals, work, write_json};
 
 /// The default time limit of the search, in seconds.
@@ -53,12 +55,6 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     let mut history = read(options)?;
     if let Some(initial) = &options.initial {
         history.set_initial(initial);
-    }
-    if history.records().is_empty() {
-        return Err(CliError::file(
-            &options.file,
-            "the history has no operations, so there is nothing to check",
-        ));
     }
     let Checked { verdict, is_late } = check(&history, options);
     let is_wrong = matches!(verdict, Verdict::NotLinearizable(_));
@@ -171,19 +167,19 @@ fn print_assumption(
 }
 
 fn read(options: &Options) -> Result<History, CliError> {
-    let of_file = |error| match error {
-        HistoryError::Unreadable(error) => CliError::file(&options.file, files::unread(&error)),
-        HistoryError::Malformed { .. } => CliError::file(&options.file, error),
-    };
-    if options.file.as_os_str() == "-" {
-        return History::from_text(io::stdin().lock()).map_err(of_file);
-    }
-    let file = files::open(&options.file).map_err(|error| of_file(error.into()))?;
-    let bytes = file.metadata().map_or(0, |data| data.len());
+    let mut input = Input::open(&options.file, &[InputKind::History])?;
+    let bytes = options.file.metadata().map_or(0, |data| data.len());
     let progress = progress(bytes, "{wide_bar} {bytes}/{total_bytes} read, {eta} left");
-    let history = History::from_text(progress.wrap_read(file));
+    let history = History::from_text(progress.wrap_read(input.reader()));
     progress.finish_and_clear();
-    history.map_err(of_file)
+    match history {
+        Ok(history) if history.records().is_empty() => {
+            Err(input.error("the history has no operations, so there is nothing to check"))
+        }
+        Ok(history) => Ok(history),
+        Err(HistoryError::Unreadable(error)) => Err(input.error(files::unread(&error))),
+        Err(error @ HistoryError::Malformed { .. }) => Err(input.error(error)),
+    }
 }
 
 /// Returns a progress bar on the standard error, if that is a terminal. The bar is hidden for very short

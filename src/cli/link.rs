@@ -1,20 +1,23 @@
 //! `raftarium link`: prints the link that opens a file in the page.
 
-use std::io::Write;
-use std::path::PathBuf;
+use std::io::{self, Write};
+use std::path::{Path, PathBuf};
 
 use clap::{ArgGroup, Args};
+use raftarium::document::Document;
+use raftarium::entrance::InputKind;
 use raftarium::link::LeftOut;
+use raftarium::story;
 
-use super::source::Chosen;
-use super::{CliError, Exit, SEED_MAX, number_in};
+use super::source::{self, Chosen};
+use super::{CliError, Exit, SEED_MAX, figure, number_in};
 
 #[derive(Args)]
 #[command(group = ArgGroup::new("what").args(["file", "shipped"]).required(true))]
 pub(super) struct Options {
-    /// A scenario, a recording, a lesson or exercise, a saved run of `swarm`, a test file of the networks course, a
-    /// link, or the name of a shipped scenario. `-` is the standard input. The link to an exercise leaves out its
-    /// solutions.
+    /// A scenario, a recording, a story, a table of logs, a lesson or exercise, a saved run of `swarm`, a test
+    /// file of the networks course, a link, or the name of a shipped scenario. `-` is the standard input. The link
+    /// to an exercise leaves out its solutions.
     file: Option<PathBuf>,
     /// The name of a shipped scenario, instead of a file.
     #[arg(long, value_name = "NAME")]
@@ -28,13 +31,46 @@ pub(super) struct Options {
 }
 
 pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliError> {
-    let chosen = Chosen::read(options.file.as_deref(), options.shipped.as_deref())?;
-    let fragment = fragment(&chosen, options.seed)?;
-    let page = options.page.as_deref().unwrap_or_default();
-    // The new fragment replaces any that the address has.
-    let page = page.split('#').next().unwrap_or_default();
-    writeln!(out, "{page}#{fragment}")?;
+    let fragment = match &options.file {
+        Some(file) => fragment_of_file(file, options.seed)?,
+        None => fragment(
+            &Chosen::read(None, options.shipped.as_deref())?,
+            options.seed,
+        )?,
+    };
+    print(options.page.as_deref(), &fragment, out)?;
     Ok(Exit::Clean)
+}
+
+/// Prints a link. The new fragment replaces any that the page's address has.
+pub(super) fn print(page: Option<&str>, fragment: &str, out: &mut impl Write) -> io::Result<()> {
+    let page = page.and_then(|page| page.split('#').next());
+    writeln!(out, "{}#{fragment}", page.unwrap_or_default())
+}
+
+/// Returns the fragment for any input. Stories and tables get the links of their own commands. Logs that no run
+/// reaches open in the editor.
+fn fragment_of_file(file: &Path, seed: Option<u64>) -> Result<String, CliError> {
+    let (input, text) = source::open(file)?;
+    let kind = input.kind();
+    let is_figure = matches!(kind, Some(InputKind::Story | InputKind::Table));
+    if !is_figure || Document::read_with_rules(&text).is_ok() {
+        return fragment(&Chosen::of(&input, &text)?, seed);
+    }
+    if seed.is_some() {
+        return Err(CliError::option("--seed", "a story or a table has no seed"));
+    }
+    let is_link = story::is_link(&text);
+    let text = story::unpacked(&text).map_err(|error| input.error(error))?;
+    if kind == Some(InputKind::Story) {
+        story::check_syntax(&text).map_err(|error| input.error(error))?;
+    } else {
+        let table = text.parse().map_err(|error| input.error(error))?;
+        if !is_link && let Ok(fragment) = figure::fragment(&table) {
+            return Ok(fragment);
+        }
+    }
+    story::link(&text).map_err(|error| input.error(error))
 }
 
 /// Returns the fragment of the link. If the input is a lesson, the link opens that lesson without its

@@ -21,12 +21,14 @@ mod go_test;
 mod grade;
 mod help;
 mod import;
+mod input;
 mod judge;
 mod linearizable;
 mod link;
 mod maelstrom;
 mod new;
 mod notices;
+mod output;
 #[cfg(test)]
 mod promises;
 mod replay;
@@ -45,7 +47,7 @@ mod work;
 
 use std::error::Error;
 use std::fmt;
-use std::io::{self, Read, Write};
+use std::io::{self, Write};
 use std::ops::RangeInclusive;
 use std::path::Path;
 use std::process::ExitCode;
@@ -53,7 +55,6 @@ use std::str::FromStr;
 
 use clap::{FromArgMatches as _, Parser, Subcommand};
 use raftarium::adversary::Failure;
-use raftarium::document;
 use raftarium::history::Value;
 use raftarium::sim::property::violation::{Violation, disks_fault};
 use raftarium::sim::{Timeline, World};
@@ -256,40 +257,6 @@ fn status(done: Result<Exit, CliError>, flushed: io::Result<()>) -> u8 {
             if is_undecided { 3 } else { 2 }
         }
     }
-}
-
-/// Reads a UTF-8 or UTF-16 text file, or the standard input if `file` is `-`. Fails if the text is longer
-/// than `bytes_max`.
-fn read(file: &Path, bytes_max: usize) -> io::Result<String> {
-    String::from_utf8(read_bytes(file, bytes_max)?).map_err(|error| {
-        let at = error.utf8_error().valid_up_to() + 1;
-        let cause = format!("this is not UTF-8 text: byte {at} is invalid");
-        io::Error::new(io::ErrorKind::InvalidData, cause)
-    })
-}
-
-/// Reads a file or the standard input, converting UTF-16 to UTF-8, without checking that the result is valid
-/// UTF-8. Fails if it is longer than `bytes_max`.
-fn read_bytes(file: &Path, bytes_max: usize) -> io::Result<Vec<u8>> {
-    let mut bytes = Vec::new();
-    let opened = open(file).and_then(document::utf_8).and_then(|text| {
-        let mut text = text.take(bytes_max as u64 + 1);
-        text.read_to_end(&mut bytes)
-    });
-    opened.map_err(|error| files::unread(&error))?;
-    if bytes.len() > bytes_max {
-        let cause = format!("it is too long; at most {bytes_max} bytes");
-        return Err(io::Error::new(io::ErrorKind::InvalidData, cause));
-    }
-    Ok(bytes)
-}
-
-fn open(file: &Path) -> io::Result<Box<dyn Read>> {
-    Ok(if file.as_os_str() == "-" {
-        Box::new(io::stdin())
-    } else {
-        Box::new(files::open(file)?)
-    })
 }
 
 /// Returns a "did you mean" suffix for an error message, or an empty string if no name is similar to `typed`.

@@ -11,8 +11,9 @@ use raftarium::text::{action, seconds};
 use raftarium_input::plain::counted;
 
 use super::notices::Explained;
+use super::output::{Format, Output};
 use super::source::Source;
-use super::{CliError, Exit, breaks, differs, files, print_damage, write_json};
+use super::{CliError, Exit, breaks, differs, print_damage, write_json};
 
 #[derive(Args)]
 pub(super) struct Options {
@@ -30,13 +31,18 @@ pub(super) struct Options {
 }
 
 pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliError> {
+    let save = Output::optional(
+        options.save.as_deref(),
+        Format::Case,
+        options.source.inputs(),
+    )?;
     let Ruled { value: case, rules } = options.source.case()?;
     let carried = case
         .in_this_version_with_rules(&rules)
         .map_err(|error| options.source.error(error))?;
     let (case, carried) = carried.map_or((case, None), |(case, carried)| (case, Some(carried)));
-    if let Some(file) = &options.save {
-        files::write(file, &rules.json_of(&case))?;
+    if let Some(save) = save {
+        save.write(&rules.json_of(&case))?;
     }
     let mut printed = Ok(());
     // A recording stores a digest of the world for each intervention, and one for the moment that it shows.

@@ -29,8 +29,8 @@ pub(super) const UNTIL_US: u64 = 10_000_000;
 #[derive(Args)]
 #[command(group = ArgGroup::new("what").args(["file", "shipped"]).required(true))]
 pub(super) struct Options {
-    /// A scenario, a recording, a saved run of `swarm`, a test file of the networks course, a link, or the name
-    /// of a shipped scenario. `-` is the standard input.
+    /// A scenario, a recording, a story, a table of logs, a saved run of `swarm`, a test file of the networks
+    /// course, a link, or the name of a shipped scenario. `-` is the standard input.
     file: Option<PathBuf>,
     /// The name of a shipped scenario, instead of a file.
     #[arg(long, value_name = "NAME")]

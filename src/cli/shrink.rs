@@ -9,8 +9,9 @@ use raftarium::sim::scenario::{Ruled, Rules, Scenario};
 use raftarium_input::plain::counted;
 use serde_json::{Value as Json, json};
 
+use super::output::{Format, Output};
 use super::source::Source;
-use super::{COUNT_MAX, CliError, Exit, files, number_in, write_json};
+use super::{COUNT_MAX, CliError, Exit, number_in, write_json};
 
 #[derive(Args)]
 pub(super) struct Options {
@@ -37,11 +38,13 @@ pub(super) struct Options {
 }
 
 pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliError> {
-    let case = options.source.case()?;
-    // Check the output files first, so that the long search is not wasted.
-    for file in options.save.iter().chain(&options.out) {
-        files::try_out(file)?;
+    let inputs = options.source.inputs();
+    let case_file = Output::optional(options.save.as_deref(), Format::Case, inputs)?;
+    let scenario_file = Output::optional(options.out.as_deref(), Format::Run, inputs)?;
+    if let (Some(one), Some(other)) = (&case_file, &scenario_file) {
+        one.keep_apart(other)?;
     }
+    let case = options.source.case()?;
     let effort = Effort {
         worlds_max: options.worlds,
         ..Effort::default()
@@ -70,12 +73,11 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     };
     let mut case = json!(shrunk.case);
     add_rules(&mut case["recording"]["scenario"], &rules);
-    let case = (&options.save, case);
-    let scenario = (&options.out, smallest_in_json(&shrunk, &rules));
-    let written = [case, scenario].into_iter().map(|(file, json)| {
-        let file = file.as_ref();
-        file.map_or(Ok(()), |file| files::write(file, &format!("{json:#}\n")))
-    });
+    let case = (case_file, case);
+    let scenario = (scenario_file, smallest_in_json(&shrunk, &rules));
+    let written = [case, scenario]
+        .into_iter()
+        .map(|(file, json)| file.map_or(Ok(()), |file| file.write(&format!("{json:#}\n"))));
     let written: Vec<Result<(), CliError>> = written.collect();
     // If a file could not be written, print the result so that it is not lost.
     let shows = options.out.is_none() || written.iter().any(Result::is_err);

@@ -6,23 +6,38 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use raftarium::adversary::{Case, simulate_with_rules};
 use raftarium::document::Document;
+use raftarium::entrance::InputKind;
 use raftarium::lesson::Lesson;
 use raftarium::link::{Shared, SharedView};
 use raftarium::sim::Recording;
 use raftarium::sim::scenario::{RuleName, Ruled, Rules, Shipped};
+use raftarium::story;
 
-use super::files::{self, Loaded};
 use super::flaws::{flaw, flaw_and_rules};
+use super::input::{self, Input};
 use super::{CliError, SEED_MAX, number_in};
 
 /// The time for which a recording without a stated end continues after its last action.
 pub(super) const AFTER_US: u64 = 10_000_000;
 
+/// The kinds of input that can become a run.
+const RUNS: &[InputKind] = &[
+    InputKind::Scenario,
+    InputKind::Recording,
+    InputKind::RunLink,
+    InputKind::Case,
+    InputKind::Lesson,
+    InputKind::Exercise,
+    InputKind::TestFile,
+    InputKind::Story,
+    InputKind::Table,
+];
+
 #[derive(Args)]
 pub(super) struct Source {
-    /// A scenario, a recording, a saved run of `swarm`, a test file of the networks course, a link, or the name
-    /// of a shipped scenario. `-` is the standard input. A run without a stated end continues for ten
-    /// seconds after its last action.
+    /// A scenario, a recording, a story, a table of logs, a saved run of `swarm`, a test file of the networks
+    /// course, a link, or the name of a shipped scenario. `-` is the standard input. A run without a stated end
+    /// continues for ten seconds after its last action.
     #[arg(required_unless_present = "seed")]
     file: Option<PathBuf>,
     /// Run this seed of `swarm` instead of a file.
@@ -53,11 +68,23 @@ impl Source {
         Ok(Ruled { value, rules })
     }
 
+    /// Returns the file that is read, if any.
+    pub(super) fn inputs(&self) -> &[PathBuf] {
+        self.file.as_slice()
+    }
+
     /// Wraps an error with the name of the file or the seed.
     pub(super) fn error(&self, error: impl Error + Send + Sync + 'static) -> CliError {
         let seed = || format!("--seed {}", self.seed.unwrap_or_default()).into();
-        CliError::file(&self.file.as_deref().map_or_else(seed, files::named), error)
+        CliError::file(&self.file.as_deref().map_or_else(seed, input::named), error)
     }
+}
+
+/// Opens an input that is to become a run, and returns it with its text.
+pub(super) fn open(file: &Path) -> Result<(Input, String), CliError> {
+    let mut input = Input::open(file, RUNS)?;
+    let text = input.text(Document::JSON_BYTES_MAX)?;
+    Ok((input, text))
 }
 
 /// The file, the link or the shipped scenario that the arguments name.
@@ -66,27 +93,53 @@ pub(super) struct Chosen {
     pub(super) rules: Rules,
     /// The lesson or exercise, if the document is the recording of one.
     pub(super) lesson: Option<Lesson>,
+    /// True if the document is the recording of a story.
+    pub(super) is_story: bool,
     /// The name of the input in error messages.
     name: PathBuf,
 }
 
 impl Chosen {
     pub(super) fn read(file: Option<&Path>, shipped: Option<&str>) -> Result<Self, CliError> {
-        let file = file.unwrap_or(Path::new(""));
-        let name = shipped.map_or_else(|| files::named(file), PathBuf::from);
-        let Loaded { document, lesson } = if let Some(name) = shipped {
-            let shipped = Shipped::by_name(name).ok_or_else(|| CliError::Unknown(name.into()))?;
-            Loaded::without_lesson(Ruled::plain(Document::Scenario(Box::new(
-                shipped.scenario(),
-            ))))
-        } else {
-            files::document(file).map_err(|error| CliError::file(&name, error))?
+        let Some(name) = shipped else {
+            let (input, text) = open(file.unwrap_or(Path::new("")))?;
+            return Self::of(&input, &text);
         };
+        let shipped = Shipped::by_name(name).ok_or_else(|| CliError::Unknown(name.into()))?;
         Ok(Self {
+            document: Document::Scenario(Box::new(shipped.scenario())),
+            rules: Rules::default(),
+            lesson: None,
+            is_story: false,
+            name: name.into(),
+        })
+    }
+
+    /// Reads the text that [`open`] has returned. A story or a table becomes its recording.
+    pub(super) fn of(input: &Input, text: &str) -> Result<Self, CliError> {
+        let document = Document::read_with_rules(text);
+        let kind = document.is_err().then(|| input.kind()).flatten();
+        let document = document.or_else(|error| match kind {
+            Some(InputKind::Story | InputKind::Table) => story::recording(text)
+                .map(|run| run.map(|recording| Document::Recording(recording.into())))
+                .map_err(|reason| input.error(reason.english())),
+            // The input's name is the link, so the error needs no path.
+            Some(InputKind::RunLink) => Err(input.error(error.fault)),
+            None if is_prose(text) => {
+                Err(input.error(
+                    "this is no scenario, recording, story, table or link. `raftarium story` shows the mistake \
+                     in a story or a table, and `raftarium import` reads logs",
+                ))
+            }
+            _ => Err(input.error(error)),
+        })?;
+        let may_be_lesson = matches!(document.value, Document::Recording(_));
+        Ok(Self {
+            lesson: may_be_lesson.then(|| Lesson::read(text).ok()).flatten(),
+            is_story: kind == Some(InputKind::Story),
             document: document.value,
             rules: document.rules,
-            lesson,
-            name,
+            name: input.name(),
         })
     }
 
@@ -124,4 +177,10 @@ impl Chosen {
     pub(super) fn error(&self, error: impl Into<Box<dyn Error>>) -> CliError {
         CliError::file(&self.name, error)
     }
+}
+
+/// True if a text has several words, and is not meant as JSON or markup.
+fn is_prose(text: &str) -> bool {
+    let text = text.trim_start_matches('\u{feff}').trim();
+    text.contains(' ') && !text.starts_with(['{', '[', '"', '/', '<'])
 }

@@ -5,15 +5,18 @@ use std::io::{self, Write};
 use std::path::PathBuf;
 
 use clap::Args;
+use raftarium::entrance::InputKind;
 use raftarium::story::{self, Bugs, StoryPerformance, TEXT_BYTES_MAX};
 use raftarium_sentence::Text;
 use serde_json::{Value, json};
 
-use super::{CliError, Exit, files, read, write_json};
+use super::input::Input;
+use super::output::Output;
+use super::{CliError, Exit, link, write_json};
 
 #[derive(Args)]
 pub(super) struct Options {
-    /// A story, with lines such as `A sends to B`. `-` is the standard input.
+    /// A story, with lines such as `A sends to B`, or its link. `-` is the standard input.
     file: PathBuf,
     /// Print the last logs, the broken properties and any error as JSON.
     #[arg(long, group = "format")]
@@ -30,28 +33,25 @@ pub(super) struct Options {
 }
 
 pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliError> {
-    let file = &options.file;
-    let text = read(file, TEXT_BYTES_MAX).map_err(|error| CliError::file(file, error))?;
+    let mut input = Input::open(&options.file, &[InputKind::Story, InputKind::Table])?;
+    let file = &input.name();
+    let output = Output::for_svg(options.svg.as_deref(), &options.file)?;
+    let text = input.figure_text(TEXT_BYTES_MAX)?;
     let performance = story::perform(&text, Bugs::On);
     if options.json {
         write_json(&report(&performance), out)?;
     }
     if let Some(error) = performance.error.clone().filter(|error| error.is_syntax) {
-        return Err(CliError::file(file, error));
+        return Err(input.error(error));
     }
     if options.link {
         let fragment = story::link(&text).map_err(|error| CliError::file(file, error))?;
-        let page = options
-            .page
-            .as_deref()
-            .and_then(|page| page.split('#').next());
-        writeln!(out, "{}#{fragment}", page.unwrap_or_default())?;
-    } else if let Some(target) = &options.svg {
+        link::print(options.page.as_deref(), &fragment, out)?;
+    } else if options.svg.is_some() {
         let picture = story::svg(&performance, &Text::english);
-        if target.as_os_str() == "-" {
-            out.write_all(picture.as_bytes())?;
-        } else {
-            files::write(target, &picture)?;
+        match output {
+            Some(output) => output.write(&picture)?,
+            None => out.write_all(picture.as_bytes())?,
         }
     } else if !options.json {
         print(&performance, out)?;

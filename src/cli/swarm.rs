@@ -9,13 +9,16 @@ use std::thread;
 
 use clap::Args;
 use raftarium::adversary::{CHECKED, Campaign, Case, GOALS, MergeError, simulate_with_rules};
+use raftarium::entrance::InputKind;
 use raftarium::sim::property::{self, Property};
 use raftarium::sim::scenario::{Rule, RuleName, from_json_of_size};
 use raftarium_input::plain::counted;
 use serde::{Deserialize, Serialize};
 
 use super::flaws::{flaw, flaw_and_rules};
-use super::{COUNT_MAX, CliError, Exit, files, number_in, read, seeds, signals, work, write_json};
+use super::input::Input;
+use super::output::{Format, Output};
+use super::{COUNT_MAX, CliError, Exit, files, number_in, seeds, signals, work, write_json};
 
 /// The longest summary that is read, in bytes.
 const SUMMARY_BYTES_MAX: usize = 16 * 1024 * 1024;
@@ -197,9 +200,9 @@ fn merged(files: &[PathBuf]) -> Result<Summary, CliError> {
         rule: None,
     };
     for file in files {
-        let text = read(file, SUMMARY_BYTES_MAX).map_err(|error| CliError::file(file, error))?;
-        let part: Summary = from_json_of_size(&text, SUMMARY_BYTES_MAX)
-            .map_err(|error| CliError::file(file, error))?;
+        let mut input = Input::open(file, &[InputKind::Summary])?;
+        let part: Summary = from_json_of_size(&input.text(SUMMARY_BYTES_MAX)?, SUMMARY_BYTES_MAX)
+            .map_err(|error| input.error(error))?;
         if part.rule != sum.rule && !sum.campaign.seeds.is_empty() {
             return Err(CliError::file(file, MergeError::OtherFlaw));
         }
@@ -227,7 +230,7 @@ fn save(case: &Case, flaw: Option<RuleName>, seed: u64, folder: &Path) -> Result
         &fixes
     };
     let text = rules.json_of(case);
-    files::write(&folder.join(format!("seed-{seed}.json")), &text)
+    Output::new(&folder.join(format!("seed-{seed}.json")), Format::Case, &[])?.write(&text)
 }
 
 fn print_summary(summary: &Summary, out: &mut impl Write) -> Result<(), CliError> {

@@ -22,6 +22,8 @@ const CANVAS_COLUMNS: [(&str, &str); 5] = [
     ("SIS Login ID", "sisloginid"),
     ("Section", "section sectionnames"),
 ];
+/// The last columns of the table that is made if the teacher has none.
+pub(super) const NEW_COLUMNS: [&str; 3] = ["Result", "Notes", "Code"];
 /// The byte order mark, by which spreadsheets recognise UTF-8.
 pub(super) const BYTE_ORDER_MARK: &str = "\u{feff}";
 
@@ -306,7 +308,9 @@ impl Target {
     /// has no table.
     fn new_table(&self, students: &[GradedStudent]) -> String {
         let mut text = String::from(BYTE_ORDER_MARK);
-        text.push_str(&record(["Name", &self.heading, "Result", "Notes", "Code"]));
+        text.push_str(&record(
+            ["Name", &self.heading].into_iter().chain(NEW_COLUMNS),
+        ));
         for student in students {
             let code = student.code.as_deref().unwrap_or_default();
             let notes = student.remarks().join("; ");

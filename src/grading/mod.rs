@@ -4,7 +4,7 @@
 //! 2. `list`, `folders` and `columns` turn each kind of text into entries: a student's name, number and codes.
 //! 3. `class` collects the entries, and `matching` gives each to its students or makes it a question for the teacher.
 //! 4. [`Replayer`] replays each code, and `marker`, `number` and `copies` decide what each student gets.
-//! 5. `sheet`, `questions` and `gradebook` write the results.
+//! 5. `sheet`, `questions` and `gradebook` write the results, and `replacing` decides which file they may replace.
 //!
 //! Every file, sheet and row is used, or is named in the results.
 //!
@@ -26,6 +26,7 @@ mod moodle;
 mod number;
 mod points;
 mod questions;
+mod replacing;
 mod sheet;
 mod student;
 mod table;
@@ -33,6 +34,7 @@ mod watch;
 
 pub use self::files::{CODES_BYTES_MAX, FILES_MAX, bytes_max};
 pub use self::matching::ANSWERS_BYTES_MAX;
+pub use self::replacing::{ReplacedFile, ResultsFormat};
 pub use self::sheet::{GradingReport, Sheet};
 
 use std::collections::BTreeMap;

@@ -19,6 +19,9 @@ use crate::sim::scenario::ScenarioError;
 use crate::text::printable::{no_formula, printed, record};
 use crate::text::seconds;
 
+/// The first columns that the table of results adds.
+pub(super) const RESULT_COLUMNS: [&str; 4] = ["solved", "seconds", "actions", "why not"];
+
 /// The results of a class, with one row for each student.
 #[derive(Clone, Debug)]
 pub struct Sheet {
@@ -221,11 +224,12 @@ impl Sheet {
             ["the same as", "seed"]
         };
         let who = ["who".to_owned()];
+        let [solved, time, actions, why_not] = RESULT_COLUMNS;
         let headings = [
-            "solved",
-            "seconds",
-            "actions",
-            "why not",
+            solved,
+            time,
+            actions,
+            why_not,
             same,
             seed,
             "tasks solved",
@@ -367,8 +371,13 @@ impl Sheet {
 
     fn summary(&self) -> String {
         let (solved, all) = self.solved();
-        format!("{solved} of {all} solved it\n")
+        summary(solved, all)
     }
+}
+
+/// Returns the last line of the results as text.
+pub(super) fn summary(solved: usize, all: usize) -> String {
+    format!("{solved} of {all} solved it\n")
 }
 
 impl GradedStudent {

@@ -28,7 +28,10 @@ pub use script::{TEXT_BYTES_MAX, is_story};
 pub use svg::{panels, svg};
 pub use tables::{WrittenLine, lines_of_table, of_table};
 
-use crate::link::{LinkError, pack_as, unpack_as};
+use raftarium_sentence::{Text, sentence};
+
+use crate::figure::{STEPS_MAX, Table, words};
+use crate::link::{LinkError, is_link_of, pack_as, unpack_as};
 use crate::sim::Recording;
 use crate::sim::scenario::Ruled;
 use director::Director;
@@ -65,6 +68,58 @@ pub fn take_over(text: &str, bugs: Bugs, steps: usize) -> Result<Ruled<Recording
     let mut director = Director::new(&script, bugs)?;
     director.play(steps);
     Ok(director.release())
+}
+
+/// Returns the recording of a whole story, or of the run that leads to a table's logs. The text may be a link.
+///
+/// # Errors
+/// Fails if a line is not understood or cannot happen, or if the logs cannot occur.
+pub fn recording(text: &str) -> Result<Ruled<Recording>, Text> {
+    let text = &unpacked(text).map_err(|error| error.text())?;
+    let at = |line: usize, message: Text| sentence!(error, line, message);
+    if !is_story(text) {
+        let table = text
+            .parse::<Table>()
+            .map_err(|error| at(error.line, error.text))?;
+        return table.live().map(Ruled::plain).map_err(|error| {
+            let answers = table.answers(STEPS_MAX);
+            match answers.occurs {
+                Some(true) => words::no_run(&error),
+                _ => words::occurs(&table, &answers),
+            }
+        });
+    }
+    let played = perform(text, Bugs::On).error.map_or(Ok(()), Err);
+    played
+        .and_then(|()| take_over(text, Bugs::On, usize::MAX))
+        .map_err(|error| at(error.line, error.text))
+}
+
+/// Reads a story without performing it.
+///
+/// # Errors
+/// Returns the first line that is not understood.
+pub fn check_syntax(text: &str) -> Result<(), StoryError> {
+    Script::read(text).map(drop)
+}
+
+/// True if the text is meant as a [link]. A story with a link in a comment is none.
+pub fn is_link(text: &str) -> bool {
+    let text = text.trim_start_matches('\u{feff}').trim_start();
+    let first_line = text.lines().next().unwrap_or_default();
+    is_link_of(LINK_PREFIX, first_line) && check_syntax(&text[first_line.len()..]).is_err()
+}
+
+/// Returns the text in a [link], and any other text unchanged.
+///
+/// # Errors
+/// Fails if the link is damaged or too new.
+pub fn unpacked(text: &str) -> Result<String, LinkError> {
+    if is_link(text) {
+        open(text.trim_start_matches('\u{feff}'))
+    } else {
+        Ok(text.to_owned())
+    }
 }
 
 /// Returns the fragment of an address that carries the text.

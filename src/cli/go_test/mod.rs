@@ -33,8 +33,9 @@ use std::time::Duration;
 use clap::Args;
 
 use super::judge::quoted;
+use super::output::{Format, Output};
 use super::virtual_time::{self, Machine, Overlay, PROCESSOR_SECONDS};
-use super::{CliError, Exit, SEED_MAX, files, number_in, seeds, signals, write_json};
+use super::{CliError, Exit, SEED_MAX, number_in, seeds, signals, write_json};
 use campaign::Campaign;
 use contents::Contents;
 use package::Builder;
@@ -99,7 +100,8 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     let folder =
         package::find(&options.folder).map_err(|cause| CliError::file(&options.folder, cause))?;
     let stop = signals::interrupt()?;
-    options.report.as_deref().map(files::try_out).transpose()?;
+    // A package has no input of a report's kind.
+    Output::optional(options.report.as_deref(), Format::Report, &[])?;
     let (builder, mut campaign) = match prepare(options, &folder, &stop) {
         Err(_) if signals::was_interrupted() => return Ok(Exit::Cut),
         prepared => prepared.map_err(|cause| CliError::file(&folder, cause))?,

@@ -27,8 +27,9 @@ mod summary;
 
 use std::io::Write;
 
+use super::output::{Format, Output};
 use super::terminal::Text;
-use super::{CliError, Exit, files, signals, write_json};
+use super::{CliError, Exit, signals, write_json};
 use campaign::{Judged, judge};
 use ending::{conclude, write_report};
 use options::Protocol;
@@ -36,7 +37,7 @@ pub(super) use options::{Options, interval_seconds};
 pub(super) use program::{quoted, unquoted};
 
 pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliError> {
-    options.report.as_deref().map(files::try_out).transpose()?;
+    check_outputs(options)?;
     let stop = signals::interrupt()?;
     options.check_protocol()?;
     let options = &match options.test {
@@ -68,4 +69,16 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
         printed,
         options.report.is_some() && summary.report.is_none(),
     )
+}
+
+/// Refuses an output that would replace the program, a test file or the other output.
+fn check_outputs(options: &Options) -> Result<(), CliError> {
+    let mut inputs = program::files(&options.program);
+    inputs.extend_from_slice(&options.course.files);
+    let report = Output::optional(options.report.as_deref(), Format::Report, &inputs)?;
+    let results = Output::optional(options.gradescope.as_deref(), Format::Gradescope, &inputs)?;
+    match (report, results) {
+        (Some(report), Some(results)) => report.keep_apart(&results),
+        _ => Ok(()),
+    }
 }

@@ -2,7 +2,7 @@
 
 use std::ffi::OsString;
 use std::io::{self, ErrorKind};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use raftarium::judge::wording::{Language, Setup};
 
@@ -57,6 +57,14 @@ pub(super) fn unstartable(program: &[OsString], error: &io::Error) -> CliError {
         _ => return CliError::file(file, files::unread(error)),
     };
     CliError::file(file, cause)
+}
+
+/// Returns the paths that a command may read: its words, and their parts in `--config=FILE` or `sh -c "… FILE"`.
+pub(super) fn files(program: &[OsString]) -> Vec<PathBuf> {
+    let texts = program.iter().filter_map(|word| word.to_str());
+    let parts = texts.flat_map(|text| text.split([' ', '=', ';', '<', '"', '\'']));
+    let words = program.iter().map(PathBuf::from);
+    words.chain(parts.map(PathBuf::from)).collect()
 }
 
 /// Returns the setup of a program. A starter is recognised by its harness, which lies beside the program's file.

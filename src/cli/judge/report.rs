@@ -4,7 +4,8 @@ use std::path::Path;
 
 use raftarium::judge::Run;
 
-use crate::cli::{CliError, files};
+use crate::cli::CliError;
+use crate::cli::output::{Format, Output};
 
 pub(in crate::cli) const USUAL_NAME: &str = "raftarium-report.html";
 /// The report's HTML template. `cargo xtask viewer` builds it from `www/src/report`. It is committed, so that
@@ -13,11 +14,13 @@ const VIEWER: &str = include_str!("viewer.html");
 /// The placeholder in the template that is replaced by the run's JSON.
 const NO_RUN: &str = r#"{"judged_run":0}"#;
 
+/// Writes a report whose name may be a default. A name that the user gave was compared with the inputs at the start.
 pub(in crate::cli) fn write(run: &Run, file: &Path) -> Result<(), CliError> {
+    Output::new(file, Format::Report, &[])?.write(&html(run))
+}
+
+pub(in crate::cli) fn html(run: &Run) -> String {
     let json = serde_json::to_string(run).expect("a run is plain data");
     // Escape `<`, so that a replica's output can't close the HTML element that holds the run.
-    files::write(
-        file,
-        &VIEWER.replacen(NO_RUN, &json.replace('<', "\\u003c"), 1),
-    )
+    VIEWER.replacen(NO_RUN, &json.replace('<', "\\u003c"), 1)
 }

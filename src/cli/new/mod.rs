@@ -1,14 +1,15 @@
 //! `raftarium new`: writes a starter, in which a learner builds Raft stage by stage.
 
 use std::fmt::Write as _;
-use std::fs::{self, File};
-use std::io::{self, Write};
+use std::fs;
+use std::io::Write;
 use std::path::{Path, PathBuf};
 
 use clap::{Args, ValueEnum};
 use raftarium::judge::stages::Stage;
 
 use super::judge::quoted;
+use super::output::Output;
 use super::{CliError, Exit, files};
 
 #[derive(Args)]
@@ -177,24 +178,18 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
 /// Writes all files or none, and never replaces one.
 fn write_all(folder: &Path, all: &[StarterFile]) -> Result<(), CliError> {
     files::make_folder(folder)?;
-    let mut written = Vec::new();
-    for StarterFile { name, text } in all {
-        let path = folder.join(name);
-        let result = File::create_new(&path).and_then(|mut file| {
-            written.push(path.clone());
-            file.write_all(text.as_bytes())
-        });
-        if let Err(error) = result {
-            for path in written {
+    let paths: Vec<PathBuf> = all.iter().map(|file| folder.join(file.name)).collect();
+    if let Some(path) = paths.iter().find(|path| path.symlink_metadata().is_ok()) {
+        let cause = "it exists already, so nothing was written; choose another folder";
+        return Err(CliError::file(path, cause));
+    }
+    for (count, (path, file)) in paths.iter().zip(all).enumerate() {
+        let output = Output::checked_by(path, &[], |_| Err("it exists already".into()));
+        if let Err(error) = output.and_then(|output| output.write(file.text)) {
+            for path in &paths[..count] {
                 let _ = fs::remove_file(path);
             }
-            return Err(match error.kind() {
-                io::ErrorKind::AlreadyExists => CliError::file(
-                    &path,
-                    "it exists already, so nothing was written; choose another folder",
-                ),
-                _ => CliError::file(&path, files::unwritten(&error)),
-            });
+            return Err(error);
         }
     }
     Ok(())

@@ -87,6 +87,17 @@ pub fn bytes_max(path: &str) -> usize {
     }
 }
 
+/// Returns a path as a [`Document`] has it.
+pub(super) fn normalised(path: &str) -> String {
+    path.replace('\\', "/").trim_start_matches("./").to_owned()
+}
+
+/// Returns the text of a file, unless it is an archive, an office file or other binary data.
+pub(super) fn plain_text(bytes: &[u8]) -> Option<String> {
+    let (text, _) = decode(bytes).filter(|_| !is_archive(bytes))?;
+    Some(text)
+}
+
 /// A file after decoding, or a sheet of a workbook.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Document {
@@ -152,7 +163,7 @@ impl Documents {
     /// Adds a file, or the files in an archive. It is an error if a table or an archive that the teacher has selected
     /// can't be read. Any other such file may be one student's, and is added with the cause.
     pub(super) fn add(&mut self, path: &str, bytes: &[u8], in_folder: bool) -> Result<(), String> {
-        let path = path.replace('\\', "/");
+        let path = normalised(path);
         let most = bytes_max(&path);
         let fits = if bytes.len() > most {
             Err(Unread::TooLong(most))
@@ -161,12 +172,7 @@ impl Documents {
         } else {
             self.count(bytes.len())
         };
-        self.add_nested(
-            path.trim_start_matches("./"),
-            fits.map(|()| bytes),
-            in_folder,
-            0,
-        )
+        self.add_nested(&path, fits.map(|()| bytes), in_folder, 0)
     }
 
     /// Names everything that was left out, and the archives whose encodings were guessed.
@@ -451,7 +457,7 @@ fn is_system_file(path: &str) -> bool {
 }
 
 /// Returns the extension of a path in lower case, or an empty text.
-fn extension(path: &str) -> String {
+pub(super) fn extension(path: &str) -> String {
     let rest = &path[without_extension(path).len()..];
     rest.trim_start_matches('.').to_ascii_lowercase()
 }

@@ -1,15 +1,12 @@
 //! Tests reading and writing links, recordings and exports.
 
-use std::path::PathBuf;
-
 use raftarium::lesson::Lesson;
 use raftarium::sim::BEHAVIOUR;
 
-use super::{file, raftarium, stderr, stdout, text};
+use super::{file, raftarium, stderr, stdout};
 
-/// A link is accepted wherever a file is, and gives the same digest.
 #[test]
-fn a_link_goes_wherever_a_file_does() {
+fn a_link_has_the_address_of_the_page_and_keeps_its_seed() {
     let text = r#"{ "scenario": { "title": "Three", "replicas": 3 }, "seed": 5, "interventions": [
         { "after_events": 0, "at_us": 0, "action": { "crash": { "replica": 2 } } } ] }"#;
     let recording = file("to-be-linked.json", text);
@@ -28,23 +25,10 @@ fn a_link_goes_wherever_a_file_does() {
     );
     let whole = format!("https://example.org/raftarium/?theme=dark{fragment}");
     assert_eq!(address, whole);
-    let saved = file("saved.link", &whole);
-    let replayed = raftarium(&["replay", recording]);
-    let first = stdout(&replayed);
-    assert!(
-        first.contains("seed 5, ") && first.contains(" 1 action from"),
-        "{first}"
-    );
-    for link in [&address, &fragment, saved.to_str().expect("a plain path")] {
-        assert_eq!(stdout(&raftarium(&["replay", link])), first, "{link}");
-        // Making a link from a link returns the same link.
-        let again = raftarium(&["link", link]);
-        assert_eq!(stdout(&again).trim(), fragment);
-        let run = raftarium(&["run", link, "--until", "1"]);
-        let told = stdout(&run);
-        assert!(told.starts_with("Three (seed 5)\n"), "{told}");
-        assert!(told.contains("R2 crashed, "), "{told}");
-    }
+    let run = raftarium(&["run", &address, "--until", "1"]);
+    let told = stdout(&run);
+    assert!(told.starts_with("Three (seed 5)\n"), "{told}");
+    assert!(told.contains("R2 crashed, "), "{told}");
     let other = raftarium(&["run", &fragment, "--seed", "6"]);
     assert_eq!(other.status.code(), Some(2));
     assert!(stderr(&other).contains("only with the original seed, which is 5"));
@@ -215,38 +199,4 @@ fn an_export_that_is_not_whole_says_so() {
     assert_eq!(history.status.code(), Some(0), "{}", stderr(&history));
     assert_eq!(stdout(&history), stdout(&export("history", &[])));
     assert_eq!(stderr(&history), "");
-}
-
-/// Notepad and PowerShell save text as UTF-16.
-#[test]
-fn utf_16_is_read_wherever_a_file_is() {
-    let file = |name: &str, text: &str| {
-        let units = format!("\u{feff}{text}").encode_utf16().collect::<Vec<_>>();
-        let bytes: Vec<u8> = units.into_iter().flat_map(u16::to_le_bytes).collect();
-        let path = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name);
-        std::fs::write(&path, bytes).expect("a temporary file can be written");
-        path
-    };
-    let scenario = file(
-        "utf-16.json",
-        "{ \"title\": \"Drei \u{1f600}\", \"replicas\": 3 }",
-    );
-    let course = file(
-        "utf-16-course.json",
-        r#"{"lifetime": 5, "replicas": 3, "requests": 10, "mix": 0}"#,
-    );
-    let history = file(
-        "utf-16.edn",
-        "{:process 0 :type :invoke :f :read}\r\n{:process 0 :type :ok :f :read}",
-    );
-    let run = raftarium(&["run", text(&scenario), "--until", "1"]);
-    assert!(
-        stdout(&run).starts_with("Drei \u{1f600} (seed 1)"),
-        "{}",
-        stderr(&run)
-    );
-    for (subcommand, file) in [("course", &course), ("linearizable", &history)] {
-        let read = raftarium(&[subcommand, text(file)]);
-        assert_eq!(read.status.code(), Some(0), "{}", stderr(&read));
-    }
 }

@@ -3,7 +3,7 @@
 use super::{file, raftarium, stderr, stdout};
 
 /// A student's solution of `tests/worlds/lessons/majority.json`.
-const CODE: &str = "run.1.AXAAj_8CBAk5AxlGaXZlIHJlcGxpY2FzLCBvbmUgbGVhZGVyDwQIMgpkEwYDBAACkE4lAgIAJwoJAtCGAwUDCgIJCgENLy4LBgMECRwdAA0KAw4MtQEAAONQAA8TAwYCDAMGAg0KHwUHAAMBeAUBMREDywDR.d0126f";
+pub(super) const CODE: &str = "run.1.AXAAj_8CBAk5AxlGaXZlIHJlcGxpY2FzLCBvbmUgbGVhZGVyDwQIMgpkEwYDBAACkE4lAgIAJwoJAtCGAwUDCgIJCgENLy4LBgMECRwdAA0KAw4MtQEAAONQAA8TAwYCDAMGAg0KHwUHAAMBeAUBMREDywDR.d0126f";
 
 #[test]
 fn codes_are_graded_whoever_wrote_the_file() {
@@ -42,7 +42,8 @@ fn codes_are_graded_whoever_wrote_the_file() {
     let ben = "Ben,0013,,no,,,there is no code in this line,,";
     assert_eq!(lines, [head, &mia, ben]);
 
-    let nothing = grade(exercise, &[]);
+    std::fs::write(codes, "Name,ID\nMia,12\nBen,13\n").expect("it can be written");
+    let nothing = grade(codes, &[]);
     assert_eq!(nothing.status.code(), Some(2));
     assert!(stderr(&nothing).contains("there is no code in this text"));
 }

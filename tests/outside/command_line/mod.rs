@@ -6,11 +6,13 @@ mod figure;
 mod files;
 mod grade;
 mod help;
+mod inputs;
 #[cfg(unix)]
 mod judge;
 mod linearizable;
 #[cfg(unix)]
 mod open_files;
+mod outputs;
 mod run;
 #[cfg(unix)]
 mod stages;

@@ -54,18 +54,6 @@ fn the_exit_status_tells_how_it_went() {
 }
 
 #[test]
-fn the_report_does_not_replace_what_is_read() {
-    let page = concat!(env!("CARGO_TARGET_TMPDIR"), "/input.html");
-    let text = fs::read_to_string(path("raft.log")).expect("it can be read");
-    fs::write(page, &text).expect("a temporary file can be written");
-    assert_eq!(
-        raftarium(&["import", page, "--report", page]).status.code(),
-        Some(2)
-    );
-    assert_eq!(fs::read_to_string(page).ok(), Some(text));
-}
-
-#[test]
 fn the_summary_of_a_lost_leader_has_times_of_day_and_unanswered_elections() {
     let log = concat!(env!("CARGO_TARGET_TMPDIR"), "/lost-leader.log");
     let text = "a | 08:00:01.010 a1 became leader at term 2

@@ -4,8 +4,9 @@ use serde_json::{Value, json};
 
 use super::ladder::{Ladder, Rung, Status};
 use crate::cli::judge::options::Options;
+use crate::cli::output::{Format, Output};
 use crate::cli::terminal::Text;
-use crate::cli::{CliError, files, signals};
+use crate::cli::{CliError, signals};
 
 const STOPPED: &str = "The judge was stopped before it had finished, perhaps by a limit on time or memory. \
                        The stages that had passed keep their points.";
@@ -29,7 +30,7 @@ fn save(ladder: &Ladder, options: &Options, output: &str) -> Result<(), CliError
     let Some(file) = &options.gradescope else {
         return Ok(());
     };
-    files::write(file, &format!("{:#}\n", results(ladder, output)))
+    Output::new(file, Format::Gradescope, &[])?.write(&format!("{:#}\n", results(ladder, output)))
 }
 
 fn results(ladder: &Ladder, output: &str) -> Value {
