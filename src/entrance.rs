@@ -40,6 +40,8 @@ pub enum InputKind {
     Story,
     /// A table of logs, or its link.
     Table,
+    /// A list or a form with students' codes.
+    Codes,
     /// A student's saved solutions.
     Homework,
     /// A teacher's answers to the grader's questions.
@@ -63,7 +65,11 @@ impl InputKind {
     pub fn of(text: &str) -> Option<Self> {
         let text = text.trim_start_matches('\u{feff}').trim_start();
         let first_line = text.lines().next()?;
+        let codes = || text.matches("run.1.").count();
         let linked = Self::of_link(first_line).and_then(|_| Self::of_link(text));
+        let linked = linked.filter(|_| codes() < 2);
+        // A log may quote a link too, but not in a quarter of its lines.
+        let listed = || (codes() * 4 >= text.lines().count()).then_some(Self::Codes);
         match FileKind::of(text) {
             FileKind::Report => Some(Self::Report),
             // A summary's ranges of seeds resemble the operations of a history.
@@ -72,7 +78,8 @@ impl InputKind {
             // A story may begin with a comment that holds a link.
             _ => Self::of_export(first_line)
                 .or_else(|| Self::of_figure(text))
-                .or(linked),
+                .or(linked)
+                .or_else(listed),
         }
     }
 
@@ -90,6 +97,19 @@ impl InputKind {
             let section = fragment(text).split_once('.').map(|(section, _)| section);
             (is_address && matches!(section, Some("learn" | "own"))).then_some(Self::PageLink)
         }
+    }
+
+    /// True for the JSON files that hold a person's work, and that no command writes.
+    pub fn is_irreplaceable(self) -> bool {
+        matches!(
+            self,
+            Self::Lesson
+                | Self::Exercise
+                | Self::TestFile
+                | Self::Homework
+                | Self::Answers
+                | Self::Progress
+        )
     }
 
     fn of_object(text: &str) -> Option<Self> {

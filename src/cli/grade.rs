@@ -89,7 +89,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
             .transpose()?,
     };
     let faulty = |error: ScenarioError| match (&*error.path, &read.first) {
-        ("codes", Some(only)) if options.codes.len() == 1 => only.error(error.fault),
+        ("codes", Some(first)) if !options.codes[0].is_dir() => first.error(error.fault),
         ("codes", _) => CliError::file(&options.codes[0], error.fault),
         (option, _) => (answers.as_ref().and_then(Input::misplaced))
             .filter(|_| option == "answers")
@@ -163,7 +163,10 @@ fn add(
         }
         return Ok(());
     }
-    let mut input = Input::open(path, &[InputKind::RunLink, InputKind::Homework])?;
+    let mut input = Input::open(
+        path,
+        &[InputKind::RunLink, InputKind::Codes, InputKind::Homework],
+    )?;
     let name = input.name().to_string_lossy().into_owned();
     let bytes = input.bytes(grading::bytes_max(&name))?;
     read.paths.push(path.to_owned());

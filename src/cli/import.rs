@@ -14,7 +14,7 @@ use raftarium::judge::run::{Clock, FaultKind, Lost, Outcome, Reign, Role};
 
 use super::input::Input;
 use super::judge::report;
-use super::output::{Format, Output};
+use super::output::{Existing, Format, Output};
 use super::{CliError, Exit, files, signals, write_json};
 
 /// The maximum number of files and folders inside the named folders. More are an error.
@@ -48,7 +48,18 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
         .report
         .as_deref()
         .or((!options.json).then_some(Path::new(report::USUAL_NAME)));
-    let output = Output::optional(report, Format::Report, &paths)?;
+    // A folder may hold the earlier report, which the importers skip. So may a pattern, if the name is the default.
+    let may_replace = |old: &Existing| {
+        let is_named =
+            options.report.is_some() && old.read_as.iter().any(|path| options.paths.contains(path));
+        if !is_named && (old.bytes.is_empty() && !old.read_as.is_empty() || old.is_report()) {
+            return Ok(());
+        }
+        Format::Report.may_replace(old)
+    };
+    let output = report
+        .map(|file| Output::checked_by(file, &paths, may_replace))
+        .transpose()?;
     signals::fail_without_memory()?;
     let initial = options.initial.clone();
     let (files, misplaced) = read(&paths)?;

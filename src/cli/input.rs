@@ -156,6 +156,10 @@ fn described(kind: InputKind) -> (&'static str, Option<&'static str>) {
         InputKind::TestFile => ("a test file of the networks course", Some("course")),
         InputKind::Story => ("a story", Some("story")),
         InputKind::Table => ("a table of logs", Some("figure")),
+        InputKind::Codes => (
+            "a list of students' codes",
+            Some("grade --exercise EXERCISE"),
+        ),
         InputKind::Homework => ("a student's homework", Some("grade --exercise EXERCISE")),
         InputKind::Answers => (
             "a teacher's answers for the grader",

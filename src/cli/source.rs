@@ -1,6 +1,7 @@
 //! Selects and loads the run that a subcommand works on, from a file, a link, a shipped scenario or a seed.
 
 use std::error::Error;
+use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
 use clap::Args;
@@ -133,6 +134,16 @@ impl Chosen {
             }
             _ => Err(input.error(error)),
         })?;
+        if matches!(document.value, Document::Link(_))
+            && matches!(input.kind(), Some(InputKind::Story | InputKind::Table))
+        {
+            let name = input.name();
+            writeln!(
+                io::stderr(),
+                "raftarium: {}: only the link at the end is read; remove it to use the story or table",
+                name.display()
+            )?;
+        }
         let may_be_lesson = matches!(document.value, Document::Recording(_));
         Ok(Self {
             lesson: may_be_lesson.then(|| Lesson::read(text).ok()).flatten(),

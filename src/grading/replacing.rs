@@ -7,13 +7,12 @@
 use std::collections::BTreeSet;
 
 use super::class::Source;
-use super::columns::{Columns, TableKind};
 use super::files::{extension, normalised, plain_text};
 use super::gradebook::{NEW_COLUMNS, Target};
 use super::points::Points;
 use super::sheet::{RESULT_COLUMNS, summary};
 use super::table::Table;
-use super::{Grading, GradingOptions, codes, lines, moodle};
+use super::{Grading, codes, lines};
 use crate::text::printable::printed;
 
 /// A form in which the results are written.
@@ -64,92 +63,48 @@ impl Grading {
     ) -> Result<(), String> {
         // A workbook or an archive has no text here, since the results are never of its kind.
         let text = plain_text(bytes).unwrap_or_default();
-        let table = Table::read(&lines::split(&text));
-        let earlier = self.format_of(&text, table.as_ref());
         let held = intact_codes(&text);
         let paths: Vec<String> = file.read_as.iter().map(|path| normalised(path)).collect();
+        let is_table = matches!(format, ResultsFormat::Csv | ResultsFormat::Gradebook);
+        let table = Table::read(&lines::split(&text)).filter(|_| is_table);
+        let is_results = has_own_layout(&text, !held.is_empty());
+        let target = Target::new(&self.class, self.replayer.exercise(), &self.options)
+            .map_err(|error| error.fault)?;
+        // A column that the teacher's table lacks counts even if all its points were left open.
+        let adds_column = target.column.is_none();
+        let is_filled = table.as_ref().is_some_and(|table| {
+            let column = table.column(&target.heading);
+            column.is_some_and(|column| adds_column || is_graded(table, column))
+        });
+        let main = self.class.main();
+        let added = main
+            .zip(table.as_ref())
+            .and_then(|(main, table)| added_columns(table, &main.table));
         let is_allowed = if paths.is_empty() {
-            let extension = extension(&file.path);
-            earlier.is_some() || held.is_empty() && format.extensions().contains(&&*extension)
+            // An earlier grading may have given its column another heading, or none.
+            is_results
+                || is_filled
+                || added == Some(1)
+                    && table
+                        .as_ref()
+                        .is_some_and(|table| is_graded(table, table.width - 1))
+                || held.is_empty() && format.extensions().contains(&&*extension(&file.path))
         } else {
-            let main = self
-                .class
-                .main()
-                .filter(|_| format == ResultsFormat::Gradebook);
-            let is_extended = !text.is_empty() && main.is_some_and(|main| is_list_in(main, &paths));
-            // A folder or a pattern may include the results of the last run.
-            let is_repeated = earlier == Some(format)
-                && held.is_subset(&self.codes_outside(&paths))
-                && main
-                    .zip(table)
-                    .is_none_or(|(main, table)| is_copy(&table, &main.table));
+            let is_extended = format == ResultsFormat::Gradebook
+                && !text.is_empty()
+                && main.is_some_and(|main| is_list_in(main, &paths));
+            // A folder or a pattern may include the last results. They must not be the only source of their codes.
+            let is_repeated = (is_results || is_filled && added == Some(adds_column.into()))
+                && (held.is_empty() || !held.is_disjoint(&self.codes_outside(&paths)));
             is_extended || is_repeated
         };
         let reason = match (is_allowed, held.is_empty(), paths.is_empty()) {
             (true, ..) => return Ok(()),
             (_, false, _) => "the output would replace this file, which holds students' codes",
             (_, _, false) => "the output would replace this input",
-            _ => "the output is the results, and would replace this file of another kind",
+            _ => "the results would replace this file of another kind",
         };
         Err(reason.into())
-    }
-
-    /// Returns the format of earlier results, or `None` for any other text.
-    fn format_of(&self, text: &str, table: Option<&Table>) -> Option<ResultsFormat> {
-        if text.trim_start().starts_with('{') {
-            return text
-                .contains("\"points_max\":")
-                .then_some(ResultsFormat::Json);
-        }
-        let words = text.lines().next_back()?.split(' ');
-        let numbers: Vec<usize> = words.filter_map(|word| word.parse().ok()).collect();
-        if matches!(numbers[..], [solved, all] if text.trim_end().ends_with(summary(solved, all).trim_end()))
-        {
-            return Some(ResultsFormat::Text);
-        }
-        let has_columns = |names: &[&str]| {
-            let heading = text.lines().next().unwrap_or_default();
-            let whole = table
-                .map(|table| table.headings().join(","))
-                .unwrap_or_default();
-            [heading, &whole]
-                .iter()
-                .any(|line| line.contains(&names.join(",")))
-        };
-        if has_columns(&RESULT_COLUMNS) {
-            return Some(ResultsFormat::Csv);
-        }
-        (has_columns(&NEW_COLUMNS) || self.has_points(table?)).then_some(ResultsFormat::Gradebook)
-    }
-
-    /// True if a table has points where this grading would write them, or where one with other options would.
-    fn has_points(&self, table: &Table) -> bool {
-        let columns = Columns::new(table, &GradingOptions::default());
-        let target = Target::new(&self.class, self.replayer.exercise(), &self.options).ok();
-        let named = target
-            .as_ref()
-            .and_then(|target| table.column(&target.heading));
-        if named.is_some() && target.is_some_and(|target| target.column.is_none()) {
-            // The column is not in the teacher's table, so it counts even if all its points were left open.
-            return true;
-        }
-        // An added column is the last. Without codes, any table that ends with numbers would pass.
-        let is_filled_form = table.has_codes()
-            || self
-                .class
-                .main()
-                .is_some_and(|main| is_copy(table, &main.table));
-        let usual = match columns.kind {
-            TableKind::MoodleWorksheet => moodle::grade_column(table),
-            TableKind::Other if is_filled_form => table.width.checked_sub(1),
-            _ => None,
-        };
-        let usual = usual.filter(|_| usual != columns.number && usual != columns.id);
-        named.or(usual).is_some_and(|column| {
-            table
-                .students()
-                .any(|row| Points::parse(row.cell(column)).is_some())
-        })
     }
 
     /// Returns the codes in all files but these.
@@ -181,11 +136,39 @@ fn is_list_in(main: &Source, paths: &[String]) -> bool {
     main.is_class_list() && !main.table.has_codes() && paths.iter().any(is_source)
 }
 
-/// True if a table is the main one with at most one more column.
-fn is_copy(table: &Table, main: &Table) -> bool {
-    let own = table.rows[table.heading.unwrap_or(0)].cells.as_slice();
-    let original = main.rows[main.heading.unwrap_or(0)].cells.as_slice();
-    own.len() <= main.width + 1 && original.iter().all(|cell| own.contains(cell))
+/// True if a text has a layout that only the results have, unlike a teacher's table with points.
+fn has_own_layout(text: &str, has_codes: bool) -> bool {
+    if text.trim_start().starts_with('{') {
+        return text.contains("\"points_max\":");
+    }
+    let heading = text.lines().next().unwrap_or_default();
+    let last = text.lines().next_back().unwrap_or_default();
+    let numbers: Vec<usize> = last
+        .split(' ')
+        .filter_map(|word| word.parse().ok())
+        .collect();
+    heading.contains(&RESULT_COLUMNS.join(","))
+        || heading.contains(&NEW_COLUMNS.join(","))
+        || !has_codes
+            && matches!(numbers[..], [solved, all] if last == summary(solved, all).trim_end())
+}
+
+/// True if at least half of the students have points in a column. In a form, only those with a code count.
+fn is_graded(table: &Table, column: usize) -> bool {
+    let is_form = table.has_codes();
+    let rows = table
+        .students()
+        .filter(|row| !is_form || row.line.has_code());
+    let (graded, open): (Vec<_>, Vec<_>) =
+        rows.partition(|row| Points::parse(row.cell(column)).is_some());
+    graded.len() >= open.len()
+}
+
+/// Returns the number of further columns, if a table has all columns of the main one.
+fn added_columns(table: &Table, main: &Table) -> Option<usize> {
+    let [own, original] = [table, main].map(|table| &table.rows[table.heading.unwrap_or(0)].cells);
+    let is_copy = original.iter().all(|cell| own.contains(cell));
+    table.width.checked_sub(main.width).filter(|_| is_copy)
 }
 
 fn intact_codes(text: &str) -> BTreeSet<String> {

@@ -69,6 +69,13 @@ impl Output {
     ) -> Result<Self, CliError> {
         if let Some(old) = Existing::at(file, inputs) {
             may_replace(&old).map_err(|reason| refusal(file, &reason))?;
+            // The extension `json` is shared by too many kinds to speak for these.
+            if old.kind().is_some_and(InputKind::is_irreplaceable) {
+                return Err(refusal(
+                    file,
+                    "the output would replace this file of another kind",
+                ));
+            }
         }
         replace::try_out(file).map_err(|error| CliError::file(file, files::unwritten(&error)))?;
         Ok(Self(file.to_owned()))
@@ -90,18 +97,12 @@ impl Output {
 }
 
 impl Format {
-    fn may_replace(self, old: &Existing) -> Result<(), String> {
-        let text = files::decoded(&old.bytes);
-        let kind = || InputKind::of(&text);
-        let is_report = || text.starts_with('<') && kind() == Some(InputKind::Report);
-        if !old.read_as.is_empty() {
-            return match self {
-                Self::Case if kind() == Some(InputKind::Case) => Ok(()),
-                // A folder of logs may hold its earlier report, which the importers skip.
-                Self::Report if is_report() => Ok(()),
-                _ => Err("the output would replace this input".into()),
-            };
+    pub(super) fn may_replace(self, old: &Existing) -> Result<(), String> {
+        let is_saved_again = self == Self::Case && old.kind() == Some(InputKind::Case);
+        if !old.read_as.is_empty() && !is_saved_again {
+            return Err("the output would replace this input".into());
         }
+        let text = files::decoded(&old.bytes);
         let (name, extensions): (_, &[&str]) = match self {
             Self::Svg => ("an SVG picture", &["svg"]),
             Self::Report => ("a report in HTML", &["html", "htm"]),
@@ -114,9 +115,9 @@ impl Format {
             .any(|own| extension.eq_ignore_ascii_case(own))
             || match self {
                 Self::Svg => is_svg(&text),
-                Self::Report => is_report(),
+                Self::Report => old.is_report(),
                 Self::Run | Self::Case => matches!(
-                    kind(),
+                    old.kind(),
                     Some(InputKind::Scenario | InputKind::Recording | InputKind::Case)
                 ),
                 Self::Gradescope => text
@@ -133,6 +134,14 @@ impl Format {
 }
 
 impl Existing {
+    pub(super) fn is_report(&self) -> bool {
+        self.bytes.starts_with(b"<") && self.kind() == Some(InputKind::Report)
+    }
+
+    fn kind(&self) -> Option<InputKind> {
+        InputKind::of(&files::decoded(&self.bytes))
+    }
+
     /// Returns `None` if writing to `file` can destroy nothing.
     fn at(file: &Path, inputs: &[PathBuf]) -> Option<Self> {
         let metadata = fs::metadata(file).ok().filter(fs::Metadata::is_file)?;

@@ -2,6 +2,7 @@
 
 use std::fs::{self, File, Metadata};
 use std::io::{self, ErrorKind, Seek as _, Write as _};
+use std::iter;
 use std::path::{self, Component, Path, PathBuf, Prefix};
 
 use tempfile::{Builder, NamedTempFile};
@@ -11,6 +12,11 @@ const LINKS_MAX: usize = 40;
 
 /// True for a device, a pipe, or a name of one of the process's open files. These are only appended to.
 pub(super) fn is_stream(file: &Path) -> bool {
+    links(file).any(|name| names_stream(&name))
+        || fs::metadata(file).is_ok_and(|there| !there.is_file() && !there.is_dir())
+}
+
+fn names_stream(file: &Path) -> bool {
     let path = path::absolute(file).unwrap_or_default();
     // Windows turns `NUL` into `\\.\NUL`, and has its pipes there too.
     let is_windows_device = matches!(
@@ -21,18 +27,17 @@ pub(super) fn is_stream(file: &Path) -> bool {
     is_windows_device
         || is_among(&path, ["/dev/stdout", "/dev/stderr"])
         || (path.parent()).is_some_and(|folder| is_among(folder, ["/dev/fd", "/proc/self/fd"]))
-        || fs::metadata(file).is_ok_and(|there| !there.is_file() && !there.is_dir())
+}
+
+/// Iterates over a path and the symbolic links that it leads through.
+fn links(file: &Path) -> impl Iterator<Item = PathBuf> {
+    let next = |path: &PathBuf| Some(folder_of(path).join(fs::read_link(path).ok()?));
+    iter::successors(Some(file.to_owned()), next).take(LINKS_MAX)
 }
 
 /// Returns the path that a write changes. Symbolic links are followed, also to a file that does not exist yet.
 pub(super) fn target(file: &Path) -> PathBuf {
-    let mut path = file.to_owned();
-    for _ in 0..LINKS_MAX {
-        let Ok(next) = fs::read_link(&path) else {
-            break;
-        };
-        path = folder_of(&path).join(next);
-    }
+    let path = links(file).last().unwrap_or_default();
     match (fs::canonicalize(folder_of(&path)), path.file_name()) {
         (Ok(folder), Some(name)) => folder.join(name),
         _ => path,
@@ -44,7 +49,12 @@ pub(super) fn try_out(file: &Path) -> io::Result<()> {
     if is_stream(file) {
         return Ok(());
     }
-    if file.is_dir() || file.to_string_lossy().ends_with(path::is_separator) {
+    if file.is_dir()
+        || file
+            .to_string_lossy()
+            .trim_end_matches('.')
+            .ends_with(path::is_separator)
+    {
         return Err(ErrorKind::IsADirectory.into());
     }
     // A user who may not write the file must not replace it by a rename either.

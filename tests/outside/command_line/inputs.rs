@@ -76,7 +76,8 @@ fn samples(folder: &Path) -> Vec<Sample> {
         (TABLE.into(), "a table", &["story", "figure"]),
         (made("story --link", TABLE), "a table", &["story", "figure"]),
     ];
-    let others: [(String, _, &[_]); 4] = [
+    let others: [(String, _, &[_]); 5] = [
+        (format!("Mia: {CODE}\nBen: {CODE}"), "a list", codes),
         (homework, "a student's homework", codes),
         (summary.into(), "the summary", &["swarm --merge"]),
         (made("export jsonl", STORY), "a trace", &["import"]),
