@@ -3,7 +3,8 @@
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
-use crate::grading::{self, Grading, GradingReport, Sheet};
+use crate::entrance::InputKind;
+use crate::grading::{self, Grading, GradingReport, ReplacedFile, Sheet};
 use crate::lesson::Lesson;
 use crate::wasm::error::{argument_error, scenario_error};
 use crate::wasm::values::{give, take};
@@ -63,6 +64,26 @@ impl ClassGrading {
     ) -> Result<usize, JsValue> {
         let options = take(options, "options", OPTIONS_BYTES_MAX)?;
         self.0.prepare(options).map_err(argument_error)
+    }
+
+    /// Returns the reason why the results must not replace a file, if there is one. Call this after `prepare`.
+    #[wasm_bindgen(js_name = reasonToKeep)]
+    pub fn reason_to_keep(
+        &self,
+        path: String,
+        bytes: &[u8],
+        read_as: Vec<String>,
+        is_csv: bool,
+        is_json: bool,
+    ) -> Option<String> {
+        if InputKind::of(&String::from_utf8_lossy(bytes)).is_some_and(InputKind::is_irreplaceable) {
+            return Some("the output would replace this file of another kind".into());
+        }
+        let (file, format) = (
+            ReplacedFile { path, read_as },
+            self.0.format(is_csv, is_json),
+        );
+        self.0.may_replace(format, &file, bytes).err()
     }
 
     /// Replays one code, and returns the number of codes that are left.

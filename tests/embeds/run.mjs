@@ -420,6 +420,13 @@ function gradesCodes(site) {
   cpSync(join(cases, "moodle-worksheet.csv"), join(folder, "class/worksheet.csv"));
   const filled = command("grade", "class", "--exercise", join(cases, "own-number.json"), "--points", "10", "--into", "Grade");
   assert.equal(filled, readFileSync(join(cases, "moodle-worksheet.csv"), "utf8").replaceAll(",,10.00,", ",10,10.00,"));
+
+  const codes = readFileSync(join(folder, "codes.txt"), "utf8");
+  const gradeInto = (/** @type {string} */ out) => spawnSync("node", [program, ...grade.slice(2), "--out", out], { cwd: folder }).status;
+  const outputs = ["./codes.txt", "exercise.json", "class/worksheet.csv", "results", "results"];
+  assert.deepEqual(outputs.map(gradeInto), [2, 2, 2, 1, 1]);
+  assert.equal(readFileSync(join(folder, "codes.txt"), "utf8"), codes);
+  assert.equal(readFileSync(join(folder, "results"), "utf8"), stdout);
 }
 
 /** Returns an installation error that names the registry. */

@@ -77,7 +77,9 @@ await putCoreAndExample(npm);
 await script("src/embed/core.node.ts", "core.node.js", "es", [wasmBeside()], npm);
 copyFileSync(join(www, "../examples/replica.mjs"), join(npm, "examples/replica.mjs"));
 copyFileSync(join(www, "packaging/README.md"), join(npm, "README.md"));
-copyFileSync(join(www, "packaging/command-line.mjs"), join(npm, "command-line.mjs"));
+for (const name of ["command-line.mjs", "output-file.mjs"]) {
+  copyFileSync(join(www, "packaging", name), join(npm, name));
+}
 cpSync(join(www, "pkg/raftarium.d.ts"), join(npm, "types/pkg/raftarium.d.ts"));
 
 const languageFiles = languageCodes().map((code) => {

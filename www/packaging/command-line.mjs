@@ -10,12 +10,12 @@ import {
   readFileSync,
   readSync,
   statSync,
-  writeFileSync,
 } from "node:fs";
 import { join } from "node:path";
 import process, { argv, exit, stderr, stdout } from "node:process";
 import { parseArgs } from "node:util";
 import { ClassGrading, isExercise, isLink, ready } from "./core.node.js";
+import { outputTo } from "./output-file.mjs";
 
 const USAGE = `raftarium grade FILE-OR-FOLDER... --exercise FILE [--number COLUMN] [--points N --into COLUMN] [--csv | --json]`;
 const HELP = `Grades the codes that students have handed in.
@@ -43,6 +43,8 @@ Exit status: 0 if every student solved the exercise; 1 if one did not, or a ques
 For the other subcommands, see "Installing the program" in the manual.
 `;
 const CHUNK_BYTES = 1 << 16;
+/** The files that were read, which the output must not replace. @type {string[]} */
+const inputs = [];
 
 /** @returns {never} */
 function fail(/** @type {string} */ why) {
@@ -71,6 +73,7 @@ function about(/** @type {string} */ file, /** @type {() => any} */ call) {
 /** Reads a file, but stops soon after exceeding the size that the core accepts. */
 function read(/** @type {string} */ file) {
   const descriptor = file === "-" ? 0 : openSync(file, "r");
+  inputs.push(file);
   const chunks = [];
   for (let left = ClassGrading.bytesMax(file) + 1; left > 0; ) {
     const chunk = Buffer.alloc(CHUNK_BYTES);
@@ -158,14 +161,16 @@ async function grade(
   const { answers } = choices;
   if (answers !== undefined) choices.answers = about(answers, () => jsonText(answers));
   for (const file of files) add(grading, file);
-  const results = about(files[0], () => {
-    grading.prepare(choices);
-    return grading.finish();
-  });
+  about(files[0], () => grading.prepare(choices));
+  const reasonToKeep = (/** @type {string} */ target, /** @type {string[]} */ readAs) =>
+    grading.reasonToKeep(target, read(target), readAs, csv === true, json === true);
+  const save =
+    out === undefined ? undefined : about(out, () => outputTo(out, inputs, reasonToKeep));
+  const results = about(files[0], () => grading.finish());
 
   const report = results.report();
   const write = (/** @type {string} */ text) =>
-    out === undefined ? stdout.write(text) : about(out, () => writeFileSync(out, text));
+    save ? about(out, () => save(text)) : stdout.write(text);
   if (json) {
     // The native program writes `null` for a missing value.
     write(`${JSON.stringify(report, (_, value) => value ?? null)}\n`);

@@ -1,0 +1,94 @@
+// Writes the Node command's output file, with the same care as `src/cli/output`.
+
+import {
+  accessSync,
+  appendFileSync,
+  chmodSync,
+  chownSync,
+  constants,
+  fstatSync,
+  lstatSync,
+  readFileSync,
+  readlinkSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  statSync,
+  truncateSync,
+  writeFileSync,
+} from "node:fs";
+import { dirname, join, resolve } from "node:path";
+import { pid } from "node:process";
+
+/** The names of the process's own open files, and of Windows' devices and pipes. */
+const STREAM = /^(\/dev\/(stdout$|stderr$|fd\/)|\/proc\/self\/fd\/|\\\\\.\\)/;
+/** These errors mean that the folder allows no temporary file, or that the file is a mount point. */
+const NO_RENAME = ["EACCES", "EPERM", "EROFS", "EBUSY", "EXDEV"];
+
+/**
+ * Checks that a file can be written, and returns the function that writes it. If the file is one of
+ * `inputs` or is not empty, `reasonToKeep` decides.
+ * @param {string} file
+ * @param {string[]} inputs
+ * @param {(target: string, readAs: string[]) => string | undefined} reasonToKeep
+ * @returns {(text: string) => void}
+ */
+export function outputTo(file, inputs, reasonToKeep) {
+  const old = statSync(file, { bigint: true, throwIfNoEntry: false });
+  if (old?.isDirectory()) throw new Error("this is a folder, not a file");
+  const isSame = (/** @type {string} */ input) => {
+    const own = input === "-" ? fstatSync(0, { bigint: true }) : statSync(input, { bigint: true });
+    return own.dev === old?.dev && own.ino === old.ino;
+  };
+  const readAs = old?.isFile() ? inputs.filter(isSame) : [];
+  if (readAs.length === 0 && (STREAM.test(file) || (old && !old.isFile()))) {
+    return (text) => appendFileSync(file, text);
+  }
+  const target = targetOf(file);
+  const reason = old && (old.size > 0 || readAs.length > 0) && reasonToKeep(target, readAs);
+  if (reason) throw new Error(`${reason}; give the output another name`);
+  try {
+    accessSync(old ? target : dirname(target), constants.W_OK);
+  } catch ({ code }) {
+    throw new Error(
+      code === "ENOENT"
+        ? "there is no such folder to write into"
+        : "you do not have permission to write it",
+    );
+  }
+  return (text) => {
+    const beside = join(dirname(target), `.raftarium-${pid}.part`);
+    try {
+      writeFileSync(beside, text, { flag: "wx", flush: true });
+      if (old) {
+        // If the owner can't be kept, the file is written in place.
+        chownSync(beside, Number(old.uid), Number(old.gid));
+        chmodSync(beside, Number(old.mode));
+      }
+      renameSync(beside, target);
+    } catch (error) {
+      rmSync(beside, { force: true });
+      if (!old || !NO_RENAME.includes(error.code)) throw error;
+      writeInPlace(target, text);
+    }
+  };
+}
+
+/** Follows symbolic links, also to a file that does not exist yet. @returns {string} */
+function targetOf(/** @type {string} */ file) {
+  const isLink = lstatSync(file, { throwIfNoEntry: false })?.isSymbolicLink();
+  return isLink ? targetOf(resolve(realpathSync(dirname(file)), readlinkSync(file))) : file;
+}
+
+/** Overwrites a file without truncating it first, so that a full disk still has room for the old contents. */
+function writeInPlace(/** @type {string} */ file, /** @type {string} */ text) {
+  const old = readFileSync(file);
+  try {
+    writeFileSync(file, text, { flag: "r+" });
+    truncateSync(file, Buffer.byteLength(text));
+  } catch (error) {
+    truncateSync(file, old.length);
+    writeFileSync(file, old, { flag: "r+" });
+    throw error;
+  }
+}
