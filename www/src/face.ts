@@ -17,6 +17,7 @@ import { ALL_CHAPTERS, destinationIn, pageIn, pageText, placeText } from "./guid
 import { loadLanguage } from "./loading/languages.js";
 import type { RaftOwn } from "./own/raft-own.js";
 import { type Face, FIRST_LESSON, markFace } from "./route.js";
+import type { RaftEditorPage } from "./story/editor/raft-editor-page.js";
 import { say } from "./text/say.js";
 import { errorText } from "./wasm/errors.js";
 import { loadCore } from "./wasm/load.js";
@@ -94,14 +95,17 @@ export async function loadTeachers(): Promise<RaftTeachers | null> {
   }
 }
 
-/** Loads “Write a story” when it is first shown. If loading fails, shows the error in its place. */
-async function loadEditor(): Promise<void> {
+/** Loads “Write a story” when it is first shown. If loading fails, shows the error in its place and returns null. */
+export async function loadEditor(): Promise<RaftEditorPage | null> {
+  const editor = document.querySelector("raft-editor-page");
   try {
     const [code] = await Promise.all([import("./story/editor/raft-editor-page.js"), loadCore()]);
     code.RaftEditorPage.define();
+    return editor;
   } catch (error) {
     const reason = say(words.editor_not_loaded, { reason: errorText(error) });
-    showNotLoaded(document.querySelector("raft-editor-page"), reason);
+    showNotLoaded(editor, reason);
+    return null;
   }
 }
 

@@ -1,16 +1,34 @@
 /** Routes dropped or chosen files, and sets up the table for the networks course's test files. */
+import controls from "../../src/text/en/controls.json" with { type: "json" };
+import type { InputKind } from "../pkg/raftarium.js";
 import { textOf } from "./controls/scenario-file.js";
+import { fileText } from "./core/file-text.js";
 import { readFiles } from "./course/files.js";
 import { RaftCourse } from "./course/raft-course.js";
 import type { RaftCluster } from "./element/raft-cluster.js";
 import { isExercise } from "./exercise/exercise.js";
-import { solutionsIn } from "./exercise/work-file.js";
-import { loadOwn } from "./face.js";
+import { loadEditor, loadOwn, loadTeachers } from "./face.js";
 import { FILES_MAX, filesIn, headOf } from "./own/dropped.js";
 import type { NamedFile } from "./own/judge/protocol.js";
 import { type Face, faceOf } from "./route.js";
+import { say } from "./text/say.js";
 import type { Dropped } from "./ui/drops.js";
-import { isDocument, isTestFile } from "./wasm/load.js";
+import { inputKind, isDocument, isTestFile } from "./wasm/load.js";
+
+/** No story, table, link or saved work is longer, even in UTF-16. */
+const RECOGNISED_BYTES_MAX = 4 << 20;
+/** “For teachers” has no use for these kinds. */
+const NOT_FOR_GRADING: readonly InputKind[] = [
+  "scenario",
+  "recording",
+  "case",
+  "test_file",
+  "story",
+  "table",
+  "report",
+  "trace",
+  "history",
+];
 
 /**
  * Returns the functions that open chosen and dropped files. `show` switches to the face that
@@ -32,19 +50,67 @@ export function takeFiles(cluster: RaftCluster | null, show: (face: Face) => voi
     }
   });
 
-  return { take, drop: (dropped: readonly Dropped[]) => filesIn(dropped).then(take) };
+  return { take, drop };
+
+  async function drop(dropped: readonly Dropped[]): Promise<void> {
+    const files = await filesIn(dropped);
+    if (faceOf(location) === "teachers") {
+      // A class list with short numbers has the shape of a table of logs.
+      const only = await recognised(files.filter(({ name }) => !/\.[ct]sv$/i.test(name)));
+      if (files.length > 1 || !only || !NOT_FOR_GRADING.includes(only.kind)) {
+        return (await loadTeachers())?.take(files);
+      }
+    }
+    await take(files);
+  }
+
+  /** Returns the only file with its text and kind, if it is one of ours. */
+  async function recognised(files: readonly NamedFile[]) {
+    const file = files.length === 1 ? files[0]?.file : undefined;
+    if (!file || file.size > RECOGNISED_BYTES_MAX || !(await cluster?.loadWhole())) {
+      return undefined;
+    }
+    const text = await fileText(file).catch(() => "");
+    const kind = inputKind(text);
+    return kind && { file, text, kind };
+  }
+
+  /** Opens files in the place that suits them. */
+  async function take(files: readonly NamedFile[]): Promise<void> {
+    const only = await recognised(files);
+    switch (only?.kind) {
+      case "story":
+      case "table":
+        show("story");
+        return (await loadEditor())?.open(only.text);
+      case "page_link":
+        location.hash = only.text.slice(only.text.lastIndexOf("#")).replaceAll(/\s/g, "");
+        return;
+      case "progress":
+        show("learn");
+        cluster?.controller.guide.school.progress.read(only.text);
+        return cluster?.controller.guide.school.openPage({ kind: "lessons" });
+      case "homework":
+        if (!cluster?.controller.state.guide?.exercise) {
+          show("laboratory");
+          return cluster?.say(say(controls.homework_needs_exercise, { file: only.file.name }));
+        }
+        show("learn");
+        return cluster.controller.guide.homework.open(only.file);
+      case "answers":
+        show("teachers");
+        return (await loadTeachers())?.take(files);
+      default:
+        return takeRuns(files);
+    }
+  }
 
   /**
-   * Opens files in the place that suits them. Test files, or several files that are all the
-   * simulator's own, go to the course's table. A single scenario, recording or exercise opens in
-   * the cluster, and saved homework in its open exercise. Anything else goes to “Your own Raft”.
+   * Test files, or several files that are all the simulator's own, go to the course's table. A
+   * single scenario, recording or exercise opens in the cluster, which reports any mistake in it.
+   * Anything else goes to “Your own Raft”.
    */
-  async function take(files: readonly NamedFile[]): Promise<void> {
-    const only = files.length === 1 ? files[0]?.file : undefined;
-    if (only && cluster?.controller.state.guide?.exercise && (await solutionsIn(only))) {
-      show("learn");
-      return cluster.controller.guide.homework.open(only);
-    }
+  async function takeRuns(files: readonly NamedFile[]): Promise<void> {
     const documents: File[] = [];
     let hasTests = false;
     // Examine only loose files and JSON files, since a folder may have thousands of logs.

@@ -9,7 +9,7 @@ import "./element/included.js";
 import { isPastFirstStep } from "./element/parts/downloads.js";
 import { CONTROLS, INSTRUMENTS, PANELS } from "./element/parts/groups.js";
 import { RaftCluster } from "./element/raft-cluster.js";
-import { loadTeachers, showFace, showNotLoaded } from "./face.js";
+import { showFace, showNotLoaded } from "./face.js";
 import type { takeFiles } from "./files.js";
 import { handOver } from "./first-picture/hand-over.js";
 import type { Haste } from "./guide/guide.js";
@@ -79,10 +79,7 @@ if (cluster) {
 // parts have loaded.
 const seen = ["raft-help", "raft-own"].map((name) => customElements.whenDefined(name));
 void Promise.race(seen).then(files);
-onDrop(async (dropped) => {
-  const taker = faceOf(location) === "teachers" ? await loadTeachers() : await files();
-  await taker?.drop(dropped);
-});
+onDrop(async (dropped) => (await files())?.drop(dropped));
 own?.addEventListener("raft-files", async ({ detail }) => (await files())?.take(detail));
 
 let taker: ReturnType<typeof takeFiles> | undefined;

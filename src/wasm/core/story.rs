@@ -1,6 +1,7 @@
 //! Stories. Each call keeps no state and does a bounded amount of work, so it runs in the page itself.
 
 use js_sys::{Error, Function, Reflect};
+use raftarium::entrance::InputKind;
 use raftarium::figure::{Table, words};
 use raftarium::link::LinkError;
 use raftarium::story::{self, Bugs};
@@ -83,6 +84,33 @@ pub fn story_of_figure(
 ) -> Result<JsValue, JsError> {
     let lines = story::lines_of_table(&text.parse::<Table>()?, take(request)?);
     Ok(to_value(&lines.as_ref().map_err(words::no_run))?)
+}
+
+/// Returns the kind of a file or a link, if it is one of Raftarium's.
+///
+/// # Errors
+/// If the result can't be passed to JavaScript.
+#[wasm_bindgen(js_name = inputKind, unchecked_return_type = "InputKind | undefined")]
+pub fn input_kind(text: &str) -> Result<JsValue, JsError> {
+    Ok(to_value(&InputKind::of(text))?)
+}
+
+/// Returns the run of a story, a table or their link as JSON, or the reason why there is none.
+///
+/// # Errors
+/// If the result can't be passed to JavaScript.
+#[wasm_bindgen(js_name = recordingOfFigure, unchecked_return_type = "{ Ok: string } | { Err: Text }")]
+pub fn recording_of_figure(text: &str) -> Result<JsValue, JsError> {
+    Ok(to_value(&story::recording(text).map(|run| run.to_json()))?)
+}
+
+/// Returns the text of a story or a table from a file, which may hold its link.
+///
+/// # Errors
+/// If the link is damaged or too new.
+#[wasm_bindgen(js_name = unpackedFigure)]
+pub fn unpacked_figure(text: &str) -> Result<String, JsValue> {
+    story::unpacked(text).map_err(|error| link_error(&error))
 }
 
 /// True if the text has a caption or an event, and so is more than a table.

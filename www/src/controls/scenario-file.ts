@@ -1,8 +1,9 @@
-/** Opens scenarios and recordings from files that are picked or dropped on the element. */
+/** Opens runs from files that are picked or dropped on the element. */
 import words from "../../../src/text/en/controls.json" with { type: "json" };
 import { fileText } from "../core/file-text.js";
 import type { WorldSource } from "../core/world/running-world.js";
-import { say } from "../text/say.js";
+import { say, worded } from "../text/say.js";
+import { inputKind, loadCore, recordingOfFigure } from "../wasm/load.js";
 
 /** The maximum file size. The core also rejects longer files; checking here avoids reading them. */
 const FILE_BYTES_MAX = 64 << 20;
@@ -13,11 +14,22 @@ export interface FileTaker {
   say(text: string): void;
 }
 
-/** Runs the scenario or the recording in the file, or shows an error message. */
+/** Runs a file, or shows an error message. A story or a table opens as the cluster at its end. */
 export async function openFile(file: File, taker: FileTaker): Promise<void> {
   const text = await textOf(file, taker);
-  if (text !== undefined) {
-    taker.open(text);
+  if (text === undefined) {
+    return;
+  }
+  // If the core does not load, the element shows the reason.
+  const kind = await loadCore().then(
+    () => inputKind(text),
+    () => undefined,
+  );
+  const run = kind === "story" || kind === "table" ? recordingOfFigure(text) : { Ok: text };
+  if ("Ok" in run) {
+    taker.open(run.Ok);
+  } else {
+    taker.say(worded(run.Err));
   }
 }
 

@@ -5,10 +5,9 @@
 
 import { html, LitElement, nothing } from "lit";
 import words from "../../../src/text/en/teachers.json" with { type: "json" };
-import { filesIn } from "../own/dropped.js";
+import type { NamedFile } from "../own/judge/protocol.js";
 import { manual } from "../own/manual.js";
 import { anyLanguage } from "../ui/any-language.js";
-import type { Dropped } from "../ui/drops.js";
 import { palette, shared } from "../ui/shared.css.js";
 import { RaftClass } from "./raft-class.js";
 import { RaftGrades } from "./raft-grades.js";
@@ -55,8 +54,7 @@ export class RaftTeachers extends anyLanguage(LitElement) {
   }
 
   /** Passes dropped files to the exam's table if it is shown, and otherwise to grading. */
-  async drop(dropped: readonly Dropped[]): Promise<void> {
-    const files = await filesIn(dropped);
+  async take(files: readonly NamedFile[]): Promise<void> {
     await this.updateComplete;
     if (this.room === "#teachers.exam") {
       await this.renderRoot.querySelector("raft-class")?.take(files);

@@ -151,7 +151,7 @@ export class RaftStoryPicker extends Part {
           ${this.isSeedWrong ? html`<p role="alert">${say(words.seed_is, { most: Number.MAX_SAFE_INTEGER })}</p>` : nothing}
         </footer>
       </div>
-      <input hidden type="file" accept=".json,application/json" aria-label=${words.scenario_file} @change=${this.#picked} />`;
+      <input hidden type="file" aria-label=${words.scenario_file} @change=${this.#picked} />`;
   }
 
   #toggling(event: ToggleEvent) {

@@ -1,6 +1,6 @@
 /** Opens links of the form `#story.1.…`. The core must be loaded. */
 import words from "../../../src/text/en/editor.json" with { type: "json" };
-import { isStory, openStoryLink } from "../../pkg/raftarium.js";
+import { isStory, openStoryLink, unpackedFigure } from "../../pkg/raftarium.js";
 import { shownError } from "../text/failures.js";
 import { say } from "../text/say.js";
 import { enterCore } from "../wasm/load.js";
@@ -9,9 +9,18 @@ export { loadCore } from "../wasm/load.js";
 
 /** Returns a link's text, and the tag that shows it. For a damaged link, throws a sentence for the reader. */
 export function figureIn(address: string) {
+  const text = opened(() => openStoryLink(address));
+  return { text, tag: enterCore(() => isStory(text)) ? "raft-story" : "raft-logs" } as const;
+}
+
+/** Returns the story or table in a file's text, which may be its link. Throws as `figureIn` does. */
+export function figureInFile(text: string): string {
+  return opened(() => unpackedFigure(text));
+}
+
+function opened(open: () => string): string {
   try {
-    const text = enterCore(() => openStoryLink(address));
-    return { text, tag: enterCore(() => isStory(text)) ? "raft-story" : "raft-logs" } as const;
+    return enterCore(open);
   } catch (error) {
     throw new Error(say(words.bad_link, { reason: shownError(error) }));
   }

@@ -14,7 +14,7 @@ import { anyLanguage } from "../../ui/any-language.js";
 import { palette, shared } from "../../ui/shared.css.js";
 import { errorText } from "../../wasm/errors.js";
 import { enterCore } from "../../wasm/load.js";
-import { figureIn } from "../link.js";
+import { figureIn, figureInFile } from "../link.js";
 import { translatedExample } from "./captions.js";
 import { Drafts } from "./drafts.js";
 import { RaftEditor } from "./raft-editor.js";
@@ -91,6 +91,14 @@ export class RaftEditorPage extends anyLanguage(LitElement) {
     window.addEventListener("popstate", () => this.#followAddress());
   }
 
+  /** Shows the text of a dropped file. The author's earlier text stays among the drafts. */
+  open(text: string): void {
+    this.#read(() => figureInFile(text));
+    if (this.failure === undefined) {
+      this.#show(this.text);
+    }
+  }
+
   override render() {
     const warning = this.failure ?? (this.#drafts.areKept ? undefined : words.not_kept);
     const start = (detail: Recording) =>
@@ -162,9 +170,14 @@ export class RaftEditorPage extends anyLanguage(LitElement) {
       this.text ||= this.#drafts.all[0] ?? FIRST_TEXT;
       return;
     }
+    this.#read(() => figureIn(location.hash).text);
+  }
+
+  #read(text: () => string): void {
+    this.failure = undefined;
     try {
       // A text area has only one kind of line break.
-      this.text = figureIn(location.hash).text.replaceAll(/\r\n?/g, "\n");
+      this.text = text().replaceAll(/\r\n?/g, "\n");
     } catch (error) {
       // Any other text could be mistaken for that of the link.
       this.text = "";
