@@ -81,8 +81,8 @@ function chunkNames() {
 }
 
 /**
- * Writes `raftarium.mjs`, which only imports the real entry. The other parts import that entry too, and would get
- * a second copy of it if a page renamed it or added a query to its address.
+ * Writes `raftarium.mjs`, which only imports the real entry and gives it its address. The other parts import that
+ * entry too, and would get a second copy of it if a page renamed it or added a query to its address.
  *
  * @returns {import("vite").Plugin}
  */
@@ -92,7 +92,8 @@ function stableEntry() {
     generateBundle(_, bundle) {
       const entry = Object.values(bundle).find(({ name }) => name === "light");
       if (!entry) throw new Error("the bundle lacks the entry of raftarium.mjs");
-      const source = `import "./${entry.fileName}";\n`;
+      const part = `"./${entry.fileName}"`;
+      const source = `import { noteEntry } from ${part};\nnoteEntry(import.meta.url, ${part});\n`;
       this.emitFile({ type: "asset", fileName: "raftarium.mjs", source });
     },
   };

@@ -9,6 +9,8 @@ import { RaftStory } from "../story/raft-story.js";
 import { isTooOld } from "../ui/browser.js";
 import { watchPage } from "./host-page.js";
 
+export { noteEntry } from "../loading/entry.js";
+
 const there = customElements.get("raft-cluster") as typeof RaftCluster | undefined;
 if (!there) {
   RaftCluster.define();

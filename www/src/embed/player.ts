@@ -1,3 +1,5 @@
 /** The script of `player.html`. */
-import "./light.js";
+import { noteEntry } from "./light.js";
 import "./frame.js";
+
+noteEntry(location.href, import.meta.url.replace(/.*\//, ""));

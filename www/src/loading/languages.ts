@@ -1,5 +1,6 @@
 /** Gives each element the language of the nearest `lang`, once that language has arrived. */
 import { ENGLISH, Language, type Translations, withLanguage } from "../text/language.js";
+import { refreshEntry } from "./entry.js";
 import { CODES, DEFAULT_CODE, FILES, type LanguagePart } from "./language-files.js";
 import { fetchTranslations, givenTranslations, LANGUAGE_FILES, matching } from "./translations.js";
 
@@ -40,6 +41,7 @@ export function loadLanguage(element: Element, part: LanguagePart): Promise<void
         add(code, found, part);
       } else {
         downloads.delete(address);
+        void refreshEntry();
       }
     });
     const timeout = new Promise<void>((resolve) => setTimeout(resolve, WAIT_MS));

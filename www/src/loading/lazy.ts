@@ -1,4 +1,5 @@
 /** Code that is downloaded when it is first needed, once for all elements of a page. */
+import { refreshEntry } from "./entry.js";
 
 const failed = new Set<Lazy<unknown>>();
 
@@ -24,7 +25,8 @@ export class Lazy<T> {
         }
         return value;
       },
-      (error: unknown) => {
+      async (error: unknown) => {
+        await refreshEntry();
         this.#attempt = undefined;
         failed.add(this);
         throw error;

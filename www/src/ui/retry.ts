@@ -1,6 +1,7 @@
 /** The message and the button for a download that has failed. */
 import { html } from "lit";
 import words from "../../../src/text/en/controls.json" with { type: "json" };
+import { isOutdated } from "../loading/entry.js";
 import { retryDownloads } from "../loading/lazy.js";
 import { say } from "../text/say.js";
 import { errorText } from "../wasm/errors.js";
@@ -11,6 +12,10 @@ export function notLoadedText(error: unknown): string {
 }
 
 export function retryButton(retry: () => Promise<void> = retryDownloads) {
+  if (isOutdated()) {
+    // The page is the host's, and may hold unsaved work, so the reader decides.
+    return html`<button class="retry" @click=${() => location.reload()}>${words.reload}</button>`;
+  }
   const click = async ({ currentTarget }: Event) => {
     // A button with `disabled` would lose the focus.
     const button = currentTarget as HTMLButtonElement;
