@@ -73,7 +73,10 @@ await build({
 
 await script("src/embed/module.ts", "raftarium.js", "es", [wasmBeside()], npm);
 await script("src/embed/module.ts", "inline.js", "es", [wasmInside()], npm);
+// A CDN serves the package's files as they are, and a browser can't resolve the modules' import of "lit".
+copyFileSync(join(folder, "raftarium.js"), join(npm, "standalone.js"));
 await putCoreAndExample(npm);
+await script("src/embed/core.inline.ts", "core.inline.js", "es", [wasmInside()], npm);
 await script("src/embed/core.node.ts", "core.node.js", "es", [wasmBeside()], npm);
 copyFileSync(join(www, "../examples/replica.mjs"), join(npm, "examples/replica.mjs"));
 copyFileSync(join(www, "packaging/README.md"), join(npm, "README.md"));
@@ -114,12 +117,15 @@ writeFileSync(
       type: "module",
       customElements: "custom-elements.json",
       bin: { raftarium: "command-line.mjs" },
+      unpkg: "./standalone.js",
+      jsdelivr: "./standalone.js",
+      // Before version 8, Vite's development server moves a package's scripts away from their `.wasm` file.
       exports: {
-        ".": { types: types("module"), default: "./raftarium.js" },
+        ".": { types: types("module"), development: "./inline.js", default: "./raftarium.js" },
         "./inline": { types: types("module"), default: "./inline.js" },
         "./core": {
           node: { types: types("core.node"), default: "./core.node.js" },
-          default: { types: types("core"), default: "./core.js" },
+          default: { types: types("core"), development: "./core.inline.js", default: "./core.js" },
         },
         ...Object.fromEntries(
           languageFiles.map((name) => [name, { types: LANGUAGE_TYPES, default: name }]),
