@@ -98,7 +98,7 @@ export class Given {
   /** Returns the HTML that shows this table. Markdown and MDX leave character references alone. */
   tag(): string {
     const text = this.text.replaceAll(/[&<>{}*`\\]/g, (sign) => `&#${sign.codePointAt(0)};`);
-    return `<raft-logs answers>\n${text}</raft-logs>`;
+    return `<raft-logs answers>\n<pre>\n${text}</pre>\n</raft-logs>`;
   }
 
   /** Searches at most once, and never for a table that is only drawn. */

@@ -3,9 +3,11 @@
  *
  * ```html
  * <raft-logs answers>
+ * <pre>
  * a: 1 1 4
  * b: 1 1, crashed
  * c: 1
+ * </pre>
  * </raft-logs>
  * ```
  *

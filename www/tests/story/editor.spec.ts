@@ -20,7 +20,7 @@ test("a block and a tag carry any text through Markdown", () => {
   expect(marked.lexer(fencedBlock("raft-story", text))[0]).toMatchObject({ type: "code", text });
   const tag = storyTag(text);
   expect(marked.lexer(tag)[0]).toMatchObject({ type: "html", text: tag });
-  const inside = /^<raft-story>\n([^<>{*]*)\n<\/raft-story>$/.exec(tag)?.[1];
+  const inside = /^<raft-story>\n<pre>\n([^<>{*]*)\n<\/pre>\n<\/raft-story>$/.exec(tag)?.[1];
   expect(inside?.replaceAll(/&#(\d+);/g, (_, code) => String.fromCodePoint(code))).toBe(text);
 });
 

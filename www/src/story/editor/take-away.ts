@@ -10,11 +10,12 @@ export function fencedBlock(language: string, text: string): string {
 /**
  * Returns the HTML for a story. Markdown, MDX and templates leave character references alone, so these
  * replace their special characters, and each empty line, which would end the tag in Markdown.
+ * The `<pre>` keeps Vue and formatters from joining the lines. CommonMark needs the opening tag alone on its line.
  */
 export function storyTag(text: string): string {
   const escaped = `\n${text.trimEnd()}`.replaceAll(
     /[&<>{}*`\\_[$]|(?<=\n[ \t]*)\n/g,
     (sign) => `&#${sign.codePointAt(0)};`,
   );
-  return `<raft-story>${escaped}\n</raft-story>`;
+  return `<raft-story>\n<pre>${escaped}\n</pre>\n</raft-story>`;
 }
