@@ -23,7 +23,16 @@ export async function showsFences(page) {
     .locator("[data-raft-fence]")
     .evaluateAll((all) => all.map((figure) => ({ tag: figure.localName, text: figure.textContent.trimEnd() })));
   assert.deepEqual(figures, BLOCKS);
-  assert.equal(await page.locator("pre:visible, [class*=language-]:visible").count(), 0, "the blocks are hidden");
+  assert.equal(await page.locator("pre code:visible, pre:not(:has([data-raft-fence])):visible").count(), 0, "the code is hidden");
+}
+
+/** Checks `vitepress/group.md`, whose tabs find their blocks by position. */
+export async function showsOneTab(page) {
+  await page.locator("#after").waitFor({ state: "attached" });
+  for (const tab of ["Before", "After", "Before"]) {
+    await page.locator(".tabs").getByText(tab).click();
+    assert.deepEqual(await page.locator("raft-logs:visible").evaluateAll((all) => all.map(({ id }) => id)), [tab.toLowerCase()]);
+  }
 }
 
 /** Follows a single-page site's links to a page without blocks, and back. */

@@ -18,7 +18,7 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { PINNED_FONTS } from "../../www/tests/fonts.mjs";
 import { useEverything } from "./everything.mjs";
-import { addFences, keepsFencesAfterNavigation, showsFences } from "./fences.mjs";
+import { addFences, keepsFencesAfterNavigation, showsFences, showsOneTab } from "./fences.mjs";
 import { isAFigure } from "./figure.mjs";
 import { explainsThePolicy, useInstruments, usePlots } from "./instruments.mjs";
 import { LANGUAGE_FILE, showsChinese, usesLanguageFile } from "./languages.mjs";
@@ -254,6 +254,11 @@ const SYSTEMS = {
     root: ".vitepress/dist",
     pages: ["index.html"],
     tables: ["table.html"],
+    async more(browser, address) {
+      const { page } = await open(browser, `${address}group.html`);
+      await showsOneTab(page);
+      await page.close();
+    },
   },
   reveal: {
     bothScripts: true,
@@ -280,6 +285,10 @@ const SYSTEMS = {
     async then(page) {
       await useEverything(page.mainFrame());
       await useInstruments(page.mainFrame());
+    },
+    async more(browser, _, root) {
+      await worksInOlderDevelopmentServer(browser, dirname(root));
+      await worksWithoutBundler(browser, dirname(root));
     },
   },
   // Programs written for earlier versions are compiled against the current package, and run.
@@ -640,6 +649,35 @@ async function worksInJupyterLab(browser, address) {
   });
   await page.goto(`${address}lecture.html`);
   await answers(page, "JupyterLab");
+  await page.close();
+}
+
+/** Before version 8, Vite moves a package's scripts but not its `.wasm` file. VitePress brings such a version. */
+async function worksInOlderDevelopmentServer(browser, site) {
+  const { createServer, version } = await import(pathToFileURL(join(work, "node_modules/vitepress/node_modules/vite/dist/node/index.js")));
+  assert.ok(Number.parseInt(version) < 8);
+  writeFileSync(join(site, "main.js"), 'import "raftarium"; import * as core from "raftarium/core"; globalThis.core = core;');
+  const server = await createServer({ root: site, logLevel: "error", server: { host: "127.0.0.1", port: 0, watch: null } });
+  try {
+    await server.listen();
+    const { page } = await open(browser, server.resolvedUrls.local[0]);
+    await page.evaluate(() => core.ready());
+    assert.equal(await page.evaluate(() => new core.Simulation('{"replicas":3}', 7).view().replicas.length), 3);
+    await answers(page, "the development server");
+    await page.close();
+  } finally {
+    await server.close();
+  }
+}
+
+/** The tags of the package's README work with the package's files as they are, which is how a CDN serves them. */
+async function worksWithoutBundler(browser, site) {
+  const readme = readFileSync(join(site, "node_modules/raftarium/README.md"), "utf8");
+  const tags = [...readme.matchAll(/```html(.*?)```/gs)].map(([, html]) => html);
+  writeFileSync(join(site, "readme.html"), `<!doctype html><meta charset="utf-8">${tags.join("")}`);
+  const { page, complaints } = await open(browser, pathToFileURL(join(site, "readme.html")).href);
+  await answers(page, "standalone.js");
+  assert.deepEqual(complaints, []);
   await page.close();
 }
 

@@ -15,7 +15,7 @@ export async function presents(page, pictures) {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.evaluate(() => Reveal.configure({ transition: "none", controlsTutorial: false, progress: false }));
   await page.waitForFunction(() => document.querySelector("raft-story").steps === 3);
-  const figure = page.locator(`.present > ${FIGURE}`);
+  const figure = page.locator(`:is(.present, .present > pre) > ${FIGURE}`);
   /** Returns the slide from 0, and its figure's step from 1. */
   const place = () =>
     page.evaluate(() => {
@@ -78,7 +78,7 @@ export async function presents(page, pictures) {
 
 /** Runs in the page. True if the slide fits, and its figure could not be much larger. */
 function fillsSlide(figure) {
-  const [own, slide, room] = [figure, figure.parentElement, figure.closest(".slides")].map((it) => it.getBoundingClientRect());
+  const [own, slide, room] = [figure, figure.closest("section"), figure.closest(".slides")].map((it) => it.getBoundingClientRect());
   const fits = slide.top >= room.top - 2 && own.bottom <= room.bottom + 2 && own.width <= room.width + 2;
   return fits && Math.max(own.width / room.width, slide.height / room.height) > 0.95;
 }
@@ -92,7 +92,7 @@ export async function prints(browser, address, path) {
   const pdf = await page.pdf({ path, preferCSSPageSize: true, printBackground: true });
   assert.equal(pdf.toString("latin1").match(/\/Type \/Page\b/g).length, await page.locator(".pdf-page").count());
   await page.emulateMedia({ media: "print" });
-  for (const figure of await page.locator(`section > ${FIGURE}`).elementHandles()) {
+  for (const figure of await page.locator(`:is(section, pre) > ${FIGURE}`).elementHandles()) {
     await page.waitForFunction((it) => {
       const [own, sheet] = [it, it.closest(".pdf-page")].map((each) => each.getBoundingClientRect());
       return own.height > sheet.height / 3 && own.top >= sheet.top && own.bottom <= sheet.bottom;

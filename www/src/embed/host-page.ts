@@ -4,20 +4,28 @@ import { drawFences } from "./fences.js";
 
 const SLIDES = new Lazy(() => import("./slides/deck.js"));
 const HYDRATION_POLL_MS = 50;
+/** The host's own script may never arrive. */
+const HYDRATION_POLLS_MAX = 200;
 
-export function watchPage(): void {
+export function watchPage(polls = 0): void {
   if (document.readyState === "loading") {
-    document.addEventListener("DOMContentLoaded", watchPage, { once: true });
-  } else if (awaitsHydration()) {
-    setTimeout(watchPage, HYDRATION_POLL_MS);
+    document.addEventListener("DOMContentLoaded", () => watchPage(), { once: true });
+  } else if (awaitsHydration() && polls < HYDRATION_POLLS_MAX) {
+    setTimeout(() => watchPage(polls + 1), HYDRATION_POLL_MS);
   } else {
-    const changes = { childList: true, characterData: true, subtree: true };
+    const changes = {
+      childList: true,
+      characterData: true,
+      attributeFilter: ["class"],
+      subtree: true,
+    };
     new MutationObserver(update).observe(document, changes);
     update();
   }
 }
 
 function update(): void {
+  closeTags();
   drawFences();
   if (document.querySelector(".reveal .slides")) {
     // After a failed download the figures still work by mouse, and the next change tries again.
@@ -25,8 +33,28 @@ function update(): void {
   }
 }
 
-/** True until Docusaurus or VitePress has compared the page with its own. It would report a new figure as an error. */
+/**
+ * pandoc puts a closing tag into a paragraph, where HTML ignores it, so the figure would swallow the rest of the page.
+ * That paragraph is empty, and marks where the author has ended the tag.
+ */
+function closeTags(): void {
+  const ends = ":is(raft-story, raft-logs, raft-cluster) > :first-child + p:empty:not(:last-child)";
+  for (const end of document.querySelectorAll(ends)) {
+    const nodes = [...(end.parentElement?.childNodes ?? [])];
+    end.parentElement?.after(...nodes.slice(nodes.indexOf(end) + 1));
+  }
+}
+
+/**
+ * True until Docusaurus, VitePress or VuePress has compared the page with its own. An earlier figure does no harm to the
+ * page, but the host would log an error and remove it, and it would be drawn again.
+ */
 function awaitsHydration(): boolean {
-  const app = "__VP_HASH_MAP__" in window && document.getElementById("app");
-  return app ? !("__vue_app__" in app) : document.documentElement.dataset.hasHydrated === "false";
+  const usesVue =
+    "__VP_HASH_MAP__" in window ||
+    document.querySelector("meta[name=generator][content^=VuePress]");
+  const app = usesVue && document.getElementById("app");
+  return app
+    ? !("__vue_app__" in app || "__vue__" in app)
+    : document.documentElement.dataset.hasHydrated === "false";
 }

@@ -1,12 +1,19 @@
 /** Recovers the text that an author wrote inside the tag, from the HTML that a site generator made of it. */
 
 const BLOCKS = "p, div, pre, li, table, blockquote";
-/** Generators add these to code blocks and headings. An author may add a picture for readers without scripts. */
-const IGNORED = "button, script, style, svg, noscript, caption, .linenos";
+/** Generators and `fences.ts` add these to code blocks and headings. An author may add a picture for readers without scripts. */
+const IGNORED = "button, script, style, svg, noscript, caption, .linenos, [data-raft-fence]";
+
+/**
+ * A tag's `<pre>`, if Markdown has put the tag into a paragraph, as MkDocs does. HTML ends both before the `<pre>`, and
+ * leaves an empty paragraph after it.
+ */
+export const DISPLACED = "p:has(> :is(raft-story, raft-logs):empty) + pre:has(+ p:empty)";
 
 export function writtenIn(element: Element): string {
+  const next = element.firstChild ? undefined : element.parentElement?.nextElementSibling;
   // Line 1 is the first line after the opening tag.
-  return childrenOf(element).replace(/^\s*\n/, "");
+  return childrenOf(next?.matches(DISPLACED) ? next : element).replace(/^\s*\n/, "");
 }
 
 function childrenOf(parent: Node): string {

@@ -14,8 +14,18 @@ export function presentFigures(): void {
       keepFitted(figure);
       // On paper a story shows all its steps, and each fragment would repeat that page.
       if (!/print-pdf|view=print/.test(location.search)) {
-        stepWithDeck(figure);
+        whenDeckIsReady(figure, () => stepWithDeck(figure));
       }
     }
+  }
+}
+
+/** Until the deck starts, a framework may still hydrate its slides, and would take our fragments for its own nodes. */
+function whenDeckIsReady(figure: Element, call: () => void): void {
+  const starting = figure.closest(".reveal:not(.ready)");
+  if (starting) {
+    starting.addEventListener("ready", call, { once: true });
+  } else {
+    call();
   }
 }
