@@ -1,4 +1,4 @@
-import { env, getuid } from "node:process";
+import process, { env } from "node:process";
 import { defineConfig } from "@playwright/test";
 import { PINNED_FONTS } from "./tests/fonts.mjs";
 
@@ -12,7 +12,7 @@ const base = "/some/sub/path/";
 const url = `http://127.0.0.1:${port}${base}`;
 
 // Chromium's sandbox refuses to start as root (containers, CI).
-const asRoot = getuid?.() === 0 ? ["--no-sandbox"] : [];
+const asRoot = process.getuid?.() === 0 ? ["--no-sandbox"] : [];
 
 /**
  * Chromium's address bar prepares lists of suggestions as pages of its own, for each window anew, which

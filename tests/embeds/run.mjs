@@ -13,7 +13,7 @@ import { createHash } from "node:crypto";
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, resolve } from "node:path";
-import { argv, env, exit, getuid } from "node:process";
+import process, { argv, env, exit } from "node:process";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { PINNED_FONTS } from "../../www/tests/fonts.mjs";
@@ -817,7 +817,7 @@ const browser = await chromium.launch({
     "--disable-background-networking",
     "--disable-gpu",
     "--disable-software-rasterizer",
-    ...(getuid?.() === 0 ? ["--no-sandbox"] : []),
+    ...(process.getuid?.() === 0 ? ["--no-sandbox"] : []),
   ],
   ...(env.RAFTARIUM_CHROMIUM === undefined ? {} : { executablePath: env.RAFTARIUM_CHROMIUM }),
 });

@@ -1,7 +1,7 @@
 // Starts the three engines behind one interface, all with the same fonts.
 
 import assert from "node:assert/strict";
-import { env, getuid } from "node:process";
+import process, { env } from "node:process";
 import { fileURLToPath } from "node:url";
 import { launch } from "puppeteer-core";
 import { PINNED_FONTS } from "../fonts.mjs";
@@ -33,7 +33,7 @@ export async function launchEngine(name) {
     return { name, ...(await launchWebKit(executablePath, PINNED_FONTS)) };
   }
   // Chromium's sandbox refuses to start as root (containers, CI).
-  const asRoot = getuid?.() === 0 ? ["--no-sandbox"] : [];
+  const asRoot = process.getuid?.() === 0 ? ["--no-sandbox"] : [];
   const browser = await launch({
     executablePath,
     env: PINNED_FONTS,
