@@ -13,6 +13,8 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     env:
+      # AppArmor denies the runner's Chromium its sandbox (actions/runner-images#12096).
+      RAFTARIUM_CHROMIUM: /usr/bin/google-chrome
       # The driver must match the version of the runner's browser.
       CHROMEDRIVER: /usr/local/share/chromedriver-linux64/chromedriver
     steps:
@@ -37,7 +39,7 @@ jobs:
       - uses: dtolnay/rust-toolchain@v1
         with:
           toolchain: ${{ env.RUST_VERSION }}
-      # The runner has Chromium, Firefox and their drivers; Ubuntu's packages would shadow them.
+      # The runner has Chrome, Firefox and their drivers; Ubuntu's packages would shadow them.
       - name: Install WebKit's driver, whose package has another name from Ubuntu 26.04 on
         run: |
           sudo apt-get update
@@ -65,4 +67,7 @@ jobs:
       - name: Use the driver that matches the runner's Chrome
         run: echo "CHROMEDRIVER=$CHROMEWEBDRIVER/${{ matrix.driver }}" >> "$GITHUB_ENV"
         shell: bash
+      - name: Use that Chrome instead of the runner's Chromium
+        if: runner.os == 'Linux'
+        run: echo "RAFTARIUM_CHROMIUM=/usr/bin/google-chrome" >> "$GITHUB_ENV"
       - run: cargo xtask test
