@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use raftarium::judge::wording::{Language, Setup};
 
+use super::processes::system;
 use crate::cli::{CliError, files};
 
 /// Returns a command as a line for a shell, with quotes where they are needed.
@@ -35,6 +36,8 @@ pub(in crate::cli) fn unquoted(program: &[OsString]) -> Option<Vec<OsString>> {
 
 /// Returns an error that explains why the program could not be started.
 pub(super) fn unstartable(program: &[OsString], error: &io::Error) -> CliError {
+    /// Windows' `ERROR_BAD_EXE_FORMAT`, whose own text is “%1 is not a valid Win32 application”.
+    const NO_PROGRAM: i32 = 193;
     let file = Path::new(&program[0]);
     if let Some(words) = unquoted(program).filter(|_| error.kind() == ErrorKind::NotFound) {
         let words = quoted(&words);
@@ -43,8 +46,10 @@ pub(super) fn unstartable(program: &[OsString], error: &io::Error) -> CliError {
         );
         return CliError::file(file, advice);
     }
+    let here = Path::new(".").join(file);
+    let is_here = here.is_file() || system::with_extension(here.as_os_str()).is_some();
     let cause = match error.kind() {
-        ErrorKind::NotFound if file.is_file() && file.components().count() == 1 => {
+        ErrorKind::NotFound if is_here && file.components().count() == 1 => {
             "to run a program in the current folder, write ./ before its name"
         }
         ErrorKind::NotFound if file.is_file() => {
@@ -53,6 +58,9 @@ pub(super) fn unstartable(program: &[OsString], error: &io::Error) -> CliError {
         ErrorKind::NotFound => "there is no such program",
         ErrorKind::PermissionDenied => {
             "you do not have permission to run it; make it executable, or write its interpreter before it"
+        }
+        _ if cfg!(windows) && error.raw_os_error() == Some(NO_PROGRAM) => {
+            "it is not a program for Windows; if it is a script, write its interpreter before it"
         }
         _ => return CliError::file(file, files::unread(error)),
     };

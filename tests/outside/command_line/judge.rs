@@ -227,6 +227,22 @@ for line in sys.stdin:
         serde_json::from_str(stdout(&judged)).expect("it is JSON")
     }
 
+    /// The variable gives Python's pipes the encoding that they have on a Chinese Windows.
+    #[test]
+    #[ignore = "needs Python"]
+    fn an_error_keeps_its_characters_whatever_the_local_encoding_is() {
+        let folder = tempfile::tempdir().expect("a folder can be made");
+        let judged = crate::program::command()
+            .current_dir(&folder)
+            .env("PYTHONIOENCODING", "cp936")
+            .args("judge --lock-step --seed 1 --nodes 1 --wait 60 -- python3 -c".split(' '))
+            .arg("raise ValueError('任期错误')")
+            .output()
+            .expect("it can be started");
+        let said = unwrapped(&judged);
+        assert!(said.contains("ValueError: 任期错误"), "{said}");
+    }
+
     #[test]
     #[ignore = "needs Python"]
     fn an_old_value_is_told_with_the_newer_one() {

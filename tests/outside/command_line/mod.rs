@@ -14,11 +14,12 @@ mod linearizable;
 mod open_files;
 mod outputs;
 mod run;
-#[cfg(unix)]
 mod stages;
 #[cfg(unix)]
 mod status;
 mod story;
+#[cfg(windows)]
+mod windows;
 #[cfg(unix)]
 mod writing;
 

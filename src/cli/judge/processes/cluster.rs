@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Stdio};
+use std::process::{Child, Stdio};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::mpsc::{self, Receiver, SyncSender};
 use std::time::{Duration, Instant};
@@ -149,7 +149,7 @@ impl Cluster {
     ) -> io::Result<()> {
         let starting = work::lock_starts();
         let (log, log_writer) = io::pipe()?;
-        let mut command = Command::new(&program[0]);
+        let mut command = system::command(&program[0]);
         command
             .args(&program[1..])
             .envs(&self.variables)

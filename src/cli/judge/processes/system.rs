@@ -1,8 +1,33 @@
-//! The platform-specific code that groups, kills, pauses and measures processes.
+//! The platform-specific code that starts, groups, kills, pauses and measures processes.
 
+use std::ffi::OsStr;
+use std::path::PathBuf;
+use std::process::Command;
 use std::time::Duration;
 
 pub(in crate::cli::judge) use this::*;
+
+/// Returns the command that starts a replica's program.
+pub(super) fn command(program: &OsStr) -> Command {
+    let mut command = Command::new(with_extension(program).unwrap_or_else(|| program.into()));
+    // The judge reads and writes UTF-8. Python would use the locale's encoding, which on Windows is another one.
+    command.env("PYTHONIOENCODING", "utf-8");
+    command
+}
+
+/// Finds a program whose extension was left out. `Command` tries only `.exe`, but `npx` and `mvn` are batch files.
+/// `PATHEXT` is not used, because it also lists scripts such as `.js`, which only a shell can start.
+#[cfg(windows)]
+pub(in crate::cli::judge) fn with_extension(program: &OsStr) -> Option<PathBuf> {
+    let find =
+        |extension| which::which(PathBuf::from(program).with_added_extension(extension)).ok();
+    ["exe", "com", "bat", "cmd"].into_iter().find_map(find)
+}
+
+#[cfg(not(windows))]
+pub(in crate::cli::judge) fn with_extension(_: &OsStr) -> Option<PathBuf> {
+    None
+}
 
 /// Returns the processor time used by child processes that have ended. Only Linux reports it without unsafe
 /// code; elsewhere the result is zero.

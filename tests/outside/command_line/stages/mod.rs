@@ -1,11 +1,12 @@
 //! `raftarium judge --stage`: the ladder, the results for graders, and options that contradict a stage.
 
+#[cfg(unix)]
 mod gradescope;
 mod named;
 mod starters;
 
+use std::env::consts::EXE_SUFFIX;
 use std::fs;
-use std::os::unix::fs::symlink;
 use std::path::{Path, PathBuf};
 use std::process::Output;
 
@@ -17,14 +18,27 @@ use crate::program::{raftarium, raftarium_in, stderr, stdout};
 /// The page's solutions, relative to a folder of [`starter`].
 const SOLUTIONS: &str = "solutions";
 
-/// Returns a fresh folder with a starter, and a link to the page's solutions.
+/// Returns a fresh folder with a starter, and a copy of the page's solutions.
 fn starter(language: &str, name: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("starter-{name}"));
     let _ = fs::remove_dir_all(&folder);
     let made = raftarium(&["new", language, folder.to_str().expect("it is UTF-8")]);
     assert!(stdout(&made).contains("raftarium judge --stage store --lock-step -- "));
     let solutions = concat!(env!("CARGO_MANIFEST_DIR"), "/www/src/own/stages");
-    symlink(solutions, folder.join(SOLUTIONS)).expect("a link can be made");
+    let copies = folder.join(SOLUTIONS);
+    fs::create_dir(&copies).expect("a folder can be made");
+    for file in fs::read_dir(solutions).expect("it is there").flatten() {
+        fs::copy(file.path(), copies.join(file.file_name())).expect("it can be copied");
+    }
+    folder
+}
+
+/// Returns a folder in which `./node` runs the library's own Raft.
+fn with_own_node(name: &str) -> PathBuf {
+    let folder = starter("python", name);
+    // On Windows, a symbolic link needs a privilege.
+    let node = folder.join(format!("node{EXE_SUFFIX}"));
+    fs::hard_link(example("maelstrom_node"), node).expect("a link can be made");
     folder
 }
 
@@ -73,8 +87,7 @@ fn gradescope_gets_a_result_if_the_program_cannot_start() {
 
 #[test]
 fn a_pass_with_changed_settings_is_no_pass_of_the_stage() {
-    let folder = starter("python", "changed");
-    symlink(example("maelstrom_node"), folder.join("node")).expect("a link can be made");
+    let folder = with_own_node("changed");
     let ladder = judge_json(
         &folder,
         "--stage store --lock-step --seed 1 --keys 1 -- ./node",

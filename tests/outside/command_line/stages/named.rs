@@ -1,21 +1,11 @@
 //! The named tests on the command line.
 
 use std::fs;
-use std::os::unix::fs::symlink;
-use std::path::PathBuf;
 
 use serde_json::json;
 
-use super::{SOLUTIONS, column, judge, judge_json, results, starter};
-use crate::example::example;
+use super::{SOLUTIONS, column, judge, judge_json, results, starter, with_own_node};
 use crate::program::{stdout, unwrapped};
-
-/// Returns a folder in which `./node` runs the library's own Raft.
-fn with_own_node(name: &str) -> PathBuf {
-    let folder = starter("python", name);
-    symlink(example("maelstrom_node"), folder.join("node")).expect("a link can be made");
-    folder
-}
 
 #[test]
 fn the_library_fails_no_test_and_reaches_all_but_two() {
