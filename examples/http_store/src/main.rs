@@ -11,6 +11,7 @@ mod disk;
 mod driver;
 mod http;
 
+use std::env::consts::EXE_SUFFIX;
 use std::io::{self, BufRead, BufReader};
 use std::net::{SocketAddr, TcpListener};
 use std::path::{self, PathBuf};
@@ -117,16 +118,23 @@ fn run_cluster(options: &Options) -> Result<()> {
         children.push((id, child));
     }
     let [a, b, c] = [0, 1, 2].map(|place| options.peers[place % options.peers.len()]);
+    // In PowerShell 5.1, a plain `curl` is another command.
+    let curl = format!("curl{EXE_SUFFIX}");
+    let kill = if cfg!(windows) {
+        "taskkill /F /PID"
+    } else {
+        "kill -9"
+    };
     println!(
         "
 Try these commands in another terminal:
 
-    curl -X PUT -d hello http://{a}/kv/greeting
-    curl http://{b}/kv/greeting
-    curl -X DELETE http://{c}/kv/greeting
-    curl http://{a}/status
+    {curl} -X PUT -d hello http://{a}/kv/greeting
+    {curl} http://{b}/kv/greeting
+    {curl} -X DELETE http://{c}/kv/greeting
+    {curl} http://{a}/status
 
-The status names the leader. Kill its process with kill -9, and ask the others. Ctrl-C ends all nodes."
+The status names the leader. Kill its process with {kill}, and ask the others. Ctrl-C ends all nodes."
     );
     let restart = &restart_command(options)?;
     thread::scope(|scope| {
@@ -154,8 +162,13 @@ fn restart_command(options: &Options) -> Result<String> {
         "--cluster",
         &options.cluster,
     ];
-    Ok(format!(
-        "cargo run --example http_store -- {}",
+    let words = if cfg!(windows) {
+        // These quotes are PowerShell's. Those of Unix would double each backslash of the path.
+        words
+            .map(|word| format!("'{}'", word.replace('\'', "''")))
+            .join(" ")
+    } else {
         shlex::try_join(words)?
-    ))
+    };
+    Ok(format!("cargo run --example http_store -- {words}"))
 }

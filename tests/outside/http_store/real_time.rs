@@ -1,5 +1,6 @@
 //! The example's commands, its errors, and its answers while nodes are killed.
 
+use std::env::consts::EXE_SUFFIX;
 use std::io::{ErrorKind, Read, Write};
 use std::net::{Shutdown, TcpStream};
 use std::process::Command;
@@ -47,11 +48,18 @@ fn expect_end(mut stream: TcpStream, status: Option<&str>) {
     );
 }
 
+/// Sends a signal that ends a process. Windows has no signals, and kills the process.
 fn signal(name: &str, process: &str) {
-    let status = Command::new("sh")
-        .args(["-c", &format!("kill -{name} {process}")])
-        .status();
-    assert!(status.expect("a shell starts").success());
+    let status = if cfg!(windows) {
+        Command::new("taskkill")
+            .args(["/F", "/PID", process])
+            .status()
+    } else {
+        Command::new("sh")
+            .args(["-c", &format!("kill -{name} {process}")])
+            .status()
+    };
+    assert!(status.expect("the command starts").success());
 }
 
 #[test]
@@ -60,7 +68,7 @@ fn one_command_starts_a_store_that_survives_its_leader_and_a_restart() {
     let cluster = Cluster::new(18_400);
     let all = cluster.start_all();
     let curl = format!(
-        "curl -X PUT -d hello http://{}/kv/greeting",
+        "curl{EXE_SUFFIX} -X PUT -d hello http://{}/kv/greeting",
         cluster.addresses[0]
     );
     assert!(all.printed.contains(&curl), "{}", all.printed);
