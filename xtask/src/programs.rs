@@ -140,8 +140,9 @@ pub(crate) const CHROMEDRIVER: Program = Program {
         "/usr/lib/chromium/chromedriver",
     ],
     apt: &["chromium-driver", "chromium-chromedriver"],
-    brew: Some("chromedriver"),
-    source: "https://developer.chrome.com/docs/chromedriver",
+    // Homebrew has deprecated its cask, because the driver is not signed.
+    source: "Chrome for Testing (https://googlechromelabs.github.io/chrome-for-testing), \
+             in the version of your Chrome",
     ..USUAL
 };
 
@@ -179,6 +180,25 @@ pub(crate) const DISPLAY: Program = Program {
     names: &["Xvfb"],
     apt: &["xvfb"],
     source: "https://www.x.org",
+    is_only_for_linux: true,
+    ..USUAL
+};
+
+pub(crate) const WINE: Program = Program {
+    title: "Wine",
+    names: &["wine"],
+    apt: &["wine"],
+    source: "https://www.winehq.org",
+    is_only_for_linux: true,
+    ..USUAL
+};
+
+/// The compiler with which Rust links programs for Windows.
+pub(crate) const MINGW: Program = Program {
+    title: "MinGW-w64",
+    names: &["x86_64-w64-mingw32-gcc"],
+    apt: &["gcc-mingw-w64-x86-64-win32"],
+    source: "https://www.mingw-w64.org",
     is_only_for_linux: true,
     ..USUAL
 };
@@ -410,6 +430,14 @@ mod tests {
             how_to_install(&[&NODE, &NPM], "brew install", |program| program.brew),
             "run `brew install node`"
         );
+    }
+
+    #[test]
+    fn a_mac_gets_its_driver_from_chrome_for_testing() {
+        let hint = how_to_install(&[&CHROMIUM, &CHROMEDRIVER], "brew install", |it| it.brew);
+        let start =
+            "run `brew install google-chrome`, and get ChromeDriver from Chrome for Testing";
+        assert!(hint.starts_with(start), "{hint}");
     }
 
     #[test]

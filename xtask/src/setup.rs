@@ -67,14 +67,19 @@ pub(crate) const RECENT_GO_VARIABLE: &str = "RAFTARIUM_RECENT_GO";
 
 /// Installs the compiler's standard library for wasm, if it is missing.
 pub(crate) fn wasm_target() -> Outcome {
+    compiler_target(WASM)
+}
+
+/// Installs the compiler's standard library for a target, if it is missing.
+pub(crate) fn compiler_target(name: &str) -> Outcome {
     let _alone = alone("toolchain")?;
     let libraries =
-        output_of(command("rustc").args(["--print", "target-libdir", "--target", WASM]));
+        output_of(command("rustc").args(["--print", "target-libdir", "--target", name]));
     if libraries.is_some_and(|path| fs::exists(path).unwrap_or(false)) {
         return Ok(());
     }
-    announce(&format!("adding the compiler's target {WASM}"));
-    run(command("rustup").args(["target", "add", WASM]))
+    announce(&format!("adding the compiler's target {name}"));
+    run(command("rustup").args(["target", "add", name]))
 }
 
 /// Installs a toolchain component that a minimal installation leaves out, if it is missing.

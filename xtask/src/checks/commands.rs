@@ -11,10 +11,10 @@ use crate::process::{Failure, cargo, command, node_tool, output_of, root, target
 use crate::programs::{self, CHROMEDRIVER, CHROMIUM, FIREFOX, WEBKIT};
 use crate::{build, package, setup};
 
-type Commands = Result<Vec<Command>, Failure>;
+pub(super) type Commands = Result<Vec<Command>, Failure>;
 
 /// The modules that hold the tests that need another language.
-const LANGUAGES: [&str; 3] = ["with_go::", "with_python::", "with_node::"];
+pub(super) const LANGUAGES: [&str; 3] = ["with_go::", "with_python::", "with_node::"];
 /// The modules that hold the tests that depend on real time.
 const REAL_TIME: &str = "real_time::";
 /// The modules that hold the tests that need a Go with which virtual time works.
@@ -127,9 +127,10 @@ pub(super) fn native() -> Command {
 }
 
 /// Leaves out `tests/differential`, which has no pinned seed and would compile another Raft.
-pub(super) fn native_short() -> Command {
+pub(super) fn native_short(cargo_options: &[&str]) -> Command {
     let mut cargo = native();
     cargo.args(["--workspace", "--exclude", "differential"]);
+    cargo.args(cargo_options);
     cargo.args(WITHOUT_LONG_RUNS).env("SEEDS", "few");
     cargo
 }

@@ -1,8 +1,9 @@
 //! The checks. Each lane runs its checks in this order, which starts with those that are cheap and informative.
 
-use super::{Check, Lane, Tier, commands};
+use super::{Check, Lane, Tier, commands, wine};
 use crate::programs::{
-    CHROMEDRIVER, CHROMIUM, DISPLAY, FIREFOX, GO, NODE, NPM, PYTHON, UNZIP, VENV, WEBKIT,
+    CHROMEDRIVER, CHROMIUM, DISPLAY, FIREFOX, GO, MINGW, NODE, NPM, PYTHON, UNZIP, VENV, WEBKIT,
+    WINE,
 };
 use crate::{build, docs, package, promises};
 
@@ -37,7 +38,7 @@ pub(super) const CHECKS: &[Check] = &[
         lane: Lane::Compiler,
         needs: &[],
         after: &[],
-        commands: || Ok(vec![commands::native_short()]),
+        commands: || Ok(vec![commands::native_short(&[])]),
     },
     Check {
         name: "page-short",
@@ -373,5 +374,14 @@ pub(super) const CHECKS: &[Check] = &[
         needs: &[&NODE],
         after: &[],
         commands: || Ok(vec![commands::in_real_time("with_node::")]),
+    },
+    Check {
+        name: "windows",
+        about: "native-short and real-time, built for Windows, under Wine",
+        tier: Tier::Named,
+        lane: Lane::RealTime,
+        needs: &[&WINE, &MINGW],
+        after: &[],
+        commands: wine::tests,
     },
 ];

@@ -3,6 +3,7 @@
 mod commands;
 mod list;
 pub(crate) mod single;
+mod wine;
 
 use std::fmt::Write as _;
 use std::process::Command;
@@ -37,7 +38,7 @@ enum Tier {
     First,
     /// `cargo xtask test all` runs the check.
     Second,
-    /// The check is a subset of others, and runs only by its name.
+    /// The check repeats tests of other checks, and runs only by its name.
     Named,
 }
 

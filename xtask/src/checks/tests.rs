@@ -57,7 +57,7 @@ fn all_chooses_every_check_that_is_not_part_of_another() {
     let left_out: Vec<&str> = every.filter(|name| !all.contains(name)).collect();
     assert_eq!(
         left_out.join(" "),
-        "quick site-dev native-short page-short wasm-short page-more"
+        "quick site-dev native-short page-short wasm-short page-more windows"
     );
 }
 

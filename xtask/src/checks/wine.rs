@@ -1,0 +1,86 @@
+//! The check `windows`: builds the native tests for Windows, and runs them on Linux under Wine.
+
+use std::ffi::OsString;
+use std::fs;
+use std::path::PathBuf;
+use std::process::Command;
+
+use super::commands::{self, Commands, LANGUAGES};
+use crate::process::{Failure, Outcome, command, run};
+use crate::programs::{MINGW, WINE};
+use crate::setup;
+
+/// The target of the releases, `x86_64-pc-windows-msvc`, needs Microsoft's libraries.
+const TARGET: &str = "x86_64-pc-windows-gnu";
+const RUNNER: &str = "CARGO_TARGET_X86_64_PC_WINDOWS_GNU_RUNNER";
+
+/// The tests that Wine cannot run, although Windows should.
+const SKIPPED: &[&str] = &[
+    // These need the output or the status of Cargo, which here is a program for Linux.
+    "package::a_dependent_builds_a_rust_library_and_nothing_else",
+    "package::contents::",
+    "package::each_package_builds_only_the_packages_below_it",
+    "package::the_library_alone_brings_no_command_line",
+    "process::tests::a_failed_command_says_how_it_was_run",
+    "programs::tests::a_program_is_found_only_if_it_exists_and_is_recent_enough",
+];
+
+/// Returns the commands for the first tier's native tests, and for the tests in real time that need only Rust.
+pub(super) fn tests() -> Commands {
+    setup::compiler_target(TARGET)?;
+    set_up()?;
+    let wine = WINE.path()?;
+    let cargo = |options: &[&str], skipped: &[&str]| -> Command {
+        let mut cargo = commands::native_short(&[&["--target", TARGET], options].concat());
+        cargo.envs(variables()).env(RUNNER, &wine);
+        cargo.args(skipped.iter().flat_map(|name| ["--skip", name]));
+        cargo
+    };
+    let mut real_time = cargo(&["--tests"], &LANGUAGES);
+    real_time.args(["--ignored", "--test-threads=1"]);
+    Ok(vec![cargo(&[], SKIPPED), real_time])
+}
+
+/// Returns the folder with Wine's drive C. It is outside the checkout, because it has a link to `/`.
+fn prefix() -> PathBuf {
+    setup::cargo_home().join("raftarium-tools/wine")
+}
+
+fn variables() -> [(&'static str, OsString); 4] {
+    [
+        ("WINEPREFIX", prefix().into()),
+        // Wine's own messages would mix with the standard error that the tests read.
+        ("WINEDEBUG", "-all".into()),
+        // Otherwise Wine offers to download .NET and a browser, and adds entries to the user's menus.
+        (
+            "WINEDLLOVERRIDES",
+            "mscoree,mshtml,winemenubuilder.exe=".into(),
+        ),
+        // The locale decides which characters a file's name may have, and the language of the system's errors.
+        ("LC_ALL", "C.UTF-8".into()),
+    ]
+}
+
+/// Creates Wine's folder, unless it is complete.
+fn set_up() -> Outcome {
+    let prefix = prefix();
+    let library = prefix.join("drive_c/windows/system32/bcryptprimitives.dll");
+    if library.exists() {
+        return Ok(());
+    }
+    setup::announce(&format!(
+        "preparing Wine in {} (once, for all checkouts)",
+        prefix.display()
+    ));
+    fs::create_dir_all(&prefix).map_err(|error| Failure::file(&prefix, &error))?;
+    run(command(WINE.path()?)
+        .envs(variables())
+        .args(["winecfg", "-v", "win10"]))?;
+    // Every Rust program loads this library, which Wine 8.0 lacks.
+    if !library.exists() {
+        run(command(MINGW.path()?)
+            .args(["-shared", "xtask/src/checks/bcryptprimitives.c", "-o"])
+            .arg(library))?;
+    }
+    Ok(())
+}
