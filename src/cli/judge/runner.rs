@@ -1,22 +1,23 @@
 //! Performs runs with real processes, in real time or in lock-step, and several runs in parallel.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::BTreeMap;
 use std::io;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
 use raftarium::judge::failure::{Doubt, Failure};
-use raftarium::judge::lock_step::{self, Nodes};
+use raftarium::judge::lock_step;
 use raftarium::judge::mit::Watch;
 use raftarium::judge::run::Clock;
 use raftarium::judge::{Judge, Order, Run, Said, Settings};
 
 use super::options::Options;
 use super::processes::cluster::{Cluster, Output};
-use super::processes::deadline::{Deadline, Expiry};
+use super::processes::deadline::Expiry;
 use super::processes::load::Meter;
 use super::processes::mirror::Files;
+use super::processes::nodes::Processes;
 use super::processes::system;
 use super::program::{quoted, unstartable};
 use crate::cli::CliError;
@@ -24,8 +25,6 @@ use crate::cli::work::side_by_side;
 
 /// The interval at which to check whether a node has persisted anything.
 const POLL_INTERVAL_US: u64 = 100_000;
-/// The maximum amount of output that is buffered for a node that writes out of turn in lock-step, in bytes.
-const UNHEARD_BYTES_MAX: usize = 32 << 20;
 
 pub(super) struct Runner<'a> {
     pub(super) options: &'a Options,
@@ -200,16 +199,9 @@ impl Runner<'_> {
     }
 
     fn in_lock_step(&self, settings: &Settings, cluster: &mut Cluster) -> io::Result<Option<Run>> {
-        let mut nodes = Processes {
-            cluster,
-            runner: self,
-            unheard: (0..settings.nodes).map(|_| Unheard::default()).collect(),
-            wait_us: settings.wait_us,
-            deadline: Deadline::default(),
-            expiry: None,
-            asked: Instant::now(),
-            error: None,
-        };
+        let commands = vec![self.options.program.clone(); settings.nodes];
+        let goes_on = || self.goes_on();
+        let mut nodes = Processes::new(cluster, commands, settings.wait_us, &goes_on);
         let mut run = lock_step::run(settings, &mut nodes);
         if let (Some(run), Some(Expiry::Starved(load))) = (&mut run, nodes.expiry)
             && run.failure.as_ref().is_some_and(Failure::is_outage)
@@ -229,85 +221,5 @@ fn hear(judge: &mut Judge, watch: Option<&mut Watch>, now_us: u64, node: usize, 
     };
     if let Some(said) = said {
         judge.hear(now_us, node, &said);
-    }
-}
-
-/// Presents real processes as the nodes of a lock-step run.
-struct Processes<'a> {
-    cluster: &'a mut Cluster,
-    runner: &'a Runner<'a>,
-    unheard: Vec<Unheard>,
-    /// The timeout for `done`.
-    wait_us: u64,
-    /// The time at which the last input was sent.
-    asked: Instant,
-    deadline: Deadline,
-    expiry: Option<Expiry>,
-    error: Option<io::Error>,
-}
-
-#[derive(Default)]
-struct Unheard {
-    said: VecDeque<Said>,
-    /// The number of bytes received since the queue was last empty.
-    bytes: usize,
-}
-
-impl Processes<'_> {
-    fn listen(&mut self, wait: Duration) {
-        for Output { node, said } in self.cluster.listen(wait) {
-            let unheard = &mut self.unheard[node];
-            unheard.bytes = said.bytes()
-                + if unheard.said.is_empty() {
-                    0
-                } else {
-                    unheard.bytes
-                };
-            if unheard.bytes < UNHEARD_BYTES_MAX {
-                unheard.said.push_back(said);
-            }
-        }
-    }
-}
-
-impl Nodes for Processes<'_> {
-    fn start(&mut self, node: usize) {
-        if let Err(error) = self.cluster.start(node, &self.runner.options.program) {
-            self.error = Some(error);
-        }
-    }
-
-    fn kill(&mut self, node: usize) {
-        self.cluster.kill(node);
-        // Discard the node's output after its last `done`, because that output depends on timing.
-        self.listen(Duration::ZERO);
-        self.unheard[node].said.clear();
-    }
-
-    fn send(&mut self, node: usize, line: &str) {
-        (self.asked, self.deadline) = (Instant::now(), Deadline::default());
-        self.cluster.send(node, line);
-    }
-
-    fn hear(&mut self, node: usize) -> Option<Said> {
-        while self.unheard[node].said.is_empty() && self.go_on() {
-            let passed_us = u64::try_from(self.asked.elapsed().as_micros()).unwrap_or(u64::MAX);
-            self.expiry = self.deadline.check(passed_us, self.wait_us, || {
-                self.cluster.thread_times_of(node)
-            });
-            if self.expiry.is_some() {
-                return None;
-            }
-            self.listen(Duration::from_micros(POLL_INTERVAL_US));
-        }
-        self.unheard[node].said.pop_front()
-    }
-
-    fn keeps(&self, node: usize) -> bool {
-        self.cluster.keeps(node)
-    }
-
-    fn go_on(&mut self) -> bool {
-        self.error.is_none() && self.runner.goes_on()
     }
 }

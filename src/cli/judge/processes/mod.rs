@@ -8,5 +8,6 @@ pub(super) mod cluster;
 pub(super) mod deadline;
 pub(super) mod load;
 pub(super) mod mirror;
+pub(super) mod nodes;
 mod pipes;
 pub(super) mod system;
