@@ -276,6 +276,22 @@ fn advice_about_timers_needs_peers_that_are_not_blocked() {
 }
 
 #[test]
+fn a_deadlock_names_its_lock_however_early_it_comes() {
+    for (ending, causes) in [
+        (Ending::Deadlocked(String::new()), &[Cause::LockHeld][..]),
+        (Ending::Stopped(String::new()), &[]),
+    ] {
+        let mut scene = Scene::connected();
+        scene.add(
+            1,
+            "contended",
+            &json!({ "taken": ["Start"], "wanted": ["ticker"] }),
+        );
+        assert_eq!(scene.end(&ending).causes, causes);
+    }
+}
+
+#[test]
 fn refusals_are_counted_among_the_replies_that_came_in_time() {
     let mut scene = Scene::connected();
     let args = json!({ "Term": 1, "LastLogIndex": 0, "LastLogTerm": 0 });

@@ -20,7 +20,7 @@ use super::runner::Runner;
 use super::selection::Selected;
 use super::summary::{Diagnosis, EXAMPLES_MAX, Example, Row, Summary, Written};
 use crate::cli::judge::report;
-use crate::cli::virtual_time::{Event, Report};
+use crate::cli::virtual_time::{Event, Report, Stop};
 use crate::cli::{signals, work};
 
 /// The start of the recorder's lines among the test's output.
@@ -213,6 +213,8 @@ impl Repeat<'_> {
             Ending::Passed
         } else if report.has(Event::Panicked) {
             Ending::Panicked(message)
+        } else if report.stop == Some(Stop::Deadlock) && !report.has(Event::Failed) {
+            Ending::Deadlocked(message)
         } else if report.stop.is_some() && !report.has(Event::Failed) {
             Ending::Stopped(message)
         } else {

@@ -49,6 +49,8 @@ pub enum Ending {
     Failed(String),
     /// The test was stopped with this message. A peer may be blocked, so missing elections explain nothing.
     Stopped(String),
+    /// Every goroutine was blocked, so no lock will ever be released.
+    Deadlocked(String),
     /// The program panicked with this message, so a lack of progress explains nothing.
     Panicked(String),
 }
@@ -212,7 +214,10 @@ impl Recording {
         // A student's own test may set a peer's state by hand, or start a second cluster with empty logs.
         let is_cut_short = self.networks == 0
             && self.nodes > 0
-            && matches!(ending, Ending::Panicked(_) | Ending::Stopped(_));
+            && matches!(
+                ending,
+                Ending::Panicked(_) | Ending::Stopped(_) | Ending::Deadlocked(_)
+            );
         if self.networks != 1 && !is_cut_short {
             return None;
         }

@@ -173,12 +173,16 @@ impl Replay {
         }
         let is_partial =
             self.watch.failure.is_none() && (self.watch.doubt.take().is_some() || is_full);
-        if let Ending::Failed(text) | Ending::Stopped(text) | Ending::Panicked(text) = ending {
+        if let Ending::Failed(text)
+        | Ending::Stopped(text)
+        | Ending::Deadlocked(text)
+        | Ending::Panicked(text) = ending
+        {
             let mut failure = Failure::new(Kind::Test, "The test failed".into(), text.clone());
             if matches!(ending, Ending::Panicked(_)) {
                 failure.steps.extend(self.panic.take());
             } else if !is_partial {
-                self.explain(&mut failure);
+                self.explain(&mut failure, ending);
             }
             self.recorder.fail(None, self.now_us, failure);
         }
@@ -327,7 +331,7 @@ impl Replay {
     }
 
     /// Looks for the reason of the tester's own failure, unless a safety rule is broken.
-    fn explain(&mut self, failure: &mut Failure) {
+    fn explain(&mut self, failure: &mut Failure, ending: &Ending) {
         // These are the words of the lab's tester, whose limit differs between the years.
         if failure.what.contains("size too large")
             && !self.trims.is_empty()
@@ -344,7 +348,7 @@ impl Replay {
         if self.watch.failure.as_ref().is_none_or(Failure::is_outage) {
             self.watch.calls.link(&self.recorder.run);
             self.watch.failure = self
-                .held_lock()
+                .held_lock(ending)
                 .or_else(|| self.hang())
                 .or_else(|| standstill::find(&self.watch, &self.starts.pending, self.now_us))
                 .or(self.watch.failure.take());
@@ -378,14 +382,14 @@ impl Replay {
     }
 
     /// Blames the lock that was the first to be held for too long.
-    fn held_lock(&self) -> Option<Failure> {
+    fn held_lock(&self, ending: &Ending) -> Option<Failure> {
         let (&node, lock) = self.locks.iter().min_by_key(|(_, lock)| lock.since_us)?;
         let did = LabAct::HeldLock {
             taken: lock.taken.clone(),
             wanted: lock.wanted.clone(),
             since: Seconds(lock.since_us),
         };
-        (lock.since_us + OVERDUE_US <= self.now_us)
+        (matches!(ending, Ending::Deadlocked(_)) || lock.since_us + OVERDUE_US <= self.now_us)
             .then(|| self.hangs(node, did, &[Cause::LockHeld]))
     }
 
