@@ -116,7 +116,7 @@ impl Cell {
     }
 }
 
-/// Formats the cell like `1204 full (bonus < 1200: +4)`.
+/// Formats the cell like `1204 full (bonus needs < 1200)`.
 impl fmt::Display for Cell {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let space = if self.unit.is_empty() { "" } else { " " };
@@ -131,11 +131,10 @@ impl fmt::Display for Cell {
         let Some(next) = &self.next else {
             return Ok(());
         };
-        write!(f, " ({} < {}{space}{unit}", next.tier, next.below)?;
-        if let Some(above) = &next.above {
-            write!(f, ": +{above}")?;
+        if unit.is_empty() && next.below == "1" {
+            return write!(f, " ({} needs 0)", next.tier);
         }
-        f.write_str(")")
+        write!(f, " ({} needs < {}{space}{unit})", next.tier, next.below)
     }
 }
 
@@ -144,7 +143,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_cell_shows_the_distance_to_the_next_tier() {
+    fn a_cell_shows_the_bound_of_the_next_tier() {
         let cell = |figure, millionths: Option<u64>, tiers: [u64; 3]| {
             let value = millionths.map(Decimal::of_millionths);
             let tiers = Some(tiers.map(Decimal::of_millionths));
@@ -153,15 +152,15 @@ mod tests {
         let counts = [1_000_000, 10_000_000, 20_000_000];
         let of = |count| cell(Figure::TotalMsgs, Some(count), counts);
         assert_eq!(of(0), "0 bonus");
-        assert_eq!(of(1_000_000), "1 full (bonus < 1: +0)");
-        assert_eq!(of(12_500_000), "12.5 partial (full < 10: +2.5)");
-        assert_eq!(of(20_000_000), "20 none (partial < 20: +0)");
+        assert_eq!(of(1_000_000), "1 full (bonus needs 0)");
+        assert_eq!(of(12_500_000), "12.5 partial (full needs < 10)");
+        assert_eq!(of(20_000_000), "20 none (partial needs < 20)");
         let latency = |us| cell(Figure::MedianLatency, us, [300, 1_000, 2_000]);
         assert_eq!(
             latency(Some(1_250)),
-            "1.250 ms partial (full < 1.000 ms: +0.250)"
+            "1.250 ms partial (full needs < 1.000 ms)"
         );
-        assert_eq!(latency(None), "- none (partial < 2.000 ms)");
+        assert_eq!(latency(None), "- none (partial needs < 2.000 ms)");
         // A first tier of zero can't be reached.
         assert_eq!(cell(Figure::Failures, Some(0), [0, 1, 2]), "0 full");
         // Figures that are not graded have no tier.

@@ -303,7 +303,9 @@ impl FileRuns {
                 for Outcome { seed, .. } in
                     self.outcomes.iter().filter(ended).take(REMARKED_RUNS_MAX)
                 {
-                    remarks.push(format!("seed {seed}: {storm}, which is not a bug"));
+                    remarks.push(format!(
+                        "seed {seed}: {storm}; the course does not fail a run for that alone"
+                    ));
                 }
                 remarks.extend(file.contradiction());
                 remarks.extend_from_slice(&file.remarks);

@@ -389,7 +389,7 @@ fn a_packet_storm_is_a_remark_and_no_failure() {
     let (code, tables) = tables("storm-late.json", &storm, &[]);
     assert_eq!(code, Some(0), "{}", tables[0]);
     for table in &tables {
-        let said = "seed 1: a packet storm: the run ended at 400 messages, which is not a bug";
+        let said = "seed 1: a packet storm: the run ended at 400 messages; the course does not fail a run for that alone";
         assert!(table.contains(said), "{table}");
     }
 }
