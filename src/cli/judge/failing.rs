@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use raftarium::judge::failure::{Cause, Failure, Kind};
 use raftarium::judge::run::Clock;
 use raftarium::judge::stages::named::Test;
-use raftarium::judge::wording::possibilities;
+use raftarium::judge::wording::{Setup, possibilities};
 use raftarium::judge::{Run, seconds, short, traceback};
 use serde::Serialize;
 
@@ -113,7 +113,19 @@ impl Failing {
         })
     }
 
-    fn heading(&self, subject: &str, others: &BTreeSet<u64>, text: &Text) -> String {
+    /// True if both failures have the same likely cause and, for crashes, the same frames.
+    pub(super) fn is_same_bug(&self, other: &Self) -> bool {
+        // The last line of Python's traceback may quote a key or an index.
+        let [own_frames, other_frames] = [self, other].map(|failing| {
+            let lines = failing.tracebacks.values().next()?;
+            lines.split_last().map(|(_, frames)| frames)
+        });
+        self.failure.shares_cause(&other.failure)
+            && self.failure.causes == other.failure.causes
+            && (self.failure.kind != Kind::Ended || own_frames == other_frames)
+    }
+
+    pub(super) fn heading(&self, subject: &str, others: &BTreeSet<u64>, text: &Text) -> String {
         let fails = text.paint(BAD, &format!("{subject}seed {} fails", self.seed));
         let clock = if self.clock == Clock::Virtual {
             " of simulated time"
@@ -166,7 +178,7 @@ impl Failing {
     }
 
     /// Prints the facts, the advice and the command, and more of the evidence until the text has `last_line` lines.
-    fn print(&self, last_line: usize, text: &mut Text) {
+    pub(super) fn print(&self, last_line: usize, text: &mut Text) {
         let failure = &self.failure;
         text.wrap(2, &format!("  {}", failure.what));
         // A named test has printed all its steps.
@@ -218,13 +230,14 @@ impl Failing {
                 }
             }
         }
-        part.line(&format!(
-            "  {} {}",
-            text.paint(LABEL, "to run it again:"),
-            self.again
-        ));
+        self.print_command(&mut part);
         part.line("");
         part
+    }
+
+    pub(super) fn print_command(&self, text: &mut Text) {
+        let label = text.paint(LABEL, "to run it again:");
+        text.line(&format!("  {label} {}", self.again));
     }
 
     /// Prints each different log once, with the replicas that printed it, until the text has `last_line` lines.
@@ -235,6 +248,11 @@ impl Failing {
         } else {
             ("the traceback", &self.tracebacks)
         };
+        // The course's replicas log to standard output too.
+        let stream = match self.failure.audience.setup {
+            Setup::NetworksCourse => "",
+            _ => " on standard error",
+        };
         let mut seen = BTreeSet::new();
         for lines in logs.values().filter(|&lines| seen.insert(lines)) {
             let nodes: Vec<&str> = logs
@@ -244,10 +262,7 @@ impl Failing {
                 .collect();
             let mut endings = (0..lines.len()).map(|skipped| {
                 let mut part = text.part();
-                part.wrap(
-                    4,
-                    &format!("  {heading} of {} on standard error:", nodes.join(", ")),
-                );
+                part.wrap(4, &format!("  {heading} of {}{stream}:", nodes.join(", ")));
                 // Only Python prints the error and the innermost frames last.
                 let keeps_end =
                     self.tracebacks.is_empty() || lines[0].contains("most recent call last");

@@ -125,7 +125,7 @@ impl Runner<'_> {
         if self.options.lock_step && settings.stage.is_some() {
             // Without a fixed hash seed, Python iterates over a set of names in a different order each time,
             // and a run does not repeat.
-            cluster.variables.insert("PYTHONHASHSEED", "0");
+            cluster.variables.insert("PYTHONHASHSEED", "0".into());
         }
         let run = if self.options.lock_step {
             self.in_lock_step(settings, &mut cluster)?

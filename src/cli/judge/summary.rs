@@ -84,6 +84,15 @@ pub(super) struct Twice {
     pub(super) first_difference: Option<String>,
 }
 
+impl Twice {
+    pub(super) fn sentence(&self) -> String {
+        match &self.first_difference {
+            Some(difference) => format!("the two runs differ: {difference}"),
+            None => "each replica sent the same messages in both runs".into(),
+        }
+    }
+}
+
 impl Summary {
     pub(super) fn of(runs_asked: u64) -> Self {
         Self {
@@ -197,10 +206,8 @@ impl Summary {
     /// Prints everything but the verdict, in about `lines` lines at most.
     pub(super) fn print_details(&self, lines: usize, text: &mut Text) {
         let mut end = text.part();
-        match self.twice.as_ref().map(|it| &it.first_difference) {
-            Some(Some(difference)) => end.wrap(2, &format!("the two runs differ: {difference}")),
-            Some(None) => end.wrap(2, "each replica sent the same messages in both runs"),
-            None => {}
+        if let Some(twice) = &self.twice {
+            end.wrap(2, &twice.sentence());
         }
         for (_, seeds) in &self.doubts {
             let names: Vec<String> = seeds.iter().map(u64::to_string).collect();

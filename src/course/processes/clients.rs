@@ -13,8 +13,8 @@ use crate::judge::short;
 use crate::kv;
 use crate::raft::ReplicaId;
 
-/// The maximum number of attempts per request that a report keeps. A redirected request is resent at once,
-/// thousands of times a second while there is no leader, which would crowd out everything else.
+/// The maximum number of attempts per request that a report keeps. A redirected request is resent again and
+/// again while there is no leader, which would crowd out everything else.
 pub(super) const SENDINGS_SHOWN: u32 = 8;
 
 #[derive(Default)]
@@ -77,6 +77,9 @@ impl Simulator {
         let last = self.requests.acknowledged.get(&key);
         let last = last.and_then(|&put| self.requests.all[put].value.as_ref());
         let value = (!is_get).then(|| self.digits(last.unwrap_or(&key)));
+        if let Some(value) = &value {
+            self.values.add(value);
+        }
         self.recorder.run.operations.push(Operation {
             client: self.lives.len() + turn.client,
             node: None,
@@ -105,7 +108,7 @@ impl Simulator {
     }
 
     /// Sends a request under a new id.
-    fn send(&mut self, place: usize) {
+    pub(super) fn send(&mut self, place: usize) {
         let living: Vec<ReplicaId> = self.living().map(id_of).collect();
         let request = &mut self.requests.all[place];
         let Some(target) = self.clients.target(request.client, &living) else {
@@ -187,7 +190,10 @@ impl Simulator {
         }
         self.tally.redirects += 1;
         self.tally.failed += u32::from(kind == "fail");
-        self.send(place);
+        let sendings = self.requests.all[place].sendings;
+        if !self.retries.delay(place, sendings, self.recorder.run.clock) {
+            self.send(place);
+        }
         Ok(())
     }
 

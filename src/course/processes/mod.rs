@@ -13,12 +13,17 @@
 //!   They are excused only if the gets drawn before their client's first put already exceed the limit.
 //! - Requests and events that are due are processed only when a replica sends or prints something, or after
 //!   0.1 s of silence. Requests are therefore sent in bursts, which a leader can replicate with fewer
-//!   messages.
+//!   messages. In [virtual time](lock_step) a print does not count, so that adding one changes nothing.
 
 mod clients;
 mod datagram;
+mod escape;
+pub mod lock_step;
+mod notes;
+mod retries;
 #[cfg(test)]
 mod tests;
+mod values;
 mod verdict;
 
 use std::collections::VecDeque;
@@ -28,15 +33,21 @@ use crate::course::clients::{Clients, choose};
 use crate::course::plan::{Plan, Planned, Scheduled, majority, plan};
 use crate::course::{CLIENTS, EventKind, Tally, TestFile};
 use crate::judge::failure::{Cause, Kind, Problem, Seconds, Symptom};
-use crate::judge::run::{Failure, FaultKind, Lost, Message};
+use crate::judge::run::{Clock, Failure, FaultKind, Lost, Message};
 use crate::judge::{Recorder, Said, seconds, short};
 use crate::rng::Pcg32;
 use clients::Requests;
 use datagram::{BROADCAST, Datagram};
+pub use escape::{Escape, EscapeKind};
+use retries::Retries;
+use values::Values;
 pub use verdict::Verdict;
 
 /// The course's simulator sleeps this long if no replica wakes it.
 const SLEEP_US: u64 = 100_000;
+
+const NOTE_BEFORE_HELLO: &str = "A message was sent to a replica that had not said `hello` yet. The course's \
+    simulator counts that replica as dead, and fails the run. Send `hello` first, and wait before the first election.";
 
 /// An input to the simulator. Replicas are numbered from 0.
 #[derive(Clone, Copy)]
@@ -90,6 +101,8 @@ pub struct Simulator {
     gets_drawn: u32,
     clients: Clients,
     requests: Requests,
+    retries: Retries,
+    values: Values,
     /// The random stream that chooses the replicas affected by events.
     faults: Pcg32,
     /// Chooses the messages that are lost.
@@ -129,6 +142,8 @@ impl Simulator {
             gets_drawn,
             clients,
             requests: Requests::default(),
+            retries: Retries::default(),
+            values: Values::default(),
             faults: Pcg32::fork(seed, "course faults", 0),
             drops: Pcg32::fork(seed, "course drops", 0),
             tally: Tally::default(),
@@ -145,7 +160,10 @@ impl Simulator {
     /// Returns the time at which the simulator next needs [`Input::Clock`].
     pub fn wakes_at_us(&self) -> u64 {
         self.began_us.map_or(self.wait_us, |began_us| {
-            (self.woke_us + SLEEP_US).min(began_us + self.file.length_us())
+            let retry_us = self.retries.due_us().unwrap_or(u64::MAX);
+            (self.woke_us + SLEEP_US)
+                .min(retry_us)
+                .min(began_us + self.file.length_us())
         })
     }
 
@@ -160,6 +178,12 @@ impl Simulator {
 
     /// Processes an input, and returns the commands to execute, in order.
     pub fn step(&mut self, now_us: u64, input: Input) -> Vec<Command> {
+        if let Input::Said(node, Said::Out(line) | Said::Log(line)) = input
+            && self.recorder.run.clock == Clock::Virtual
+        {
+            self.recorder.line(node, now_us, line);
+            return Vec::new();
+        }
         let is_over = self.is_over();
         if !is_over {
             self.now_us = self.now_us.max(now_us);
@@ -217,6 +241,9 @@ impl Simulator {
                 self.blame(node, Kind::Silent, problem, Cause::InitUnanswered);
             }
             return;
+        }
+        if let Some(request) = self.retries.take_due(self.now_us) {
+            self.send(request);
         }
         let passed_us = self.now_us - self.began_us.unwrap_or(self.now_us);
         while let Some(due) = self.schedule.pop_front_if(|next| next.at_us < passed_us) {
@@ -276,6 +303,10 @@ impl Simulator {
         if self.is_inside(src) {
             self.leader = self.replica(&datagram.leader);
         }
+        if src == Some(from) {
+            self.values
+                .claim(from, datagram.leader == datagram.src, self.now_us);
+        }
         let replicas = self.lives.len();
         let receivers = match self.lane(&datagram.dst) {
             Some(client) if client >= replicas => return self.answer(from, client, datagram, text),
@@ -285,6 +316,7 @@ impl Simulator {
             }
             None => return Err("a message whose `dst` is neither a replica nor a client".into()),
         };
+        let mut reached = Vec::new();
         for to in receivers {
             self.tally.total_msgs += 1;
             let lost = if self.is_inside(src) != self.is_inside(Some(to)) {
@@ -297,8 +329,12 @@ impl Simulator {
             self.record(from, to, &datagram.kind, text, lost);
             if lost.is_none() {
                 self.commands.push(Command::Send(to, text.to_owned()));
+                reached.push(to);
+            } else if lost == Some(Lost::Down) && self.lives[to] == Life::Starting {
+                self.recorder.run.note(NOTE_BEFORE_HELLO);
             }
         }
+        self.values.follow(text, &reached, self.now_us);
         Ok(())
     }
 

@@ -298,3 +298,120 @@ fn drops_spare_the_clients_and_a_storm_ends_a_run_without_failing_it() {
     }
     assert_eq!(simulator.verdict().run.failure, None);
 }
+
+#[test]
+fn a_loop_of_redirects_is_slowed_down_but_never_pauses() {
+    let file = json!({ "lifetime": 5, "requests": 5, "end_wait": 0 });
+    for (clock, expected) in [
+        (Clock::Virtual, 2_400..2_500),
+        (Clock::Real, 22_400..22_500),
+    ] {
+        let (mut simulator, mut sendings) = (simulator(&file), 0);
+        simulator.recorder.run.clock = clock;
+        while !simulator.is_over() {
+            let mut commands = simulator.step(simulator.wakes_at_us(), Input::Clock);
+            while let Some(Command::Send(node, text)) = commands.pop() {
+                let request: Value = text.parse().unwrap();
+                let answer = with(
+                    with(request.clone(), "dst", request["src"].clone()),
+                    "type",
+                    "redirect",
+                );
+                commands.extend(
+                    simulator.step(0, Input::Datagram(node, answer.to_string().as_bytes())),
+                );
+                sendings += 1;
+                assert!(sendings < expected.end);
+            }
+        }
+        assert!(expected.contains(&sendings), "{sendings}");
+    }
+}
+
+/// Returns the failure of a run in which 0000 sends `entry(value)` to `followers` and acknowledges each put at once,
+/// until `reader` claims to lead and answers a get with nothing. An old leader has claimed that from the start.
+fn lost_value(
+    entry: fn(&str) -> String,
+    followers: &[&str],
+    reader: usize,
+    is_old_leader: bool,
+) -> Failure {
+    let mut simulator = simulator(&json!({}));
+    if is_old_leader {
+        say(
+            &mut simulator,
+            reader,
+            BROADCAST,
+            &format!("{reader:04X}"),
+            "beat",
+        );
+    }
+    while !simulator.is_over() {
+        for command in simulator.step(simulator.wakes_at_us(), Input::Clock) {
+            let Command::Send(_, text) = command else {
+                continue;
+            };
+            let request: Value = text.parse().unwrap();
+            let node = if request["type"] == "put" { 0 } else { reader };
+            let mut send = |message| {
+                let id = format!("{node:04X}");
+                let text = with(with(message, "src", &*id), "leader", id).to_string();
+                simulator.step(simulator.now_us + 1, Input::Datagram(node, text.as_bytes()));
+            };
+            if let Some(value) = request["value"].as_str() {
+                for follower in followers {
+                    send(json!({ "dst": follower, "type": "append", "entry": entry(value) }));
+                }
+            }
+            send(
+                json!({ "dst": request["src"], "type": "ok", "MID": request["MID"], "value": "" }),
+            );
+        }
+    }
+    simulator.verdict().run.failure.expect("it fails")
+}
+
+#[test]
+fn a_lost_value_is_followed_through_the_datagrams() {
+    use Cause::*;
+
+    // The value lies beyond the part of a message that the record keeps.
+    let plain: fn(&str) -> String = |value| format!("{}('{value}')", "- ".repeat(2_500));
+    let encoded: fn(&str) -> String = |value| format!("{:?}", value.as_bytes());
+    let two = ["0001", "0002"];
+    let check = |failure: Failure, words: &str, causes: &[Cause]| {
+        assert!(failure.hints()[0].contains(words), "{:?}", failure.hints());
+        assert_eq!(failure.causes, causes);
+    };
+    check(
+        lost_value(|_| "{}".into(), &two, 1, false),
+        "or that of any other put",
+        &[ValuesNotSent],
+    );
+    check(lost_value(encoded, &two, 1, false), "cannot tell", &[]);
+    check(
+        lost_value(plain, &two, 0, false),
+        "that put itself",
+        &[PutNotApplied],
+    );
+    check(
+        lost_value(plain, &two, 1, false),
+        "0001 got the put's value at 0.",
+        &[ReadBeforeApply, EntriesNotApplied],
+    );
+    check(
+        lost_value(plain, &two[..1], 4, false),
+        "only 0000 and 0001 had",
+        &[AnswersEarly],
+    );
+    check(
+        lost_value(plain, &two, 4, false),
+        "0004 never got",
+        &[VotesForOlderLog, AnswersEarly],
+    );
+    check(
+        lost_value(plain, &two, 4, true),
+        "0000, 0001 and 0002 had it",
+        &[ReadWithoutMajority],
+    );
+}

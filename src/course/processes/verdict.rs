@@ -3,10 +3,11 @@
 use std::ops::Range;
 
 use super::clients::{SENDINGS_SHOWN, brief};
-use super::{Life, Simulator};
+use super::values::{DIGITS, Explanation};
+use super::{Life, Simulator, notes};
 use crate::course::outcome::{Fault, Outcome, exceeds};
 use crate::judge::failure::{
-    Absent, Cause, Criterion, Incident, Kind, Mismatch, Names, Seconds, Symptom,
+    Absent, Cause, Clue, Criterion, Doubt, Incident, Kind, Mismatch, Names, Seconds, Symptom,
 };
 use crate::judge::run::{Failure, FaultKind, Role, Run, State, Step};
 use crate::judge::wording::Setup;
@@ -30,30 +31,58 @@ impl Simulator {
             self.recorder
                 .fail(None, self.now_us, self.too_little(&outcome.faults));
         }
-        let run = &mut self.recorder.run;
-        run.seed = Some(self.seed);
-        let sendings = self.requests.all.iter().map(|it| it.sendings).max();
-        if let Some(most) = sendings.filter(|&it| it > SENDINGS_SHOWN) {
-            run.notes.push(format!(
-                "Requests were sent up to {most} times, after each redirect or fail; a report shows only \
-                 the first {SENDINGS_SHOWN} attempts of each."
-            ));
-        }
-        let mut run = self.recorder.finish(self.now_us);
-        depose_killed(&mut run);
-        inferred::read(&mut run);
+        let mut run = self.finish();
         let lacks_answers =
             |outcome: &Outcome| !matches!(outcome.faults[..], [] | [Fault::TooFewMessages { .. }]);
         if let Some(outage_us) =
             outage(&run).filter(|_| outcome.as_ref().is_some_and(lacks_answers))
         {
             inferred::diagnose(&mut run, outage_us.start, outage_us.end);
+        } else {
+            notes::describe_outage(&mut run);
         }
         crate::judge::traceback::mention(&mut run);
+        notes::explain_crash(&mut run);
         if let Some(failure) = &mut run.failure {
             failure.audience.setup = Setup::NetworksCourse;
         }
         Verdict { run, outcome }
+    }
+
+    /// Ends a run that can't go on, and leaves it undecided.
+    pub(super) fn abandon(mut self, now_us: u64, doubt: Doubt) -> Verdict {
+        self.now_us = now_us;
+        let mut run = self.finish();
+        run.leave_undecided(doubt);
+        Verdict { run, outcome: None }
+    }
+
+    /// Returns the record of the run, with the replicas' roles.
+    fn finish(self) -> Run {
+        let mut run = self.recorder.finish(self.now_us);
+        run.seed = Some(self.seed);
+        if self.file.is_storm(self.tally.total_msgs) {
+            notes::describe_storm(&mut run);
+        }
+        if self
+            .requests
+            .all
+            .iter()
+            .any(|request| request.sendings > SENDINGS_SHOWN)
+        {
+            let slowed = if self.retries.were_delayed && self.tally.failed > 0 {
+                " The judge slowed this loop down, so the course would count more `fail` answers."
+            } else {
+                ""
+            };
+            run.note(&format!(
+                "Requests were redirected or failed again and again; a report shows the first \
+                 {SENDINGS_SHOWN} attempts of each.{slowed}"
+            ));
+        }
+        depose_killed(&mut run);
+        inferred::read(&mut run);
+        run
     }
 
     fn outcome(&self) -> Outcome {
@@ -127,17 +156,31 @@ impl Simulator {
         let is_source = |&it: &usize| {
             requests[it].key == requests[get].key && requests[it].value.as_deref() == Some(value)
         };
-        let source = (0..requests.len()).rfind(is_source);
+        // Concurrent puts have the same value, and one `ok` is enough for it.
+        let sources = (0..requests.len()).filter(is_source);
+        let source = sources.max_by_key(|&place| run.operations[place].ended_us);
         let acknowledged_us = run.operations[put].ended_us.unwrap_or_default();
         let (mismatch, cause) = match source {
             Some(it) if run.operations[it].ended_us.is_none() => {
-                (Mismatch::Unanswered, Cause::GetBeforePutAnswered)
+                (Mismatch::Unanswered, Some(Cause::GetBeforePutAnswered))
             }
             Some(_) if acknowledged_us > requests[get].sent_us => {
-                (Mismatch::Overwritten, Cause::GetAnsweredLate)
+                let is_own = run.operations[put].answered_by == Some(by);
+                (
+                    Mismatch::Overwritten,
+                    is_own.then_some(Cause::GetAnsweredLate),
+                )
             }
-            None if !value.is_empty() => (Mismatch::NeverPut, Cause::ValueChanged),
-            _ => (Mismatch::Old, Cause::OldValue),
+            // A short text, such as `null`, is the replica's word for a missing key.
+            None if value.len() >= DIGITS => (Mismatch::NeverPut, Some(Cause::ValueChanged)),
+            _ => (Mismatch::Old, None),
+        };
+        let Explanation { clues, causes } = match cause {
+            Some(cause) => Explanation {
+                clues: Vec::new(),
+                causes: vec![cause],
+            },
+            None => self.follow_value(put, by).unwrap_or_default(),
         };
         let mut contradicting: Vec<usize> = source.into_iter().chain([put, get]).collect();
         contradicting.sort_by_key(|&it| self.step_of(it).at_us);
@@ -155,7 +198,7 @@ impl Simulator {
                 (node, Absent(vec![(kind, names)]), fault.from_us)
             })
         });
-        let fault = fault.filter(|_| cause == Cause::OldValue);
+        let fault = fault.filter(|_| cause.is_none());
         if let Some((node, absent, at_us)) = &fault {
             let place = steps.partition_point(|it| it.at_us < *at_us);
             steps.insert(place, Step::of(*at_us, Some(*node), absent));
@@ -182,7 +225,8 @@ impl Simulator {
             operations,
             contradicting,
             steps,
-            causes: vec![cause],
+            clues: clues.into_iter().map(Clue::Course).collect(),
+            causes,
             ..Failure::of(Kind::Test, symptom)
         }
     }

@@ -176,7 +176,11 @@ pub(super) fn general(cause: Cause) -> &'static str {
         Cause::GetBeforePutAnswered => "That may be linearizable, but the course requires a put's `ok` before any get sees it. Does a new leader answer the old leader's puts when it commits them?",
         Cause::GetAnsweredLate => "That may be linearizable, but the course requires the value of the last put that got an `ok`. Is the value read at the moment when the get is answered?",
         Cause::ValueChanged => "Is a get answered with exactly the string that was put under its key?",
-        Cause::OldValue => "Is a put answered only once a majority has it (§5.3)? Is a get answered only by a leader that has committed an entry of its term, and knows that it still leads (§8)?",
+        Cause::ValuesNotSent => "Send each put's key and value to the followers, and look at such a message in the report. Go's JSON omits fields whose names begin in lower case.",
+        Cause::PutNotApplied => "Apply a put to the store before its `ok` is sent. Apply each entry once, in the order of the log, and answer the puts in that order. Raft paper, §5.3",
+        Cause::EntriesNotApplied => "Does a follower keep the entries that it gets, and apply all of them up to the commit index? If it rejected this entry, it should not have won an election. Raft paper, §5.3 and §5.4.1",
+        Cause::DatagramTooLong => "A datagram holds at most 65,507 bytes, so send a long log in parts.",
+        Cause::UnixSockets => "Earlier years of the course used Unix sockets, which the judge does not support. A replica now gets a UDP port as its first argument, and sends `hello` there.",
         Cause::Imported(advice) => advice,
     }
 }

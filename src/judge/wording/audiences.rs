@@ -92,7 +92,8 @@ pub(super) fn networks_course(cause: Cause) -> Option<&'static str> {
     Some(match cause {
         Cause::InitUnanswered => "A replica first sends {\"src\": its id, \"dst\": \"FFFF\", \"leader\": \"FFFF\", \"type\": \"hello\"} over UDP to the port in its first argument. If the program needs longer to start, raise --wait.",
         Cause::NotAMessage => "Each datagram is one JSON object with `src`, `dst`, `leader` and `type`, and an unknown leader is \"FFFF\". Answer each request once, with `ok`, `fail` or `redirect`, to the client that sent it and with its `MID`.",
-        Cause::Ended => "A replica runs until it is killed. Its last lines, and the last message that it received, may show why it ended. A datagram holds at most 65,507 bytes, so send a long log in parts.",
+        Cause::Ended => "A replica runs until it is killed. Its last lines may show why it ended.",
+        Cause::AnswersEarly => "Answer a put only when more than half of all replicas have stored its entry. Count each follower once, and only for the entries that its reply confirms. Raft paper, §5.3",
         Cause::Flood => "The run ended early, at the file's `max_packets`. Look for a loop that sends without waiting, a message that is answered with two, or a timer in the wrong unit.",
         _ => return None,
     })

@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use super::values::optional;
 use super::{Audience, Setup};
 use crate::data::failure::{Clue, Doubt, Limit, Load, LogEnd, Undecided};
 use crate::{listed, seconds};
@@ -12,6 +13,7 @@ pub(super) fn sentence(clue: &Clue, audience: Audience) -> String {
         Clue::Answer(clue) => clue.to_string(),
         Clue::Outage(clue) => clue.to_string(),
         Clue::Lab(clue) => clue.to_string(),
+        Clue::Course(clue) => clue.to_string(),
         Clue::StoredForeign {
             node,
             index,
@@ -229,6 +231,8 @@ impl fmt::Display for Undecided<'_> {
             Doubt::SlowRepair => "the leader was still stepping back through a follower's log, or sending it entries, when the time ran out. Let it retry at once after a rejection, or skip a whole term at a time (Raft paper, §5.3)".into(),
             Doubt::LateAnswers => "writes were acknowledged only after their clients had given up. Try --threads 1, fewer --clients, or a greater --stretch".into(),
             Doubt::Overload(load) => format!("the machine was too busy to judge timing ({load}). Try again when it is idle, or with --threads 1"),
+            Doubt::Crowded(load) => format!("other work kept the machine too busy to judge timing ({load})"),
+            Doubt::Stuck { node, line } => format!("{node} was stuck{}, so virtual time could not go on. Look for an endless loop, or a wait for a lock", optional(" at ", line.as_ref())),
             Doubt::SharedFiles => "the replicas keep files in the working directory, and the runs could not be kept apart".into(),
             Doubt::UnreadableSnapshot => "a peer restarted from a snapshot that it had saved in a form of its own, so the judge's service could not be restored. Send that snapshot on applyCh after a restart, or save its bytes unchanged".into(),
             Doubt::Unusable(reason) => reason.clone(),

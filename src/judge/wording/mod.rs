@@ -13,6 +13,7 @@ mod advice;
 mod answers;
 mod audiences;
 mod clues;
+mod course;
 mod imported;
 mod json;
 mod lab;

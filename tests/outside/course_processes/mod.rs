@@ -2,6 +2,8 @@
 
 #[cfg(unix)]
 mod broken;
+#[cfg(unix)]
+mod lock_step;
 mod maelstrom;
 mod real_time;
 

@@ -2,36 +2,57 @@
 //! prints the table of grades.
 //!
 //! The course has its own protocol and criteria, so the judge's engine is not used. `raftarium::course::processes`
-//! judges each file, and gives a run of the same form as the engine's, for the same report.
+//! judges each file, and gives a run of the same form as the engine's, for the same report. `sockets` connects it to
+//! the replicas in real time, and `shim` in virtual time.
 
+mod output;
 mod paths;
+mod shim;
 mod sockets;
 
 use std::collections::BTreeMap;
-use std::io::{ErrorKind, Write};
+use std::ffi::OsString;
+use std::io::{self, ErrorKind, Write};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::{env, iter};
 
-use raftarium::course::{Choice, FileRuns, Row, SEEDS_MAX, Standing, Table, formats};
-use raftarium::judge::course::{Simulator, Verdict};
-use raftarium::judge::short;
-use serde_json::json;
+use raftarium::course::{Choice, FileRuns, Row, SEEDS_MAX, Standing, Table};
+use raftarium::judge::compare::first_difference;
+use raftarium::judge::course::{Escape, Simulator, Verdict};
+use raftarium::judge::failure::Doubt;
+use raftarium::judge::{Run, short};
 
-use super::failing::{self, Failing};
+use super::failing::Failing;
 use super::options::Options;
 use super::program::{quoted, unstartable};
 use super::progress::Progress;
 use super::report;
-use super::summary::SCREEN_LINES;
+use super::summary::Twice;
 use crate::cli::course::{add, name_of};
-use crate::cli::terminal::Text;
 use crate::cli::work::{fit_open_files, side_by_side};
-use crate::cli::{CliError, Exit, write_json};
+use crate::cli::{CliError, Exit};
+use shim::Shim;
 
 /// Once a file has this many notes, the notes of its later runs are dropped.
 const NOTES_MAX: usize = 3;
-/// The lines that are kept free for the table of one file.
-const TABLE_LINES: usize = 8;
+
+const QUICK_WAY: &str = "These runs take real time. If the replica has no threads, --lock-step makes them quick and repeatable.";
+
+/// A run that has ended.
+struct Finished {
+    verdict: Verdict,
+    /// The reason why the run's failure does not count.
+    doubt: Option<Doubt>,
+}
+
+#[derive(Debug, thiserror::Error)]
+enum RunError {
+    #[error(transparent)]
+    Start(#[from] io::Error),
+    #[error("{0}")]
+    Escape(Escape),
+}
 
 /// A test file and the results of its runs so far.
 struct Judged {
@@ -44,7 +65,13 @@ struct Judged {
     /// The reason why each undecided seed is undecided.
     undecided: BTreeMap<u64, String>,
     failures: Vec<Failing>,
-    notes: Vec<String>,
+    /// The failures of undecided runs.
+    doubted: Vec<Failing>,
+    /// Each different note, with the first seed that had it.
+    notes: Vec<(u64, String)>,
+    /// With `--twice`, the first run until the second has ended.
+    first_run: Option<Run>,
+    twice: Option<Twice>,
     report: Option<PathBuf>,
 }
 
@@ -60,9 +87,13 @@ pub(super) fn run(
         Judged::new(line, path, report_path(options, &line.name, paths.len()))
     };
     let mut files: Vec<Judged> = lines.iter().zip(&paths).map(new).collect();
+    if !options.lock_step && !options.json && shim::seems_python(&options.program) {
+        // The standard error may be a closed pipe.
+        let _ = writeln!(io::stderr(), "{QUICK_WAY}");
+    }
     let done = judge_all(options, &lines, &mut files, stop);
     if done.is_ok() || files.iter().any(|it| it.runs > 0) {
-        match print(&files, options, out) {
+        match output::print(&files, options, out) {
             // The exit status is the verdict, even if the reader of a pipe did not wait for it.
             Err(CliError::Output(error)) if error.kind() == ErrorKind::BrokenPipe => {}
             printed => printed?,
@@ -92,7 +123,14 @@ fn read_all(paths: &[PathBuf], options: &Options) -> Result<Vec<FileRuns>, CliEr
     for (place, path) in paths.iter().enumerate() {
         add(&mut table, path, &name_of(place, paths, &[]))?;
     }
-    Ok(table.lines().to_vec())
+    let mut lines = table.lines().to_vec();
+    if options.lock_step {
+        // Computing takes no virtual time, so a latency says little about the replica.
+        for file in lines.iter_mut().flat_map(|line| &mut line.file) {
+            file.tests.benchmarks.median_latency = None;
+        }
+    }
+    Ok(lines)
 }
 
 fn judge_all(
@@ -102,6 +140,9 @@ fn judge_all(
     stop: &AtomicBool,
 ) -> Result<(), CliError> {
     let wait_us = options.settings(1).wait_us;
+    let shim = options.lock_step.then(Shim::unpack).transpose();
+    let shim = shim.map_err(|error| CliError::file(&env::temp_dir(), error))?;
+    let repeats: u8 = if options.twice { 2 } else { 1 };
     let readable = lines
         .iter()
         .enumerate()
@@ -110,42 +151,93 @@ fn judge_all(
     let runs = readable.flat_map(|(place, file)| {
         let own = file.seed.unwrap_or(1);
         let seeds = options.given_seeds().unwrap_or(own..own + 1);
+        let seeds = seeds.flat_map(move |seed| iter::repeat_n(seed, repeats.into()));
         seeds.map(move |seed| (place, Simulator::new(file.clone(), seed, wait_us)))
     });
     let runs = runs.take_while(|_| !stop.load(Ordering::Relaxed));
-    let count = lines.iter().map(|it| it.runs).sum();
+    let count = lines
+        .iter()
+        .map(|line| line.runs * u64::from(repeats))
+        .sum();
     let progress = Progress::new(options, "judging", count);
     let mut done = Ok(());
-    let judge = |(place, simulator)| (place, sockets::run(simulator, &options.program, stop));
-    // Run one cluster at a time by default, as the course does: latencies are graded, and many replicas
-    // busy-wait.
-    let wanted = options.threads.unwrap_or(1);
+    let judge = |(number, (place, simulator))| {
+        let result = match &shim {
+            Some(shim) => shim.run(simulator, &options.program, wait_us, stop),
+            None => sockets::run(simulator, &options.program, stop).map_err(RunError::from),
+        };
+        (number, place, result)
+    };
+    let mut take = |place: usize, result: Result<Option<Finished>, RunError>| match result {
+        _ if stop.load(Ordering::Relaxed) => {}
+        Ok(Some(finished)) => {
+            progress.inc(1);
+            if let Some(failure) = &finished.verdict.run.failure
+                && finished.doubt.is_none()
+                && count > 1
+            {
+                progress.set_message(format!("; {} failed", short(&lines[place].name)));
+                // A failure at startup would recur with every file, so stop.
+                stop.fetch_or(failure.is_at_start, Ordering::Relaxed);
+            }
+            if let Err(error) = files[place].take(finished, options) {
+                done = Err(error);
+            }
+        }
+        Ok(None) => {}
+        Err(error) => {
+            stop.store(true, Ordering::Relaxed);
+            done = Err(explain(error, options));
+        }
+    };
+    // In real time, run one cluster at a time by default, as the course does: latencies are graded, and many
+    // replicas busy-wait.
+    let wanted = if options.lock_step {
+        options.threads(0.0)
+    } else {
+        options.threads.unwrap_or(1)
+    };
     let threads = fit_open_files(wanted, replicas_max.unwrap_or(0).into());
-    side_by_side(threads, runs, judge, |verdicts| {
-        for (place, verdict) in verdicts {
-            match verdict {
-                Ok(Some(verdict)) if !stop.load(Ordering::Relaxed) => {
-                    progress.inc(1);
-                    if let Some(failure) = verdict.run.failure.as_ref().filter(|_| count > 1) {
-                        let name = short(&lines[place].name);
-                        progress.set_message(format!("; {name} failed"));
-                        // A failure at startup would recur with every file, so stop.
-                        stop.fetch_or(failure.is_at_start, Ordering::Relaxed);
-                    }
-                    if let Err(error) = files[place].take(verdict, options) {
-                        done = Err(error);
-                    }
-                }
-                Ok(_) => {}
-                Err(error) => {
-                    stop.store(true, Ordering::Relaxed);
-                    done = Err(unstartable(&options.program, &error));
-                }
+    side_by_side(threads, runs.enumerate(), judge, |results| {
+        // Take the runs in order, so that the output does not depend on which thread is faster.
+        let (mut waiting, mut next) = (BTreeMap::new(), 0_usize);
+        for (number, place, result) in results {
+            waiting.insert(number, (place, result));
+            while let Some((place, result)) = waiting.remove(&next) {
+                next += 1;
+                take(place, result);
             }
         }
     });
     progress.finish_and_clear();
     done
+}
+
+/// Returns the command of one replica: `PROGRAM port id other-id…`.
+fn command_of(program: &[OsString], port: u16, id: &str, ids: &[String]) -> Vec<OsString> {
+    let mut command = program.to_vec();
+    command.extend([port.to_string().into(), id.into()]);
+    command.extend(ids.iter().filter(|&other| other != id).map(OsString::from));
+    command
+}
+
+fn explain(error: RunError, options: &Options) -> CliError {
+    match error {
+        RunError::Start(error) => unstartable(&options.program, &error),
+        RunError::Escape(escape) if escape.allows_real_time() => {
+            let files: Vec<OsString> = options.course.files.iter().map(OsString::from).collect();
+            let command = format!(
+                "raftarium judge --protocol course {} {}",
+                quoted(&files),
+                options.subject()
+            );
+            CliError::option(
+                "--lock-step",
+                format!("{escape}\nTo judge it in real time: {command}"),
+            )
+        }
+        RunError::Escape(_) => CliError::option("--protocol course", error),
+    }
 }
 
 impl Judged {
@@ -157,7 +249,10 @@ impl Judged {
             runs: 0,
             undecided: BTreeMap::new(),
             failures: Vec::new(),
+            doubted: Vec::new(),
             notes: Vec::new(),
+            first_run: None,
+            twice: None,
             report: None,
         }
     }
@@ -169,27 +264,51 @@ impl Judged {
             && self.runs == self.line.runs
     }
 
-    /// Records a run. Writes a report of the file's first failing run. With `--report`, also writes a report
-    /// of its first run, which a later failure replaces.
-    fn take(&mut self, verdict: Verdict, options: &Options) -> Result<(), CliError> {
-        let mut run = verdict.run;
+    /// Records a run. Writes a report of the file's first failing run, or else of its first undecided run, or else,
+    /// with `--report`, of its first run.
+    fn take(&mut self, finished: Finished, options: &Options) -> Result<(), CliError> {
+        let Verdict {
+            mut run, outcome, ..
+        } = finished.verdict;
+        if let Some(first) = self.first_run.take() {
+            let first_difference = first_difference(&first, &run);
+            self.twice = Some(Twice { first_difference });
+            return Ok(());
+        }
         let seed = run.seed.unwrap_or_default();
         let file = quoted(&[self.path.clone().into()]);
         let program = quoted(&options.program);
-        let again = format!("raftarium judge --protocol course --seed {seed} {file} -- {program}");
+        let clock = if options.lock_step {
+            " --lock-step"
+        } else {
+            ""
+        };
+        let again =
+            format!("raftarium judge --protocol course{clock} --seed {seed} {file} -- {program}");
         run.source = format!("{program}, {}", self.line.name);
         run.again = Some(again);
-        let is_wanted = run.failure.is_some() || (options.report.is_some() && self.runs == 0);
+        if self.notes.len() < NOTES_MAX {
+            for note in &run.notes {
+                if self.notes.iter().all(|(_, known)| known != note) {
+                    self.notes.push((seed, note.clone()));
+                }
+            }
+        }
+        if let Some(doubt) = finished.doubt {
+            self.doubted.extend(Failing::of(&run));
+            excuse(&mut run, doubt);
+        } else {
+            self.line.outcomes.extend(outcome);
+        }
+        let is_wanted = run.failure.is_some()
+            || (run.undecided && self.undecided.is_empty())
+            || (options.report.is_some() && self.runs == 0);
         let is_reported = is_wanted && self.failures.is_empty();
         self.runs += 1;
         self.undecided
             .extend(run.why_undecided.clone().map(|why| (seed, why)));
-        self.line.outcomes.extend(verdict.outcome);
-        if self.notes.len() < NOTES_MAX {
-            self.notes
-                .extend(run.notes.iter().map(|note| format!("seed {seed}: {note}")));
-        }
         self.failures.extend(Failing::of(&run));
+        self.first_run = options.twice.then(|| run.clone());
         if is_reported {
             report::write(&run, &self.report_path)?;
             self.report = Some(self.report_path.clone());
@@ -201,7 +320,10 @@ impl Judged {
     /// that failed before they could be graded.
     fn row(&self) -> Row {
         let mut row = self.line.row();
-        row.remarks.extend_from_slice(&self.notes);
+        let notes = self.notes.iter();
+        row.remarks
+            .extend(notes.map(|(seed, note)| format!("seed {seed}: {note}")));
+        row.remarks.extend(self.twice.as_ref().map(Twice::sentence));
         if !self.undecided.is_empty() {
             row.passed = "undecided".into();
         }
@@ -220,6 +342,16 @@ impl Judged {
     }
 }
 
+/// Makes a failed run undecided. Its diagnosis becomes the notes that the report shows next to the verdict.
+fn excuse(run: &mut Run, doubt: Doubt) {
+    if let Some(failure) = &run.failure {
+        let diagnosis: Vec<String> = failure.hints().into_iter().chain(failure.check()).collect();
+        run.caveat_count = Some(diagnosis.len());
+        run.notes.splice(..0, diagnosis);
+    }
+    run.leave_undecided(doubt);
+}
+
 /// Returns the path of a test file's report. With several test files, the test's name is appended to the file
 /// stem.
 fn report_path(options: &Options, name: &str, files: usize) -> PathBuf {
@@ -235,81 +367,42 @@ fn report_path(options: &Options, name: &str, files: usize) -> PathBuf {
     path.with_file_name(format!("{stem}-{name}.html"))
 }
 
-fn print(files: &[Judged], options: &Options, out: &mut impl Write) -> Result<(), CliError> {
-    let rows: Vec<Row> = files.iter().map(Judged::row).collect();
-    for (file, row) in files.iter().zip(&rows) {
-        if !options.json {
-            print_failures(file, out)?;
-            continue;
-        }
-        let result = json!({
-            "file": row.file,
-            "malformed": file.line.file.as_ref().err(),
-            "passed": file.passed(),
-            "runs": file.runs,
-            "undecided_because": file.undecided,
-            "medians": file.line.medians(),
-            "outcomes": file.line.outcomes,
-            "unlucky": row.unlucky,
-            "remarks": row.remarks,
-            "failures": file.failures,
-            "report": file.report.as_deref().map(Path::to_string_lossy),
-        });
-        write_json(&result, out)?;
-    }
-    if !options.json {
-        table(&rows, Text::for_stdout()).print(out)?;
-    }
-    Ok(())
-}
-
-/// Adds the table to a text. The remarks under each row are wrapped, and the rows are not.
-fn table(rows: &[Row], mut text: Text) -> Text {
-    let table = formats::text(rows);
-    let mut lines = table.lines();
-    text.line(lines.next().unwrap_or_default());
-    for row in rows {
-        text.line(lines.next().unwrap_or_default());
-        for remark in lines.by_ref().take(row.remarks.len()) {
-            text.wrap(remark.len() - remark.trim_start().len() + 2, remark);
-        }
-    }
-    text
-}
-
-fn print_failures(file: &Judged, out: &mut impl Write) -> Result<(), CliError> {
-    let (name, mut text) = (short(&file.line.name), Text::for_stdout());
-    failing::print_all(
-        &file.failures,
-        &format!("{name}, "),
-        SCREEN_LINES - TABLE_LINES,
-        &mut text,
-    );
-    if let Some((seed, why)) = file.undecided.first_key_value() {
-        text.wrap(2, &format!("{name}, seed {seed} is undecided: {why}"));
-    }
-    if let Some(path) = &file.report {
-        text.line(&format!(
-            "the report of {name}: {}\n",
-            short(&path.to_string_lossy())
-        ));
-    }
-    Ok(text.print(out)?)
-}
-
 #[cfg(test)]
 mod tests {
+    use clap::{Args, Command, FromArgMatches};
+    use raftarium::judge::course::Input;
+    use raftarium::judge::failure::Load;
+
     use super::*;
 
     #[test]
-    fn remarks_under_the_table_are_wrapped() {
-        let mut files = Table::new(&[Choice::default()], None).unwrap();
-        let path = Path::new("src/course/shipped/010-simple-reads.json");
-        assert!(add(&mut files, path, "reads").is_ok());
-        let mut row = files.lines()[0].row();
-        row.remarks = vec!["word ".repeat(60)];
-        let text = table(&[row], Text::plain()).to_string();
-        assert_eq!(text.matches("word").count(), 60);
-        assert!(text.lines().skip(2).all(|line| line.len() <= 100), "{text}");
+    fn an_undecided_run_keeps_its_diagnosis_and_its_report() {
+        let path = "src/course/shipped/010-simple-reads.json";
+        let matches = Options::augment_args(Command::new("judge"))
+            .get_matches_from(["judge", path, "--", "mute"]);
+        let options = Options::from_arg_matches(&matches).unwrap();
+        let line = &read_all(&[path.into()], &options).unwrap()[0];
+        let mut simulator = Simulator::new(line.file.clone().unwrap(), 1, 1);
+        let hello = br#"{"src":"0000","dst":"FFFF","leader":"FFFF","type":"hello"}"#;
+        for node in 0..simulator.replicas().len() {
+            simulator.step(0, Input::Datagram(node, hello));
+        }
+        while !simulator.is_over() {
+            simulator.step(simulator.wakes_at_us(), Input::Clock);
+        }
+        let folder = tempfile::tempdir().unwrap();
+        let report = folder.path().join("report.html");
+        let mut file = Judged::new(line, Path::new(path), report.clone());
+        let finished = Finished {
+            verdict: simulator.verdict(),
+            doubt: Some(Doubt::Crowded(Load::default())),
+        };
+        file.take(finished, &options).unwrap();
+        assert_eq!(file.row().passed, "undecided");
+        let mut printed = Vec::new();
+        output::print(&[file], &options, &mut printed).unwrap();
+        for text in [printed, std::fs::read(report).unwrap()] {
+            assert!(String::from_utf8_lossy(&text).contains("No election started"));
+        }
     }
 }

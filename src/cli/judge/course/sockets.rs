@@ -13,9 +13,10 @@ use std::thread;
 use std::time::Duration;
 use std::time::Instant;
 
-use raftarium::judge::course::{Command, Input, Simulator, Verdict};
+use raftarium::judge::course::{Command, Input, Simulator};
 use socket2::SockRef;
 
+use super::{Finished, command_of};
 use crate::cli::judge::processes::cluster::{Cluster, Output};
 use crate::cli::judge::processes::load::Meter;
 
@@ -39,7 +40,7 @@ pub(super) fn run(
     simulator: Simulator,
     program: &[OsString],
     stop: &AtomicBool,
-) -> io::Result<Option<Verdict>> {
+) -> io::Result<Option<Finished>> {
     let mut cluster = Cluster::new(simulator.replicas())?;
     cluster.needs_output = false;
     let sockets = start(&mut cluster, simulator.replicas(), program)?;
@@ -82,28 +83,24 @@ pub(super) fn run(
     let Switch { simulator, .. } = switch.into_inner().expect("no thread has panicked");
     Ok(simulator.is_over().then(|| {
         let mut verdict = simulator.verdict();
-        meter.review(&mut verdict.run, u64::MAX);
-        verdict.outcome.take_if(|_| verdict.run.undecided);
+        let doubt = meter.review_course(&mut verdict.run);
         cluster.close(&mut verdict.run);
-        verdict
+        Finished { verdict, doubt }
     }))
 }
 
-/// Starts each replica as `PROGRAM port id other-id…`.
+/// Starts each replica with a port of its own.
 fn start(
     cluster: &mut Cluster,
     ids: &[String],
     program: &[OsString],
 ) -> io::Result<Vec<UdpSocket>> {
-    let start = |(node, id)| {
+    let start = |(node, id): (usize, &String)| {
         let socket = UdpSocket::bind((Ipv4Addr::LOCALHOST, 0))?;
         enlarge_buffers(&socket)?;
         socket.set_read_timeout(Some(POLL_INTERVAL))?;
-        let port = socket.local_addr()?.port().to_string();
-        let others = ids.iter().filter(|&other| other != id);
-        let mut command = program.to_vec();
-        command.extend([&port, id].into_iter().chain(others).map(OsString::from));
-        cluster.start(node, &command)?;
+        let port = socket.local_addr()?.port();
+        cluster.start(node, &command_of(program, port, id, ids))?;
         Ok(socket)
     };
     ids.iter().enumerate().map(start).collect()

@@ -52,7 +52,7 @@ pub(in crate::cli) struct Options {
     #[arg(long, value_name = "N", value_parser = number_in(0..=SEED_MAX), conflicts_with = "seeds")]
     pub(super) seed: Option<u64>,
     /// Give the replicas the time and the seed, and wait for their `done`. Runs then repeat exactly, and are
-    /// quick.
+    /// quick. With --protocol course, a Python replica needs no change for this.
     #[arg(long)]
     pub(super) lock_step: bool,
     /// Run MIT's lab in real time, even if virtual time is possible.
@@ -314,13 +314,16 @@ impl Options {
                 ));
             }
             Protocol::Maelstrom => return Ok(()),
+            Protocol::Course if self.twice && !self.lock_step => {
+                let cause =
+                    "with --protocol course it needs --lock-step, because runs in real time differ";
+                return Err(CliError::option("--twice", cause));
+            }
             Protocol::Course => {
                 let others = first_given(&[
                     Flag::new("--stage", !self.stages.is_empty()),
                     Flag::new("--gradescope", self.gradescope.is_some()),
-                    Flag::new("--lock-step", self.lock_step),
                     Flag::new("--shrink", self.shrink),
-                    Flag::new("--twice", self.twice),
                     Flag::new("--first-node", self.first_node.is_some()),
                     Flag::new("--stretch", self.stretch.is_some()),
                 ]);

@@ -60,7 +60,7 @@ pub(in crate::cli::judge) struct Cluster {
     /// True if a process that closes its standard output counts as ended.
     pub(in crate::cli::judge) needs_output: bool,
     /// Further environment variables of the processes.
-    pub(in crate::cli::judge) variables: BTreeMap<&'static str, &'static str>,
+    pub(in crate::cli::judge) variables: BTreeMap<&'static str, OsString>,
     names: Vec<String>,
     folder: PathBuf,
     /// The working directory of the processes, unless it is the judge's.

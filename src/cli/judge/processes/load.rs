@@ -100,6 +100,22 @@ impl Meter {
             _ => {}
         }
     }
+
+    /// Does the same for a whole run of the networks course, but returns the doubt and leaves the failure in place.
+    /// The course's simulator would meet the load that the replicas make, so only other work excuses a failure.
+    pub(in crate::cli::judge) fn review_course(&self, run: &mut Run) -> Option<Doubt> {
+        let load = self.between(0, run.end_us);
+        match &mut run.failure {
+            Some(failure) if failure.is_timeout() && is_overloaded(load) => {
+                if load.waiting_us.max(load.late_us) > load.running_us {
+                    return Some(Doubt::Crowded(load));
+                }
+                failure.clues.push(Clue::Busy(load));
+            }
+            _ => self.review(run, u64::MAX),
+        }
+        None
+    }
 }
 
 /// True if the machine was busy enough to mention it to the user.
@@ -168,6 +184,26 @@ mod tests {
                 run.why_undecided.is_some_and(|why| why.contains(fact)),
                 "{fact}"
             );
+        }
+    }
+
+    #[test]
+    fn in_the_course_only_the_load_of_others_is_an_excuse() {
+        for (running_us, is_excused) in [(150, false), (20, true)] {
+            let total = Load {
+                passed_us: 100,
+                late_us: 10,
+                waiting_us: 60,
+                running_us,
+            };
+            let mut run = reviewed(Kind::Silent, 0, 0);
+            let doubt = Meter {
+                total,
+                ..Meter::default()
+            }
+            .review_course(&mut run);
+            assert_eq!(doubt.is_some(), is_excused);
+            assert!(run.failure.is_some());
         }
     }
 

@@ -366,6 +366,14 @@ causes! {
     GetAnsweredLate,
     /// A value is not returned as it was put.
     ValueChanged,
-    /// A get misses an acknowledged put.
-    OldValue,
+    /// The messages between replicas lack the values.
+    ValuesNotSent,
+    /// A leader's store lacks a put that it has acknowledged.
+    PutNotApplied,
+    /// A follower does not keep or apply the entries that it gets.
+    EntriesNotApplied,
+    /// A message does not fit into a datagram.
+    DatagramTooLong,
+    /// The replica is written for the Unix sockets of earlier years.
+    UnixSockets,
 }

@@ -1,6 +1,6 @@
 //! The evidence that accompanies a failure, and the reasons for giving no verdict.
 
-use super::{AnswerClue, LabClue, OutageClue, Time};
+use super::{AnswerClue, CourseClue, LabClue, OutageClue, Time};
 
 /// A fact that helps to find the cause of a failure. Replicas and clients are given by name.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -12,6 +12,8 @@ pub enum Clue {
     Outage(OutageClue),
     /// Evidence about a solution of MIT's lab.
     Lab(LabClue),
+    /// Evidence about a replica of the networks course.
+    Course(CourseClue),
     /// A replica printed a traceback and kept running, as did this many others.
     Traceback {
         node: String,
@@ -175,6 +177,15 @@ pub enum Doubt {
     LateAnswers,
     /// A deadline passed on an overloaded machine.
     Overload(Load),
+    /// The same for a single run, whose own load was small.
+    Crowded(Load),
+    /// A replica in lock-step did not wait for its next input.
+    Stuck {
+        /// The replica's name.
+        node: String,
+        /// The place in the program, as `FILE:LINE`.
+        line: Option<String>,
+    },
     /// Files in the working directory may have carried state from one run to another.
     SharedFiles,
     /// A solution of MIT's lab went on after a snapshot that only it can read.

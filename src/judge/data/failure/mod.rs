@@ -15,6 +15,7 @@
 mod answers;
 pub(crate) mod cause;
 mod clue;
+mod course;
 mod lab;
 mod outage;
 mod premise;
@@ -28,6 +29,7 @@ pub use answers::{
 };
 pub use cause::Cause;
 pub use clue::{Clue, Doubt, Limit, Load, LogEnd};
+pub use course::CourseClue;
 pub use lab::{
     Frames, LabAct, LabClue, LabWarning, Obstacle, Predecessor, RpcEvent, RpcStep, StartCall, Wait,
 };

@@ -141,7 +141,7 @@ impl Cause {
             StartRefuses | Panic | IndexOutOfRange => &[Observed],
 
             RequestsUnanswered | FirstPutsLate | TooFewMessages | GetBeforePutAnswered | GetAnsweredLate | ValueChanged
-            | OldValue | Imported(_) => &[Observed],
+            | ValuesNotSent | PutNotApplied | EntriesNotApplied | DatagramTooLong | UnixSockets | Imported(_) => &[Observed],
         }
     }
 }

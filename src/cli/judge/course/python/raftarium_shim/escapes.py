@@ -1,0 +1,90 @@
+"""Reports the calls that would leave virtual time. `escape.rs` has the sentence for each."""
+
+from __future__ import annotations
+
+import _thread
+import atexit
+import os
+import select
+import signal
+import sys
+import threading
+import time
+import traceback
+
+from .link import Link, is_shim
+
+# The audit events of Python with which a process starts.
+PROCESS_EVENTS = {"subprocess.Popen", "os.system", "os.fork", "os.exec", "os.posix_spawn"}
+# The functions that have no replacement, by kind of escape.
+REFUSED = [
+    ("thread", threading.Thread, ["start"]),
+    ("thread", _thread, ["start_new_thread", "start_new"]),
+    ("signal", signal, ["alarm", "setitimer", "pause", "sigwait", "sigtimedwait"]),
+    ("processor_time", time, ["process_time", "process_time_ns", "thread_time", "thread_time_ns"]),
+    ("processor_time", os, ["times"]),
+    ("kqueue", select, ["kqueue"]),
+]
+# The interval at which a replica that computes reports its line, in seconds of real time.
+WATCH_SECONDS = 0.5
+
+
+def own_line() -> str | None:
+    """Returns the innermost line of the stack that is neither the shim's nor a library's."""
+    library = (os.path.dirname(traceback.__file__), "<frozen")
+    for frame, number in traceback.walk_stack(sys._getframe()):
+        file = frame.f_code.co_filename
+        if not is_shim(file) and not file.startswith(library):
+            return f"{os.path.basename(file)}:{number}"
+    return None
+
+
+def escape(link: Link, kind: str) -> None:
+    """Ends the process. An exception would not do, because the replica could catch it."""
+    link.is_waiting = True
+    link.tell({"escape": kind, "line": own_line()})
+    os._exit(1)
+
+
+def watch_for_hangs(link: Link) -> None:
+    def report(_signal: int, _frame: object) -> None:
+        if not link.is_waiting:
+            link.is_waiting = True
+            link.tell({"line": own_line()})
+            link.is_waiting = False
+
+    signal.signal(signal.SIGALRM, report)
+    signal.setitimer(signal.ITIMER_REAL, WATCH_SECONDS, WATCH_SECONDS)
+    # Python removes the handler while it exits, and the signal would then change the exit status.
+    atexit.register(signal.setitimer, signal.ITIMER_REAL, 0)
+
+
+def install(link: Link) -> None:
+    if hasattr(signal, "setitimer"):
+        watch_for_hangs(link)
+    for kind, owner, names in REFUSED:
+        for name in names:
+            if hasattr(owner, name):
+                setattr(owner, name, lambda *_arguments, kind=kind: escape(link, kind))
+    read: set[str] = set()
+    written: set[str] = set()
+
+    def audit(event: str, arguments: tuple) -> None:
+        if event in PROCESS_EVENTS:
+            escape(link, "process")
+        elif event == "sqlite3.connect" and arguments[0] not in (":memory:", b":memory:"):
+            escape(link, "file")
+        elif event == "open" and not isinstance(arguments[0], int):
+            path, flags = os.fsdecode(arguments[0]), arguments[2]
+            if path in ("/dev/urandom", "/dev/random"):
+                escape(link, "device")
+            # A log is only written, and is harmless. So is a file in the replica's new folder.
+            if flags & (os.O_WRONLY | os.O_RDWR):
+                written.add(path)
+            if not flags & (os.O_WRONLY | os.O_CREAT):
+                read.add(path)
+            if path in read and path in written and not path.startswith(harmless):
+                escape(link, "file")
+
+    harmless = (os.environ["RAFTARIUM_FOLDER"], os.devnull)
+    sys.addaudithook(audit)

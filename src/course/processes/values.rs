@@ -1,0 +1,190 @@
+//! Follows each put's value through the datagrams between replicas, to explain a get that misses it.
+//!
+//! Replicas have their own message formats, but a value is 32 hexadecimal digits, and can be found in any of them. The
+//! search happens during the run, because the record keeps only the beginning of a long message.
+
+use std::collections::BTreeMap;
+
+use super::Simulator;
+use crate::judge::failure::{Cause, CourseClue, Length, Names, Seconds};
+
+/// The length of a key and of a value.
+pub(super) const DIGITS: usize = 32;
+/// A follower that hears from its leader this long after a put's `ok` has had time to learn of the commit.
+const COMMIT_NEWS_US: u64 = 1_000_000;
+
+#[derive(Default)]
+pub(super) struct Values {
+    /// The index in `trails` of each value that a client has put.
+    places: BTreeMap<Vec<u8>, usize>,
+    trails: Vec<Trail>,
+    /// True if a datagram without any value had a field that is long enough to hide one.
+    may_be_encoded: bool,
+    /// The time since which each replica has named itself as the leader.
+    leads_since_us: BTreeMap<usize, u64>,
+}
+
+#[derive(Default)]
+struct Trail {
+    is_sent: bool,
+    /// The time at which each replica first got the value from another.
+    received_us: BTreeMap<usize, u64>,
+}
+
+/// The facts about a value, and the mistakes that they point to.
+#[derive(Default)]
+pub(super) struct Explanation {
+    pub(super) clues: Vec<CourseClue>,
+    pub(super) causes: Vec<Cause>,
+}
+
+impl Values {
+    pub(super) fn add(&mut self, value: &str) {
+        self.places.entry(value.into()).or_insert_with(|| {
+            self.trails.push(Trail::default());
+            self.trails.len() - 1
+        });
+    }
+
+    /// Records whether a replica's latest message names that replica as the leader.
+    pub(super) fn claim(&mut self, node: usize, leads: bool, now_us: u64) {
+        if leads {
+            self.leads_since_us.entry(node).or_insert(now_us);
+        } else {
+            self.leads_since_us.remove(&node);
+        }
+    }
+
+    /// Records a datagram between replicas, which has reached these receivers.
+    pub(super) fn follow(&mut self, text: &str, receivers: &[usize], now_us: u64) {
+        let mut has_value = false;
+        let words = text
+            .as_bytes()
+            .split(|byte| !matches!(byte, b'0'..=b'9' | b'a'..=b'f'));
+        for digits in words.flat_map(|word| word.windows(DIGITS)) {
+            let Some(&place) = self.places.get(digits) else {
+                continue;
+            };
+            let trail = &mut self.trails[place];
+            (trail.is_sent, has_value) = (true, true);
+            for &node in receivers {
+                trail.received_us.entry(node).or_insert(now_us);
+            }
+        }
+        // The text between two quotes is a string, or else it may be an array of bytes.
+        let is_long = |part: &str| {
+            part.len() > DIGITS && part.bytes().filter(u8::is_ascii_alphanumeric).count() > DIGITS
+        };
+        self.may_be_encoded = self.may_be_encoded || !has_value && text.split('"').any(is_long);
+    }
+
+    /// True if the entries can't be read. A value that reached only one replica may be in a forwarded request.
+    fn are_encoded(&self) -> bool {
+        self.may_be_encoded && self.trails.iter().all(|trail| trail.received_us.len() < 2)
+    }
+}
+
+impl Explanation {
+    fn of(clue: CourseClue, causes: &[Cause]) -> Self {
+        Self {
+            clues: vec![clue],
+            causes: causes.into(),
+        }
+    }
+}
+
+impl Simulator {
+    /// Explains why the replica `by` has just answered a get without the value of this acknowledged put.
+    pub(super) fn follow_value(&self, put: usize, by: usize) -> Option<Explanation> {
+        let (values, operation) = (&self.values, &self.recorder.run.operations[put]);
+        let (leader, acknowledged_us) = operation.answered_by.zip(operation.ended_us)?;
+        let value = self.requests.all[put].value.as_ref()?;
+        let trail = &values.trails[values.places[value.as_bytes()]];
+        let (node, all) = (self.ids[by].clone(), self.lives.len());
+        let holders_at = |until_us| -> Names {
+            let has_it = |&node: &usize| {
+                node == leader
+                    || trail
+                        .received_us
+                        .get(&node)
+                        .is_some_and(|&us| us <= until_us)
+            };
+            (0..all)
+                .filter(has_it)
+                .map(|node| &*self.ids[node])
+                .collect()
+        };
+        let holders = holders_at(acknowledged_us);
+        // An early `ok` explains nothing if the value reached this replica after all, so the order matters.
+        Some(if by == leader {
+            Explanation::of(
+                CourseClue::AcknowledgedItself { node },
+                &[Cause::PutNotApplied],
+            )
+        } else if values.are_encoded() {
+            Explanation::of(CourseClue::ValuesEncoded, &[])
+        } else if values.trails.iter().all(|trail| !trail.is_sent) {
+            Explanation::of(CourseClue::NoValueSent, &[Cause::ValuesNotSent])
+        } else if !trail.is_sent {
+            Explanation::of(CourseClue::ValueNotSent, &[Cause::AnswersEarly])
+        } else if let Some(&at_us) = trail.received_us.get(&by) {
+            let (at, before) = (Seconds(at_us), Length(self.now_us - at_us));
+            let causes = self.why_unapplied(by, leader, acknowledged_us.max(at_us));
+            Explanation::of(CourseClue::Received { node, at, before }, causes)
+        } else {
+            let clue = CourseClue::NeverReceived {
+                node,
+                holders: holders_at(self.now_us),
+            };
+            if holders.0.len() * 2 > all {
+                return Some(Explanation::of(
+                    clue,
+                    self.why_answering(by, acknowledged_us),
+                ));
+            }
+            let node = self.ids[leader].clone();
+            Explanation {
+                clues: vec![CourseClue::AcknowledgedEarly { node, holders, all }, clue],
+                causes: vec![Cause::AnswersEarly],
+            }
+        })
+    }
+
+    /// Returns the causes for a replica that has had an acknowledged value since this time, and did not use it.
+    fn why_unapplied(&self, by: usize, leader: usize, since_us: u64) -> &'static [Cause] {
+        let run = &self.recorder.run;
+        let has_heard_of_commit = run.messages.iter().any(|message| {
+            (message.from, message.to) == (leader, by)
+                && message.arrived_us > Some(since_us + COMMIT_NEWS_US)
+        });
+        let has_committed = run.operations.iter().any(|operation| {
+            !operation.is_read()
+                && operation.answered_by == Some(by)
+                && operation.ended_us > Some(since_us)
+        });
+        match self.values.leads_since_us.get(&by) {
+            _ if has_heard_of_commit || has_committed => &[Cause::EntriesNotApplied],
+            Some(&led_us) if led_us > since_us => {
+                &[Cause::ReadBeforeApply, Cause::EntriesNotApplied]
+            }
+            _ => &[Cause::ReadWithoutMajority],
+        }
+    }
+
+    /// Returns the causes for a replica that answers gets although it lacks a value that a majority got.
+    fn why_answering(&self, by: usize, acknowledged_us: u64) -> &'static [Cause] {
+        let cut_us = self
+            .partition
+            .map(|place| self.recorder.run.faults[place].from_us);
+        match self.values.leads_since_us.get(&by) {
+            Some(&led_us) if !self.is_inside(Some(by)) && Some(led_us) > cut_us => {
+                &[Cause::VotesMiscounted]
+            }
+            // The datagrams do not show whether the majority kept what it got.
+            Some(&led_us) if led_us > acknowledged_us => {
+                &[Cause::VotesForOlderLog, Cause::AnswersEarly]
+            }
+            _ => &[Cause::ReadWithoutMajority],
+        }
+    }
+}
