@@ -33,6 +33,8 @@ const SHORTER: &[(&str, &str)] = &[
     ("--seeds 1..10001", "--seeds 1..4"),
     ("--seeds 1..301", "--seeds 92..301"),
     ("shrink --seed 93", "shrink --worlds 1 --seed 93"),
+    ("all --lock-step -- ", "all --lock-step --wait 60 -- "),
+    ("--seeds 20 -- ./3700", "--seeds 2 --wait 60 -- ./3700"),
     ("--twice -- ", "--twice --wait 60 -- "),
     ("--time-limit 20 --test-count 5", "--time-limit 1"),
     (
@@ -196,7 +198,8 @@ impl Needs {
     fn of(arguments: &str) -> Self {
         let is_judged = arguments.starts_with("judge ") || arguments.starts_with("test ");
         let is_in_real_time = is_judged && !arguments.contains("--lock-step");
-        match (arguments.contains("python3 "), is_in_real_time) {
+        let is_python = arguments.contains("python3 ") || arguments.contains("./3700kvstore");
+        match (is_python, is_in_real_time) {
             (false, false) => Self::Nothing,
             (true, false) => Self::Python,
             (false, true) => Self::RealTime,
@@ -334,7 +337,10 @@ mod with_python {
     #[test]
     #[ignore = "needs Python"]
     fn the_commands_work_as_they_are_printed() {
-        assert_commands_work(Needs::Python, &folder("python"));
+        let folder = folder("python");
+        let replica = root().join("tests/outside/course_processes/flawed.py");
+        symlink(replica, folder.join("3700kvstore")).expect("a link can be made");
+        assert_commands_work(Needs::Python, &folder);
     }
 
     mod real_time {
