@@ -128,7 +128,7 @@ impl<N: Nodes> Driver<'_, N> {
         for command in self.simulator.step(self.now_us, input) {
             match command {
                 Command::Send(node, text) if !self.simulator.is_over() => {
-                    self.turn(node, Some(text))?
+                    self.turn(node, Some(text))?;
                 }
                 Command::Kill(node) => {
                     self.nodes.kill(node);

@@ -15,8 +15,11 @@ is_replica = port and any(word.split("=")[-1] == port for word in getattr(sys, "
 is_supported = is_replica and hasattr(sys, "addaudithook")
 if is_supported and all(stat.S_ISFIFO(os.fstat(pipe).st_mode) for pipe in (0, 1)):
     try:
+        # All runs share the compiled shim, whatever the user has chosen for their own modules.
+        chosen, sys.dont_write_bytecode = sys.dont_write_bytecode, False
         import raftarium_shim
 
+        sys.dont_write_bytecode = chosen
         raftarium_shim.install(port)
     except Exception:
         # Python would go on, with only a part of the shim.
