@@ -13,6 +13,7 @@ fn read(text: &str) -> Result<Reading, TableError> {
 #[test]
 fn clear_notations_raise_no_doubt() {
     let plain = [
+        "<raft-logs answers> / <pre> / a: 1 1 2 / b: 1 / </pre> / </raft-logs>",
         "> a: 1 1 2 / > / > b: 1",
         "a：１，１、２ / b：【1】",
         "a：\u{3000}１；１；２。 / b：（１）",

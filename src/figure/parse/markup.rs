@@ -59,6 +59,7 @@ pub(super) fn is_comment(text: &str) -> bool {
 /// True for an empty row, arrows, a comment, and the fence, tag or `sep=` line around a pasted table.
 fn is_ignored(line: &str) -> bool {
     is_comment(line)
+        || ["<pre>", "</pre>"].contains(&line.trim_end())
         || line.chars().all(|c| is_separator(c) || "^↑↓▲▼".contains(c))
         || ["sep=", "```", "~~~", "<raft-logs", "</raft-logs"]
             .iter()
