@@ -17,11 +17,17 @@ export function watchPage(polls = 0): void {
       childList: true,
       characterData: true,
       attributeFilter: ["class"],
+      attributeOldValue: true,
       subtree: true,
     };
-    new MutationObserver(update).observe(document, changes);
+    new MutationObserver((records) => records.some(matters) && update()).observe(document, changes);
     update();
   }
+}
+
+/** False for most changes of a class, which a host may make at every scroll. */
+function matters({ type, oldValue, target }: MutationRecord): boolean {
+  return type !== "attributes" || /raft-|reveal/.test(oldValue + (target as Element).className);
 }
 
 function update(): void {
@@ -38,7 +44,12 @@ function update(): void {
  * That paragraph is empty, and marks where the author has ended the tag.
  */
 function closeTags(): void {
-  const ends = ":is(raft-story, raft-logs, raft-cluster) > :first-child + p:empty:not(:last-child)";
+  // In any other page, an empty paragraph may be a part of the author's text or fallback.
+  const isPandoc = document.querySelector(
+    "[name=generator]:is([content^=pandoc], [content^=quarto])",
+  );
+  const first = `${isPandoc ? "" : "pre"}:first-child`;
+  const ends = `:is(raft-story, raft-logs, raft-cluster) > ${first} + p:empty:read-only:not(:last-child)`;
   for (const end of document.querySelectorAll(ends)) {
     const nodes = [...(end.parentElement?.childNodes ?? [])];
     end.parentElement?.after(...nodes.slice(nodes.indexOf(end) + 1));

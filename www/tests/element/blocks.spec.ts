@@ -79,7 +79,8 @@ test("a tag in a paragraph finds its text, and takes no other", async ({ page })
 
 test("a tag whose end is in a paragraph does not swallow the page", async ({ page }) => {
   const table = `<raft-logs><pre>${ROWS}</pre><p></raft-logs></p>`;
-  await openNotes(page, `${table}<h2>One</h2>${table}<h2>Two</h2>`);
+  const valid = "<raft-logs><p>b: 1</p><p></p><h2>A comment</h2></raft-logs>";
+  await openNotes(page, `${table}<h2>One</h2>${table}<h2>Two</h2>${valid}`);
   await expect(page.locator("main > h2")).toHaveText(["One", "Two"]);
   await expect(page.getByRole("row", { name: /^a 1 2/ })).toHaveCount(2);
 });
