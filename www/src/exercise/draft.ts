@@ -17,7 +17,7 @@ import {
   type KnownGoal,
   nameOf,
 } from "./goals.js";
-import { type Opening, openingOf } from "./opening.js";
+import { type Opening, openingOf, withActionsAfter } from "./opening.js";
 
 export const WRITE = "x=1";
 const SECONDS = 5;
@@ -63,8 +63,9 @@ export interface Draft {
   readonly ownSeed: boolean;
 }
 
-export function basisOf(recording: Recording, shownUs: number): Basis {
-  const opening = openingOf(recording);
+export function basisOf(run: Recording, shownUs: number): Basis {
+  const opening = openingOf(run);
+  const recording = opening ? withActionsAfter(opening, run) : run;
   const nowUs = Math.max(Math.round(shownUs), opening?.endUs ?? 0);
   return { recording, done: recording.interventions ?? [], opening, nowUs };
 }

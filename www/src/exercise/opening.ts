@@ -3,6 +3,7 @@
  * not the teacher's, so an exercise keeps all of them.
  */
 import type { Recording } from "../../pkg/raftarium.js";
+import { goOn, inCopy } from "../core/world/copies.js";
 
 /** The time at which a story's cluster becomes an ordinary one: `Rules::LIVE_US`. */
 const LIVE_US = 2;
@@ -29,4 +30,26 @@ export function openingOf({ scenario, interventions = [] }: Recording): Opening 
   return ending && scenario.timing?.election_timeout_ticks_min === TABLE_TIMEOUT_TICKS
     ? { actions: start + TABLE_ENDING.length, endUs: ending.at_us + 1 }
     : undefined;
+}
+
+/**
+ * Returns the run with none of the teacher's actions before the end of the opening. A table's cluster opens
+ * paused just before that time, so an action made at once would not count towards a goal.
+ */
+export function withActionsAfter({ actions, endUs }: Opening, run: Recording): Recording {
+  const { interventions = [] } = run;
+  const own = interventions.slice(actions);
+  if (own.every(({ at_us }) => at_us >= endUs)) {
+    return run;
+  }
+  // An action is recorded with the number of events before it, so changing only its time could break the replay.
+  return inCopy({ ...run, interventions: interventions.slice(0, actions) }, run.seed, (world) => {
+    for (const { at_us, action } of own) {
+      goOn(world, Math.max(at_us, endUs));
+      if (world.refusal(action) === undefined) {
+        world.apply(action);
+      }
+    }
+    return world.recording();
+  });
 }

@@ -9,6 +9,13 @@ import { say } from "../text/say.js";
 import type { Basis, Draft } from "./draft.js";
 import { NUMBERS, type Trial } from "./trial.js";
 
+/** The maximum length of a code: `link::WHOLE_MAX`. */
+const CODE_CHARACTERS_MAX = 8_000;
+/** An estimate of what an action adds to a code. A crash or a restart takes about seven characters. */
+const ACTION_CHARACTERS = 8;
+/** A code must have room for this many actions, or for as many as the teacher made if that is more. */
+const ACTIONS_MIN = 15;
+
 /** The fields of a condition that count replicas, or name some. */
 const OF_REPLICAS = [
   "leaders",
@@ -48,7 +55,9 @@ export function badBeginning({ recording, done }: Basis, draft: Draft): string |
     }
     // A code is a link to the whole run, including the actions before the task.
     const scenario = { ...start.scenario, story: "" };
-    return linkOf({ recording: { ...start, scenario } }).whole ? undefined : words.no_room;
+    const { whole, fragment = "" } = linkOf({ recording: { ...start, scenario } });
+    const room = Math.max(ACTIONS_MIN, done.length - draft.before) * ACTION_CHARACTERS;
+    return whole && fragment.length + room <= CODE_CHARACTERS_MAX ? undefined : words.no_room;
   });
 }
 

@@ -6,6 +6,7 @@ import {
   type Recording,
   takeOverStory,
 } from "../../pkg/raftarium.js";
+import { goOn, inCopy, outcome } from "../../src/core/world/copies.js";
 import { basisOf, fileOf, freshDraft } from "../../src/exercise/draft.js";
 import { badBeginning } from "../../src/exercise/solvable.js";
 import { type Trial, tryNumbers } from "../../src/exercise/trial.js";
@@ -70,6 +71,34 @@ test(
   ),
 );
 
+for (const [name, open] of [
+  ["table", () => (liveFigure(PAPER_FIGURES[7]) as { Ok: Recording }).Ok],
+  ["story", () => basisAfter("replicas: A B C\nA wins").recording],
+] as const) {
+  test(
+    `actions before Play belong to the solution of an exercise from a ${name}`,
+    withLearner((learner) => {
+      const opened = open();
+      learner.guide.close();
+      learner.controller.open(JSON.stringify(opened));
+      learner.goTo(opened.shown?.at_us ?? 0);
+      const running = learner.view.replicas.length - 1;
+      learner.controller.attempt({ crash: { replica: 1 } });
+      learner.controller.attempt({ restart: { replica: 1 } });
+      const laterUs = (opened.shown?.at_us ?? 0) + 900_000;
+      learner.goTo(laterUs);
+      learner.controller.attempt({ crash: { replica: 2 } });
+      const run = learner.controller.run?.look((world) => world.recording()) as Recording;
+      const basis = basisOf(run, laterUs);
+      const { before, fromUs } = freshDraft(basis);
+      const [goal] = outcome(basis.recording, [{ running }], { from_us: fromUs, to_us: laterUs });
+      expect.soft(goal?.since?.at_us).toBe(fromUs);
+      // The form offers these times as starting points.
+      expect(basis.done.slice(before).map(({ at_us }) => at_us)).toEqual([fromUs, fromUs, laterUs]);
+    }),
+  );
+}
+
 function basisAfter(text: string) {
   return basisOf(JSON.parse(takeOverStory(text, false, perform(text).steps.length)), 0);
 }
@@ -83,6 +112,31 @@ test("no exercise begins in a stopped cluster, or after more actions than a code
   expect(objection("replicas: a b c\na wins\na appends 900 entries\na sends to all")).toContain(
     "would not fit into a code",
   );
+});
+
+test("the longest story that is accepted leaves room in the code for a solution", () => {
+  const withEntries = (count: number) =>
+    basisAfter(`replicas: a b c\na wins\na appends ${count} entries\na sends to all`);
+  let [fits, tooMany] = [1, 900];
+  while (tooMany - fits > 1) {
+    const count = Math.floor((fits + tooMany) / 2);
+    const basis = withEntries(count);
+    [fits, tooMany] = badBeginning(basis, freshDraft(basis)) ? [fits, count] : [count, tooMany];
+  }
+  const basis = withEntries(fits);
+  const draft = freshDraft(basis);
+  const longer = inCopy(basis.recording, basis.recording.seed, (world) => {
+    for (let move = 1; move <= 50; move++) {
+      goOn(world, world.nowUs + 20_000 + (move ** 5 % 70_001));
+      const target = { replica: 1 + (Math.ceil(move / 2) % 3) };
+      world.apply(move % 2 === 1 ? { crash: target } : { restart: target });
+      if (move === 12) {
+        expect(world.handIn(fileOf(basis, draft))).toMatch(/^run\.1\./);
+      }
+    }
+    return world.recording();
+  });
+  expect(badBeginning(basisOf(longer, 0), draft)).toContain("would not fit into a code");
 });
 
 test("the trial of student numbers notices a story that depends on the seed", async () => {
