@@ -61,6 +61,10 @@ pub(in crate::cli::judge) struct ThreadTimes {
 
 /// Returns the times of all threads in these process groups. Only Linux reports them.
 pub(in crate::cli::judge) fn thread_times(groups: &[u32]) -> Vec<ThreadTimes> {
+    // Wine shows Linux's `/proc`, but its processes have other ids there, and reading it is slow.
+    if cfg!(windows) {
+        return Vec::new();
+    }
     let numbered = |folder: &str| {
         let entries = std::fs::read_dir(folder).into_iter().flatten().flatten();
         entries.filter_map(|entry| entry.file_name().to_str()?.parse::<u32>().ok())
