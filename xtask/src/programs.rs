@@ -193,6 +193,15 @@ pub(crate) const WINE: Program = Program {
     ..USUAL
 };
 
+/// A part of Wine that Debian packs separately. It reserves the addresses that Windows programs need. Without it,
+/// Linux now and then puts the heap there, and the program does not start.
+const WINE_PRELOADER: Program = Program {
+    names: &[],
+    places: &["/usr/lib/wine/wine64-preloader"],
+    apt: &["wine64-preloader"],
+    ..WINE
+};
+
 /// The compiler with which Rust links programs for Windows.
 pub(crate) const MINGW: Program = Program {
     title: "MinGW-w64",
@@ -283,6 +292,9 @@ pub(crate) fn provide(wanted: &[&'static Program]) -> Vec<&'static Program> {
     let mut absent = missing(wanted);
     if wanted.contains(&&CHROMIUM) {
         absent.extend(missing(&[&HEADLESS]));
+    }
+    if wanted.contains(&&WINE) {
+        absent.extend(missing(&[&WINE_PRELOADER]));
     }
     if !absent.is_empty()
         && may_install()

@@ -58,12 +58,10 @@ impl Cluster {
     }
 
     pub(super) fn start_all(&self) -> Process {
-        self.addresses.iter().for_each(wait_until_free);
         Process::start(&mut self.command(), "Ctrl-C")
     }
 
     pub(super) fn start(&self, place: usize) -> Process {
-        wait_until_free(&self.addresses[place]);
         Process::start(
             self.command().args(["--id", &(place + 1).to_string()]),
             "http://",
@@ -132,13 +130,6 @@ pub(super) fn exchange(mut stream: TcpStream, request: &str, body: &[u8]) -> Opt
         status: head.split(' ').nth(1)?.parse().ok()?,
         body: body.to_owned(),
     })
-}
-
-/// Under Wine, a killed process keeps its UDP port for a moment after it has ended.
-fn wait_until_free(address: &SocketAddr) {
-    if cfg!(windows) {
-        wait_for("a free port", || UdpSocket::bind(address).ok());
-    }
 }
 
 /// Polls for at least a minute.

@@ -23,6 +23,8 @@ const SKIPPED: &[&str] = &[
     "package::the_library_alone_brings_no_command_line",
     "process::tests::a_failed_command_says_how_it_was_run",
     "programs::tests::a_program_is_found_only_if_it_exists_and_is_recent_enough",
+    // The server of Wine 8.0 may keep the UDP port of a busy process that was killed, so the node cannot restart.
+    "concurrent_clients_see_a_linearizable_store_while_nodes_are_killed",
 ];
 
 /// Returns the commands for the first tier's native tests, and for the tests in real time that need only Rust.
@@ -33,12 +35,13 @@ pub(super) fn tests() -> Commands {
     let cargo = |options: &[&str], skipped: &[&str]| -> Command {
         let mut cargo = commands::native_short(&[&["--target", TARGET], options].concat());
         cargo.envs(variables()).env(RUNNER, &wine);
-        cargo.args(skipped.iter().flat_map(|name| ["--skip", name]));
+        let skipped = skipped.iter().chain(SKIPPED);
+        cargo.args(skipped.flat_map(|name| ["--skip", name]));
         cargo
     };
     let mut real_time = cargo(&["--tests"], &LANGUAGES);
     real_time.args(["--ignored", "--test-threads=1"]);
-    Ok(vec![cargo(&[], SKIPPED), real_time])
+    Ok(vec![cargo(&[], &[]), real_time])
 }
 
 /// Returns the folder with Wine's drive C. It is outside the checkout, because it has a link to `/`.
