@@ -143,7 +143,7 @@ fn each_command_takes_an_input_or_names_the_command_that_does() {
             }
             for output in [named, piped] {
                 let error = stderr(&output);
-                let names = |other: &&str| error.contains(&format!("`raftarium {other} "));
+                let is_advised = |other: &&str| error.contains(&format!("`raftarium {other} "));
                 let is_right = match output.status.code() {
                     // The grader tells a student who has handed in the exercise's own link.
                     Some(1) if command == COMMANDS[9] => true,
@@ -151,7 +151,7 @@ fn each_command_takes_an_input_or_names_the_command_that_does() {
                     Some(2) => {
                         !takes(command)
                             && error.contains(&format!(": this is {what}"))
-                            && COMMANDS.into_iter().find(names).is_some_and(takes)
+                            && COMMANDS.into_iter().find(is_advised).is_some_and(takes)
                     }
                     _ => false,
                 };
