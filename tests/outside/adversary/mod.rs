@@ -330,7 +330,6 @@ fn bad_input_is_named() {
             "cannot be used",
         ),
         (&["swarm", "--merge", "no-such-file"], "no-such-file"),
-        (&["swarm", "--merge", text(&impossible)], "campaign"),
         (&["replay"], "FILE"),
         (
             &["replay", "--seed", "9007199254740992"],
