@@ -101,7 +101,7 @@ function cellOf(cell: Cell | undefined) {
     ${
       next
         ? html`<small>
-            ${say(words.below, { tier: next.tier, below: measured(next.below) })}${next.above === undefined ? nothing : say(words.above, { above: next.above })}
+            ${say(words.below, { tier: next.tier, below: measured(next.below) })}${next.above === undefined || Number(next.above) === 0 ? nothing : say(words.above, { above: next.above })}
           </small>`
         : nothing
     }
