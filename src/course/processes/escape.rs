@@ -20,6 +20,8 @@ pub enum Escape {
     },
     /// The program runs without the shim.
     NoShim,
+    /// A script started a second Python program that looks like a replica.
+    SecondProgram,
     /// The program ended without having loaded the shim.
     Ended {
         /// The way in which it ended: “ended with exit status: 3”.
@@ -41,6 +43,9 @@ pub enum EscapeKind {
     Kqueue,
     Device,
     File,
+    Rename,
+    Descriptor,
+    FixedPort,
     OtherSocket,
     UnixSocket,
 }
@@ -77,6 +82,10 @@ impl fmt::Display for Escape {
                  A script that starts Python must keep PYTHONPATH and the standard input and output, \
                  and must not use -E, -I or -S.",
             ),
+            Self::SecondProgram => out.write_str(
+                "the script gave the port to a second Python program, but only one can run in virtual time. \
+                 Start the replica once, and any other Python program with -E or without the port.",
+            ),
             Self::Ended { how, last_output } => {
                 write!(out, "the program {how} before it had started a replica in Python 3.8 or later.")?;
                 match last_output {
@@ -98,6 +107,9 @@ impl fmt::Display for EscapeKind {
             Self::Kqueue => "waits with kqueue",
             Self::Device => "reads random numbers from a device",
             Self::File => "both reads and writes a file that all runs share",
+            Self::Rename => "replaces a file that all runs share",
+            Self::Descriptor => "copies a socket or uses it as a file",
+            Self::FixedPort => "binds a port other than 0",
             Self::OtherSocket => {
                 "uses a socket for something other than UDP to the simulator's port"
             }

@@ -37,6 +37,9 @@ enum Stop {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Written {
+    /// True if a process is about to read the first line.
+    #[serde(default)]
+    loading: bool,
     #[serde(default)]
     started: bool,
     /// A datagram, with one character for each byte.
@@ -45,6 +48,8 @@ struct Written {
     done: bool,
     wake_us: Option<u64>,
     escape: Option<EscapeKind>,
+    /// The last datagram that an exiting replica read, if it leaves later ones unread.
+    unread_after: Option<String>,
     /// The place that the program has reached, as `FILE:LINE`.
     line: Option<String>,
 }
@@ -157,6 +162,8 @@ impl<N: Nodes> Driver<'_, N> {
                 line = written.line.as_deref().map(short);
                 if let Some(kind) = written.escape {
                     return Err(Stop::Escaped(Escape::Call { kind, line }));
+                } else if written.loading && has_shim {
+                    return Err(Stop::Escaped(Escape::SecondProgram));
                 } else if self.take(node, written) {
                     return Ok(());
                 }
@@ -183,6 +190,9 @@ impl<N: Nodes> Driver<'_, N> {
         let replica = &mut self.replicas[node];
         replica.has_shim |= written.started;
         replica.wake_us = written.wake_us;
+        if written.unread_after.is_some() {
+            self.simulator.unread_after = written.unread_after;
+        }
         if let Some(text) = written.datagram {
             // The loopback interface keeps each sender's datagrams in order.
             let at_us = self.now_us + self.random.between(DELAY_US_MIN, DELAY_US_MAX);

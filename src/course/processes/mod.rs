@@ -103,6 +103,9 @@ pub struct Simulator {
     requests: Requests,
     retries: Retries,
     values: Values,
+    /// The last datagram that a crashed replica read, if it is known to have left later ones unread. The text is
+    /// empty if it read none.
+    unread_after: Option<String>,
     /// The random stream that chooses the replicas affected by events.
     faults: Pcg32,
     /// Chooses the messages that are lost.
@@ -144,6 +147,7 @@ impl Simulator {
             requests: Requests::default(),
             retries: Retries::default(),
             values: Values::default(),
+            unread_after: None,
             faults: Pcg32::fork(seed, "course faults", 0),
             drops: Pcg32::fork(seed, "course drops", 0),
             tally: Tally::default(),
@@ -334,7 +338,7 @@ impl Simulator {
                 self.recorder.run.note(NOTE_BEFORE_HELLO);
             }
         }
-        self.values.follow(text, &reached, self.now_us);
+        self.values.follow(from, text, &reached, self.now_us);
         Ok(())
     }
 

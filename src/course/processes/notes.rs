@@ -5,7 +5,7 @@ use std::mem;
 use std::ops::Range;
 
 use crate::judge::failure::{Cause, Clue, CourseClue, Kind, Seconds};
-use crate::judge::run::{Failure, Run};
+use crate::judge::run::{Clock, Failure, Run};
 use crate::judge::{inferred, seconds, short, traceback};
 
 /// The words for `EMSGSIZE` on Unix, in Node.js and on Windows, in lower case.
@@ -19,8 +19,11 @@ const LAST_LINES: usize = 30;
 /// A put that waits this long has waited for more than one slow election.
 const OUTAGE_US_MIN: u64 = 4_000_000;
 
+const NOTE_STILL_CLOCK: &str = "Computing takes no virtual time, so two readings of a clock can be equal. If the \
+    replica divided by their difference, allow for 0, or judge it without --lock-step.";
+
 /// Adds the last message to a replica that has ended, and the cause if its error shows one.
-pub(super) fn explain_crash(run: &mut Run) {
+pub(super) fn explain_crash(run: &mut Run, unread_after: Option<&str>) {
     let crash = traceback::of_crash(run);
     let Some(failure) = run
         .failure
@@ -38,6 +41,13 @@ pub(super) fn explain_crash(run: &mut Run) {
         let text = line.text.to_lowercase();
         TOO_LONG.iter().any(|words| text.contains(words))
     });
+    if run.clock == Clock::Virtual
+        && crash
+            .as_ref()
+            .is_some_and(|crash| crash.error.starts_with("ZeroDivisionError"))
+    {
+        run.notes.push(NOTE_STILL_CLOCK.into());
+    }
     // Only a Unix socket connects to a file.
     let lacks_socket_file = crash.is_some_and(|crash| {
         crash.error.contains("[Errno 2]")
@@ -49,7 +59,15 @@ pub(super) fn explain_crash(run: &mut Run) {
         failure.causes = vec![Cause::UnixSockets];
     }
     let mut arrived = run.messages.iter().filter(|message| message.lost.is_none());
-    if let Some(last) = arrived.rfind(|message| Some(message.to) == node) {
+    if let Some(text) = unread_after {
+        run.notes.push(match text {
+            "" => "The replica ended before it had read any message.".into(),
+            _ => format!(
+                "The replica ended with messages unread. The last one that it read was {}",
+                short(text)
+            ),
+        });
+    } else if let Some(last) = arrived.rfind(|message| Some(message.to) == node) {
         let (at, text) = (Seconds(last.sent_us), short(&last.text));
         failure
             .clues

@@ -3,7 +3,8 @@
 //! Replicas have their own message formats, but a value is 32 hexadecimal digits, and can be found in any of them. The
 //! search happens during the run, because the record keeps only the beginning of a long message.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::hash::{DefaultHasher, Hasher};
 
 use super::Simulator;
 use crate::judge::failure::{Cause, CourseClue, Length, Names, Seconds};
@@ -18,8 +19,8 @@ pub(super) struct Values {
     /// The index in `trails` of each value that a client has put.
     places: BTreeMap<Vec<u8>, usize>,
     trails: Vec<Trail>,
-    /// True if a datagram without any value had a field that is long enough to hide one.
-    may_be_encoded: bool,
+    /// The hashes of the fields that are long enough to hide a value, from the datagrams that show none.
+    long_fields: BTreeSet<u64>,
     /// The time since which each replica has named itself as the leader.
     leads_since_us: BTreeMap<usize, u64>,
 }
@@ -27,6 +28,10 @@ pub(super) struct Values {
 #[derive(Default)]
 struct Trail {
     is_sent: bool,
+    /// The number of long fields that are older than the value, and so can't hide it.
+    older_fields: usize,
+    /// The replicas that got the value from a leader.
+    followers: BTreeSet<usize>,
     /// The time at which each replica first got the value from another.
     received_us: BTreeMap<usize, u64>,
 }
@@ -41,7 +46,10 @@ pub(super) struct Explanation {
 impl Values {
     pub(super) fn add(&mut self, value: &str) {
         self.places.entry(value.into()).or_insert_with(|| {
-            self.trails.push(Trail::default());
+            self.trails.push(Trail {
+                older_fields: self.long_fields.len(),
+                ..Trail::default()
+            });
             self.trails.len() - 1
         });
     }
@@ -56,7 +64,7 @@ impl Values {
     }
 
     /// Records a datagram between replicas, which has reached these receivers.
-    pub(super) fn follow(&mut self, text: &str, receivers: &[usize], now_us: u64) {
+    pub(super) fn follow(&mut self, from: usize, text: &str, receivers: &[usize], now_us: u64) {
         let mut has_value = false;
         let words = text
             .as_bytes()
@@ -67,6 +75,9 @@ impl Values {
             };
             let trail = &mut self.trails[place];
             (trail.is_sent, has_value) = (true, true);
+            if self.leads_since_us.contains_key(&from) {
+                trail.followers.extend(receivers);
+            }
             for &node in receivers {
                 trail.received_us.entry(node).or_insert(now_us);
             }
@@ -75,12 +86,27 @@ impl Values {
         let is_long = |part: &str| {
             part.len() > DIGITS && part.bytes().filter(u8::is_ascii_alphanumeric).count() > DIGITS
         };
-        self.may_be_encoded = self.may_be_encoded || !has_value && text.split('"').any(is_long);
+        if !has_value {
+            for field in text.split('"').filter(|part| is_long(part)) {
+                let mut hasher = DefaultHasher::new();
+                hasher.write(field.as_bytes());
+                self.long_fields.insert(hasher.finish());
+            }
+        }
     }
 
-    /// True if the entries can't be read. A value that reached only one replica may be in a forwarded request.
-    fn are_encoded(&self) -> bool {
-        self.may_be_encoded && self.trails.iter().all(|trail| trail.received_us.len() < 2)
+    /// True if a field may hide this value, and neither it nor most others were seen in entries.
+    fn may_hide(&self, trail: &Trail) -> bool {
+        // A value that a follower sent, or that reached only one replica, may be in a forwarded request or answer.
+        let is_in_entry = |trail: &Trail| trail.followers.len() > 1;
+        let in_entries = self
+            .trails
+            .iter()
+            .filter(|trail| is_in_entry(trail))
+            .count();
+        self.long_fields.len() > trail.older_fields
+            && !is_in_entry(trail)
+            && in_entries * 2 <= self.trails.len()
     }
 }
 
@@ -121,7 +147,7 @@ impl Simulator {
                 CourseClue::AcknowledgedItself { node },
                 &[Cause::PutNotApplied],
             )
-        } else if values.are_encoded() {
+        } else if values.may_hide(trail) {
             Explanation::of(CourseClue::ValuesEncoded, &[])
         } else if values.trails.iter().all(|trail| !trail.is_sent) {
             Explanation::of(CourseClue::NoValueSent, &[Cause::ValuesNotSent])

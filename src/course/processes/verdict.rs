@@ -31,6 +31,7 @@ impl Simulator {
             self.recorder
                 .fail(None, self.now_us, self.too_little(&outcome.faults));
         }
+        let unread_after = self.unread_after.take();
         let mut run = self.finish();
         let lacks_answers =
             |outcome: &Outcome| !matches!(outcome.faults[..], [] | [Fault::TooFewMessages { .. }]);
@@ -42,7 +43,7 @@ impl Simulator {
             notes::describe_outage(&mut run);
         }
         crate::judge::traceback::mention(&mut run);
-        notes::explain_crash(&mut run);
+        notes::explain_crash(&mut run, unread_after.as_deref());
         if let Some(failure) = &mut run.failure {
             failure.audience.setup = Setup::NetworksCourse;
         }

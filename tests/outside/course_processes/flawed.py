@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """A small replica for the networks course, which survives a crash. FLAW plants mistakes."""
 
+import base64
 import json
 import logging
 import os
@@ -18,6 +19,10 @@ term, leader, votes, store, waiting, born = 0, "FFFF", set(), {}, {}, time.time(
 
 def send(dst: str, kind: str, **more: object) -> None:
     message = dict(src=me, dst=dst, leader=leader, type=kind, **more)
+    if "sentence" in flaws:
+        message["note"] = "this sentence is long enough to hide the value of a put"
+    if "folder" in flaws:
+        message["note"] = os.environ["RAFTARIUM_FOLDER"]
     udp.sendto(json.dumps(message).encode(), ("127.0.0.1", port))
 
 
@@ -46,11 +51,15 @@ while True:
     ignores_votes = "votes" in flaws or "slow-votes" in flaws and 3 < time.time() - born < 10
     if kind in ("get", "put") and leader != me:
         send(src, "redirect", MID=message["MID"])
+        if "forwards" in flaws:
+            send("FFFF", "pending", request=message)
     elif kind == "get":
         send(src, "ok", MID=message["MID"], value=store.get(message["key"]))
     elif kind == "put":
         waiting[message["MID"]] = message, {me}
-        entries = [{message["key"]: message["value"]}]
+        entries = [{} if "empty-entries" in flaws else {message["key"]: message["value"]}]
+        if "base64" in flaws:
+            entries = [base64.b64encode(json.dumps(entries).encode()).decode()]
         send("FFFF", "append_entries", term=term, entries=entries, put=message["MID"])
     elif kind == "request_vote" and message["term"] > term:
         term, leader, due = message["term"], "FFFF", later()

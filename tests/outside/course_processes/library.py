@@ -74,6 +74,19 @@ for number, wait in enumerate(receives):
     assert wait(0.2) and time.time() - sent < 0.001, number
     assert udp.recv(999) == datagram("echo"), number
 
+# A loop may count its short waits, and may log now and then.
+began = time.time()
+for number in range(200):
+    select.select([udp], [], [], 0.0005)
+    if number % 50 == 0:
+        clocks()
+assert 0.1 <= time.time() - began < 0.15
+
+reader, writer = os.pipe()
+assert not select.select([reader], [], [], 0.01)[0]
+os.write(writer, b"x")
+assert select.select([udp, reader], [], [], 0.01)[0] == [reader]
+
 drawn = [random.random(), random.Random().random(), secrets.token_hex(), uuid.uuid1(), uuid.uuid4()]
 seeds = [os.getpid(), port, udp.getsockname(), set("abcdefgh"), time.strftime("%c"), clocks()]
 udp.send(datagram("drawn", repr(drawn + seeds)))

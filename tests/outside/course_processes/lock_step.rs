@@ -210,6 +210,75 @@ mod with_python {
 
     #[test]
     #[ignore = "needs Python"]
+    fn a_crash_gets_the_evidence_that_fits_it() {
+        for (code, words, has_read_all) in [
+            (
+                "udp.bind(udp.getpeername())",
+                "Address already in use",
+                true,
+            ),
+            (
+                "1 / (time.time() - time.time())",
+                "two readings of a clock can be equal",
+                true,
+            ),
+            (
+                "time.sleep(2); sys.exit(1)",
+                "The last one that it read was {",
+                false,
+            ),
+        ] {
+            let said = says(
+                in_lock_step("evidence", "").args(replica("evidence", code)),
+                1,
+                &[words],
+            );
+            assert_eq!(
+                said.contains("The last message to it"),
+                has_read_all,
+                "{said}"
+            );
+        }
+    }
+
+    #[test]
+    #[ignore = "needs Python"]
+    fn forwarded_puts_and_constant_fields_do_not_decide_whether_values_are_encoded() {
+        says(
+            &mut flawed("no-apply base64 forwards", ""),
+            1,
+            &["seem to travel encoded"],
+        );
+        says(
+            &mut flawed("empty-entries sentence", ""),
+            1,
+            &["or that of any other put"],
+        );
+    }
+
+    #[test]
+    #[ignore = "needs Python"]
+    fn a_second_program_with_the_port_is_named() {
+        let script = r#"python3 -c pass "$@"; python3 -c pass "$@""#;
+        says(
+            in_lock_step("second", "").args(["sh", "-c", script, "sh"]),
+            2,
+            &["a second Python program"],
+        );
+    }
+
+    #[test]
+    #[ignore = "needs Python"]
+    fn a_seed_that_does_not_repeat_is_undecided() {
+        says(
+            &mut flawed("folder", "--seed 1 --twice"),
+            3,
+            &["the two runs differ", "the seed did not repeat"],
+        );
+    }
+
+    #[test]
+    #[ignore = "needs Python"]
     fn a_flood_ends_and_its_message_is_named() {
         let code = "while True: send('beat')";
         says(
@@ -234,6 +303,19 @@ mod with_python {
                 "open('state', 'w'); open('state')",
                 "reads and writes a file",
             ),
+            ("open('state', 'a+')", "reads and writes a file"),
+            (
+                "open('state', 'w'); open('./state')",
+                "reads and writes a file",
+            ),
+            (
+                "open('new', 'w'); os.replace('new', 'state')",
+                "replaces a file",
+            ),
+            ("udp.dup()", "copies a socket"),
+            ("os.read(udp.fileno(), 9)", "uses it as a file"),
+            ("udp.bind(('127.0.0.1', 5000))", "a port other than 0"),
+            ("socket.socketpair()[0].send(b'x')", "other than UDP"),
             ("socket.socket().bind(('127.0.0.1', 0))", "other than UDP"),
         ] {
             let parts = [words, "at own.py:2", "one.json -- python3 own.py"];

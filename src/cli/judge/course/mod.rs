@@ -39,6 +39,8 @@ const NOTES_MAX: usize = 3;
 
 const QUICK_WAY: &str = "These runs take real time. If the replica has no threads, --lock-step makes them quick and repeatable.";
 
+const UNREPEATABLE: &str = "the seed did not repeat, so the replica depends on something outside virtual time. Judge it without --lock-step";
+
 /// A run that has ended.
 struct Finished {
     verdict: Verdict,
@@ -272,6 +274,12 @@ impl Judged {
         } = finished.verdict;
         if let Some(first) = self.first_run.take() {
             let first_difference = first_difference(&first, &run);
+            if first_difference.is_some() && self.failures.is_empty() {
+                let seed = run.seed.unwrap_or_default();
+                self.undecided
+                    .entry(seed)
+                    .or_insert_with(|| UNREPEATABLE.into());
+            }
             self.twice = Some(Twice { first_difference });
             return Ok(());
         }

@@ -23,8 +23,8 @@ class Builtin:
     def __init__(self, function: Callable) -> None:
         self.function = function
 
-    def __call__(self, *arguments: object) -> object:
-        return self.function(*arguments)
+    def __call__(self, *arguments: object, **options: object) -> object:
+        return self.function(*arguments, **options)
 
 
 class Clock:
@@ -35,6 +35,7 @@ class Clock:
 
     def nanoseconds(self, _clock: int = 0) -> int:
         link = self.link
+        link.has_read_clock = True
         if link.now_us != self.read_us:
             self.read_us, self.readings_left = link.now_us, READINGS_MAX
         self.readings_left -= 1

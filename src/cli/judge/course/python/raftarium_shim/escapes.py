@@ -7,11 +7,15 @@ import atexit
 import os
 import select
 import signal
+import socket
+import stat
 import sys
 import threading
 import time
 import traceback
+from collections.abc import Callable
 
+from .clocks import Builtin
 from .link import Link, is_shim
 
 # The audit events of Python with which a process starts.
@@ -24,7 +28,10 @@ REFUSED = [
     ("processor_time", time, ["process_time", "process_time_ns", "thread_time", "thread_time_ns"]),
     ("processor_time", os, ["times"]),
     ("kqueue", select, ["kqueue"]),
+    ("descriptor", socket, ["dup"]),
 ]
+# The functions of `os` that would reach the real socket behind a replaced one.
+DESCRIPTOR_CALLS = ["read", "readv", "write", "writev", "dup", "dup2"]
 # The interval at which a replica that computes reports its line, in seconds of real time.
 WATCH_SECONDS = 0.5
 
@@ -44,6 +51,23 @@ def escape(link: Link, kind: str) -> None:
     link.is_waiting = True
     link.tell({"escape": kind, "line": own_line()})
     os._exit(1)
+
+
+def is_socket(descriptor: int) -> bool:
+    return stat.S_ISSOCK(os.fstat(descriptor).st_mode)
+
+
+def refusing_sockets(link: Link, function: Callable) -> Builtin:
+    def call(descriptor: int, *arguments: object, **options: object) -> object:
+        if is_socket(descriptor):
+            escape(link, "descriptor")
+        return function(descriptor, *arguments, **options)
+
+    return Builtin(call)
+
+
+def full_path(path: str | bytes) -> str:
+    return os.path.abspath(os.fsdecode(path))
 
 
 def watch_for_hangs(link: Link) -> None:
@@ -66,6 +90,9 @@ def install(link: Link) -> None:
         for name in names:
             if hasattr(owner, name):
                 setattr(owner, name, lambda *_arguments, kind=kind: escape(link, kind))
+    for name in DESCRIPTOR_CALLS:
+        if hasattr(os, name):
+            setattr(os, name, refusing_sockets(link, getattr(os, name)))
     read: set[str] = set()
     written: set[str] = set()
 
@@ -74,17 +101,26 @@ def install(link: Link) -> None:
             escape(link, "process")
         elif event == "sqlite3.connect" and arguments[0] not in (":memory:", b":memory:"):
             escape(link, "file")
-        elif event == "open" and not isinstance(arguments[0], int):
-            path, flags = os.fsdecode(arguments[0]), arguments[2]
+        elif event in ("os.rename", "os.link", "os.symlink"):
+            # Python itself renames compiled modules and full logs.
+            path, caller = full_path(arguments[1]), sys._getframe(1).f_globals.get("__name__")
+            is_pythons = path.endswith(".pyc") or caller == "logging.handlers"
+            if not is_pythons and not path.startswith(harmless):
+                escape(link, "rename")
+        elif event == "open" and isinstance(arguments[0], int):
+            if is_socket(arguments[0]):
+                escape(link, "descriptor")
+        elif event == "open":
+            path, flags = full_path(arguments[0]), arguments[2]
             if path in ("/dev/urandom", "/dev/random"):
                 escape(link, "device")
             # A log is only written, and is harmless. So is a file in the replica's new folder.
             if flags & (os.O_WRONLY | os.O_RDWR):
                 written.add(path)
-            if not flags & (os.O_WRONLY | os.O_CREAT):
+            if not flags & (os.O_WRONLY | os.O_TRUNC | os.O_EXCL):
                 read.add(path)
             if path in read and path in written and not path.startswith(harmless):
                 escape(link, "file")
 
-    harmless = (os.environ["RAFTARIUM_FOLDER"], os.devnull)
+    harmless = (full_path(os.environ["RAFTARIUM_FOLDER"]), full_path(os.devnull))
     sys.addaudithook(audit)

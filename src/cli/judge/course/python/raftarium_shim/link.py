@@ -6,6 +6,7 @@ added print does not change the run.
 
 from __future__ import annotations
 
+import atexit
 import json
 import math
 import os
@@ -14,6 +15,7 @@ import sys
 from collections import deque
 from json.decoder import scanstring
 from json.encoder import encode_basestring_ascii
+from os import write
 
 # A wait ends up to this much too late, as on a real machine.
 OVERSHOOT_US = 150
@@ -22,7 +24,7 @@ IDLE_WAITS = 3
 # An idle replica with shorter waits than the first of these talks to the judge only after a random
 # time in this range, or when a datagram arrives. Its clock then catches up, wait by wait.
 IDLE_US_MIN, IDLE_US_MAX = 5_000, 15_000
-# An idle replica with shorter waits than this is in a busy loop, and catches up in one step.
+# An idle replica with shorter waits than this catches up in one step, unless it may be counting them.
 BUSY_US = 1_000
 # This many datagrams without a wait take this long. The judge then gets a turn, and can end a flood.
 BURST_MAX = 1_000
@@ -45,6 +47,7 @@ class Link:
         os.dup2(2, 1)
         sys.stdout.reconfigure(line_buffering=True, write_through=False)
         sys.stderr.reconfigure(line_buffering=True)
+        self.tell({"loading": True})
         now, seed = self.read()
         self.seed = int(seed)
         self.port = 20_000 + self.seed % 20_000
@@ -55,8 +58,20 @@ class Link:
         # Each datagram with the time of its arrival.
         self.inbox: deque[tuple[int, bytes]] = deque()
         self.outbox: list[bytes] = []
+        self.last_read = b""
         self.idle_waits = 0
+        self.has_read_clock = False
+        # The number of waits in a row that had no length or followed a reading of a clock. A single
+        # reading may belong to a print.
+        self.uncounted_waits = 0
         self.is_waiting = False
+        atexit.register(self.report_unread)
+
+    def report_unread(self) -> None:
+        """Keeps the judge from blaming a crash on a datagram that the replica never read."""
+        self.is_waiting = True
+        if self.inbox:
+            self.tell({"unread_after": self.last_read.decode()})
 
     def tell(self, line: dict) -> None:
         self.write(json.dumps(line).encode())
@@ -65,7 +80,7 @@ class Link:
         # A shell script may have left an unfinished line in the pipe.
         rest = b"\n%b\n" % lines
         while rest:
-            rest = rest[os.write(self.outputs, rest) :]
+            rest = rest[write(self.outputs, rest) :]
 
     def read(self) -> list[bytes]:
         """Returns the two parts of the next input: the time, and the seed or a datagram or nothing."""
@@ -83,7 +98,8 @@ class Link:
 
     def receive(self) -> bytes:
         self.now_us, self.idle_waits = self.now_us + 1, 0
-        return self.inbox.popleft()[1]
+        self.last_read = self.inbox.popleft()[1]
+        return self.last_read
 
     def wait(self, seconds: float | None, for_datagram: bool = False) -> bool:
         """Waits this long, or else forever. Returns true if a datagram has ended the wait."""
@@ -91,13 +107,16 @@ class Link:
         if seconds is not None:
             length_us = math.ceil(min(seconds * 1e6, NEVER_US))
             until_us = wake_us = self.now_us + length_us
+            is_uncounted = self.has_read_clock or not length_us
+            self.uncounted_waits = self.uncounted_waits + 1 if is_uncounted else 0
             if length_us:
                 until_us = wake_us = until_us + 1 + int(self.jitter() * OVERSHOOT_US)
             if self.idle_waits >= IDLE_WAITS and length_us < IDLE_US_MIN and not self.inbox:
                 wake_us += IDLE_US_MIN + int(self.jitter() * (IDLE_US_MAX - IDLE_US_MIN))
-                if length_us < BUSY_US:
+                if length_us < BUSY_US and self.uncounted_waits >= IDLE_WAITS:
                     until_us = wake_us if for_datagram else self.now_us + BUSY_US
         self.idle_waits += 1
+        self.has_read_clock = False
         while True:
             if for_datagram and self.inbox and self.inbox[0][0] <= until_us:
                 self.now_us = max(self.now_us, self.inbox[0][0])

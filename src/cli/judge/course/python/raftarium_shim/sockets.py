@@ -10,9 +10,10 @@ import selectors
 import socket
 import sys
 from collections.abc import Iterable
+from select import select as real_select
 
 from .clocks import Builtin
-from .escapes import escape
+from .escapes import escape, is_socket
 from .link import Link
 
 DATAGRAM_BYTES_MAX = 65_507
@@ -37,7 +38,7 @@ def is_hello(data: bytes) -> bool:
 
 
 class Socket(socket.socket):
-    """A real socket keeps the options and the timeout, but is never bound and carries nothing."""
+    """A real socket keeps the options and the timeout, but carries nothing."""
 
     link: Link
     # The descriptor of the socket that sent `hello`, to which the simulator sends everything.
@@ -47,15 +48,24 @@ class Socket(socket.socket):
     def check(self) -> None:
         if self.fileno() < 0:
             raise error(errno.EBADF)
-        if self.family == getattr(socket, "AF_UNIX", None):
-            escape(self.link, "unix_socket")
         if self.family != socket.AF_INET or self.type != socket.SOCK_DGRAM:
             escape(self.link, "other_socket")
 
-    def bind(self, _address: tuple) -> None:
+    def bind(self, address: tuple) -> None:
         self.check()
+        if isinstance(address, tuple) and isinstance(address[1], int) and address[1]:
+            if address[1] == self.link.port:
+                raise error(errno.EADDRINUSE)
+            # Whether the port is free depends on the other replicas and runs.
+            escape(self.link, "fixed_port")
+        # The system rejects a wrong address, as in real time.
+        super().bind(address)
 
     def connect(self, address: tuple) -> None:
+        # A replica of earlier years connects to the name that it gets as an argument.
+        if self.family == getattr(socket, "AF_UNIX", None) and Socket.listener is None:
+            if any(word in os.fsdecode(address) for word in sys.argv[1:]):
+                escape(self.link, "unix_socket")
         self.check()
         self.peer = address
 
@@ -129,18 +139,30 @@ class Socket(socket.socket):
         return self.recv(size, flags), [], 0, (HOST, self.link.port)
 
 
+def is_ready_file(number: int) -> bool:
+    """Only the replica itself can fill a pipe, so a pipe does not become ready during a wait."""
+    # Nothing comes from the standard input, and Windows waits only for sockets.
+    if number == 0 or os.name != "posix" or is_socket(number):
+        return False
+    return bool(real_select([number], [], [], 0)[0])
+
+
 def wait_for(
     readers: Iterable, writers: Iterable, _others: Iterable, timeout: float | None = None
 ) -> tuple[list, list, list]:
     """Replaces `select.select`. A socket is always ready to send."""
     if timeout is not None and timeout < 0:
         raise ValueError("timeout must be non-negative")
-    listeners = [file for file in readers if descriptor(file) == Socket.listener]
-    writers = list(writers)
+    listeners, files, writers = [], [], list(writers)
+    for file in readers:
+        if descriptor(file) == Socket.listener:
+            listeners.append(file)
+        elif is_ready_file(descriptor(file)):
+            files.append(file)
     if writers and not listeners:
-        return [], writers, []
-    is_ready = Socket.link.wait(0 if writers else timeout, bool(listeners))
-    return listeners if is_ready else [], writers, []
+        return files, writers, []
+    is_ready = Socket.link.wait(0 if writers or files else timeout, bool(listeners))
+    return listeners + files if is_ready else files, writers, []
 
 
 class Poll:
