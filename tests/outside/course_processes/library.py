@@ -82,6 +82,9 @@ for number in range(200):
         clocks()
 assert 0.1 <= time.time() - began < 0.15
 
+with open("log.txt", "a+") as log:
+    print("a log is no escape", file=log)
+
 reader, writer = os.pipe()
 assert not select.select([reader], [], [], 0.01)[0]
 os.write(writer, b"x")

@@ -303,7 +303,7 @@ mod with_python {
                 "open('state', 'w'); open('state')",
                 "reads and writes a file",
             ),
-            ("open('state', 'a+')", "reads and writes a file"),
+            ("open('state', 'a+').seek(0)", "reads and writes a file"),
             (
                 "open('state', 'w'); open('./state')",
                 "reads and writes a file",

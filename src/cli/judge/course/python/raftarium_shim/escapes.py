@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import _thread
 import atexit
+import builtins
+import io
 import os
 import select
 import signal
@@ -70,6 +72,21 @@ def full_path(path: str | bytes) -> str:
     return os.path.abspath(os.fsdecode(path))
 
 
+def watch_appended_files(link: Link, harmless: tuple[str, ...]) -> None:
+    """Logs are often opened with "a+", so such a file is an escape only when it is read back."""
+    real_open = open
+
+    def open_watched(file: object, mode: str = "r", *more: object, **options: object) -> object:
+        opened = real_open(file, mode, *more, **options)
+        if "a" in mode and "+" in mode and not isinstance(file, int):
+            if not full_path(file).startswith(harmless):
+                for name in ("seek", "read", "readline", "readlines"):
+                    setattr(opened, name, lambda *_arguments: escape(link, "file"))
+        return opened
+
+    builtins.open = io.open = Builtin(open_watched)
+
+
 def watch_for_hangs(link: Link) -> None:
     def report(_signal: int, _frame: object) -> None:
         if not link.is_waiting:
@@ -117,10 +134,12 @@ def install(link: Link) -> None:
             # A log is only written, and is harmless. So is a file in the replica's new folder.
             if flags & (os.O_WRONLY | os.O_RDWR):
                 written.add(path)
-            if not flags & (os.O_WRONLY | os.O_TRUNC | os.O_EXCL):
+            is_watched = flags & os.O_APPEND and arguments[1] is not None
+            if not is_watched and not flags & (os.O_WRONLY | os.O_TRUNC | os.O_EXCL):
                 read.add(path)
             if path in read and path in written and not path.startswith(harmless):
                 escape(link, "file")
 
     harmless = (full_path(os.environ["RAFTARIUM_FOLDER"]), full_path(os.devnull))
+    watch_appended_files(link, harmless)
     sys.addaudithook(audit)
