@@ -71,14 +71,14 @@ fn plans() -> [(&'static str, Value, u64); 7] {
     ]
 }
 
-/// All files run at once in one test, since they mostly wait.
+/// All files run at once in one test, since they mostly wait. Under Wine, seven clusters at once need a second for an answer.
 #[test]
 #[ignore = "depends on real time"]
 fn files_of_each_family_go_well() {
     let judged = judge("families", &plans().map(|(name, file, _)| (name, file)))
         .args([
             "--threads",
-            "7",
+            if cfg!(windows) { "1" } else { "7" },
             "--wait",
             "60",
             "--json",
