@@ -124,7 +124,10 @@ impl InputKind {
             _ if has("solved") && has("before") => Self::Progress,
             _ if has("exercise") && (has("submissions") || has("points")) => Self::Answers,
             // A scenario needs no field, so only a valid one can be distinguished from other JSON.
-            _ if Scenario::from_json_with_rules(text).is_ok() => Self::Scenario,
+            // An empty object could be the beginning of any file.
+            _ if text.contains(':') && Scenario::from_json_with_rules(text).is_ok() => {
+                Self::Scenario
+            }
             // A table may be an object of lists. A faulty scenario's single numbers must not pass for logs.
             _ if text.parse().is_ok_and(|table| longest_log(&table) > 1) => Self::Table,
             _ => return Self::of_export(text),

@@ -7,12 +7,13 @@
 use std::collections::BTreeSet;
 
 use super::class::Source;
+use super::columns::{Columns, TableKind};
 use super::files::{extension, normalised, plain_text};
 use super::gradebook::{NEW_COLUMNS, Target};
 use super::points::Points;
 use super::sheet::{RESULT_COLUMNS, summary};
 use super::table::Table;
-use super::{Grading, codes, lines};
+use super::{Grading, GradingOptions, codes, lines, moodle};
 use crate::text::printable::printed;
 
 /// A form in which the results are written.
@@ -84,6 +85,7 @@ impl Grading {
             // An earlier grading may have given its column another heading, or none.
             is_results
                 || is_filled
+                || table.as_ref().is_some_and(is_graded_worksheet)
                 || added == Some(1)
                     && table
                         .as_ref()
@@ -162,6 +164,12 @@ fn is_graded(table: &Table, column: usize) -> bool {
     let (graded, open): (Vec<_>, Vec<_>) =
         rows.partition(|row| Points::parse(row.cell(column)).is_some());
     graded.len() >= open.len()
+}
+
+/// True for a Moodle worksheet that an earlier grading has filled, perhaps for another class.
+fn is_graded_worksheet(table: &Table) -> bool {
+    Columns::new(table, &GradingOptions::default()).kind == TableKind::MoodleWorksheet
+        && moodle::grade_column(table).is_some_and(|column| is_graded(table, column))
 }
 
 /// Returns the number of further columns, if a table has all columns of the main one.
