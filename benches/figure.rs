@@ -6,7 +6,7 @@
 
 #![expect(clippy::disallowed_types, reason = "a benchmark measures real time")]
 
-#[path = "../tests/figure/model.rs"]
+#[path = "../tests/authoring/tables/model.rs"]
 mod model;
 
 use std::time::Instant;

@@ -39,7 +39,7 @@ jobs:
       - run: cargo xtask package --only program --target ${{ matrix.target }}
         env:
           RUSTFLAGS: ${{ matrix.flags }}
-      - run: node tests/outside/package/install.mjs target/shipped/program
+      - run: node tests/commands_and_files/package/install.mjs target/shipped/program
       - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.target }}

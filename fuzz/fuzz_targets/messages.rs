@@ -1,6 +1,6 @@
 #![no_main]
 
-#[path = "../../tests/outside/bad_input/targets/mod.rs"]
+#[path = "../../tests/commands_and_files/bad_input/targets/mod.rs"]
 mod targets;
 
 libfuzzer_sys::fuzz_target!(|bytes: &[u8]| targets::messages(bytes, &mut targets::Reached::default()));

@@ -25,7 +25,7 @@
 //!
 //! Every later version opens a link that an earlier version made, or reports that the link's scenario no
 //! longer ships. So the byte format (`wire`) assigns its own fixed numbers to everything, and
-//! `tests/outside/links` keeps links of every version. The digests in a link show whether the run still
+//! `tests/commands_and_files/links` keeps links of every version. The digests in a link show whether the run still
 //! behaves as it did originally: see [`Recording`].
 //!
 //! Anything that a link does not store may change between versions: the look of the page, the wording of

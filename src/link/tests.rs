@@ -20,7 +20,7 @@ use crate::sim::scenario::{self, Scenario, Story, demonstrations, shipped};
 /// The pinned bytes of every action, and of scenarios and views in which no field has its usual value. Each
 /// line has a kind, the bytes and their JSON. Never change a line. Add new lines with `=` for the bytes, and
 /// `UPDATE_PINS=1 cargo test --lib link` fills them in.
-const BYTES: &str = include_str!("../../tests/outside/links/v1/bytes.txt");
+const BYTES: &str = include_str!("../../tests/commands_and_files/links/v1/bytes.txt");
 
 fn written<T: Wire>(value: &T) -> Vec<u8> {
     let mut out = Writer::default();
@@ -121,11 +121,11 @@ fn the_bytes_never_change() {
             assert_eq!(format!("={found}"), bytes, "{kind} {json}");
         }
     }
-    pins::assert_pinned("tests/outside/links/v1/bytes.txt", &lines);
+    pins::assert_pinned("tests/commands_and_files/links/v1/bytes.txt", &lines);
     let next = u8::try_from(actions.len()).expect("there are few");
     assert!(
         actions.into_iter().eq(0..next),
-        "an action has no line in tests/outside/links/v1/bytes.txt"
+        "an action has no line in tests/commands_and_files/links/v1/bytes.txt"
     );
     let beyond = read::<Action>(&[next]);
     let what = "an action";

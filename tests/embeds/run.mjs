@@ -424,7 +424,7 @@ function gradesCodes(site) {
   const command = (/** @type {string[]} */ ...args) => spawnSync("node", [program, ...args], { cwd: folder, encoding: "utf8" }).stdout;
   assert.match(command("--version"), /^raftarium \d+\.\d+\.\d+\n$/);
   assert.match(command("grade", "--help"), /--into COLUMN/);
-  const cases = join(here, "../outside/grading/cases");
+  const cases = join(here, "../commands_and_files/grading/cases");
   mkdirSync(join(folder, "class"));
   cpSync(join(cases, "moodle-worksheet.csv"), join(folder, "class/worksheet.csv"));
   const filled = command("grade", "class", "--exercise", join(cases, "own-number.json"), "--points", "10", "--into", "Grade");

@@ -1,4 +1,4 @@
-// A small Raft with the interface of MIT's lab. The tests in tests/outside/mit copy it into each layout of the lab,
+// A small Raft with the interface of MIT's lab. The tests in tests/commands_and_files/mit copy it into each layout of the lab,
 // and plant their bugs in it.
 package raft
 

@@ -6,7 +6,7 @@
 mod answers;
 mod catching_up;
 #[cfg(feature = "cli")]
-#[path = "../outside/example.rs"]
+#[path = "../commands_and_files/example.rs"]
 mod example;
 #[path = "rust/more_pins.rs"]
 mod more_pins;
@@ -17,8 +17,8 @@ mod notices;
 #[path = "rust/pins.rs"]
 mod pins;
 #[cfg(feature = "cli")]
-#[expect(dead_code, reason = "the tests of `outside` use the rest")]
-#[path = "../outside/program.rs"]
+#[expect(dead_code, reason = "the tests of `commands_and_files` use the rest")]
+#[path = "../commands_and_files/program.rs"]
 mod program;
 #[path = "rust/replicas.rs"]
 mod replicas;

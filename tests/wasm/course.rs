@@ -27,10 +27,13 @@ fn shipped() -> CourseTable {
 fn the_table_is_the_command_lines() {
     let mut table = shipped();
     while table.advance(10_000.0).expect("a good number") {}
-    assert_eq!(table.csv(), include_str!("../outside/course/shipped.csv"));
+    assert_eq!(
+        table.csv(),
+        include_str!("../commands_and_files/course/shipped.csv")
+    );
     assert_eq!(
         table.markdown(),
-        include_str!("../outside/course/shipped.md")
+        include_str!("../commands_and_files/course/shipped.md")
     );
     let progress = JsValue::from(table.progress().expect("plain data"));
     assert_eq!(field(&progress, "runs_done"), field(&progress, "runs"));

@@ -8,8 +8,8 @@ use wasm_bindgen_test::wasm_bindgen_test;
 
 use super::{drive, field, json, simulation, text};
 
-/// A link made by the native build. `tests/outside/links` opens it natively.
-const KEPT: &str = include_str!("../outside/links/v1/own-scenario.link");
+/// A link made by the native build. `tests/commands_and_files/links` opens it natively.
+const KEPT: &str = include_str!("../commands_and_files/links/v1/own-scenario.link");
 
 #[wasm_bindgen_test]
 fn what_was_done_is_a_link_that_goes_the_same_way() {

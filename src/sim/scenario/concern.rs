@@ -180,7 +180,7 @@ mod tests {
 
     #[test]
     fn every_action_has_the_name_that_files_use() {
-        let pinned = include_str!("../../../tests/outside/links/v1/bytes.txt").lines();
+        let pinned = include_str!("../../../tests/commands_and_files/links/v1/bytes.txt").lines();
         for line in pinned.filter(|line| line.starts_with("action")) {
             let json = &line[line.find('{').unwrap()..];
             assert_eq!(

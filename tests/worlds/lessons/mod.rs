@@ -34,7 +34,7 @@ mod fairness;
 mod outline;
 mod pictures;
 mod ready;
-#[path = "../../outside/export/schema.rs"]
+#[path = "../../commands_and_files/export/schema.rs"]
 mod schema;
 mod sheets;
 mod with_rules;

@@ -144,7 +144,7 @@ test("the list of lessons warns beside the button that saves the progress", asyn
 
 test("the grader warns in the page, because iOS closes it without asking", async ({ page }) => {
   const sample = (name: string) =>
-    readFileSync(new URL(`../../../tests/outside/grading/cases/${name}`, import.meta.url), "utf8");
+    readFileSync(new URL(`../../../tests/commands_and_files/grading/cases/${name}`, import.meta.url), "utf8");
   await page.goto("./#teachers");
   await choose(page, "Choose its file", sample("own-number.json"));
   await choose(page, "Choose files", sample("moodle-worksheet.csv"), "worksheet.csv");

@@ -1,4 +1,4 @@
-/** Grading in the page “For teachers”. The rules of grading are tested without a browser, in `tests/outside/grading`. */
+/** Grading in the page “For teachers”. The rules of grading are tested without a browser, in `tests/commands_and_files/grading`. */
 import { existsSync, readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 
@@ -8,7 +8,7 @@ import { violations } from "../access/axe.js";
 import { call, expect, ready, test } from "../cluster.js";
 
 const sample = (name: string) =>
-  readFileSync(new URL(`../../../tests/outside/grading/cases/${name}`, import.meta.url), "utf8");
+  readFileSync(new URL(`../../../tests/commands_and_files/grading/cases/${name}`, import.meta.url), "utf8");
 const EXERCISE = sample("own-number.json");
 
 /** Drops files on the page. */

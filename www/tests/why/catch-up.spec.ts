@@ -6,7 +6,7 @@ import type { RaftCluster } from "../../src/element/raft-cluster.js";
 import { call, expect, goTo, openAsVisitor } from "../cluster.js";
 import { test } from "../laboratory/model.js";
 
-const FILE = "../../../tests/outside/command_line/stale-candidate-wins.json";
+const FILE = "../../../tests/commands_and_files/command_line/stale-candidate-wins.json";
 const SCENARIO = JSON.parse(readFileSync(new URL(FILE, import.meta.url), "utf8"));
 const NOTE = "R3 caught up from R2 as a candidate. That is not in the paper.";
 

@@ -53,7 +53,7 @@ pub(super) fn lint_go() -> Commands {
         "src/cli/new/go",
         "src/cli/judge/mit/go",
         "src/cli/virtual_time/check",
-        "tests/outside/go_test/cases",
+        "tests/commands_and_files/go_test/cases",
     ];
     // The status of `gofmt -l` is 0 even if it lists files.
     let mut gofmt = command("gofmt");
@@ -185,7 +185,7 @@ pub(super) fn bench() -> Command {
 pub(super) fn packages() -> Commands {
     let mut install = command("node");
     install
-        .arg("tests/outside/package/install.mjs")
+        .arg("tests/commands_and_files/package/install.mjs")
         .arg(package::program::of_the_tests()?);
     Ok(vec![install])
 }

@@ -1,0 +1,111 @@
+//! Grows stories from random lines.
+
+use raftarium::flaw::Flaw;
+use raftarium::raft::variant::Variant;
+use raftarium::rng::Pcg32;
+use raftarium::story::{Bugs, StoryPerformance, perform, svg, take_over};
+use raftarium_sentence::Text;
+
+use crate::seeds::seeds;
+use crate::tables::model::{below, pick};
+
+/// `@` stands for any replica, `L` for the latest winner, `#` for a number and `~` for a message's fate.
+const LINES: &str = "@ times out; @ asks @ @~; @ wins; @ wins with @ @; put x=# at L; put y=# at L; put x=# at @, reply lost; \
+    get x at @; get x at L; L appends # entries; L -> all; L -> @~; L -> @ @~; @ -> @~; L sends entry # to @~; @ crashes; \
+    all restart; @ reboots; L takes a snapshot; @ takes a snapshot; split @; heal; the delayed message arrives; \
+    the reply arrives; the client retries at L";
+
+/// Adds random lines to a beginning, and keeps those that can happen.
+fn grow(rng: &mut Pcg32, beginning: &str, tries: usize) -> (String, StoryPerformance) {
+    let names = &["A", "B", "C", "D", "E"][..pick(rng, &[1, 2, 3, 3, 3, 4, 5])];
+    let mut text = format!(
+        "{beginning}\nreplicas: {}\nno-op: {}\nA wins",
+        names.join(" "),
+        pick(rng, &["yes", "no"])
+    );
+    let (forms, mut leader): (Vec<&str>, _) = (LINES.split("; ").collect(), "A".to_owned());
+    for _ in 0..tries {
+        let form = pick(rng, &forms);
+        let fill = |sign| match sign {
+            '@' => pick(rng, names).into(),
+            'L' => leader.clone(),
+            '#' => (1 + below(rng, 3)).to_string(),
+            '~' => pick(
+                rng,
+                &[
+                    "",
+                    "",
+                    "",
+                    " once",
+                    " lost",
+                    " delayed",
+                    " reply lost",
+                    " reply delayed",
+                ],
+            )
+            .into(),
+            other => other.to_string(),
+        };
+        let line: String = form.chars().map(fill).collect();
+        let longer = format!("{text}\n{line}");
+        if perform(&longer, Bugs::On).error.is_none() {
+            text = longer;
+            if line.contains("wins") {
+                leader = line[..1].into();
+            }
+        }
+    }
+    let story = perform(&text, Bugs::On);
+    (text, story)
+}
+
+#[test]
+fn random_stories_break_nothing_and_show_the_logs_of_their_recording() {
+    for seed in seeds(0..12) {
+        let rng = &mut Pcg32::new(seed, 0);
+        let rule = pick(rng, &["", "rule: backs-up-by-one"]);
+        let (text, story) = grow(rng, rule, 60);
+        assert!(story.broken.is_empty() && story.steps.len() > 10, "{text}");
+        let mut world = super::replayed(&take_over(&text, Bugs::On, usize::MAX).unwrap());
+        for (id, shown) in world.scenario().all_replicas().zip(story.logs()) {
+            let log = &world.disk_of(id).log;
+            let terms: Vec<u64> = log
+                .entries_from(log.first_index())
+                .map(|entry| entry.term.0)
+                .collect();
+            assert!(
+                shown.len() as u64 == log.last_index().0 && shown.ends_with(&terms),
+                "{text}"
+            );
+        }
+        world.run_until(1_000_000);
+        assert_eq!(world.violation(), None, "{text}");
+    }
+}
+
+#[test]
+fn random_stories_with_any_bug_can_be_drawn() {
+    let variants = Variant::all()
+        .filter(|variant| variant.is_offered())
+        .map(Variant::name);
+    let bugs: Vec<&str> = variants.chain(Flaw::all().map(Flaw::name)).collect();
+    for seed in seeds(0..40) {
+        let rng = &mut Pcg32::new(seed, 1);
+        let bug = format!(
+            "bug: {}{}",
+            bugs[usize::try_from(seed).unwrap() % bugs.len()],
+            pick(rng, &["", "", " at A"])
+        );
+        let (text, story) = grow(rng, &bug, 40);
+        roxmltree::Document::parse(&svg(&story, &Text::english)).expect(&text);
+    }
+}
+
+#[test]
+fn nine_replicas_play_two_hundred_lines() {
+    let text = format!(
+        "replicas: A B C D E F G H I\nA wins\n{}",
+        "put x=1 at A\nA -> all\n".repeat(100)
+    );
+    assert_eq!(super::played(&text).logs(), [[1; 100]; 9]);
+}
