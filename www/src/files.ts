@@ -9,10 +9,9 @@ import type { RaftCluster } from "./element/raft-cluster.js";
 import { isExercise } from "./exercise/exercise.js";
 import { loadEditor, loadOwn, loadTeachers } from "./face.js";
 import { FILES_MAX, filesIn, headOf } from "./own/dropped.js";
-import type { NamedFile } from "./own/judge/protocol.js";
 import { type Face, faceOf } from "./route.js";
 import { say } from "./text/say.js";
-import type { Dropped } from "./ui/drops.js";
+import type { Dropped, NamedFile } from "./ui/drops.js";
 import { inputKind, isDocument, isTestFile } from "./wasm/load.js";
 
 /** No story, table, link or saved work is longer, even in UTF-16. */

@@ -6,6 +6,15 @@ import type * as core from "../../pkg/raftarium.js";
 import type { Wording } from "../text/language.js";
 import type { WorldSource } from "./world/running-world.js";
 
+declare module "./state.js" {
+  interface State {
+    /** The guide's state, or `undefined` if the guide has not been requested. */
+    readonly guide?: GuideState | undefined;
+    /** The page of the lessons that covers the guide, if any. */
+    readonly coursePage?: CoursePage | undefined;
+  }
+}
+
 /**
  * Makes fields required that a lesson file may omit. The core always supplies them, empty if
  * necessary.

@@ -8,7 +8,6 @@ import type { Pointing, Subject } from "../picture/subject.js";
 import type { JournalLine } from "../text/events/journal.js";
 import type { Sort } from "../text/events/sorts.js";
 import type { Instruments } from "./controller.js";
-import type { CoursePage, GuideState } from "./guide-state.js";
 import type { Frame } from "./session.js";
 import { NO_TIME, type TimeState } from "./time/travel.js";
 import type { RunningWorld, WorldSource } from "./world/running-world.js";
@@ -71,7 +70,10 @@ export interface NarrationFilter {
   readonly sort: Sort | undefined;
 }
 
-/** All the state that the element displays. Each change replaces it with a new object. */
+/**
+ * All the state that the element displays. Each change replaces it with a new object. A feature may
+ * declare further optional fields, which the model only carries.
+ */
 export interface State extends TimeState {
   readonly run: RunningWorld | undefined;
   /** The frame that the panels show. It is updated a few times per second. */
@@ -107,10 +109,6 @@ export interface State extends TimeState {
   readonly eventFilter: NarrationFilter | undefined;
   /** The actions that undo the changes of settings, oldest first. */
   readonly undoable: readonly Action[];
-  /** The guide's state, or `undefined` if the guide has not been requested. */
-  readonly guide: GuideState | undefined;
-  /** The page of the lessons that covers the guide, if any. */
-  readonly coursePage: CoursePage | undefined;
   /**
    * The replicas, terms, entries or values that the user's pointer is on, in a step's text or on
    * the stage.
@@ -184,8 +182,6 @@ export function stateAtFirst(playing: boolean, speed: number): State {
     source: FIRST_SCENARIO,
     seed: undefined,
     eventFilter: undefined,
-    guide: undefined,
-    coursePage: undefined,
     opened: undefined,
     panel: "closed",
     tab: "story",

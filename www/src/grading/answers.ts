@@ -1,6 +1,6 @@
 /** The teacher's answers, in the form of the file that `raftarium grade --answers` reads. */
 import { fileText } from "../core/file-text.js";
-import type { NamedFile } from "../own/judge/protocol.js";
+import type { NamedFile } from "../ui/drops.js";
 
 export interface Answers {
   /** The title of the exercise. */

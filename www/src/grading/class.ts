@@ -6,8 +6,8 @@ import words from "../../../src/text/en/lessons.json" with { type: "json" };
 import { fileText } from "../core/file-text.js";
 import { questionsAsked, type Theme } from "../guide/course/outline.js";
 import { type Answers, type Saved, savedAt, savedIn } from "../guide/course/progress.js";
-import type { NamedFile } from "../own/judge/protocol.js";
 import { say } from "../text/say.js";
+import type { NamedFile } from "../ui/drops.js";
 
 export interface Person {
   readonly name: string;

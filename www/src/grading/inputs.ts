@@ -2,8 +2,8 @@
 import words from "../../../src/text/en/teachers.json" with { type: "json" };
 import { readLesson } from "../../pkg/raftarium.js";
 import { fileText } from "../core/file-text.js";
-import type { NamedFile } from "../own/judge/protocol.js";
 import { counted, say } from "../text/say.js";
+import type { NamedFile } from "../ui/drops.js";
 import { enterCore, loadCore } from "../wasm/load.js";
 import { ClassGrading, TOOLS } from "../wasm/tools.js";
 

@@ -1,6 +1,6 @@
 /** Buttons that open the browser's dialog for files or for a folder. */
 import { html } from "lit";
-import type { NamedFile } from "../own/judge/protocol.js";
+import type { NamedFile } from "../ui/drops.js";
 
 export type PickerKind = "file" | "files" | "folder";
 

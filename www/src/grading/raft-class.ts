@@ -5,10 +5,10 @@ import words from "../../../src/text/en/lessons.json" with { type: "json" };
 import teacherWords from "../../../src/text/en/teachers.json" with { type: "json" };
 import { examThemes } from "../guide/course/chapters.js";
 import { themesAsked } from "../guide/course/outline.js";
-import type { NamedFile } from "../own/judge/protocol.js";
 import { counted, say } from "../text/say.js";
 import { anyLanguage } from "../ui/any-language.js";
 import { download } from "../ui/download.js";
+import type { NamedFile } from "../ui/drops.js";
 import { shared } from "../ui/shared.css.js";
 import {
   askedIn,

@@ -5,9 +5,9 @@
 
 import { html, LitElement, nothing } from "lit";
 import words from "../../../src/text/en/teachers.json" with { type: "json" };
-import type { NamedFile } from "../own/judge/protocol.js";
 import { manual } from "../own/manual.js";
 import { anyLanguage } from "../ui/any-language.js";
+import type { NamedFile } from "../ui/drops.js";
 import { palette, shared } from "../ui/shared.css.js";
 import { RaftClass } from "./raft-class.js";
 import { RaftGrades } from "./raft-grades.js";

@@ -1,7 +1,6 @@
 /** Lists the files that the user has dropped, and reads their first bytes. */
 import { fileText } from "../core/file-text.js";
-import type { Dropped } from "../ui/drops.js";
-import type { NamedFile } from "./judge/protocol.js";
+import type { Dropped, NamedFile } from "../ui/drops.js";
 
 /**
  * The maximum number of files that can be opened together (`FILES_MAX`), and the size of the

@@ -1,7 +1,7 @@
 /** The start page, which offers the four ways to test your own Raft. */
 import { html } from "lit";
 import words from "../../../src/text/en/own.json" with { type: "json" };
-import type { NamedFile } from "./judge/protocol.js";
+import type { NamedFile } from "../ui/drops.js";
 import { manual } from "./manual.js";
 
 const COMMAND = "raftarium judge -- ./my-replica";

@@ -9,6 +9,7 @@
  * at the ends of a message, a client has the negated ID.
  */
 import type {
+  Endpoint,
   FigureFate,
   MemberKind,
   MessageKind,
@@ -44,6 +45,14 @@ export interface Scene {
 export interface Link {
   readonly from: number;
   readonly to: number;
+}
+
+/**
+ * Returns a replica's ID or a client's negated ID, which is how messages in flight identify their
+ * endpoints.
+ */
+export function endOf(endpoint: Endpoint): number {
+  return "replica" in endpoint ? endpoint.replica : -endpoint.client;
 }
 
 export interface Replica {

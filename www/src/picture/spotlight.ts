@@ -1,8 +1,7 @@
 /** Decides which things on the stage a step is about. */
 import type { MessageKind, Notice, StepSubject } from "../../pkg/raftarium.js";
-import { endOf } from "../stage/paint/world/tracks.js";
 import { PERSON } from "../wasm/person.js";
-import type { Link } from "./scene.js";
+import { endOf, type Link } from "./scene.js";
 
 /**
  * A lost message is shown for this long after its loss, in virtual time. If the run has paused at

@@ -9,6 +9,12 @@ export interface Dropped {
   readonly entry: FileSystemEntry | null;
 }
 
+/** A file, named by its path within the folder that the user chose. */
+export interface NamedFile {
+  readonly name: string;
+  readonly file: File;
+}
+
 /** Matches an address that carries a run, an exercise, a story, a replica's code or a learner's progress. */
 const LINK = /^\s*(\S*#)?((run|exercise|story|own\.code)\.\d+\.|learn\.progress_)/;
 

@@ -7,10 +7,9 @@ import type { EntryView, MessageDetail, ReplicaView, View } from "../../../pkg/r
 import { type GuideState, TOPICS, type Topic } from "../../core/guide-state.js";
 import { type Latencies, latenciesAfter, SLOW_US, timesOf } from "../../core/world/latencies.js";
 import type { RunningWorld } from "../../core/world/running-world.js";
-import type { Facts, NumberedCell, Remark } from "../../picture/scene.js";
+import { endOf, type Facts, type NumberedCell, type Remark } from "../../picture/scene.js";
 import { LINKED_MAX } from "../../stage/paint/layout.js";
 import { pairsOf } from "../../stage/paint/world/links.js";
-import { endOf } from "../../stage/paint/world/tracks.js";
 import { timeOn } from "../../stage/scene/regions.js";
 import { duration, replicaName } from "../../text/names.js";
 import { joined, say } from "../../text/say.js";

@@ -12,8 +12,7 @@ import {
   type View,
 } from "../../../pkg/raftarium.js";
 import { inCopy } from "../../core/world/copies.js";
-import type { Leases, TimeBar } from "../../picture/scene.js";
-import { endOf } from "../../stage/paint/world/tracks.js";
+import { endOf, type Leases, type TimeBar } from "../../picture/scene.js";
 import { outcomeText } from "../../text/message-words.js";
 import { majorityOf } from "../../wasm/membership.js";
 

@@ -1,5 +1,6 @@
 /** The requests and results of the judge's jobs. */
 import type { Cost, Finding, TestResult } from "../../report/run.js";
+import type { NamedFile } from "../../ui/drops.js";
 import type { Stage } from "../stage-names.js";
 
 /**
@@ -88,12 +89,6 @@ export interface Checklist {
 export interface TestProgress {
   readonly checklist: Checklist;
   readonly crash: Crash | undefined;
-}
-
-/** A file, named by its path within the folder that the user chose. */
-export interface NamedFile {
-  readonly name: string;
-  readonly file: File;
 }
 
 export interface ReadRequest {

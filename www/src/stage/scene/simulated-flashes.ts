@@ -5,8 +5,7 @@
  */
 import type { Frame } from "../../core/session.js";
 import { flashKind, lifeUs } from "../../core/time/flash-kinds.js";
-import type { Flash } from "../../picture/scene.js";
-import { endOf } from "../paint/world/tracks.js";
+import { endOf, type Flash } from "../../picture/scene.js";
 import { isBroken } from "./find-harm.js";
 import type { SceneOptions } from "./options.js";
 

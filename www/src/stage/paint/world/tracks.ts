@@ -1,5 +1,4 @@
 /** The tracks on which messages travel. A track follows the line that is drawn for its link. */
-import type { Endpoint } from "../../../../pkg/raftarium.js";
 import type { Point } from "../../../canvas/hit.js";
 import type { Link, Scene } from "../../../picture/scene.js";
 import { boxAround, clamp, type Disc, type Layout, LINKED_MAX, orderOf } from "../layout.js";
@@ -62,14 +61,6 @@ const CORNER_RADIUS = 22;
 
 /** The cache of detours. Finding one among many replicas is too slow to repeat in each frame. */
 const detours = new WeakMap<Disc, Map<Disc, number | undefined>>();
-
-/**
- * Returns a replica's ID or a client's negated ID, which is how messages in flight identify their
- * endpoints.
- */
-export function endOf(endpoint: Endpoint): number {
-  return "replica" in endpoint ? endpoint.replica : -endpoint.client;
-}
 
 /** True if one end of the link is a client. */
 export function isClientLink({ from, to }: Link): boolean {
