@@ -23,7 +23,7 @@ const { against } = parseArgs({ options: { against: { type: "string" } } }).valu
 
 /** Loads `raftarium/core` from a built site. @param {string} site */
 async function load(site) {
-  /** @type {typeof import("../www/src/embed/core.js")} */
+  /** @type {typeof import("../www/src/app/embed/core.js")} */
   const { initSync, Node } = await import(pathToFileURL(join(site, "core.js")).href);
   const { memory } = initSync({ module: readFileSync(join(site, "raftarium_bg.wasm")) });
   return { Node, memory };

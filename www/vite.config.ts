@@ -54,7 +54,7 @@ export default defineConfig(({ mode }) => ({
     // In kB. The workbench is one piece, and comes only to those who write.
     chunkSizeWarningLimit: 700,
     rolldownOptions: {
-      // `src/element/included.ts` puts code into the first script that other pages load later.
+      // `src/app/element/included.ts` puts code into the first script that other pages load later.
       checks: { ineffectiveDynamicImport: false },
       output: { codeSplitting: { groups: [{ name: "first", tags: ["$initial"] }] } },
     },

@@ -8,7 +8,7 @@ use super::Lesson;
 use super::exercise::is_same_world;
 use crate::sim::scenario::{Scenario, Shipped};
 
-/// The titles of the exercises in `www/src/grading/ready` that have both editions.
+/// The titles of the exercises in `www/src/features/grading/ready` that have both editions.
 const READY: [&str; 8] = [
     "A read from the past",
     "An entry that disappears",

@@ -3,7 +3,7 @@
 //!
 //! Each package keeps its English in `text/en/SUBJECT.json`. Its build script turns such a file into the macro
 //! `text!`, so a missing key or argument is a compile error. [`sentence!`] makes a [`Text`], which the page puts into
-//! the reader's language in `www/src/text/say.ts`, and which [`Text::english`] spells out for all other callers.
+//! the reader's language in `www/src/base/text/say.ts`, and which [`Text::english`] spells out for all other callers.
 
 #[cfg(feature = "generate")]
 pub mod generate;

@@ -4,7 +4,7 @@
 //! the golden scripts, exports and the page. Placeholders are named, as in `{candidate}`. A key that ends in
 //! `_in_full` or `_why` is the page's longer form, with the reason and its source. `build.rs` turns the
 //! sentences into literals, so a missing key or value is a compile error. The page fills in placeholders in
-//! `www/src/text/say.ts`. This module makes only English; text that the page translates is a
+//! `www/src/base/text/say.ts`. This module makes only English; text that the page translates is a
 //! `raftarium_sentence::Text`.
 
 /// Formats a sentence with its values: `say!(vote_granted, candidate, term = 3)`. The calling module must

@@ -18,7 +18,7 @@ fn fields<const COUNT: usize>(line: &str) -> [&str; COUNT] {
 /// Returns the current edition of a ready exercise.
 fn current(name: &str) -> Lesson {
     let path = format!(
-        "{}/www/src/grading/ready/{name}.json",
+        "{}/www/src/features/grading/ready/{name}.json",
         env!("CARGO_MANIFEST_DIR")
     );
     let file = std::fs::read_to_string(path);

@@ -28,12 +28,12 @@ rmSync(folder, { recursive: true, force: true });
 mkdirSync(npm, { recursive: true });
 
 await putLight(folder);
-await script("src/embed/script.ts", "raftarium.js", "iife", [wasmInside()], folder);
+await script("src/app/embed/script.ts", "raftarium.js", "iife", [wasmInside()], folder);
 writeFileSync(
   join(folder, "raftarium.more.js"),
   "// Empty: raftarium.js has everything. This file is for pages that name it.\n",
 );
-await script("src/embed/frame.ts", "embed.js", "iife", [], folder);
+await script("src/app/embed/frame.ts", "embed.js", "iife", [], folder);
 copyFileSync(join(www, "packaging/embed.html"), join(folder, "embed.html"));
 // Also write the embed page as one file, because some hosts, such as JupyterLab, do not let a frame
 // load other files.
@@ -71,13 +71,13 @@ await build({
   },
 });
 
-await script("src/embed/module.ts", "raftarium.js", "es", [wasmBeside()], npm);
-await script("src/embed/module.ts", "inline.js", "es", [wasmInside()], npm);
+await script("src/app/embed/module.ts", "raftarium.js", "es", [wasmBeside()], npm);
+await script("src/app/embed/module.ts", "inline.js", "es", [wasmInside()], npm);
 // A CDN serves the package's files as they are, and a browser can't resolve the modules' import of "lit".
 copyFileSync(join(folder, "raftarium.js"), join(npm, "standalone.js"));
 await putCoreAndExample(npm);
-await script("src/embed/core.inline.ts", "core.inline.js", "es", [wasmInside()], npm);
-await script("src/embed/core.node.ts", "core.node.js", "es", [wasmBeside()], npm);
+await script("src/app/embed/core.inline.ts", "core.inline.js", "es", [wasmInside()], npm);
+await script("src/app/embed/core.node.ts", "core.node.js", "es", [wasmBeside()], npm);
 copyFileSync(join(www, "../examples/replica.mjs"), join(npm, "examples/replica.mjs"));
 copyFileSync(join(www, "packaging/README.md"), join(npm, "README.md"));
 for (const name of ["command-line.mjs", "output-file.mjs"]) {
@@ -95,7 +95,7 @@ const languageFiles = languageCodes().map((code) => {
 const LANGUAGE_TYPES = "./types/language.d.ts";
 writeFileSync(join(npm, LANGUAGE_TYPES), "export {};\n");
 
-const types = (/** @type {string} */ entry) => `./types/src/embed/${entry}.d.ts`;
+const types = (/** @type {string} */ entry) => `./types/src/app/embed/${entry}.d.ts`;
 writeFileSync(
   join(npm, "package.json"),
   `${JSON.stringify(

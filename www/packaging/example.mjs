@@ -7,7 +7,7 @@ import { script, wasmBeside } from "./script.mjs";
 
 /** @param {string} folder */
 export async function putCoreAndExample(folder) {
-  await script("src/embed/core.ts", "core.js", "es", [wasmBeside()], folder);
+  await script("src/app/embed/core.ts", "core.js", "es", [wasmBeside()], folder);
   const wasm = "raftarium_bg.wasm";
   copyFileSync(new URL(`../pkg/${wasm}`, import.meta.url), join(folder, wasm));
   const example = new URL("../../examples/store", import.meta.url);

@@ -13,7 +13,7 @@ import { escaped, words } from "./words.mjs";
 const MARKER = "<!-- first picture -->";
 const SCRIPT = "first-picture.js";
 
-/** The learner's sign, as in `stage/paint/marks/shapes.ts`. */
+/** The learner's sign, as in `picture/paint/marks/shapes.ts`. */
 const PERSON = "M-.45,-.5 a.45,.45 0 0 0 .9,0 a.45,.45 0 0 0 -.9,0 M-.9,.95 a.9,.8 0 0 1 1.8,0 z";
 
 /**
@@ -63,7 +63,7 @@ async function earlyScript(/** @type {boolean} */ inline) {
       target: "es2015",
       write: false,
       lib: {
-        entry: resolve(ROOT, "www/src/first-picture/early.ts"),
+        entry: resolve(ROOT, "www/src/app/site/first-picture/early.ts"),
         formats: ["iife"],
         name: "firstPicture",
       },

@@ -1,4 +1,4 @@
-/** Replaces `src/own/judge/module-source.ts` in the page that is one file. */
+/** Replaces `src/features/own/judge/module-source.ts` in the page that is one file. */
 import packed from "virtual:raftarium-judge";
 
 export async function fetchModule(name: keyof typeof packed): Promise<Response> {

@@ -13,10 +13,10 @@ import { words } from "./words.mjs";
 const www = fileURLToPath(new URL("..", import.meta.url));
 /** The files with which the tags, a table, a cluster and a story begin. */
 const FIRST_FILES = [
-  ["embed/light.ts"],
-  ["logs/table-view.ts"],
-  ["element/cluster-view.ts", "element/parts/controls.ts"],
-  ["story/player.ts"],
+  ["app/embed/light.ts"],
+  ["features/authoring/logs/table-view.ts"],
+  ["app/element/cluster-view.ts", "app/element/parts/controls.ts"],
+  ["features/authoring/story/player.ts"],
 ];
 
 /**
@@ -41,7 +41,7 @@ export async function putLight(folder, isSplit = true) {
       modulePreload: { polyfill: false },
       rolldownOptions: {
         preserveEntrySignatures: "allow-extension",
-        input: { light: join(www, "src/embed/light.ts"), player: join(www, "player.html") },
+        input: { light: join(www, "src/app/embed/light.ts"), player: join(www, "player.html") },
         output: {
           codeSplitting: {
             includeDependenciesRecursively: false,

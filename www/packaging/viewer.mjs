@@ -43,7 +43,7 @@ async function script() {
     plugins: [words(), alone],
     build: {
       write: false,
-      lib: { entry: here("../src/report/viewer.ts"), formats: ["iife"], name: "viewer" },
+      lib: { entry: here("../src/features/report/viewer.ts"), formats: ["iife"], name: "viewer" },
     },
   });
   const [first] = [built].flat();
@@ -67,7 +67,7 @@ function page(/** @type {string} */ code) {
     "form-action 'none'",
   ];
   const notices = [
-    "Made by `cargo xtask viewer` from www/src/report. Raftarium is under MIT or Apache-2.0.\n",
+    "Made by `cargo xtask viewer` from www/src/features/report. Raftarium is under MIT or Apache-2.0.\n",
     read("../../LICENSE-MIT"),
     "The script has Lit inside (lit, lit-html, lit-element, @lit/reactive-element):\n",
     read("../node_modules/lit/LICENSE"),

@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { read } from "./languages/sources.mjs";
 import { stageText } from "./languages/stages.mjs";
 
-const RUNTIME = fileURLToPath(new URL("../src/text/language.ts", import.meta.url));
+const RUNTIME = fileURLToPath(new URL("../src/base/text/language.ts", import.meta.url));
 const ENGLISH = /\/src\/text\/en\/([\w-]+)\.json$/;
 const STAGE = /\/text\/en\/stages\/([\w-]+)\.md$/;
 
@@ -17,7 +17,7 @@ export function words() {
     enforce: "pre",
     configureServer() {
       // The development server does not resolve the imports of a JSON file.
-      runtime = "/src/text/language.ts";
+      runtime = "/src/base/text/language.ts";
     },
     handleHotUpdate({ file, server }) {
       if (!file.endsWith(runtime)) return undefined;

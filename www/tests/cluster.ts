@@ -4,7 +4,7 @@
  */
 import { expect, type JSHandle, type Locator, type Page } from "@playwright/test";
 import type { ReplicaView, View } from "../pkg/raftarium.js";
-import type { RaftCluster } from "../src/element/raft-cluster.js";
+import type { RaftCluster } from "../src/app/element/raft-cluster.js";
 
 export { test } from "./fixture/test.js";
 export { expect };

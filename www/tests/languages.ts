@@ -5,7 +5,7 @@ import type { Page } from "@playwright/test";
 import { compile, pseudoLanguage } from "../packaging/languages/catalogue.mjs";
 import { parts, sectionOf } from "../packaging/languages/parts.mjs";
 import { messages } from "../packaging/languages/sources.mjs";
-import { ENGLISH, Language, translatable, useLanguage } from "../src/text/language.js";
+import { ENGLISH, Language, translatable, useLanguage } from "../src/base/text/language.js";
 
 const FOLDER = new URL("../../src/text/en/", import.meta.url);
 for (const name of readdirSync(FOLDER)) {

@@ -1,10 +1,10 @@
 // A run of any length, for the report's tests and its benchmark. Leaders take turns, each is cut off in the
 // end, and there is a line and a state for each message.
 
-/** @returns {import("../src/report/run.js").Run} */
+/** @returns {import("../src/features/report/run.js").Run} */
 export function longRun(messages = 100_000, nodes = 5, clients = 3) {
   const [gapUs, perTerm] = [1000, Math.ceil(messages / 8)];
-  /** @type {import("../src/report/run.js").Run} */
+  /** @type {import("../src/features/report/run.js").Run} */
   const run = {
     judged_run: 1,
     source: "a long run",

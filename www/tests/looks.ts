@@ -23,7 +23,7 @@ export function overlap(a: Box, b: Box): boolean {
 /** Returns the texts that the next frame writes on a canvas. */
 export function textsOf(cluster: Locator, which: "back" | "front" = "back"): Promise<string[]> {
   return cluster.evaluate(async (element, which) => {
-    const { controller } = element as import("../src/element/raft-cluster.js").RaftCluster;
+    const { controller } = element as import("../src/app/element/raft-cluster.js").RaftCluster;
     const stage = (element as HTMLElement).shadowRoot?.querySelector("raft-stage");
     const canvas = stage?.shadowRoot?.querySelector<HTMLCanvasElement>(`canvas.${which}`);
     const ctx = canvas?.getContext("2d");

@@ -5,8 +5,8 @@
  */
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
-import { Progress } from "../src/guide/course/progress.js";
-import { linkedIn } from "../src/own/workbench/code/link.js";
+import { Progress } from "../src/features/guide/course/progress.js";
+import { linkedIn } from "../src/features/own/workbench/code/link.js";
 import { call, expect, test } from "./cluster.js";
 import {
   button,

@@ -11,7 +11,7 @@ import { preview } from "vite";
 import { anyHost } from "./element/any-host.mjs";
 import { useStoreExample } from "./store-example.mjs";
 
-/** @typedef {import("../src/element/raft-cluster.js").RaftCluster} RaftCluster what the page's tag is */
+/** @typedef {import("../src/app/element/raft-cluster.js").RaftCluster} RaftCluster what the page's tag is */
 
 /** Nothing here measures time: a machine with other work to do may be slow. */
 const TIMEOUT_MS = 120_000;

@@ -46,8 +46,11 @@ pub(crate) fn package() -> Outcome {
         .arg(npm.join("types")))?;
     run(node_tool("cem")
         .args(["analyze", "--litelement", "--quiet", "--globs"])
-        .args(["src/element/*.ts", "src/logs/raft-logs.ts"])
-        .arg("src/story/raft-story.ts")
+        .args([
+            "src/app/element/*.ts",
+            "src/features/authoring/logs/raft-logs.ts",
+        ])
+        .arg("src/features/authoring/story/raft-story.ts")
         // `cem` treats every path as relative to its working directory.
         .args(["--outdir", "pkg"]))?;
     let manifest = "custom-elements.json";

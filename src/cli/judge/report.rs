@@ -8,7 +8,7 @@ use crate::cli::CliError;
 use crate::cli::output::{Format, Output};
 
 pub(in crate::cli) const USUAL_NAME: &str = "raftarium-report.html";
-/// The report's HTML template. `cargo xtask viewer` builds it from `www/src/report`. It is committed, so that
+/// The report's HTML template. `cargo xtask viewer` builds it from `www/src/features/report`. It is committed, so that
 /// Cargo alone can build the program.
 const VIEWER: &str = include_str!("viewer.html");
 /// The placeholder in the template that is replaced by the run's JSON.

@@ -72,7 +72,7 @@ impl Language {
                 files: &[
                     StarterFile {
                         name: "replica.js",
-                        text: include_str!("../../../www/src/own/stages/store.js"),
+                        text: include_str!("../../../www/src/features/own/stages/store.js"),
                     },
                     StarterFile {
                         name: "harness.cjs",
@@ -80,7 +80,7 @@ impl Language {
                     },
                     StarterFile {
                         name: "runtime.js",
-                        text: include_str!("../../../www/src/own/judge/runtime.js"),
+                        text: include_str!("../../../www/src/features/own/judge/runtime.js"),
                     },
                 ],
                 api: include_str!("javascript/api.md"),

@@ -1,5 +1,5 @@
 //! Replays the branch that the page shows in a worker, and collects data for the page's panels.
-//! `www/src/lab/follow.ts` calls these exports.
+//! `www/src/features/lab/follow.ts` calls these exports.
 
 use raftarium::lab::follow::{FollowOrder, Follower, Observer};
 use raftarium::lab::properties::Trials;

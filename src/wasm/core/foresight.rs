@@ -1,4 +1,4 @@
-//! Looks ahead in a learner's attempt at a task. `www/src/guide/attempt.ts` uses these exports.
+//! Looks ahead in a learner's attempt at a task. `www/src/features/guide/attempt.ts` uses these exports.
 
 use raftarium::lesson::foresight::{AttemptSoFar, LookAhead};
 use raftarium::sim::scenario::Ruled;

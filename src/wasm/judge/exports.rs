@@ -1,4 +1,4 @@
-//! The judge's exports to JavaScript. `www/src/own/judge/worker.ts` calls them.
+//! The judge's exports to JavaScript. `www/src/features/own/judge/worker.ts` calls them.
 
 use raftarium_import as import;
 use raftarium_judge::evidence::Evidence;

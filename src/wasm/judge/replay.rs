@@ -12,7 +12,7 @@ use crate::replicas::Replicas;
 
 const NODES_MAX: usize = 7;
 
-/// Everything but the code that determines a run. `www/src/own/judge/plan.ts` explains the fields.
+/// Everything but the code that determines a run. `www/src/features/own/judge/plan.ts` explains the fields.
 #[derive(Deserialize)]
 struct Plan {
     stage: Option<Stage>,

@@ -8,7 +8,7 @@ use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen]
 extern "C" {
-    /// The JavaScript object that runs the replicas. See `www/src/own/judge/replica.ts`.
+    /// The JavaScript object that runs the replicas. See `www/src/features/own/judge/replica.ts`.
     pub type Replicas;
 
     #[wasm_bindgen(method)]

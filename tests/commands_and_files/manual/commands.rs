@@ -102,7 +102,7 @@ const FILES: &[(&str, &str)] = &[
     ),
     (
         "two-links-for-a-leader.json",
-        include_str!("../../../www/src/grading/ready/two-links.json"),
+        include_str!("../../../www/src/features/grading/ready/two-links.json"),
     ),
     (
         "codes.csv",

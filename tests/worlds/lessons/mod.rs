@@ -24,7 +24,7 @@
 //! - It has `happened`, and a `solution` that reaches the goal with the actions in `may`. Doing nothing must not reach
 //!   the goal.
 //! - At every pause, one of its `not_yet` cases must hold and say what is missing.
-//! - The file's `dead_ends` lists the states from which no moves can win. `DeadEnd` in `www/src/guide/course/course.ts`
+//! - The file's `dead_ends` lists the states from which no moves can win. `DeadEnd` in `www/src/features/guide/course/course.ts`
 //!   describes them. `www/tests/lessons/lesson-verdicts.spec.ts` makes every first move, and tries to win after each
 //!   dead end.
 

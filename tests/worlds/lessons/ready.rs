@@ -165,7 +165,7 @@ fn single_moves(exercise: &Lesson) -> Vec<Action> {
 /// reaches the goal. The numbers take turns with the single moves, and the first number tries them all.
 fn check(name: &str, solve: fn(&mut Student)) {
     let path = format!(
-        "{}/www/src/grading/ready/{name}.json",
+        "{}/www/src/features/grading/ready/{name}.json",
         env!("CARGO_MANIFEST_DIR")
     );
     let file =

@@ -11,8 +11,8 @@ import { stageText } from "./stages.mjs";
 
 /** @typedef {import("./sources.mjs").Message} Message */
 /** @typedef {import("gettext-parser").GetTextTranslations} Catalogue */
-/** @typedef {import("../../src/text/language.js").Forms} Forms */
-/** @typedef {import("../../src/text/language.js").Translations} Translations */
+/** @typedef {import("../../src/base/text/language.js").Forms} Forms */
+/** @typedef {import("../../src/base/text/language.js").Translations} Translations */
 
 export const TEXTS = join(ROOT, "src/text");
 

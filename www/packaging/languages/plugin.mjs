@@ -9,7 +9,7 @@ import { parts } from "./parts.mjs";
 import { messages } from "./sources.mjs";
 
 /**
- * Fills in `src/loading/language-files.ts`, and writes or serves the files that it names.
+ * Fills in `src/base/languages/language-files.ts`, and writes or serves the files that it names.
  *
  * @param {"site" | "light" | "single"} build The site finds the files from its page, and the light script from itself.
  * @returns {import("vite").Plugin}
@@ -24,7 +24,7 @@ export function languages(build) {
     name: "raftarium:languages",
     enforce: "pre",
     load: {
-      filter: { id: /\/loading\/language-files\.ts$/ },
+      filter: { id: /\/languages\/language-files\.ts$/ },
       handler() {
         const preferred = prepareLanguage(env.RAFTARIUM_LANGUAGE ?? "");
         const codes = languageCodes();

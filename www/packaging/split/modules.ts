@@ -1,6 +1,6 @@
-/** Replaces `src/wasm/modules.ts` in the builds that load only what a page uses. */
-import { Lazy } from "../../src/loading/lazy.js";
-import { compile } from "../../src/wasm/compile.js";
+/** Replaces `src/base/wasm/modules.ts` in the builds that load only what a page uses. */
+import { Lazy } from "../../src/base/loading/lazy.js";
+import { compile } from "../../src/base/wasm/compile.js";
 
 const moduleAt = (url: URL) => new Lazy(() => fetch(url).then(compile));
 

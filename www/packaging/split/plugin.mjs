@@ -12,13 +12,13 @@ const inWww = (/** @type {string} */ path) =>
 const REPLACEMENTS = new Map(
   Object.entries({
     "pkg/raftarium.js": "pkg/player.js",
-    "src/wasm/modules.ts": "packaging/split/modules.ts",
-    "src/wasm/tables.ts": "packaging/split/tables.ts",
-    "src/wasm/tools.ts": "packaging/split/tools.ts",
+    "src/base/wasm/modules.ts": "packaging/split/modules.ts",
+    "src/base/wasm/tables.ts": "packaging/split/tables.ts",
+    "src/base/wasm/tools.ts": "packaging/split/tools.ts",
   }).map(([usual, split]) => [inWww(usual), inWww(split)]),
 );
 /** The imports of these files are not replaced. Nor are those of workers, which are built without this plugin. */
-const EXEMPT = [...REPLACEMENTS.values(), inWww("src/course/jobs.ts")];
+const EXEMPT = [...REPLACEMENTS.values(), inWww("src/features/course/jobs.ts")];
 
 /** The build fails if any other file imports something that the player lacks. @returns {import("vite").Plugin} */
 export function splitCore() {

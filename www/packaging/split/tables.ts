@@ -1,13 +1,13 @@
-/** Replaces `src/wasm/tables.ts`. Tables use their own small module, unless the page already has the player. */
+/** Replaces `src/base/wasm/tables.ts`. Tables use their own small module, unless the page already has the player. */
 import init, {
   __wbg_reset_state,
   answerFigure,
   readFigure,
   writeFigure,
 } from "../../pkg/tables.js";
-import { Instance } from "../../src/wasm/instance.js";
-import { CORE } from "../../src/wasm/load.js";
-import { enterTables as enterPlayer, type Tables } from "../../src/wasm/tables.js";
+import { Instance } from "../../src/base/wasm/instance.js";
+import { CORE } from "../../src/base/wasm/load.js";
+import { enterTables as enterPlayer, type Tables } from "../../src/base/wasm/tables.js";
 import { TABLES_MODULE } from "./modules.js";
 
 const TABLES = new Instance(TABLES_MODULE, init, __wbg_reset_state);

@@ -1,6 +1,6 @@
-/** Replaces `src/wasm/tools.ts` where the page runs the player, which lacks the tools. */
+/** Replaces `src/base/wasm/tools.ts` where the page runs the player, which lacks the tools. */
 import init, { __wbg_reset_state } from "../../pkg/raftarium.js";
-import { Instance } from "../../src/wasm/instance.js";
+import { Instance } from "../../src/base/wasm/instance.js";
 import { TOOLS_MODULE } from "./modules.js";
 
 export { ClassGrading } from "../../pkg/raftarium.js";

@@ -9,7 +9,7 @@ test("with a tree of branches the client's form stays in sight", async ({ page }
   for (const id of [1, 2, 3, 4]) {
     await goTo(cluster, 500_000 - id * 1000);
     await cluster.evaluate((element, id) => {
-      (element as import("../../src/element/raft-cluster.js").RaftCluster).attempt({
+      (element as import("../../src/app/element/raft-cluster.js").RaftCluster).attempt({
         pause: { replica: id },
       });
     }, id);

@@ -28,7 +28,7 @@ test("the logs of a crowd share rows, which stay as they are while requests come
   // The inspected replica and the diverging replicas get their own rows.
   const others = [2, 3, 4, 5].filter((id) => id !== leader);
   await cluster.evaluate((element, [watched = 0, ...crashed]) => {
-    const { controller } = element as import("../../src/element/raft-cluster.js").RaftCluster;
+    const { controller } = element as import("../../src/app/element/raft-cluster.js").RaftCluster;
     for (const replica of crashed.slice(0, 2)) {
       controller.attempt({ crash: { replica } });
     }
@@ -58,7 +58,7 @@ test("of a crowd's logs those that there was no room for are one press, or a tur
   await goTo(cluster, 1_500_000);
   const leader = await leaderOf(cluster);
   await cluster.evaluate((element, leader) => {
-    const { controller } = element as import("../../src/element/raft-cluster.js").RaftCluster;
+    const { controller } = element as import("../../src/app/element/raft-cluster.js").RaftCluster;
     const all = Array.from({ length: 51 }, (_, at) => at + 1);
     const [crashed = 0, paused = 0, seen = 0, lone = 0] = all.filter((id) => id !== leader);
     const groups = [[lone], all.filter((id) => id !== lone)];

@@ -1,8 +1,8 @@
 /** Tests the downsampling of many events for drawing, without a browser. */
 import { expect, test } from "@playwright/test";
 import { HappeningField, HappeningKind, type MessageKind } from "../../pkg/raftarium.js";
-import type { Trace } from "../../src/core/time/trace.js";
-import { Downsampler } from "../../src/spacetime/downsample.js";
+import { Downsampler } from "../../src/cluster/spacetime/downsample.js";
+import type { Trace } from "../../src/model/core/time/trace.js";
 
 const KINDS: readonly MessageKind[] = ["heartbeat", "vote_denied"];
 

@@ -3,7 +3,7 @@
  * times are not tested, since machines differ.
  */
 import type { Locator, Page } from "@playwright/test";
-import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import {
   call,
   expect,

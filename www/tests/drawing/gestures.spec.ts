@@ -2,8 +2,8 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import type { Locator, Page } from "@playwright/test";
-import type { RaftReport } from "../../src/report/raft-report.js";
-import { withRun } from "../../src/report/run.js";
+import type { RaftReport } from "../../src/features/report/raft-report.js";
+import { withRun } from "../../src/features/report/run.js";
 import { call, expect, goTo, openPage, test } from "../cluster.js";
 import { longRun } from "../long-run.mjs";
 import { boxOf } from "../looks.js";

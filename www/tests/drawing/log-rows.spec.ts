@@ -1,7 +1,7 @@
 /** Which replicas of a crowd share a row, without a browser. */
 import { expect, test } from "@playwright/test";
-import type { Replica } from "../../src/picture/scene.js";
-import { RowSharing } from "../../src/stage/paint/logs/rows.js";
+import { RowSharing } from "../../src/picture/paint/logs/rows.js";
+import type { Replica } from "../../src/picture/scene/scene.js";
 
 const RUNS = [
   { first: 1, term: 1 },

@@ -1,14 +1,14 @@
 /** Tests which log entries get a column, without a browser. */
 import { mock } from "node:test";
 import { expect, test } from "@playwright/test";
-import { FOLLOWING } from "../../src/picture/look.js";
 import {
   CALM_MS,
   CalmPanes,
   choosePanes,
   type Heads,
   type Pane,
-} from "../../src/stage/paint/logs/window.js";
+} from "../../src/picture/paint/logs/window.js";
+import { FOLLOWING } from "../../src/picture/paint/look.js";
 
 const CALM: Heads = {
   last: 100,

@@ -1,6 +1,6 @@
 /** Tests the logs on the stage: which entries are visible, and how the user scrolls them. */
 import type { Locator } from "@playwright/test";
-import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { call, expect, goTo, nextFrames, openPage, test } from "../cluster.js";
 import { boxOf } from "../looks.js";
 

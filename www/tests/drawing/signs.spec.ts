@@ -1,8 +1,8 @@
 /** Tests the signs, texts and colours on the stage. */
 
 import type { Locator } from "@playwright/test";
-import { messageText } from "../../src/text/messages.js";
-import { readMessages } from "../../src/wasm/in-flight.js";
+import { messageText } from "../../src/base/text/messages.js";
+import { readMessages } from "../../src/base/wasm/in-flight.js";
 import { call, expect, goTo, openPage } from "../cluster.js";
 import { test } from "../laboratory/model.js";
 import { textsOf } from "../looks.js";

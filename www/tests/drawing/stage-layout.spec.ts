@@ -1,8 +1,8 @@
 /** The stage's plan, without a browser: for every cluster and many sizes nothing overlaps. */
 import { expect, test } from "@playwright/test";
-import { LESSON_STYLE } from "../../src/guide/stage/style.js";
-import { boxAround, type Disc, gapBetween, NAMED_INSIDE } from "../../src/stage/paint/layout.js";
-import { heightFor, planStage } from "../../src/stage/paint/layouts/plan.js";
+import { LESSON_STYLE } from "../../src/features/guide/stage/style.js";
+import { boxAround, type Disc, gapBetween, NAMED_INSIDE } from "../../src/picture/paint/layout.js";
+import { heightFor, planStage } from "../../src/picture/paint/layouts/plan.js";
 
 const ALL = { ring: true, logs: true, stores: true };
 

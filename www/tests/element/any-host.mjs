@@ -3,7 +3,7 @@
  * a seed. The tests of both browsers send this function into the page, so it must be
  * self-contained.
  *
- * @typedef {import("../../src/element/raft-cluster.js").RaftCluster} RaftCluster
+ * @typedef {import("../../src/app/element/raft-cluster.js").RaftCluster} RaftCluster
  * @typedef {import("../../pkg/raftarium.js").Simulation} Simulation
  */
 
@@ -98,7 +98,7 @@ export async function anyHost({ seed, steps }) {
     );
   };
   const openables = () =>
-    /** @type {import("../../src/core/world/running-world.js").WorldSource[]} */ ([
+    /** @type {import("../../src/model/core/world/running-world.js").WorldSource[]} */ ([
       "first-election",
       "replicated-put",
       '{"replicas": 3, "seed": 4}',

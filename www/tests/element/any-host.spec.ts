@@ -4,7 +4,7 @@
  */
 import { env } from "node:process";
 import type { Page } from "@playwright/test";
-import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { call, expect, openPage, ready, speedUp, test, view } from "../cluster.js";
 import { anyHost } from "./any-host.mjs";
 

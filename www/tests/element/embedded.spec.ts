@@ -1,6 +1,6 @@
 /** The element in pages that were not made for it: their styles, their policies, their scales. */
 import type { Locator } from "@playwright/test";
-import type { RaftStage } from "../../src/stage/raft-stage.js";
+import type { RaftStage } from "../../src/cluster/stage/raft-stage.js";
 import { call, choose, clickOnStage, expect, openPage, ready, test, view } from "../cluster.js";
 import { opener, openPanel, showTab, use } from "../menus.mjs";
 import { host, rehost } from "./host-page.js";

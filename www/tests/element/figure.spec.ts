@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
 import sharp from "sharp";
-import { snippet } from "../../src/text/snippets.js";
+import { snippet } from "../../src/base/text/snippets.js";
 import { call, expect, goTo, test } from "../cluster.js";
 import { openMenu, use } from "../menus.mjs";
 import { host, rehost } from "./host-page.js";

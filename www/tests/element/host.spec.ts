@@ -2,7 +2,7 @@
  * Tests the element's interface for hosts: properties, methods, events, several elements on a page,
  * and attaching and detaching.
  */
-import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import {
   afterTimers,
   call,

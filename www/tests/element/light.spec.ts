@@ -1,6 +1,6 @@
 /** Tests `raftarium.mjs`: the files that a page fetches, its look meanwhile, and a page with many figures. */
 import type { Page } from "@playwright/test";
-import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { call, expect, goTo, nextFrames, ready, replica, test } from "../cluster.js";
 
 const TABLE = "<raft-logs answers>\nS1: 5 6 7\nS2: 5 8\nS3: 5 8\n</raft-logs>";

@@ -1,10 +1,10 @@
 /** Tests how the host page affects an element, and the embed code generated for other pages. */
 import type { Page } from "@playwright/test";
 import { marked } from "marked";
-import { defaultTheme } from "../../src/canvas/palette.js";
-import { SketchBrush } from "../../src/canvas/sketch-brush.js";
-import { svgText } from "../../src/canvas/svg.js";
-import { SYSTEMS, type System, snippet } from "../../src/text/snippets.js";
+import { SYSTEMS, type System, snippet } from "../../src/base/text/snippets.js";
+import { defaultTheme } from "../../src/picture/canvas/palette.js";
+import { SketchBrush } from "../../src/picture/canvas/sketch-brush.js";
+import { svgText } from "../../src/picture/canvas/svg.js";
 import { call, expect, goTo, nextFrames, openPage, ready, test, view } from "../cluster.js";
 
 /** Opens a third-party page with this body, in which the element is defined. */

@@ -213,7 +213,7 @@ test(
     expect(interventions).toHaveLength(2);
     expect(interventions[1].action).toEqual({ crash: { replica: 2 } });
     await cluster.evaluate((element, text) => {
-      (element as import("../../src/element/raft-cluster.js").RaftCluster).open(text);
+      (element as import("../../src/app/element/raft-cluster.js").RaftCluster).open(text);
     }, text);
     await ready(cluster);
     await expect(alert).toHaveCount(0);
@@ -248,7 +248,7 @@ test(
     complaints.splice(0);
     // A paused cluster draws no frames, so a panel that queries its world discovers the trap.
     await second.evaluate((element) => {
-      (element as import("../../src/element/raft-cluster.js").RaftCluster).inspect({
+      (element as import("../../src/app/element/raft-cluster.js").RaftCluster).inspect({
         kind: "replica",
         id: 2,
       });

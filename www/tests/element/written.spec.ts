@@ -1,6 +1,6 @@
 /** Attributes that are written beside a link. */
 import type { Locator, Page } from "@playwright/test";
-import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { call, expect, ready, test } from "../cluster.js";
 import { host, rehost } from "./host-page.js";
 

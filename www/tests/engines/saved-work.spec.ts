@@ -1,7 +1,7 @@
 /** Safari may delete a site's storage. The page says so, and a file brings each kind of work back. */
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
-import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { expect, openAsVisitor, test } from "../cluster.js";
 import { button, editor, open } from "../own/workbench.js";
 
@@ -144,7 +144,10 @@ test("the list of lessons warns beside the button that saves the progress", asyn
 
 test("the grader warns in the page, because iOS closes it without asking", async ({ page }) => {
   const sample = (name: string) =>
-    readFileSync(new URL(`../../../tests/commands_and_files/grading/cases/${name}`, import.meta.url), "utf8");
+    readFileSync(
+      new URL(`../../../tests/commands_and_files/grading/cases/${name}`, import.meta.url),
+      "utf8",
+    );
   await page.goto("./#teachers");
   await choose(page, "Choose its file", sample("own-number.json"));
   await choose(page, "Choose files", sample("moodle-worksheet.csv"), "worksheet.csv");

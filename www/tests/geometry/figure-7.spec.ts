@@ -1,7 +1,7 @@
 /** The paper's Figure 7 as a scene that no simulator made. It also tests the comparison with the state. */
 import { expect, test } from "@playwright/test";
-import type { Scene } from "../../src/picture/scene.js";
-import { goodHeightFor } from "../../src/stage/paint/layouts/plan.js";
+import { goodHeightFor } from "../../src/picture/paint/layouts/plan.js";
+import type { Scene } from "../../src/picture/scene/scene.js";
 import { illegible } from "./legibility.js";
 import { ARRANGEMENTS, draw, expectNoFaults, inBothLanguages, inEverySize } from "./pictures.js";
 import type { ClusterState, ReplicaState } from "./state.js";

@@ -1,6 +1,6 @@
 /** The signs of a harm leave every text legible, in each arrangement and size. */
 import { test } from "@playwright/test";
-import type { Harm } from "../../src/picture/harm.js";
+import type { Harm } from "../../src/picture/scene/harm.js";
 import { illegible } from "./legibility.js";
 import { MOMENTS, sceneNow } from "./moments.js";
 import { ARRANGEMENTS, expectNoFaults, inBothLanguages, inEverySize } from "./pictures.js";

@@ -1,7 +1,7 @@
 /** Works out where each mark of a sketch puts ink, in the coordinates of the whole picture. */
 import { pointsOnPath } from "points-on-path";
-import { MIDDLE } from "../../src/canvas/brush.js";
-import { HAN } from "../../src/canvas/lines.js";
+import { MIDDLE } from "../../src/picture/canvas/brush.js";
+import { HAN } from "../../src/picture/canvas/lines.js";
 import type {
   Box,
   Mark,
@@ -11,7 +11,7 @@ import type {
   Shape,
   Sketch,
   Text,
-} from "../../src/canvas/sketch.js";
+} from "../../src/picture/canvas/sketch.js";
 
 export interface Ink<Kind = Shape | Text> {
   readonly mark: Kind;

@@ -1,8 +1,8 @@
 /** The checker itself: it finds each kind of fault, and accepts marks that only come close. */
 import { expect, test } from "@playwright/test";
-import type { Brush } from "../../src/canvas/brush.js";
-import { defaultTheme } from "../../src/canvas/palette.js";
-import { SketchBrush } from "../../src/canvas/sketch-brush.js";
+import type { Brush } from "../../src/picture/canvas/brush.js";
+import { defaultTheme } from "../../src/picture/canvas/palette.js";
+import { SketchBrush } from "../../src/picture/canvas/sketch-brush.js";
 import { inkOf } from "./ink.js";
 import { illegible } from "./legibility.js";
 import { DEJAVU } from "./ruler.js";

@@ -1,6 +1,6 @@
 /** Finds the texts of a picture that a reader could not read. */
-import { TEXT_MIN } from "../../src/canvas/canvas-text.js";
-import type { Sketch, Text } from "../../src/canvas/sketch.js";
+import { TEXT_MIN } from "../../src/picture/canvas/canvas-text.js";
+import type { Sketch, Text } from "../../src/picture/canvas/sketch.js";
 import { common, type Ink, isText, overlap } from "./ink.js";
 
 /** Letters may be narrowed to this share of their width. */

@@ -1,6 +1,6 @@
 /** Where the lines of a picture break. */
 import { expect, test } from "@playwright/test";
-import { halves, wrapped } from "../../src/canvas/lines.js";
+import { halves, wrapped } from "../../src/picture/canvas/lines.js";
 
 const brush = { width: (text: string) => text.length };
 

@@ -1,7 +1,7 @@
 /** What the messages in a picture say, and how they give way when space is short. */
 import { expect, test } from "@playwright/test";
-import type { Message, Scene } from "../../src/picture/scene.js";
-import { placeOf } from "../../src/stage/paint/world/selection.js";
+import { placeOf } from "../../src/picture/paint/world/selection.js";
+import type { Message, Scene } from "../../src/picture/scene/scene.js";
 import { illegible } from "./legibility.js";
 import { MOMENTS, runFor, sceneNow } from "./moments.js";
 import { ARRANGEMENTS, draw } from "./pictures.js";

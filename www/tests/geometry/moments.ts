@@ -8,7 +8,7 @@ import {
   type Workload,
 } from "../../pkg/raftarium.js";
 
-export { sceneNow } from "../../src/stage/scene/simulated.js";
+export { sceneNow } from "../../src/model/describe/simulated.js";
 
 /** Matches the texts with a key or a value that may be too long for its place: ours, and the workload's. */
 export const OVERLONG = /WWW|k\d+ ?= ?v\d/;

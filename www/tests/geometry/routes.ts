@@ -1,7 +1,7 @@
 /** Finds the messages of a picture whose way a reader could not follow. */
-import { boxAround, type Disc, gapBetween } from "../../src/stage/paint/layout.js";
-import type { Plate } from "../../src/stage/paint/world/plates.js";
-import { spotAt, spotOnTrack } from "../../src/stage/paint/world/tracks.js";
+import { boxAround, type Disc, gapBetween } from "../../src/picture/paint/layout.js";
+import type { Plate } from "../../src/picture/paint/world/plates.js";
+import { spotAt, spotOnTrack } from "../../src/picture/paint/world/tracks.js";
 import { isIn, middleOf } from "./ink.js";
 import type { Drawn } from "./pictures.js";
 

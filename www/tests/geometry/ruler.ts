@@ -1,7 +1,7 @@
 /** Measures text without a browser, in the font of the page tests. Few system fonts are wider. */
 import { readFileSync } from "node:fs";
 import opentype from "opentype.js";
-import type { Ruler } from "../../src/canvas/canvas-text.js";
+import type { Ruler } from "../../src/picture/canvas/canvas-text.js";
 
 /** DejaVu has no Chinese. Its characters and punctuation are 1 em wide in every font that has. */
 const FULL_WIDTH = /[\p{sc=Han}\u3000-\u303f\uff01-\uff60]/u;

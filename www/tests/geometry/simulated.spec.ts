@@ -2,11 +2,11 @@
 import { env } from "node:process";
 import { test } from "@playwright/test";
 import type { Simulation } from "../../pkg/raftarium.js";
-import { DetailCache } from "../../src/core/world/detail-cache.js";
-import type { StageParts } from "../../src/picture/look.js";
-import type { Regions } from "../../src/picture/scene.js";
-import { entryReader, sceneOf } from "../../src/stage/scene/simulated.js";
-import { currentLanguage, ENGLISH } from "../../src/text/language.js";
+import { currentLanguage, ENGLISH } from "../../src/base/text/language.js";
+import { DetailCache } from "../../src/model/core/world/detail-cache.js";
+import { entryReader, sceneOf } from "../../src/model/describe/simulated.js";
+import type { StageParts } from "../../src/picture/paint/look.js";
+import type { Regions } from "../../src/picture/scene/scene.js";
 import { illegible } from "./legibility.js";
 import { MOMENTS, OVERLONG } from "./moments.js";
 import { ARRANGEMENTS, expectNoFaults, inBothLanguages, inEverySize, STAGES } from "./pictures.js";

@@ -1,6 +1,6 @@
 /** The state that a picture must agree with. It is read from the simulator, not from a scene. */
 import type { EntryView, Simulation } from "../../pkg/raftarium.js";
-import type { Entry, Link } from "../../src/picture/scene.js";
+import type { Entry, Link } from "../../src/picture/scene/scene.js";
 import { commitBeforeCrash } from "./moments.js";
 
 export interface ClusterState {

@@ -1,9 +1,9 @@
 /** A sketch as an SVG file, read by a program other than a browser. */
 import { expect, test } from "@playwright/test";
 import sharp from "sharp";
-import { defaultTheme } from "../../src/canvas/palette.js";
-import { SketchBrush } from "../../src/canvas/sketch-brush.js";
-import { svgText } from "../../src/canvas/svg.js";
+import { defaultTheme } from "../../src/picture/canvas/palette.js";
+import { SketchBrush } from "../../src/picture/canvas/sketch-brush.js";
+import { svgText } from "../../src/picture/canvas/svg.js";
 import { DEJAVU } from "./ruler.js";
 
 test("any value makes a well-formed file of one line, and keeps its measured width", async () => {

@@ -1,9 +1,9 @@
 /** A host may squeeze the stage to any size. A canvas throws on a negative radius, so none may occur. */
 import { expect, test } from "@playwright/test";
-import { SketchBrush } from "../../src/canvas/sketch-brush.js";
-import { LESSON_STYLE } from "../../src/guide/stage/style.js";
-import { paintStill } from "../../src/stage/paint/painter.js";
-import { DEFAULT_STYLE } from "../../src/stage/paint/style.js";
+import { LESSON_STYLE } from "../../src/features/guide/stage/style.js";
+import { SketchBrush } from "../../src/picture/canvas/sketch-brush.js";
+import { paintStill } from "../../src/picture/paint/painter.js";
+import { DEFAULT_STYLE } from "../../src/picture/paint/style.js";
 import { MOMENTS, sceneNow } from "./moments.js";
 import { ARRANGEMENTS, THEME } from "./pictures.js";
 import { DEJAVU } from "./ruler.js";

@@ -3,13 +3,13 @@
  * where to look, but only the ink says what is there.
  */
 import words from "../../../src/text/en/stage.json" with { type: "json" };
-import { termPaint } from "../../src/canvas/palette.js";
-import type { Box, Shape, Text } from "../../src/canvas/sketch.js";
-import { boxAround, HEADER, LINKED_MAX } from "../../src/stage/paint/layout.js";
-import type { GridRow } from "../../src/stage/paint/logs/grid.js";
-import { storeRow } from "../../src/stage/paint/logs/stores.js";
-import { sharingText } from "../../src/text/entries.js";
-import { say } from "../../src/text/say.js";
+import { sharingText } from "../../src/base/text/entries.js";
+import { say } from "../../src/base/text/say.js";
+import { termPaint } from "../../src/picture/canvas/palette.js";
+import type { Box, Shape, Text } from "../../src/picture/canvas/sketch.js";
+import { boxAround, HEADER, LINKED_MAX } from "../../src/picture/paint/layout.js";
+import type { GridRow } from "../../src/picture/paint/logs/grid.js";
+import { storeRow } from "../../src/picture/paint/logs/stores.js";
 import { type Ink, isIn, middleOf, overlap } from "./ink.js";
 import { type Drawn, THEME } from "./pictures.js";
 import type { ClusterState, ReplicaState } from "./state.js";

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 
 import type { Locator, Page } from "@playwright/test";
 import type { CompareReport } from "../../pkg/raftarium.js";
-import { verdicts } from "../../src/lab/compare/wording.js";
+import { verdicts } from "../../src/features/lab/compare/wording.js";
 import { violations } from "../access/axe.js";
 import { call, expect, goTo, openPage, test, view } from "../cluster.js";
 import { showTab } from "../menus.mjs";

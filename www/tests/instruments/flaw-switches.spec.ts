@@ -2,7 +2,7 @@
 
 import type { Locator, Page } from "@playwright/test";
 import type { Action } from "../../pkg/raftarium.js";
-import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { violations } from "../access/axe.js";
 import { call, expect, goTo, leaderOf, openPage, test, view } from "../cluster.js";
 import { openHow, showTab } from "../menus.mjs";

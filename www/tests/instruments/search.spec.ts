@@ -4,7 +4,7 @@
  */
 
 import type { Locator, Page } from "@playwright/test";
-import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { violations } from "../access/axe.js";
 import { call, expect, goTo, leadersIn, openPage, test, view } from "../cluster.js";
 import { allowLongSearches, opener, openHow, showTab, use } from "../menus.mjs";

@@ -1,7 +1,7 @@
 /** The sentences that describe actions, without a browser. */
 import { expect, test } from "@playwright/test";
 import type { Action } from "../../pkg/raftarium.js";
-import { actionText } from "../../src/text/actions.js";
+import { actionText } from "../../src/base/text/actions.js";
 
 const latency = { uniform: { min_us: 10_000, max_us: 20_000 } };
 const timing = {

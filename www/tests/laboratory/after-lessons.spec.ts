@@ -1,8 +1,8 @@
 /** A lesson's timers and script never surprise the visitor of the laboratory. */
-import { RaftSituation } from "../../src/controls/situation.js";
-import { FIRST_SCENARIO } from "../../src/core/state.js";
-import { RaftNow } from "../../src/panels/now.js";
-import { RaftStoryPanel } from "../../src/panels/story.js";
+import { RaftSituation } from "../../src/cluster/controls/situation.js";
+import { RaftNow } from "../../src/cluster/panels/now.js";
+import { RaftStoryPanel } from "../../src/cluster/panels/story.js";
+import { FIRST_SCENARIO } from "../../src/model/core/state.js";
 import { call, expect } from "../cluster.js";
 import { withLearner } from "../lessons/learner.js";
 import { openScreen } from "../lessons/lesson-screens.js";

@@ -2,8 +2,8 @@
 
 import type { Locator } from "@playwright/test";
 import type { Scenario, View } from "../../pkg/raftarium.js";
-import type { RaftCluster } from "../../src/element/raft-cluster.js";
-import { RaftInspector } from "../../src/panels/inspector/inspector.js";
+import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
+import { RaftInspector } from "../../src/cluster/panels/inspector/inspector.js";
 import {
   call,
   choose,

@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import bugs from "../../../src/raft/text/en/bugs.json" with { type: "json" };
-import { RaftFlaw } from "../../src/controls/flaw.js";
+import { RaftFlaw } from "../../src/cluster/controls/flaw.js";
 import { call, expect, openPage } from "../cluster.js";
 import { opener, openMenu, showTab } from "../menus.mjs";
 import { textIn } from "../rendered.js";

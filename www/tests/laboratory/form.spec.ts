@@ -1,7 +1,7 @@
 /** The client's form: one row, which says why a request waits. */
 import type { ClientView, View } from "../../pkg/raftarium.js";
-import type { RaftCluster } from "../../src/element/raft-cluster.js";
-import { obstacleOf } from "../../src/text/waiting.js";
+import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
+import { obstacleOf } from "../../src/base/text/waiting.js";
 import { call, expect, leaderOf, openElected, speedUp, test } from "../cluster.js";
 
 test("a waiting request is given the reason that holds it up", () => {

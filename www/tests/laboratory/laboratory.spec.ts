@@ -3,7 +3,7 @@
  * explanations.
  */
 
-import { RaftSituation } from "../../src/controls/situation.js";
+import { RaftSituation } from "../../src/cluster/controls/situation.js";
 import {
   call,
   clickOnStage,

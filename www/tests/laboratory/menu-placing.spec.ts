@@ -1,16 +1,21 @@
 /** The places of menus, computed for every layout without a browser. */
 
-import { LESSON_STYLE } from "../../src/guide/stage/style.js";
-import type { StageParts } from "../../src/picture/look.js";
-import { gutterOf, placeMenu, placeNextTo, tetherOf } from "../../src/stage/menu/placing.js";
+import {
+  gutterOf,
+  placeMenu,
+  placeNextTo,
+  tetherOf,
+} from "../../src/cluster/stage/menu/placing.js";
+import { LESSON_STYLE } from "../../src/features/guide/stage/style.js";
 import {
   type Disc,
   discIn,
   gapBetween,
   type Layout,
   type Rect,
-} from "../../src/stage/paint/layout.js";
-import { goodHeightFor, heightFor, planStage } from "../../src/stage/paint/layouts/plan.js";
+} from "../../src/picture/paint/layout.js";
+import { goodHeightFor, heightFor, planStage } from "../../src/picture/paint/layouts/plan.js";
+import type { StageParts } from "../../src/picture/paint/look.js";
 import { expect, test } from "../cluster.js";
 
 const ALL = { ring: true, logs: true, stores: true };

@@ -1,13 +1,13 @@
 /** The laboratory in Node. A test that asks only for `lab` starts no browser. */
 import type { Action, Operation } from "../../pkg/raftarium.js";
-import { RaftNarration } from "../../src/controls/narration.js";
-import { answered } from "../../src/controls/request-state.js";
-import { FIRST_SCENARIO } from "../../src/core/state.js";
-import type { WorldSource } from "../../src/core/world/running-world.js";
-import type { Subject } from "../../src/picture/subject.js";
-import { menuFor } from "../../src/stage/menu-items.js";
-import { replicaLabel } from "../../src/text/labels.js";
-import type { Part } from "../../src/ui/part.js";
+import { replicaLabel } from "../../src/base/text/labels.js";
+import { RaftNarration } from "../../src/cluster/controls/narration.js";
+import { answered } from "../../src/cluster/controls/request-state.js";
+import { menuFor } from "../../src/cluster/stage/menu-items.js";
+import type { Part } from "../../src/cluster/ui/part.js";
+import { FIRST_SCENARIO } from "../../src/model/core/state.js";
+import type { WorldSource } from "../../src/model/core/world/running-world.js";
+import type { Subject } from "../../src/picture/scene/subject.js";
 import { test as base, expect } from "../cluster.js";
 import { Driver, FRAMES_MAX } from "../driver.js";
 import { textIn, textsIn } from "../rendered.js";

@@ -1,8 +1,9 @@
 /** The moves and exercises of a lab that was written for RaftScope. */
-import { COMMANDS } from "../../src/core/commands.js";
-import { aimAtLeader, misledTo } from "../../src/core/requests.js";
-import { menuFor } from "../../src/stage/menu-items.js";
-import { unawareText } from "../../src/text/situation.js";
+
+import { unawareText } from "../../src/base/text/situation.js";
+import { menuFor } from "../../src/cluster/stage/menu-items.js";
+import { COMMANDS } from "../../src/model/core/commands.js";
+import { aimAtLeader, misledTo } from "../../src/model/core/requests.js";
 import { button, embed } from "../arrangement/embed.js";
 import { call, clickOnStage, expect, view } from "../cluster.js";
 import { boxOf, overlap } from "../looks.js";

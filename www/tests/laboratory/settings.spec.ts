@@ -60,7 +60,7 @@ test("a scenario that was saved comes to the same digest", async ({ page }) => {
   await speedUp(cluster, 1);
   const leader = await leaderOf(cluster);
   await cluster.evaluate((element, leader) => {
-    const cluster = element as import("../../src/element/raft-cluster.js").RaftCluster;
+    const cluster = element as import("../../src/app/element/raft-cluster.js").RaftCluster;
     cluster.attempt({ pause: { replica: (leader % 5) + 1 } });
     cluster.attempt({ set_workload: { workload: { clients: 4, operations_per_second: 60 } } });
   }, leader);
@@ -79,7 +79,7 @@ test("a scenario that was saved comes to the same digest", async ({ page }) => {
   expect(JSON.parse(text).actions.length).toBe(4);
   const digest = await cluster.evaluate(
     async (element, { text, events }) => {
-      const cluster = element as import("../../src/element/raft-cluster.js").RaftCluster;
+      const cluster = element as import("../../src/app/element/raft-cluster.js").RaftCluster;
       cluster.open(text);
       cluster.goTo(events);
       do {

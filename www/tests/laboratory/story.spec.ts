@@ -1,7 +1,7 @@
 /** The first steps of a newcomer: watch an election, ask, break, mend. */
 
 import type { Locator, Page } from "@playwright/test";
-import { type JournalLine, withNotices } from "../../src/text/events/journal.js";
+import { type JournalLine, withNotices } from "../../src/base/text/events/journal.js";
 import {
   call,
   choose,

@@ -1,14 +1,15 @@
 /** The laboratory in the pseudo-language, without a browser. */
-import { RaftFlaw } from "../../src/controls/flaw.js";
-import { RaftSituation } from "../../src/controls/situation.js";
-import { Trace } from "../../src/core/time/trace.js";
-import { questionsOf } from "../../src/panels/inspector/questions.js";
-import { RaftWhy } from "../../src/panels/inspector/raft-why.js";
-import { RaftStoryPanel } from "../../src/panels/story.js";
-import type { Subject } from "../../src/picture/subject.js";
-import { menuFor } from "../../src/stage/menu-items.js";
-import { happeningText } from "../../src/text/events/happenings.js";
-import { readMessages } from "../../src/wasm/in-flight.js";
+
+import { happeningText } from "../../src/base/text/events/happenings.js";
+import { readMessages } from "../../src/base/wasm/in-flight.js";
+import { RaftFlaw } from "../../src/cluster/controls/flaw.js";
+import { RaftSituation } from "../../src/cluster/controls/situation.js";
+import { questionsOf } from "../../src/cluster/panels/inspector/questions.js";
+import { RaftWhy } from "../../src/cluster/panels/inspector/raft-why.js";
+import { RaftStoryPanel } from "../../src/cluster/panels/story.js";
+import { menuFor } from "../../src/cluster/stage/menu-items.js";
+import { Trace } from "../../src/model/core/time/trace.js";
+import type { Subject } from "../../src/picture/scene/subject.js";
 import { expect } from "../cluster.js";
 import { inLanguage, PSEUDO, strayEnglish } from "../languages.js";
 import { textIn } from "../rendered.js";

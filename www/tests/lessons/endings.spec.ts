@@ -2,11 +2,11 @@
 import { expect, test } from "@playwright/test";
 import harm from "../../../src/text/en/harm.json" with { type: "json" };
 import type { Goal, Lesson } from "../../pkg/raftarium.js";
-import { SketchBrush } from "../../src/canvas/sketch-brush.js";
-import { goOn, inCopy, outcome } from "../../src/core/world/copies.js";
-import { endingsAt, endUsOf } from "../../src/guide/endings/ending.js";
-import { drawPanel, panelText } from "../../src/guide/endings/panel.js";
-import { translated } from "../../src/text/say.js";
+import { translated } from "../../src/base/text/say.js";
+import { endingsAt, endUsOf } from "../../src/features/guide/endings/ending.js";
+import { drawPanel, panelText } from "../../src/features/guide/endings/panel.js";
+import { goOn, inCopy, outcome } from "../../src/model/core/world/copies.js";
+import { SketchBrush } from "../../src/picture/canvas/sketch-brush.js";
 import { inkOf, isText } from "../geometry/ink.js";
 import { illegible } from "../geometry/legibility.js";
 import { loadCore, sceneNow } from "../geometry/moments.js";

@@ -1,19 +1,19 @@
 /** Plays the lessons in Node, with the page's own controller and guide. */
 
 import type { Action, View } from "../../pkg/raftarium.js";
-import type { GuideState } from "../../src/core/guide-state.js";
-import type { State } from "../../src/core/state.js";
-import { withGuide } from "../../src/guide/controller.js";
-import { destinationIn } from "../../src/guide/course/course.js";
-import { offeredIn } from "../../src/guide/offered.js";
-import { feedback, turn } from "../../src/guide/panel/feedback.js";
-import { stepWords } from "../../src/guide/panel/words.js";
-import { hasForm } from "../../src/guide/state.js";
-import type { Subject } from "../../src/picture/subject.js";
-import { menuFor } from "../../src/stage/menu-items.js";
-import { spelled } from "../../src/text/language.js";
-import { readMessages } from "../../src/wasm/in-flight.js";
-import { PERSON } from "../../src/wasm/person.js";
+import { spelled } from "../../src/base/text/language.js";
+import { readMessages } from "../../src/base/wasm/in-flight.js";
+import { PERSON } from "../../src/base/wasm/person.js";
+import { menuFor } from "../../src/cluster/stage/menu-items.js";
+import { withGuide } from "../../src/features/guide/controller.js";
+import { destinationIn } from "../../src/features/guide/course/course.js";
+import type { GuideState } from "../../src/features/guide/guide-state.js";
+import { offeredIn } from "../../src/features/guide/offered.js";
+import { feedback, turn } from "../../src/features/guide/panel/feedback.js";
+import { stepWords } from "../../src/features/guide/panel/words.js";
+import { hasForm } from "../../src/features/guide/state.js";
+import type { State } from "../../src/model/core/state.js";
+import type { Subject } from "../../src/picture/scene/subject.js";
 import { Driver, FRAMES_MAX } from "../driver.js";
 import { textIn } from "../rendered.js";
 import { CHAPTERS } from "./lesson-files.js";

@@ -1,7 +1,7 @@
 /** The lessons on a phone, by keyboard and with large type. */
 
 import type { Locator } from "@playwright/test";
-import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { violations } from "../access/axe.js";
 import { call, expect, ready, replica, test } from "../cluster.js";
 import { findTask, TASKS } from "./lesson-files.js";

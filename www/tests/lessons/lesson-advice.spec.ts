@@ -2,11 +2,11 @@
 import { expect, test } from "@playwright/test";
 import words from "../../../src/text/en/guide.json" with { type: "json" };
 import stage from "../../../src/text/en/stage.json" with { type: "json" };
-import { EXAM, placeText } from "../../src/guide/course/course.js";
-import { questionsAsked } from "../../src/guide/course/outline.js";
-import { factsOf } from "../../src/guide/stage/facts.js";
-import { answersAtOnce } from "../../src/guide/state.js";
-import { watchText } from "../../src/guide/watch.js";
+import { EXAM, placeText } from "../../src/features/guide/course/course.js";
+import { questionsAsked } from "../../src/features/guide/course/outline.js";
+import { factsOf } from "../../src/features/guide/stage/facts.js";
+import { answersAtOnce } from "../../src/features/guide/state.js";
+import { watchText } from "../../src/features/guide/watch.js";
 import { textIn } from "../rendered.js";
 import { put, withLearner } from "./learner.js";
 import { CHAPTERS, TASKS } from "./lesson-files.js";

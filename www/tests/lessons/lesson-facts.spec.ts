@@ -1,8 +1,8 @@
 /** The facts that a lesson's stage states in words: sessions, slow links and disks, and a broken rule. */
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
-import { latenciesAfter } from "../../src/core/world/latencies.js";
-import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
+import { latenciesAfter } from "../../src/model/core/world/latencies.js";
 import { call, expect, openPage, test } from "../cluster.js";
 import { textsOf } from "../looks.js";
 

@@ -1,7 +1,12 @@
 /** The lesson files, for tests that must not depend on their wording or on the positions of their tasks. */
 import { readdirSync, readFileSync } from "node:fs";
-import type { Step, Task } from "../../src/core/guide-state.js";
-import { type Chapter, EXAM, placeText, type Stop } from "../../src/guide/course/course.js";
+import {
+  type Chapter,
+  EXAM,
+  placeText,
+  type Stop,
+} from "../../src/features/guide/course/course.js";
+import type { Step, Task } from "../../src/features/guide/guide-state.js";
 
 const LESSONS = new URL("../../../src/lesson/", import.meta.url);
 const read = (path: string) => JSON.parse(readFileSync(new URL(path, LESSONS), "utf8"));

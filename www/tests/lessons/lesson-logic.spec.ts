@@ -1,13 +1,13 @@
 /** The guide's decisions that need no browser: fairness, the words for moves, shuffling, and saved progress. */
 import { expect, test } from "@playwright/test";
 import type { Action } from "../../pkg/raftarium.js";
-import type { Task } from "../../src/core/guide-state.js";
-import { destinationIn, pageIn } from "../../src/guide/course/course.js";
-import { Progress, savedIn } from "../../src/guide/course/progress.js";
-import { earlyMiss, isSameMove } from "../../src/guide/fairness.js";
-import { solutionText } from "../../src/guide/moves.js";
-import { meansText } from "../../src/guide/panel/means.js";
-import { shuffled } from "../../src/guide/panel/shuffle.js";
+import { destinationIn, pageIn } from "../../src/features/guide/course/course.js";
+import { Progress, savedIn } from "../../src/features/guide/course/progress.js";
+import { earlyMiss, isSameMove } from "../../src/features/guide/fairness.js";
+import type { Task } from "../../src/features/guide/guide-state.js";
+import { solutionText } from "../../src/features/guide/moves.js";
+import { meansText } from "../../src/features/guide/panel/means.js";
+import { shuffled } from "../../src/features/guide/panel/shuffle.js";
 import { TASKS } from "./lesson-files.js";
 
 const WITH_MOVES = TASKS.filter(({ task }) => task.solution.length > 0);

@@ -1,6 +1,6 @@
 /** The length and the rhythm of the lessons. */
-import { EXAM } from "../../src/guide/course/course.js";
-import { sectionsOf } from "../../src/guide/course/outline.js";
+import { EXAM } from "../../src/features/guide/course/course.js";
+import { sectionsOf } from "../../src/features/guide/course/outline.js";
 import { expect, test } from "../cluster.js";
 import { CHAPTERS, storySteps, TASKS } from "./lesson-files.js";
 import { openScreen, press } from "./lesson-screens.js";

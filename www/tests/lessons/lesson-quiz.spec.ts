@@ -1,6 +1,6 @@
 /** The tables of logs that close lessons 3 and 4, and those of “More practice”. */
-import { practiceTable } from "../../src/logs/practice.js";
-import { questionsOf } from "../../src/logs/quiz.js";
+import { practiceTable } from "../../src/features/authoring/logs/practice.js";
+import { questionsOf } from "../../src/features/authoring/logs/quiz.js";
 import { expect, test } from "../cluster.js";
 import { given } from "../logs/tables.js";
 import { CHAPTERS } from "./lesson-files.js";

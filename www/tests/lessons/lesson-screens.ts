@@ -1,8 +1,8 @@
 /** Shared by the tests of the lessons: ways to open a screen of the course and to act on it. */
 
 import type { Locator, Page } from "@playwright/test";
-import type { Question } from "../../src/core/guide-state.js";
-import type { FrameLoop } from "../../src/core/world/frame-loop.js";
+import type { Question } from "../../src/features/guide/guide-state.js";
+import type { FrameLoop } from "../../src/model/core/world/frame-loop.js";
 import { call, expect, ready } from "../cluster.js";
 
 /** Opens an address with reduced motion and at the fastest pace, and waits for the cluster. */

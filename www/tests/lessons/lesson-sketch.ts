@@ -1,8 +1,8 @@
 /** Draws a lesson's stage again as data, so that the checks of `../geometry` apply to it. */
-import { LESSON_STYLE } from "../../src/guide/stage/style.js";
-import { evidenceOf } from "../../src/picture/harm.js";
-import { Spotlight } from "../../src/picture/spotlight.js";
-import { boxAround, contains } from "../../src/stage/paint/layout.js";
+import { LESSON_STYLE } from "../../src/features/guide/stage/style.js";
+import { boxAround, contains } from "../../src/picture/paint/layout.js";
+import { evidenceOf } from "../../src/picture/scene/harm.js";
+import { Spotlight } from "../../src/picture/scene/spotlight.js";
 import { type Cluster, call } from "../cluster.js";
 import { isText } from "../geometry/ink.js";
 import { illegible } from "../geometry/legibility.js";

@@ -1,13 +1,13 @@
 /** The stage of a lesson: its layout,  the words on its messages, and the names in a step's text. */
 import type { Locator, Page } from "@playwright/test";
 import type { Notice, StepSubject } from "../../pkg/raftarium.js";
-import { gapToLine } from "../../src/canvas/hit.js";
-import type { RaftCluster } from "../../src/element/raft-cluster.js";
-import { planLessonRing } from "../../src/guide/stage/ring.js";
-import { LESSON_STYLE } from "../../src/guide/stage/style.js";
-import { boxAround, type Disc } from "../../src/stage/paint/layout.js";
-import { spotOnTrack, trackBetween } from "../../src/stage/paint/world/tracks.js";
-import { flashesOf } from "../../src/stage/scene/simulated-flashes.js";
+import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
+import { planLessonRing } from "../../src/features/guide/stage/ring.js";
+import { LESSON_STYLE } from "../../src/features/guide/stage/style.js";
+import { flashesOf } from "../../src/model/describe/simulated-flashes.js";
+import { gapToLine } from "../../src/picture/canvas/hit.js";
+import { boxAround, type Disc } from "../../src/picture/paint/layout.js";
+import { spotOnTrack, trackBetween } from "../../src/picture/paint/world/tracks.js";
 import { call, expect, laidOut, openPage, replica, test } from "../cluster.js";
 import { boxOf, textsOf } from "../looks.js";
 

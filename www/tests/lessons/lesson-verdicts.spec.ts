@@ -2,11 +2,11 @@
 import { expect, test } from "@playwright/test";
 import words from "../../../src/text/en/guide.json" with { type: "json" };
 import type { Action } from "../../pkg/raftarium.js";
-import { goOn, inCopy } from "../../src/core/world/copies.js";
-import { EXAM } from "../../src/guide/course/course.js";
-import { isSameMove } from "../../src/guide/fairness.js";
-import { applies } from "../../src/guide/standing.js";
-import { randomFrom } from "../../src/logs/practice.js";
+import { randomFrom } from "../../src/features/authoring/logs/practice.js";
+import { EXAM } from "../../src/features/guide/course/course.js";
+import { isSameMove } from "../../src/features/guide/fairness.js";
+import { applies } from "../../src/features/guide/standing.js";
+import { goOn, inCopy } from "../../src/model/core/world/copies.js";
 import { type Learner, put, withLearner } from "./learner.js";
 import { CHAPTERS, type CourseTask, TASKS } from "./lesson-files.js";
 

@@ -1,9 +1,9 @@
 /** "Why?" inside the lessons, and the questions that it offers about entries. */
 
 import type { Locator, Page } from "@playwright/test";
-import type { GuideState } from "../../src/core/guide-state.js";
-import { EXAM } from "../../src/guide/course/course.js";
-import { offersWhy } from "../../src/guide/panel/offers-why.js";
+import { EXAM } from "../../src/features/guide/course/course.js";
+import type { GuideState } from "../../src/features/guide/guide-state.js";
+import { offersWhy } from "../../src/features/guide/panel/offers-why.js";
 import { violations } from "../access/axe.js";
 import { call, clickOnStage, expect, goTo, openPage, ready, test } from "../cluster.js";
 

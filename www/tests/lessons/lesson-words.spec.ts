@@ -1,7 +1,7 @@
 /** The words and the stamp of a step follow its picture. */
 
-import { EXAM, placeText } from "../../src/guide/course/course.js";
-import { harmShown } from "../../src/guide/stage/step-picture.js";
+import { EXAM, placeText } from "../../src/features/guide/course/course.js";
+import { harmShown } from "../../src/features/guide/stage/step-picture.js";
 import { expect, test } from "../cluster.js";
 import { type Learner, withLearner } from "./learner.js";
 import { openScreen, press } from "./lesson-screens.js";

@@ -1,9 +1,9 @@
 /** An author's own stories in JSON: the reports of wrong steps, and their end. It needs no browser. */
 import { expect, test } from "@playwright/test";
 import { readLesson } from "../../pkg/raftarium.js";
-import { withGuide } from "../../src/guide/controller.js";
-import { buttons } from "../../src/guide/panel/buttons.js";
-import { whereabouts } from "../../src/guide/panel/whereabouts.js";
+import { withGuide } from "../../src/features/guide/controller.js";
+import { buttons } from "../../src/features/guide/panel/buttons.js";
+import { whereabouts } from "../../src/features/guide/panel/whereabouts.js";
 import { textIn, textsIn } from "../rendered.js";
 import { type Learner, withLearner } from "./learner.js";
 

@@ -1,14 +1,14 @@
 /** The pictures of membership, leases, reads and snapshots. All but the last test run in Node. */
 import type { Lesson, Simulation } from "../../pkg/raftarium.js";
-import { goOn, inCopy } from "../../src/core/world/copies.js";
-import { DetailCache } from "../../src/core/world/detail-cache.js";
-import { SLOWNESS, tryClock } from "../../src/guide/clock-trial/trial.js";
-import { filterOf } from "../../src/guide/stage/filter.js";
-import { LESSON_STYLE } from "../../src/guide/stage/style.js";
-import { withSubjects } from "../../src/guide/stage/subjects.js";
-import type { Look } from "../../src/picture/look.js";
-import { Spotlight } from "../../src/picture/spotlight.js";
-import { sceneOf } from "../../src/stage/scene/simulated.js";
+import { SLOWNESS, tryClock } from "../../src/features/guide/clock-trial/trial.js";
+import { filterOf } from "../../src/features/guide/stage/filter.js";
+import { LESSON_STYLE } from "../../src/features/guide/stage/style.js";
+import { withSubjects } from "../../src/features/guide/stage/subjects.js";
+import { goOn, inCopy } from "../../src/model/core/world/copies.js";
+import { DetailCache } from "../../src/model/core/world/detail-cache.js";
+import { sceneOf } from "../../src/model/describe/simulated.js";
+import type { Look } from "../../src/picture/paint/look.js";
+import { Spotlight } from "../../src/picture/scene/spotlight.js";
 import { expect, test } from "../cluster.js";
 import { isIn } from "../geometry/ink.js";
 import { illegible } from "../geometry/legibility.js";

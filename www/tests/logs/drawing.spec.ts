@@ -1,14 +1,14 @@
 /** The picture of a table of logs, without a browser. */
 
 import { expect, test } from "@playwright/test";
-import { SketchBrush } from "../../src/canvas/sketch-brush.js";
-import { PAPER_FIGURES } from "../../src/logs/examples.js";
-import { sheetOf } from "../../src/logs/scene.js";
-import { cellBox, planSheet, type Sheet } from "../../src/stage/paint/given/plan.js";
-import { paintSheet } from "../../src/stage/paint/given/sheet.js";
-import { contains } from "../../src/stage/paint/layout.js";
-import { ENGLISH } from "../../src/text/language.js";
-import { worded } from "../../src/text/say.js";
+import { ENGLISH } from "../../src/base/text/language.js";
+import { worded } from "../../src/base/text/say.js";
+import { PAPER_FIGURES } from "../../src/features/authoring/logs/examples.js";
+import { sheetOf } from "../../src/features/authoring/logs/scene.js";
+import { SketchBrush } from "../../src/picture/canvas/sketch-brush.js";
+import { cellBox, planSheet, type Sheet } from "../../src/picture/paint/given/plan.js";
+import { paintSheet } from "../../src/picture/paint/given/sheet.js";
+import { contains } from "../../src/picture/paint/layout.js";
 import { inkOf, isText } from "../geometry/ink.js";
 import { illegible } from "../geometry/legibility.js";
 import { THEME } from "../geometry/pictures.js";

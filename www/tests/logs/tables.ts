@@ -1,8 +1,8 @@
 /** Tables for the tests. The core runs in Node. */
 import { readFileSync } from "node:fs";
 import { initSync } from "../../pkg/raftarium.js";
-import { PAPER_FIGURES } from "../../src/logs/examples.js";
-import { Given } from "../../src/logs/given.js";
+import { PAPER_FIGURES } from "../../src/features/authoring/logs/examples.js";
+import { Given } from "../../src/features/authoring/logs/given.js";
 
 export const SEVEN = PAPER_FIGURES[7].replace("leader", "leader, crashed");
 export const TRAP = "a: 1 2 5\nb: 1 4\nc: 1 4\nd: 3\ne:";

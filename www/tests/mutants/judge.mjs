@@ -26,10 +26,10 @@ initSync({ module: read("../../pkg/judge_bg.wasm") });
 const newRuntime = new Function(
   "globalThis, Math, Date",
   ...HANDLERS,
-  `const runtime = ${read("../../src/own/judge/runtime.js")} return runtime;`,
+  `const runtime = ${read("../../src/features/own/judge/runtime.js")} return runtime;`,
 );
 
-export const SOLUTION = read("../../src/own/stages/snapshots.js").toString();
+export const SOLUTION = read("../../src/features/own/stages/snapshots.js").toString();
 
 /** The replicas of a run, as `src/wasm/judge/replicas.rs` calls them. */
 export class Replicas {

@@ -8,7 +8,10 @@ import { openMenu, showTab, use } from "../menus.mjs";
 
 /** Reads a pinned file: the command line's output, or one of its inputs. */
 const pinned = (name: string) =>
-  readFileSync(new URL(`../../../tests/commands_and_files/course/${name}`, import.meta.url), "utf8");
+  readFileSync(
+    new URL(`../../../tests/commands_and_files/course/${name}`, import.meta.url),
+    "utf8",
+  );
 
 async function toTable(page: Page): Promise<void> {
   await page.getByLabel("Settings of the page").click();

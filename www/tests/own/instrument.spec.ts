@@ -1,12 +1,12 @@
 /** The instruments that find a step's lines. These tests run the code in Node.js, without a page. */
 import { createContext, runInContext } from "node:vm";
 import { expect, test } from "@playwright/test";
-import { instrument } from "../../src/own/trace/instrument.js";
-import type { Trace } from "../../src/own/trace/protocol.js";
+import { instrument } from "../../src/features/own/trace/instrument.js";
+import type { Trace } from "../../src/features/own/trace/protocol.js";
 import { read } from "./workbench.js";
 
-const RUNTIME = read("../../src/own/judge/runtime.js");
-const TRACER = read("../../src/own/trace/tracer.js");
+const RUNTIME = read("../../src/features/own/judge/runtime.js");
+const TRACER = read("../../src/features/own/trace/tracer.js");
 const INIT = { src: "c0", now_us: 0, body: { node_id: "n1", node_ids: ["n1"], seed: 1 } };
 
 /** Starts a replica and gives it one message. Returns its output, and with probes the trace of the message. */

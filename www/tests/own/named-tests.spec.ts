@@ -1,15 +1,15 @@
 /** The named tests of a stage in the workbench: their checklist, their verdicts and their reports. */
 
 import type { Page } from "@playwright/test";
-import { STAGES } from "../../src/own/stage-names.js";
+import { STAGES } from "../../src/base/text/stage-names.js";
 import { violations } from "../access/axe.js";
 import { expect, test } from "../cluster.js";
 import { textsIn } from "../rendered.js";
 import { afterRun } from "./model/bench.js";
 import { button, link, read, run, solution, turnTo, write } from "./workbench.js";
 
-const ELECTIONS = read("../../src/own/stages/elections.js");
-const STORE = read("../../src/own/stages/store.js");
+const ELECTIONS = read("../../src/features/own/stages/elections.js");
+const STORE = read("../../src/features/own/stages/store.js");
 const SIGNS: Record<string, string> = { Passed: "✓", Failed: "✗", "Not reached": "–" };
 
 async function signs(page: Page): Promise<string> {

@@ -1,6 +1,6 @@
 /** The diagram goes by a run's data, and by its texts only if the data is missing. */
 import { expect, test } from "@playwright/test";
-import { gistOf, judgeLineTest } from "../../src/report/model/old-files.js";
+import { gistOf, judgeLineTest } from "../../src/features/report/model/old-files.js";
 
 test("a replica's line is not the judge's, whatever it says", () => {
   const tagged = { at_us: 0, text: "[judge] starts" };

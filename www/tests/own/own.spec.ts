@@ -4,7 +4,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { deflateSync } from "node:zlib";
 import type { Page } from "@playwright/test";
-import type { RaftReport } from "../../src/report/raft-report.js";
+import type { RaftReport } from "../../src/features/report/raft-report.js";
 import { violations } from "../access/axe.js";
 import { call, expect, openPage, test } from "../cluster.js";
 import { afterRun } from "./model/bench.js";
@@ -47,7 +47,7 @@ async function drop(page: Page, name: string, text: string): Promise<void> {
 test("the right replica passes under a strict policy, and a seed gives the same run", async ({
   page,
 }) => {
-  expect(read("../../src/own/replicas/correct.js").split("\n").length).toBeLessThan(150);
+  expect(read("../../src/features/own/replicas/correct.js").split("\n").length).toBeLessThan(150);
   const policy = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; img-src data:";
   await underPolicy(page, policy, "#own.write.right");
   await choose(page, "Runs", "10");
@@ -68,7 +68,7 @@ test("the right replica passes under a strict policy, and a seed gives the same 
 });
 
 test("a link and a draft that know six kinds of faults repeat their runs", async ({ page }) => {
-  const code = read("../../src/own/replicas/correct.js");
+  const code = read("../../src/features/own/replicas/correct.js");
   const faults = ["delay", "loss", "duplicate", "partition", "pause", "kill"];
   const linked = deflateSync(JSON.stringify({ code, nodes: 3, runs: 1, faults }));
   const repeatsItsRun = async () => {
@@ -101,7 +101,7 @@ test("a link and a draft that know six kinds of faults repeat their runs", async
 test("a replica that saves and reports nothing is advised in the workbench's words", async ({
   page,
 }) => {
-  const right = read("../../src/own/replicas/correct.js");
+  const right = read("../../src/features/own/replicas/correct.js");
   const quiet = right.replace("disk.save({ term, vote, log })", "{}").replace("onShow", "unused");
   await openWithoutStage(page);
   await choose(page, "Runs", "1");
@@ -188,7 +188,7 @@ test("code that exhausts a worker's stack or memory has its line, and other code
   await button(page, "Go to line 2").click();
   await expect(page.locator(".cm-activeLine")).toHaveText("new ArrayBuffer(3e8);");
 
-  await write(page, read("../../src/own/stages/store.js"));
+  await write(page, read("../../src/features/own/stages/store.js"));
   expect(await run(page)).toContain("1 of 1 run failed");
   await choose(page, "Replicas", "1");
   await choose(page, "Runs", "1000");

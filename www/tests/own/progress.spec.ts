@@ -1,6 +1,6 @@
 /** The way through the stages on a laptop: what is in sight, what withholds a tick, and the ending. */
-import { STAGES } from "../../src/own/stage-names.js";
-import { fingerprint } from "../../src/own/workbench/storage.js";
+import { STAGES } from "../../src/base/text/stage-names.js";
+import { fingerprint } from "../../src/cluster/ui/storage.js";
 import { violations } from "../access/axe.js";
 import { expect, test } from "../cluster.js";
 import {
@@ -21,7 +21,7 @@ test("the rules, the starters' lines, the failed tests and the advice fit 1280 Ã
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 800 });
-  const lines = [read("../../src/own/replicas/skeleton.js"), ...STAGES.map(solution)]
+  const lines = [read("../../src/features/own/replicas/skeleton.js"), ...STAGES.map(solution)]
     .join("")
     .split(/\r?\n/);
   const [longest] = lines.sort((one, other) => other.length - one.length);

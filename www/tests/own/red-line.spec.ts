@@ -1,6 +1,6 @@
 /** The red line is the one that made the offending change, or else there is none. */
 
-import type { Stage } from "../../src/own/stage-names.js";
+import type { Stage } from "../../src/base/text/stage-names.js";
 import { expect, test } from "../cluster.js";
 import { textsIn } from "../rendered.js";
 import { afterTest } from "./model/bench.js";

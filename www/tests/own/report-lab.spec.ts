@@ -1,12 +1,12 @@
 /** The report on a run of MIT's lab, in which a late AppendEntries cuts a log. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
-import { Lanes } from "../../src/report/model/lanes.js";
-import { viewOfCulprit } from "../../src/report/model/spans.js";
-import { Playback } from "../../src/report/player/playback.js";
-import { sceneAt } from "../../src/report/player/scene.js";
-import { type Run, runIn, withRun } from "../../src/report/run.js";
-import { whyEntry } from "../../src/report/why/entry.js";
+import { Lanes } from "../../src/features/report/model/lanes.js";
+import { viewOfCulprit } from "../../src/features/report/model/spans.js";
+import { Playback } from "../../src/features/report/player/playback.js";
+import { sceneAt } from "../../src/features/report/player/scene.js";
+import { type Run, runIn, withRun } from "../../src/features/report/run.js";
+import { whyEntry } from "../../src/features/report/why/entry.js";
 import { expect, test } from "../cluster.js";
 import { longRun } from "../long-run.mjs";
 

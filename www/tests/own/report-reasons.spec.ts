@@ -3,19 +3,19 @@
  * is needed.
  */
 import { expect, test } from "@playwright/test";
-import { Causes } from "../../src/report/model/causes.js";
-import { indented, thingText } from "../../src/report/model/descriptions.js";
-import { Lanes } from "../../src/report/model/lanes.js";
-import { logAt } from "../../src/report/model/log.js";
-import { Order } from "../../src/report/model/order.js";
-import { pick } from "../../src/report/model/things.js";
-import { Playback } from "../../src/report/player/playback.js";
-import { sceneAt } from "../../src/report/player/scene.js";
-import { type Message, type Run, runIn, type State } from "../../src/report/run.js";
-import type { Answer } from "../../src/report/why/answer.js";
-import { whyEntry } from "../../src/report/why/entry.js";
-import { whyLead } from "../../src/report/why/lead.js";
-import { whyThisVote } from "../../src/report/why/vote.js";
+import { Causes } from "../../src/features/report/model/causes.js";
+import { indented, thingText } from "../../src/features/report/model/descriptions.js";
+import { Lanes } from "../../src/features/report/model/lanes.js";
+import { logAt } from "../../src/features/report/model/log.js";
+import { Order } from "../../src/features/report/model/order.js";
+import { pick } from "../../src/features/report/model/things.js";
+import { Playback } from "../../src/features/report/player/playback.js";
+import { sceneAt } from "../../src/features/report/player/scene.js";
+import { type Message, type Run, runIn, type State } from "../../src/features/report/run.js";
+import type { Answer } from "../../src/features/report/why/answer.js";
+import { whyEntry } from "../../src/features/report/why/entry.js";
+import { whyLead } from "../../src/features/report/why/lead.js";
+import { whyThisVote } from "../../src/features/report/why/vote.js";
 import { longHistory, longRun } from "../long-run.mjs";
 
 const NOW = 50_000;

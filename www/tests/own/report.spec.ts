@@ -3,8 +3,8 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 
 import type { Page } from "@playwright/test";
-import type { RaftReport } from "../../src/report/raft-report.js";
-import { type Failure, type Run, runIn, withRun } from "../../src/report/run.js";
+import type { RaftReport } from "../../src/features/report/raft-report.js";
+import { type Failure, type Run, runIn, withRun } from "../../src/features/report/run.js";
 import { violations } from "../access/axe.js";
 import { expect, test } from "../cluster.js";
 import { longRun } from "../long-run.mjs";

@@ -1,9 +1,9 @@
 /** Checks the scenes and the pace of judged runs as data. No browser is needed. */
 import { expect, test } from "@playwright/test";
-import { Lanes } from "../../src/report/model/lanes.js";
-import { Playback } from "../../src/report/player/playback.js";
-import { sceneAt } from "../../src/report/player/scene.js";
-import type { Fault, Message, Run, State } from "../../src/report/run.js";
+import { Lanes } from "../../src/features/report/model/lanes.js";
+import { Playback } from "../../src/features/report/player/playback.js";
+import { sceneAt } from "../../src/features/report/player/scene.js";
+import type { Fault, Message, Run, State } from "../../src/features/report/run.js";
 import { longRun } from "../long-run.mjs";
 
 const { seed: _, ...FIVE }: Run = { ...longRun(0, 5, 0), end_us: 900_000, states: [], faults: [] };

@@ -2,12 +2,12 @@
 import { fileURLToPath } from "node:url";
 
 import { stageText } from "../../packaging/languages/stages.mjs";
-import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { violations } from "../access/axe.js";
 import { expect, test } from "../cluster.js";
 import { button, editor, link, menu, read, run, turnTo, write } from "./workbench.js";
 
-const OWN_STORE = read("../../src/own/stages/store.js").replaceAll("store", "mine");
+const OWN_STORE = read("../../src/features/own/stages/store.js").replaceAll("store", "mine");
 
 test("a newcomer passes the first stage, and takes the code and the tick along", {
   tag: "@journey",

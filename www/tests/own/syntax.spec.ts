@@ -1,7 +1,11 @@
 /** Unhandled rejections and unclosed braces. These tests use the page's interpreter, without a page. */
 import { expect, test } from "@playwright/test";
 import { newQuickJSWASMModuleFromVariant, type QuickJSHandle } from "quickjs-emscripten-core";
-import { unclosedLine, withoutWrappers, withWatchedAsync } from "../../src/own/judge/syntax.js";
+import {
+  unclosedLine,
+  withoutWrappers,
+  withWatchedAsync,
+} from "../../src/features/own/judge/syntax.js";
 import { read, solution } from "./workbench.js";
 
 const interpreter = newQuickJSWASMModuleFromVariant(import("@jitl/quickjs-wasmfile-release-sync"));
@@ -11,7 +15,7 @@ async function outcome(code: string, isWatched = true) {
   const context = (await interpreter).newContext();
   const run = (code: string, file = "test.js") =>
     context.evalCode(code, file, { type: "global", strict: true }).unwrap();
-  const script = (name: string) => read(`../../src/own/judge/${name}.js`);
+  const script = (name: string) => read(`../../src/features/own/judge/${name}.js`);
   run(`const runtime = ${script("runtime")}`);
   run("const logged = []; log = (...values) => void logged.push(values.map(String))");
   if (isWatched) {

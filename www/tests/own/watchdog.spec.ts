@@ -1,6 +1,11 @@
 /** The watchdog for calls that the interpreter cannot interrupt. The worker is simulated, so no browser is needed. */
 import { expect, test } from "@playwright/test";
-import { CallCounter, type Pulse, type Watch, watched } from "../../src/own/judge/watchdog.js";
+import {
+  CallCounter,
+  type Pulse,
+  type Watch,
+  watched,
+} from "../../src/features/own/judge/watchdog.js";
 
 /** Runs five calls, of which one may hang, and then is silent for a while, as the judge is when it checks a history. */
 async function runWith(hanging: number | undefined) {

@@ -1,7 +1,7 @@
 /** The workbench: a failure's step and lines, playing with one's own cluster, and what survives. */
 
 import { deflateSync } from "node:zlib";
-import type { WorkbenchPart } from "../../src/own/workbench/part.js";
+import type { WorkbenchPart } from "../../src/features/own/workbench/part.js";
 import { violations } from "../access/axe.js";
 import { expect, test } from "../cluster.js";
 import { textIn, textsIn } from "../rendered.js";

@@ -41,7 +41,7 @@ export async function run(scope: Scope): Promise<string> {
   return `${await heading(scope).innerText()}\n${await scope.locator("raft-workbench .verdict").innerText()}`;
 }
 
-export const solution = (stage: string) => read(`../../src/own/stages/${stage}.js`);
+export const solution = (stage: string) => read(`../../src/features/own/stages/${stage}.js`);
 export const slider = (page: Page) => page.getByRole("slider", { name: "Time in the run" });
 export const onStage = (page: Page, name: RegExp) =>
   page.locator("raft-workbench-cluster raft-stage-a11y").getByRole("button", { name });

@@ -1,6 +1,6 @@
 /** Tests which files the page loads before its first election, and how it loads the rest. */
 import { readFile } from "node:fs/promises";
-import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import {
   call,
   expect,

@@ -211,7 +211,7 @@ test("the development server has the picture too, and can change its language", 
   );
   await server.close();
   // Under any other address, the browser would run a second copy, which stays English.
-  expect(subject?.code).toContain('from "/src/text/language.ts"');
+  expect(subject?.code).toContain('from "/src/base/text/language.ts"');
   expect(html).toContain(TITLE);
   expect(html).toContain('<option value="zh-Hans"');
   expect(html).toContain("opens-other");

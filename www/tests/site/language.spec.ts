@@ -4,10 +4,10 @@
  */
 import type { Locator, Page } from "@playwright/test";
 import { pseudoSentence } from "../../packaging/languages/catalogue.mjs";
-import { SIGHTS, TABS } from "../../src/core/state.js";
-import type { RaftCluster } from "../../src/element/raft-cluster.js";
-import type { RaftStory } from "../../src/story/raft-story.js";
-import { SYSTEMS } from "../../src/text/snippets.js";
+import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
+import { SYSTEMS } from "../../src/base/text/snippets.js";
+import type { RaftStory } from "../../src/features/authoring/story/raft-story.js";
+import { SIGHTS, TABS } from "../../src/model/core/state.js";
 import { call, expect, goTo, nextFrames, openPage, test } from "../cluster.js";
 import { servePseudo, strayEnglish } from "../languages.js";
 import { hurry, openScreen } from "../lessons/lesson-screens.js";

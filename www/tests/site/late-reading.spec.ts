@@ -9,7 +9,7 @@ import { expect, test } from "@playwright/test";
 import { type ESTree, parseSync } from "vite";
 
 const SOURCES = fileURLToPath(new URL("../../src", import.meta.url));
-const STAYS_ENGLISH = /^(own|report|grading|course)\b/;
+const STAYS_ENGLISH = /^features[\\/](own|report|grading|course)\b/;
 /** The catalogue's files, and the modules that make sentences. */
 const WORDS = /\/text\/en\/[\w-]+\.json$/;
 const WORDING = /\/text\/(?!language)[\w/-]+\.js$|\/say\.js$/;

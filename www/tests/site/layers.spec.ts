@@ -36,7 +36,7 @@ test("every folder of the page has a layer", () => {
 });
 
 test("no file imports from a higher layer", () => {
-  expect(importsOf("core/controller.ts")).toContain("core/store.js");
+  expect(importsOf("model/core/controller.ts")).toContain("model/core/store.js");
   const upward = FILES.flatMap((file) =>
     importsOf(file)
       .filter((path) => layerOf(path) > layerOf(file))

@@ -57,7 +57,7 @@ test(
     const examples = [...readme.matchAll(/```html(.*?)```/gs)].map(([, tags]) => tags);
     const file = info.outputPath("notes.html");
     writeFileSync(file, `<!doctype html><meta charset="utf-8">${examples.join("")}`);
-    await script("src/embed/script.ts", "raftarium.js", "iife", [wasmInside()], info.outputDir);
+    await script("src/app/embed/script.ts", "raftarium.js", "iife", [wasmInside()], info.outputDir);
     await page.context().setOffline(true);
     await page.goto(pathToFileURL(file).href);
 
@@ -71,7 +71,7 @@ test(
     await table.scrollIntoViewIfNeeded();
     await expect(table).toContainText("S2 and S3 can win");
 
-    await script("src/embed/frame.ts", "embed.js", "iife", [], info.outputDir);
+    await script("src/app/embed/frame.ts", "embed.js", "iife", [], info.outputDir);
     copyFileSync(
       new URL("../../packaging/embed.html", import.meta.url),
       info.outputPath("embed.html"),

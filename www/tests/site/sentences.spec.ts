@@ -2,8 +2,8 @@
 import { expect, test } from "@playwright/test";
 import counts from "../../../src/text/en/counts.json" with { type: "json" };
 import harm from "../../../src/text/en/harm.json" with { type: "json" };
-import { Language } from "../../src/text/language.js";
-import { counted, joined, recorded, say, translated, worded } from "../../src/text/say.js";
+import { Language } from "../../src/base/text/language.js";
+import { counted, joined, recorded, say, translated, worded } from "../../src/base/text/say.js";
 import { inLanguage } from "../languages.js";
 
 const partial = new Language("zh-Hans").add({

@@ -8,7 +8,7 @@ import { compile, pluralCategories, readCatalogue } from "../../packaging/langua
 import { prepareLanguage } from "../../packaging/languages/folder.mjs";
 import { messages } from "../../packaging/languages/sources.mjs";
 import { pluralForms, problems, updated } from "../../packaging/languages/update.mjs";
-import { matching } from "../../src/loading/translations.js";
+import { matching } from "../../src/base/languages/translations.js";
 
 const ENGLISH = [
   { key: "a.good", english: "{who} votes" },

@@ -1,7 +1,7 @@
 /** `<raft-story>` in a page with the light script. */
 import { readFileSync } from "node:fs";
 import type { Page } from "@playwright/test";
-import type { RaftStory } from "../../src/story/raft-story.js";
+import type { RaftStory } from "../../src/features/authoring/story/raft-story.js";
 import { violations } from "../access/axe.js";
 import { button } from "../arrangement/embed.js";
 import { expect, ready, test, view } from "../cluster.js";

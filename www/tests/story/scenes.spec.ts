@@ -2,12 +2,12 @@
 import { readdirSync } from "node:fs";
 import { expect, test } from "@playwright/test";
 import { performStory } from "../../pkg/raftarium.js";
-import { SketchBrush } from "../../src/canvas/sketch-brush.js";
-import { translatedExample } from "../../src/story/editor/captions.js";
-import { describe, paintLogs, paintTraffic } from "../../src/story/paint.js";
-import { planStory } from "../../src/story/plan.js";
-import { eventMs, frameOf } from "../../src/story/scenes.js";
-import { worded } from "../../src/text/say.js";
+import { worded } from "../../src/base/text/say.js";
+import { translatedExample } from "../../src/features/authoring/story/editor/captions.js";
+import { describe, paintLogs, paintTraffic } from "../../src/features/authoring/story/paint.js";
+import { planStory } from "../../src/features/authoring/story/plan.js";
+import { eventMs, frameOf } from "../../src/features/authoring/story/scenes.js";
+import { SketchBrush } from "../../src/picture/canvas/sketch-brush.js";
 import { inkOf, isText } from "../geometry/ink.js";
 import { illegible } from "../geometry/legibility.js";
 import { THEME } from "../geometry/pictures.js";

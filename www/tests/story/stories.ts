@@ -1,7 +1,7 @@
 /** Stories for the tests. The core runs in Node. */
 import { readFileSync } from "node:fs";
 import { initSync, performStory } from "../../pkg/raftarium.js";
-import { stepsOf } from "../../src/story/scenes.js";
+import { stepsOf } from "../../src/features/authoring/story/scenes.js";
 
 export function example(name: string): string {
   return readFileSync(new URL(`../../../src/story/examples/${name}.txt`, import.meta.url), "utf8");

@@ -6,13 +6,13 @@ import {
   type Recording,
   takeOverStory,
 } from "../../pkg/raftarium.js";
-import { goOn, inCopy, outcome } from "../../src/core/world/copies.js";
-import { basisOf, fileOf, freshDraft } from "../../src/exercise/draft.js";
-import { badBeginning } from "../../src/exercise/solvable.js";
-import { type Trial, tryNumbers } from "../../src/exercise/trial.js";
-import { withGuide } from "../../src/guide/controller.js";
-import { ruleNotes } from "../../src/guide/panel/flaw-note.js";
-import { PAPER_FIGURES } from "../../src/logs/examples.js";
+import { PAPER_FIGURES } from "../../src/features/authoring/logs/examples.js";
+import { withGuide } from "../../src/features/guide/controller.js";
+import { basisOf, fileOf, freshDraft } from "../../src/features/guide/exercise/draft.js";
+import { badBeginning } from "../../src/features/guide/exercise/solvable.js";
+import { type Trial, tryNumbers } from "../../src/features/guide/exercise/trial.js";
+import { ruleNotes } from "../../src/features/guide/panel/flaw-note.js";
+import { goOn, inCopy, outcome } from "../../src/model/core/world/copies.js";
 import { call, expect, goTo, ready, test, view } from "../cluster.js";
 import { type Learner, withLearner } from "../lessons/learner.js";
 import { use } from "../menus.mjs";

@@ -8,7 +8,10 @@ import { violations } from "../access/axe.js";
 import { call, expect, ready, test } from "../cluster.js";
 
 const sample = (name: string) =>
-  readFileSync(new URL(`../../../tests/commands_and_files/grading/cases/${name}`, import.meta.url), "utf8");
+  readFileSync(
+    new URL(`../../../tests/commands_and_files/grading/cases/${name}`, import.meta.url),
+    "utf8",
+  );
 const EXERCISE = sample("own-number.json");
 
 /** Drops files on the page. */

@@ -2,7 +2,7 @@
 
 import type { Locator, Page } from "@playwright/test";
 import type { Action } from "../../pkg/raftarium.js";
-import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { call, expect, openPage, ready, test } from "../cluster.js";
 import { withLearner } from "../lessons/learner.js";
 import { hurry } from "../lessons/lesson-screens.js";

@@ -1,6 +1,6 @@
 /** Tests that a story's steps follow the running world. */
 
-import { RaftStoryPanel } from "../../src/panels/story.js";
+import { RaftStoryPanel } from "../../src/cluster/panels/story.js";
 import { call, expect, goTo, openPage, speedUp, view } from "../cluster.js";
 import { test } from "../laboratory/model.js";
 import { textsIn } from "../rendered.js";
@@ -44,7 +44,7 @@ test("the step that is told now comes into sight, but not while one reads", asyn
   const now = cluster.locator("raft-story-panel [aria-current=step]");
   const to = (us: number) =>
     cluster.evaluate((element, us) => {
-      const { time } = (element as import("../../src/element/raft-cluster.js").RaftCluster)
+      const { time } = (element as import("../../src/app/element/raft-cluster.js").RaftCluster)
         .controller;
       time.seek({ to: { time_us: us } });
     }, us);

@@ -1,7 +1,7 @@
 /** Tests moving in time: the scrubber, branches, persistent marks, and comparing two branches. */
 
 import type { Locator } from "@playwright/test";
-import { bucketsOf } from "../../src/canvas/time-scale.js";
+import { bucketsOf } from "../../src/picture/canvas/time-scale.js";
 import { violations } from "../access/axe.js";
 import { afterTimers, call, expect, goTo, openPage, replica, view } from "../cluster.js";
 import { test } from "../laboratory/model.js";

@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import type { Locator } from "@playwright/test";
-import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { call, expect, goTo, openAsVisitor } from "../cluster.js";
 import { test } from "../laboratory/model.js";
 

@@ -1,7 +1,7 @@
 /** The question that each scenario's story raises: the clicks that the manual names lead to its answer. */
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
-import type { RaftCluster } from "../../src/element/raft-cluster.js";
+import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { expect, laidOut, openPage, test } from "../cluster.js";
 import { use } from "../menus.mjs";
 

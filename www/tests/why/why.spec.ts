@@ -2,10 +2,10 @@
 
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
-import { questionsOf } from "../../src/panels/inspector/questions.js";
-import { RaftWhy } from "../../src/panels/inspector/raft-why.js";
-import { RaftNow } from "../../src/panels/now.js";
-import type { Subject } from "../../src/picture/subject.js";
+import { questionsOf } from "../../src/cluster/panels/inspector/questions.js";
+import { RaftWhy } from "../../src/cluster/panels/inspector/raft-why.js";
+import { RaftNow } from "../../src/cluster/panels/now.js";
+import type { Subject } from "../../src/picture/scene/subject.js";
 import { violations } from "../access/axe.js";
 import { call, clickOnStage, expect, goTo, openPage } from "../cluster.js";
 import { type Laboratory, test } from "../laboratory/model.js";

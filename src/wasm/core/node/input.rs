@@ -1,4 +1,4 @@
-//! Checks the arguments that JavaScript passes to a node. `www/src/embed/node-arguments.ts` has already copied
+//! Checks the arguments that JavaScript passes to a node. `www/src/app/embed/node-arguments.ts` has already copied
 //! them into plain objects and arrays, so reading them never throws.
 
 use js_sys::{Array, JsString, Object, Reflect};

@@ -24,7 +24,7 @@ fn starter(language: &str, name: &str) -> PathBuf {
     let _ = fs::remove_dir_all(&folder);
     let made = raftarium(&["new", language, folder.to_str().expect("it is UTF-8")]);
     assert!(stdout(&made).contains("raftarium judge --stage store --lock-step -- "));
-    let solutions = concat!(env!("CARGO_MANIFEST_DIR"), "/www/src/own/stages");
+    let solutions = concat!(env!("CARGO_MANIFEST_DIR"), "/www/src/features/own/stages");
     let copies = folder.join(SOLUTIONS);
     fs::create_dir(&copies).expect("a folder can be made");
     for file in fs::read_dir(solutions).expect("it is there").flatten() {

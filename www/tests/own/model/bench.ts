@@ -1,22 +1,22 @@
 /** The workbench in Node, with the page's own judge, interpreter and templates. */
 import { once } from "node:events";
 import { register } from "node:module";
-import { FAULTS, type Settings } from "../../../src/own/judge/protocol.js";
-import type { Stage } from "../../../src/own/stage-names.js";
-import type { Workbench } from "../../../src/own/workbench/workbench.js";
-import { sentenceCase } from "../../../src/text/names.js";
+import { sentenceCase } from "../../../src/base/text/names.js";
+import type { Stage } from "../../../src/base/text/stage-names.js";
+import { FAULTS, type Settings } from "../../../src/features/own/judge/protocol.js";
+import type { Workbench } from "../../../src/features/own/workbench/workbench.js";
 import { textIn, textsIn } from "../../rendered.js";
 
 register("./imports.mjs", import.meta.url);
 // Node.js 20 has no `navigator`.
 globalThis.navigator ??= { hardwareConcurrency: 1, userAgent: "" } as Navigator;
 const page = {
-  ...(await import("../../../src/own/judge/workers.js")),
-  ...(await import("../../../src/own/workbench/run/raft-workbench-calls.js")),
-  ...(await import("../../../src/own/workbench/run/raft-workbench-step.js")),
-  ...(await import("../../../src/own/workbench/task/checklist.js")),
-  ...(await import("../../../src/own/workbench/verdict.js")),
-  ...(await import("../../../src/own/workbench/workbench.js")),
+  ...(await import("../../../src/features/own/judge/workers.js")),
+  ...(await import("../../../src/features/own/workbench/run/raft-workbench-calls.js")),
+  ...(await import("../../../src/features/own/workbench/run/raft-workbench-step.js")),
+  ...(await import("../../../src/features/own/workbench/task/checklist.js")),
+  ...(await import("../../../src/features/own/workbench/verdict.js")),
+  ...(await import("../../../src/features/own/workbench/workbench.js")),
 };
 const SIGNS = { passed: "✓", failed: "✗", not_reached: "–" };
 

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 
 /** @type {import("node:module").ResolveHook} */
 export function resolve(specifier, context, next) {
-  const isInJudge = context.parentURL?.includes("/src/own/judge/");
+  const isInJudge = context.parentURL?.includes("/src/features/own/judge/");
   if (isInJudge && specifier.endsWith("?raw")) {
     const text = JSON.stringify(readFileSync(new URL(specifier, context.parentURL), "utf8"));
     const url = `data:text/javascript,export default ${encodeURIComponent(text)}`;

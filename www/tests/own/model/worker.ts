@@ -1,7 +1,12 @@
 /** Replaces the judge's worker, `serve` and `fetchModule`, so that the jobs run in the test's thread. */
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { type FromWorker, type Jobs, runJob, type ToWorker } from "../../../src/jobs/protocol.js";
+import {
+  type FromWorker,
+  type Jobs,
+  runJob,
+  type ToWorker,
+} from "../../../src/base/jobs/protocol.js";
 
 const MODULES = {
   judge: "../../../pkg/judge_bg.wasm",
@@ -24,7 +29,9 @@ export default class {
   readonly #send = (data: FromWorker) => this.onmessage?.({ data });
 
   constructor() {
-    void import("../../../src/own/judge/worker.js").then(() => this.#send({ kind: "started" }));
+    void import("../../../src/features/own/judge/worker.js").then(() =>
+      this.#send({ kind: "started" }),
+    );
   }
 
   async postMessage(message: ToWorker): Promise<void> {

@@ -1,0 +1,189 @@
+/** Lays out the parts of the element as the laboratory. */
+import { html, nothing } from "lit";
+import { classMap } from "lit/directives/class-map.js";
+import { guard } from "lit/directives/guard.js";
+import menus from "../../../../src/text/en/menus.json" with { type: "json" };
+import panelWords from "../../../../src/text/en/panels.json" with { type: "json" };
+import { currentLanguage } from "../../base/text/language.js";
+import { banner } from "../../cluster/controls/banner.js";
+import { statusLine } from "../../cluster/controls/status-line.js";
+import { focusPanel } from "../../cluster/ui/cluster-root.js";
+import { panelIcon } from "../../cluster/ui/icons.js";
+import { placeholderText } from "../../cluster/ui/retry.js";
+import { scrollable } from "../../cluster/ui/scrollable.js";
+import type { WidthKind } from "../../cluster/ui/styles/widths.css.js";
+import type { Controller } from "../../model/core/controller.js";
+import { isInstrument, type StageMode } from "../../model/core/state.js";
+import type { StageParts } from "../../picture/paint/look.js";
+import { subjectParts } from "../../picture/paint/look.js";
+import { type Controls, hasPanel, hasStage, layoutIn, type PartName } from "./options.js";
+
+interface Options {
+  controls: Controls;
+  parts: ReadonlySet<PartName>;
+  width: WidthKind;
+}
+
+/** The host's options, and their consequences. */
+interface Plan extends Options {
+  /** True if the element has a stage and all controls. */
+  full: boolean;
+  /** True if the element has the side panel with tabs, in which the tools show their results. */
+  tabbed: boolean;
+  /** True if the element has single steps and the timeline. */
+  steps: boolean;
+}
+
+/** Renders the laboratory with the controls and parts that the host has chosen. */
+export function laboratory(controller: Controller, options: Options) {
+  const { controls, parts } = options;
+  const full = controls === "all" && hasStage(parts);
+  const tabbed = controls === "all" && parts.has("story");
+  const steps = controls === "steps" || controls === "all";
+  const plan = { ...options, full, tabbed, steps };
+  // Only an element with the button “Explain” can close its panel.
+  const panel = full && tabbed ? controller.state.panel : "docked";
+  const sided = hasPanel(parts) && hasStage(parts) && panel !== "closed";
+  // The branches come last, so that a new branch does not move the stage.
+  const branches = steps
+    ? html`<raft-branches hidden .controller=${controller}></raft-branches>`
+    : nothing;
+  return html`<div class="cluster laboratory ${classMap({ full, sided, steps })}" data-level=${controls} lang=${currentLanguage().code} dir="ltr" ${placeholderText()}>
+    ${controls === "all" ? topRow(controller, plan) : nothing}
+    ${stage(controller, plan)}
+    ${messageRows(controller, plan)}
+    ${controls === "none" ? nothing : timeRow(controller, plan)}
+    ${
+      hasPanel(parts)
+        ? html`<div class="sides" data-panel=${panel}>${panels(controller, plan, panel === "closed")}${branches}</div>`
+        : branches
+    }
+    ${steps ? html`<raft-compare .controller=${controller}></raft-compare>` : nothing}
+    <raft-help .controller=${controller}></raft-help>
+  </div>`;
+}
+
+/** Returns the parts that the stage draws outside the guide. */
+export function stageParts(parts: ReadonlySet<PartName>, sight: StageMode): StageParts {
+  const layout = sight === "ring" ? undefined : layoutIn(sight);
+  return layout
+    ? subjectParts(layout, false)
+    : {
+        ring: parts.has("ring"),
+        logs: parts.has("logs"),
+        stores: parts.has("stores"),
+      };
+}
+
+/** Returns the sentence about the cluster, and as many menus as fit beside it. */
+function topRow(controller: Controller, plan: Plan) {
+  const { full, tabbed, width } = plan;
+  const picker = html`<raft-story-picker part="scenario" .controller=${controller} .look=${width === "column" && full ? "quiet" : "titled"}></raft-story-picker>`;
+  const sentence = full
+    ? html`<raft-situation .controller=${controller} ${scrollable()}></raft-situation>`
+    : nothing;
+  const explain = full && tabbed ? explainButton(controller, width) : nothing;
+  const rows = {
+    window: html`${picker}${sentence}
+      ${full ? html`<raft-view-menu .controller=${controller}></raft-view-menu>` : nothing}
+      <raft-tools-menu .controller=${controller} .has=${stable({ full, tabbed })}></raft-tools-menu>
+      <raft-share .controller=${controller}></raft-share>
+      ${explain}`,
+    column: html`${sentence}${picker}${explain}${moreMenu(controller, plan)}`,
+    phone: html`${full ? sentence : picker}${moreMenu(controller, plan)}`,
+  };
+  return html`<div class="top">${rows[width]}</div>`;
+}
+
+function explainButton(controller: Controller, width: WidthKind) {
+  const isOpen = controller.state.panel !== "closed";
+  const toggle = ({ target }: Event) => {
+    if (isOpen) {
+      controller.closePanel();
+    } else {
+      controller.showPanel();
+      focusPanel(target as Node);
+    }
+  };
+  return html`<button class=${width === "window" ? "explain" : "explain quiet"} aria-expanded=${isOpen} @click=${toggle}>
+    ${width === "window" ? panelIcon : nothing}${panelWords.explain}
+  </button>`;
+}
+
+function moreMenu(controller: Controller, { full, tabbed, width }: Plan) {
+  return html`<raft-more-menu exportparts="scenario" .controller=${controller} .has=${stable({ full, tabbed })} .alone=${width === "phone"}></raft-more-menu>`;
+}
+
+/** Returns the picture of the cluster, or the view that the user has chosen instead. */
+function stage(controller: Controller, { controls, parts, full, tabbed }: Plan) {
+  const { sight } = controller.state;
+  const ringed = sight === "both" || layoutIn(sight) !== undefined;
+  return html`<div class="stage" ?data-comparing=${full && sight === "comparison"}>
+      <raft-flaw .controller=${controller} .explains=${!parts.has("story")} .flawsOnly=${full}></raft-flaw>
+      ${
+        hasStage(parts)
+          ? html`<raft-stage
+              part="stage"
+              .controller=${controller}
+              .shown=${stable(stageParts(parts, sight))}
+              .buttonless=${controls === "none"}
+              .explains=${tabbed}
+              ?hidden=${full && !ringed}
+            ></raft-stage>`
+          : nothing
+      }
+      ${full && isInstrument(sight) ? html`<raft-instrument role="group" tabindex="0" aria-label=${menus.sights[sight]} .controller=${controller} .name=${sight}></raft-instrument>` : nothing}
+      ${full && (sight === "both" || sight === "spacetime") ? html`<raft-spacetime .controller=${controller}></raft-spacetime>` : nothing}
+    </div>`;
+}
+
+/** Returns the form's row, and the line that shows the story, the status or a failure. */
+function messageRows(controller: Controller, { controls, parts, full, tabbed, width }: Plan) {
+  const { failure, givenUp } = controller.state;
+  const search = tabbed ? controller.instruments?.search : undefined;
+  return html`<div class="messages">
+    <div class="requests">
+      ${parts.has("form") ? html`<raft-client-form part="form" .controller=${controller}></raft-client-form>` : nothing}
+      ${full && tabbed && width === "window" ? html`<raft-how-dialog .controller=${controller}></raft-how-dialog>` : nothing}
+    </div>
+    <div class="line">
+      ${failure === undefined ? nothing : banner(failure, givenUp, controller, search)}
+      ${statusLine(controller.state, controls !== "none")}
+      ${full ? html`<raft-now .controller=${controller} .tabbed=${tabbed}></raft-now>` : nothing}
+    </div>
+  </div>`;
+}
+
+/** Returns the playback buttons, the timeline and the time. */
+function timeRow(controller: Controller, plan: Plan) {
+  const { controls, steps, tabbed, width } = plan;
+  return html`<div class="time">
+    <raft-transport part="transport" .controller=${controller} .steps=${steps} .width=${width}></raft-transport>
+    ${steps ? html`<raft-timeline part="timeline" .controller=${controller} .reasons=${tabbed}></raft-timeline>` : nothing}
+    ${controls === "steps" ? moreMenu(controller, plan) : nothing}
+  </div>`;
+}
+
+/** Returns the story and the list of events. With all controls they are two tabs of the side panel. */
+function panels(controller: Controller, { parts, full, tabbed }: Plan, closed: boolean) {
+  const narrated = parts.has("narration");
+  const folded = tabbed && (closed || controller.state.tab !== "events");
+  const events = narrated
+    ? html`<raft-narration part="narration" .controller=${controller} ?folded=${folded}></raft-narration>`
+    : nothing;
+  if (tabbed) {
+    return html`<raft-side-panel part="story" .controller=${controller} .narrated=${narrated} .closable=${full}>${events}</raft-side-panel>`;
+  }
+  const story = parts.has("story")
+    ? html`<raft-story-panel part="story" class="panel" .controller=${controller} ${scrollable()}></raft-story-panel>`
+    : nothing;
+  return html`${story}${events}`;
+}
+
+/**
+ * Passes an object to a part only when one of its values has changed, because each new object makes
+ * the part render again.
+ */
+export function stable(values: object) {
+  return guard([JSON.stringify(values)], () => values);
+}

@@ -1,0 +1,186 @@
+/** The inside of `<raft-cluster>`: its controller, and the arrangement of its parts. */
+
+import { html, nothing, type PropertyValues, type ReactiveController } from "lit";
+import { loadLanguage } from "../../base/languages/languages.js";
+import { banner } from "../../cluster/controls/banner.js";
+import { acceptDrops } from "../../cluster/controls/scenario-file.js";
+import { RaftStage } from "../../cluster/stage/raft-stage.js";
+import { RaftStageA11y } from "../../cluster/stage/raft-stage-a11y.js";
+import { defineParts, type Elements } from "../../cluster/ui/define.js";
+import { submitByScript } from "../../cluster/ui/forms.js";
+import { keepArrowKeys, shieldComposition } from "../../cluster/ui/keys.js";
+import { isExercise } from "../../features/guide/exercise/exercise.js";
+import { Controller } from "../../model/core/controller.js";
+import type { State } from "../../model/core/state.js";
+import { absent, loading } from "./absent.js";
+import { laboratory, stageParts } from "./arrangements.js";
+import { Figure } from "./figure.js";
+import { GivenSource } from "./given-source.js";
+import { instrumentsFor } from "./instruments.js";
+import { controlsIn, layoutIn, namesPanel, partsIn } from "./options.js";
+import { Downloads } from "./parts/downloads.js";
+import { GUIDE } from "./parts/groups.js";
+import { platformOf } from "./platform.js";
+import type { RaftCluster } from "./raft-cluster.js";
+import { Visibility } from "./visibility.js";
+import { Width } from "./width.js";
+
+export { loadCore } from "../../base/wasm/load.js";
+export { HeldHeight } from "./held-height.js";
+
+/** The parts that every cluster needs. */
+const PARTS = { "raft-stage": RaftStage, "raft-stage-a11y": RaftStageA11y };
+
+declare global {
+  interface HTMLElementTagNameMap extends Elements<typeof PARTS> {}
+}
+
+/**
+ * The state fields that the element's layout depends on. A change to any of them renders the
+ * element again.
+ */
+const DRAWS: readonly (keyof State)[] = [
+  "source",
+  "guide",
+  "coursePage",
+  "run",
+  "status",
+  "stepped",
+  "failure",
+  "givenUp",
+  "unavailable",
+  "sight",
+  "panel",
+  "tab",
+  "instruments",
+];
+
+export class ClusterView implements ReactiveController {
+  /** True if this code came with the page's script; see `included.ts`. */
+  static isIncluded = false;
+  readonly controller: Controller;
+  readonly given: GivenSource;
+  readonly #host: RaftCluster;
+  readonly #downloads: Downloads;
+  readonly #figure: Figure;
+  readonly #width: Width;
+  #dropZone: HTMLElement | null = null;
+
+  constructor(host: RaftCluster) {
+    defineParts(PARTS);
+    const controller = new Controller(host, platformOf(host));
+    GUIDE.value?.addGuide(controller);
+    this.controller = controller;
+    this.#host = host;
+    this.#downloads = new Downloads(host, controller, ClusterView.isIncluded);
+    this.given = new GivenSource(controller, this.#downloads);
+    this.#figure = new Figure(host, controller, (sight) =>
+      stageParts(partsIn(host.parts, "all"), sight),
+    );
+    this.#width = new Width(host);
+    controller.sharing.hasRoomForPanel = () => this.#width.kind === "window";
+    submitByScript(host);
+    shieldComposition(host);
+    host.addEventListener("keydown", keepArrowKeys);
+    host.addController(new Visibility(host, controller));
+    host.addController(this);
+    controller.observe({
+      stateChanged: (before, after) => {
+        if (DRAWS.some((name) => before[name] !== after[name])) {
+          host.requestUpdate();
+        }
+      },
+    });
+  }
+
+  /** Records that the element has entered a page. Everything that the host has set so far counts as its tag. */
+  attach(): void {
+    this.given.note({ layout: layoutIn(this.#host.layout) !== undefined });
+    this.given.endTag();
+    const language = loadLanguage(this.#host, "all");
+    if (language) {
+      this.controller.session.waitFor(language);
+    }
+    this.controller.session.attach();
+  }
+
+  languageChanged(): void {
+    this.controller.rewordFailure();
+    this.controller.refreshTheme();
+    this.controller.redraw();
+  }
+
+  setInstruments(wanted: boolean): void {
+    const { controller } = this;
+    controller.instruments = wanted
+      ? (controller.instruments ?? instrumentsFor(controller))
+      : undefined;
+  }
+
+  follow(changed: PropertyValues): void {
+    if (changed.has("parts") && namesPanel(this.#host.parts)) {
+      this.controller.showPanel("docked");
+    }
+    if (changed.has("layout")) {
+      this.controller.showAs(layoutIn(this.#host.layout) ?? "ring");
+    }
+  }
+
+  hostUpdated(): void {
+    const frame = this.#host.renderRoot.querySelector<HTMLElement>(".laboratory, .guided");
+    if (frame && frame !== this.#dropZone) {
+      this.#dropZone = frame;
+      acceptDrops(frame, this.controller);
+    }
+  }
+
+  render() {
+    const { unavailable } = this.controller.state;
+    return unavailable === undefined
+      ? html`${this.#figure.render()}${this.#cluster()}`
+      : absent(unavailable);
+  }
+
+  #cluster() {
+    const { controller } = this;
+    const host = this.#host;
+    const controls = controlsIn(host.level ?? host.controls);
+    const parts = partsIn(host.parts, controls);
+    // Show a lesson or an exercise in the guide, unless the host has chosen other `parts`.
+    const isLesson = this.given.isGuided || isExercise(controller.state.source);
+    const isGuided = parts.has("guide") || (host.parts === null && isLesson);
+    this.#downloads.isLaboratory = !isGuided;
+    return isGuided
+      ? this.#guided()
+      : laboratory(controller, { controls, parts, width: this.#width.kind });
+  }
+
+  #guided() {
+    const { controller } = this;
+    if (GUIDE.value) {
+      const { guided, addGuide } = GUIDE.value;
+      return guided(addGuide(controller), layoutIn(this.#host.layout), () => this.#explore());
+    }
+    this.given.waitFor(this.#downloads.get(GUIDE).then(() => this.#host.requestUpdate()));
+    const { failure } = controller.state;
+    return loading(
+      failure === undefined ? nothing : banner(failure, undefined, controller, undefined),
+    );
+  }
+
+  /**
+   * Switches from the guide to the laboratory, unless the host page cancels the `raft-explore`
+   * event to handle it itself.
+   */
+  #explore(): void {
+    if (
+      this.#host.dispatchEvent(
+        new CustomEvent("raft-explore", { bubbles: true, composed: true, cancelable: true }),
+      )
+    ) {
+      this.given.isGuided = false;
+      this.#host.parts = null;
+      this.#host.requestUpdate();
+    }
+  }
+}

@@ -1,0 +1,158 @@
+/**
+ * Interprets the value that the host page sets as `scenario` or `link`. The value can be a run, a
+ * shipped lesson, or a lesson that the host has written.
+ */
+import words from "../../../../src/text/en/status.json" with { type: "json" };
+import { say } from "../../base/text/say.js";
+import { plain } from "../../base/wasm/load.js";
+import {
+  ALL_CHAPTERS,
+  type Destination,
+  destinationIn,
+  pageIn,
+} from "../../features/guide/course/course.js";
+import type { School } from "../../features/guide/course/school.js";
+import { isExercise } from "../../features/guide/exercise/exercise.js";
+import type { Guide } from "../../features/guide/guide.js";
+import type { Controller } from "../../model/core/controller.js";
+import type { Written } from "../../model/core/time/sharing.js";
+import type { WorldSource } from "../../model/core/world/running-world.js";
+import { withoutPunctuation } from "../route.js";
+import type { Downloads } from "./parts/downloads.js";
+import { GUIDE } from "./parts/groups.js";
+
+interface Source {
+  given: WorldSource | null | undefined;
+  used?: WorldSource;
+}
+
+export class GivenSource {
+  /**
+   * True if the host named a shipped lesson, a page of the lessons or a step of a story, which the
+   * guide should show.
+   */
+  isGuided = false;
+  readonly #controller: Controller;
+  readonly #downloads: Downloads;
+  /** The last source that the host gave, and the source that the controller got for it. */
+  #last: Source = { given: undefined };
+  /** The functions that end the waits for the downloads of that source. */
+  readonly #waits: (() => void)[] = [];
+  /**
+   * True until the element first enters a page. Frameworks turn a tag's attributes into properties,
+   * so everything that is set until then counts as written in the tag.
+   */
+  #isInTag = true;
+
+  constructor(controller: Controller, downloads: Downloads) {
+    this.#downloads = downloads;
+    this.#controller = controller;
+  }
+
+  /** Returns the running source in the form in which the host gave it. */
+  get(): WorldSource {
+    const { source } = this.#controller;
+    return source === this.#last.used ? (this.#last.given ?? source) : source;
+  }
+
+  set(given: WorldSource | null | undefined): void {
+    const controller = this.#controller;
+    const text = typeof given === "string" ? withoutPunctuation(given.trim()) : "";
+    const name = text.replace(/^#learn\./, "");
+    const [, story, step] = (name !== text && /^([\w-]+)(?:\.(\d+))?$/.exec(name)) || [];
+    const destination = destinationIn(name);
+    const page = name === text ? undefined : pageIn(name);
+    this.isGuided = destination !== undefined || page !== undefined || story !== undefined;
+    this.#replace({ given });
+    if (destination) {
+      this.#openLesson(name, destination);
+    } else if (page) {
+      this.#withGuide((guide) => guide.school.openPage(page));
+    } else if (story !== undefined) {
+      this.#withGuide((guide) => {
+        guide.beginAt(Math.max(0, Number(step ?? 1) - 1));
+        controller.source = story;
+      });
+    } else {
+      controller.source = given === null || given === undefined ? given : this.convert(given);
+    }
+  }
+
+  /** Opens a link, which may be a full URL or only its fragment. */
+  setLink(link: string | null | undefined): void {
+    if (link !== null && link !== undefined && link !== "") {
+      const fragment = link.slice(Math.max(0, link.indexOf("#"))).replace(/^#?/, "#");
+      this.set(fragment);
+      this.note({ link: fragment });
+    }
+  }
+
+  /** Records something that the host has set, if it is part of the tag. */
+  note(written: Written): void {
+    if (this.#isInTag) {
+      Object.assign(this.#controller.sharing.written, written);
+    }
+  }
+
+  endTag(): void {
+    this.#isInTag = false;
+  }
+
+  /**
+   * Converts a source from the host into the form that the controller takes, and remembers both
+   * forms. An exercise object becomes JSON text, and any other source is unchanged.
+   */
+  convert(given: WorldSource): WorldSource {
+    const text = typeof given === "object" && "steps" in given ? plain(given) : undefined;
+    const used = typeof text === "string" && isExercise(text) ? text : given;
+    this.#replace({ given, used });
+    return used;
+  }
+
+  /** Delays the first world until a download has arrived, or the host has set another source. */
+  waitFor(download: Promise<unknown>): void {
+    const replaced = new Promise<void>((resolve) => this.#waits.push(resolve));
+    this.#controller.session.waitFor(Promise.race([download, replaced]));
+  }
+
+  #replace(source: Source): void {
+    this.#last = source;
+    for (const end of this.#waits.splice(0)) {
+      end();
+    }
+  }
+
+  /** Calls `open` at once if the guide is there, and otherwise after its download. */
+  #withGuide(open: (guide: Guide) => void): void {
+    if (GUIDE.value) {
+      open(GUIDE.value.addGuide(this.#controller).guide);
+    } else {
+      this.#after(this.#downloads.get(GUIDE), () => this.#withGuide(open));
+    }
+  }
+
+  #openLesson(name: string, destination: Destination): void {
+    this.#after(this.#loadSchool(), (school) => {
+      if (!school.openAt(destination)) {
+        this.#controller.fail({
+          message: () => say(words.no_such_lesson, { name }),
+          code: "scenario",
+        });
+      }
+    });
+  }
+
+  async #loadSchool(): Promise<School> {
+    const downloads = this.#downloads;
+    const [{ addGuide }] = await Promise.all([downloads.get(GUIDE), downloads.get(ALL_CHAPTERS)]);
+    const { school } = addGuide(this.#controller).guide;
+    await school.load();
+    return school;
+  }
+
+  /** Calls `open` after a download, unless the host has set another source meanwhile. */
+  #after<T>(download: Promise<T>, open: (code: T) => void): void {
+    const wanted = this.#last;
+    this.waitFor(download.then((code) => wanted === this.#last && open(code)));
+  }
+}

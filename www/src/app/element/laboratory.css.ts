@@ -1,0 +1,278 @@
+/**
+ * The rows around the stage. Each row has a height that does not depend on its text, so that no
+ * event moves or resizes the stage.
+ */
+import { css } from "lit";
+import { COLUMN, PHONE, WINDOW } from "../../cluster/ui/styles/widths.css.js";
+
+export const laboratoryLayout = css`
+  .laboratory {
+    --_margin: 0.5rem;
+    --_gap: 0.25rem;
+    --_top-row: 2.25rem;
+    --_line-row: 1.5rem;
+    --_time-row: 2.5rem;
+    /* The height of the buttons in the rows. Menus and panels keep the usual size. */
+    --_button: var(--_target);
+    position: relative;
+    gap: var(--_gap);
+    padding: var(--_gap) var(--_margin);
+  }
+
+  .top {
+    display: flex;
+    gap: 0.25rem;
+    align-items: center;
+    height: max(var(--_top-row), var(--_button));
+  }
+  .top > * {
+    flex: none;
+  }
+  .top > raft-situation {
+    flex: 1;
+    min-width: 0;
+    max-height: 100%;
+    padding-inline: 0.5rem;
+    overflow: auto;
+  }
+  .laboratory:not(.full) raft-story-picker {
+    flex: 0 1 24rem;
+    min-width: 0;
+    margin-inline-end: auto;
+  }
+  button.explain[aria-expanded="true"] {
+    background: var(--_tint);
+    color: var(--_accent);
+  }
+
+  .stage {
+    display: contents;
+  }
+  .laboratory raft-stage {
+    flex: 1 1 var(--_good-height, 26rem);
+  }
+  raft-instrument,
+  raft-spacetime {
+    flex: 1 1 26rem;
+    min-height: 22rem;
+  }
+  /* The view “Both” divides the height evenly. */
+  .laboratory raft-stage:has(+ raft-spacetime) {
+    flex-basis: 26rem;
+  }
+  raft-instrument {
+    overflow: auto;
+  }
+  raft-flaw:not([shown]),
+  .messages .requests:not(:has(*)) {
+    display: none;
+  }
+  /* A comparison shows its own runs, so the form and the timeline do not apply. */
+  [data-comparing] ~ * :is(raft-client-form, raft-timeline) {
+    display: none;
+  }
+  /* Dialogs take no room in the layout. */
+  raft-compare,
+  raft-help {
+    position: absolute;
+  }
+
+  .messages {
+    position: relative;
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--_gap);
+  }
+  .requests {
+    display: flex;
+    align-items: center;
+    justify-content: end;
+    min-height: var(--_button);
+    margin-block-start: 0.125rem;
+  }
+  raft-client-form {
+    --_target: var(--_button);
+    flex: 1;
+    min-width: 0;
+  }
+  .line {
+    display: flex;
+    gap: 0.5rem;
+    align-items: center;
+    font-size: 0.8125rem;
+    line-height: 1.2;
+  }
+  .steps .line {
+    height: var(--_line-row);
+  }
+  .steps:not(.full) .line:has(.banner) {
+    height: auto;
+  }
+  .line > * {
+    flex: 1;
+    min-width: 0;
+  }
+  .status,
+  raft-now {
+    min-height: var(--_line-row);
+    padding-inline: 0.75em;
+    border-radius: 0.6em;
+    font: inherit;
+  }
+  .status {
+    align-content: center;
+    background: var(--_tint);
+  }
+  .status b {
+    color: var(--_accent);
+  }
+  /* A long message may also use the gaps around its row. */
+  .steps .status,
+  .full .banner {
+    max-height: calc(var(--_line-row) + 2 * var(--_gap));
+    overflow: auto;
+  }
+  .line .status[data-quiet] {
+    position: absolute;
+    width: 1px;
+    height: 1px;
+    min-height: 0;
+    padding: 0;
+    overflow: hidden;
+    clip-path: inset(50%);
+  }
+  :is(.banner, .status:not([data-quiet])) ~ raft-now,
+  [data-level="none"] .banner button:not(.retry) {
+    display: none;
+  }
+  .line .banner {
+    flex: 3;
+    align-items: safe center;
+    padding-block: 0;
+  }
+  .line .banner p {
+    padding: 0;
+  }
+  .line .banner button {
+    flex: none;
+  }
+  .line .banner p span {
+    color: var(--_muted);
+  }
+
+  /* The timeline lies between the transport's buttons and its time. */
+  .time {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr) auto;
+    align-items: center;
+    min-height: var(--_time-row);
+  }
+  raft-transport {
+    grid-area: 1 / 1 / 2 / 4;
+  }
+  raft-timeline {
+    grid-area: 1 / 2;
+    margin-inline: 1rem 0.5rem;
+  }
+  .time raft-more-menu {
+    grid-area: 1 / 4;
+  }
+  /* Without a reserved line, a message goes last, where it does not move “Play”. */
+  [data-level="play"] .messages,
+  [data-level="play"] .sides {
+    order: 1;
+  }
+
+  @container ${PHONE} {
+    .laboratory {
+      --_top-row: 3.25rem;
+      --_line-row: 2.25rem;
+      --_time-row: 44px;
+      --_button: max(44px, 2rem);
+    }
+    /* Keep “Play” on one screen with the stage, as far as the stage's least height allows. */
+    .laboratory.full raft-stage {
+      --_other-rows: 15.75rem;
+      flex-basis: min(var(--_good-height, 33rem), 100svh - var(--_other-rows));
+    }
+    .laboratory.full raft-flaw[shown] + raft-stage {
+      --_other-rows: 19.25rem;
+    }
+    raft-timeline {
+      margin-inline: 12px 0;
+    }
+    .line {
+      font-size: 0.75rem;
+    }
+    .line .banner {
+      gap: 0.125rem;
+      padding-inline: 0.375rem 0;
+    }
+    .line .banner .since {
+      width: 3.5rem;
+      padding-inline: 0;
+    }
+    /* The strip above names the broken rule, and the button is the next step. */
+    .banner:has(.since) p span {
+      display: none;
+    }
+  }
+  /* The line is too small for a failure, which also takes the form's row until it is closed. */
+  @container ${PHONE} or ${COLUMN} {
+    .full .banner {
+      position: absolute;
+      z-index: 1;
+      inset: 0;
+      max-height: none;
+    }
+    .full .messages:has(.banner) .requests {
+      visibility: hidden;
+    }
+  }
+  @container ${WINDOW} {
+    .laboratory {
+      --_gap: 0.5rem;
+      --_top-row: 3rem;
+      --_line-row: 2.25rem;
+      --_button: max(2.5rem, var(--_target));
+    }
+    .laboratory.steps {
+      --_time-row: 3.625rem;
+    }
+    .laboratory.full {
+      --_margin: clamp(0.5rem, 6cqi - 2.8rem, 2rem);
+    }
+    .top > raft-story-picker {
+      width: 19.5cqi;
+      margin-inline-end: 0.75rem;
+    }
+    .explain {
+      min-height: var(--_button);
+      margin-inline-start: 0.5rem;
+      padding-inline: 1.5cqi;
+      border-radius: 8px;
+      font-weight: 650;
+    }
+    .status,
+    raft-now {
+      font-size: 0.875rem;
+    }
+    raft-now {
+      background: var(--_panel);
+    }
+    /* The panel leaves room for the harm alone. The strip above names the broken rule. */
+    .sided .banner:has(.since) p span {
+      display: none;
+    }
+    /* There is room for the story beside a message. */
+    .line:not(:has(.banner)) .status:not([data-quiet]) ~ raft-now {
+      --_offer: none;
+      display: flex;
+      flex: 0.7;
+    }
+    raft-instrument,
+    raft-spacetime {
+      min-height: 10rem;
+    }
+  }
+`;

@@ -1,0 +1,47 @@
+/** The parts that the laboratory shows before the reader opens a panel or a dialog. */
+
+import { RaftClientForm } from "../../../cluster/controls/client-form.js";
+import { RaftFlaw } from "../../../cluster/controls/flaw.js";
+import { RaftHowDialog } from "../../../cluster/controls/how-dialog.js";
+import { RaftLinkField } from "../../../cluster/controls/link-field.js";
+import { RaftNarration } from "../../../cluster/controls/narration.js";
+import { RaftShare } from "../../../cluster/controls/share.js";
+import { RaftSituation } from "../../../cluster/controls/situation.js";
+import { RaftTransport } from "../../../cluster/controls/transport.js";
+import { RaftMoreMenu } from "../../../cluster/menus/raft-more-menu.js";
+import { RaftStoryPicker } from "../../../cluster/menus/raft-story-picker.js";
+import { RaftTimeMenu } from "../../../cluster/menus/raft-time-menu.js";
+import { RaftViewMenu } from "../../../cluster/menus/raft-view-menu.js";
+import { RaftToolsMenu } from "../../../cluster/menus/tools-menu.js";
+import { RaftNow } from "../../../cluster/panels/now.js";
+import { RaftSidePanel } from "../../../cluster/panels/raft-side-panel.js";
+import { RaftStoryPanel } from "../../../cluster/panels/story.js";
+import { RaftActionMenu } from "../../../cluster/stage/raft-action-menu.js";
+import { RaftPartition } from "../../../cluster/stage/raft-partition.js";
+import { RaftBranches } from "../../../cluster/timeline/raft-branches.js";
+import { RaftScrubber } from "../../../cluster/timeline/raft-scrubber.js";
+import { RaftTimeline } from "../../../cluster/timeline/raft-timeline.js";
+
+export const PARTS = {
+  "raft-action-menu": RaftActionMenu,
+  "raft-branches": RaftBranches,
+  "raft-client-form": RaftClientForm,
+  "raft-flaw": RaftFlaw,
+  "raft-how-dialog": RaftHowDialog,
+  "raft-link-field": RaftLinkField,
+  "raft-more-menu": RaftMoreMenu,
+  "raft-narration": RaftNarration,
+  "raft-now": RaftNow,
+  "raft-partition": RaftPartition,
+  "raft-scrubber": RaftScrubber,
+  "raft-share": RaftShare,
+  "raft-side-panel": RaftSidePanel,
+  "raft-situation": RaftSituation,
+  "raft-story-panel": RaftStoryPanel,
+  "raft-story-picker": RaftStoryPicker,
+  "raft-time-menu": RaftTimeMenu,
+  "raft-timeline": RaftTimeline,
+  "raft-tools-menu": RaftToolsMenu,
+  "raft-transport": RaftTransport,
+  "raft-view-menu": RaftViewMenu,
+};

@@ -1,0 +1,112 @@
+/** Downloads the groups of parts that one element needs, and reports their failures. */
+
+import type { Lazy } from "../../../base/loading/lazy.js";
+import { notLoadedText } from "../../../cluster/ui/retry.js";
+import type { Controller } from "../../../model/core/controller.js";
+import type { State } from "../../../model/core/state.js";
+import { layoutIn } from "../options.js";
+import { CONTROLS, INSTRUMENTS, LESSONS, PANELS } from "./groups.js";
+
+export class Downloads {
+  readonly #controller: Controller;
+  readonly #requests = new Map<Lazy<unknown>, Promise<unknown>>();
+  #isLaboratory = false;
+  #wantsPanels: boolean;
+  readonly #failed = new Set<Lazy<unknown>>();
+
+  /** With `isEager`, a laboratory does not wait for its reader before it gets the panels. */
+  constructor(host: HTMLElement, controller: Controller, isEager: boolean) {
+    this.#controller = controller;
+    this.#wantsPanels = isEager;
+    controller.observe({
+      stateChanged: (before, after) => {
+        if (showsPanel(after) && !showsPanel(before)) {
+          this.#retry();
+        }
+        this.#follow();
+      },
+      drawFrame: () => {
+        if (!this.#isLaboratory && isPastFirstStep(controller.state)) {
+          void this.get(LESSONS);
+        }
+      },
+    });
+    const use = () => {
+      this.#wantsPanels = true;
+      this.#retry();
+      this.#follow();
+    };
+    host.addEventListener("focusin", use, { once: true });
+    host.addEventListener("click", use, { capture: true });
+  }
+
+  /** Records which arrangement the element shows. */
+  set isLaboratory(isLaboratory: boolean) {
+    this.#isLaboratory = isLaboratory;
+    this.#follow();
+  }
+
+  /** Resolves once the code has arrived, if necessary after the reader has tried again. */
+  get<T>(code: Lazy<T>): Promise<T> {
+    if (!this.#requests.has(code)) {
+      this.#requests.set(code, this.#request(code));
+    }
+    return this.#requests.get(code) as Promise<T>;
+  }
+
+  async #request<T>(code: Lazy<T>): Promise<T> {
+    const controller = this.#controller;
+    let message: (() => string) | undefined;
+    const value = await code.loadOrReport((error) => {
+      controller.platform.resumeLanguage?.();
+      message = () => notLoadedText(error);
+      this.#failed.add(code);
+      controller.failDownload(message);
+    });
+    this.#failed.delete(code);
+    if (message) {
+      controller.platform.resumeLanguage?.();
+      if (controller.state.failure === message()) {
+        controller.closeFailure();
+      }
+    }
+    return value;
+  }
+
+  /** Repeats the failed downloads, because the reader may have closed the message with its button. */
+  #retry(): void {
+    for (const code of this.#failed) {
+      code.prefetch();
+    }
+  }
+
+  #follow(): void {
+    const { state } = this.#controller;
+    if (!this.#isLaboratory) {
+      if (state.coursePage && isPastFirstStep(state)) {
+        void this.get(LESSONS);
+      }
+      return;
+    }
+    void this.get(CONTROLS);
+    if (this.#wantsPanels || showsPanel(state)) {
+      void this.get(PANELS);
+      if (state.instruments) {
+        void this.get(INSTRUMENTS);
+      }
+    }
+  }
+}
+
+/** True unless the lessons are at their opening or play their first step, which a download would slow down. */
+export function isPastFirstStep({ guide, coursePage }: State): boolean {
+  return coursePage
+    ? coursePage.kind !== "opening"
+    : guide !== undefined && (guide.at > 0 || guide.phase !== "moving");
+}
+
+/** True if a link or the host's script has opened something that is not among the controls. */
+function showsPanel({ tab, opened, helpShown, sight, comparison }: State): boolean {
+  const hasPanel = tab !== "story" && tab !== "events";
+  return hasPanel || helpShown || !layoutIn(sight) || (opened ?? comparison) !== undefined;
+}

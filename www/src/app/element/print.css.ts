@@ -1,0 +1,48 @@
+/** The element on paper: a still picture, the author's caption, and any open texts, but no controls. */
+import { css } from "lit";
+import { printoutStyle } from "../../cluster/ui/printout.js";
+
+export const printLayout = css`
+  ${printoutStyle}
+  .instead {
+    display: none;
+  }
+  @media print {
+    :host {
+      /* A height that the host chose for the screen would cut the picture off, or leave a gap. */
+      height: auto !important;
+      background: none;
+      break-inside: avoid;
+    }
+    :host(:not([theme="dark"])) {
+      color-scheme: light;
+    }
+    .instead {
+      display: block;
+    }
+    .cluster,
+    .cluster.guided {
+      display: block;
+      height: auto;
+      padding: 0;
+      overflow: visible;
+    }
+    .cluster.loading,
+    raft-stage,
+    raft-guide-bar,
+    .guided::before,
+    .laboratory > :is(.top, .messages, .time),
+    .sides:not([data-panel="docked"]),
+    raft-side-panel:not(:has(raft-narration)),
+    raft-branches,
+    .banner,
+    .printout:has(~ [data-covered], ~ [data-compares]),
+    .instead.picture ~ .laboratory {
+      display: none;
+    }
+    /* The texts of a cluster that is not in memory are empty, and would contradict its picture. */
+    [data-asleep] ~ .cluster :is(.sides, raft-guide) {
+      display: none;
+    }
+  }
+`;

@@ -1,0 +1,539 @@
+/**
+ * `<raft-cluster>`: an interactive Raft cluster.
+ *
+ * ```html
+ * <raft-cluster scenario="leader-crash" seed="7" speed="0.1"></raft-cluster>
+ * ```
+ *
+ * Attributes and properties: `scenario` (the name of a shipped scenario, or the JSON text of a
+ * scenario, a recording or a CS3700 test file; the property also accepts an object), `link` (the
+ * fragment of a link to a moment of a run), `seed`, `speed` (virtual time per wall time), `paused`,
+ * `level` and `parts` (see `options.ts`), `instruments` (adds the laboratory's instruments, which
+ * run in workers), and `theme` (`light` or `dark`; by default it follows the host page). The events
+ * are listed in `model/core/events.ts`, and the colours at the top of `picture/canvas/palette.ts`. The element's
+ * children are shown without JavaScript, without WebAssembly, and in print (see `figure.ts`).
+ *
+ * This file holds the element's public interface and its custom element lifecycle. Everything else
+ * is in `cluster-view.ts`, which `raftarium.mjs` downloads when the first element enters a page. Calls
+ * wait in a queue until then. Two elements on a page share only the compiled core.
+ */
+
+import { html, LitElement, type PropertyValues } from "lit";
+import type {
+  Action,
+  Answer,
+  Lesson,
+  Operation,
+  ReadMode,
+  Simulation,
+} from "../../../pkg/raftarium.js";
+import { inLanguageOf } from "../../base/languages/languages.js";
+import { Lazy } from "../../base/loading/lazy.js";
+import { inEnglish } from "../../base/text/language.js";
+import { NoWorldError } from "../../base/wasm/errors.js";
+import { PLAYER_MODULE } from "../../base/wasm/modules.js";
+import { anyDocument } from "../../cluster/ui/any-document.js";
+import { defineOwnRem, inOwnRem } from "../../cluster/ui/own-rem.js";
+import { PageScheme } from "../../cluster/ui/page-scheme.js";
+import { notLoadedText } from "../../cluster/ui/retry.js";
+import { ownSize, palette, reset, shared } from "../../cluster/ui/styles/shared.css.js";
+import type { GuidedController } from "../../features/guide/controller.js";
+import type { Failure, RaftClusterEventMap } from "../../model/core/events.js";
+import type { Frame } from "../../model/core/session.js";
+import { FIRST_SPEED } from "../../model/core/speed.js";
+import { FIRST_SCENARIO } from "../../model/core/state.js";
+import type { RunningWorld, WorldSource } from "../../model/core/world/running-world.js";
+import type { Subject } from "../../picture/scene/subject.js";
+import { absent, loading } from "./absent.js";
+import type { ClusterView } from "./cluster-view.js";
+import { BROWSER } from "./platform.js";
+import { layout } from "./raft-cluster.css.js";
+import { VERSION } from "./version.js";
+
+/** @internal */
+export const CLUSTER_VIEW = new Lazy(() => import("./cluster-view.js"));
+
+/** @attr {string} lang - The language, such as `zh-Hans`. The default is that of the nearest element with `lang`. */
+// biome-ignore lint/suspicious/noUnsafeDeclarationMerging: only overloads of its methods are added.
+export class RaftCluster extends anyDocument(LitElement) {
+  static override properties = {
+    scenario: { noAccessor: true },
+    link: { noAccessor: true },
+    seed: { type: Number, noAccessor: true },
+    speed: { type: Number, noAccessor: true },
+    paused: { type: Boolean, noAccessor: true },
+    instruments: { type: Boolean, noAccessor: true },
+    playing: { attribute: false, noAccessor: true },
+    level: {},
+    controls: {},
+    parts: {},
+    layout: {},
+    theme: { reflect: true },
+  };
+  /** The level of controls: `none`, `play`, `steps` or `all`. */
+  declare level: string | null;
+  /**
+   * The older name of `level`, which is still supported. In HTML, `controls` is a boolean
+   * attribute, so some tools strip its value.
+   */
+  declare controls: string | null;
+  /** The names of the parts to show. See `options.ts`. */
+  declare parts: string | null;
+  /** The arrangement of the stage: `ring`, `rows`, `disk` or `regions`. A lesson's step may name its own. */
+  declare layout: string | null | undefined;
+  declare theme: "light" | "dark" | undefined;
+  /** @internal */
+  readonly languagePart = "all";
+
+  /**
+   * The controller that all parts of the element share. With `raftarium.mjs` it may be missing before
+   * `raft-ready`, and has a guide only for a lesson.
+   */
+  declare readonly controller: GuidedController;
+
+  #view: ClusterView | undefined;
+  /** The calls that wait for the view, and the values that the properties return meanwhile. */
+  readonly #queue: ((view: ClusterView) => void)[] = [];
+  readonly #early = {
+    scenario: FIRST_SCENARIO as WorldSource,
+    seed: undefined as number | undefined,
+    speed: FIRST_SPEED,
+    playing: !BROWSER.prefersStillness(),
+    instruments: false,
+  };
+  /** The reason why the view could not be downloaded. */
+  #failure: string | undefined;
+  /** The sentence that the host last put into the status line. */
+  #said = "";
+  readonly #internals = this.attachInternals();
+  readonly #scheme = new PageScheme(this, (scheme) => {
+    const { states } = this.#internals;
+    states.delete(scheme === "dark" ? "light" : "dark");
+    states.add(scheme);
+    this.refreshTheme();
+  });
+
+  static override styles = [reset, shared, ownSize, palette, layout].map(inOwnRem);
+
+  /** The version of Raftarium. */
+  static readonly version = VERSION;
+
+  /** Registers `<raft-cluster>` as a custom element, unless it is already registered. */
+  static define(): void {
+    defineOwnRem(window);
+    if (!customElements.get("raft-cluster")) {
+      customElements.define("raft-cluster", RaftCluster);
+      // Before iOS 18.3, a tap outside a popover closes it only where a script listens (WebKit bug 267688).
+      document.addEventListener("pointerdown", () => undefined);
+    }
+  }
+
+  constructor() {
+    super();
+    this.level = null;
+    this.controls = "all";
+    this.parts = null;
+    if (CLUSTER_VIEW.value) {
+      this.#begin(new CLUSTER_VIEW.value.ClusterView(this));
+    }
+  }
+
+  // --- properties ---
+
+  /** The name of a shipped scenario or lesson, or a scenario, recording or lesson as JSON text or as an object. */
+  get scenario(): WorldSource {
+    return this.#view?.given.get() ?? this.#early.scenario;
+  }
+
+  set scenario(scenario: WorldSource | Lesson | null | undefined) {
+    const source = scenario as WorldSource | null | undefined;
+    this.#early.scenario = source ?? FIRST_SCENARIO;
+    this.#call(({ given }) => given.set(source));
+  }
+
+  /**
+   * The fragment of a link to the displayed moment. If the complete run does not fit into a link,
+   * the link omits the other branches or the actions. It is `undefined` before `raft-ready`, or if
+   * even that link would be too long. Setting it opens the linked moment.
+   */
+  get link(): string | undefined {
+    const fragment = this.#view?.controller.sharing.address()?.fragment;
+    return fragment === undefined ? undefined : `#${fragment}`;
+  }
+
+  set link(link: string | null | undefined) {
+    this.#call(({ given }) => given.setLink(link));
+  }
+
+  /** The seed in use. Setting it restarts the cluster. */
+  get seed(): number | undefined {
+    return this.#settings.seed;
+  }
+
+  set seed(seed: number | null | undefined) {
+    this.#early.seed = seed ?? undefined;
+    this.#call(({ controller }) => {
+      controller.seed = seed;
+    });
+  }
+
+  /** The ratio of virtual time to wall time, from 1/100 to 100. */
+  get speed(): number {
+    return this.#settings.speed;
+  }
+
+  set speed(speed: number) {
+    this.#early.speed = speed;
+    this.#call(({ controller, given }) => {
+      controller.speed = speed;
+      given.note({ speed: speed > 0 });
+    });
+  }
+
+  get playing(): boolean {
+    return this.#settings.playing;
+  }
+
+  set playing(playing: boolean) {
+    this.#early.playing = playing;
+    this.#call(({ controller }) => {
+      controller.playing = playing;
+    });
+  }
+
+  get paused(): boolean {
+    return !this.playing;
+  }
+
+  set paused(paused: boolean) {
+    // React passes the empty value of `paused=""` to the property.
+    this.playing = !paused && (paused as unknown) !== "";
+    this.#call(({ given }) => given.note({ paused: this.paused }));
+  }
+
+  /**
+   * True if the element has the laboratory's instruments: the search, the rules, the clients' view, the
+   * plots and the comparison. They are shown at the level `all`. Without them the element starts no worker.
+   */
+  get instruments(): boolean {
+    return Boolean(this.#settings.instruments);
+  }
+
+  set instruments(wanted: boolean) {
+    this.#early.instruments = wanted;
+    this.#call((view) => view.setInstruments(wanted));
+  }
+
+  // --- methods and state; see `Controller` ---
+
+  /**
+   * The simulation in the core, or `undefined` before `raft-ready` and while the element is outside
+   * the page. Calling its `notices()` consumes the notices, so the page does not get them. Its
+   * methods throw a `NoWorldError` once another world has started or the element has left the page.
+   */
+  get simulation(): Simulation | undefined {
+    return this.run?.simulation;
+  }
+
+  get run(): RunningWorld | undefined {
+    return this.#view?.controller.run;
+  }
+
+  /** The state of the world in the last frame. */
+  get snapshot(): Frame | undefined {
+    return this.#view?.controller.frame;
+  }
+
+  get inspected(): Subject | undefined {
+    return this.#view?.controller.state.inspected;
+  }
+
+  set inspected(subject: Subject | undefined) {
+    this.inspect(subject);
+  }
+
+  get selected(): readonly number[] {
+    return this.#view?.controller.state.selected ?? [];
+  }
+
+  set selected(replicas: readonly number[]) {
+    this.select(replicas);
+  }
+
+  /** The sentence in the status line, as it is displayed: in the reader's language. */
+  get status(): string {
+    return this.#view?.controller.state.status ?? "";
+  }
+
+  set status(text: string) {
+    this.say(text);
+  }
+
+  /**
+   * Loads the core, and resolves to true on success. The `raft-ready` event also signals success.
+   */
+  loadWhole(): Promise<boolean> {
+    return CLUSTER_VIEW.load()
+      .then(({ loadCore }) => loadCore())
+      .then(
+        () => true,
+        () => false,
+      );
+  }
+
+  play(): void {
+    this.playing = true;
+  }
+
+  pause(): void {
+    this.playing = false;
+  }
+
+  /** Pauses, and runs the next event of any kind. */
+  step(): void {
+    this.#call(({ controller }) => controller.step());
+  }
+
+  /** Pauses, and runs up to and including the next event that is not a clock tick. */
+  stepOverTicks(): void {
+    this.#call(({ controller }) => controller.stepOverTicks());
+  }
+
+  /**
+   * The same as `goTo`: goes backwards or forwards to the moment after the given number of events.
+   * Later events are kept.
+   */
+  rewind(events: number): void {
+    this.#call(({ controller }) => controller.goTo(events));
+  }
+
+  /** Goes backwards or forwards to the moment after the given number of events. */
+  goTo(events: number): void {
+    this.#call(({ controller }) => controller.goTo(events));
+  }
+
+  /**
+   * Writes `value` under `key` as client 1, and waits for the answer in virtual time. Before
+   * `raft-ready`, it first waits for the world to start. Rejects with a `SimulationError` if the
+   * request is refused, with a `NoWorldError` if the world is closed before it answers, and with a
+   * `CoreError` if the core fails.
+   */
+  put(key: string, value: string): Promise<Answer> {
+    return this.ask({ put: { key, value } });
+  }
+
+  /**
+   * Reads `key` as client 1, and waits for the answer in virtual time. `reads` chooses how the read
+   * is served, and defaults to the protocol's setting.
+   */
+  get(key: string, reads?: ReadMode): Promise<Answer> {
+    return this.ask({ get: { key } }, reads);
+  }
+
+  /** Removes `key`, as client 1, and waits for the answer, in virtual time. */
+  delete(key: string): Promise<Answer> {
+    return this.ask({ delete: { key } });
+  }
+
+  /** Sends any operation as client 1. See `put` for the errors. */
+  ask(operation: Operation, reads?: ReadMode): Promise<Answer> {
+    if (this.#view) {
+      return inLanguageOf(this, () => this.controller.ask(operation, reads, "host"));
+    }
+    const answer = new Promise<Answer>((resolve, reject) => {
+      let isRefused = false;
+      this.#queue.push(() => isRefused || resolve(this.ask(operation, reads)));
+      CLUSTER_VIEW.load().catch((error: unknown) => {
+        isRefused = true;
+        reject(new NoWorldError(inEnglish(() => notLoadedText(error))));
+      });
+    });
+    // With this handler a caller may drop the promise without an unhandled rejection.
+    answer.catch(() => undefined);
+    return answer;
+  }
+
+  /**
+   * Applies an action to the world. Throws a `SimulationError` if the action is refused, and a
+   * `NoWorldError` if no world exists or is expected. If the world has not started yet, applies the
+   * action once it has started, and reports a refusal with `raft-error` instead of throwing.
+   */
+  apply(action: Action): void {
+    this.#call(({ controller }) => controller.apply(action, "host"));
+  }
+
+  /**
+   * Applies an action to the world, or shows in the status line why it was refused. Returns true if
+   * it was applied.
+   */
+  attempt(action: Action): boolean {
+    return inLanguageOf(this, () => this.#view?.controller.attempt(action, "host")) ?? false;
+  }
+
+  /**
+   * Opens another scenario, recording or lesson, and returns true. If the source is invalid, shows
+   * the error, keeps the running world and returns false. If no world can start yet, only remembers
+   * the source and returns true.
+   */
+  open(scenario: WorldSource | Lesson, seed?: number): boolean {
+    if (!this.#view) {
+      Object.assign(this.#early, { scenario, seed });
+      this.#queue.push(() => this.open(scenario, seed));
+      return true;
+    }
+    const { controller, given } = this.#view;
+    return inLanguageOf(this, () =>
+      controller.open(given.convert(scenario as WorldSource), seed, "host"),
+    );
+  }
+
+  /** Shows the subject in the inspector. */
+  inspect(subject: Subject | undefined): void {
+    if (subject) {
+      this.#call(({ controller }) => controller.showPanel("docked"));
+    }
+    this.#call(({ controller }) => controller.inspect(subject));
+  }
+
+  select(replicas: readonly number[]): void {
+    this.#call(({ controller }) => controller.select(replicas));
+  }
+
+  /** Puts a sentence into the status line. */
+  say(text: string): void {
+    this.#said = text;
+    this.#call(({ controller }) => controller.say(text));
+  }
+
+  /** Moves the keyboard focus to the item on the stage that last had it. */
+  focusStage(): void {
+    this.renderRoot.querySelector("raft-stage")?.focus();
+  }
+
+  showHelp(): void {
+    this.#call(({ controller }) => controller.showHelp());
+  }
+
+  /** Reads the colours again, after the host changed a custom property. */
+  refreshTheme(): void {
+    this.#call(({ controller }) => controller.refreshTheme());
+  }
+
+  // --- lifecycle ---
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    this.#scheme.follow();
+    this.#call((view) => view.attach());
+    if (!this.#view) {
+      void this.#download();
+    }
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    this.#scheme.leave();
+    this.#call(({ controller }) => controller.session.detach());
+  }
+
+  /** @internal */
+  languageChanged(): void {
+    this.#view?.languageChanged();
+    if (this.#view && this.status !== this.#said) {
+      this.say("");
+    }
+  }
+
+  override willUpdate(changed: PropertyValues): void {
+    this.#call((view) => view.follow(changed));
+  }
+
+  override updated(changed: PropertyValues): void {
+    if (changed.has("theme")) {
+      this.refreshTheme();
+    }
+  }
+
+  override render() {
+    if (this.#view) {
+      return this.#view.render();
+    }
+    return this.#failure === undefined
+      ? html`<div class="instead"><slot></slot></div>${loading()}`
+      : absent(this.#failure);
+  }
+
+  get #settings() {
+    return this.#view?.controller ?? this.#early;
+  }
+
+  /** Makes a call at once if the view is there, and otherwise when it arrives. */
+  #call(call: (view: ClusterView) => void): void {
+    if (this.#view) {
+      const view = this.#view;
+      inLanguageOf(this, () => call(view));
+    } else {
+      this.#queue.push(call);
+    }
+  }
+
+  async #download(): Promise<void> {
+    PLAYER_MODULE.prefetch();
+    const { ClusterView, HeldHeight } = await CLUSTER_VIEW.loadOrReport((error) => {
+      this.#failure = inLanguageOf(this, () => notLoadedText(error));
+      this.requestUpdate();
+      const detail: Failure = { message: inEnglish(() => notLoadedText(error)), code: "core" };
+      this.dispatchEvent(new CustomEvent("raft-error", { detail, bubbles: true, composed: true }));
+    });
+    // Moving the element during the download starts a second call of this method.
+    if (!this.#view) {
+      this.#begin(new ClusterView(this));
+      this.controller.observe(new HeldHeight(this, this.#internals.states));
+    }
+  }
+
+  #begin(view: ClusterView): void {
+    this.#view = view;
+    Object.assign(this, { controller: view.controller });
+    for (const call of this.#queue.splice(0)) {
+      try {
+        this.#call(call);
+      } catch (error) {
+        // The caller has long returned, and its mistake must not cancel the other calls.
+        reportError(error);
+      }
+    }
+    this.requestUpdate();
+  }
+}
+
+type Listener<E> = ((event: E) => void) | { handleEvent(event: E): void };
+
+export interface RaftCluster {
+  addEventListener<K extends keyof RaftClusterEventMap>(
+    type: K,
+    listener: Listener<RaftClusterEventMap[K]>,
+    options?: boolean | AddEventListenerOptions,
+  ): void;
+  addEventListener(
+    type: string,
+    listener: EventListenerOrEventListenerObject | null,
+    options?: boolean | AddEventListenerOptions,
+  ): void;
+  removeEventListener<K extends keyof RaftClusterEventMap>(
+    type: K,
+    listener: Listener<RaftClusterEventMap[K]>,
+    options?: boolean | EventListenerOptions,
+  ): void;
+  removeEventListener(
+    type: string,
+    listener: EventListenerOrEventListenerObject | null,
+    options?: boolean | EventListenerOptions,
+  ): void;
+}
+
+declare global {
+  interface HTMLElementTagNameMap {
+    "raft-cluster": RaftCluster;
+  }
+}

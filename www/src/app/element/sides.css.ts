@@ -1,0 +1,87 @@
+/** The side panel and the branches: beside the stage, over its logs, or below the controls. */
+import { css } from "lit";
+import { COLUMN, WINDOW } from "../../cluster/ui/styles/widths.css.js";
+
+/** In a narrower element the ring may be above the logs, where the panel would cover replicas. */
+const LOGS_BESIDE_RING = css`(width >= 42rem)`;
+
+export const sidesLayout = css`
+  .sides {
+    display: flex;
+    flex-direction: column;
+    gap: 0.5rem;
+  }
+  .sides:not([data-panel="closed"]) > :not(raft-branches) {
+    flex: var(--_panel-flex, none);
+    min-height: 0;
+    border: 1px solid var(--_line);
+    border-radius: 12px;
+    background: var(--_surface);
+  }
+  /* A closed panel stays in the page, because its list of events speaks to screen readers. */
+  .sides[data-panel="closed"] {
+    position: absolute;
+    width: 0;
+    height: 0;
+    overflow: hidden;
+  }
+  [data-panel="closed"] > raft-branches {
+    display: none;
+  }
+  /* The wheel stops at the end of the list, but touch scrolling continues with the page. */
+  @media (hover: hover) {
+    raft-narration {
+      overscroll-behavior: contain;
+    }
+  }
+
+  @media screen {
+    raft-narration {
+      /* Contain the hidden announcements, so that they do not lengthen the page. */
+      position: relative;
+      max-height: var(--_events-height, 24rem);
+    }
+    raft-narration:not([folded]),
+    raft-story-panel.panel {
+      overflow: auto;
+      scrollbar-width: thin;
+    }
+    .sided {
+      --_panel-top: var(--_gap);
+    }
+    .sided.full {
+      --_panel-top: calc(max(var(--_top-row), var(--_button)) + 2 * var(--_gap));
+    }
+    /* The ring would be too small beside the panel, so the panel takes the place of the logs. */
+    @container ${COLUMN} and ${LOGS_BESIDE_RING} {
+      .sided > .sides[data-panel="opened"] {
+        --_panel-flex: 1 1 0;
+        --_events-height: 100%;
+        --_lower-rows: calc(var(--_button) + var(--_line-row) + var(--_time-row) + 4.5 * var(--_gap));
+        position: absolute;
+        z-index: 2;
+        inset: var(--_panel-top) var(--_margin) var(--_lower-rows) auto;
+        width: max(18rem, 42.5cqi);
+        border-radius: 12px;
+        background: var(--_ground);
+      }
+    }
+    @container ${WINDOW} {
+      .sided {
+        --_panel-width: clamp(20rem, 30cqi, 25rem);
+      }
+      .sided > :is(.messages, .time),
+      .sided > .stage > * {
+        margin-inline-end: calc(var(--_panel-width) + 0.75rem);
+      }
+      /* The panel never makes the element grow. Content that does not fit scrolls. */
+      .sided > .sides {
+        --_panel-flex: 1 1 0;
+        --_events-height: 100%;
+        position: absolute;
+        inset: var(--_panel-top) var(--_margin) var(--_gap) auto;
+        width: var(--_panel-width);
+      }
+    }
+  }
+`;

@@ -1,0 +1,249 @@
+/**
+ * Keeps the page's address up to date, so that its fragment links to the current view. Opening
+ * another scenario or link adds an entry to the browser's history; any other change replaces the
+ * current entry. Only Raftarium's own page does this: an element embedded in another page never
+ * touches the address.
+ */
+import words from "../../../../src/text/en/status.json" with { type: "json" };
+import type { State } from "../../model/core/state.js";
+import type { RaftCluster } from "../element/raft-cluster.js";
+import { type Face, faceOf, hidesCluster, withoutPunctuation } from "../route.js";
+import { lessonFragment, openLesson, showFace } from "./face.js";
+
+/**
+ * The minimum time between updates of the address after an action, or after a change of the view
+ * while the cluster is paused. Browsers refuse more than a few hundred updates in half a minute.
+ */
+const DONE_MS = 400;
+/**
+ * The minimum time between updates of the address while the cluster is playing and the user takes
+ * no action on it.
+ */
+const PLAYING_MS = 1500;
+/** The fields of the state whose change triggers an update of the address. */
+const KEPT = [
+  "branches",
+  "speed",
+  "playing",
+  "panel",
+  "tab",
+  "inspected",
+  "span",
+  "comparison",
+  "logs",
+  "sight",
+  "eventFilter",
+  "guide",
+] as const;
+
+export class AddressBar {
+  readonly #cluster: RaftCluster;
+  /**
+   * The fragment that was written last, the time of that write, and whether the fragment held the
+   * complete run.
+   */
+  #written = "";
+  #writtenMs = 0;
+  #whole = true;
+  /** The scheduled update of the address, if any. */
+  #planned: { timer: ReturnType<typeof setTimeout>; dueMs: number } | undefined;
+  /** Decides whether the next address adds a history entry or replaces the current one. */
+  #next: "pushState" | "replaceState" = "replaceState";
+  /**
+   * The direction of updates. `writing`: the address follows the world. `opening`: the browser has
+   * navigated, and the world follows the address. `faulty`: the address could not be opened, and is
+   * kept so that the user can correct it.
+   */
+  #mode: "writing" | "opening" | "faulty" = "writing";
+
+  constructor(cluster: RaftCluster) {
+    this.#cluster = cluster;
+    cluster.controller.sharing.base = bareAddress("lang");
+    cluster.controller.observe(this);
+    window.addEventListener("popstate", () => this.#follow());
+    cluster.addEventListener("raft-error", ({ detail: { code } }) => {
+      // If there is no world yet, the error is in the address that the page was opened with.
+      if ((code === "link" || code === "scenario") && !cluster.run && isLinkText(location.hash)) {
+        this.#mode = "faulty";
+      }
+    });
+    document.addEventListener("visibilitychange", () => {
+      if (document.visibilityState === "hidden") {
+        this.#write();
+      }
+    });
+    window.addEventListener("beforeunload", (event) => {
+      this.#write();
+      // A reload would lose the part of the run that does not fit into the address.
+      if (!this.#whole) {
+        event.preventDefault();
+      }
+    });
+
+    dropPunctuation();
+    if (isLinkText(location.hash)) {
+      this.#written = location.hash;
+      cluster.scenario = location.hash;
+    } else if (faceOf(location) === "learn") {
+      this.#written = location.hash;
+      openLesson(location.hash, cluster);
+    } else if (isAway() && !cluster.hasAttribute("scenario")) {
+      openLesson("", cluster);
+    }
+  }
+
+  turnTo(face: Face): void {
+    if (hidesCluster(face)) {
+      this.#write();
+      // The browser adds a history entry, and its `popstate` event calls `#follow`.
+      location.hash = `#${face}`;
+      return;
+    }
+    if (isAway()) {
+      this.#put(`#${face}`, "pushState");
+      this.#writeAfter(0);
+    }
+    showFace(face, this.#cluster);
+  }
+
+  leaving(): void {
+    // Pending changes to the old world belong to the current history entry.
+    if (this.#planned && this.#mode !== "opening") {
+      this.#write();
+    }
+    this.#next = this.#mode === "opening" ? "replaceState" : "pushState";
+  }
+
+  stateChanged(before: State, after: State): void {
+    if (!after.run) {
+      return;
+    }
+    if (before.coursePage !== after.coursePage && this.#mode === "writing") {
+      this.#next = "pushState";
+      this.#writeAfter(0);
+    }
+    const begun = before.run !== after.run;
+    if (begun || actionsIn(before) !== actionsIn(after)) {
+      // If the address could not be opened, a default world is shown instead. Keep that address
+      // until the user acts or opens another world.
+      if (this.#mode === "faulty" && (!begun || this.#next === "pushState")) {
+        this.#mode = "writing";
+      }
+      this.#writeAfter(begun ? 0 : DONE_MS);
+    } else if (KEPT.some((name) => before[name] !== after[name])) {
+      this.#writeAfter(after.playing ? PLAYING_MS : DONE_MS);
+    }
+  }
+
+  /** Opens the view that the address names. */
+  #follow(): void {
+    dropPunctuation();
+    const { hash } = location;
+    const face = faceOf(location);
+    if (hidesCluster(face) || isAway()) {
+      showFace(face, this.#cluster);
+    }
+    const isBare = hash === "" && document.body.dataset.face !== "learn";
+    if (hidesCluster(face) || hash === this.#written || isBare) {
+      return;
+    }
+    this.#written = hash;
+    this.#mode = "opening";
+    showFace(face, this.#cluster);
+    const isLesson = face === "learn" && !isLinkText(hash);
+    if (isLesson) {
+      openLesson(hash, this.#cluster);
+    } else if (isLinkText(hash)) {
+      // The opening may be shown before any cluster has loaded, and would then cover the link's cluster.
+      this.#cluster.controller.set({ coursePage: undefined });
+    }
+    const opened = isLesson || (isLinkText(hash) && this.#cluster.open(hash));
+    this.#mode = opened ? "writing" : "faulty";
+  }
+
+  /**
+   * Schedules an update of the address `pauseMs` after the last one, unless an earlier update is
+   * scheduled.
+   */
+  #writeAfter(pauseMs: number): void {
+    const dueMs = Math.max(performance.now(), this.#writtenMs + pauseMs);
+    if (!this.#planned || dueMs < this.#planned.dueMs) {
+      clearTimeout(this.#planned?.timer);
+      this.#planned = { dueMs, timer: setTimeout(() => this.#write(), dueMs - performance.now()) };
+    }
+  }
+
+  #write(): void {
+    const { controller } = this.#cluster;
+    clearTimeout(this.#planned?.timer);
+    this.#planned = undefined;
+    if (isAway() || this.#mode === "faulty") {
+      return;
+    }
+    this.#writtenMs = performance.now();
+    if (controller.state.seeking) {
+      // A seek is in progress, so the shown moment is only temporary.
+      this.#writeAfter(DONE_MS);
+      return;
+    }
+    const learns = document.body.dataset.face === "learn";
+    const address = learns
+      ? { fragment: lessonFragment(controller), whole: true }
+      : controller.sharing.address();
+    if (!address) {
+      return;
+    }
+    if (this.#whole && !address.whole) {
+      controller.say(words.address_too_short);
+    }
+    this.#whole = address.whole;
+    const fragment = address.fragment === undefined ? "" : `#${address.fragment}`;
+    if (fragment !== this.#written) {
+      this.#put(fragment);
+    }
+  }
+
+  #put(fragment: string, how = this.#next): void {
+    this.#written = fragment;
+    history[how](null, "", `${bareAddress()}${fragment}`);
+    this.#next = "replaceState";
+  }
+}
+
+/** Returns the page's address without the fragment, the parameters that name a run, and these others. */
+function bareAddress(...others: string[]): string {
+  const url = new URL(location.href);
+  url.hash = "";
+  for (const name of ["scenario", "seed", ...others]) {
+    url.searchParams.delete(name);
+  }
+  return url.href;
+}
+
+/**
+ * True if the page shows a section without the cluster, such as “Your own Raft”. Such a section
+ * manages the address itself.
+ */
+function isAway(): boolean {
+  return hidesCluster(document.body.dataset.face);
+}
+
+/** True if a fragment is meant as the link to a run or an exercise, even a damaged one. It works without the core. */
+function isLinkText(hash: string): boolean {
+  return /^#(?:run|exercise)\./i.test(hash);
+}
+
+/**
+ * Removes trailing punctuation from the address. A link to a run or an exercise stays unchanged,
+ * since the core reads it.
+ */
+function dropPunctuation(): void {
+  const hash = withoutPunctuation(location.hash);
+  if (hash !== location.hash && !isLinkText(hash)) {
+    history.replaceState(null, "", hash);
+  }
+}
+
+function actionsIn({ branches }: State): number {
+  return branches?.branches.reduce((sum, { interventions }) => sum + interventions, 0) ?? 0;
+}

@@ -1,0 +1,150 @@
+/** Routes dropped or chosen files, and sets up the table for the networks course's test files. */
+import controls from "../../../../src/text/en/controls.json" with { type: "json" };
+import type { InputKind } from "../../../pkg/raftarium.js";
+import { say } from "../../base/text/say.js";
+import { inputKind, isDocument, isTestFile } from "../../base/wasm/load.js";
+import { textOf } from "../../cluster/controls/scenario-file.js";
+import { FILES_MAX, filesIn, headOf } from "../../cluster/ui/files/dropped.js";
+import type { Dropped, NamedFile } from "../../cluster/ui/files/drops.js";
+import { readFiles } from "../../features/course/files.js";
+import { RaftCourse } from "../../features/course/raft-course.js";
+import { isExercise } from "../../features/guide/exercise/exercise.js";
+import { fileText } from "../../model/core/file-text.js";
+import type { RaftCluster } from "../element/raft-cluster.js";
+import { type Face, faceOf } from "../route.js";
+import { loadEditor, loadOwn, loadTeachers } from "./face.js";
+
+/** No story, table, link or saved work is longer, even in UTF-16. */
+const RECOGNISED_BYTES_MAX = 4 << 20;
+/** “For teachers” has no use for these kinds. */
+const NOT_FOR_GRADING: readonly InputKind[] = [
+  "scenario",
+  "recording",
+  "case",
+  "test_file",
+  "story",
+  "table",
+  "report",
+  "trace",
+  "history",
+];
+
+/**
+ * Returns the functions that open chosen and dropped files. `show` switches to the face that
+ * displays the opened files.
+ */
+export function takeFiles(cluster: RaftCluster | null, show: (face: Face) => void) {
+  const course = document.querySelector("raft-course");
+  const stage = document.querySelector("main");
+  RaftCourse.define();
+
+  // Play at least at real-time speed, since a test run of half a minute is too long to watch in
+  // slow motion.
+  course?.addEventListener("raft-watch", ({ detail: recording }) => {
+    if (cluster?.open(recording)) {
+      show("laboratory");
+      cluster.speed = Math.max(cluster.speed, 1);
+      window.scrollTo(0, 0);
+      stage?.focus({ preventScroll: true });
+    }
+  });
+
+  return { take, drop };
+
+  async function drop(dropped: readonly Dropped[]): Promise<void> {
+    const files = await filesIn(dropped);
+    if (faceOf(location) === "teachers") {
+      // A class list with short numbers has the shape of a table of logs.
+      const only = await recognised(files.filter(({ name }) => !/\.[ct]sv$/i.test(name)));
+      if (files.length > 1 || !only || !NOT_FOR_GRADING.includes(only.kind)) {
+        return (await loadTeachers())?.take(files);
+      }
+    }
+    await take(files);
+  }
+
+  /** Returns the only file with its text and kind, if it is one of ours. */
+  async function recognised(files: readonly NamedFile[]) {
+    const file = files.length === 1 ? files[0]?.file : undefined;
+    if (!file || file.size > RECOGNISED_BYTES_MAX || !(await cluster?.loadWhole())) {
+      return undefined;
+    }
+    const text = await fileText(file).catch(() => "");
+    const kind = inputKind(text);
+    return kind && { file, text, kind };
+  }
+
+  /** Opens files in the place that suits them. */
+  async function take(files: readonly NamedFile[]): Promise<void> {
+    const only = await recognised(files);
+    switch (only?.kind) {
+      case "story":
+      case "table":
+        show("story");
+        return (await loadEditor())?.open(only.text);
+      case "page_link":
+        location.hash = only.text.slice(only.text.lastIndexOf("#")).replaceAll(/\s/g, "");
+        return;
+      case "progress":
+        show("learn");
+        cluster?.controller.guide.school.progress.read(only.text);
+        return cluster?.controller.guide.school.openPage({ kind: "lessons" });
+      case "homework":
+        if (!cluster?.controller.state.guide?.exercise) {
+          show("laboratory");
+          return cluster?.say(say(controls.homework_needs_exercise, { file: only.file.name }));
+        }
+        show("learn");
+        return cluster.controller.guide.homework.open(only.file);
+      case "answers":
+        show("teachers");
+        return (await loadTeachers())?.take(files);
+      default:
+        return takeRuns(files);
+    }
+  }
+
+  /**
+   * Test files, or several files that are all the simulator's own, go to the course's table. A
+   * single scenario, recording or exercise opens in the cluster, which reports any mistake in it.
+   * Anything else goes to “Your own Raft”.
+   */
+  async function takeRuns(files: readonly NamedFile[]): Promise<void> {
+    const documents: File[] = [];
+    let hasTests = false;
+    // Examine only loose files and JSON files, since a folder may have thousands of logs.
+    const likely = files.filter(({ name, file }) => name === file.name || /\.json$/i.test(name));
+    // The simulator's files can only be recognised if the core loads. Logs can be opened without
+    // it.
+    const canAsk = files.length <= FILES_MAX && (await cluster?.loadWhole());
+    for (const { file } of canAsk ? likely : []) {
+      const head = await headOf(file);
+      if (isDocument(head)) {
+        documents.push(file);
+        hasTests ||= isTestFile(head);
+      }
+    }
+    const [first] = documents;
+    if (hasTests || (documents.length > 1 && documents.length === files.length)) {
+      // Ignore the other files in a folder. A file that was dropped directly gets a row, which
+      // reports any error.
+      const meant = files.filter(
+        ({ name, file }) => name === file.name || documents.includes(file),
+      );
+      location.hash = "#course";
+      course?.run(await readFiles(meant.map(({ file }) => file)));
+    } else if (first && files.length === 1 && cluster) {
+      const text = await textOf(first, cluster);
+      show(text !== undefined && isExercise(text) ? "learn" : "laboratory");
+      // If the file could not be read, the element has already shown the reason.
+      if (text !== undefined) {
+        cluster.open(text);
+      }
+    } else {
+      if (faceOf(location) !== "own") {
+        show("own");
+      }
+      await (await loadOwn())?.open(files);
+    }
+  }
+}

@@ -1,0 +1,54 @@
+/**
+ * A small classic script that runs before the first picture (the pre-rendered HTML of the first
+ * screen) is parsed. It decides whether to show the opening or a placeholder, lets the visitor crash
+ * the computer, and detects if the page's main script fails to run or the browser is too old for it.
+ */
+
+import words from "../../../../../src/text/en/browsers.json" with { type: "json" };
+import { isTooOld } from "../../../cluster/ui/browser.js";
+import { faceOf, markFace, opensFirstStep } from "../../route.js";
+import { startLanguage } from "./site-language.js";
+
+const { classList } = document.body;
+
+function followAddress(): void {
+  markFace(faceOf(location));
+  classList.toggle("opens-other", !opensFirstStep(location));
+}
+
+/** Replaces the picture with the reason, because an old browser can't lay out the picture either. */
+function showTooOld(): void {
+  const reason = document.createElement("p");
+  reason.className = "too-old";
+  reason.setAttribute("role", "alert");
+  reason.textContent = words.too_old;
+  document.querySelector(".first-picture")?.replaceWith(reason);
+}
+
+followAddress();
+classList.add("starting");
+if (!isTooOld()) {
+  startLanguage();
+}
+// The links of the header work before the main script has arrived.
+window.addEventListener("hashchange", followAddress);
+
+document.addEventListener("click", ({ target }) => {
+  const screen =
+    target instanceof Element && target.closest(".first-computer")?.closest(".first-step");
+  if (screen) {
+    screen.classList.toggle("crashed");
+    screen.classList.add("tried");
+  }
+});
+
+// By this event the main script has run, or has failed.
+document.addEventListener("DOMContentLoaded", () => {
+  if (isTooOld()) {
+    showTooOld();
+  } else if (customElements.get("raft-cluster")) {
+    window.removeEventListener("hashchange", followAddress);
+  } else {
+    classList.remove("starting");
+  }
+});

@@ -1,0 +1,39 @@
+import type { RaftCluster } from "../../element/raft-cluster.js";
+import { faceOf } from "../../route.js";
+import { loadOwn } from "../face.js";
+
+/**
+ * Takes over the first picture (the HTML that the page shows before any script has arrived). From now
+ * on it is shown only while the lessons are at their opening.
+ */
+export function handOver({ controller }: RaftCluster): void {
+  const picture = document.querySelector<HTMLElement>(".first-picture");
+  if (!picture) {
+    return;
+  }
+  const follow = () => {
+    const { coursePage, unavailable } = controller.state;
+    const opens = coursePage?.kind === "opening" && unavailable === undefined;
+    const returns = opens && picture.hidden;
+    picture.hidden = !opens;
+    document.body.classList.remove("opens-other");
+    if (returns) {
+      picture.querySelector("button")?.focus();
+    }
+  };
+  const begin = () => {
+    controller.observe({
+      stateChanged: (before, after) => {
+        if (before.coursePage !== after.coursePage || before.unavailable !== after.unavailable) {
+          follow();
+        }
+      },
+    });
+    follow();
+  };
+  if (faceOf(location) === "own") {
+    void loadOwn().then(begin);
+  } else {
+    begin();
+  }
+}

@@ -1,0 +1,167 @@
+/**
+ * The main script of Raftarium's own page. It passes the address to the cluster element, and
+ * switches the page's section, the theme and the playback pace.
+ */
+import browsers from "../../../../src/text/en/browsers.json" with { type: "json" };
+import words from "../../../../src/text/en/status.json" with { type: "json" };
+import { AddressBar } from "./address.js";
+import "../element/included.js";
+import { loadingText } from "../../base/text/failures.js";
+import { say } from "../../base/text/say.js";
+import { CORE } from "../../base/wasm/load.js";
+import { isTooOld } from "../../cluster/ui/browser.js";
+import { onDrop } from "../../cluster/ui/files/drops.js";
+import { submitByScript } from "../../cluster/ui/forms.js";
+import { shieldComposition } from "../../cluster/ui/keys.js";
+import { restoreWayBack } from "../../cluster/ui/way-back.js";
+import type { Haste } from "../../features/guide/guide.js";
+import { isPastFirstStep } from "../element/parts/downloads.js";
+import { CONTROLS, INSTRUMENTS, PANELS } from "../element/parts/groups.js";
+import { RaftCluster } from "../element/raft-cluster.js";
+import { type Face, faceOf, PROGRESS_KEY } from "../route.js";
+import { showFace, showNotLoaded } from "./face.js";
+import type { takeFiles } from "./files.js";
+import { handOver } from "./first-picture/hand-over.js";
+import { listenEverywhere } from "./keys.js";
+
+if (isTooOld()) {
+  // `first-picture/early.ts` shows the reason, because an old browser may not even get this far.
+  throw new Error(browsers.too_old);
+}
+
+// Compile the core during the page's first render. The element reports any failure.
+CORE.prefetch();
+const cluster = document.querySelector("raft-cluster");
+restoreWayBack();
+showFace(faceOf(location), cluster);
+RaftCluster.define();
+if (cluster) {
+  const { guide } = cluster.controller;
+  guide.ownsPage = true;
+  guide.homework.keepsInBrowser = true;
+  guide.school.progress.keepInBrowser(PROGRESS_KEY);
+  guide.school.hasOpening = true;
+}
+
+submitByScript(document);
+shieldComposition(window);
+
+const course = document.querySelector("raft-course");
+const own = document.querySelector("raft-own");
+const editor = document.querySelector("raft-editor-page");
+const wanted = new URLSearchParams(location.search);
+for (const name of ["scenario", "seed"] as const) {
+  const value = wanted.get(name);
+  if (value !== null) {
+    cluster?.setAttribute(name, value);
+  }
+}
+
+const address = cluster && new AddressBar(cluster);
+const show = (face: Face) => (address ? address.turnTo(face) : showFace(face, null));
+if (cluster) {
+  handOver(cluster);
+  listenEverywhere(cluster);
+  // The laboratory is one press away from every lesson, so fetch it once the visitor's first run is under way.
+  const { controller } = cluster;
+  const stopWatching = controller.observe({
+    drawFrame() {
+      if (document.body.dataset.face === "laboratory" || isPastFirstStep(controller.state)) {
+        stopWatching();
+        for (const group of [CONTROLS, PANELS, INSTRUMENTS]) {
+          group.prefetch();
+        }
+      }
+    },
+  });
+}
+// Load the code for opening files and for the test files' table only after the initially visible
+// parts have loaded.
+const seen = ["raft-help", "raft-own"].map((name) => customElements.whenDefined(name));
+void Promise.race(seen).then(files);
+onDrop(async (dropped) => (await files())?.drop(dropped));
+own?.addEventListener("raft-files", async ({ detail }) => (await files())?.take(detail));
+
+let taker: ReturnType<typeof takeFiles> | undefined;
+async function files() {
+  try {
+    const { takeFiles } = await import("./files.js");
+    taker ??= takeFiles(cluster, show);
+  } catch (error) {
+    showNotLoaded(course, say(words.table_not_loaded, { reason: loadingText(error) }));
+  }
+  return taker;
+}
+
+/** Calls `chosen` with the value whenever the user selects one of the inputs with this name. */
+function onChoice(name: string, chosen: (value: string) => void): void {
+  for (const field of document.querySelectorAll<HTMLInputElement>(`input[name=${name}]`)) {
+    field.addEventListener("change", () => chosen(field.value));
+  }
+}
+
+onChoice("theme", (value) => {
+  document.documentElement.dataset.theme = value;
+  for (const element of [cluster, course, own, editor, document.querySelector("raft-teachers")]) {
+    if (value === "system") {
+      element?.removeAttribute("theme");
+    } else {
+      element?.setAttribute("theme", value);
+    }
+  }
+});
+onChoice("pace", (value) => {
+  if (cluster) {
+    cluster.controller.guide.haste = value as Haste;
+  }
+});
+
+cluster?.addEventListener("raft-explore", (event) => {
+  event.preventDefault();
+  show("laboratory");
+});
+editor?.addEventListener("raft-watch", ({ detail: recording }) => {
+  if (cluster?.open(recording)) {
+    show("laboratory");
+    document.querySelector("main")?.focus();
+  }
+});
+// The element sends this event when a teacher previews an exercise.
+cluster?.addEventListener("raft-learn", () => show("learn"));
+
+const menu = document.querySelector<HTMLDetailsElement>("header details");
+const closeMenu = () => menu?.removeAttribute("open");
+window.addEventListener("hashchange", closeMenu);
+document.addEventListener("pointerdown", (event) => {
+  if (menu && !event.composedPath().includes(menu)) {
+    closeMenu();
+  }
+});
+// The menu takes the key first, so that the laboratory's shortcuts leave it alone.
+document.addEventListener(
+  "keydown",
+  (event) => {
+    if (event.key === "Escape" && menu?.open) {
+      event.preventDefault();
+      closeMenu();
+      menu.querySelector("summary")?.focus();
+    }
+  },
+  { capture: true },
+);
+for (const link of document.querySelectorAll<HTMLAnchorElement>('header a[href^="#"]')) {
+  link.addEventListener("click", (event) => {
+    closeMenu();
+    if (link.hash !== "#course") {
+      event.preventDefault();
+      // During a lesson, the link “Learn” opens the list of lessons. During an exercise it does
+      // not, because the student would lose the attempt that is under way.
+      const isInLesson =
+        document.body.dataset.face === "learn" && !cluster?.controller.state.guide?.exercise;
+      if (link.hash === "#learn" && isInLesson) {
+        cluster?.controller.guide.school.openPage({ kind: "lessons" });
+      }
+      show(faceOf({ hash: link.hash, search: "" } as Location));
+    }
+  });
+}

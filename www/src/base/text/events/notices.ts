@@ -1,0 +1,219 @@
+/**
+ * Describes notices in sentences, and rates their importance. A new notice is a compile error until
+ * it has a sentence.
+ */
+import counts from "../../../../../src/text/en/counts.json" with { type: "json" };
+import words from "../../../../../src/text/en/notices.json" with { type: "json" };
+import type {
+  BrokenLease,
+  Endpoint,
+  LossCause,
+  Notice,
+  Text,
+  TraceEvent,
+} from "../../../../pkg/raftarium.js";
+import { type Cases, match, type Payload, type Tag, tagOf } from "../../wasm/match.js";
+import { PERSON } from "../../wasm/person.js";
+import { actionText, actionWeight, type Weight } from "../actions.js";
+import { messageName } from "../messages.js";
+import {
+  answerText,
+  bytesText,
+  clientName,
+  duration,
+  labelled,
+  membershipText,
+  operationText,
+  replicaName,
+  sentence,
+} from "../names.js";
+import { count, counted, joined, say, worded } from "../say.js";
+import { changeText, keepText, transferText } from "./decisions.js";
+import { refusalText } from "./refusals.js";
+import { violationText } from "./violations.js";
+
+export const lossCauses = (): Record<LossCause, string> => ({
+  chance: words.lost_by_chance,
+  hand: words.lost_by_hand,
+  cut: words.lost_link_cut,
+  away: words.lost_client_away,
+  replaced: words.lost_disk_replaced,
+  dead: words.lost_receiver_crashed,
+  crowded: words.lost_network_full,
+});
+
+const NOTICES: Cases<TraceEvent, string> = {
+  // --- terms and leaders ---
+  election_started: ({ replica, term }) =>
+    say(words.election_started, { replica: replicaName(replica), term }),
+  pre_vote_started: ({ replica, term }) =>
+    say(words.pre_vote_started_in_full, { replica: replicaName(replica), term }),
+  leader_elected: ({ replica, term }) =>
+    say(words.leader_elected_in_full, { replica: replicaName(replica), term }),
+  stepped_down: ({ replica, term }) =>
+    say(words.stepped_down_in_full, { replica: replicaName(replica), term }),
+  quorum_lost: ({ replica, term }) =>
+    say(words.quorum_lost_in_full, { replica: replicaName(replica), term }),
+  transfer: ({ replica, decision }) => labelled(replicaName(replica), transferText(decision)),
+
+  // --- the log ---
+  committed: ({ replica, commit_index }) =>
+    say(words.committed, { replica: replicaName(replica), index: commit_index }),
+  log_truncated: ({ replica, last_index }) =>
+    say(words.log_truncated_in_full, { replica: replicaName(replica), last_index }),
+  log_kept: ({ replica, follower, decision }) =>
+    labelled(replicaName(replica), keepText(replicaName(follower), decision)),
+  snapshot_taken: ({ replica, index, bytes }) =>
+    say(words.snapshot_taken_in_full, {
+      replica: replicaName(replica),
+      index,
+      bytes: bytesText(bytes),
+    }),
+  snapshot_installed: ({ replica, index }) =>
+    say(words.snapshot_installed_in_full, { replica: replicaName(replica), index }),
+  write_interrupted: ({ replica, whole, records }) =>
+    say(words.write_interrupted_in_full, {
+      records: counted(counts.records, records),
+      replica: replicaName(replica),
+      count: whole,
+    }),
+
+  // --- the membership ---
+  membership_asked: ({ replica, decision }) =>
+    say(words.membership_asked_in_full, {
+      replica: replicaName(replica),
+      decision: changeText(decision),
+    }),
+  membership_appended: ({ replica, membership }) =>
+    say(words.membership_appended_in_full, {
+      replica: replicaName(replica),
+      membership: membershipText(membership),
+    }),
+  membership_committed: ({ membership }) =>
+    say(words.membership_committed_in_full, { membership: membershipText(membership) }),
+
+  // --- messages and clients ---
+  message_refused: ({ replica, message, refusal }) =>
+    say(words.message_refused_in_full, {
+      replica: replicaName(replica),
+      message: count(message),
+      refusal: refusalText(refusal),
+    }),
+  message_lost: ({ from, to, kind, cause }) =>
+    say(words.message_lost, {
+      message: messageName(kind),
+      from: endpointName(from),
+      to: endpointName(to),
+      cause: lossCauses()[cause],
+    }),
+  answered: ({ client, replica, operation, answer, took_us }) =>
+    say(words.answered_in_full, {
+      replica: replicaName(replica),
+      client: ownerName(client),
+      operation: operationText(operation),
+      answer: answerText(answer),
+      time: duration(took_us),
+    }),
+  gave_up: ({ client, operation, attempts }) =>
+    client === PERSON
+      ? say(words.gave_up_you, {
+          operation: operationText(operation),
+          attempts: counted(counts.attempts, attempts),
+        })
+      : say(words.gave_up_in_full, {
+          client: clientName(client),
+          operation: operationText(operation),
+          attempts: counted(counts.attempts, attempts),
+        }),
+  session_renewed: ({ client, session }) =>
+    say(words.session_renewed_in_full, { client: ownerName(client), session }),
+
+  // --- outside actions ---
+  done: ({ action }) => actionText(action),
+  skipped: ({ action }) => say(words.skipped_in_full, { action: actionText(action) }),
+
+  // --- alarms ---
+  stale_read: (read) =>
+    joined("sentences", [staleReadText(read), sentence(match(read.voided_by, VOIDED))]),
+  // `src/wasm/rules.rs` adds the field `text`.
+  stuck: (stuck) => ("text" in stuck ? worded(stuck.text as Text) : stuck.why),
+  violated: ({ violation }) => violationText(violation),
+};
+
+/** The reasons why a lease's guarantee did not hold for a stale read. */
+const VOIDED: Cases<BrokenLease, string> = {
+  flaw: () => words.void_flaw,
+  rates_apart: ({ leader, follower }) =>
+    say(words.void_rates_apart_in_full, {
+      leader: replicaName(leader),
+      follower: replicaName(follower),
+    }),
+  clock_jumped: ({ replica }) =>
+    say(words.void_clock_jumped_in_full, { replica: replicaName(replica) }),
+  clock_stalled: ({ replica }) =>
+    say(words.void_clock_stalled_in_full, { replica: replicaName(replica) }),
+  timed_out_by_hand: ({ replica }) =>
+    say(words.void_timed_out_by_hand_in_full, { replica: replicaName(replica) }),
+};
+
+/**
+ * The kinds of notice that appear in the list of events, but are not announced to screen readers.
+ */
+const MINOR = new Set<Tag<TraceEvent>>([
+  "election_started",
+  "pre_vote_started",
+  "committed",
+  "log_kept",
+  "snapshot_taken",
+  "message_refused",
+  "session_renewed",
+  "skipped",
+]);
+
+/** Returns a notice as a sentence. */
+export function noticeText({ what }: Notice): string {
+  return sentence(match(what, NOTICES));
+}
+
+/** Returns the importance of a notice. */
+export function noticeWeight({ what }: Notice): Weight {
+  if ("done" in what) {
+    return actionWeight(what.done.action);
+  }
+  if ("message_lost" in what) {
+    return what.message_lost.cause === "hand" ? 1 : 0;
+  }
+  if ("answered" in what) {
+    // List the answers to the user, but do not announce them, because the request form does that.
+    return what.answered.client === PERSON ? 1 : 0;
+  }
+  return MINOR.has(tagOf(what)) ? 1 : 2;
+}
+
+/** True if the notice reports a stale read, a stuck cluster or a violation. */
+export function isAlarming({ what }: Notice): boolean {
+  return "stale_read" in what || "stuck" in what || "violated" in what;
+}
+
+function ownerName(client: number): string {
+  return client === PERSON ? words.your : say(words.of_client, { client: clientName(client) });
+}
+
+export function endpointName(end: Endpoint): string {
+  return "replica" in end ? replicaName(end.replica) : clientName(end.client);
+}
+
+/** Describes a stale read without its cause. */
+export function staleReadText({
+  replica,
+  client,
+  committed_index,
+  read_index,
+}: Payload<TraceEvent, "stale_read">): string {
+  return say(words.stale_read_in_full, {
+    replica: replicaName(replica),
+    client: clientName(client),
+    read_index,
+    committed_index,
+  });
+}

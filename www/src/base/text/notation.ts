@@ -1,0 +1,12 @@
+/** The short notation of commands. A table of logs needs it, and must not download all names and messages with it. */
+import words from "../../../../src/text/en/stage.json" with { type: "json" };
+
+/** Translates the core's short notation of entries, whose only word is “no-op”. */
+export function notationText(short: string): string {
+  return short.replaceAll(/(?<=^|, )no-op(?=$|[, ])/g, words.no_op);
+}
+
+/** Returns the short form of a command with room around its sign: “x=7” becomes “x = 7”. */
+export function spaced(command: string): string {
+  return notationText(command).replace("=", " = ");
+}

@@ -1,0 +1,62 @@
+/** Decodes the messages in flight, which the core passes as one row of numbers each. */
+
+import type { MessageKind } from "../../../pkg/raftarium.js";
+import { MessageField } from "../../../pkg/raftarium.js";
+import { messageKinds } from "./load.js";
+
+/** A message in flight. */
+export interface InFlight {
+  id: number;
+  /** The sender's ID, which is negated for a client. `to` is the receiver's ID in the same form. */
+  from: number;
+  to: number;
+  kind: MessageKind;
+  term: number;
+  entries: number;
+  held: boolean;
+  /** True if the message is a duplicate of another message. */
+  duplicate: boolean;
+}
+
+let kinds: readonly MessageKind[] | undefined;
+
+/** Returns the kinds of message, indexed by their numeric codes. The core must be loaded. */
+export function kindsByNumber(): readonly MessageKind[] {
+  kinds ??= messageKinds();
+  return kinds;
+}
+
+/** Returns the number of messages in flight. */
+export function countMessages(messages: Float64Array): number {
+  return messages.length / MessageField.Stride;
+}
+
+/** Returns at most `limit` messages, in the order in which they were sent. */
+export function readMessages(messages: Float64Array, limit: number): InFlight[] {
+  const length = Math.min(countMessages(messages), limit);
+  return Array.from({ length }, (_, place) => readAt(messages, place * MessageField.Stride));
+}
+
+/** Returns the message with the given ID, or `undefined` if it is no longer in flight. */
+export function findMessage(messages: Float64Array, id: number): InFlight | undefined {
+  for (let at = 0; at < messages.length; at += MessageField.Stride) {
+    if (messages[at + MessageField.Id] === id) {
+      return readAt(messages, at);
+    }
+  }
+  return undefined;
+}
+
+function readAt(messages: Float64Array, at: number): InFlight {
+  const field = (place: MessageField) => messages[at + place] ?? 0;
+  return {
+    id: field(MessageField.Id),
+    from: field(MessageField.From),
+    to: field(MessageField.To),
+    kind: kindsByNumber()[field(MessageField.Kind)] ?? "heartbeat",
+    term: field(MessageField.Term),
+    entries: field(MessageField.Entries),
+    held: field(MessageField.HeldUs) >= 0,
+    duplicate: field(MessageField.Duplicate) === 1,
+  };
+}

@@ -1,0 +1,239 @@
+/**
+ * The row in which the user acts as a client. It sends a put or a get, and shows the request's
+ * state. A menu holds the other operations and the options.
+ */
+import { html, nothing } from "lit";
+import controls from "../../../../src/text/en/controls.json" with { type: "json" };
+import words from "../../../../src/text/en/form.json" with { type: "json" };
+import type { Operation, ReadMode } from "../../../pkg/raftarium.js";
+import { shownError } from "../../base/text/failures.js";
+import { datum, labelled, operationText, replicaName } from "../../base/text/names.js";
+import {
+  driftOf,
+  type ReadModeName,
+  readModeNames,
+  readModeOf,
+} from "../../base/text/read-modes.js";
+import { say } from "../../base/text/say.js";
+import { NoWorldError } from "../../base/wasm/errors.js";
+import { PERSON } from "../../base/wasm/person.js";
+import { aimAtLeader, misledTo } from "../../model/core/requests.js";
+import type { State } from "../../model/core/state.js";
+import { choiceField, select } from "../ui/fields.js";
+import { personIcon } from "../ui/icons.js";
+import { menu, menuLine } from "../ui/menu.js";
+import { Part } from "../ui/part.js";
+import { scrollable } from "../ui/scrollable.js";
+import { menuStyle } from "../ui/styles/menu.css.js";
+import { shared } from "../ui/styles/shared.css.js";
+import { formStyle } from "./client-form.css.js";
+import { answered, type RequestState, sent, waiting } from "./request-state.js";
+
+type Reads = ReadModeName | "as_set";
+
+const FIRST_KEY = "x";
+
+export class RaftClientForm extends Part {
+  static override properties = {
+    key: { state: true },
+    reads: { state: true },
+    target: { state: true },
+    latest: { state: true },
+  };
+  static override readonly draws = ["playing", "run", "frame"] as const;
+  static override styles = [shared, menuStyle, formStyle];
+  declare private key: string;
+  /** The read mode for a get. */
+  declare private reads: Reads;
+  /** The replica that gets the requests. By default, the leader gets them. */
+  declare private target: number | undefined;
+  declare private latest: (() => RequestState) | undefined;
+
+  /** The number of the latest request. Answers to earlier requests are ignored. */
+  #asked = 0;
+  /** The virtual time at which the latest request was sent. */
+  #askedUs = 0;
+  /** True until the user types a value. Each put then offers the next number, so that entries differ. */
+  #counts = true;
+
+  constructor() {
+    super();
+    this.key = FIRST_KEY;
+    this.reads = "as_set";
+  }
+
+  override render() {
+    const { key } = this;
+    const request = this.#request();
+    const put = () => this.#put();
+    const adjusted =
+      (this.target ?? misledTo(this.controller)) !== undefined || this.reads !== "as_set";
+    // A <form> would treat the menu's buttons as submit buttons.
+    return html`<div role="form" aria-label=${controls.ask_the_cluster} ?data-adjusted=${adjusted} @input=${fitToText}>
+      <b class="you">${personIcon}${words.you}</b>
+      <input name="key" aria-label=${controls.key} title=${controls.key} value=${FIRST_KEY} required
+        autocomplete="off" autocapitalize="off" spellcheck="false"
+        @input=${this.#keyTyped} @keydown=${onEnter(put)} />
+      <b aria-hidden="true">=</b>
+      <input name="value" aria-label=${controls.value} title=${controls.value} value="1"
+        autocomplete="off" autocapitalize="off" spellcheck="false"
+        @input=${this.#valueTyped} @keydown=${onEnter(put)} />
+      <button class="verb" title=${words.put_about} @click=${put}><span>${words.put_button}</span></button>
+      <button class="verb" title=${words.get_about} @click=${() => this.#submit({ get: { key } })}>
+        <span>${say(words.get_button, { key: datum(key) })}</span>
+      </button>
+      ${menu(words.more_requests, this.#more(request))}
+      ${request ? nothing : html`<span class="hint">${words.hint}</span>`}
+      ${request?.brief ? html`<span class="brief" aria-hidden="true">${request.brief}</span>` : nothing}
+      <output data-state=${request?.state ?? "none"} ${scrollable()}>${request?.text}</output>
+    </div>`;
+  }
+
+  override stateChanged(before: State, after: State): void {
+    super.stateChanged(before, after);
+    const nowUs = after.frame?.nowUs ?? 0;
+    const wentBack = before.frame !== after.frame && nowUs < this.#askedUs;
+    if (before.run !== after.run || wentBack) {
+      // The request does not exist in another world or at an earlier moment, so forget it.
+      this.#askedUs = 0;
+      this.#asked += 1;
+      this.latest = undefined;
+    }
+    if (before.run !== after.run) {
+      this.target = undefined;
+    }
+  }
+
+  /**
+   * Returns the state to show. Waiting requests are read from the world, so they also appear after a
+   * step back and in an opened link.
+   */
+  #request(): RequestState | undefined {
+    const latest = this.latest?.();
+    const { frame, playing } = this.controller.state;
+    return (frame && latest?.state !== "failed" && waiting(frame.view, playing)) || latest;
+  }
+
+  #more(request: RequestState | undefined) {
+    const { key } = this;
+    const swap = () => {
+      // An empty field expects the key to be absent.
+      const expected = this.#field("expected").value || undefined;
+      void this.#submit({ compare_and_set: { key, value: this.#field("value").value, expected } });
+    };
+    const replicas = this.controller.state.frame?.view.replicas ?? [];
+    const targets = replicas.map(({ id }) => [id, replicaName(id)] as const);
+    const modes = { as_set: controls.as_in_the_settings, ...readModeNames() };
+    return html`
+      ${request ? html`<div class="in-full" aria-hidden="true"><p>${request.text}</p><hr /></div>` : nothing}
+      ${menuLine(say(words.delete_button, { key: datum(key) }), () => this.#submit({ delete: { key } }))}
+      <hr />
+      <label @keydown=${keepKeys}>
+        <span>${words.expected_value}</span>
+        <input name="expected" autocomplete="off" autocapitalize="off" spellcheck="false"
+          placeholder=${controls.expected_absent} title=${controls.expected_absent_about}
+          @keydown=${onEnter(swap)} />
+      </label>
+      ${menuLine(words.swap_button, swap, { about: words.swap_about })}
+      <hr />
+      <label title=${controls.at_about} @keydown=${keepKeys}>
+        <span>${words.send_to}</span>
+        ${select(
+          this.target ?? misledTo(this.controller),
+          [[undefined, controls.at_any], ...targets],
+          (target) => {
+            this.target = target;
+            if (target === undefined && misledTo(this.controller)) {
+              aimAtLeader(this.controller);
+            }
+          },
+        )}
+      </label>
+      <div title=${controls.read_about} @keydown=${keepKeys}>
+        ${choiceField(words.read_mode, this.reads, modes, (reads) => {
+          this.reads = reads;
+        })}
+      </div>`;
+  }
+
+  #field(name: "key" | "value" | "expected"): HTMLInputElement {
+    return this.renderRoot.querySelector(`input[name=${name}]`) as HTMLInputElement;
+  }
+
+  #keyTyped() {
+    this.key = this.#field("key").value;
+  }
+
+  #valueTyped() {
+    this.#counts = false;
+  }
+
+  #put() {
+    const field = this.#field("value");
+    void this.#submit({ put: { key: this.key, value: field.value } });
+    if (this.#counts && this.key && /^\d+$/.test(field.value)) {
+      field.value = String(Number(field.value) + 1);
+    }
+  }
+
+  /** Returns the read mode chosen for a get, or `undefined` if the cluster's settings decide. */
+  #chosenReads(): ReadMode | undefined {
+    const set = this.controller.frame?.view.protocol.reads ?? { log: {} };
+    return this.reads === "as_set" ? undefined : readModeOf(this.reads, driftOf(set));
+  }
+
+  async #submit(operation: Operation) {
+    if (!this.#field("key").reportValidity()) {
+      return;
+    }
+    if (this.target !== undefined) {
+      this.controller.attempt({ mislead: { client: PERSON, replica: this.target } });
+    } else if (!misledTo(this.controller)) {
+      aimAtLeader(this.controller);
+    }
+    this.#asked += 1;
+    const asked = this.#asked;
+    this.#askedUs = this.controller.frame?.nowUs ?? 0;
+    const showLatest = (latest: () => RequestState) => {
+      if (asked === this.#asked) {
+        this.latest = latest;
+      }
+    };
+    showLatest(() => sent(operation));
+    try {
+      const reads = "get" in operation ? this.#chosenReads() : undefined;
+      const answer = await this.controller.ask(operation, reads);
+      showLatest(() => answered(operation, answer));
+    } catch (error) {
+      // Another world clears the form, so a missing world here means a move in time.
+      const hasMoved = error instanceof NoWorldError && this.controller.run;
+      showLatest(() => ({
+        text: labelled(operationText(operation), hasMoved ? words.moved_away : shownError(error)),
+        state: "failed",
+      }));
+    }
+  }
+}
+
+function onEnter(run: () => void) {
+  return ({ key }: KeyboardEvent) => {
+    if (key === "Enter") {
+      run();
+    }
+  };
+}
+
+/** Keeps a field's arrow keys from the menu, which would move the focus with them. */
+function keepKeys(event: KeyboardEvent): void {
+  if (event.key !== "Escape") {
+    event.stopPropagation();
+  }
+}
+
+/** Lets a field grow with its text, also where the browser can't do that by itself. */
+function fitToText({ target }: Event): void {
+  const { style, value } = target as HTMLInputElement;
+  // A Chinese character is as wide as two digits.
+  const wide = value.match(/[\u2e80-\ud7af\uff01-\uff60]/g)?.length ?? 0;
+  style.setProperty("--_letters", String(value.length + wide));
+}

@@ -1,0 +1,395 @@
+/**
+ * The journal. It lists events as sentences, each with a button that goes back to its moment. A
+ * live region announces the important events to a screen reader, at a limited rate.
+ */
+
+import { css, html, nothing, type PropertyValues } from "lit";
+import { live } from "lit/directives/live.js";
+import { repeat } from "lit/directives/repeat.js";
+import words from "../../../../src/text/en/controls.json" with { type: "json" };
+import { HappeningField } from "../../../pkg/raftarium.js";
+import { inLanguageOf } from "../../base/languages/languages.js";
+import { happeningText } from "../../base/text/events/happenings.js";
+import { sortNames, sortOf } from "../../base/text/events/sorts.js";
+import { flawsText } from "../../base/text/flaws.js";
+import { clientName, replicaName, seconds, sentenceCase } from "../../base/text/names.js";
+import { joined, say } from "../../base/text/say.js";
+import type { Frame } from "../../model/core/session.js";
+import type { NarrationFilter, State } from "../../model/core/state.js";
+import { Trace } from "../../model/core/time/trace.js";
+import type { RunningWorld } from "../../model/core/world/running-world.js";
+import { checkBox, choicesOf, select } from "../ui/fields.js";
+import { Part } from "../ui/part.js";
+import { scrollable } from "../ui/scrollable.js";
+import { momentStyle } from "../ui/styles/moments.css.js";
+import { panel } from "../ui/styles/panel.css.js";
+import { shared } from "../ui/styles/shared.css.js";
+import { catchUpText } from "./catch-up.js";
+
+/** The minimum time between two announcements, which gives a screen reader time to speak. */
+const ANNOUNCE_MS = 2500;
+/**
+ * The view “Everything” lists at most `LISTED_MAX` trace events. It examines only the newest
+ * `SEARCHED_MAX` events for matches.
+ */
+const LISTED_MAX = 150;
+const SEARCHED_MAX = 6000;
+/**
+ * The maximum length of the search text. A link holds 64 bytes of it, and a character takes up to
+ * three.
+ */
+const SOUGHT_MAX = 21;
+/** An announcement has at most this many sentences, the latest. */
+const SENTENCES_MAX = 3;
+/** The list scrolls to new lines if it is within this distance of its end. */
+const NEAR_PX = 24;
+
+const EVERYTHING: NarrationFilter = { at: undefined, sought: "", sort: undefined };
+
+export class RaftNarration extends Part {
+  static override properties = {
+    announced: { state: true },
+    folded: { type: Boolean },
+  };
+  static override readonly draws = ["journal", "run", "frame", "eventFilter"] as const;
+  /**
+   * True while another tab of the panels is selected. The journal is then hidden on screen, but its
+   * events are still announced to screen readers and appear in a printout.
+   */
+  declare folded: boolean | undefined;
+
+  /** A cache of the sentence that describes each trace event, by the event's row in the trace. */
+  #sentences = new Map<number, string>();
+  #trace: Trace | undefined;
+  declare private announced: string;
+
+  /**
+   * The key of the last journal line that has been considered for announcement, whether or not it
+   * was important enough.
+   */
+  #heard = -1;
+  #unsaid: string[] = [];
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  #atEnd = true;
+  /** The ID of the animation frame request that scrolls the list to its end. */
+  #placed = 0;
+
+  static override styles = [
+    shared,
+    panel,
+    momentStyle,
+    css`
+      @media screen {
+        :host([folded]) {
+          padding: 0;
+        }
+        :host([folded]) > :not([role="status"]) {
+          display: none;
+        }
+      }
+      header {
+        position: sticky;
+        top: -0.75rem;
+        z-index: 1;
+        display: flex;
+        flex-wrap: wrap;
+        align-items: center;
+        justify-content: space-between;
+        gap: 0.25rem 1rem;
+        margin: -0.75rem -0.75rem 0.25rem;
+        padding: 0.5rem 0.75rem;
+        background: var(--_surface);
+        border-bottom: 1px solid var(--_line);
+      }
+      header h2 {
+        margin: 0;
+      }
+      header label {
+        font-size: 0.8125rem;
+      }
+      @media print {
+        header label {
+          display: none;
+        }
+      }
+      li {
+        display: grid;
+        grid-template-columns: 4rem 1fr;
+        gap: 0.5rem;
+        align-items: baseline;
+      }
+      .filters {
+        display: flex;
+        flex-wrap: wrap;
+        gap: 0.25rem 0.75rem;
+        margin-block-end: 0.25rem;
+        font-size: 0.8125rem;
+      }
+      .filters input {
+        width: 9rem;
+      }
+      li span {
+        max-height: 6lh;
+        overflow: auto;
+        unicode-bidi: isolate;
+      }
+      li.hum {
+        color: var(--_muted);
+      }
+      li.alarm {
+        margin-block: 0.25rem;
+        padding: 0.25rem 0.375rem;
+        border: 1px solid var(--_danger);
+        border-inline-start-width: 5px;
+        border-radius: 4px;
+        font-weight: 650;
+      }
+      .flaw {
+        font-weight: 650;
+      }
+      .flaw::before,
+      li.alarm span::before {
+        content: "⚠ ";
+        color: var(--_danger);
+      }
+      .moment {
+        font-size: 0.75rem;
+      }
+    `,
+  ];
+
+  constructor() {
+    super();
+    this.announced = "";
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    cancelAnimationFrame(this.#placed);
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+    this.#unsaid = [];
+  }
+
+  /**
+   * Extends the trace up to the shown moment, because the view “Everything” is rendered from the
+   * trace.
+   */
+  drawFrame(frame: Frame): void {
+    const { run, state } = this.controller;
+    const shown = state.branches?.shown;
+    if (this.folded || !state.eventFilter || !run || shown === undefined || state.seeking) {
+      return;
+    }
+    const trace = Trace.upTo(run, shown, frame.nowUs, frame.view.events);
+    if (trace && !trace.reaches(frame.nowUs)) {
+      trace.advance(run, frame.nowUs);
+      if (!trace.reaches(frame.nowUs)) {
+        this.controller.redraw();
+      }
+      if (!this.controller.playing) {
+        this.requestUpdate();
+      }
+    }
+  }
+
+  override stateChanged(before: State, after: State): void {
+    super.stateChanged(before, after);
+    if (before.journal === after.journal) {
+      return;
+    }
+    const latest = after.journal.filter(({ key }) => key > this.#heard);
+    this.#heard = after.journal.at(-1)?.key ?? this.#heard;
+    if (latest.length > 0) {
+      this.#unsaid.push(...latest.filter(({ weight }) => weight === 2).map(({ text }) => text));
+      this.#unsaid.splice(0, this.#unsaid.length - SENTENCES_MAX);
+      this.#announce();
+    } else {
+      // In another world, or at an earlier moment, the queued events have not happened.
+      this.#unsaid = [];
+    }
+  }
+
+  languageChanged(): void {
+    this.#sentences.clear();
+    this.#unsaid = [];
+    this.announced = "";
+  }
+
+  /**
+   * Tracks whether the list is scrolled to its end. The newest line is last, and is kept in view
+   * unless the user has scrolled back.
+   */
+  override firstUpdated(): void {
+    this.addEventListener("scroll", () => {
+      this.#atEnd = this.scrollTop + this.clientHeight >= this.scrollHeight - NEAR_PX;
+    });
+  }
+
+  override updated(changed: PropertyValues): void {
+    if (changed.has("folded")) {
+      this.#atEnd = true;
+      this.controller.redraw();
+    }
+    if (!this.isConnected) {
+      return;
+    }
+    // Scroll in the next frame, once the list has been laid out.
+    cancelAnimationFrame(this.#placed);
+    this.#placed = requestAnimationFrame(() => {
+      if (this.#atEnd) {
+        this.scrollTop = this.scrollHeight;
+      }
+    });
+  }
+
+  override render() {
+    const { journal, frame, eventFilter } = this.controller.state;
+    const flaws = frame && flawsText(frame.view, this.controller.run);
+    const caughtUp = catchUpText(this.controller.state);
+    const lines = eventFilter ? [] : journal.filter((line) => line.weight > 0);
+    return html`
+      <header>
+        <h2 id="heading">${words.what_happened}</h2>
+        ${checkBox(words.everything, eventFilter !== undefined, (on) => this.controller.filterEvents(on ? EVERYTHING : undefined))}
+      </header>
+      ${flaws ? html`<p class="flaw">${flaws}</p>` : nothing}
+      ${eventFilter ? this.#filters(eventFilter) : nothing}
+      ${lines.length === 0 && !eventFilter ? html`<p class="muted">${words.nothing_yet}</p>` : nothing}
+      <ol aria-labelledby="heading">
+        ${eventFilter ? this.#whole(eventFilter) : nothing}
+        ${repeat(
+          lines,
+          ({ key }) => key,
+          (line) => html`<li class=${line.alarms ? "alarm" : ""}>
+            <button class="moment"
+              title=${words.back_to_this_moment}
+              aria-label=${say(words.back_to, { time: seconds(line.atUs) })}
+              @click=${() => this.controller.goTo(line.event)}
+            >
+              ${seconds(line.atUs)}
+            </button>
+            <span ${scrollable()}>${line.text}</span>
+          </li>`,
+        )}
+      </ol>
+      ${caughtUp ? html`<p class="muted">${joined("sentences", [caughtUp, words.caught_up_why])}</p>` : nothing}
+      <p class="unseen" role="status">${this.announced}</p>
+    `;
+  }
+
+  #filters(eventFilter: NarrationFilter) {
+    const view = this.controller.state.frame?.view;
+    const places = [
+      ...(view?.replicas.map(({ id }) => [id, replicaName(id)] as const) ?? []),
+      ...(view?.clients.map(({ id }) => [-id, sentenceCase(clientName(id))] as const) ?? []),
+    ];
+    const setFilter = (change: Partial<typeof eventFilter>) =>
+      this.controller.filterEvents({ ...eventFilter, ...change });
+    return html`<div class="filters">
+      <label>
+        ${words.at}
+        ${select(eventFilter.at, [[undefined, words.all], ...places], (at) => setFilter({ at }))}
+      </label>
+      <label>
+        ${words.of}
+        ${select(eventFilter.sort, [[undefined, words.all_kinds], ...choicesOf(sortNames())], (sort) => setFilter({ sort }))}
+      </label>
+      <label>
+        ${words.with}
+        <input
+          placeholder=${words.sought}
+          maxlength=${SOUGHT_MAX}
+          .value=${live(eventFilter.sought)}
+          @input=${({ target }: Event) => setFilter({ sought: (target as HTMLInputElement).value })}
+        />
+      </label>
+    </div>`;
+  }
+
+  /**
+   * Renders the view “Everything”: each message, decision, append, write and commit that matches
+   * the filter.
+   */
+  #whole(eventFilter: NarrationFilter) {
+    const { run } = this.controller;
+    const trace = run?.trace;
+    if (!run || !trace) {
+      return html`<li class="hum"><span></span><span>${words.looking}</span></li>`;
+    }
+    if (trace !== this.#trace) {
+      this.#trace = trace;
+      this.#sentences.clear();
+    }
+    const last = trace.firstFrom((this.controller.frame?.nowUs ?? 0) + 1) - 1;
+    const sought = eventFilter.sought.trim().toLowerCase();
+    const rows: { row: number; text: string }[] = [];
+    for (let row = last; row >= Math.max(0, last - SEARCHED_MAX); row -= 1) {
+      const place = trace.at(row, HappeningField.Place);
+      const other = trace.at(row, HappeningField.Other);
+      if (eventFilter.at !== undefined && place !== eventFilter.at && other !== eventFilter.at) {
+        continue;
+      }
+      if (eventFilter.sort !== undefined && sortOf(trace.kind(row)) !== eventFilter.sort) {
+        continue;
+      }
+      const text = this.#sentenceOf(run, trace, row);
+      if (text.toLowerCase().includes(sought)) {
+        rows.push({ row, text });
+      }
+      if (rows.length === LISTED_MAX) {
+        break;
+      }
+    }
+    return repeat(
+      rows.reverse(),
+      ({ row }) => row,
+      ({ row, text }) => {
+        const at = seconds(trace.at(row, HappeningField.AtUs));
+        return html`<li>
+          <button class="moment"
+            title=${words.go_to_this_moment}
+            aria-label=${say(words.to, { time: at })}
+            @click=${() => {
+              this.controller.goTo(trace.at(row, HappeningField.Event));
+              this.controller.point(row);
+            }}
+          >
+            ${at}
+          </button>
+          <span ${scrollable()}>${text}</span>
+        </li>`;
+      },
+    );
+  }
+
+  #sentenceOf(run: RunningWorld, trace: Trace, row: number): string {
+    const known = this.#sentences.get(row);
+    if (known !== undefined) {
+      return known;
+    }
+    const detail = trace.detail(run, row);
+    const text = detail ? happeningText(detail, run.scenario.rules) : "";
+    if (this.#sentences.size > 2 * SEARCHED_MAX) {
+      this.#sentences.clear();
+    }
+    this.#sentences.set(row, text);
+    return text;
+  }
+
+  /**
+   * Announces the queued sentences, as soon as `ANNOUNCE_MS` has passed since the last
+   * announcement.
+   */
+  #announce(): void {
+    if (this.#timer !== undefined || this.#unsaid.length === 0) {
+      return;
+    }
+    this.announced = inLanguageOf(this, () => joined("sentences", this.#unsaid));
+    this.#unsaid = [];
+    this.#timer = setTimeout(() => {
+      this.#timer = undefined;
+      this.#announce();
+    }, ANNOUNCE_MS);
+  }
+}

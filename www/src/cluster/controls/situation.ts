@@ -1,0 +1,88 @@
+/** The sentence above the stage, which says who leads and what the cluster waits for. */
+import { css, html, nothing } from "lit";
+import words from "../../../../src/text/en/situation.json" with { type: "json" };
+import type { View } from "../../../pkg/raftarium.js";
+import { formFor } from "../../base/text/language.js";
+import { replicaName, replicaNames } from "../../base/text/names.js";
+import { joined, say, shown } from "../../base/text/say.js";
+import { situationOf, slowTimersText, unawareText, waitOf } from "../../base/text/situation.js";
+import { space } from "../../base/text/spacing.js";
+import { hasBug } from "../../base/wasm/rules.js";
+import { Part } from "../ui/part.js";
+import { shared } from "../ui/styles/shared.css.js";
+import { COLUMN, WINDOW } from "../ui/styles/widths.css.js";
+import { catchUpText } from "./catch-up.js";
+
+/** Above this speed, entries commit before a sentence about them can be read. */
+const READABLE_SPEED_MAX = 1 / 5;
+
+export class RaftSituation extends Part {
+  static override readonly draws = ["frame"] as const;
+
+  static override styles = [
+    shared,
+    css`
+      :host {
+        font-size: 0.875rem;
+        line-height: 1.0625rem;
+        scrollbar-width: thin;
+      }
+      b + b {
+        white-space: nowrap;
+      }
+      @container ${COLUMN} {
+        :host {
+          font-size: clamp(0.8125rem, 1.9cqi, 0.9375rem);
+        }
+      }
+      @container ${WINDOW} {
+        :host {
+          font-size: clamp(0.875rem, 1.35cqi, 1.125rem);
+          line-height: 1.3;
+        }
+      }
+    `,
+  ];
+
+  override render() {
+    const view = this.controller.state.frame?.view;
+    if (!view) {
+      return nothing;
+    }
+    const tickUs = this.controller.run?.scenario.timing.tick_us ?? 0;
+    const slowTimers = view.violation ? "" : slowTimersText(view, tickUs);
+    const { first, more } = situationOf(view, slowTimers);
+    const caughtUp = catchUpText(this.controller.state);
+    if (caughtUp) {
+      return html`<p><b>${first}</b>${space()}${joined("sentences", [caughtUp, more])}</p>`;
+    }
+    const { playing, speed } = this.controller.state;
+    // With a broken rule, the leader may not count as Raft does.
+    const showsEntries = !more && !hasBug(view) && !(playing && speed > READABLE_SPEED_MAX);
+    const waiting = showsEntries ? this.#waiting(view) : undefined;
+    const news = more || joined("sentences", [crashedText(view), slowTimers]);
+    return html`<p>${waiting ?? html`<b>${first}</b>${space()}${news || (showsEntries ? unawareText(view) : "")}`}</p>`;
+  }
+
+  #waiting({ replicas }: View) {
+    const { run } = this.controller.state;
+    const leader = replicas.find(({ role, status }) => role === "leader" && status === "running");
+    if (!leader) {
+      return undefined;
+    }
+    const wait = run?.look((world) => waitOf(world, leader));
+    if (!wait) {
+      return undefined;
+    }
+    const leading = html`<b>${say(words.leading, { leader: replicaName(leader.id), term: leader.term })}</b>`;
+    const entry = html`<b>${wait.entry}</b>`;
+    return shown(formFor(words.needs_yeses, wait.missing), { leading, entry, count: wait.missing });
+  }
+}
+
+function crashedText({ replicas }: View): string {
+  const ids = replicas.filter(({ status }) => status === "crashed").map(({ id }) => id);
+  return ids.length > 0
+    ? say(words.have_crashed, { count: ids.length, replicas: replicaNames(ids) })
+    : "";
+}

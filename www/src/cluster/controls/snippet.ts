@@ -1,0 +1,127 @@
+/**
+ * Shows the code that embeds a moment or an exercise in another page, for each publishing system.
+ */
+import { css, html, nothing } from "lit";
+import words from "../../../../src/text/en/controls.json" with { type: "json" };
+import { SYSTEMS, type System, snippet, takesPicture } from "../../base/text/snippets.js";
+import { choicesOf, select } from "../ui/fields.js";
+import { download } from "../ui/files/download.js";
+import { saveIcon } from "../ui/icons.js";
+import { Part } from "../ui/part.js";
+import { shared } from "../ui/styles/shared.css.js";
+
+export class RaftSnippet extends Part {
+  static override properties = {
+    link: { attribute: false },
+    picture: { attribute: false },
+    system: { state: true },
+    pictured: { state: true },
+  };
+  /** The fragment of the link to embed, including its `#`. */
+  declare link: string;
+  /** A picture of the embedded moment, as SVG. */
+  declare picture: string;
+  declare private system: System;
+  /** True if the embedding code includes the picture. */
+  declare private pictured: boolean;
+
+  static override styles = [
+    shared,
+    css`
+      .buttons {
+        display: flex;
+        flex-wrap: wrap;
+        gap: 0.5rem;
+        align-items: center;
+        justify-content: space-between;
+        margin-block-end: 0.5rem;
+      }
+      label,
+      select {
+        min-width: 0;
+        max-width: 100%;
+        white-space: nowrap;
+      }
+      textarea {
+        box-sizing: border-box;
+        width: 100%;
+        height: 12rem;
+        border: 1px solid var(--_edge);
+        border-radius: 6px;
+        background: var(--_ground);
+        color: inherit;
+        font-family: var(--_mono);
+        font-size: 0.8125rem;
+      }
+    `,
+  ];
+
+  constructor() {
+    super();
+    this.system = "html";
+    this.pictured = false;
+  }
+
+  override render() {
+    const { link, picture, pictured, system } = this;
+    const { base } = this.controller.sharing;
+    const [frame, script] = [besidePage(base, "frame.html"), besidePage(base, "raftarium.js")];
+    return html`<div class="buttons">
+        <label>
+          ${words.for}
+          ${select(system, choicesOf(SYSTEMS), (system) => {
+            this.system = system;
+          })}
+        </label>
+        <button @click=${this.#copy}>${words.copy}</button>
+        <label title=${words.embed_picture_about}>
+          <input
+            type="checkbox"
+            .checked=${pictured}
+            ?disabled=${!takesPicture(system)}
+            @change=${this.#choosePicture}
+          />
+          ${words.embed_picture}
+        </label>
+        <button @click=${this.#save}>${saveIcon} ${words.picture_svg}</button>
+      </div>
+      <textarea
+        readonly
+        spellcheck="false"
+        aria-label=${words.code}
+        .value=${snippet(system, { link, frame, picture: pictured ? picture : undefined })}
+        @focus=${(event: Event) => (event.target as HTMLTextAreaElement).select()}
+      ></textarea>
+      <p class="muted">
+        ${words.embed_script} ${script === undefined ? nothing : html`<a href=${script} download>${words.embed_load}</a>`}
+        ${system === "html" ? words.embed_hugo : nothing}
+      </p>`;
+  }
+
+  readonly #choosePicture = (event: Event) => {
+    this.pictured = (event.target as HTMLInputElement).checked;
+  };
+
+  readonly #copy = async () => {
+    const area = this.renderRoot.querySelector("textarea");
+    area?.select();
+    try {
+      await navigator.clipboard.writeText(area?.value ?? "");
+      this.controller.say(words.on_the_clipboard);
+    } catch {
+      this.controller.say(words.copy_from_the_field);
+    }
+  };
+
+  readonly #save = () => {
+    this.controller.say(download("moment.svg", "image/svg+xml", this.picture));
+  };
+}
+
+/**
+ * Returns the URL of a file next to the site's page, or `undefined` if the page has no HTTP
+ * address.
+ */
+function besidePage(page: string | undefined, file: string): string | undefined {
+  return page?.startsWith("http") ? new URL(file, page).href : undefined;
+}

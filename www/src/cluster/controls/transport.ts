@@ -1,0 +1,91 @@
+/** The playback controls: play, pause, step, and the virtual time. */
+import { css, html, nothing } from "lit";
+import words from "../../../../src/text/en/controls.json" with { type: "json" };
+import { seconds } from "../../base/text/names.js";
+import { COMMANDS, type Command } from "../../model/core/commands.js";
+import { commandButton } from "../ui/command-button.js";
+import { pauseIcon, playIcon, stepBackIcon, stepIcon } from "../ui/icons.js";
+import { Part } from "../ui/part.js";
+import { shared } from "../ui/styles/shared.css.js";
+import { PHONE, WINDOW, type WidthKind } from "../ui/styles/widths.css.js";
+
+export class RaftTransport extends Part {
+  static override properties = { steps: { attribute: false }, width: { attribute: false } };
+  static override readonly draws = ["frame", "playing"] as const;
+  /** True to offer single steps. */
+  declare steps: boolean | undefined;
+  /** A phone has no room for the time beside the timeline. */
+  declare width: WidthKind | undefined;
+
+  static override styles = [
+    shared,
+    css`
+      /* The middle column is left to the timeline. */
+      :host {
+        display: grid;
+        grid-template-columns: subgrid;
+        align-items: center;
+      }
+      .buttons {
+        display: flex;
+        gap: 6px;
+      }
+      button {
+        --_target: max(2.25rem, var(--_button));
+        padding: 0;
+        border-radius: 8px;
+      }
+      .play {
+        min-width: 6rem;
+      }
+      .pace {
+        grid-column: 3;
+        font-variant-numeric: tabular-nums;
+      }
+      @container ${PHONE} {
+        button {
+          --_target: 44px;
+        }
+        .play:not(:only-child) {
+          gap: 0;
+          min-width: 60px;
+        }
+        .play:not(:only-child) .word {
+          position: absolute;
+          clip-path: inset(50%);
+        }
+      }
+      @container ${WINDOW} {
+        button {
+          --_target: 2.875rem;
+        }
+        .play {
+          min-width: 7rem;
+        }
+      }
+    `,
+  ];
+
+  override render() {
+    const { controller } = this;
+    const { frame, playing } = controller.state;
+    const button = (command: Command, icon: unknown) =>
+      commandButton(command, controller, { icon, named: false });
+    const play = commandButton(COMMANDS.play, controller, {
+      icon: playing ? pauseIcon : playIcon,
+      kind: "play primary",
+    });
+    if (!this.steps) {
+      // The time is updated only a few times a second, like the panels, because text layout costs
+      // more than drawing the stage.
+      return html`<div class="buttons">${play}</div>
+        <p class="pace"><span class="muted">${words.time}</span> <b>${seconds(frame?.nowUs ?? 0)}</b></p>`;
+    }
+    return html`
+      <div class="buttons" role="group" aria-label=${words.run}>
+        ${button(COMMANDS.previousChange, stepBackIcon)} ${play} ${button(COMMANDS.nextChange, stepIcon)}
+      </div>
+      ${this.width !== "phone" ? html`<raft-time-menu class="pace" .controller=${controller} .showsSpeed=${this.width === "column"}></raft-time-menu>` : nothing}
+    `;
+  }
+}

@@ -1,0 +1,187 @@
+/**
+ * The line below the stage, which shows the story's current step. Its end invites a new reader to
+ * click a replica, and later offers the question that “Why?” answers about the selection.
+ */
+import { css, html, nothing } from "lit";
+import words from "../../../../src/text/en/panels.json" with { type: "json" };
+import type { Action } from "../../../pkg/raftarium.js";
+import { isChanged } from "../../base/text/branches.js";
+import { keepPairs, operationText, seconds } from "../../base/text/names.js";
+import { say, translated } from "../../base/text/say.js";
+import { PERSON } from "../../base/wasm/person.js";
+import { FIRST_SCENARIO, type State, type Tab } from "../../model/core/state.js";
+import { storyNow, storySeed } from "../../model/core/time/story.js";
+import type { RunningWorld } from "../../model/core/world/running-world.js";
+import { strandedNote } from "../controls/flaw.js";
+import { focusPanel } from "../ui/cluster-root.js";
+import { Part } from "../ui/part.js";
+import { shared } from "../ui/styles/shared.css.js";
+import { COLUMN, PHONE } from "../ui/styles/widths.css.js";
+import { questionsOf } from "./inspector/questions.js";
+
+export class RaftNow extends Part {
+  static override properties = { tabbed: { attribute: false } };
+  static override readonly draws = [
+    "run",
+    "frame",
+    "branches",
+    "inspected",
+    "wonder",
+    "panel",
+  ] as const;
+  /** True if the element has the side panel, with the story and “Why?”. */
+  declare tabbed: boolean | undefined;
+
+  #hasOpenedMenu = false;
+
+  static override styles = [
+    shared,
+    css`
+      :host {
+        display: flex;
+        column-gap: 1em;
+        align-items: center;
+      }
+      button.plain {
+        justify-content: start;
+        min-height: var(--_line-row);
+        padding: 0;
+        border: 0;
+        text-align: start;
+      }
+      .story,
+      [role="note"] {
+        flex: 1;
+      }
+      button span,
+      [role="note"] {
+        display: -webkit-box;
+        overflow: hidden;
+        -webkit-box-orient: vertical;
+        -webkit-line-clamp: var(--_lines, 2);
+        unicode-bidi: isolate;
+      }
+      strong {
+        color: var(--_danger);
+      }
+      .offer {
+        display: var(--_offer, flex);
+      }
+      p.offer {
+        color: var(--_muted);
+        font-weight: 600;
+      }
+      button.offer {
+        color: var(--_accent);
+        font-weight: 600;
+      }
+      @container ${COLUMN} {
+        .story,
+        .offer {
+          --_lines: 1;
+        }
+      }
+      /* Where room is short, a story that the host has not chosen gives way. */
+      @container ${PHONE} or ${COLUMN} {
+        .story.default:has(+ .offer) {
+          display: none;
+        }
+      }
+      @container ${PHONE} {
+        .story:has(+ button.offer),
+        [role="note"] + .offer {
+          display: none;
+        }
+        .story:not(.default) + p.offer {
+          width: 8.5em;
+        }
+      }
+    `,
+  ];
+
+  override stateChanged(before: State, after: State): void {
+    this.#hasOpenedMenu ||= after.opened !== undefined;
+    super.stateChanged(before, after);
+  }
+
+  override render() {
+    return html`${strandedNote(this.controller) ?? this.#story()}${this.#offer()}`;
+  }
+
+  #story() {
+    const { state } = this.controller;
+    const text = this.tabbed && storyText(state);
+    if (!text) {
+      return nothing;
+    }
+    const kind = state.source === FIRST_SCENARIO ? "default" : "";
+    return html`<button class="plain story ${kind}" aria-label=${words.read_the_story} title=${text} @click=${() => this.#show("story")}>
+      <span>${keepPairs(text)}</span>
+    </button>`;
+  }
+
+  #offer() {
+    const { state } = this.controller;
+    if (state.panel !== "closed") {
+      return nothing;
+    }
+    const [asked] = state.inspected && this.tabbed ? questionsOf(state) : [];
+    if (asked) {
+      return html`<button class="plain offer" @click=${() => this.#show("inspect")}><span>${asked.label}</span></button>`;
+    }
+    if (this.#hasOpenedMenu || state.sight !== "ring") {
+      return nothing;
+    }
+    const byTouch = matchMedia("(pointer: coarse)").matches;
+    return html`<p class="offer">${byTouch ? words.invitation_by_touch : words.invitation}</p>`;
+  }
+
+  #show(tab: Tab): void {
+    this.controller.showTab(tab);
+    focusPanel(this);
+  }
+}
+
+/** Returns the story's current step, or the reason why the story may not describe this run. */
+function storyText({ run, branches, frame }: State): string | undefined {
+  const story = run && storyNow(run, branches?.shown);
+  const text = story
+    ? (story.steps[story.came - 1]?.say ?? run.scenario.title)
+    : run?.scenario.story;
+  if (!run || typeof text !== "string" || text === "") {
+    return undefined;
+  }
+  const seed = storySeed(run);
+  if (seed !== undefined) {
+    return say(words.other_seed_below, { written: seed, seed: run.seed });
+  }
+  const nowUs = frame?.nowUs ?? 0;
+  return overwriteText(run, nowUs) ?? (isChanged(run, nowUs) ? words.changed : translated(text));
+}
+
+/** Names the story's write that will replace, or has replaced, the user's latest one. */
+function overwriteText({ done, scenario }: RunningWorld, nowUs: number): string | undefined {
+  const own = done.findLast(({ at_us, action }) => at_us <= nowUs && writeIn(action));
+  if (!own) {
+    return undefined;
+  }
+  const later = scenario.actions.flatMap(({ at_us, do: action }) => {
+    const write = at_us > own.at_us && writeIn(action);
+    return write && write.key === writeIn(own.action)?.key ? { ...write, at_us } : [];
+  });
+  const next = later.find(({ at_us }) => at_us > nowUs) ?? later.at(-1);
+  return (
+    next &&
+    say(words.overwrites, { request: operationText(next.operation), time: seconds(next.at_us) })
+  );
+}
+
+/** Returns the write that an action sends from the user's client, if any. */
+function writeIn(action: Action) {
+  if (!("request" in action)) {
+    return undefined;
+  }
+  const { client = PERSON, operation } = action.request;
+  const [fields] = Object.values<{ key: string }>(operation);
+  return client === PERSON && !("get" in operation) ? { key: fields?.key, operation } : undefined;
+}

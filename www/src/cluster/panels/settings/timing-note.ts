@@ -1,0 +1,24 @@
+/** The warning next to fields whose values can make messages slower than the election timeout. */
+import { html } from "lit";
+import type { Timing } from "../../../../pkg/raftarium.js";
+import type { Delays } from "../../../base/text/timing.js";
+import { timingWarning } from "../../../base/text/timing.js";
+import { delaysAt } from "../../../model/core/settings.js";
+import type { State } from "../../../model/core/state.js";
+
+/**
+ * Renders the timing warning. The element exists even while empty, since screen readers announce
+ * only changes to existing live regions.
+ */
+export function timingNote(timing: Required<Timing>, delays: Delays) {
+  return html`<p class="warning" aria-live="polite" .textContent=${timingWarning(timing, delays)}></p>`;
+}
+
+/** Renders the timing warning for the settings at the shown moment. */
+export function shownTimingNote({ run, frame }: State) {
+  return (
+    run &&
+    frame &&
+    timingNote({ ...run.scenario.timing, ...frame.view.timing }, delaysAt(run, frame.view.now_us))
+  );
+}

@@ -1,0 +1,190 @@
+/** Builds the menu of actions for a subject on the stage. */
+import actions from "../../../../src/text/en/actions.json" with { type: "json" };
+import words from "../../../../src/text/en/stage.json" with { type: "json" };
+import menuWords from "../../../../src/text/en/stage-menus.json" with { type: "json" };
+import type { Action, ReplicaView, View } from "../../../pkg/raftarium.js";
+import {
+  type ActionItem,
+  clientActions,
+  linkActions,
+  messageActions,
+  replicaActions,
+} from "../../base/text/action-menus.js";
+import { messageText } from "../../base/text/messages.js";
+import { clientName, replicaName, sentence, stateName } from "../../base/text/names.js";
+import { counted, joined, say, worded } from "../../base/text/say.js";
+import { findMessage, readMessages } from "../../base/wasm/in-flight.js";
+import { configurationOf, standingIn } from "../../base/wasm/membership.js";
+import { COMMANDS, type Command } from "../../model/core/commands.js";
+import { requestAt } from "../../model/core/requests.js";
+import type { Frame } from "../../model/core/session.js";
+import type { State } from "../../model/core/state.js";
+import type { Subject } from "../../picture/scene/subject.js";
+
+/** One line of a menu: an action on the world, or a command. */
+export type MenuItem = (
+  | ActionItem
+  | {
+      label: string;
+      command: Pick<Command, "run">;
+      group: string;
+      what: string;
+      /** The name by which `Menu.first` lists the command. */
+      name?: string;
+      /** True if the menu stays open, so that the command can be repeated. */
+      repeats?: boolean;
+      /** An action that is refused whenever the command is impossible. */
+      needs?: Action;
+    }
+) & {
+  /** The reason why the action is refused now, or `undefined` if it is possible. */
+  refused?: string | undefined;
+};
+
+export interface Menu {
+  title: string;
+  items: MenuItem[];
+  /** A line of small print under the title. */
+  note?: string;
+  /** The names of the main actions, in the order in which they are shown. The others are under “More”. */
+  first: readonly string[];
+  /** The ends of a link, by which the user chooses a direction. */
+  ends?: readonly number[];
+}
+
+/**
+ * Returns the menu for a subject, with a reason for each refused action. Returns `undefined` for a
+ * log entry, which has no menu, and for a replica or message that no longer exists.
+ */
+export function menuFor(subject: Subject, frame: Frame, state: State): Menu | undefined {
+  const menu = wholeMenu(subject, frame, state);
+  const refused = (item: MenuItem) => {
+    const action = "action" in item ? item.action : item.needs;
+    const reason = action && state.run?.look((world) => world.refusalText(action));
+    return reason && worded(reason);
+  };
+  return (
+    menu && { ...menu, items: menu.items.map((item) => ({ ...item, refused: refused(item) })) }
+  );
+}
+
+function wholeMenu(subject: Subject, { view, messages }: Frame, state: State): Menu | undefined {
+  const { selected } = state;
+  switch (subject.kind) {
+    case "replica": {
+      const replica = view.replicas.find(({ id }) => id === subject.id);
+      return (
+        replica && {
+          title: replicaTitle(replica, view),
+          first: [
+            "crash",
+            "restart",
+            "isolate",
+            "rejoin",
+            "pause",
+            "resume",
+            "reboot",
+            "time_out",
+            "request",
+            "partition",
+          ],
+          items: [
+            ...withSelection(replicaActions(replica, view, selected), state, subject),
+            ...shortcuts(replica),
+            ...healAll(view),
+          ],
+        }
+      );
+    }
+    case "message": {
+      const message = findMessage(messages, subject.id);
+      return (
+        message && {
+          title: messageText(message),
+          first: ["drop", "duplicate", "deliver", "hold", "release"],
+          items: messageActions(message),
+        }
+      );
+    }
+    case "entry":
+      return undefined;
+    case "link":
+      return {
+        title: say(menuWords.link_title, {
+          a: replicaName(subject.from),
+          b: replicaName(subject.to),
+        }),
+        note: counted(menuWords.on_the_link, countBetween(messages, [subject.from, subject.to])),
+        first: ["cut", "heal", "clog", "unclog", "hold_next"],
+        ends: [subject.from, subject.to],
+        items: linkActions(subject, view),
+      };
+    case "client": {
+      const client = view.clients.find(({ id }) => id === subject.id);
+      return {
+        title: say(words.client, { name: clientName(subject.id) }),
+        first: ["leave", "return"],
+        items: client ? clientActions(client, view) : [],
+      };
+    }
+  }
+}
+
+function countBetween(messages: Frame["messages"], ends: readonly number[]): number {
+  const all = readMessages(messages, Number.POSITIVE_INFINITY);
+  return all.filter(({ from, to }) => ends.includes(from) && ends.includes(to)).length;
+}
+
+/** Returns the items that apply several actions to a running replica. A deposed leader also takes requests. */
+function shortcuts({ id: replica, status, role }: ReplicaView): MenuItem[] {
+  const item = (name: "reboot" | "request", run: Command["run"]) => ({
+    name,
+    label: menuWords[name],
+    what: menuWords[`${name}_what`],
+    group: actions.group_machine,
+    command: { run },
+    needs: { crash: { replica } },
+    repeats: name === "request",
+  });
+  const reboot = item("reboot", (controller) => {
+    if (controller.attempt({ crash: { replica } })) {
+      controller.attempt({ restart: { replica } });
+    }
+  });
+  const request = item("request", (controller) => requestAt(controller, replica));
+  return status !== "running" ? [] : role === "leader" ? [reboot, request] : [reboot];
+}
+
+/** Returns the item that heals all links, if any is faulty. A stage without buttons relies on it. */
+function healAll({ cuts, clogs }: View): MenuItem[] {
+  const command = COMMANDS.healAll;
+  return cuts.length + clogs.length === 0
+    ? []
+    : [
+        {
+          label: command.label(),
+          command,
+          group: actions.group_network,
+          what: sentence(command.help()),
+        },
+      ];
+}
+
+function replicaTitle(replica: ReplicaView, view: View): string {
+  const standing = standingIn(configurationOf(view), replica.id);
+  return joined("phrases", [replicaName(replica.id), stateName(replica, standing)]);
+}
+
+/** Returns the items with a “Select” item inserted after the network actions. */
+function withSelection(items: readonly ActionItem[], state: State, on: Subject): MenuItem[] {
+  const command: Command = COMMANDS.select;
+  const item = {
+    label: command.label(state, on),
+    command,
+    group: actions.group_network,
+    what: words.select_about,
+  } as const;
+  const before = [actions.group_machine, actions.group_clock, actions.group_network];
+  const after = items.findLastIndex(({ group }) => before.includes(group));
+  return [...items.slice(0, after + 1), item, ...items.slice(after + 1)];
+}

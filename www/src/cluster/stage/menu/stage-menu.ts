@@ -1,0 +1,157 @@
+/** Connects the stage to the open action menu, and to the dialog with a replica's keys. */
+import { html, nothing } from "lit";
+import { keyed } from "lit/directives/keyed.js";
+import words from "../../../../../src/text/en/stage-menus.json" with { type: "json" };
+import { COMMANDS } from "../../../model/core/commands.js";
+import type { Stage } from "../../../picture/paint/stage.js";
+import { type Subject, subjectKey } from "../../../picture/scene/subject.js";
+import { type MenuItem, menuFor } from "../menu-items.js";
+import type { Opener } from "../raft-action-menu.js";
+import type { RaftStage } from "../raft-stage.js";
+import { gutterOf, type Surroundings } from "./placing.js";
+import { type Variables, variablesOf } from "./variables.js";
+
+export class StageMenu {
+  readonly #host: RaftStage;
+  /** The replica whose keys are listed. */
+  #listed: number | undefined;
+
+  constructor(host: RaftStage) {
+    this.#host = host;
+  }
+
+  render(stage: Stage | undefined) {
+    return html`${stage && this.#menu(stage)}${this.#store()}`;
+  }
+
+  /** Closes the menu if a press is outside it. */
+  pressed(event: Event): void {
+    const menu = this.#host.renderRoot.querySelector("raft-action-menu");
+    if (menu && !event.composedPath().includes(menu)) {
+      this.#host.controller.closeMenu();
+    }
+  }
+
+  #menu(stage: Stage) {
+    const { state } = this.#host.controller;
+    const { opened, frame } = state;
+    const menu = opened && frame && menuFor(opened, frame, state);
+    // An idle client is not drawn, but the table can open its menu.
+    if (!menu || (opened.kind !== "client" && !stage.place(opened))) {
+      return nothing;
+    }
+    return keyed(
+      subjectKey(opened),
+      html`<raft-action-menu
+        .menu=${menu}
+        .variables=${this.#variables(opened)}
+        .openers=${this.#openers(opened)}
+        .around=${this.#around(stage, opened)}
+        .choose=${(item: MenuItem) => this.#choose(item, opened)}
+        .dismiss=${() => this.#close(opened)}
+        @keydown=${(event: KeyboardEvent) => this.#keydown(event, opened)}
+        @focusout=${this.#left}
+      ></raft-action-menu>`,
+    );
+  }
+
+  #variables(subject: Subject): Variables[] {
+    const { frame, run } = this.#host.controller.state;
+    const replica = subject.kind === "replica" && frame?.view.replicas[subject.id - 1];
+    return frame && replica
+      ? variablesOf(replica, run?.look(() => run.details.followers(frame.view, replica.id)) ?? [])
+      : [];
+  }
+
+  #around(stage: Stage, subject: Subject): Surroundings {
+    const { clientWidth: width, clientHeight: height, controller } = this.#host;
+    const replicas = controller.state.frame?.view.replicas ?? [];
+    return {
+      width,
+      height,
+      gutter: gutterOf(stage.layout, stage.zoom),
+      sparesLogs: subject.kind === "replica" && stage.layout.logs !== undefined,
+      subject: stage.place(subject) ?? { x: 0, y: height, r: 0 },
+      replicas: replicas.flatMap(({ id }) => stage.place({ kind: "replica", id }) ?? []),
+    };
+  }
+
+  #openers(subject: Subject): Opener[] {
+    const { controller, explains } = this.#host;
+    const openers: Opener[] = [];
+    if (subject.kind === "replica") {
+      const open = () => {
+        this.#listed = subject.id;
+        controller.closeMenu();
+      };
+      openers.push({ name: "store", label: words.all_keys, open });
+    }
+    if (explains) {
+      const isReplica = subject.kind === "replica";
+      const open = () => {
+        this.#close(subject);
+        if (isReplica) {
+          controller.askWhyOf(subject);
+        }
+        // With no entry to explain, “Why?” turns to the latest event, but this menu is about its subject.
+        controller.inspect(subject);
+        controller.showTab("inspect");
+      };
+      openers.push({ name: "why", label: isReplica ? COMMANDS.why.label() : words.details, open });
+    }
+    return openers;
+  }
+
+  #store() {
+    const id = this.#listed;
+    if (id === undefined) {
+      return nothing;
+    }
+    const closed = () => {
+      this.#listed = undefined;
+      this.#host.requestUpdate();
+      this.#close({ kind: "replica", id });
+    };
+    return html`<raft-store .controller=${this.#host.controller} .replica=${id} .closed=${closed}></raft-store>`;
+  }
+
+  #choose(item: MenuItem, subject: Subject): void {
+    const { controller } = this.#host;
+    if ("command" in item) {
+      item.command.run(controller, subject);
+      if (item.repeats) {
+        return;
+      }
+    } else if (controller.attempt(item.action)) {
+      if (item.reverse) {
+        controller.attempt(item.reverse);
+      }
+      if ("partition" in item.action) {
+        controller.select([]);
+      }
+    }
+    this.#close(subject);
+  }
+
+  /** Closes the menu, and returns the focus to its subject. */
+  #close(subject: Subject): void {
+    this.#host.controller.closeMenu();
+    this.#host.renderRoot.querySelector("raft-stage-a11y")?.focusOn(subject);
+  }
+
+  readonly #left = ({ currentTarget, relatedTarget }: FocusEvent) => {
+    // Without a related target, nothing has the focus or the window has lost it, so keep the menu
+    // open.
+    if (relatedTarget instanceof Node && !(currentTarget as Node).contains(relatedTarget)) {
+      this.#host.controller.closeMenu();
+    }
+  };
+
+  #keydown(event: KeyboardEvent, subject: Subject): void {
+    if (event.key === "Escape") {
+      event.preventDefault();
+      event.stopPropagation();
+      this.#close(subject);
+    }
+  }
+}

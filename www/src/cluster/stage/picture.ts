@@ -1,0 +1,48 @@
+/** Makes still pictures of the simulator's current moment. */
+import words from "../../../../src/text/en/stage.json" with { type: "json" };
+import { seconds } from "../../base/text/names.js";
+import { say, translated } from "../../base/text/say.js";
+import { LAYOUTS, type State } from "../../model/core/state.js";
+import { recentAfterJump } from "../../model/core/time/recent-notices.js";
+import type { RunningWorld } from "../../model/core/world/running-world.js";
+import { type DescribeFrame, framePicture } from "../../model/describe/frame-picture.js";
+import { defaultTheme } from "../../picture/canvas/palette.js";
+import { asSvgText, type Still } from "../../picture/canvas/still.js";
+import { type Format, stillOf } from "./still.js";
+
+/** The width of a column of text, on screen and on paper. */
+export const COLUMN_WIDTH = 700;
+
+interface Options extends Format {
+  readonly describe?: DescribeFrame | undefined;
+  /** The default is the scenario's title. */
+  readonly title?: string | undefined;
+}
+
+/** Returns the picture that the stage would show if it were paused, without flashes or selection. */
+export function stillOfRun(run: RunningWorld, state: State, options: Options): Still {
+  const { parts, describe = framePicture, title = run.scenario.title } = options;
+  // The last frame may be out of date, because an element draws nothing while it is out of view.
+  const frame = run.enter((world) => ({
+    view: world.view(),
+    messages: world.messages(),
+    nowUs: world.nowUs,
+    recent: recentAfterJump(world, { now: run.now, done: true }),
+  }));
+  const paused = { state: { ...state, playing: false, selected: [] }, tempo: state.speed };
+  const { scene, look } = describe(paused, run, frame, { parts, reducedMotion: false });
+  const caption = say(words.picture_of, {
+    title: translated(title) || words.a_cluster,
+    time: seconds(frame.nowUs),
+  });
+  return stillOf(caption, { ...scene, flashes: [] }, look, options);
+}
+
+/** Returns the SVG that stands for an embedded cluster where it cannot run. */
+export function fallbackPicture(run: RunningWorld, state: State, title?: string): string {
+  const layout = LAYOUTS.find((name) => name === state.sight);
+  const parts = { ring: true, logs: layout !== "regions", stores: true, layout };
+  return asSvgText(
+    stillOfRun(run, state, { parts, title, width: COLUMN_WIDTH, theme: defaultTheme("light") }),
+  );
+}

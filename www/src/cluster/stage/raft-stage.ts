@@ -1,0 +1,531 @@
+/**
+ * The stage element. It owns the canvases, and handles pointer, touch and keyboard input, the
+ * action menu and the selection.
+ */
+
+import { html, nothing, type PropertyValues } from "lit";
+import stageWords from "../../../../src/text/en/stage.json" with { type: "json" };
+import words from "../../../../src/text/en/status.json" with { type: "json" };
+import type { ReplicaView, StepSubject } from "../../../pkg/raftarium.js";
+import { inLanguageOf, loadLanguage } from "../../base/languages/languages.js";
+import { commandOf, spokenKeys } from "../../model/core/commands.js";
+import type { Frame } from "../../model/core/session.js";
+import type { State } from "../../model/core/state.js";
+import { framePicture, harmAt } from "../../model/describe/frame-picture.js";
+import { pointOn } from "../../picture/canvas/pixels.js";
+import type { Disc, Layout, Rect } from "../../picture/paint/layout.js";
+import type { StageParts } from "../../picture/paint/look.js";
+import { Stage } from "../../picture/paint/stage.js";
+import { storeLines } from "../../picture/paint/world/store-box.js";
+import { harmText } from "../../picture/scene/harm.js";
+import { majoritiesText } from "../../picture/scene/majorities.js";
+import { type Subject, sameSubject } from "../../picture/scene/subject.js";
+import { clusterRoot } from "../ui/cluster-root.js";
+import { hasModifier, PANELS_KEY, switchFocus } from "../ui/keys.js";
+import { Part } from "../ui/part.js";
+import { shared } from "../ui/styles/shared.css.js";
+import { tooltip, tooltipStyle } from "../ui/tooltip.js";
+import type { Director } from "./director.js";
+import { entryItems } from "./entry-items.js";
+import { hoverText } from "./hover-text.js";
+import { LogDrag } from "./log-drag.js";
+import { logTools, placeLogTools } from "./log-tools.js";
+import { LongPress } from "./long-press.js";
+import { StageMenu } from "./menu/stage-menu.js";
+import { PartitionPlace } from "./partition-place.js";
+import { expectedSize, placeholderScene } from "./placeholder.js";
+import { stageStyles } from "./raft-stage.css.js";
+import type { Item } from "./raft-stage-a11y.js";
+
+/** With reduced motion, the stage shows a series of still pictures, each for this long. */
+const STILL_MS = 500;
+
+export class RaftStage extends Part {
+  static override properties = {
+    shown: { attribute: false },
+    bare: { attribute: false },
+    buttonless: { attribute: false },
+    explains: { attribute: false },
+    plain: { attribute: false },
+    director: { attribute: false },
+    hovered: { state: true },
+    pointed: { state: true },
+    drawn: { state: true },
+  };
+  static override readonly draws = [
+    "frame",
+    "playing",
+    "selected",
+    "opened",
+    "logs",
+    "source",
+    "offScreen",
+  ] as const;
+  /** The parts of the stage to show. By default, all are shown. */
+  declare shown: StageParts | undefined;
+  /**
+   * True to omit the partition buttons and the buttons that zoom the logs. The button that pins the
+   * logs is then shown only while they are pinned.
+   */
+  declare bare: boolean | undefined;
+  /** True to show no button at all. The menus can still partition and heal. */
+  declare buttonless: boolean | undefined;
+  /** True if the element has a side panel, in which a menu's “Why?” can be answered. */
+  declare explains: boolean | undefined;
+  /** True if a click only inspects an item. The stage then has no menus, selection or shortcuts. */
+  declare plain: boolean | undefined;
+  declare director: Director | undefined;
+  /** The subject under the pointer. */
+  declare private hovered: Subject | undefined;
+  /** The subject that has the keyboard focus. */
+  declare private pointed: Subject | undefined;
+  /** True once a frame has been drawn. Until then the stage shows a placeholder. */
+  declare private drawn: boolean | undefined;
+
+  #stage: Stage | undefined;
+  readonly #press = new LongPress();
+  readonly #partition = new PartitionPlace();
+  readonly #placePartition = () =>
+    this.#stage && this.#partition.update(this.renderRoot, this.#stage);
+  readonly #menu = new StageMenu(this);
+  #swallowClick = false;
+  readonly #logDrag = new LogDrag({
+    stage: () => this.#stage,
+    logs: () => this.controller.logs,
+    onCanvas: (event) => this.#onCanvas(event),
+    capture: (pointer) => this.#canvas().setPointerCapture(pointer),
+  });
+  /** The last position of the mouse on the canvas. */
+  #pointer: { x: number; y: number } | undefined;
+  readonly #resized = new ResizeObserver(() => {
+    this.#stage?.resize();
+    this.#fit();
+    this.controller.redraw();
+    this.requestUpdate();
+  });
+  #drawnMs = 0;
+  readonly #forced = matchMedia("(forced-colors: active)");
+  readonly #recolour = () => this.controller.refreshTheme();
+  /** The number of replicas for which the stage's minimum height was last computed. */
+  #fitted = 0;
+  readonly #motion = matchMedia("(prefers-reduced-motion: reduce)");
+
+  static override styles = [shared, tooltipStyle, stageStyles];
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    this.#resized.observe(this);
+    this.#forced.addEventListener("change", this.#recolour);
+    document.addEventListener("pointerdown", this.#lookElsewhere, true);
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    this.#resized.disconnect();
+    this.#forced.removeEventListener("change", this.#recolour);
+    document.removeEventListener("pointerdown", this.#lookElsewhere, true);
+    this.#endPress();
+  }
+
+  override firstUpdated(): void {
+    this.#stage = new Stage(this.#canvas("back"), this.#canvas("between"), this.#canvas("front"));
+    this.controller.redraw();
+  }
+
+  /** The number of replicas. Without a frame, it is that of the last frame, or else the expected one. */
+  get #size(): number {
+    const { frame, source } = this.controller;
+    return (frame?.view ?? this.drawing?.scene)?.replicas.length ?? expectedSize(source);
+  }
+
+  keepKind(keeps: boolean): void {
+    if (this.#stage) {
+      this.#stage.keepsKind = keeps;
+      this.#fit();
+    }
+  }
+
+  /**
+   * Sets the stage's minimum height so that the logs fit. If the host allows less height, the
+   * content scrolls.
+   */
+  #fit(): void {
+    const replicas = this.#size;
+    // A stage that is hidden is fitted when it is drawn next.
+    this.#fitted = 0;
+    if (this.#stage && this.clientWidth > 0) {
+      this.#fitted = replicas;
+      const frame = this.offsetHeight - this.clientHeight;
+      this.style.setProperty("min-height", `${this.#stage.heightFor(replicas) + frame}px`);
+      this.style.setProperty("--_good-height", `${this.#stage.goodHeightFor(replicas)}px`);
+    }
+  }
+
+  override updated(changed: PropertyValues): void {
+    if (changed.has("shown") && this.shown && this.#stage) {
+      this.#stage.shown = this.shown;
+      // The neighbours may not be rendered yet. If they restore the old size, only a new observation reports it.
+      this.#resized.unobserve(this);
+      this.#resized.observe(this);
+      this.#fit();
+      this.controller.redraw();
+    }
+    const { offScreen, run } = this.controller.state;
+    if (offScreen) {
+      this.#stage?.release();
+    } else if (!this.drawn && !run) {
+      this.#fit();
+      // The placeholder has labels. Their language causes another update when it arrives.
+      const cluster = clusterRoot(this)?.host;
+      if (cluster && !loadLanguage(cluster, "all")) {
+        inLanguageOf(cluster, () => this.#stage?.drawPlaceholder(placeholderScene(this.#size)));
+      }
+    }
+    placeLogTools(this.renderRoot, this.#stage);
+    this.#placePartition();
+    // Redraw when the hovered or focused item changes, because the stage draws a ring around it.
+    if (changed.has("hovered") || changed.has("pointed")) {
+      this.director?.pointAt(this.drawing, this.hovered ?? this.pointed);
+      this.controller.redraw();
+    }
+  }
+
+  override stateChanged(before: State, after: State): void {
+    super.stateChanged(before, after);
+    this.director?.stateChanged(before, after, this);
+    if (before.run !== after.run) {
+      this.hovered = undefined;
+    }
+    if (before.colours !== after.colours) {
+      this.#stage?.refreshTheme();
+      this.requestUpdate();
+    }
+    if (before.offScreen !== after.offScreen) {
+      // The canvases are empty, so the next frame must not be skipped.
+      this.#drawnMs = Number.NEGATIVE_INFINITY;
+    }
+    const rings =
+      before.playing !== after.playing ||
+      before.opened !== after.opened ||
+      before.selected !== after.selected ||
+      before.logs !== after.logs;
+    if (rings || before.colours !== after.colours) {
+      this.controller.redraw();
+    }
+  }
+
+  /** Draws a frame. With reduced motion, a playing cluster is drawn at most once per `STILL_MS`. */
+  drawFrame(frame: Frame): void {
+    const { state, run } = this.controller;
+    if (!run) {
+      return;
+    }
+    const nowMs = performance.now();
+    if (this.#motion.matches && state.playing && nowMs - this.#drawnMs < STILL_MS) {
+      return;
+    }
+    this.#drawnMs = nowMs;
+    this.drawn = true;
+    if (frame.view.replicas.length !== this.#fitted) {
+      this.#fit();
+    }
+    const describe = this.director?.describe ?? framePicture;
+    const setting = { parts: this.shown, reducedMotion: this.#motion.matches };
+    const { scene, look } = describe(this.controller, run, frame, setting);
+    this.#stage?.draw(scene, {
+      ...look,
+      focus: this.pointed ?? this.hovered ?? state.opened ?? state.inspected,
+    });
+
+    // A message's menu needs the message's position, which is known only after drawing.
+    if (state.opened && !this.renderRoot.querySelector("raft-action-menu")) {
+      this.requestUpdate();
+    }
+    const grid = this.#stage?.grid;
+    const [shown] = grid?.panes.slice(-1) ?? [];
+    if (grid && shown) {
+      const { first } = state.logs.first === undefined ? shown : (grid.panes[0] ?? shown);
+      this.controller.logs.inSight = {
+        first,
+        columns: grid.columns,
+        last: grid.last,
+        rows: grid.rows.length,
+        rowsAway: grid.rowsAway,
+      };
+    }
+    // Repeat the hit test, because messages move under a stationary pointer.
+    if (this.#pointer) {
+      this.#hover(this.#stage?.at(this.#pointer.x, this.#pointer.y));
+    }
+  }
+
+  override render() {
+    const { frame, playing, selected, run } = this.controller.state;
+    const { director, drawing } = this;
+    const majorities = drawing?.scene.majorities;
+    const overlays = drawing && director?.overlayText(drawing.scene);
+    const harm = frame && (director ? director.harm(frame.view) : harmAt(run, frame.view));
+    return html`
+      <canvas class="back" aria-hidden="true"></canvas>
+      <canvas class="between" aria-hidden="true"></canvas>
+      <canvas
+        class="front"
+        @pointermove=${this.#point}
+        @pointerleave=${this.#leave}
+        @pointerdown=${this.#pressDown}
+        @pointerup=${this.#endPress}
+        @pointercancel=${this.#endPress}
+        @click=${this.#click}
+        @contextmenu=${this.#context}
+        @wheel=${(event: WheelEvent) => this.#logDrag.wheel(event)}
+        aria-hidden="true"
+      ></canvas>
+      ${this.drawn ? nothing : html`<p class="placeholder" aria-hidden="true">${stageWords.loading}</p>`}
+      <raft-stage-a11y
+        .frame=${frame}
+        .listed=${frame ? undefined : this.#names()}
+        .playing=${playing}
+        .selected=${selected}
+        .place=${this.#place}
+        .open=${(subject: Subject) => frame && this.#turnTo(subject)}
+        .moved=${this.#movedTo}
+        .freeze=${this.#freeze}
+        .entries=${this.#entries}
+        .values=${this.#values}
+        @keydown=${this.#keydown}
+      ></raft-stage-a11y>
+      <p class="unseen harm" aria-live="polite">${harm && harmText(harm)}</p>
+      ${majorities ? html`<p class="unseen">${majoritiesText(majorities)}</p>` : nothing}
+      ${overlays ? html`<p class="unseen">${overlays}</p>` : nothing}
+      ${this.#tooltip()} ${this.#menu.render(this.#stage)}
+      ${this.bare || this.buttonless ? nothing : html`<raft-partition .controller=${this.controller} .changed=${this.#placePartition}></raft-partition>`}
+      ${this.buttonless ? nothing : logTools(this.controller, this.#stage, this.bare)}
+    `;
+  }
+
+  /** Lists the replicas of a cluster that is not in memory. Tab then reaches it, which brings it into view. */
+  #names() {
+    const items = placeholderScene(this.#size).replicas.map(
+      ({ id, name }): Item => ({ subject: { kind: "replica", id }, label: name }),
+    );
+    return { items, keys: spokenKeys() };
+  }
+
+  /** Returns `Director.boxesOf` for the last frame, in CSS pixels. */
+  boxesOf(subject: StepSubject | "named"): Rect[] {
+    const { drawing, zoom = 1 } = this.#stage ?? {};
+    const boxes = (drawing && this.director?.boxesOf(drawing, subject)) ?? [];
+    return boxes.map(({ x, y, w, h }) => ({ x: x * zoom, y: y * zoom, w: w * zoom, h: h * zoom }));
+  }
+
+  /** The scene of the last frame, with the places at which it was drawn. */
+  get drawing() {
+    return this.#stage?.drawing;
+  }
+
+  /** The layout of the last frame, in layout units. */
+  get layout(): Layout | undefined {
+    return this.#stage?.layout;
+  }
+
+  /** Returns the position of a subject in CSS pixels, or `undefined` if it is not on the stage. */
+  placeOf(subject: Subject): Disc | undefined {
+    return this.#stage?.place(subject);
+  }
+
+  /** Returns a replica's store for screen readers, with as many keys as a large disc shows. */
+  readonly #values = ({ id }: ReplicaView) => {
+    const replica = this.shown?.stores ? this.#stage?.drawing?.scene.replicas[id - 1] : undefined;
+    const { pairs = [], note = [] } = replica?.store?.keys
+      ? storeLines(replica, Number.POSITIVE_INFINITY)
+      : {};
+    return pairs.map(({ key, value }) => `${key}=${value}`).concat(note);
+  };
+  readonly #place = (subject: Subject) => this.#stage?.place(subject);
+  #turnTo(subject: Subject): void {
+    if (subject.kind === "replica" && this.controller.state.splitting) {
+      this.controller.toggle(subject.id);
+    } else if (subject.kind === "entry" || this.plain) {
+      this.controller.inspect(subject);
+    } else {
+      this.controller.openMenu(subject);
+    }
+  }
+  /** Returns the visible log entries, in the order in which the keyboard steps through them. */
+  readonly #entries = (): Item[] => {
+    const { frame, run } = this.controller.state;
+    const { grid, scene } = this.#stage?.drawing ?? {};
+    return frame && run && grid && scene ? entryItems(grid, scene, frame.view, run.details) : [];
+  };
+  /** True once the hint about the stage's keys has been shown. */
+  #keysHintShown = false;
+  readonly #movedTo = (subject: Subject | undefined) => {
+    // `pointed` tracks only the keyboard focus. The item under the mouse is tracked in `hovered`.
+    this.pointed = subject;
+    // Show the hint only for keyboard focus. The focus also returns here after a touch closes a
+    // menu.
+    const twin = this.renderRoot.querySelector("raft-stage-a11y")?.shadowRoot;
+    if (subject && !this.plain && !this.#keysHintShown && twin?.querySelector(":focus-visible")) {
+      this.#keysHintShown = true;
+      this.controller.say(words.stage_keys);
+    }
+  };
+  /**
+   * Handles a press anywhere on the page: clears the highlight of a name in the director's text, and
+   * closes the menu if the press is outside the menu.
+   */
+  readonly #lookElsewhere = (event: Event) => {
+    this.director?.release();
+    this.#menu.pressed(event);
+  };
+  readonly #freeze = () => {
+    this.controller.pause();
+    this.controller.say(words.messages_stay);
+  };
+
+  /**
+   * Returns one of the stacked canvases. The back one holds static content, and the front one holds
+   * moving content and receives pointer events.
+   */
+  #canvas(which: "back" | "between" | "front" = "front"): HTMLCanvasElement {
+    return this.renderRoot.querySelector(`canvas.${which}`) as HTMLCanvasElement;
+  }
+
+  #tooltip() {
+    const hovered = this.hovered ?? (this.pointed?.kind === "entry" ? this.pointed : undefined);
+    const { opened, frame, run } = this.controller.state;
+    if (!hovered || opened || !frame || !run || (this.plain && hovered.kind !== "entry")) {
+      return nothing;
+    }
+    const text = hoverText(hovered, frame, run);
+    const place = this.#stage?.place(hovered);
+    if (!text || !place) {
+      return nothing;
+    }
+    const at = { ...place, ...(hovered.kind === "entry" ? this.#rows() : undefined) };
+    const below = at.y < this.clientHeight / 2;
+    return tooltip(text, at.x / this.clientWidth, at.y + (below ? 1 : -1) * (at.r + 10), below);
+  }
+
+  /**
+   * Returns the vertical extent of all log rows. An entry's tooltip must not cover the entries that
+   * it is compared with.
+   */
+  #rows() {
+    const { layout, zoom = 1 } = this.#stage ?? {};
+    const { y, h } = layout?.logs?.area ?? { y: 0, h: 0 };
+    return { y: (y + h / 2) * zoom, r: (h * zoom) / 2 };
+  }
+
+  /** Focuses the item on the stage that last had the focus. */
+  override focus(): void {
+    this.renderRoot.querySelector("raft-stage-a11y")?.focus();
+  }
+
+  #onCanvas(event: MouseEvent): { x: number; y: number } {
+    return pointOn(this.#canvas(), event);
+  }
+
+  #at(event: MouseEvent): Subject | undefined {
+    const { x, y } = this.#onCanvas(event);
+    return this.#stage?.at(x, y);
+  }
+
+  #hover(subject: Subject | undefined) {
+    if (!sameSubject(subject, this.hovered)) {
+      this.hovered = subject;
+      this.#canvas().style.cursor = subject ? "pointer" : "";
+    }
+  }
+
+  #point(event: PointerEvent) {
+    if (this.#press.hasLeft(event)) {
+      this.#endPress();
+    }
+    if (this.#logDrag.pull(event)) {
+      this.#swallowClick = true;
+      return;
+    }
+    if (event.pointerType !== "mouse") {
+      return;
+    }
+    this.#pointer = this.#onCanvas(event);
+    this.#hover(this.#stage?.at(this.#pointer.x, this.#pointer.y));
+  }
+
+  #leave() {
+    this.#pointer = undefined;
+    this.hovered = undefined;
+    this.#endPress();
+  }
+
+  /**
+   * Starts a drag or a long press. A long press selects a replica, because touch has no Shift key.
+   */
+  #pressDown(event: PointerEvent) {
+    this.#endPress();
+    const subject = this.#at(event);
+    this.#swallowClick = this.#logDrag.take(event);
+    if (event.pointerType === "mouse" || subject?.kind !== "replica" || this.plain) {
+      return;
+    }
+    const { id } = subject;
+    this.#press.begin(event, () => {
+      this.#swallowClick = true;
+      this.controller.toggle(id);
+    });
+  }
+
+  #endPress() {
+    this.#logDrag.letGo();
+    this.#press.end();
+  }
+
+  #click(event: MouseEvent) {
+    if (this.#swallowClick) {
+      this.#swallowClick = false;
+      return;
+    }
+    const subject = this.#at(event);
+    // A finger cannot hover, so a tap on an item highlights its names in the director's text.
+    this.director?.pointAt(this.drawing, subject);
+    if (!subject) {
+      this.controller.closeMenu();
+      this.controller.inspect(undefined);
+    } else if (subject.kind === "entry") {
+      this.controller.closeMenu();
+      this.controller.inspect(subject);
+      // A finger cannot hover, so a touch shows the entry's tooltip.
+      this.hovered = subject;
+    } else if (event.shiftKey && subject.kind === "replica" && !this.plain) {
+      this.controller.toggle(subject.id);
+    } else {
+      this.#turnTo(subject);
+    }
+  }
+
+  #context(event: MouseEvent) {
+    // Suppress the browser's menu. A long press also sends this event, but has already been
+    // handled.
+    event.preventDefault();
+    const subject = this.#at(event);
+    if (subject && !this.#swallowClick && event.button === 2) {
+      this.#turnTo(subject);
+    }
+  }
+
+  #keydown(event: KeyboardEvent) {
+    if (this.plain || hasModifier(event)) {
+      return;
+    }
+    const { controller, pointed } = this;
+    const command = commandOf(event.key, controller.state, pointed);
+    if (command) {
+      event.preventDefault();
+      command.run(controller, pointed);
+    } else if (event.key === PANELS_KEY) {
+      event.preventDefault();
+      switchFocus(this.getRootNode() as ShadowRoot);
+    }
+  }
+}

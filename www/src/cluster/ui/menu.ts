@@ -1,0 +1,166 @@
+/**
+ * A button that opens a list of further controls over the page. The list is a native popover, so the
+ * browser closes it at Escape and at a click elsewhere.
+ */
+import { html, nothing } from "lit";
+import { type Command, keyName } from "../../model/core/commands.js";
+import type { Controller } from "../../model/core/controller.js";
+import { clusterRoot } from "./cluster-root.js";
+import { downIcon } from "./icons.js";
+import { itemAfter } from "./keys.js";
+
+/** The distance between the button and its list, in pixels. */
+const GAP = 4;
+
+/**
+ * Renders a menu's button and its list. There can be only one menu per shadow root, because the
+ * list has a fixed ID. The root must include `menuStyle`. With a `face`, the button is quiet and
+ * shows that instead of the label.
+ */
+export function menu(label: string, lines: unknown, face?: unknown) {
+  return html`<button class=${face ? "opener quiet" : "opener"} popovertarget="menu" aria-label=${face ? label : nothing} @keydown=${keydown}>
+      ${face ?? html`<span>${label}</span>${downIcon}`}
+    </button>
+    <div id="menu" class="menu" popover role="group" aria-label=${label}
+      @beforetoggle=${(event: ToggleEvent) => (event.newState === "open" ? place(event) : returnFocus(event))}
+      @keydown=${keydown}
+    >
+      ${lines}
+    </div>`;
+}
+
+export interface LineOptions {
+  /** A short explanation under the name. */
+  readonly about?: string | undefined;
+  /** The keyboard shortcut, as in `KeyboardEvent.key`. */
+  readonly key?: string | undefined;
+  /**
+   * For a line that is one of several alternatives, true if it is the selected one. Omitted for
+   * other lines.
+   */
+  readonly chosen?: boolean;
+  readonly disabled?: boolean;
+  /** True if the menu stays open, because the line is often used several times in a row. */
+  readonly repeats?: boolean;
+}
+
+/** Returns a line of a menu. */
+export function menuLine(name: string, run: () => void, options: LineOptions = {}) {
+  const { about, key, chosen, disabled = false, repeats = false } = options;
+  const click = ({ currentTarget }: Event) => {
+    if (!repeats) {
+      closeMenuAround(currentTarget as Element);
+    }
+    if (!disabled) {
+      run();
+    }
+  };
+  // Use `aria-disabled` rather than `disabled`, so that a focused line keeps the focus when it
+  // becomes disabled.
+  return html`<button
+    class="entry"
+    aria-label=${name}
+    aria-description=${about ?? nothing}
+    aria-pressed=${chosen ?? nothing}
+    aria-disabled=${disabled ? "true" : nothing}
+    @click=${click}
+  >
+    <span>${name}${about === undefined ? nothing : html`<small>${about}</small>`}</span>
+    ${key === undefined ? nothing : html`<kbd>${keyName(key)}</kbd>`}
+  </button>`;
+}
+
+/** Closes the menu of which the element is a line, if there is one. */
+export function closeMenuAround(line: Element): void {
+  line.closest<HTMLElement>(".menu")?.togglePopover(false);
+}
+
+/** Returns the line for a command, with the command's name and shortcut. */
+export function commandLine(command: Command, controller: Controller, options: LineOptions = {}) {
+  const { state } = controller;
+  return menuLine(command.label(state), () => void command.run(controller), {
+    key: command.keys[0],
+    disabled: command.enabled?.(state) === false,
+    ...options,
+  });
+}
+
+/**
+ * Moves the focus back to a popover's button if the popover is closing with the focus inside it.
+ * Chromium does not do that by itself inside a shadow root.
+ */
+export function returnFocus({ currentTarget }: Event): void {
+  const popover = currentTarget as HTMLElement;
+  if (popover.matches(":focus-within")) {
+    (popover.previousElementSibling as HTMLElement).focus();
+  }
+}
+
+/**
+ * Puts the list below its button, or above it if there is much more room. The list extends to the
+ * right as far as the cluster does, because the replicas are on the left.
+ */
+export function place({ currentTarget }: Event): void {
+  const list = currentTarget as HTMLElement;
+  const button = list.previousElementSibling?.getBoundingClientRect();
+  const view = list.ownerDocument.defaultView;
+  if (!button || !view) {
+    return;
+  }
+  const cluster = clusterRoot(list)?.host.getBoundingClientRect() ?? button;
+  const below = view.innerHeight - button.bottom;
+  const upwards = button.top > 1.5 * below;
+  list.toggleAttribute("data-upwards", upwards);
+  // A popover is positioned relative to the page, not to its parent.
+  const pixels = {
+    "--_top": view.scrollY + (upwards ? button.top - GAP : button.bottom + GAP),
+    "--_left": view.scrollX + button.left,
+    "--_right": view.scrollX + Math.min(cluster.right, view.innerWidth) - 2 * GAP,
+    "--_room": (upwards ? button.top : below) - 3 * GAP,
+  };
+  for (const [property, value] of Object.entries(pixels)) {
+    list.style.setProperty(property, `${value}px`);
+  }
+}
+
+/**
+ * Moves the focus through an open menu with the arrow keys. Stops those keys and Escape from
+ * propagating to the page.
+ */
+function keydown(event: KeyboardEvent): void {
+  const root = (event.currentTarget as Element).getRootNode() as ShadowRoot;
+  const list = root.querySelector<HTMLElement>(".menu:popover-open");
+  const path = event.composedPath();
+  // A line may have opened a dialog, which has its own keys.
+  const isInDialog = path
+    .slice(0, path.indexOf(root))
+    .some((node) => (node as Element).role === "dialog");
+  if (!list || isInDialog) {
+    return;
+  }
+  // A slider needs the horizontal keys for itself.
+  if ((path[0] as Element).localName === "input" && /Left|Right|Home|End/.test(event.key)) {
+    return;
+  }
+  const lines = buttonsIn(list);
+  const here = lines.indexOf(path[0] as HTMLElement);
+  const way = /Left|Right/.test(event.key) ? "row" : "column";
+  // From the menu's button, the up arrow leads to the last line.
+  const next = itemAfter(event.key, lines, here < 0 && event.key === "ArrowUp" ? 0 : here, way);
+  if (next) {
+    event.preventDefault();
+    next.focus();
+  }
+  if (next || event.key === "Escape") {
+    event.stopPropagation();
+  }
+}
+
+/** Returns the controls of a list, including the buttons with which a part opens its dialog. */
+function buttonsIn(list: HTMLElement): HTMLElement[] {
+  return [...list.querySelectorAll<HTMLElement>("*")].flatMap((element) =>
+    element.matches("button, input[type=range]")
+      ? [element]
+      : [...(element.shadowRoot?.querySelectorAll<HTMLElement>("[part=opener]") ?? [])],
+  );
+}

@@ -1,0 +1,65 @@
+/** The base class of the element's parts. A part receives the controller, and renders its state. */
+import { LitElement, type PropertyDeclarations, type PropertyValues } from "lit";
+import type { Controller } from "../../model/core/controller.js";
+import type { State } from "../../model/core/state.js";
+import type { Observer } from "../../model/core/store.js";
+
+export abstract class Part extends LitElement implements Observer {
+  static override properties: PropertyDeclarations = { controller: { attribute: false } };
+  declare controller: Controller;
+
+  /**
+   * The state fields that the part renders. By default, a state change causes a render only if it
+   * affects one of these fields or `instruments`.
+   */
+  static readonly draws: readonly (keyof State)[] = [];
+
+  #leave: (() => void) | undefined;
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    this.#join();
+    // The state may have changed while the part was out of the page.
+    this.requestUpdate();
+  }
+
+  /**
+   * Starts observing before an update. A part that was defined after it entered the page has no
+   * controller until then.
+   */
+  protected override update(changed: PropertyValues): void {
+    if (this.isConnected) {
+      this.#join();
+    }
+    super.update(changed);
+  }
+
+  /**
+   * Starts observing the controller. Also requests a frame, because a paused world would not send
+   * another.
+   */
+  #join(): void {
+    if (!this.#leave && this.controller) {
+      this.#leave = this.controller.observe(this);
+      this.controller.redraw();
+    }
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    this.#leave?.();
+    this.#leave = undefined;
+  }
+
+  stateChanged(before: State, after: State): void {
+    const { draws } = this.constructor as typeof Part;
+    // Always render when the instruments change, because they add buttons and tabs to many parts.
+    // They change rarely.
+    if (
+      before.instruments !== after.instruments ||
+      draws.some((name) => before[name] !== after[name])
+    ) {
+      this.requestUpdate();
+    }
+  }
+}

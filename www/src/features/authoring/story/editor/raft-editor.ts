@@ -1,0 +1,292 @@
+/**
+ * `<raft-editor>`: the text of a story or a table beside its figure. The site's page and the laboratory's
+ * dialog both show it. They keep the text, and put their choice of examples into its slot.
+ */
+
+import { html, LitElement, nothing, type PropertyValues } from "lit";
+import { classMap } from "lit/directives/class-map.js";
+import { live } from "lit/directives/live.js";
+import controls from "../../../../../../src/text/en/controls.json" with { type: "json" };
+import words from "../../../../../../src/text/en/editor.json" with { type: "json" };
+import logs from "../../../../../../src/text/en/logs.json" with { type: "json" };
+import { type Recording, storyLink } from "../../../../../pkg/raftarium.js";
+import { inLanguageOf } from "../../../../base/languages/languages.js";
+import { shownError } from "../../../../base/text/failures.js";
+import { say } from "../../../../base/text/say.js";
+import { errorText } from "../../../../base/wasm/errors.js";
+import { enterCore } from "../../../../base/wasm/load.js";
+import { savePicture } from "../../../../cluster/controls/save-picture.js";
+import { definePart } from "../../../../cluster/ui/define.js";
+import { download } from "../../../../cluster/ui/files/download.js";
+import { shared } from "../../../../cluster/ui/styles/shared.css.js";
+import type { Controller } from "../../../../model/core/controller.js";
+import type { Given } from "../../logs/given.js";
+import { filePicture } from "../../logs/picture.js";
+import { RaftLogs } from "../../logs/raft-logs.js";
+import { clusterOf } from "../../logs/to-cluster.js";
+import { ATTRIBUTES } from "../../logs/written.js";
+import { svgFileOf } from "../panels.js";
+import { type RaftStepDetail, RaftStory } from "../raft-story.js";
+import { editorStyle } from "./editor.css.js";
+import { type Reading, read } from "./reading.js";
+import { fencedBlock, storyTag } from "./take-away.js";
+
+/** The figure waits for a pause in typing, because half a word is nearly always a mistake. */
+const PAUSE_MS = 300;
+
+type Form = "block" | "tag" | "link";
+
+export class RaftEditor extends LitElement {
+  static override properties = {
+    text: { attribute: false },
+    form: {},
+    reading: { state: true },
+    marked: { state: true },
+    status: { state: true },
+  };
+  static override styles = [shared, editorStyle];
+
+  declare text: string;
+  /** The form in which the text is offered for copying. */
+  declare form: Form;
+  /** The address of the site. An embedded cluster has none, and so offers no link. */
+  declare base: string | undefined;
+  declare onEdit: (text: string, isRewritten?: boolean) => void;
+  /** Opens a table's cluster in the laboratory. */
+  declare onStart: ((cluster: Recording) => void) | undefined;
+  /** Returns a story in the reader's language, with the same lines. An edit begins from that text. */
+  declare shownAs: ((text: string) => string) | undefined;
+  declare private reading: Reading;
+  /** The lines of the step that the figure shows. */
+  declare private marked: RaftStepDetail | undefined;
+  declare private status: string;
+  /** The text that was typed last, until the figure shows it. */
+  #typed: string | undefined;
+  #pause: ReturnType<typeof setTimeout> | undefined;
+
+  static define(): void {
+    RaftLogs.define();
+    RaftStory.define();
+    definePart("raft-editor", RaftEditor);
+  }
+
+  get #field() {
+    return this.renderRoot.querySelector<HTMLTextAreaElement>("#text");
+  }
+
+  #shown(text = this.text): string {
+    return this.shownAs?.(text) ?? text;
+  }
+
+  languageChanged(): void {
+    this.#read();
+  }
+
+  override willUpdate(changed: PropertyValues): void {
+    if (changed.has("text") && this.text !== this.#typed) {
+      this.#read();
+      void this.#showLine(1);
+    }
+  }
+
+  override render() {
+    const { mistake, table } = this.reading;
+    return html`<div class="sides">
+      <div class="source">
+        <slot></slot>
+        <label for="text">${words.text_field}</label>
+        ${this.#lines()}
+        ${mistake ? html`<button id="mistake" title=${words.to_mistake} @click=${() => this.#select(mistake.line)}>${mistake.message}</button>` : nothing}
+        ${table && this.onStart ? html`<button class="primary" @click=${() => this.#start(table)}>${logs.open}</button>` : nothing}
+      </div>
+      <div class="result" @raft-ready=${this.#shareBase}>${this.#figure()}</div>
+      <div class="take-away">${this.#takeAway()}</div>
+    </div>`;
+  }
+
+  /** Lets a cluster that continues the figure make links to the site, such as those to exercises. */
+  #shareBase(event: Event): void {
+    const [cluster] = event.composedPath() as { controller?: Controller }[];
+    if (cluster?.controller) {
+      cluster.controller.sharing.base = this.base;
+    }
+  }
+
+  /** Keeps the marked lines in sight. `scrollIntoView` would move the page as well. */
+  override updated(changed: PropertyValues): void {
+    const box = this.renderRoot.querySelector(".field");
+    const line = this.renderRoot.querySelector<HTMLElement>(".now");
+    if (changed.has("marked") && box && line && !box.matches(":focus-within")) {
+      box.scrollTop = line.offsetTop - box.clientHeight / 3;
+    }
+  }
+
+  /** A text area can't mark lines, so it lies over a marked copy of its text. */
+  #lines() {
+    const { mistake, steps } = this.reading;
+    const { firstLine = 0, lastLine = 0 } = (steps?.length && this.marked) || {};
+    const lines = this.#shown()
+      .split("\n")
+      .map((line, at) => {
+        const looks = classMap({
+          now: firstLine <= at + 1 && at + 1 <= lastLine,
+          wrong: at + 1 === mistake?.line,
+          caption: /^\s*[>＞》]/.test(line),
+          muted: /^\s*[#＃]/.test(line),
+        });
+        return html`<div class=${looks}>${line}</div>`;
+      });
+    return html`<div class="field mono"><div>
+      <div class="lines" aria-hidden="true">${lines}</div>
+      <textarea id="text" spellcheck="false" autocapitalize="off" autocorrect="off"
+        aria-invalid=${mistake !== undefined} aria-describedby=${mistake ? "mistake" : nothing}
+        .value=${live(this.#shown())}
+        @input=${this.#type}
+        @compositionend=${this.#type}
+        @blur=${this.#endTyping}
+        @click=${this.#followCaret}
+        @keyup=${({ key }: KeyboardEvent) => /^(Arrow|Page|Home|End)/.test(key) && this.#followCaret()}
+      ></textarea>
+    </div></div>`;
+  }
+
+  #figure() {
+    const { text, tag, table } = this.reading;
+    if (tag === "raft-story") {
+      const mark = ({ detail }: CustomEvent<RaftStepDetail>) => {
+        this.marked = detail;
+      };
+      return html`<raft-story .text=${this.#shown(text)} @raft-step=${mark}></raft-story>`;
+    }
+    return tag
+      ? html`<raft-logs answers editable .onEdit=${({ text }: Given) => this.onEdit(text, this.text.trim() !== table?.text.trim())}>${text}</raft-logs>`
+      : html`<p class="muted">${words.empty}</p>`;
+  }
+
+  #takeAway() {
+    const { table, steps } = this.reading;
+    const { value = "", refusal } = this.#wrapped();
+    const labels = formLabels();
+    const forms = (Object.keys(labels) as Form[]).filter((form) => form !== "link" || this.base);
+    const choose = (form: Form) => {
+      this.form = form;
+      this.status = "";
+    };
+    return html`<div class="row" role="group" aria-label=${words.take_away}>
+        ${forms.map((form) => html`<button aria-pressed=${form === this.form} @click=${() => choose(form)}>${labels[form].name}</button>`)}
+        <button ?disabled=${!table && !steps?.length} @click=${this.#save}>${words.svg}</button>
+      </div>
+      <label for="wrapped">${labels[this.form].about}</label>
+      <textarea id="wrapped" class="mono" rows="3" readonly .value=${value}></textarea>
+      <div class="row">
+        <button class="primary" ?disabled=${value === ""} @click=${this.#copy}>${labels[this.form].copy}</button>
+        <p role="status">${refusal ?? this.status}</p>
+      </div>`;
+  }
+
+  /** Returns the text in the chosen form, or the reason why it has no such form. */
+  #wrapped(): { value?: string; refusal?: string } {
+    const { text, tag, table, steps } = this.reading;
+    if (!tag) {
+      return {};
+    }
+    // A block or a tag has the translated captions. A link is the same in every language.
+    const shown = this.#shown(text);
+    if (this.form === "block") {
+      return {
+        value: fencedBlock(tag, steps || ATTRIBUTES.test(text) ? shown : `# answers\n${text}`),
+      };
+    }
+    if (this.form === "tag") {
+      return { value: steps ? storyTag(shown) : (table?.tag() ?? "") };
+    }
+    try {
+      return { value: `${this.base}#${enterCore(() => storyLink(text))}` };
+    } catch (error) {
+      return { refusal: say(words.no_link, { reason: shownError(error) }) };
+    }
+  }
+
+  #type(event: InputEvent | CompositionEvent): void {
+    this.#typed = this.#field?.value ?? "";
+    this.text = this.#typed;
+    this.onEdit(this.text);
+    clearTimeout(this.#pause);
+    // The letters in an input method are not yet the text that the author means.
+    if (!(event instanceof InputEvent && event.isComposing)) {
+      this.#pause = setTimeout(() => this.#endTyping(), PAUSE_MS);
+    }
+  }
+
+  #endTyping(): void {
+    if (this.#typed !== undefined) {
+      this.#read();
+      this.#followCaret();
+    }
+  }
+
+  #read(): void {
+    this.#typed = undefined;
+    this.reading = inLanguageOf(this, () => read(this.text));
+    this.status = "";
+  }
+
+  #followCaret(): void {
+    void this.#showLine(this.#shown().slice(0, this.#field?.selectionStart).split("\n").length);
+  }
+
+  /** Shows the step that has this line, or else the last one. */
+  async #showLine(line: number): Promise<void> {
+    await this.updateComplete;
+    const story = this.renderRoot.querySelector("raft-story");
+    await story?.ready;
+    const { steps = [] } = this.reading;
+    if (story && steps.length > 0) {
+      story.step = steps.findIndex(({ last_line }) => line <= last_line) + 1 || steps.length;
+    }
+  }
+
+  #select(line = 1): void {
+    const lines = this.#shown().split("\n").slice(0, line);
+    const end = lines.join("\n").length;
+    this.#field?.setSelectionRange(end - (lines.at(-1)?.length ?? 0), end);
+    this.#field?.focus();
+    this.renderRoot.querySelector(".wrong")?.scrollIntoView({ block: "nearest" });
+    this.#followCaret();
+  }
+
+  #start(table: Given): void {
+    try {
+      this.onStart?.(clusterOf(table));
+    } catch (error) {
+      this.status = say(logs.no_run, { reason: errorText(error) });
+    }
+  }
+
+  async #save(): Promise<void> {
+    const { text, table } = this.reading;
+    const svg = () => svgFileOf(this.#shown(text), false);
+    this.status = table
+      ? await savePicture(filePicture(table, true), "logs-answers", "SVG")
+      : download("story.svg", "image/svg+xml", enterCore(svg));
+  }
+
+  async #copy(): Promise<void> {
+    const field = this.renderRoot.querySelector<HTMLTextAreaElement>("#wrapped");
+    field?.select();
+    try {
+      await navigator.clipboard.writeText(field?.value ?? "");
+      this.status = controls.on_the_clipboard;
+    } catch {
+      this.status = controls.copy_from_the_field;
+    }
+  }
+}
+
+function formLabels() {
+  return {
+    block: { name: words.block, about: words.block_field, copy: words.copy_block },
+    tag: { name: words.tag, about: logs.tag_field, copy: logs.copy_tag },
+    link: { name: words.link, about: words.link_field, copy: words.copy_link },
+  };
+}

@@ -1,0 +1,95 @@
+/** Sorts the files that a teacher drops into the exercise and the students' submissions. */
+import words from "../../../../src/text/en/teachers.json" with { type: "json" };
+import { readLesson } from "../../../pkg/raftarium.js";
+import { counted, say } from "../../base/text/say.js";
+import { enterCore, loadCore } from "../../base/wasm/load.js";
+import { ClassGrading, TOOLS } from "../../base/wasm/tools.js";
+import type { NamedFile } from "../../cluster/ui/files/drops.js";
+import { fileText } from "../../model/core/file-text.js";
+
+/** An exercise that can be graded. */
+export interface Exercise {
+  /** The text of the exercise's file, or its link. */
+  readonly text: string;
+  readonly title: string;
+  /**
+   * A description of the exercise: the number of tasks, and whether each student has their own
+   * cluster.
+   */
+  readonly about: string;
+}
+
+/** A file or a folder that the teacher has added, and can remove again. */
+export interface Addition {
+  /** An addition replaces an earlier one with the same key. */
+  readonly key: string;
+  readonly label: string;
+  readonly files: readonly NamedFile[];
+}
+
+/** The largest file that can be an exercise. */
+const EXERCISE_BYTES_MAX = 4 << 20;
+/**
+ * If more loose files and folders than this are added at once, they are listed together as one
+ * addition.
+ */
+const LISTED_MAX = 4;
+
+/** Reads an exercise from its link or from the text of its file. Throws if it can't be graded. */
+export async function readExercise(given: string): Promise<Exercise> {
+  await Promise.all([loadCore(), TOOLS.load()]);
+  const text = given.trim();
+  TOOLS.enter(() => new ClassGrading(text).free());
+  const { title, steps, own_seed } = enterCore(() => readLesson(text));
+  const graded = steps.filter(({ task }) => task && !task.guess && !task.decide);
+  const tasks = counted(words.exercise_tasks, graded.length);
+  const about = own_seed ? say(words.exercise_own, { tasks }) : say(words.exercise_same, { tasks });
+  return { text, title, about };
+}
+
+/** Returns the text of a file that is meant as the exercise. */
+export function exerciseText(file: File): Promise<string> {
+  return fileText(file.slice(0, EXERCISE_BYTES_MAX));
+}
+
+/**
+ * Returns the dropped JSON file that is the exercise, if any. Files in a student's submission
+ * folder are ignored.
+ */
+export async function findExercise(files: readonly NamedFile[]): Promise<NamedFile | undefined> {
+  const likely = files.filter(({ name }) => name.split("/").length <= 2 && /\.json$/i.test(name));
+  for (const named of likely) {
+    const text = await exerciseText(named.file).catch(() => "");
+    if (text.includes('"steps"') && !named.name.includes("_assignsubmission_")) {
+      return named;
+    }
+  }
+  return undefined;
+}
+
+/**
+ * Groups the chosen files into one addition for each top-level folder and each loose file. If that
+ * would give more than `LISTED_MAX` additions, returns a single addition with all files.
+ */
+export function additionsOf(files: readonly NamedFile[]): Addition[] {
+  const loose = files.filter(({ name }) => !name.includes("/"));
+  const folders = new Map<string, NamedFile[]>();
+  for (const named of files.filter(({ name }) => name.includes("/"))) {
+    const [folder = ""] = named.name.split("/");
+    const inFolder = folders.get(folder) ?? [];
+    inFolder.push(named);
+    folders.set(folder, inFolder);
+  }
+  if (loose.length + folders.size > LISTED_MAX) {
+    const key = files.map(({ name }) => name).join();
+    return [{ key, label: counted(words.loose_files, files.length), files }];
+  }
+  return [
+    ...loose.map((named) => ({ key: named.name, label: named.name, files: [named] })),
+    ...Array.from(folders, ([name, files]) => ({
+      key: name,
+      label: say(words.folder_files, { name, count: files.length }),
+      files: files.sort((one, other) => (one.name < other.name ? -1 : 1)),
+    })),
+  ];
+}

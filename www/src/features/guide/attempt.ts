@@ -1,0 +1,521 @@
+/** The learner's attempt at a task: it follows moves and answers, gives hints, and judges the result. */
+import words from "../../../../src/text/en/guide.json" with { type: "json" };
+import lessons from "../../../../src/text/en/lessons.json" with { type: "json" };
+import {
+  type Action,
+  type AttemptSoFar,
+  foresee,
+  isCalled,
+  needsFlaw,
+  type Operation,
+  type TimedAction,
+} from "../../../pkg/raftarium.js";
+import { actionText } from "../../base/text/actions.js";
+import type { Wording } from "../../base/text/language.js";
+import { operationText } from "../../base/text/names.js";
+import { joined, say } from "../../base/text/say.js";
+import { enterCore } from "../../base/wasm/load.js";
+import { PERSON } from "../../base/wasm/person.js";
+import type { Did } from "../../model/core/activity.js";
+import type { Controller } from "../../model/core/controller.js";
+import type { School } from "./course/school.js";
+import { actAgainst, firstTime } from "./decide/consequence.js";
+import type { Homework } from "./exercise/homework.js";
+import { earlyMiss, isSpent, nextMoveInUs } from "./fairness.js";
+import type { GuideState, Step, Task } from "./guide-state.js";
+import { moveText } from "./moves.js";
+import { limitIn, outcomeOf } from "./outcome.js";
+import { stampAt } from "./outlook.js";
+import type { Playback } from "./playback.js";
+import {
+  goalsOf,
+  lossAhead,
+  lossIn,
+  lossWithoutMoves,
+  type Rest,
+  verdictAt,
+  withWayOut,
+} from "./standing.js";
+import { changeGuide, lessonText, questionOf, wrongIn } from "./state.js";
+
+/**
+ * The wall time for which an attempt plays at normal speed when its result is already certain.
+ * After that, playback speeds up.
+ */
+const DECIDED_MS = 2500;
+/** The same for an attempt that is certain to fail. */
+const LOST_MS = 1000;
+
+const NO_VERDICT = {
+  rests: false,
+  undone: false,
+  notYet: undefined,
+  missing: undefined,
+  outcome: undefined,
+};
+
+export class Attempt {
+  /** The learner's moves in the task, with their times. */
+  moves: readonly TimedAction[] = [];
+  readonly #controller: Controller;
+  readonly #playback: Playback;
+  readonly #homework: Homework;
+  readonly #school: School;
+  /** The moves of the solution that are still to be shown. */
+  #toShow: readonly TimedAction[] = [];
+  #rest: Rest | undefined;
+  /** The time at which the outcome of an answer has been shown. */
+  #verdictUs = 0;
+  /** The advice after each wrong move of this try, including the moves that were taken back. */
+  #advice: (string | undefined)[] = [];
+
+  constructor(controller: Controller, playback: Playback, homework: Homework, school: School) {
+    this.#controller = controller;
+    this.#playback = playback;
+    this.#homework = homework;
+    this.#school = school;
+  }
+
+  get #state(): GuideState | undefined {
+    return this.#controller.state.guide;
+  }
+
+  get #step(): Step | undefined {
+    return this.#state?.lesson.steps[this.#state.at];
+  }
+
+  get #deadEnds() {
+    return this.#state ? this.#school.deadEndsAt(this.#state) : [];
+  }
+
+  /** Asks the core to track the goal of the shown step's task, its `not_yet` cases and its dead ends. */
+  begin(): void {
+    const task = this.#step?.task?.guess ? undefined : this.#step?.task;
+    const goals = task ? [...goalsOf(task), ...this.#deadEnds.map((it) => it.if)] : [];
+    this.moves = [];
+    // A detour from a story is kept, so that the user can return to it in the laboratory.
+    this.#playback.forgetTries(this.#step?.task !== undefined);
+    const fromUs = this.#playback.endUs(this.#state?.at ?? 0);
+    this.#playback.run?.look((world) => world.pursue(goals, fromUs));
+  }
+
+  /** Cancels the timer and the queued moves. */
+  stop(): void {
+    this.#playback.cancel();
+    this.#toShow = [];
+    this.#rest = undefined;
+  }
+
+  // --- moves ---
+
+  /** Pauses while the learner inspects something on the stage, and resumes afterwards. */
+  looked(isLooking: boolean): void {
+    if (this.#state?.phase === "trying") {
+      this.stop();
+      this.#controller.pause();
+      if (!isLooking) {
+        this.#playback.later(() => this.#goOn());
+      }
+    }
+  }
+
+  /**
+   * Lets time run without a move of the learner. Playback pauses again once the cluster has changed
+   * and settled, or has not changed for a while. If the goal will be reached without another move,
+   * playback runs on to the goal.
+   */
+  letRun(): void {
+    this.stop();
+    this.#change({ phase: "trying", ...NO_VERDICT });
+    this.#goOn(true);
+  }
+
+  /** Handles an action or a request of the learner. */
+  acted(did: Did): void {
+    const state = this.#state;
+    const step = this.#step;
+    if (!state || !step || state.ended) {
+      return;
+    }
+    this.stop();
+    if (state.made.length === 0) {
+      this.#advice = [];
+    }
+    const { task } = step;
+    const counts = "acted" in did && !isCalled(did.acted.action, "request");
+    const used = state.used + (counts ? 1 : 0);
+    const at_us = this.#playback.run?.now.at_us ?? 0;
+    this.moves = [...this.moves, ...actionsIn(did).map((action) => ({ at_us, do: action }))];
+    this.#change({ made: [...state.made, ...actionsIn(did)], textUs: undefined, ...NO_VERDICT });
+    if (!allows(step, did)) {
+      this.#change({ phase: "left", did: () => didText(did) });
+      this.#playback.runUntil(Number.POSITIVE_INFINITY);
+    } else if (used > (task?.actions ?? used)) {
+      this.#change({ used });
+      this.#end(() => words.one_too_many);
+    } else {
+      this.#change({ phase: task ? "trying" : "waiting", used, corrected: false });
+      if (task?.reads !== undefined && counts) {
+        this.#read(task.reads);
+        this.#goOn();
+      } else if (task && counts) {
+        this.looked(false);
+      } else {
+        this.#goOn();
+      }
+    }
+  }
+
+  /** Reads a key for the learner. A second read would still be waiting when the first earns the verdict. */
+  #read(key: string): void {
+    if (!this.#playback.run?.look((world) => world.view().clients[PERSON - 1]?.current)) {
+      this.#controller.attemptQuietly({ request: { operation: { get: { key } } } });
+    }
+  }
+
+  /** Repeats some moves from the beginning of the task, and pauses where the last one was made. */
+  repeatAllButLast(moves: readonly TimedAction[]): void {
+    const task = this.#step?.task;
+    const last = moves.at(-1);
+    if (!task || !last || moves.length === 1) {
+      return;
+    }
+    this.moves = moves.slice(0, -1);
+    for (const { at_us, do: action } of this.moves) {
+      this.#runTo(at_us);
+      this.#controller.attemptQuietly(action);
+      if (task.reads !== undefined) {
+        this.#read(task.reads);
+      }
+    }
+    this.#runTo(last.at_us);
+    const made = this.moves.map((move) => move.do);
+    this.#change({ made, undone: true, used: made.filter((move) => !("request" in move)).length });
+    this.#pause(task, { us: last.at_us, miss: -1 });
+  }
+
+  #runTo(us: number): void {
+    if (us > (this.#playback.run?.now.at_us ?? us)) {
+      this.#controller.time.jumpTo(us);
+    }
+  }
+
+  /**
+   * Resumes playback after a move. If the attempt will succeed or is lost, plays on until the picture
+   * shows that. Otherwise pauses for the next move once the cluster has settled, or sooner
+   * if the solution needs a quick move.
+   */
+  #goOn(waitsForChange = false): void {
+    const state = this.#state;
+    const task = this.#step?.task;
+    const playback = this.#playback;
+    const soFar = state && task && this.#soFar(task, state.at);
+    if (!soFar || task.guess || state.solved) {
+      playback.runUntil(task?.until_us ?? Number.POSITIVE_INFINITY);
+      return;
+    }
+    const { solves, settled_us, miss = -1 } = enterCore(() => foresee(soFar, waitsForChange));
+    const soonUs = waitsForChange ? undefined : nextMoveInUs(task, state);
+    const loss = solves ? undefined : lossWithoutMoves(soFar, task, state);
+    if (loss) {
+      // The reason speaks of what the move leads to, so let the cluster react first.
+      const reactedUs = enterCore(() => foresee(soFar, true)).settled_us ?? task.until_us;
+      this.#rest = { us: Math.max(loss.us, reactedUs), miss, loss: loss.reason };
+      playback.runUntil(this.#rest.us, LOST_MS);
+    } else if (solves || isSpent(task, state)) {
+      playback.runUntil(task.until_us, DECIDED_MS);
+    } else if (
+      task.reads !== undefined ||
+      (limitIn(task.goal) !== undefined &&
+        "request" in (state.made.at(-1) ?? {}) &&
+        !waitsForChange)
+    ) {
+      // The verdict is about the request, so it waits for the answer.
+      const answeredUs = firstTime(
+        this.#controller,
+        (world) => !world.view().clients[PERSON - 1]?.current,
+      );
+      this.#rest = { us: answeredUs ?? settled_us ?? task.until_us, miss };
+      playback.runUntil(Math.min(this.#rest.us, task.until_us), DECIDED_MS);
+    } else {
+      // A quick move may still avert a dead end, so only a pause of a settled cluster waits for one.
+      const settledUs = settled_us ?? task.until_us;
+      const us =
+        soonUs === undefined
+          ? Math.max(settledUs, lossAhead(soFar, this.#deadEnds, settledUs, state.made)?.us ?? 0)
+          : soFar.now_us + soonUs;
+      this.#rest = { us, miss, hasWaited: waitsForChange };
+      playback.runUntil(Math.min(us, task.until_us));
+    }
+  }
+
+  /** Describes the attempt at the task of step `at` for the core's look-ahead. */
+  #soFar(task: Task, at: number): AttemptSoFar | undefined {
+    const from_us = this.#playback.endUs(at);
+    return this.#playback.run?.look((world) => ({
+      recording: world.recording(),
+      goals: goalsOf(task),
+      from_us,
+      now_us: world.nowUs,
+      until_us: task.until_us,
+    }));
+  }
+
+  // --- questions ---
+
+  /**
+   * Chooses an answer, in place of the earlier choice. If the question allows several answers,
+   * toggles this answer instead.
+   */
+  choose(answer: number): void {
+    const state = this.#state;
+    const question = state && questionOf(state);
+    if (question) {
+      const { chosen } = state;
+      const others = question.several ? chosen.filter((it) => it !== answer) : [];
+      const taken = question.several && chosen.includes(answer);
+      this.#change({ chosen: taken ? others : [...others, answer], notYet: undefined });
+    }
+  }
+
+  /**
+   * Submits the chosen answers. For a prediction (`guess`), playback then shows the outcome before
+   * the verdict. The exam before the lessons shows neither. Any other question gets its verdict at
+   * once.
+   */
+  check(): void {
+    const state = this.#state;
+    const question = state && questionOf(state);
+    const task = this.#step?.task;
+    if (!task || !question) {
+      return;
+    }
+    if (task.guess) {
+      this.#change({ guessed: true, notYet: undefined });
+      if (!state.place?.blind) {
+        const { ruling, at_us } = this.#step ?? {};
+        const wrong =
+          ruling && wrongIn(question, state.chosen) && actAgainst(this.#controller, ruling);
+        this.#verdictUs = wrong?.endUs ?? task.until_us;
+        const stamp = stampAt(this.#controller, this.#verdictUs);
+        this.#change({ phase: "showing", outcome: wrong?.text, stamp });
+        this.#playback.follow(this.#playback.paceTo(this.#verdictUs));
+        if (this.#controller.platform.prefersStillness() || this.#verdictUs === at_us) {
+          this.skipToVerdict();
+        }
+      }
+    } else {
+      const wrong = wrongIn(question, state.chosen);
+      this.#change(wrong ? { notYet: wrong.why ?? (() => lessons.try_another) } : { solved: true });
+      this.#handIn();
+    }
+  }
+
+  /** Jumps to the end of the playback that reveals the outcome of the learner's prediction. */
+  skipToVerdict(): void {
+    this.#controller.time.jumpTo(this.#verdictUs);
+    this.#controller.pause();
+  }
+
+  // --- help ---
+
+  /** Gives the next hint. Returns false if none is left. */
+  hint(): boolean {
+    const state = this.#state;
+    const task = this.#step?.task;
+    if (!state || !task) {
+      return false;
+    }
+    // The hints assume a fresh start, so first point out a wrong move that the learner has made.
+    const isCorrected = state.corrected || (state.notYet ?? state.missing) !== undefined;
+    // While the cluster still reacts to a move, a right one may look like a wrong one.
+    const miss =
+      state.used > 0 && state.phase === "waiting" && !isCorrected
+        ? earlyMiss(task, this.#miss, state)
+        : undefined;
+    if (miss !== undefined) {
+      this.#change({ notYet: miss, corrected: true });
+      return true;
+    }
+    if (state.hints < task.hints.length) {
+      this.#change({
+        hints: state.hints + 1,
+        notYet: undefined,
+        missing: undefined,
+        corrected: true,
+      });
+      return true;
+    }
+    return false;
+  }
+
+  /** Plays the solution. The world must be at the beginning of the task. */
+  showSolution(): void {
+    const task = this.#step?.task;
+    if (task) {
+      this.#toShow = task.solution;
+      this.#change({ phase: "showing", shown: true });
+      this.#showOn(task);
+    }
+  }
+
+  /** Plays to the next move of the solution, or to the end of the task. */
+  #showOn(task: Task): void {
+    this.#playback.runUntil(this.#toShow[0]?.at_us ?? task.until_us);
+  }
+
+  /**
+   * Handles a pause of playback while an outcome or a solution is being shown. Gives the verdict on
+   * the learner's prediction, or makes the next move of the solution.
+   */
+  paused(): void {
+    const state = this.#state;
+    const task = this.#step?.task;
+    if (state?.phase !== "showing" || !task) {
+      return;
+    }
+    const [next, ...rest] = this.#toShow;
+    if (task.guess) {
+      const wrong = wrongIn(task.guess, state.chosen);
+      this.#change({ phase: "waiting", solved: !wrong, notYet: wrong?.why });
+    } else if (next) {
+      this.#toShow = rest;
+      this.#controller.attemptQuietly(next.do);
+      this.#change({ did: () => moveText(next.do, task, state) });
+      this.#playback.later(() => this.#showOn(task));
+    }
+  }
+
+  // --- the verdict ---
+
+  /**
+   * The index of the task's first `not_yet` case (a known wrong outcome) that holds at the shown
+   * moment, or -1.
+   */
+  get #miss(): number {
+    const [, ...cases] = this.#playback.run?.look((world) => world.goals()) ?? [];
+    return cases.slice(0, this.#step?.task?.not_yet.length).findIndex(({ holds }) => holds);
+  }
+
+  /**
+   * Updates the attempt's state for the time `nowUs`. Pauses if the goal is reached, gives feedback
+   * if the task is lost, and waits for the next move if a planned pause is reached.
+   */
+  judge(nowUs: number): void {
+    const state = this.#state;
+    const task = this.#step?.task;
+    const runs = state?.phase === "trying" || state?.phase === "showing";
+    if (!runs || !task || state.solved || task.guess) {
+      return;
+    }
+    const { run } = this.#playback;
+    const [goal, ...cases] = run?.look((world) => world.goals()) ?? [];
+    const loss = lossIn(this.#deadEnds, cases.slice(task.not_yet.length), state.made);
+    const rest = this.#rest && nowUs >= this.#rest.us ? this.#rest : undefined;
+    const stop = this.#controller.frame?.view.violation && (() => words.checker_stopped);
+    const reason = loss?.reason ?? rest?.loss ?? stop;
+    const isMeasured = limitIn(task.goal) !== undefined;
+    if (goal?.since) {
+      this.stop();
+      this.#controller.pause();
+      const soFar = task.rule && this.#soFar(task, state.at);
+      const found = soFar && enterCore(() => needsFlaw(soFar));
+      this.#change({
+        phase: "waiting",
+        solved: !task.rule,
+        reached: found ?? false,
+        ended: found === false,
+        outcome: isMeasured ? this.#outcome(task) : undefined,
+        notYet: found === false ? () => lessons.harm_anyway : undefined,
+      });
+      this.#handIn();
+    } else if (reason) {
+      this.#end(reason);
+    } else if (nowUs >= task.until_us) {
+      const miss = task.not_yet[this.#miss]?.say ?? task.hints[state.hints];
+      this.#end(
+        () => joined("sentences", [lessonText(state, miss ?? words.not_it), words.time_is_over]),
+        this.#outcome(task),
+      );
+    } else if (rest) {
+      this.#pause(task, rest);
+    }
+  }
+
+  /** Ends an attempt that can no longer be won. */
+  #end(notYet: Wording, outcome?: Wording): void {
+    this.stop();
+    this.#change({ phase: "waiting", notYet, outcome, ended: true });
+    this.#controller.pause();
+  }
+
+  /** Waits for the next move, and says what was wrong or what is still missing. */
+  #pause(task: Task, rest: Rest): void {
+    const state = this.#state;
+    // An outcome needs time to have passed since the move.
+    const outcome = rest.us > (this.moves.at(-1)?.at_us ?? 0) ? this.#outcome(task) : undefined;
+    const timing = this.#playback.run?.scenario.timing;
+    const timerUs = timing ? timing.election_timeout_ticks_min * timing.tick_us : 0;
+    if (state) {
+      const verdict = verdictAt(rest, this.#miss, task, state, timerUs);
+      const advice = rest.hasWaited ? verdict : withWayOut(verdict, this.#advice, task, state);
+      this.#change({ phase: "waiting", rests: true, outcome, ...advice });
+    }
+  }
+
+  #outcome({ goal }: Task): Wording | undefined {
+    const fromUs = this.#playback.endUs(this.#state?.at ?? 0);
+    return this.#playback.run?.look((world) => outcomeOf(world, goal, fromUs));
+  }
+
+  /**
+   * Adds the task's solution to the code that the student submits, if the student solved it without
+   * being shown the solution.
+   */
+  #handIn(): void {
+    const { solved, shown } = this.#state ?? {};
+    const { run } = this.#playback;
+    const [goal] = run?.look((world) => world.goals()) ?? [];
+    if (solved && !shown && run && goal?.since) {
+      this.#homework.handIn(run, goal.since.at_us);
+    }
+  }
+
+  #change(change: Partial<GuideState>): void {
+    changeGuide(this.#controller, change);
+  }
+}
+
+/**
+ * Converts an action or a request of the learner to a list of one action. Returns an empty list for
+ * anything else, such as opening or watching.
+ */
+function actionsIn(did: Did): Action[] {
+  if ("acted" in did) {
+    return [did.acted.action];
+  }
+  return "asked" in did ? [{ request: { operation: did.asked.operation } }] : [];
+}
+
+/**
+ * True if the step allows the learner's action or request. A step with a task always allows
+ * requests.
+ */
+function allows({ may, task }: Step, did: Did): boolean {
+  if ("acted" in did) {
+    return may.some((name) => isCalled(did.acted.action, name));
+  }
+  return task !== undefined || may.includes("request");
+}
+
+/**
+ * Returns a sentence that describes the action or request with which the learner deviated from the
+ * story.
+ */
+function didText(did: Did): string {
+  if ("acted" in did) {
+    return say(words.you_did, { action: actionText(did.acted.action) });
+  }
+  const asked: Operation | undefined = "asked" in did ? did.asked.operation : undefined;
+  return asked ? say(words.you_asked, { operation: operationText(asked) }) : "";
+}

@@ -1,0 +1,310 @@
+/**
+ * A learner's progress: solved tasks, completed lessons, the steps at which lessons were left, and the exam.
+ * It can be saved as a file or a link. Only Raftarium's own page also keeps it in the browser.
+ */
+import type { Place } from "../guide-state.js";
+import { destinationIn, EXAM, placeText, type Stop } from "./course.js";
+
+/** The answers to the exam's questions: right, wrong, or missing. */
+export type Answers = readonly (boolean | undefined)[];
+/**
+ * A sitting of the exam: before the lessons, when the answers are not revealed, or after the
+ * lessons.
+ */
+export type Sitting = "before" | "after";
+
+/** The content of a progress file. */
+export interface Saved {
+  /** The solved parts. "3.2" is the second part of the third lesson. */
+  readonly solved: readonly string[];
+  readonly before: readonly (boolean | null)[];
+  readonly after: readonly (boolean | null)[];
+  /** The numbers of the completed lessons. If this is missing, `COMPLETING_PARTS` decides. */
+  readonly done?: readonly number[];
+  /**
+   * The address of the step at which the learner left each lesson. The most recently visited lesson
+   * is last.
+   */
+  readonly stops?: readonly string[];
+}
+
+/**
+ * For each lesson, the number of the part that marks the lesson as completed once it is solved.
+ * Only used for saved progress that has no `done` field.
+ */
+const COMPLETING_PARTS = [7, 7, 7, 7, 7, 6, 7, 6, 7, 6];
+const SITTINGS = ["before", "after"] as const;
+/**
+ * The part index that marks a lesson as up next but not begun. No lesson has such a part, so the
+ * lesson opens at its start.
+ */
+const NOT_BEGUN = -1;
+
+/** Reads a progress file. Returns `undefined` for any other text. */
+export function savedIn(text: string): Saved | undefined {
+  try {
+    const saved = JSON.parse(text) as Saved;
+    const lists = [saved.solved, saved.before, saved.after, saved.done ?? [], saved.stops ?? []];
+    return lists.every(Array.isArray) ? saved : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Reads the progress in an address, as `Progress.code` writes it. */
+export function savedAt(address: string): Saved | undefined {
+  const [, masks, before = "", after = "", done] =
+    /progress_([\da-z.]*)_([-01]*)_([-01]*)(?:_d([\da-z]+))?/.exec(address) ?? [];
+  if (masks === undefined) {
+    return undefined;
+  }
+  const answers = (text: string) => [...text].map((sign) => (sign === "-" ? null : sign === "1"));
+  return {
+    solved: masks
+      .split(".")
+      .flatMap((mask, chapter) => numbersIn(mask).map((part) => `${chapter + 1}.${part}`)),
+    before: answers(before),
+    after: answers(after),
+    ...(done === undefined ? {} : { done: numbersIn(done) }),
+  };
+}
+
+/** Writes a set of small numbers as bits, in base 36. */
+function maskOf(numbers: Iterable<number>): string {
+  return [...numbers].reduce((mask, number) => mask + 2 ** number, 0).toString(36);
+}
+
+function numbersIn(mask: string): number[] {
+  const bits = [...Number.parseInt(mask || "0", 36).toString(2)].reverse();
+  return [...bits.keys()].filter((number) => bits[number] === "1");
+}
+
+export class Progress {
+  #solved = new Set<string>();
+  /** The numbers of the completed lessons, from 1. */
+  #done = new Set<number>();
+  #stops: readonly Stop[] = [];
+  #exams: Record<Sitting, (boolean | undefined)[]> = { before: [], after: [] };
+  /** The key in `localStorage`, if the progress is kept there. */
+  #key: string | undefined;
+  #hasSkippedAnswers = false;
+
+  /** Reads the progress from `localStorage`, and keeps it there from now on. */
+  keepInBrowser(key: string): void {
+    try {
+      this.#take(savedIn(localStorage.getItem(key) ?? ""));
+      this.#key = key;
+    } catch {
+      // The browser denies storage, so the progress lasts as long as the page.
+      return;
+    }
+    // Without this, one tab would overwrite the progress made in another, or undo its “Forget”.
+    window.addEventListener("storage", (event) => {
+      if (event.key === key || event.key === null) {
+        this.#clear();
+        this.#take(savedIn(event.newValue ?? ""));
+      }
+    });
+  }
+
+  /** True if the progress is kept in the browser. */
+  get isKept(): boolean {
+    return this.#key !== undefined;
+  }
+
+  get isEmpty(): boolean {
+    const { before, after } = this.#exams;
+    const lessons = this.#solved.size + this.#done.size + this.#stops.length;
+    return lessons + before.length + after.length === 0;
+  }
+
+  /** Erases all progress, in the browser's storage too. */
+  forget(): void {
+    this.#clear();
+    this.#store();
+  }
+
+  // --- lessons ---
+
+  has({ chapter, part }: Place): boolean {
+    return this.#solved.has(`${chapter + 1}.${part + 1}`);
+  }
+
+  isDone(chapter: number): boolean {
+    return this.#done.has(chapter + 1);
+  }
+
+  solve({ chapter, part }: Place, completesLesson = false): void {
+    this.#solved.add(`${chapter + 1}.${part + 1}`);
+    if (completesLesson) {
+      this.#done.add(chapter + 1);
+    }
+    this.#store();
+  }
+
+  /**
+   * The step at which the learner left each lesson, at most one per lesson. The most recently
+   * visited lesson is last.
+   */
+  get stops(): readonly Stop[] {
+    return this.#stops;
+  }
+
+  stopAt(stop: Stop): void {
+    this.#stops = [...this.#stopsOutside(stop.place.chapter), stop];
+    this.#store();
+  }
+
+  /** Notes that the learner has reached the end of a lesson. The next lesson that is not done is up next. */
+  leave(chapter: number): void {
+    this.#stops = this.#stopsOutside(chapter);
+    let next = chapter + 1;
+    while (this.isDone(next)) {
+      next += 1;
+    }
+    if (next < EXAM) {
+      const begun = this.#stops.find(({ place }) => place.chapter === next);
+      this.stopAt(begun ?? { place: { chapter: next, part: NOT_BEGUN }, step: 0 });
+    } else {
+      this.#store();
+    }
+  }
+
+  #stopsOutside(chapter: number): Stop[] {
+    return this.#stops.filter(({ place }) => place.chapter !== chapter);
+  }
+
+  // --- the exam ---
+
+  answers(sitting: Sitting): Answers {
+    return this.#exams[sitting];
+  }
+
+  answer(sitting: Sitting, question: number, right: boolean): void {
+    this.#exams[sitting][question] = right;
+    this.#hasSkippedAnswers = false;
+    this.#store();
+  }
+
+  // --- files and links ---
+
+  /** True if the last file or link had exam answers that were skipped to keep the learner's own. */
+  get hasSkippedAnswers(): boolean {
+    return this.#hasSkippedAnswers;
+  }
+
+  /** The content of a progress file. */
+  get text(): string {
+    // JSON writes a question without an answer as `null`.
+    return JSON.stringify({
+      solved: [...this.#solved].sort(),
+      ...this.#exams,
+      done: [...this.#done].sort((a, b) => a - b),
+      stops: this.#stops.map(({ place, step }) => placeText(place, step)),
+    });
+  }
+
+  /**
+   * The progress, encoded as a short string for a link: the solved parts of each lesson, both
+   * exams, and the completed lessons.
+   */
+  get code(): string {
+    const lessons: number[][] = [];
+    for (const place of this.#solved) {
+      const [lesson = 0, part = 0] = place.split(".").map(Number);
+      lessons[lesson - 1] = [...(lessons[lesson - 1] ?? []), part];
+    }
+    const masks = Array.from(lessons, (parts) => maskOf(parts ?? [])).join(".");
+    const exams = SITTINGS.map((sitting) =>
+      Array.from(this.#exams[sitting], (right) => (right === undefined ? "-" : Number(right))).join(
+        "",
+      ),
+    );
+    return `progress_${masks}_${exams.join("_")}_d${maskOf(this.#done)}`;
+  }
+
+  /** Adds the progress in an address. Returns false if the address has none. */
+  readCode(code: string): boolean {
+    return this.#add(savedAt(code));
+  }
+
+  /** Adds the progress in a file. Returns false if the text is not a progress file. */
+  read(text: string): boolean {
+    return this.#add(savedIn(text));
+  }
+
+  #add(saved: Saved | undefined): boolean {
+    this.#take(saved);
+    this.#store();
+    return saved !== undefined;
+  }
+
+  /** Merges saved progress into this one, and skips entries that make no sense. */
+  #take(saved: Saved | undefined): void {
+    this.#hasSkippedAnswers = false;
+    if (!saved) {
+      return;
+    }
+    for (const place of saved.solved) {
+      if (typeof place === "string" && /^(?:[1-9]|10)\.[1-4]?\d$/.test(place)) {
+        this.#solved.add(place);
+      }
+    }
+    for (const [chapter, part] of COMPLETING_PARTS.entries()) {
+      const lesson = chapter + 1;
+      if (saved.done?.includes(lesson) ?? saved.solved.includes(`${lesson}.${part}`)) {
+        this.#done.add(lesson);
+      }
+    }
+    for (const text of saved.stops ?? []) {
+      const { chapter = EXAM, part = NOT_BEGUN, step = 0 } = destinationIn(String(text)) ?? {};
+      if (chapter >= 0 && chapter < EXAM) {
+        this.#stops = [...this.#stopsOutside(chapter), { place: { chapter, part }, step }];
+      }
+    }
+    for (const sitting of SITTINGS) {
+      this.#takeAnswers(sitting, saved[sitting]);
+    }
+  }
+
+  /**
+   * Adds the saved answers of a sitting. If one of them contradicts the learner's own answer, they
+   * come from another attempt or another person, and all of them are skipped.
+   */
+  #takeAnswers(sitting: Sitting, saved: Saved[Sitting]): void {
+    const own = this.#exams[sitting];
+    if (saved.some((right, question) => typeof right === "boolean" && own[question] === !right)) {
+      this.#hasSkippedAnswers = true;
+      return;
+    }
+    for (const [question, right] of saved.entries()) {
+      if (typeof right === "boolean") {
+        own[question] = right;
+      }
+    }
+  }
+
+  #clear(): void {
+    this.#solved.clear();
+    this.#done.clear();
+    this.#stops = [];
+    this.#exams = { before: [], after: [] };
+    this.#hasSkippedAnswers = false;
+  }
+
+  #store(): void {
+    if (this.#key === undefined) {
+      return;
+    }
+    try {
+      if (this.isEmpty) {
+        localStorage.removeItem(this.#key);
+      } else {
+        localStorage.setItem(this.#key, this.text);
+      }
+    } catch {
+      // The storage is full or denied. The page then says that the progress is not kept.
+      this.#key = undefined;
+    }
+  }
+}

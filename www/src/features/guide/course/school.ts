@@ -1,0 +1,342 @@
+/** Leads a learner through the lessons: opens their parts and pages, and records the progress. */
+import firstLesson from "../../../../../src/lesson/course/01.json" with { type: "json" };
+import { readLesson } from "../../../../pkg/raftarium.js";
+import { enterCore } from "../../../base/wasm/load.js";
+import type { Controller } from "../../../model/core/controller.js";
+import type { State } from "../../../model/core/state.js";
+import type { WorldSource } from "../../../model/core/world/running-world.js";
+import {
+  type CoursePage,
+  type GuideState,
+  type Place,
+  TOPICS,
+  type Topic,
+} from "../guide-state.js";
+import type { DeadEnd, Endings } from "./course.js";
+import {
+  ALL_CHAPTERS,
+  type Chapter,
+  type Destination,
+  EXAM,
+  type Screen,
+  type Stop,
+} from "./course.js";
+import {
+  isSkipped,
+  lastTaskIn,
+  orderOf,
+  type Section,
+  sectionsOf,
+  type Theme,
+  themesOf,
+} from "./outline.js";
+import { Progress } from "./progress.js";
+
+/** The learner's progress, which all elements of a page share. */
+const progress = new Progress();
+/** A cache of the steps of the shipped stories, by story name. */
+const stories = new Map<string, readonly Screen[]>();
+
+export class School {
+  /** The lessons and the exam. Until `load` has finished, this is lesson 1 alone. */
+  chapters: readonly Chapter[] = [firstLesson];
+  readonly progress = progress;
+  /** True if the page shows a screen of its own before lesson 1. */
+  hasOpening = false;
+  readonly #controller: Controller;
+  readonly #beginAt: (step: number, place: Place) => void;
+
+  /**
+   * `beginAt` is called before a part is opened. It tells the guide which step to begin with, and
+   * where that part is in the lessons.
+   */
+  constructor(controller: Controller, beginAt: (step: number, place: Place) => void) {
+    this.#controller = controller;
+    this.#beginAt = beginAt;
+    controller.observe({ stateChanged: (before, after) => this.#follow(before, after) });
+  }
+
+  async load(): Promise<void> {
+    this.chapters = await ALL_CHAPTERS.load();
+  }
+
+  get isLoaded(): boolean {
+    return this.chapters.length > EXAM;
+  }
+
+  // --- the outline ---
+
+  /** Returns the parts of a chapter in teaching order, with their steps. */
+  sectionsOf(chapter: number): Section[] {
+    const file = this.chapters[chapter];
+    return file ? sectionsOf(file, (name) => this.#stepsOfStory(name)) : [];
+  }
+
+  /** Returns the parts that a chapter offers as more practice. */
+  practiceOf(chapter: number): Section[] {
+    const file = this.chapters[chapter];
+    const parts = file?.practice?.map((number) => number - 1) ?? [];
+    return file ? sectionsOf(file, (name) => this.#stepsOfStory(name), parts) : [];
+  }
+
+  /** Returns the next or previous step that is not skipped. The result may be beyond the part's steps. */
+  stepFrom(place: Place | undefined, step: number, by: 1 | -1): number {
+    const skips = place && isSkipped(this.chapters[place.chapter], place.part, step + by);
+    return skips ? this.stepFrom(place, step + by, by) : step + by;
+  }
+
+  /** Returns the number of screens that come before a chapter's first part. */
+  screensBefore(chapter: number): number {
+    return chapter === 0 && this.hasOpening ? 1 : 0;
+  }
+
+  /** Returns the number of screens that follow a lesson's last part: its quiz, if any, and its rule. */
+  screensAfter(chapter: number): number {
+    return this.chapters[chapter]?.quiz ? 2 : 1;
+  }
+
+  /** Returns the known dead ends of a step's task. */
+  deadEndsAt({ place, at }: Pick<GuideState, "place" | "at">): readonly DeadEnd[] {
+    const all = place && this.chapters[place.chapter]?.dead_ends;
+    return all?.filter(({ step }) => place && step === `${place.part + 1}.${at + 1}`) ?? [];
+  }
+
+  /** True if the opening screen comes right before this part. */
+  followsOpening({ chapter, part }: Place): boolean {
+    return this.screensBefore(chapter) > 0 && part === this.startOf(chapter).part;
+  }
+
+  /** Returns the two endings that a step shows in place of the stage, if any. */
+  endingsAt({
+    place,
+    lesson,
+    at,
+  }: Pick<GuideState, "place" | "lesson" | "at">): Endings | undefined {
+    const all =
+      place && at === lesson.steps.length - 1 ? this.chapters[place.chapter]?.endings : undefined;
+    return all?.find(({ on }) => on - 1 === place?.part);
+  }
+
+  topicsAt({ chapter, part }: Place): Topic[] {
+    return TOPICS.filter((topic) => this.chapters[chapter]?.topics?.[topic]?.includes(part + 1));
+  }
+
+  /** Returns the part, if its reader tries the rates of a clock. */
+  clockTrialAt({ place }: Pick<GuideState, "place">) {
+    const chapter = place && this.chapters[place.chapter];
+    return place && chapter?.clock_trial === place.part + 1 ? chapter.parts[place.part] : undefined;
+  }
+
+  /** True if still pictures with a slider take the place of the stage. */
+  hidesStageAt(state: Pick<GuideState, "place" | "lesson" | "at">): boolean {
+    return (this.endingsAt(state) ?? this.clockTrialAt(state)) !== undefined;
+  }
+
+  #stepsOfStory(name: string): readonly Screen[] {
+    // Only the core knows these stories. Until it is loaded, each counts as one step.
+    if (!stories.has(name) && this.#controller.state.shipped.length > 0) {
+      stories.set(name, enterCore(() => readLesson(name)).steps);
+    }
+    return stories.get(name) ?? [{}];
+  }
+
+  /**
+   * Returns the position of the last task in each of a chapter's parts, in teaching order. Solving
+   * that task solves the part. A part is omitted if it has no task, or skips that one.
+   */
+  tasksOf(chapter: number): Stop[] {
+    return this.sectionsOf(chapter)
+      .map(({ part, steps }) => ({ place: { chapter, part }, step: lastTaskIn(steps) }))
+      .filter(
+        ({ place, step }) => step >= 0 && !isSkipped(this.chapters[chapter], place.part, step),
+      );
+  }
+
+  /** True if solving the task of this step completes its lesson. */
+  isLastTask({ chapter, part }: Place, step: number): boolean {
+    const last = chapter === EXAM ? undefined : this.tasksOf(chapter).at(-1);
+    return last?.place.part === part && last.step === step;
+  }
+
+  get themes(): Theme[] {
+    const exam = this.chapters[EXAM];
+    return exam ? themesOf(exam) : [];
+  }
+
+  /** Returns the first part of a chapter. */
+  startOf(chapter: number, blind = false): Place {
+    const file = this.chapters[chapter];
+    return { chapter, part: (file && orderOf(file)[0]) ?? 0, blind };
+  }
+
+  /** Returns the part that is `by` parts further in teaching order, within the same chapter. */
+  neighbour(place: Place, by: 1 | -1): Place | undefined {
+    const file = this.chapters[place.chapter];
+    const practice = file?.practice?.map((number) => number - 1) ?? [];
+    const order = file && !practice.includes(place.part) ? orderOf(file) : practice;
+    const part = order[order.indexOf(place.part) + by];
+    return part === undefined ? undefined : { ...place, part };
+  }
+
+  /** Returns the step at which the learner left a lesson, or else its first step. */
+  stopIn(chapter: number): Stop {
+    const stop = progress.stops.find(({ place }) => place.chapter === chapter);
+    const start = this.startOf(chapter);
+    return stop && this.#source(stop.place)
+      ? stop
+      : { place: start, step: this.stepFrom(start, -1, 1) };
+  }
+
+  /**
+   * The index of the lesson to continue with: the one that was last visited or marked as up next,
+   * or else the first that is not done. It is `undefined` if there is no such lesson.
+   */
+  get currentLesson(): number | undefined {
+    const lessons = Array.from({ length: EXAM }, (_, chapter) => chapter);
+    return (
+      progress.stops.at(-1)?.place.chapter ?? lessons.find((chapter) => !progress.isDone(chapter))
+    );
+  }
+
+  // --- navigation ---
+
+  /** Opens a part at a step. Returns false if the loaded chapters have no such part. */
+  open(place: Place, step = this.stepFrom(place, -1, 1)): boolean {
+    const source = this.#source(place);
+    if (source !== undefined) {
+      this.#beginAt(step, place);
+      this.#controller.open(source);
+      this.#controller.set({ coursePage: undefined });
+    }
+    return source !== undefined;
+  }
+
+  /** Opens the step that an address names. Returns false if the loaded chapters have no such part. */
+  openAt({ chapter, part, step, blind }: Destination): boolean {
+    const start = this.startOf(chapter, blind);
+    return part === undefined ? this.open(start) : this.open({ ...start, part }, step);
+  }
+
+  /**
+   * Opens the step that an address names, loading the lessons first if necessary. Opens the list of
+   * lessons instead if the lesson or the part does not exist.
+   */
+  async visit(destination: Destination): Promise<void> {
+    if (!this.chapters[destination.chapter]) {
+      await this.load();
+    }
+    if (!this.openAt(destination)) {
+      this.openPage({ kind: "lessons" });
+    }
+  }
+
+  /** Opens a lesson where the learner left it. */
+  resume(chapter: number): void {
+    const { place, step } = this.stopIn(chapter);
+    const { guide } = this.#controller.state;
+    if (this.followsOpening(place) && !progress.has(place)) {
+      this.openPage({ kind: "opening" });
+    } else if (
+      guide?.place?.chapter === chapter &&
+      guide.place.part === place.part &&
+      guide.at === step
+    ) {
+      // An attempt that is under way is kept.
+      this.#controller.set({ coursePage: undefined });
+      progress.stopAt({ place, step });
+    } else {
+      this.open(place, step);
+    }
+  }
+
+  openPage(coursePage: CoursePage): void {
+    this.#controller.set({ coursePage });
+  }
+
+  /** Opens the next part. The last part leads to the lesson's quiz or rule, or to the exam's result. */
+  openAfter(place: Place): void {
+    const { chapter } = place;
+    const file = this.chapters[chapter];
+    const next = this.neighbour(place, 1);
+    if (next) {
+      this.open(next);
+    } else if (chapter === EXAM) {
+      this.openPage({ kind: "exam" });
+    } else if (file?.quiz && !file.practice?.includes(place.part + 1)) {
+      this.openPage({ kind: "quiz", chapter });
+    } else {
+      this.openRule(chapter);
+    }
+  }
+
+  /** Opens the last screen of a lesson, which makes the next lesson the current one. */
+  openRule(chapter: number): void {
+    progress.leave(chapter);
+    this.openPage({ kind: "end", chapter });
+  }
+
+  /** Opens the last step of a lesson's last part. */
+  openLastStep(chapter: number): void {
+    this.openEndOf({ chapter, part: this.sectionsOf(chapter).at(-1)?.part ?? 0 });
+  }
+
+  /** Opens the last step of a part. */
+  openEndOf(place: Place): void {
+    const section = [...this.sectionsOf(place.chapter), ...this.practiceOf(place.chapter)].find(
+      ({ part }) => part === place.part,
+    );
+    this.open(place, section?.shown.at(-1));
+  }
+
+  #source({ chapter, part }: Place): WorldSource | undefined {
+    return this.chapters[chapter]?.parts[part] as WorldSource | undefined;
+  }
+
+  // --- progress ---
+
+  #follow(before: State, after: State): void {
+    if (before.run && !after.run && after.coursePage) {
+      // Close the lessons' full page (such as the overview) when another cluster is opened.
+      this.#controller.set({ coursePage: undefined });
+    }
+    const { guide } = after;
+    if (!guide?.place || guide === before.guide) {
+      return;
+    }
+    if (guide.place.chapter === EXAM) {
+      if (guide.guessed && !before.guide?.guessed) {
+        this.#recordAnswer(guide.place, guide);
+      }
+      return;
+    }
+    if (guide.place !== before.guide?.place || guide.at !== before.guide.at) {
+      this.#recordStop(guide.place, guide.at);
+    }
+    if (guide.solved && !before.guide?.solved && !guide.shown) {
+      this.#recordSolution(guide.place, guide);
+    }
+  }
+
+  #recordStop(place: Place, step: number): void {
+    // Don't record progress for the very first screen, so that the next visit still counts as a
+    // first visit.
+    const isFirstScreen = place.chapter === 0 && step === 0 && place.part === this.startOf(0).part;
+    if (!isFirstScreen || !progress.isEmpty) {
+      progress.stopAt({ place, step });
+    }
+  }
+
+  #recordSolution(place: Place, { lesson, at }: GuideState): void {
+    if (at === lastTaskIn(lesson.steps)) {
+      progress.solve(place, this.isLastTask(place, at));
+    }
+  }
+
+  #recordAnswer({ blind, part }: Place, { lesson, at, chosen }: GuideState): void {
+    const answers = lesson.steps[at]?.task?.guess?.answers;
+    if (answers) {
+      const isCorrect = answers.every(({ right }, index) => right === chosen.includes(index));
+      progress.answer(blind ? "before" : "after", part, isCorrect);
+    }
+  }
+}

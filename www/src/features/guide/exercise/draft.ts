@@ -1,0 +1,188 @@
+/**
+ * A teacher's draft of an exercise, and the conversion of a draft and a run into a lesson. This
+ * file uses no element.
+ */
+import words from "../../../../../src/text/en/exercise.json" with { type: "json" };
+import { type Goal, isCalled, type Lesson, type Recording } from "../../../../pkg/raftarium.js";
+import { listed, sentence } from "../../../base/text/names.js";
+import { say } from "../../../base/text/say.js";
+import type { Script } from "../guide-state.js";
+import { gradedTasks } from "./exercise.js";
+import {
+  ALLOWED,
+  type GoalName,
+  type Group,
+  goalOf,
+  isAllowed,
+  type KnownGoal,
+  nameOf,
+} from "./goals.js";
+import { type Opening, openingOf, withActionsAfter } from "./opening.js";
+
+export const WRITE = "x=1";
+const SECONDS = 5;
+/** The time that students get beyond the time that the teacher took. */
+const SPARE_SECONDS = 3;
+
+/** The actions applied to a run, in order. */
+export type Done = NonNullable<Recording["interventions"]>;
+
+/** The run that an exercise is made from, captured when the dialog was opened. */
+export interface Basis {
+  readonly recording: Recording;
+  readonly done: Done;
+  readonly opening: Opening | undefined;
+  /** The shown time, but not before the end of the opening. */
+  readonly nowUs: number;
+}
+
+/** An existing exercise that is being edited. */
+export interface Original {
+  readonly lesson: Lesson;
+  /** The index of the step that the form shows, and the time at which that step begins. */
+  readonly step: number;
+  readonly fromUs: number;
+}
+
+export interface Draft {
+  /** The exercise that the draft changes. Everything that the form does not show is taken from it. */
+  readonly original: Original | undefined;
+  readonly title: string;
+  readonly say: string;
+  /**
+   * `fromUs` is the time at which the exercise begins, and `before` is the number of the run's
+   * actions before that time. Later actions are not part of the exercise.
+   */
+  readonly fromUs: number;
+  readonly before: number;
+  readonly goal: Goal;
+  readonly may: readonly string[];
+  readonly actions: number | undefined;
+  readonly seconds: number;
+  readonly hints: readonly string[];
+  readonly ownSeed: boolean;
+}
+
+export function basisOf(run: Recording, shownUs: number): Basis {
+  const opening = openingOf(run);
+  const recording = opening ? withActionsAfter(opening, run) : run;
+  const nowUs = Math.max(Math.round(shownUs), opening?.endUs ?? 0);
+  return { recording, done: recording.interventions ?? [], opening, nowUs };
+}
+
+/** Returns the exercise as the text of a lesson file. */
+export function fileOf({ recording }: Basis, draft: Draft): string {
+  const { original, title, say, fromUs, before, goal, may, actions, seconds, hints, ownSeed } =
+    draft;
+  const { lesson, step: index = 0 } = original ?? {};
+  const scripted = lesson?.recording.interventions?.length ?? 0;
+  const isUnmoved = lesson !== undefined && before === scripted && fromUs === original?.fromUs;
+  const {
+    scenario,
+    seed,
+    behaviour,
+    interventions = [],
+  } = isUnmoved ? lesson.recording : recording;
+  // The steps take the place of the scenario's story.
+  const { story: _, ...cluster } = scenario;
+
+  const steps = lesson?.steps ?? [{ show: ["logs", "terms", "timers"] }];
+  const beginning = { at_us: fromUs, from_us: fromUs, on: undefined, replica: undefined };
+  const until_us = fromUs + Math.round(seconds * 1e6);
+  const edited = {
+    ...steps[index],
+    say,
+    ...(isUnmoved ? {} : beginning),
+    may,
+    task: { ...steps[index]?.task, goal, until_us, actions, hints },
+  };
+  const file = {
+    ...lesson,
+    title,
+    recording: {
+      scenario: cluster,
+      seed,
+      behaviour,
+      interventions: interventions.slice(0, before),
+    },
+    own_seed: ownSeed || undefined,
+    steps: steps.map((step, at) => (at === index ? edited : step)),
+  };
+  return JSON.stringify(file, null, 2);
+}
+
+/**
+ * Returns a new draft. The teacher's actions are the solution, so the exercise begins before the
+ * first of them, or where the teacher took over.
+ */
+export function freshDraft({ recording, done: all, opening, nowUs }: Basis): Draft {
+  const before = opening?.actions ?? 0;
+  const done = all.slice(before);
+  const fromUs = opening?.endUs ?? done[0]?.at_us ?? nowUs;
+  const tookS = ((done.at(-1)?.at_us ?? fromUs) - fromUs) / 1e6;
+  const used = Object.values(ALLOWED).filter((names) =>
+    done.some(({ action }) => names.some((name) => isCalled(action, name))),
+  );
+  return withGoal("two_leaders", {
+    original: undefined,
+    title: recording.scenario.title ?? "",
+    say: "",
+    fromUs,
+    before,
+    goal: {},
+    may: (used.length > 0 ? used : [ALLOWED.crash, ALLOWED.links]).flat(),
+    actions: undefined,
+    seconds: Math.max(SECONDS, Math.ceil(tookS) + SPARE_SECONDS),
+    hints: [],
+    ownSeed: false,
+  });
+}
+
+/**
+ * Converts a task of an existing exercise into a draft for editing. Uses the task of the step
+ * `shown`, or else the first task. `stepsUs` has the times of the steps. Returns `undefined` if the
+ * exercise has no graded task.
+ */
+export function draftOf(
+  lesson: Lesson,
+  shown: number,
+  stepsUs: readonly number[],
+): Draft | undefined {
+  const tasks = gradedTasks(lesson as Script);
+  const chosen = tasks.find(({ step }) => step === shown) ?? tasks[0];
+  const step = chosen && (lesson as Script).steps[chosen.step];
+  if (!chosen || !step) {
+    return undefined;
+  }
+  const fromUs = stepsUs[chosen.step] ?? step.at_us ?? 0;
+  const { goal, until_us, actions, hints } = chosen.task;
+  return {
+    original: { lesson, step: chosen.step, fromUs },
+    title: lesson.title,
+    say: step.say,
+    fromUs,
+    before: lesson.recording.interventions?.length ?? 0,
+    goal,
+    may: step.may,
+    actions,
+    seconds: (until_us - fromUs) / 1e6,
+    hints,
+    ownSeed: lesson.own_seed ?? false,
+  };
+}
+
+/** Returns the draft with the named goal, and with generated instructions for that goal. */
+export function withGoal(name: KnownGoal, draft: Draft): Draft {
+  const goal = goalOf(name, nameOf(draft.goal)?.write ?? WRITE);
+  const allowed = Object.entries(words.allowed)
+    .filter(([group]) => isAllowed(group as Group, draft.may))
+    .map(([, text]) => text);
+  const text = sentence(goalText(name, { goal }));
+  const instructions =
+    allowed.length > 0 ? say(words.told, { goal: text, allowed: listed(allowed) }) : text;
+  return { ...draft, goal, say: instructions };
+}
+
+export function goalText(name: GoalName, { goal }: Pick<Draft, "goal">): string {
+  return say(words.goals[name], { write: (nameOf(goal)?.write ?? WRITE).replace("=", " = ") });
+}

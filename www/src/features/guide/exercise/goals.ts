@@ -1,0 +1,80 @@
+/**
+ * The name of a goal in the form. A teacher can choose any goal but `own` without writing a
+ * condition.
+ */
+import words from "../../../../../src/text/en/exercise.json" with { type: "json" };
+import type { Goal } from "../../../../pkg/raftarium.js";
+
+export type GoalName = keyof typeof words.goals;
+
+/** Builds the condition of each predefined goal. `write` is a write such as `x=1`. */
+const GOALS: Record<Exclude<GoalName, "own">, (write: string) => Goal> = {
+  two_leaders: () => ({ leaders: 2 }),
+  new_leader: () => ({ event: "leader_elected" }),
+  no_leader: () => ({ hold: { not: { leader: "any" } }, for_us: 1_000_000 }),
+  saved: (write) => ({ write, acknowledged: true }),
+  uncommitted: (write) => ({ hold: { write, taken: true, committed: false }, for_us: 500_000 }),
+  replaced: (write) => ({
+    // biome-ignore lint/suspicious/noThenProperty: conditions have this field, and are never awaited.
+    then: [
+      { write, taken: true },
+      { write, on: 0 },
+    ],
+  }),
+  in_sync: () => ({ in_sync: "all" }),
+  stale_read: () => ({ event: "stale_read" }),
+  broken: () => ({ broken: "any" }),
+};
+
+/** The name of a predefined goal, which is any goal but the teacher's own condition. */
+export type KnownGoal = keyof typeof GOALS;
+export const GOAL_NAMES = Object.keys(GOALS) as readonly KnownGoal[];
+
+/** True if the goal is about a write, which the goal's text names. */
+export function isAboutWrite(name: GoalName): boolean {
+  return words.goals[name].includes("{write}");
+}
+
+export function goalOf(name: KnownGoal, write: string): Goal {
+  return GOALS[name](write);
+}
+
+/**
+ * Returns the predefined goal that equals a condition, and its write. Returns `undefined` for a
+ * teacher's own condition.
+ */
+export function nameOf(goal: Goal): { name: KnownGoal; write: string } | undefined {
+  const text = JSON.stringify(goal);
+  const [, write = "x=1"] = /"write":"((?:[^"\\]|\\.)*)"/.exec(text) ?? [];
+  const name = GOAL_NAMES.find((name) => JSON.stringify(goalOf(name, write)) === text);
+  return name && { name, write };
+}
+
+/** A group of actions that students can be allowed to use. */
+export type Group = keyof typeof words.allowed;
+
+/** The action names that each group adds to a step's list of allowed actions (`may`). */
+export const ALLOWED: Record<Group, readonly string[]> = {
+  crash: ["crash", "restart"],
+  pause: ["pause", "resume"],
+  links: ["links"],
+  timers: ["timers"],
+  messages: ["drop", "hold", "release", "duplicate"],
+  transfer: ["transfer_leadership"],
+  disks: ["forget_vote", "lose_entries"],
+};
+
+/**
+ * Returns the action names in `may` that no ticked checkbox covers, such as `clocks`, or `crash`
+ * without `restart`.
+ */
+export function withoutGroups(may: readonly string[]): string[] {
+  const groups = Object.values(ALLOWED).filter((names) =>
+    names.every((name) => may.includes(name)),
+  );
+  return may.filter((name) => !groups.flat().includes(name));
+}
+
+export function isAllowed(group: Group, may: readonly string[]): boolean {
+  return ALLOWED[group].every((name) => may.includes(name));
+}

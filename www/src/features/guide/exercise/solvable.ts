@@ -1,0 +1,113 @@
+/**
+ * Checks whether an exercise can be solved. Some goals are plainly impossible; for the others, only
+ * a solution is proof.
+ */
+import words from "../../../../../src/text/en/exercise.json" with { type: "json" };
+import { type Goal, type GoalView, isCalled, linkOf } from "../../../../pkg/raftarium.js";
+import { say } from "../../../base/text/say.js";
+import { goOn, inCopy } from "../../../model/core/world/copies.js";
+import type { Basis, Draft } from "./draft.js";
+import { NUMBERS, type Trial } from "./trial.js";
+
+/** The maximum length of a code: `link::WHOLE_MAX`. */
+const CODE_CHARACTERS_MAX = 8_000;
+/** An estimate of what an action adds to a code. A crash or a restart takes about seven characters. */
+const ACTION_CHARACTERS = 8;
+/** A code must have room for this many actions, or for as many as the teacher made if that is more. */
+const ACTIONS_MIN = 15;
+
+/** The fields of a condition that count replicas, or name some. */
+const OF_REPLICAS = [
+  "leaders",
+  "running",
+  "on",
+  "leader",
+  "replica",
+  "longer_than",
+  "in_sync",
+  "members",
+] as const;
+
+/**
+ * Returns the reason why no run with this many replicas can reach the goal, or `undefined` if some
+ * run might.
+ */
+export function beyondReach(goal: Goal, replicas: number): string | undefined {
+  for (const field of OF_REPLICAS) {
+    const number = [goal[field]].flat().find((it) => typeof it === "number" && it > replicas);
+    if (number !== undefined) {
+      return say(words.beyond_reach, { field, number, replicas });
+    }
+  }
+  const why = (goals: Goal[] = []) => goals.map((it) => beyondReach(it, replicas));
+  const needed = [goal.all, goal.then, goal.hold && [goal.hold]].flatMap((goals) => why(goals));
+  const ways = why(goal.any);
+  return needed.find(Boolean) ?? (ways.every(Boolean) ? ways[0] : undefined);
+}
+
+/** Returns the reason why no student could work from the draft's starting point, whatever the goal is. */
+export function badBeginning({ recording, done }: Basis, draft: Draft): string | undefined {
+  const start = { ...recording, interventions: done.slice(0, draft.before) };
+  return inCopy(start, start.seed, (world) => {
+    goOn(world, draft.fromUs);
+    if (world.view().violation) {
+      return words.stopped;
+    }
+    // A code is a link to the whole run, including the actions before the task.
+    const scenario = { ...start.scenario, story: "" };
+    const { whole, fragment = "" } = linkOf({ recording: { ...start, scenario } });
+    const room = Math.max(ACTIONS_MIN, done.length - draft.before) * ACTION_CHARACTERS;
+    return whole && fragment.length + room <= CODE_CHARACTERS_MAX ? undefined : words.no_room;
+  });
+}
+
+/**
+ * Returns the reason why the teacher's own run does not solve the exercise, or `undefined` if it
+ * does.
+ */
+export function doubtOf(
+  { done }: Basis,
+  draft: Draft,
+  goal: GoalView | undefined,
+): string | undefined {
+  const since = goal?.since;
+  if (!since) {
+    return words.not_shown;
+  }
+  const needed = done
+    .slice(draft.before)
+    .filter(({ at_us, action }) => at_us <= since.at_us && !isCalled(action, "request"));
+  const allowed = needed.every(({ action }) => draft.may.some((name) => isCalled(action, name)));
+  return allowed && needed.length <= (draft.actions ?? needed.length)
+    ? undefined
+    : words.not_within;
+}
+
+/**
+ * Returns sentences that describe the progress or the result of testing the exercise with many
+ * student numbers.
+ */
+export function trialText(trial: Trial | undefined): string[] {
+  if (!trial) {
+    return [];
+  }
+  const { isRunning, tried, idle, unsolved, unlike, hasWay } = trial;
+  const whole = NUMBERS.length;
+  if (isRunning) {
+    return [say(words.trial_running, { tried, whole })];
+  }
+  const warning = (sentence: string, numbers: readonly number[]) =>
+    numbers
+      .slice(0, 1)
+      .map((number) => say(sentence, { failed: numbers.length, whole, number: String(number) }));
+  const warnings = [
+    ...warning(words.trial_unlike, unlike),
+    ...warning(words.trial_idle, idle),
+    ...warning(words.trial_unsolved, unsolved),
+  ];
+  if (!hasWay) {
+    const passed = idle.length === 0 ? [say(words.trial_none_idle, { whole })] : [];
+    return [...passed, ...warnings, words.trial_without_way];
+  }
+  return warnings.length > 0 ? warnings : [say(words.trial_passed, { whole })];
+}

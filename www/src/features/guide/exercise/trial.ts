@@ -1,0 +1,305 @@
+/**
+ * Tries an exercise with many student numbers before it is handed out. Each number gives another cluster, in which
+ * the goal may come true by itself, or the teacher's solution may fail. This file uses no element.
+ */
+import {
+  type Action,
+  type GoalView,
+  type Lesson,
+  lessonWithSeed,
+  readLesson,
+  Simulation,
+} from "../../../../pkg/raftarium.js";
+import { isSimulationError } from "../../../base/wasm/errors.js";
+import { enterCore, plain } from "../../../base/wasm/load.js";
+import { goOn, inCopy } from "../../../model/core/world/copies.js";
+import type { Script, Task } from "../guide-state.js";
+import type { Basis, Draft } from "./draft.js";
+import { gradedTasks } from "./exercise.js";
+import { openingOf } from "./opening.js";
+
+/** The student numbers that are tried. They are always the same, so that a result can be repeated. */
+export const NUMBERS = Array.from({ length: 50 }, (_, index) => 1_000_001 + index);
+/**
+ * The maximum number of virtual seconds for which a task is simulated. The same limit applies to
+ * waiting for a step to begin.
+ */
+export const SECONDS_MAX = 60;
+/** The simulated time between two checks of a cluster. */
+const LOOK_US = 10_000;
+/**
+ * The maximum virtual time for which the simulated student delays a move while waiting for the
+ * right leader.
+ */
+const WAIT_US_MAX = 1_000_000;
+/** The wall time after which the test yields, so that the page can render. */
+const SLICE_MS = 25;
+
+export interface Trial {
+  readonly isRunning: boolean;
+  readonly tried: number;
+  /** The student numbers with which a task is solved without any move. */
+  readonly idle: readonly number[];
+  /**
+   * The student numbers with which the teacher's solution fails, or with which a task's step never
+   * begins.
+   */
+  readonly unsolved: readonly number[];
+  /** The student numbers with which the story or table turns out differently, as when a client retries. */
+  readonly unlike: readonly number[];
+  /** True if every task has a solution that could be tried. */
+  readonly hasWay: boolean;
+}
+
+/** A move of the teacher, and the leader at that moment. */
+interface Move {
+  readonly at_us: number;
+  readonly action: Action;
+  readonly leader: number | undefined;
+}
+
+/** The teacher's solution for the task of one step. */
+export interface Way {
+  readonly step: number;
+  readonly moves: readonly Move[];
+}
+
+/** Returns the teacher's moves up to the goal, or `undefined` if they do not reach it. */
+export function wayOf(
+  { recording, done }: Basis,
+  draft: Draft,
+  goal: GoalView | undefined,
+): Way | undefined {
+  const since = goal?.since;
+  if (!since) {
+    return undefined;
+  }
+  const needed = done.slice(draft.before).filter(({ after_events }) => after_events < since.events);
+  const moves = inCopy(recording, recording.seed, (world) =>
+    needed.map(({ after_events, at_us, action }) => {
+      while (world.events < after_events && world.proceedUntil(at_us, 1) > 0) {
+        // Advance to just before the move, so that the leader at that moment can be read.
+      }
+      return { at_us, action, leader: world.view().leader };
+    }),
+  );
+  return { step: draft.original?.step ?? 0, moves };
+}
+
+/** Returns the times of a lesson's steps. The list ends before a step that does not occur. */
+export function stepsUs(lesson: Lesson): number[] {
+  return inCopy(lesson.recording, lesson.recording.seed, (world) => {
+    for (const [index, { at_us = 0 }] of lesson.steps.entries()) {
+      const endUs = Math.max(at_us, world.nowUs) + SECONDS_MAX * 1e6;
+      while (world.story().length <= index && world.nowUs < endUs && world.dueAt() !== undefined) {
+        goOn(world, world.nowUs + LOOK_US);
+      }
+      if (world.story().length <= index) {
+        break;
+      }
+    }
+    return world.story().map(({ at_us }) => at_us);
+  });
+}
+
+/**
+ * Tries every graded task of an exercise with each of `NUMBERS`, and reports after each number.
+ * `way` is the solution for one task; the other tasks use their own `solution`. Rejects when the
+ * signal aborts.
+ */
+export async function tryNumbers(
+  exercise: string,
+  way: Way | undefined,
+  signal: AbortSignal,
+  report: (trial: Trial) => void,
+): Promise<void> {
+  signal.throwIfAborted();
+  const original = enterCore(() => readLesson(exercise));
+  const opening = openingOf(original.recording);
+  const picture = opening && replicasAt(original, opening.endUs);
+  const tasks = gradedTasks(original as Script).map(({ step, task }) => {
+    const written = task.solution.map(({ at_us, do: action }) => ({
+      at_us,
+      action,
+      leader: undefined,
+    }));
+    const moves = way?.step === step ? way.moves : written;
+    // A solution that refers to a message by its ID cannot be replayed with another seed.
+    const fits = moves.length > 0 && !JSON.stringify(moves).includes('"message":');
+    return { step, task, moves: fits ? moves : undefined };
+  });
+  const hasWay = tasks.every(({ moves }) => moves !== undefined);
+  const idle = new Set<number>();
+  const unsolved = new Set<number>();
+  const unlike: number[] = [];
+  const pause = pauses(signal);
+  for (const [index, number] of NUMBERS.entries()) {
+    const lesson = enterCore(() => lessonWithSeed(exercise, number));
+    if (opening && replicasAt(lesson, opening.endUs) !== picture) {
+      unlike.push(number);
+    }
+    const beginnings = stepsUs(lesson);
+    for (const { step, task, moves } of tasks) {
+      const fromUs = beginnings[step];
+      if (fromUs === undefined) {
+        unsolved.add(number);
+      } else if (await solves(lesson, task, fromUs, [], pause)) {
+        idle.add(number);
+      } else if (moves && !(await solves(lesson, task, fromUs, moves, pause))) {
+        unsolved.add(number);
+      }
+    }
+    const tried = index + 1;
+    report({
+      isRunning: tried < NUMBERS.length,
+      tried,
+      idle: [...idle],
+      unsolved: [...unsolved],
+      unlike: [...unlike],
+      hasWay,
+    });
+  }
+}
+
+/** Describes the replicas of a lesson's run at a time, for a comparison. */
+function replicasAt({ recording }: Lesson, atUs: number): string {
+  return inCopy(recording, recording.seed, (world) => {
+    goOn(world, atUs);
+    const { replicas } = world.view();
+    return replicas
+      .map(({ status, role, term, log }) => [status, role, term, log.last_index])
+      .join();
+  });
+}
+
+/**
+ * Returns a function that yields to the browser if `SLICE_MS` has passed since it last yielded. The
+ * function rejects if the signal has aborted by the end of such a pause.
+ */
+function pauses(signal: AbortSignal): () => Promise<void> {
+  let sinceMs = performance.now();
+  return async () => {
+    if (performance.now() - sinceMs > SLICE_MS) {
+      await new Promise((resolve) => setTimeout(resolve));
+      signal.throwIfAborted();
+      sinceMs = performance.now();
+    }
+  };
+}
+
+/** True if a student reaches the goal by making the teacher's moves in their own cluster. */
+async function solves(
+  { recording }: Lesson,
+  task: Task,
+  fromUs: number,
+  moves: readonly Move[],
+  pause: () => Promise<void>,
+): Promise<boolean> {
+  const world = enterCore(() => new Simulation(plain(recording) as string, recording.seed));
+  const endUs = Math.min(task.until_us, fromUs + SECONDS_MAX * 1e6);
+  const student = new Student(world, moves);
+  const isReached = () => world.goals()[0]?.since !== undefined;
+  try {
+    enterCore(() => {
+      world.pursue([task.goal], fromUs);
+      goOn(world, fromUs);
+    });
+    for (let nowUs = fromUs; nowUs < endUs && !enterCore(isReached); await pause()) {
+      nowUs = enterCore(() => {
+        const nextUs = Math.min(student.move(nowUs), nowUs + 10 * LOOK_US, endUs);
+        goOn(world, nextUs);
+        return nextUs;
+      });
+    }
+    return enterCore(isReached);
+  } finally {
+    enterCore(() => world.free());
+  }
+}
+
+/**
+ * A simulated student who repeats the teacher's moves in a cluster with another seed. That cluster
+ * elects different leaders at different times. So a move that targeted the teacher's leader is
+ * redirected to the student's leader, and is delayed until that leader exists.
+ */
+class Student {
+  readonly #world: Simulation;
+  readonly #moves: Move[];
+  /**
+   * Maps replica IDs in the teacher's run to the corresponding IDs in the student's run. A replica
+   * is added when a move names it, or when it was the leader during a move.
+   */
+  readonly #replicas = new Map<number, number>();
+  /** The time by which the student is behind the teacher. */
+  #lateUs = 0;
+
+  constructor(world: Simulation, moves: readonly Move[]) {
+    this.#world = world;
+    this.#moves = [...moves];
+  }
+
+  /** Makes the moves that are due, and returns the time at which to call again. */
+  move(nowUs: number): number {
+    for (let [move] = this.#moves; move; [move] = this.#moves) {
+      const dueUs = move.at_us + this.#lateUs;
+      if (nowUs < dueUs) {
+        return dueUs;
+      }
+      if (!this.#isReadyFor(move) && nowUs - dueUs < WAIT_US_MAX) {
+        return nowUs + LOOK_US;
+      }
+      this.#lateUs = nowUs - move.at_us;
+      this.#moves.shift();
+      try {
+        this.#world.apply(this.#translated(move.action) as Action);
+      } catch (error) {
+        // Skip a move that the simulator refuses. Only reaching the goal matters.
+        if (!isSimulationError(error)) {
+          throw error;
+        }
+      }
+    }
+    return Number.POSITIVE_INFINITY;
+  }
+
+  /**
+   * True if the move needs no leader, or the student's cluster has the leader that the move needs.
+   * If neither the teacher's leader nor the student's leader is in `#replicas` yet, first maps the
+   * one to the other.
+   */
+  #isReadyFor({ action, leader: theirs }: Move): boolean {
+    const { leader } = this.#world.view();
+    if (theirs === undefined) {
+      return leader !== undefined || !JSON.stringify(action).includes(':"leader"');
+    }
+    const isFree = leader !== undefined && ![...this.#replicas.values()].includes(leader);
+    if (isFree && !this.#replicas.has(theirs)) {
+      this.#replicas.set(theirs, leader);
+    }
+    return leader !== undefined && this.#replicas.get(theirs) === leader;
+  }
+
+  /** Returns a part of an action with the student's replicas in place of the teacher's. */
+  #translated(value: unknown, field = ""): unknown {
+    if (Array.isArray(value)) {
+      return value.map((item) => this.#translated(item, field));
+    }
+    if (typeof value === "object" && value !== null) {
+      const entries = Object.entries(value);
+      return Object.fromEntries(
+        entries.map(([name, item]) => [name, this.#translated(item, name)]),
+      );
+    }
+    const namesReplica = ["replica", "from", "to", "groups", "voters", "learners"].includes(field);
+    return namesReplica && typeof value === "number" ? this.#replicaFor(value) : value;
+  }
+
+  #replicaFor(theirs: number): number {
+    const taken = [...this.#replicas.values()];
+    const all = this.#world.view().replicas.map(({ id }) => id);
+    const own =
+      this.#replicas.get(theirs) ?? [theirs, ...all].find((id) => !taken.includes(id)) ?? theirs;
+    this.#replicas.set(theirs, own);
+    return own;
+  }
+}

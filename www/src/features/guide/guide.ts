@@ -1,0 +1,373 @@
+/**
+ * Leads the learner through a lesson. Playback runs to each step's moment and pauses there. In the ten
+ * lessons, a step's text appears once the picture shows what it says. `playback.ts` advances time, and
+ * `attempt.ts` handles the tasks.
+ * This file uses no element and no Lit.
+ */
+import assigned from "../../../../src/text/en/exercise.json" with { type: "json" };
+import { slowTimersText, withRemedy } from "../../base/text/situation.js";
+import type { Did } from "../../model/core/activity.js";
+import type { Controller, GuideListener } from "../../model/core/controller.js";
+import type { Frame } from "../../model/core/session.js";
+import type { RunningWorld } from "../../model/core/world/running-world.js";
+import { Attempt } from "./attempt.js";
+import { School } from "./course/school.js";
+import { Homework } from "./exercise/homework.js";
+import type { GuideState, Place } from "./guide-state.js";
+import { lessonOf } from "./lesson.js";
+import { lastChangeUs, stampAt } from "./outlook.js";
+import { HASTES, type Haste, Playback } from "./playback.js";
+import { answersAtOnce, changeGuide, FRESH } from "./state.js";
+import { StepChecks } from "./step-checks.js";
+
+export type { Haste };
+
+/** The delay before a step starts to play, which gives the learner time to read. */
+const STILL_MS = 800;
+/** The further delay in which the learner reads where to look, at the normal pace. */
+const LOOK_MS = 1000;
+
+export class Guide implements GuideListener {
+  readonly #controller: Controller;
+  readonly #playback: Playback;
+  readonly #attempt: Attempt;
+  #checks: StepChecks | undefined;
+  /** True while the guide is shown. A hidden guide does not control playback. */
+  #open = false;
+  /** The step that the next lesson begins with, and that lesson's place among the lessons. */
+  #first = 0;
+  #place: Place | undefined;
+  /** The student's work, if the lesson is an exercise. */
+  readonly homework: Homework;
+  readonly school: School;
+  /** True on Raftarium's own page, where the guide may take the focus and the arrow keys. */
+  ownsPage = false;
+
+  constructor(controller: Controller) {
+    this.#controller = controller;
+    this.#playback = new Playback(controller);
+    this.homework = new Homework(controller);
+    this.school = new School(controller, (step, place) => this.beginAt(step, place));
+    this.#attempt = new Attempt(controller, this.#playback, this.homework, this.school);
+  }
+
+  get haste(): Haste {
+    return this.#playback.haste;
+  }
+
+  set haste(haste: Haste) {
+    this.#playback.haste = haste;
+  }
+
+  get #state(): GuideState | undefined {
+    return this.#controller.state.guide;
+  }
+
+  /** Makes the next lesson begin at a step. */
+  beginAt(step: number, place?: Place): void {
+    this.#first = step;
+    this.#place = place;
+  }
+
+  /**
+   * Activates the guide, and starts the story of the running world unless it has already been
+   * started.
+   */
+  open(): void {
+    this.#open = true;
+    const { run } = this.#controller;
+    if (run && run !== this.#playback.run) {
+      this.#begin(run);
+    }
+  }
+
+  /** Stops guiding. The world stays at the shown moment. */
+  close(): void {
+    this.#open = false;
+    // The status line may still describe one of the guide's own jumps in time. It now warns of the
+    // lesson's timers, since an element with few controls has no other line for that.
+    const { frame, run } = this.#controller;
+    const slow = frame && run ? slowTimersText(frame.view, run.scenario.timing.tick_us) : "";
+    this.#controller.set({ status: withRemedy(slow) });
+    this.#playback.forgetTries(false);
+    this.#attempt.stop();
+    this.#controller.pause();
+  }
+
+  began(run: RunningWorld): void {
+    if (this.#open) {
+      this.#begin(run);
+    }
+  }
+
+  #begin(run: RunningWorld): void {
+    this.#attempt.stop();
+    this.#playback.begin(run);
+    const source = this.#controller.source;
+    const lesson = lessonOf(run, source);
+    const exercise = this.homework.begin(lesson);
+    const isOwn = !this.#place && !this.#isBuiltIn(run);
+    this.#checks = isOwn ? new StepChecks(this.#playback, lesson) : undefined;
+    const place = this.#place;
+    const topics = place && this.school.topicsAt(place);
+    this.#controller.set({
+      guide: { lesson, isOwn, at: 0, phase: "waiting", ...FRESH, place, topics, exercise },
+    });
+    this.#place = undefined;
+    if (exercise?.asksNumber) {
+      return;
+    }
+    const first = Math.min(this.#first, lesson.steps.length - 1);
+    this.#first = 0;
+    const { at_us, from_us } = lesson.steps[first] ?? {};
+    // A step that begins at its own moment has nothing to play.
+    if (first > this.#stepFrom(-1, 1) || (from_us !== undefined && from_us === at_us)) {
+      this.show(first);
+    } else if (first >= 0) {
+      this.#playStep(first);
+    }
+  }
+
+  #isBuiltIn({ scenario }: RunningWorld): boolean {
+    const { shipped, source } = this.#controller.state;
+    const parts: unknown[] = this.school.chapters.flatMap(({ parts }) => parts);
+    // A visitor who comes from the site's laboratory may bring a link to a built-in story, or no story.
+    const isVisit =
+      this.ownsPage &&
+      (scenario.story.length === 0 || shipped.some(({ title }) => title === scenario.title));
+    return isVisit || parts.includes(source) || shipped.some(({ name }) => name === source);
+  }
+
+  // --- steps ---
+
+  /**
+   * Goes to the next step. If the current step or the outcome of a prediction is still playing,
+   * skips to its end instead. After the last step, opens the next part or page of the lessons, or
+   * ends a standalone story.
+   */
+  next(): void {
+    const state = this.#state;
+    if (!state) {
+      return;
+    }
+    if (state.phase === "moving") {
+      this.#arrive(state.at);
+    } else if (state.phase === "showing" && state.guessed) {
+      this.#attempt.skipToVerdict();
+    } else if (this.#stepFrom(state.at, 1) < state.lesson.steps.length) {
+      this.#playStep(this.#stepFrom(state.at, 1));
+    } else {
+      this.#attempt.stop();
+      this.#change({ phase: state.place ? "waiting" : "over" });
+      this.#controller.pause();
+      if (state.place) {
+        this.school.openAfter(state.place);
+      }
+    }
+  }
+
+  /** Goes to the moment of the previous step, which may be in the previous part of the lesson. */
+  back(): void {
+    const state = this.#state;
+    if (!state) {
+      return;
+    }
+    const { place, phase, at } = state;
+    const step = phase === "over" ? at : this.#stepFrom(at, -1);
+    const previous = place && this.school.neighbour(place, -1);
+    if (step >= 0) {
+      this.#arrive(step);
+    } else if (previous) {
+      this.school.openEndOf(previous);
+    } else if (place && this.school.followsOpening(place)) {
+      this.school.openPage({ kind: "opening" });
+    } else {
+      this.#arrive(at);
+    }
+  }
+
+  #stepFrom(at: number, by: 1 | -1): number {
+    return this.school.stepFrom(this.#state?.place, at, by);
+  }
+
+  /** Plays the shown step again. Its text stays, since the learner has seen the outcome. */
+  again(): void {
+    if (this.#state) {
+      this.#playStep(this.#state.at, this.#state.textUs === undefined);
+    }
+  }
+
+  /** Jumps to a step. */
+  show(at: number): void {
+    const playback = this.#playback;
+    const step = Math.min(at, (this.#state?.lesson.steps.length ?? 0) - 1);
+    for (let unknown = playback.knownSteps; unknown <= step; unknown += 1) {
+      playback.goTo(playback.beginUs(unknown));
+      playback.paceOfStep(unknown);
+    }
+    if (step >= 0) {
+      this.#arrive(step);
+    }
+  }
+
+  /**
+   * Rewinds to the moment of the current step, which undoes the learner's moves. The hints already
+   * given are kept.
+   */
+  resume(): void {
+    if (this.#state) {
+      const { at, hints } = this.#state;
+      this.#arrive(at);
+      this.#change({ hints });
+    }
+  }
+
+  /** Takes back the learner's last move or answer. The earlier moves are made again, on a new branch. */
+  undo(): void {
+    const { moves } = this.#attempt;
+    this.resume();
+    this.#attempt.repeatAllButLast(moves);
+  }
+
+  /** Plays to a step's moment. */
+  #playStep(at: number, keepsText = false): void {
+    const playback = this.#playback;
+    this.#attempt.stop();
+    playback.goTo(playback.beginUs(at, this.#stepFrom(at, -1)));
+    if (this.#reopenAt(at)) {
+      return;
+    }
+    const pace = playback.paceOfStep(at);
+    const mistake = this.#checks?.mistakeAt(at);
+    this.#change({ ...FRESH, at, phase: "moving", wholeMs: pace.wholeMs, mistake });
+    // In an exercise, jump straight to the start of a task, since a move made before it would not
+    // count.
+    const isGraded = this.#state?.exercise && this.#state.lesson.steps[at]?.task;
+    const hidesStage = this.#state && this.school.hidesStageAt(this.#state);
+    if (isGraded || hidesStage || this.#controller.platform.prefersStillness()) {
+      this.#arrive(at);
+    } else {
+      const holdsText = this.#state?.place && !keepsText;
+      const textUs = holdsText ? lastChangeUs(this.#controller, pace.endUs) : undefined;
+      const lookMs = textUs === undefined ? 0 : LOOK_MS * HASTES[this.haste];
+      this.#change({
+        textUs,
+        wholeMs: pace.wholeMs + lookMs,
+        stamp: stampAt(this.#controller, pace.endUs),
+      });
+      playback.later(() => playback.follow(pace), STILL_MS + lookMs);
+    }
+  }
+
+  /** Jumps to the moment of a step. That moment must already be known from a look-ahead. */
+  #arrive(at: number): void {
+    this.#attempt.stop();
+    this.#change({ ...FRESH, at, phase: "waiting" });
+    this.#playback.goTo(this.#playback.endUs(at));
+    if (!this.#reopenAt(at)) {
+      if (this.#checks) {
+        this.#change({ mistake: this.#checks.mistakeAt(at) });
+      }
+      this.#attempt.begin();
+    }
+  }
+
+  /**
+   * If the story's branch contains moves of the learner, reopens the exercise or the lesson at `step`
+   * without them. Returns true if it did.
+   */
+  #reopenAt(step: number): boolean {
+    // A move forks no branch if the story has no event ahead, as when all replicas are down.
+    const place = this.#state?.place;
+    if (place && this.#playback.run?.look((world) => world.recording().interventions?.length)) {
+      return this.school.open(place, step);
+    }
+    const { isSpoiled } = this.homework;
+    if (isSpoiled) {
+      this.beginAt(step);
+      this.homework.reopen();
+    }
+    return isSpoiled;
+  }
+
+  // --- tasks; see `Attempt` ---
+
+  choose(answer: number): void {
+    const state = this.#state;
+    const atOnce = state && answersAtOnce(state);
+    if (atOnce && state.phase === "moving") {
+      this.#arrive(state.at);
+    }
+    this.#attempt.choose(answer);
+    if (atOnce) {
+      this.check();
+    }
+  }
+
+  check(): void {
+    this.#attempt.check();
+    // The exam taken before the lessons shows no verdict, so go straight to the next question.
+    if (this.#state?.place?.blind && this.#state.guessed) {
+      this.next();
+    }
+  }
+
+  letRun(): void {
+    this.#attempt.letRun();
+  }
+
+  /** Gives the next hint. After the last hint, plays the solution. */
+  hint(): void {
+    if (this.#state?.lesson.steps[this.#state.at]?.task && !this.#attempt.hint()) {
+      this.resume();
+      this.#attempt.showSolution();
+    }
+  }
+
+  // --- calls from the controller; see `GuideListener` ---
+
+  paused(): void {
+    if (this.#state?.phase === "moving" && !this.#playback.isWaiting) {
+      this.#change({ phase: "waiting", textUs: undefined });
+      this.#attempt.begin();
+    } else {
+      this.#attempt.paused();
+    }
+  }
+
+  drawn({ messages, nowUs }: Frame): void {
+    this.#playback.adaptTo(messages);
+    if (nowUs >= (this.#state?.textUs ?? Number.POSITIVE_INFINITY)) {
+      this.#change({ textUs: undefined });
+    }
+    if (this.#open) {
+      this.#attempt.judge(nowUs);
+    }
+  }
+
+  acted(did: Did): void {
+    const state = this.#state;
+    if (!this.#open || !state || state.exercise?.asksNumber) {
+      return;
+    }
+    const task = state.lesson.steps[state.at]?.task;
+    const nowUs = this.#playback.run?.look((world) => world.nowUs) ?? 0;
+    if (task && !task.guess && nowUs < this.#playback.endUs(state.at)) {
+      this.#controller.pause();
+      this.#arrive(state.at);
+      this.#change({ notYet: () => assigned.too_early });
+    } else {
+      this.#attempt.acted(did);
+    }
+  }
+
+  looked(isLooking: boolean): void {
+    if (this.#open) {
+      this.#attempt.looked(isLooking);
+    }
+  }
+
+  #change(change: Partial<GuideState>): void {
+    changeGuide(this.#controller, change);
+  }
+}

@@ -1,0 +1,68 @@
+/** Says what an attempt has led to so far: who was elected, and what became of the learner's request. */
+import guide from "../../../../src/text/en/guide.json" with { type: "json" };
+import type { Goal, Notice, Simulation, View } from "../../../pkg/raftarium.js";
+import { outcomeText } from "../../base/text/message-words.js";
+import { duration, replicaName } from "../../base/text/names.js";
+import { spaced } from "../../base/text/notation.js";
+import { joined, say } from "../../base/text/say.js";
+import { PERSON } from "../../base/wasm/person.js";
+import { endingIn } from "../../model/core/world/details.js";
+
+const words = guide.outcomes;
+const NOTICES = 200;
+
+/** Describes the run since `fromUs`, with the times that a goal may depend on. */
+export function outcomeOf(world: Simulation, goal: Goal, fromUs: number): () => string {
+  const notices = world.journal(NOTICES).filter(({ at_us }) => at_us >= fromUs);
+  const view = world.view();
+  const texts = () => [electionText(notices), requestText(notices, view, goal)];
+  // An answer from before the election must not read as its result.
+  const electedUs = notices.findLast(({ what }) => "leader_elected" in what)?.at_us ?? 0;
+  const endedUs = view.clients[PERSON - 1]?.current ? undefined : endingIn(notices, PERSON)?.at_us;
+  const isAnswerFirst = endedUs !== undefined && endedUs < electedUs;
+  return () => joined("sentences", isAnswerFirst ? texts().reverse() : texts());
+}
+
+/** Returns the time within which a goal wants a request answered, if it sets one. */
+export function limitIn(goal: Goal): number | undefined {
+  const parts = [...(goal.all ?? []), ...(goal.any ?? []), ...(goal.then ?? [])];
+  return goal.within_us ?? parts.map(limitIn).find((us) => us !== undefined);
+}
+
+function electionText(notices: readonly Notice[]): string {
+  const won = notices
+    .flatMap(({ at_us, what }) =>
+      "leader_elected" in what ? [{ at_us, ...what.leader_elected }] : [],
+    )
+    .at(-1);
+  if (won) {
+    const end = notices.find(
+      ({ at_us, what }) =>
+        at_us > won.at_us && "stepped_down" in what && what.stepped_down.replica === won.replica,
+    );
+    const facts = { replica: replicaName(won.replica) };
+    return end
+      ? say(words.led, { ...facts, time: duration(end.at_us - won.at_us) })
+      : say(words.won, facts);
+  }
+  return "";
+}
+
+function requestText(notices: readonly Notice[], view: View, goal: Goal): string {
+  const current = view.clients[PERSON - 1]?.current;
+  const what = endingIn(notices, PERSON)?.what;
+  if (current) {
+    return say(words.waiting, { time: duration(view.now_us - current.since_us) });
+  }
+  if (what && "answered" in what) {
+    const { operation, answer, took_us } = what.answered;
+    const facts = { result: spaced(outcomeText(operation, answer).text), time: duration(took_us) };
+    const limitUs = limitIn(goal);
+    return limitUs === undefined
+      ? say(words.answered, facts)
+      : say(words.measured, { ...facts, goal: duration(limitUs) });
+  }
+  return what && "gave_up" in what
+    ? say(words.gave_up, { time: duration(what.gave_up.took_us) })
+    : "";
+}

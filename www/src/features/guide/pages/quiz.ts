@@ -1,0 +1,44 @@
+/** The table of logs that closes a lesson as a quiz, and the further tables of “More practice”. */
+import { html } from "lit";
+import guideWords from "../../../../../src/text/en/guide.json" with { type: "json" };
+import words from "../../../../../src/text/en/lessons.json" with { type: "json" };
+import { say } from "../../../base/text/say.js";
+import { practiceTable } from "../../authoring/logs/practice.js";
+import { stepsIn } from "../course/outline.js";
+import type { School } from "../course/school.js";
+import { bigButton } from "../panel/big-button.js";
+import { head, lessonHead, practiceLabel } from "../panel/whereabouts.js";
+import { backRow, type Sheet } from "./sheet.js";
+
+export function quizPage(school: School, chapter: number, rows: readonly string[]): Sheet {
+  const press = () => school.openRule(chapter);
+  return {
+    head: lessonHead(school, chapter, stepsIn(school.sectionsOf(chapter))),
+    words: html`<h2>${words.quiz_title}</h2>
+      <p>${words.quiz_about}</p>`,
+    buttons: html`${bigButton({ label: guideWords.next, look: "forward", press })}
+      ${backRow(() => school.openLastStep(chapter))}`,
+    main: table(rows),
+  };
+}
+
+export function practicePage(
+  school: School,
+  chapter: number,
+  replicas: number,
+  seed: number,
+): Sheet {
+  const press = () => school.openPage({ kind: "quiz", chapter, seed: seed + 1 });
+  return {
+    head: head(school, practiceLabel(chapter)),
+    words: html`<h2>${say(words.table_number, { number: String(seed) })}</h2>
+      <p>${words.quiz_about}</p>`,
+    buttons: html`${bigButton({ label: words.another_table, look: "forward", press })}
+      ${backRow(() => school.openPage({ kind: "end", chapter }))}`,
+    main: table(practiceTable(replicas, seed)),
+  };
+}
+
+function table(rows: readonly string[]) {
+  return html`<raft-logs quiz>${rows.join("\n")}</raft-logs>`;
+}

@@ -1,0 +1,192 @@
+/**
+ * The lessons' full pages (overview, exam, rules, end of a lesson), which replace the guide and the
+ * stage.
+ */
+import { html, nothing } from "lit";
+import { keyed } from "lit/directives/keyed.js";
+import words from "../../../../../src/text/en/lessons.json" with { type: "json" };
+import { joined, say } from "../../../base/text/say.js";
+import { errorText } from "../../../base/wasm/errors.js";
+import { mayDeleteStorage } from "../../../cluster/ui/browser.js";
+import { download } from "../../../cluster/ui/files/download.js";
+import { Part } from "../../../cluster/ui/part.js";
+import { retryButton } from "../../../cluster/ui/retry.js";
+import { shared } from "../../../cluster/ui/styles/shared.css.js";
+import { fileText } from "../../../model/core/file-text.js";
+import type { State } from "../../../model/core/state.js";
+import type { GuidedController } from "../controller.js";
+import { ALL_CHAPTERS } from "../course/course.js";
+import type { CoursePage } from "../guide-state.js";
+import { columnStyles } from "../panel/column.css.js";
+import { focusMainControl, isFocusFree, isFocusInCluster, pressArrow } from "../panel/focus.js";
+import { examPage } from "./exam.js";
+import { overview } from "./overview.js";
+import { pictureStyles } from "./pictures.js";
+import { practicePage, quizPage } from "./quiz.js";
+import { lessonsStyles } from "./raft-lessons.css.js";
+import { allRules, lessonEnd } from "./rules.js";
+import { type Sheet, sheet } from "./sheet.js";
+
+export class RaftLessons extends Part {
+  declare controller: GuidedController;
+  static override properties = { said: { state: true }, forgotten: { state: true } };
+  static override readonly draws = ["coursePage", "shipped"] as const;
+  static override styles = [shared, columnStyles, pictureStyles, lessonsStyles];
+
+  /** The status message about the user's last action. */
+  declare private said: string | undefined;
+  /** The reason why the lessons could not be downloaded. */
+  #failure: string | undefined;
+  /** The progress that “Forget” has erased, for “Undo”. */
+  declare private forgotten: string | undefined;
+  #rendered: CoursePage | undefined;
+  /**
+   * True if the focus was inside the `<raft-cluster>` when the current page (such as the exam) was
+   * opened.
+   */
+  #hadFocus = false;
+
+  constructor() {
+    super();
+    this.addEventListener(
+      "keydown",
+      (event) => this.controller.guide.ownsPage && pressArrow(this, event),
+    );
+  }
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    this.#hadFocus = isFocusInCluster(this);
+  }
+
+  override stateChanged(before: State, after: State): void {
+    super.stateChanged(before, after);
+    if (before.coursePage !== after.coursePage) {
+      this.#hadFocus = isFocusInCluster(this);
+      this.said = undefined;
+      this.forgotten = undefined;
+    }
+  }
+
+  override async firstUpdated(): Promise<void> {
+    await ALL_CHAPTERS.loadOrReport((error) => {
+      this.controller.platform.resumeLanguage?.();
+      this.#failure = say(words.not_loaded, { reason: errorText(error) });
+      this.requestUpdate();
+    });
+    await this.controller.guide.school.load();
+    this.requestUpdate();
+  }
+
+  override render() {
+    const { coursePage } = this.controller.state;
+    if (!this.controller.guide.school.isLoaded) {
+      return html`<p class="loading" role="status">${this.#failure ?? words.loading} ${this.#failure && retryButton()}</p>`;
+    }
+    // Each page gets new elements, and so begins scrolled to its top.
+    return coursePage ? keyed(coursePage, sheet(this.#sheetOf(coursePage))) : nothing;
+  }
+
+  override updated(): void {
+    const { guide, state } = this.controller;
+    if (guide.school.isLoaded && state.coursePage !== this.#rendered) {
+      this.#rendered = state.coursePage;
+      this.scrollTop = 0;
+      if (this.#hadFocus || (guide.ownsPage && isFocusFree())) {
+        void focusMainControl(this);
+      }
+    }
+  }
+
+  #sheetOf(page: CoursePage): Sheet {
+    const { school, ownsPage } = this.controller.guide;
+    switch (page.kind) {
+      case "opening":
+      case "lessons":
+        return overview(school, this.#keeping());
+      case "exam":
+        return examPage(school, this.#keeping());
+      case "rules":
+        return allRules(school, ownsPage);
+      case "quiz": {
+        const rows = school.chapters[page.chapter]?.quiz;
+        if (!rows) {
+          return overview(school, this.#keeping());
+        }
+        return page.seed === undefined
+          ? quizPage(school, page.chapter, rows)
+          : practicePage(school, page.chapter, rows.length, page.seed);
+      }
+      case "end":
+        return lessonEnd(school, page.chapter, ownsPage);
+    }
+  }
+
+  get #progress() {
+    return this.controller.guide.school.progress;
+  }
+
+  /** Returns the controls that save, open and forget the progress. */
+  #keeping() {
+    const { isKept, isEmpty, hasSkippedAnswers } = this.#progress;
+    const hasLinks = this.controller.sharing.base !== undefined;
+    const kept = mayDeleteStorage() ? words.progress_may_be_deleted : words.progress_kept;
+    const canUndo = this.forgotten !== undefined;
+    return html`<div class="keeping" role="group" aria-label=${words.progress}>
+      <output>${joined("sentences", [this.said, hasSkippedAnswers && words.own_answers_kept])}</output>
+      <p>${isKept ? kept : words.progress_not_kept}</p>
+      <p class="links">
+        <button class="link" @click=${this.#save}>${words.save}</button>
+        ${hasLinks ? html`<button class="link" @click=${this.#copy}>${words.copy}</button>` : nothing}
+        <label class="link">
+          ${words.open}
+          <input class="unseen" type="file" accept=".json,application/json" @change=${this.#open} />
+        </label>
+        <button class="link" ?hidden=${isEmpty && !canUndo} @click=${canUndo ? this.#undo : this.#forget}>
+          ${canUndo ? words.undo : words.forget}
+        </button>
+      </p>
+    </div>`;
+  }
+
+  readonly #save = () => {
+    this.said = download("raftarium-progress.json", "application/json", this.#progress.text);
+  };
+
+  readonly #copy = async () => {
+    const link = `${this.controller.sharing.base}#learn.${this.#progress.code}`;
+    try {
+      await navigator.clipboard.writeText(link);
+      this.controller.platform.resumeLanguage?.();
+      this.said = words.copied;
+    } catch {
+      this.controller.platform.resumeLanguage?.();
+      this.said = say(words.not_copied, { link });
+    }
+  };
+
+  readonly #open = async ({ target }: Event) => {
+    const input = target as HTMLInputElement;
+    const file = input.files?.[0];
+    input.value = "";
+    if (file) {
+      const isRead = this.#progress.read(await fileText(file));
+      this.controller.platform.resumeLanguage?.();
+      this.said = say(isRead ? words.progress_read : words.not_progress, { file: file.name });
+      this.forgotten = undefined;
+      this.requestUpdate();
+    }
+  };
+
+  readonly #forget = () => {
+    this.forgotten = this.#progress.text;
+    this.#progress.forget();
+    this.said = words.forgotten;
+  };
+
+  readonly #undo = () => {
+    this.#progress.read(this.forgotten ?? "");
+    this.forgotten = undefined;
+    this.said = words.restored;
+  };
+}

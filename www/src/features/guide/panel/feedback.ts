@@ -1,0 +1,144 @@
+/**
+ * Renders the feedback under the text: a verdict or a hint, and whether the learner should
+ * act or watch.
+ */
+import { html, nothing } from "lit";
+import words from "../../../../../src/text/en/guide.json" with { type: "json" };
+import lessons from "../../../../../src/text/en/lessons.json" with { type: "json" };
+import { spelled, type Wording } from "../../../base/text/language.js";
+import { joined, say } from "../../../base/text/say.js";
+import { space } from "../../../base/text/spacing.js";
+import { playIcon, restartIcon, stepBackIcon } from "../../../cluster/ui/icons.js";
+import { codeField } from "../exercise/student.js";
+import type { Guide } from "../guide.js";
+import type { GuideState, Task } from "../guide-state.js";
+import { solutionText } from "../moves.js";
+import { lessonText, wrongIn } from "../state.js";
+import { unbroken } from "../step-text.js";
+import { watchText } from "../watch.js";
+
+export function feedback(guide: Guide, state: GuideState) {
+  return html`${verdict(state)}${soFar(state)}${codeField(state)}${undo(guide, state)}${again(guide, state)}`;
+}
+
+function verdict(state: GuideState) {
+  const { lesson, at, phase, solved, hints, notYet, guessed, reached, place, did } = state;
+  const task = lesson.steps[at]?.task;
+  if (!task || phase === "over" || (guessed && (phase === "showing" || place?.blind))) {
+    return nothing;
+  }
+  if (guessed) {
+    return guessVerdict(state, task);
+  }
+  if (solved) {
+    return success(state, task);
+  }
+  if (phase === "showing" && did) {
+    return html`<p class="hint">${sentences(state, did)}</p>`;
+  }
+  if (notYet !== undefined && task.reads !== undefined && !state.ended) {
+    return html`<p class="hint">${sentences(state, state.outcome, notYet)}</p>`;
+  }
+  if (notYet !== undefined) {
+    const lead = reached ? lessons.not_quite : state.ended ? words.cannot_be_won : words.not_yet;
+    return html`<p class="not"><b>${lead}</b>${space()}${sentences(state, state.outcome, notYet)}</p>`;
+  }
+  return hints === 0 || reached || phase === "showing"
+    ? nothing
+    : html`<p class="hint"><b>${say(words.hint_of, { hint: hints, count: task.hints.length })}</b>${space()}${sentences(state, task.hints[hints - 1])}</p>`;
+}
+
+function soFar(state: GuideState) {
+  const { outcome, missing, phase } = state;
+  return missing === undefined || phase !== "waiting"
+    ? nothing
+    : html`<p class="so-far"><b>${words.so_far}</b>${space()}${sentences(state, outcome, missing)}</p>`;
+}
+
+/** Renders whether a guess was correct, followed by the outcome and the lesson to draw from it. */
+function guessVerdict(state: GuideState, { happened, learned }: Task) {
+  const { solved, notYet, outcome } = state;
+  const story = joined("sentences", [lessonText(state, happened), lessonText(state, learned)]);
+  if (solved) {
+    return html`<p class="yes"><b>${lessons.right}</b>${space()}${sentences(state, story)}</p>`;
+  }
+  return html`<p class="not"><b>${lessons.not_quite}</b>${space()}${sentences(state, mistakeIn(state), notYet ?? story, outcome)}
+    ${notYet && story ? html`<span class="story">${sentences(state, story)}</span>` : nothing}</p>`;
+}
+
+/**
+ * Names the answer that the verdict is about, since it may have scrolled out of sight. In “Be a replica”,
+ * the outcome names it.
+ */
+function mistakeIn(state: GuideState): string | undefined {
+  const { lesson, at, chosen } = state;
+  const { task, ruling } = lesson.steps[at] ?? {};
+  const mistake = task?.guess && wrongIn(task.guess, chosen);
+  return mistake && !ruling
+    ? say(mistake.right ? lessons.you_missed : lessons.you_chose, {
+        answer: lessonText(state, mistake.say),
+      })
+    : undefined;
+}
+
+/**
+ * Renders the feedback for a solved task: the outcome, the lesson to draw from it, and the known
+ * solution if it is shorter than the learner's. After a question about the rule, the outcome is
+ * omitted, since the step's text has described it.
+ */
+function success(state: GuideState, task: Task) {
+  const { shown, reached, made, outcome } = state;
+  const praise = reached ? lessons.right : shown ? words.one_way : `✓ ${words.done}`;
+  const isShorter = task.solution.length > 0 && task.solution.length < made.length;
+  return html`<p class="yes"><b>${praise}</b>${space()}${sentences(state, outcome, reached ? undefined : task.happened, task.learned)}</p>
+    ${isShorter && !shown ? html`<p class="way">${lessons.short_way}${space()}${sentences(state, solutionText(task, state))}</p>` : nothing}`;
+}
+
+/** Renders a note that tells the learner either to watch the cluster or to make the next move. */
+export function turn(guide: Guide, state: GuideState) {
+  const { rests, phase, notYet, undone, solved, guessed, made, lesson, at } = state;
+  const isAstray = notYet !== undefined || undone;
+  if (rests && phase === "waiting" && !(notYet && lesson.steps[at]?.task?.reads)) {
+    return html`<div class="turn">
+      <span>${isAstray ? words.go_on_or_again : words.paused}</span>
+      ${isAstray && made.length > 0 ? undoButton(guide) : nothing}
+      <button @click=${() => guide.letRun()}>${playIcon} ${words.let_time_run}</button>
+    </div>`;
+  }
+  const runs = (phase === "trying" && !solved) || (phase === "showing" && guessed);
+  return runs
+    ? html`<div class="turn"><span>${unbroken(watchText(guide.school, state))}</span></div>`
+    : nothing;
+}
+
+/** Renders “Undo” after an answer in “Be a replica”, and in a lost exercise, whose big button has other uses. */
+function undo(guide: Guide, { lesson, at, guessed, phase, exercise, ended, made }: GuideState) {
+  const canUndo = lesson.steps[at]?.ruling ? guessed : exercise && ended && made.length > 0;
+  return canUndo && phase === "waiting"
+    ? html`<div class="turn">${undoButton(guide)}</div>`
+    : nothing;
+}
+
+/** Renders “Try again” after a wrong answer to the question that completes a lesson. */
+function again(guide: Guide, { lesson, at, place, guessed, solved, phase }: GuideState) {
+  const isWrong = guessed && !solved && phase === "waiting" && !lesson.steps[at]?.ruling;
+  return isWrong && place && guide.school.isLastTask(place, at)
+    ? html`<div class="turn">
+        <span>${lessons.last_task}</span>
+        <button @click=${() => guide.resume()}>${restartIcon} ${lessons.try_again}</button>
+      </div>`
+    : nothing;
+}
+
+function undoButton(guide: Guide) {
+  return html`<button @click=${() => guide.undo()}>${stepBackIcon} ${lessons.undo}</button>`;
+}
+
+function sentences(state: GuideState, ...texts: (Wording | undefined)[]) {
+  return unbroken(
+    joined(
+      "sentences",
+      texts.map((text) => lessonText(state, spelled(text))),
+    ),
+  );
+}

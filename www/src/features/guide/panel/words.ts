@@ -1,0 +1,92 @@
+/** The heading and the text of the shown step. */
+import { html, nothing } from "lit";
+import counts from "../../../../../src/text/en/counts.json" with { type: "json" };
+import assigned from "../../../../../src/text/en/exercise.json" with { type: "json" };
+import words from "../../../../../src/text/en/guide.json" with { type: "json" };
+import lessons from "../../../../../src/text/en/lessons.json" with { type: "json" };
+import { spelled } from "../../../base/text/language.js";
+import { counted, joined, say, translated } from "../../../base/text/say.js";
+import { situationOf } from "../../../base/text/situation.js";
+import { space } from "../../../base/text/spacing.js";
+import { storyAfter } from "../../../base/text/stories.js";
+import type { GuidedController } from "../controller.js";
+import { factsOf } from "../decide/facts.js";
+import { sheetSummary } from "../exercise/student.js";
+import type { GuideState, Step } from "../guide-state.js";
+import { hasForm, lessonText } from "../state.js";
+import { stepText, unbroken } from "../step-text.js";
+import { watchText } from "../watch.js";
+import { choices } from "./choices.js";
+import { meansText } from "./means.js";
+
+export function stepWords(controller: GuidedController, state: GuideState) {
+  const { lesson, at, phase } = state;
+  const step = lesson.steps[at];
+  const summary = sheetSummary(controller, state);
+  if (summary) {
+    return summary;
+  }
+  if (phase === "left") {
+    return leftWords(controller, state);
+  }
+  if (phase === "over") {
+    const next = !state.isOwn && storyAfter(controller.state.shipped, controller.state.source);
+    return html`<h2>${words.end_of_story}</h2>
+      <p>${unbroken(lessonText(state, lesson.learned ?? step?.task?.learned ?? step?.say))}</p>
+      ${mistakeNote(state)}
+      ${next ? html`<p>${words.next_story_is}${space()}<b>${translated(next.title)}</b></p>` : nothing}`;
+  }
+  if (state.textUs !== undefined) {
+    return html`<h2 class="muted">${unbroken(lessonText(state, lesson.title))}</h2>
+      <p>${unbroken(watchText(controller.guide.school, state))}</p>`;
+  }
+  if (state.reached) {
+    return html`<h2>${state.shown ? lessons.what_happened : lessons.you_did_it}</h2>
+      <p>${stepText(controller, lessonText(state, step?.task?.happened) || lessons.goal_reached)}</p>
+      <p><b>${lessons.which_rule}</b></p>
+      ${choices(controller.guide, state, step?.task?.rule)}`;
+  }
+  return html`<h2>${unbroken(lessonText(state, step?.title ?? lesson.title))}</h2>
+    <p>${stepText(controller, lessonText(state, step?.say))}</p>
+    ${mistakeNote(state)}
+    ${step?.ruling && !state.guessed ? factsOf(step.ruling) : nothing}
+    ${choices(controller.guide, state, step?.task?.guess)}
+    ${step ? smallPrint(controller, state, step) : nothing}`;
+}
+
+function mistakeNote({ mistake }: GuideState) {
+  return mistake
+    ? html`<p class="mistake"><b>${words.story_mistake}</b>${space()}${mistake}</p>`
+    : nothing;
+}
+
+/**
+ * Renders the text shown after the learner has deviated from the story: their move, and the
+ * cluster's current situation.
+ */
+function leftWords({ state: { frame } }: GuidedController, { exercise, did }: GuideState) {
+  const now = frame && situationOf(frame.view);
+  return html`<h2>${exercise ? assigned.not_allowed : words.you_have_left_the_story}</h2>
+    <p>${say(words.not_in_the_story, { did: spelled(did) })}</p>
+    ${now ? html`<p><b>${words.now}</b>${space()}${joined("sentences", [now.first, now.more])}</p>` : nothing}`;
+}
+
+/** Says how to begin a task, and says if the task completes its lesson. */
+function smallPrint({ guide: { school } }: GuidedController, state: GuideState, step: Step) {
+  const { task } = step;
+  const { place, at, used, guessed, solved } = state;
+  if (!task) {
+    return nothing;
+  }
+  const left = counted(counts.actions, Math.max(0, (task.actions ?? 0) - used));
+  const isLimited = !task.guess && task.actions !== undefined;
+  const sentences = [
+    !task.guess && used === 0 && meansText(step),
+    isLimited && say(words.actions_left, { actions: left }),
+    isLimited && used === 0 && hasForm(state) && words.puts_are_free,
+    place && !guessed && !solved && school.isLastTask(place, at) && lessons.last_task,
+  ].filter(Boolean);
+  return sentences.length === 0
+    ? nothing
+    : html`<p class="muted means">${joined("sentences", sentences)}</p>`;
+}

@@ -1,0 +1,362 @@
+/** The form for requests under the stage, and the actions that appear beside the selected object. */
+import { css, html, nothing } from "lit";
+import words from "../../../../src/text/en/guide.json" with { type: "json" };
+import lessons from "../../../../src/text/en/lessons.json" with { type: "json" };
+import type { Action, Notice, Operation } from "../../../pkg/raftarium.js";
+import { answerText, replicaName } from "../../base/text/names.js";
+import { say } from "../../base/text/say.js";
+import { PERSON } from "../../base/wasm/person.js";
+import { placeBeside } from "../../cluster/stage/menu/beside.js";
+import { type MenuItem, menuFor } from "../../cluster/stage/menu-items.js";
+import { closeIcon } from "../../cluster/ui/icons.js";
+import { Part } from "../../cluster/ui/part.js";
+import { shared } from "../../cluster/ui/styles/shared.css.js";
+import type { Frame } from "../../model/core/session.js";
+import type { State } from "../../model/core/state.js";
+import { isBroken } from "../../model/describe/find-harm.js";
+import type { Subject } from "../../picture/scene/subject.js";
+import { isSameMove } from "./fairness.js";
+import type { GuideState, Step, Task } from "./guide-state.js";
+import { offeredIn } from "./offered.js";
+import { offersWhy } from "./panel/offers-why.js";
+import { asksQuestion, hasForm, lessonText } from "./state.js";
+import { keepUnits } from "./step-text.js";
+
+const KEY = "x";
+/**
+ * The number of recent journal entries that are searched for the answer to the learner's request.
+ */
+const NOTICES = 200;
+
+export class RaftGuideBar extends Part {
+  static override readonly draws = ["frame", "inspected", "guide", "run"] as const;
+
+  /** The text in the value field. It is filled in automatically until the user types their own. */
+  #value = "";
+  #typed = false;
+  /** The parent of this bar and the stage. The focus may be in either while the actions are open. */
+  #cluster: HTMLElement | null = null;
+  readonly #resized = new ResizeObserver(() => this.#place());
+
+  static override styles = [
+    shared,
+    css`
+      :host {
+        display: grid;
+        align-items: center;
+        padding: min(0.5rem, 8px) min(1rem, 16px);
+        border: 1px solid var(--_line);
+        border-radius: 16px;
+        background: var(--_surface);
+        box-shadow: 0 1px 2px rgb(0 0 0 / 0.08), 0 8px 24px rgb(0 0 0 / 0.12);
+        font-size: min(1rem, 5.5cqi);
+      }
+      form,
+      .about {
+        display: flex;
+        flex-wrap: wrap;
+        gap: 0.25em 0.75em;
+        align-items: center;
+      }
+      input {
+        width: 3.5em;
+        min-width: 0;
+        min-height: min(2.5rem, 48px);
+      }
+      button {
+        min-height: max(min(2.5rem, 48px), min(var(--_target), 48px));
+        font-weight: 600;
+      }
+      output,
+      .about span {
+        flex: 1;
+        min-width: 0;
+        color: var(--_muted);
+        font-size: 0.875rem;
+      }
+      output {
+        text-align: end;
+      }
+      .offers {
+        display: flex;
+        flex-wrap: wrap;
+        gap: 0.25rem;
+        font-size: 0.875rem;
+      }
+      .offers button {
+        flex: 1 1 auto;
+      }
+      .offers [aria-pressed="true"] {
+        border-color: var(--_accent);
+        background: var(--_tint);
+        box-shadow: inset 0 0 0 1px var(--_accent);
+      }
+      .offers + form {
+        margin-block-start: 0.5rem;
+      }
+      /* Put the buttons side by side, so that the ring keeps its room. */
+      @container (max-width: 36rem) {
+        .offers button {
+          flex: 1 1 5.5rem;
+          padding-inline: 0.25rem;
+          font-size: 0.75rem;
+        }
+      }
+      [data-done] {
+        color: var(--_success);
+        font-weight: 700;
+      }
+      .about {
+        position: absolute;
+        z-index: 3;
+        display: grid;
+        grid-template-columns: 1fr auto;
+        gap: 4px;
+        width: max-content;
+        max-width: min(13rem, max(9rem, 36cqi), var(--_room, 100%));
+        padding: 6px;
+        border: 1px solid var(--_line);
+        border-radius: 14px;
+        background: var(--_surface);
+        box-shadow: 0 8px 24px rgb(0 0 0 / 0.18);
+        font-size: min(0.9375rem, 3.6cqi);
+        line-height: 1.15;
+        visibility: visible;
+      }
+      .about > span,
+      .about > button:not(.plain) {
+        grid-column: 1 / -1;
+        padding-inline: 0.625rem;
+      }
+      .about > button:not(.plain) {
+        border-color: var(--_accent);
+        border-radius: 9px;
+        color: var(--_accent);
+      }
+      .about > .plain {
+        grid-column: 2;
+      }
+    `,
+  ];
+
+  override stateChanged(before: State, after: State): void {
+    if (before.run !== after.run || before.guide?.at !== after.guide?.at) {
+      this.#typed = false;
+    }
+    super.stateChanged(before, after);
+  }
+
+  override render() {
+    const { inspected, frame, guide } = this.controller.state;
+    if (!frame || !guide) {
+      return nothing;
+    }
+    return html`${inspected ? this.#actions(inspected, frame, guide) : nothing}${this.#offers(guide)}${hasForm(guide) ? this.#form(guide) : nothing}`;
+  }
+
+  #actions(inspected: Subject, frame: Frame, guide: GuideState) {
+    if (inspected.kind === "entry" && offersWhy(guide)) {
+      const entry = { index: inspected.index, replica: replicaName(inspected.replica) };
+      return this.#about(say(words.entry_of, entry), []);
+    }
+    const menu = menuFor(inspected, frame, this.controller.state);
+    return menu ? this.#about(menu.title, menu.items) : nothing;
+  }
+
+  /** Sets `empty`, with which the cluster's style sheet gives the bar no room, and places the actions. */
+  override updated(): void {
+    this.toggleAttribute("empty", this.renderRoot.querySelector("form, .offers") === null);
+    this.#resized.disconnect();
+    for (const element of [this.renderRoot.querySelector(".about"), this.#stage]) {
+      if (element && this.controller.state.inspected) {
+        this.#resized.observe(element);
+      }
+    }
+    this.#place();
+  }
+
+  override connectedCallback(): void {
+    super.connectedCallback();
+    this.#cluster = this.parentElement;
+    this.#cluster?.addEventListener("keydown", this.#escape);
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    this.#cluster?.removeEventListener("keydown", this.#escape);
+    this.#resized.disconnect();
+  }
+
+  get #stage() {
+    return this.parentElement?.querySelector("raft-stage");
+  }
+
+  #place(): void {
+    const { inspected, frame } = this.controller.state;
+    const box = this.renderRoot.querySelector<HTMLElement>(".about");
+    if (box && this.#stage && inspected && frame) {
+      placeBeside(
+        box,
+        this.#stage,
+        inspected,
+        frame.view.replicas.map(({ id }) => id),
+      );
+    }
+  }
+
+  #about(title: string, items: readonly MenuItem[]) {
+    const step = this.#step;
+    const isOver = this.controller.state.guide?.ended;
+    const shown = isOver ? [] : offeredIn(step, items);
+    const excuse = isOver ? words.try_is_over : say(words.nothing_to_do, { subject: title });
+    const isStuck = step?.task && !step.task.guess && shown.length === 0;
+    return html`<div class="about" role="group" aria-label=${title}>
+      <span>${isStuck ? excuse : title}</span>
+      ${shown.map(
+        (item) => html`<button
+          title=${item.refused ?? item.what}
+          ?disabled=${item.refused !== undefined}
+          @click=${(event: MouseEvent) => {
+            if (this.controller.attempt(item.action)) {
+              this.#close(event);
+            }
+          }}
+        >
+          ${"short" in item && step?.task ? item.short : item.label}
+        </button>`,
+      )}
+      ${offersWhy(this.controller.state.guide) ? html`<raft-lesson-why .controller=${this.controller}></raft-lesson-why>` : nothing}
+      <button class="plain" aria-label=${words.close} @click=${this.#close}>
+        ${closeIcon}
+      </button>
+    </div>`;
+  }
+
+  /**
+   * Clears the selection, which closes the actions. For a keyboard user, returns the
+   * focus to the stage.
+   */
+  readonly #close = ({ detail: clicks }: MouseEvent) => {
+    this.controller.inspect(undefined);
+    if (clicks === 0) {
+      this.#stage?.focus();
+    }
+  };
+
+  readonly #escape = ({ key, defaultPrevented }: KeyboardEvent) => {
+    const box = this.renderRoot.querySelector(".about");
+    if (key === "Escape" && box && !defaultPrevented) {
+      const hadFocus = box.matches(":focus-within");
+      this.controller.inspect(undefined);
+      if (hadFocus) {
+        this.#stage?.focus();
+      }
+    }
+  };
+
+  get #step(): Step | undefined {
+    const { guide } = this.controller.state;
+    return guide?.lesson.steps[guide.at];
+  }
+
+  #offers(guide: GuideState) {
+    const offers =
+      asksQuestion(guide) || guide.phase === "over" ? [] : (this.#step?.task?.offers ?? []);
+    return offers.length === 0
+      ? nothing
+      : html`<div class="offers" role="group" aria-label=${lessons.what_you_can_do}>
+          ${offers.map(
+            ({ say, do: action }) =>
+              html`<button aria-pressed=${this.#isInForce(action, guide) ?? nothing} ?disabled=${guide.ended} @click=${() => this.controller.attempt(action)}>${keepUnits(lessonText(guide, say))}</button>`,
+          )}
+        </div>`;
+  }
+
+  /** Returns whether an offer that chooses a state is the current choice, or `undefined` for any other offer. */
+  #isInForce(action: Action, { made }: GuideState): boolean | undefined {
+    if ("mislead" in action) {
+      const { client, replica } = action.mislead;
+      return this.controller.frame?.view.clients[client - 1]?.believed_leader === replica;
+    }
+    const last = made.findLast((move) => "set_client_network" in move);
+    return "set_client_network" in action
+      ? last !== undefined && isSameMove(last, action)
+      : undefined;
+  }
+
+  #form({ made, shown, ended }: GuideState) {
+    const { asked, said, done } = this.#latest();
+    // Ignore requests from earlier steps. Show a request's value and result only if the learner has
+    // made a request in this step, or the solution was shown.
+    const hasAsked = shown || made.some((move) => "request" in move);
+    if (!this.#typed) {
+      this.#value = (hasAsked ? asked : undefined) ?? firstValueIn(this.#step?.task) ?? "1";
+    }
+    return html`<form aria-label=${words.ask_the_cluster} @submit=${this.#submit}>
+      <b>${words.you}</b>
+      <label><b>${KEY} =</b>
+        <input
+          name="value"
+          autocomplete="off"
+          spellcheck="false"
+          required
+          .value=${this.#value}
+          @input=${(event: Event) => {
+            this.#typed = true;
+            this.#value = (event.target as HTMLInputElement).value;
+            this.requestUpdate();
+          }}
+        />
+      </label>
+      <button ?disabled=${ended}>${words.save}</button>
+      <output ?data-done=${done}>${hasAsked && this.#value === asked ? said : ""}</output>
+    </form>`;
+  }
+
+  /**
+   * Returns the status or answer of the learner's latest request (`said`), and the value if that
+   * request writes the form's key (`asked`).
+   */
+  #latest(): { asked?: string | undefined; said: string; done?: boolean } {
+    const { run, frame } = this.controller.state;
+    const you = frame?.view.clients.find(({ id }) => id === PERSON);
+    if (you?.current) {
+      const said = frame?.view.leader === undefined ? words.no_leader_yet : words.saving;
+      return { asked: putIn(you.current.operation), said };
+    }
+    const notices = run?.look((world) => world.journal(NOTICES)) ?? [];
+    const answered = notices.findLast(isMine);
+    if (!answered || !("answered" in answered.what)) {
+      return { said: "" };
+    }
+    const { operation, answer } = answered.what.answered;
+    const written = answer === "written" || "written" in Object(answer);
+    return {
+      asked: putIn(operation),
+      said: written ? words.saved : answerText(answer),
+      done: written && !(frame && isBroken(frame.view)),
+    };
+  }
+
+  readonly #submit = (event: SubmitEvent) => {
+    event.preventDefault();
+    this.controller.ask({ put: { key: KEY, value: this.#value } }).catch(() => undefined);
+    this.#typed = false;
+  };
+}
+
+function isMine({ what }: Notice): boolean {
+  return "answered" in what && what.answered.client === PERSON;
+}
+
+/** Returns the first value that the solution of a task saves. */
+function firstValueIn(task: Task | undefined): string | undefined {
+  const values = task?.solution.map(({ do: action }) =>
+    "request" in action ? putIn(action.request.operation) : undefined,
+  );
+  return values?.find((value) => value !== undefined);
+}
+
+function putIn(operation: Operation): string | undefined {
+  return "put" in operation && operation.put.key === KEY ? operation.put.value : undefined;
+}

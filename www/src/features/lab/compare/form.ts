@@ -1,0 +1,138 @@
+/** The fields of a comparison: its situation, and the settings of both sides. */
+import { html } from "lit";
+import words from "../../../../../src/text/en/experiment.json" with { type: "json" };
+import settings from "../../../../../src/text/en/settings.json" with { type: "json" };
+import type { Protocol } from "../../../../pkg/raftarium.js";
+import { duration } from "../../../base/text/names.js";
+import { driftOf, readModeName, readModeNames, readModeOf } from "../../../base/text/read-modes.js";
+import { joined, say } from "../../../base/text/say.js";
+import { timingNote } from "../../../cluster/panels/settings/timing-note.js";
+import { checkField, choiceField, numberField } from "../../../cluster/ui/fields.js";
+import { type Ground, type Plan, SECONDS_MAX, SIDE_NAMES, SIDES, type Tuning } from "./plan.js";
+import { heartbeatText, replicationNames } from "./wording.js";
+
+/** The longest election timeout that the core allows, in ticks. */
+const TICKS_MAX = 10_000;
+
+export function planForm(
+  plan: Plan,
+  { tickUs, delays }: Ground,
+  set: (change: Partial<Plan>) => void,
+) {
+  const [a, b] = plan.sides;
+  const isOwn = plan.situation === "own";
+  return html`
+    <div class="fields situation">
+      ${choiceField(words.situation, plan.situation, words.situations, (situation) => set({ situation }))}
+      ${
+        isOwn
+          ? numberField(
+              words.seconds,
+              plan.seconds,
+              { min: 1, max: SECONDS_MAX, step: "any" },
+              (seconds) => set({ seconds }),
+            )
+          : [
+              numberField(settings.replicas, plan.replicas, { min: 2, max: 51 }, (it) =>
+                set({ replicas: it }),
+              ),
+              numberField(
+                words.latency,
+                plan.latencyMs,
+                { min: 0.1, max: 2000, step: "any" },
+                (latencyMs) => set({ latencyMs }),
+              ),
+            ]
+      }
+      ${numberField(words.seeds, plan.seeds, { min: 30, max: 2000 }, (it) => set({ seeds: it }))}
+    </div>
+    <div class="cards">
+      ${SIDES.map((side) => {
+        const tuning = plan.sides[side];
+        const tune = (it: Tuning) => set({ sides: side === 0 ? [it, b] : [a, it] });
+        return html`<fieldset class=${SIDE_NAMES[side]}>
+          <legend>${say(words.side, { side: SIDE_NAMES[side] })}</legend>
+          <div class="fields">${timerFields(tuning, tickUs, tune)}</div>
+          <p class="small" aria-live="polite">${heartbeatText(plan, side, tickUs)}</p>
+          <div class="fields">${protocolFields(tuning, tune)}</div>
+          ${timingNote({ ...tuning.timing, tick_us: tickUs }, delays)}
+        </fieldset>`;
+      })}
+    </div>
+    <p class="muted">${joined("sentences", [say(words.in_ticks, { tick: duration(tickUs) }), isOwn ? words.own_about : ""])}</p>
+  `;
+}
+
+/**
+ * Renders the fields for the timers. A typed value is kept and the other timers are adjusted to
+ * fit, so the fields can be filled in any order.
+ */
+function timerFields({ timing, protocol }: Tuning, tickUs: number, tune: (tuning: Tuning) => void) {
+  const {
+    heartbeat_ticks: beat,
+    election_timeout_ticks_min: from,
+    election_timeout_ticks_max: to,
+  } = timing;
+  const { min, max } = Math;
+  const ms = (ticks: number) => (ticks * tickUs) / 1000;
+  const field = (
+    label: string,
+    ticks: number,
+    least: number,
+    timers: (typed: number) => Record<"beat" | "from" | "to", number>,
+  ) =>
+    numberField(
+      label,
+      ms(ticks),
+      { min: ms(least), max: ms(TICKS_MAX - 1), step: ms(1) },
+      (typed) => {
+        const adjusted = timers(Math.round(typed / ms(1)));
+        tune({
+          protocol,
+          timing: {
+            ...timing,
+            heartbeat_ticks: adjusted.beat,
+            election_timeout_ticks_min: adjusted.from,
+            election_timeout_ticks_max: adjusted.to,
+          },
+        });
+      },
+    );
+  return [
+    field(words.timeout_from, from, 2, (it) => ({
+      beat: min(beat, it - 1),
+      from: it,
+      to: max(to, it),
+    })),
+    field(words.timeout_to, to, 2, (it) => ({
+      beat: min(beat, it - 1),
+      from: min(from, it),
+      to: it,
+    })),
+    field(words.heartbeat, beat, 1, (it) => ({
+      beat: it,
+      from: max(from, it + 1),
+      to: max(to, it + 1),
+    })),
+  ];
+}
+
+function protocolFields({ timing, protocol }: Tuning, tune: (tuning: Tuning) => void) {
+  const set = (change: Protocol) => tune({ timing, protocol: { ...protocol, ...change } });
+  return [
+    choiceField(settings.entries_go_to, protocol.replication, replicationNames(), (replication) =>
+      set({ replication }),
+    ),
+    choiceField(settings.reads, readModeName(protocol.reads), readModeNames(), (name) =>
+      // Lease reads require check quorum.
+      set({
+        reads: readModeOf(name, driftOf(protocol.reads)),
+        check_quorum: protocol.check_quorum || name === "lease",
+      }),
+    ),
+    checkField(settings.pre_vote, protocol.pre_vote, (pre_vote) => set({ pre_vote })),
+    checkField(settings.check_quorum, protocol.check_quorum, (check_quorum) =>
+      set({ check_quorum }),
+    ),
+  ];
+}

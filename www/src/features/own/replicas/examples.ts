@@ -1,0 +1,66 @@
+/** The example replicas. Spoiler warning: this file gives away the puzzles. */
+import words from "../../../../../src/text/en/own.json" with { type: "json" };
+import stageWords from "../../../../../src/text/en/stages.json" with { type: "json" };
+import { say } from "../../../base/text/say.js";
+import correct from "./correct.js?raw";
+import skeleton from "./skeleton.js?raw";
+import { solutionOf, solvedBy } from "./solutions.js";
+
+export interface Example {
+  readonly name: string;
+  readonly about?: string;
+  readonly code: string;
+  readonly hints: readonly string[];
+}
+
+/** Makes a puzzle: the correct replica, with the code `place` replaced by `fault`. */
+function puzzle(name: string, place: string, fault: string, hints: string[]): Example {
+  // Git may have converted the file to Windows line endings.
+  const code = correct.replaceAll("\r", "").replace(place, fault);
+  return { name, about: words.puzzle_about, code, hints };
+}
+
+/** The examples, by the names that addresses use. These names must not change. */
+export const EXAMPLES = {
+  skeleton: { name: words.skeleton, code: skeleton, hints: [] },
+  "puzzle-1": puzzle(
+    words.puzzle_1,
+    "  else propose(",
+    '  else if (command.type === "read") reply(client, command, apply(command));\n  else propose(',
+    [words.puzzle_1_look, words.puzzle_1_where, words.puzzle_1_solution],
+  ),
+  "puzzle-2": puzzle(
+    words.puzzle_2,
+    "body.lastTerm === lastTerm ? body.last < last() : body.lastTerm < lastTerm",
+    "body.last === last() ? body.lastTerm < lastTerm : body.last < last()",
+    [words.puzzle_2_look, words.puzzle_2_where, words.puzzle_2_solution],
+  ),
+  "puzzle-3": puzzle(
+    words.puzzle_3,
+    "if (log[index]?.term !== entry.term) log.splice(",
+    "log.splice(",
+    [words.puzzle_3_look, words.puzzle_3_where, words.puzzle_3_solution],
+  ),
+  right: { name: words.right, about: words.right_about, code: correct, hints: [] },
+} satisfies Record<string, Example>;
+
+/** Maps each puzzle to the example that is offered once the puzzle is solved. */
+export const AFTER = new Map([
+  ["puzzle-1", "puzzle-2"],
+  ["puzzle-2", "puzzle-3"],
+  ["puzzle-3", "skeleton"],
+]);
+
+/** Returns one of `EXAMPLES`, or the solution of a stage. */
+export function exampleOf(id: string | undefined): Example | undefined {
+  const stage = solvedBy(id);
+  if (stage) {
+    const name = stageWords[stage];
+    return {
+      name: say(stageWords.solution, { name }),
+      code: solutionOf(stage),
+      hints: [],
+    };
+  }
+  return Object.entries(EXAMPLES).find(([name]) => name === id)?.[1];
+}

@@ -1,0 +1,221 @@
+/**
+ * The laboratory's one-click demonstrations (“deeds”). Each can start from any moment. This module
+ * does not depend on elements.
+ */
+import words from "../../../../src/text/en/how.json" with { type: "json" };
+import type { ReplicaView, Simulation } from "../../../pkg/raftarium.js";
+import { replicaName, replicaNames, seconds } from "../../base/text/names.js";
+import { joined, say } from "../../base/text/say.js";
+import { readMessages } from "../../base/wasm/in-flight.js";
+import type { Controller } from "./controller.js";
+import { FIRST_SCENARIO } from "./state.js";
+
+export type DeedName = keyof typeof words.names;
+
+/**
+ * Performs a demonstration. Returns a sentence for the status line, or `undefined` if the
+ * demonstration is impossible in the current cluster.
+ */
+type Deed = (controller: Controller) => string | undefined;
+
+const BACK_US = 500_000;
+/** The time after which a sent message is far enough from its sender to be visible. */
+const UNDER_WAY_US = 4000;
+const LOSES_A_WRITE = "ignores-older-log";
+
+/**
+ * Performs a demonstration. Opens a new cluster for it if the current cluster is too small or too
+ * damaged.
+ */
+export function perform(name: DeedName, controller: Controller): void {
+  let said = DEEDS[name](controller);
+  if (said === undefined && controller.open(FIRST_SCENARIO)) {
+    said = joined("sentences", [words.anew, DEEDS[name](controller) ?? ""]);
+  }
+  if (said !== undefined) {
+    controller.say(said);
+  }
+}
+
+const DEEDS: Record<DeedName, Deed> = {
+  flaws(controller) {
+    controller.showTab("flaws");
+    return "";
+  },
+  crash: withLeader((controller, { id }) => {
+    controller.attempt({ crash: { replica: id } });
+    controller.play();
+    return say(words.crashed, { replica: replicaName(id) });
+  }),
+  write: withLeader((controller, leader) => {
+    const value = write(controller, leader);
+    controller.play();
+    return say(words.asked, { value });
+  }),
+  cut: withLeader((controller, leader) => {
+    const others = controller.run?.look(running)?.filter(({ id }) => id !== leader.id) ?? [];
+    const two = others.slice(-2).map(({ id }) => id);
+    if (two.length < 2 || !controller.attempt({ partition: { groups: [two] } })) {
+      return undefined;
+    }
+    controller.play();
+    return say(words.cut, { replicas: replicaNames(two) });
+  }),
+  drop(controller) {
+    const { time, run } = controller;
+    const oldest = (world: Simulation) => readMessages(world.messages(), 1)[0];
+    if (!run?.look(oldest) && time.onTo(oldest)) {
+      const sentUs = nowUs(controller);
+      time.onTo((world) => world.nowUs >= sentUs + UNDER_WAY_US && oldest(world));
+    }
+    const message = time.onTo(oldest);
+    if (!message) {
+      return undefined;
+    }
+    controller.showAs("ring");
+    // A menu needs its subject to be drawn, so wait for the next frame.
+    const leave = controller.observe({
+      drawFrame() {
+        leave();
+        queueMicrotask(() => controller.openMenu({ kind: "message", id: message.id }));
+      },
+    });
+    return words.drop;
+  },
+  two_leaders: withLeader((controller, { id }) => {
+    controller.attempt({ isolate: { replica: id } });
+    const found = controller.time.onTo(
+      (world) => running(world).filter(({ role }) => role === "leader").length > 1,
+    );
+    return found && say(words.two_leaders, { replica: replicaName(id) });
+  }),
+  search(controller) {
+    controller.instruments?.search("goal");
+    return "";
+  },
+  lose(controller) {
+    controller.open(LOSES_A_WRITE);
+    controller.showTab("story");
+    controller.showAs("ring");
+    controller.play();
+    return words.lose;
+  },
+  repair(controller) {
+    const view = controller.run?.look((world) => world.view());
+    if (!view || view.violation) {
+      return undefined;
+    }
+    controller.attempt({ heal_all: {} });
+    for (const { id: replica, status } of view.replicas) {
+      if (status !== "running") {
+        controller.attempt(
+          status === "paused" ? { resume: { replica } } : { restart: { replica } },
+        );
+      }
+    }
+    controller.play();
+    return words.repaired;
+  },
+  back(controller) {
+    goBack(controller);
+    return say(words.back, { time: seconds(nowUs(controller)) });
+  },
+  branch(controller) {
+    // The branches are listed below the side panel.
+    controller.showPanel();
+    goBack(controller);
+    const replica = controller.run?.look((world) => leaderIn(world) ?? running(world)[0]);
+    return replica && controller.attempt({ crash: { replica: replica.id } })
+      ? say(words.branch, { replica: replicaName(replica.id), time: seconds(nowUs(controller)) })
+      : undefined;
+  },
+  why: withLeader((controller, leader) => {
+    const waiting = (world: Simulation) =>
+      running(world).find(
+        (it) =>
+          it.role === "leader" &&
+          it.log.last_index > it.commit_index &&
+          !world.isCommitted(it.id, it.log.last_index),
+      );
+    if (!controller.run?.look(waiting)) {
+      write(controller, leader);
+    }
+    const replica = controller.time.onTo(waiting);
+    if (!replica) {
+      return undefined;
+    }
+    const index = replica.log.last_index;
+    controller.showTab("inspect");
+    controller.inspect({ kind: "entry", replica: replica.id, index });
+    return say(words.why, { index });
+  }),
+  diagram(controller) {
+    controller.showAs("spacetime");
+    return "";
+  },
+  rules(controller) {
+    controller.showTab("rules");
+    return "";
+  },
+  comparison(controller) {
+    controller.showAs("comparison");
+    return "";
+  },
+  clients(controller) {
+    controller.showAs("clients");
+    return "";
+  },
+  plots(controller) {
+    controller.showAs("plots");
+    return "";
+  },
+  link(controller) {
+    void controller.sharing.copyLink();
+    return controller.state.status;
+  },
+};
+
+/**
+ * Wraps a demonstration that needs a leader, so that it first advances time until a leader exists.
+ */
+function withLeader(
+  deed: (controller: Controller, leader: ReplicaView) => string | undefined,
+): Deed {
+  return (controller) => {
+    const leader = controller.time.onTo(leaderIn);
+    return leader && deed(controller, leader);
+  };
+}
+
+function running(world: Simulation): ReplicaView[] {
+  return world.view().replicas.filter(({ status }) => status === "running");
+}
+
+function leaderIn(world: Simulation): ReplicaView | undefined {
+  const { replicas, leader } = world.view();
+  return replicas.find(({ id }) => id === leader);
+}
+
+function nowUs({ run }: Controller): number {
+  return run?.look((world) => world.nowUs) ?? 0;
+}
+
+/**
+ * Sends a write to the key `x`, and returns the written value. The value is the entry's expected
+ * log index, so that each write looks different.
+ */
+function write(controller: Controller, leader: ReplicaView): string {
+  const value = String(leader.log.last_index + 1);
+  void controller.ask({ put: { key: "x", value } });
+  return value;
+}
+
+function goBack(controller: Controller): void {
+  controller.inspect(undefined);
+  // At the very beginning there is no past yet.
+  if (controller.time.endUs < BACK_US) {
+    controller.time.jumpTo(BACK_US);
+  }
+  const fromUs = nowUs(controller);
+  controller.time.jumpTo(Math.max(Math.floor(fromUs / 2), fromUs - BACK_US));
+}

@@ -1,0 +1,200 @@
+/**
+ * The state that all parts of the element render. This module does not depend on elements or on
+ * Lit.
+ */
+import type { Action, Recording, ShippedTitle } from "../../../pkg/raftarium.js";
+import type { JournalLine } from "../../base/text/events/journal.js";
+import type { Sort } from "../../base/text/events/sorts.js";
+import { FOLLOWING, type LogWindow } from "../../picture/paint/look.js";
+import type { Pointing, Subject } from "../../picture/scene/subject.js";
+import type { Instruments } from "./controller.js";
+import type { Frame } from "./session.js";
+import { NO_TIME, type TimeState } from "./time/travel.js";
+import type { RunningWorld, WorldSource } from "./world/running-world.js";
+
+/** The scenario that runs by default. */
+export const FIRST_SCENARIO = "first-election";
+
+/** The arrangements of the stage. */
+export const LAYOUTS = ["ring", "rows", "disk", "regions"] as const;
+
+/**
+ * The names of the tabs and views that show the laboratory's instruments. See `features/lab/parts.ts`. The
+ * `flaws` tab is the second half of the `rules` tab.
+ */
+const LAB_TABS = ["search", "rules", "flaws"] as const;
+const LAB_SIGHTS = ["clients", "plots", "comparison"] as const;
+export type Instrument = (typeof LAB_TABS | typeof LAB_SIGHTS)[number];
+
+export function isInstrument(name: string): name is Instrument {
+  return [...LAB_TABS, ...LAB_SIGHTS].includes(name as Instrument);
+}
+
+export const TABS = [
+  "story",
+  "inspect",
+  "events",
+  "table",
+  "settings",
+  "legend",
+  ...LAB_TABS,
+] as const;
+export type Tab = (typeof TABS)[number];
+
+/**
+ * The state of the side panel. If there is no room beside the stage, a panel that the user has
+ * `opened` may lie over the logs. A panel that a host or a link has `docked` never covers anything.
+ */
+export type PanelState = "closed" | "opened" | "docked";
+
+/** The subject of a “Why?” question: a log entry, or the latest event. */
+export type Wonder = { readonly replica: number; readonly index: number } | "moment";
+
+/**
+ * The views of the world: the ring with the logs, the space-time diagram, both together, or an
+ * instrument.
+ */
+export const SIGHTS = [...LAYOUTS, "both", "spacetime", ...LAB_SIGHTS] as const;
+export type StageMode = (typeof SIGHTS)[number];
+
+/** A filter for the list of all events. */
+export interface NarrationFilter {
+  /**
+   * Keeps only the events that involve the replica with this ID, including messages to or from it.
+   * A negative number selects a client, and `undefined` keeps all events.
+   */
+  readonly at: number | undefined;
+  /** Keeps only the events whose sentence contains this text, such as a key. */
+  readonly sought: string;
+  /** Keeps only the events of this category. `undefined` keeps all. */
+  readonly sort: Sort | undefined;
+}
+
+/**
+ * All the state that the element displays. Each change replaces it with a new object. A feature may
+ * declare further optional fields, which the model only carries.
+ */
+export interface State extends TimeState {
+  readonly run: RunningWorld | undefined;
+  /** The frame that the panels show. It is updated a few times per second. */
+  readonly frame: Frame | undefined;
+  /** The latest events, each described in a sentence. */
+  readonly journal: readonly JournalLine[];
+  readonly playing: boolean;
+  /** The ratio of virtual time to wall time. */
+  readonly speed: number;
+  /** True if the computer is too slow for the requested speed. */
+  readonly slipping: boolean;
+  /** The shipped scenarios. The list is empty until the core is loaded. */
+  readonly shipped: readonly ShippedTitle[];
+  /** The requested scenario or recording, from which the running world is created. */
+  readonly source: WorldSource;
+  /** The seed in use, or the one asked for. */
+  readonly seed: number | undefined;
+  /** The subject in the inspector. */
+  readonly inspected: Subject | undefined;
+  /** The entry or event that the user has asked “Why?” about, if any. */
+  readonly wonder: Wonder | undefined;
+  /** The selected event of the trace. */
+  readonly happening: number | undefined;
+  /** The IDs of the selected replicas, in ascending order. */
+  readonly selected: readonly number[];
+  /** True while the user is choosing a partition. A click on a replica then selects it. */
+  readonly splitting: boolean;
+  /** The part of the logs that is displayed. */
+  readonly logs: LogWindow;
+  /**
+   * The filter for the list of all events. With `undefined`, only the important events are listed.
+   */
+  readonly eventFilter: NarrationFilter | undefined;
+  /** The actions that undo the changes of settings, oldest first. */
+  readonly undoable: readonly Action[];
+  /**
+   * The replicas, terms, entries or values that the user's pointer is on, in a step's text or on
+   * the stage.
+   */
+  readonly pointing: Pointing | undefined;
+  /** The subject whose action menu is open. */
+  readonly opened: Subject | undefined;
+  /** The laboratory's instruments, if the element has them. */
+  readonly instruments?: Instruments | undefined;
+  readonly panel: PanelState;
+  readonly tab: Tab;
+  readonly sight: StageMode;
+  readonly helpShown: boolean;
+  /** The sentence in the status line. */
+  readonly status: string;
+  /** A status that the laboratory only announces to screen readers, because its timeline shows the same. */
+  readonly quietStatus?: string;
+  /** The direction of the single step that the status describes, if it describes one. */
+  readonly stepped?: "forwards" | "back" | undefined;
+  /** A link that is shown for the user to copy, because the clipboard is unavailable. */
+  readonly link: string | undefined;
+  /** The message about a failure, until it is closed. */
+  readonly failure: string | undefined;
+  /** True if the last failure is that a link, a file or a name could not be opened. */
+  readonly unopened: boolean;
+  /** True if the last failure is that of a download. */
+  readonly offersRetry: boolean;
+  /**
+   * The first sentences of `failure`, which describe the damage, if the world has halted at a
+   * violation or an alarm.
+   */
+  readonly harm: string | undefined;
+  /**
+   * The reason why the WebAssembly core could not be loaded, or `undefined` if it is loaded or
+   * still loading.
+   */
+  readonly unavailable: string | undefined;
+  /** The recording of the run, if the core failed or the world could not be fully restored. */
+  readonly givenUp: Recording | undefined;
+  /** A counter that increases whenever the colours may have changed. */
+  readonly colours: number;
+  /** True while the element is scrolled out of view, or has not been in view yet. */
+  readonly offScreen: boolean;
+}
+
+/** The values to which the state is reset whenever a new world starts. */
+export const OF_NEW_WORLD = {
+  ...NO_TIME,
+  inspected: undefined,
+  pointing: undefined,
+  wonder: undefined,
+  happening: undefined,
+  selected: [],
+  splitting: false,
+  logs: FOLLOWING,
+  undoable: [],
+  status: "",
+} as const;
+
+/** Returns the state of an element that has no world yet. */
+export function stateAtFirst(playing: boolean, speed: number): State {
+  return {
+    ...OF_NEW_WORLD,
+    run: undefined,
+    frame: undefined,
+    journal: [],
+    playing,
+    speed,
+    slipping: false,
+    shipped: [],
+    source: FIRST_SCENARIO,
+    seed: undefined,
+    eventFilter: undefined,
+    opened: undefined,
+    panel: "closed",
+    tab: "story",
+    sight: "ring",
+    helpShown: false,
+    link: undefined,
+    failure: undefined,
+    unopened: false,
+    offersRetry: false,
+    harm: undefined,
+    unavailable: undefined,
+    givenUp: undefined,
+    colours: 0,
+    offScreen: true,
+  };
+}

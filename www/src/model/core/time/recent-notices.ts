@@ -1,0 +1,37 @@
+/**
+ * Maintains the list of recent notices. The stage's flashes depend only on this list and the
+ * virtual clock. During play each frame adds its notices, and after a seek the list is fetched from
+ * the core.
+ */
+import type { Notice, SeekProgress, Simulation } from "../../../../pkg/raftarium.js";
+import { FREQUENT_US_MAX, isRare, RARE_US_MAX } from "./flash-kinds.js";
+
+/** The number of journal notices that are searched for rare events. */
+const JOURNAL_MAX = 200;
+
+/**
+ * Appends `notices` to the list `known`, and drops the notices that are too old at `nowUs` to be
+ * shown as flashes. Returns `known` itself if nothing changes.
+ */
+export function withRecent(known: readonly Notice[], notices: readonly Notice[], nowUs: number) {
+  const isRecent = (notice: Notice) =>
+    nowUs - notice.at_us < (isRare(notice) ? RARE_US_MAX : FREQUENT_US_MAX);
+  const [oldest] = known;
+  const changes = notices.length > 0 || (oldest && !isRecent(oldest));
+  return changes ? [...known, ...notices].filter(isRecent) : known;
+}
+
+/**
+ * Rebuilds the list of recent notices after a seek. Rare events such as elections stay visible for
+ * longer, so once the seek is done, older ones are added from the journal.
+ */
+export function recentAfterJump(
+  world: Simulation,
+  { now, done }: Pick<SeekProgress, "now" | "done">,
+): Notice[] {
+  const fromUs = Math.max(0, now.at_us - FREQUENT_US_MAX);
+  const recent = world.recent(fromUs);
+  const journal = done ? world.journal(JOURNAL_MAX) : [];
+  const earlier = journal.filter((it) => isRare(it) && it.at_us < (recent[0]?.at_us ?? fromUs));
+  return [...earlier, ...recent];
+}

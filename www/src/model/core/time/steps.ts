@@ -1,0 +1,146 @@
+/** Single steps forwards and back. Each step names its event in the status line. */
+import failures from "../../../../../src/text/en/failures.json" with { type: "json" };
+import words from "../../../../../src/text/en/status.json" with { type: "json" };
+import { Due, type Notice } from "../../../../pkg/raftarium.js";
+import { withNotices } from "../../../base/text/events/journal.js";
+import { nextEventText } from "../../../base/text/events/next-event.js";
+import { joined } from "../../../base/text/say.js";
+import { findMessage } from "../../../base/wasm/in-flight.js";
+import { payloadOf } from "../../../base/wasm/match.js";
+import { PERSON } from "../../../base/wasm/person.js";
+import type { Controller } from "../controller.js";
+import type { RunningWorld } from "../world/running-world.js";
+
+/** After this many consecutive ticks, a step over ticks assumes that no other event will occur. */
+const TICKS_MAX = 100_000;
+/** The number of recent notices that are searched for those of the latest event. */
+const NOTICES_MAX = 64;
+/** A step back searches this many events for each replica, which spans the usual election timeout. */
+const EVENTS_BACK = 32;
+
+/** Pauses, and runs up to and including the next event of the wanted kind. */
+export function stepForwards(controller: Controller, to: "event" | "no_tick" | "visible"): void {
+  controller.pause();
+  controller.withWorld((run) => {
+    for (let ticks = 0; ticks < TICKS_MAX; ticks += 1) {
+      const due = run.enter(nextEventText);
+      const wasVisible = to === "visible" && watchNext(controller, run);
+      const kind = controller.loop?.step();
+      if (kind === Due.None) {
+        controller.say(due);
+        return;
+      }
+      if (wasVisible ? wasVisible() : kind !== Due.Tick || to === "event") {
+        controller.say(eventText(run, due, noticesOf(run, run.now.events)), "forwards");
+        return;
+      }
+    }
+    controller.say(failures.only_ticks_left);
+  });
+}
+
+export function stepBack(controller: Controller): void {
+  undo(controller, (run) => run.now.events);
+}
+
+/** Goes back to just before the last event that changed the picture. */
+export function stepBackVisibly(controller: Controller): void {
+  undo(controller, (run) => {
+    const { events, replicas } = run.call("view");
+    if (controller.state.seeking || events === 0) {
+      return events;
+    }
+    const from = Math.max(0, events - EVENTS_BACK * replicas.length);
+    let last = from + 1;
+    // `run.rewind` would reject the user's waiting requests, although the world returns to this event.
+    run.takeNotices();
+    run.enter((world) => world.rewind(from));
+    for (let event = from + 1; event <= events; event += 1) {
+      const wasVisible = watchNext(controller, run);
+      run.enter((world) => world.proceed());
+      last = wasVisible() ? event : last;
+    }
+    // These notices have been reported before.
+    run.takeNotices();
+    return last;
+  });
+}
+
+/**
+ * Returns a function to call after the next event, which is true if the reader could see that event.
+ * Most ticks and disk writes are invisible: they send no message, and cause no notice. So are the
+ * actions that prepare a client, and the events of clients outside the workload.
+ */
+function watchNext({ state }: Controller, run: RunningWorld): () => boolean {
+  const inFlight = () => run.enter((world) => world.messages().length);
+  const before = inFlight();
+  const due = run.enter((world) => world.dueAction());
+  const arriving =
+    due && "deliver" in due && findMessage(run.call("messages"), due.deliver.message);
+  const isOffStage = arriving && arriving.to < 0 && !isDrawn(run, -arriving.to);
+  const isQuiet = !due || "tick" in due || ("persist" in due && state.sight !== "disk");
+  return () => {
+    const [notice] = run.call("journal", 1);
+    const what = notice?.event === run.now.events ? notice.what : undefined;
+    if (what && "done" in what) {
+      const { action } = what.done;
+      const { client = PERSON }: { client?: number } = Object(payloadOf(action));
+      return !("mislead" in action || "set_workload" in action) && isDrawn(run, client);
+    }
+    return !isOffStage && (!isQuiet || what !== undefined || inFlight() !== before);
+  };
+}
+
+function isDrawn(run: RunningWorld, client: number): boolean {
+  return client <= PERSON + (run.call("view").workload.clients ?? 0);
+}
+
+/** Goes back to just before the event whose number `choose` returns. */
+function undo(controller: Controller, choose: (run: RunningWorld) => number): void {
+  controller.withWorld((run) => {
+    const events = choose(run);
+    const notices = noticesOf(run, events);
+    const describe = () => {
+      // The seek may have been cancelled, or a host's listener may have gone elsewhere.
+      if (run === controller.run && run.now.events === events - 1) {
+        controller.say(eventText(run, run.look(nextEventText) ?? "", notices), "back");
+      }
+    };
+    controller.goTo(Math.max(events - 1, 0));
+    if (events === 0) {
+      controller.say(words.nothing_to_undo);
+    } else {
+      afterSeek(controller, describe);
+    }
+  });
+}
+
+/** Calls `arrived` once no seek is in progress. In a long run, one step back takes several frames. */
+function afterSeek(controller: Controller, arrived: () => void): void {
+  if (!controller.state.seeking) {
+    arrived();
+    return;
+  }
+  const leave = controller.observe({
+    drawFrame: () => {
+      if (!controller.state.seeking) {
+        leave();
+        arrived();
+      }
+    },
+  });
+}
+
+function noticesOf(run: RunningWorld, events: number): Notice[] {
+  return run.call("journal", NOTICES_MAX).filter(({ event }) => event === events);
+}
+
+/** Describes an event and its first notable effect. `due` is the sentence for the scheduled event. */
+function eventText(run: RunningWorld, due: string, notices: readonly Notice[]): string {
+  const lines = withNotices([], notices, run.scenario.timing?.tick_us);
+  // An action from outside was not scheduled. The journal lists it before its effects.
+  const isAction = notices.some(({ what }) => "done" in what);
+  const cause = isAction ? lines[0]?.text : due;
+  const effect = lines.slice(isAction ? 1 : 0).find(({ weight }) => weight > 0);
+  return joined("sentences", [cause, effect?.text]);
+}

@@ -1,0 +1,285 @@
+import type {
+  Branches,
+  Comparison,
+  MarkKind,
+  SeekProgress,
+  SeekRequest,
+  Simulation,
+} from "../../../../pkg/raftarium.js";
+import { type Span, wholeRun, zoomed } from "../../../picture/canvas/time-scale.js";
+import type { Controller } from "../controller.js";
+import type { RunningWorld } from "../world/running-world.js";
+import { forASlice } from "../world/slices.js";
+import { storyNow } from "./story.js";
+
+/**
+ * A seek with more events than this left to replay counts as long. A link that needs such a seek
+ * opens paused.
+ */
+const HEAVY_EVENTS = 2_000_000;
+
+/** The limits, in virtual time and in events, on how far `onTo` searches ahead. */
+const AHEAD_US = 3_000_000;
+const AHEAD_EVENTS = 5000;
+
+/** The state of a comparison between two branches. */
+export interface ComparisonState {
+  readonly a: number;
+  readonly b: number;
+  /** The progress of replaying both branches: the number of events done, and the number left. */
+  readonly replayed: number;
+  readonly left: number;
+  readonly result: Comparison | undefined;
+}
+
+/** The part of the controller's state that concerns the timeline. */
+export interface TimeState {
+  /** The branches and the displayed moment, or `undefined` if there is no world yet. */
+  readonly branches: Branches | undefined;
+  /** The progress of the current seek, if any. */
+  readonly seeking: SeekProgress | undefined;
+  /** The branch that is selected in the tree. `undefined` means the displayed branch. */
+  readonly picked: number | undefined;
+  /** The part of the run that the scrubber shows. `undefined` means the whole run. */
+  readonly span: Span | undefined;
+  /** The kind of mark that “next” and “previous” jump to. */
+  readonly markKind: MarkKind;
+  readonly comparison: ComparisonState | undefined;
+}
+
+export const NO_TIME: TimeState = {
+  branches: undefined,
+  seeking: undefined,
+  picked: undefined,
+  span: undefined,
+  markKind: "election",
+  comparison: undefined,
+};
+
+export class TimeTravel {
+  readonly #controller: Controller;
+
+  constructor(controller: Controller) {
+    this.#controller = controller;
+  }
+
+  // --- moments ---
+
+  /**
+   * Pauses, and seeks to another moment or branch. The later events are kept. A long seek shows its
+   * progress over several frames, unless `atOnce` is set.
+   */
+  seek(request: SeekRequest, { atOnce = false } = {}): void {
+    this.#controller.pause();
+    this.#controller.withWorld(() => this.#controller.loop?.seek(request, atOnce));
+  }
+
+  /**
+   * Lets `look` advance the world without displaying it, and then rewinds. The later events are
+   * kept, so the next action starts a new branch.
+   */
+  scout(look: (world: Simulation) => void): void {
+    this.#controller.withWorld((run) => {
+      const { events } = run.now;
+      run.enter(look);
+      run.rewind(events);
+      this.#controller.loop?.resync();
+    });
+  }
+
+  /** Seeks to the time `us` synchronously. Meant for nearby times. */
+  jumpTo(us: number): void {
+    this.seek({ to: { time_us: us } }, { atOnce: true });
+  }
+
+  /**
+   * Pauses, and seeks to the first moment from now on at which `find` returns a truthy value.
+   * Returns that value. If there is no match within `AHEAD_US` and `AHEAD_EVENTS`, or a property is
+   * already violated, stays at the current moment and returns `undefined`.
+   */
+  onTo<T>(find: (world: Simulation) => T | false | undefined): T | undefined {
+    let found: { it: T; events: number } | undefined;
+    this.#controller.pause();
+    const { run } = this.#controller;
+    if (run?.look((world) => world.view().violation)) {
+      return undefined;
+    }
+    const here = run?.look(find);
+    if (here) {
+      return here;
+    }
+    this.scout((world) => {
+      const endUs = world.nowUs + AHEAD_US;
+      for (
+        let left = AHEAD_EVENTS;
+        left > 0 && !found && world.proceedUntil(endUs, 1) > 0;
+        left -= 1
+      ) {
+        const it = find(world);
+        found = it ? { it, events: world.events } : undefined;
+      }
+    });
+    if (found) {
+      this.seek({ to: { events: found.events } }, { atOnce: true });
+    }
+    return found?.it;
+  }
+
+  /** Seeks forwards or backwards to a step of the story. */
+  toStep(step: number): void {
+    const { run } = this.#controller;
+    const story = run && storyNow(run, this.#controller.state.branches?.shown);
+    const moment = story?.moments[step];
+    const { at_us, on } = story?.steps[step] ?? {};
+    if (at_us !== undefined && on === undefined) {
+      this.seek({ to: { time_us: at_us } });
+    } else {
+      this.seek({ to: moment ? { events: moment.events } : { story_step: step } });
+    }
+  }
+
+  /** Cancels the current seek, and stays at the moment that it has reached. */
+  cancel(): void {
+    this.#controller.withWorld(() => this.#controller.loop?.cancelSeek());
+  }
+
+  /**
+   * Seeks to the next or previous mark of the selected kind. For messages, only those of the
+   * inspected replica count.
+   */
+  toMark(way: "next" | "previous"): void {
+    const { markKind, inspected } = this.#controller.state;
+    const replica =
+      inspected?.kind === "replica" && markKind === "message" ? inspected.id : undefined;
+    this.seek({ to: way === "next" ? { next: markKind } : { previous: markKind }, replica });
+  }
+
+  set markKind(markKind: MarkKind) {
+    this.#controller.set({ markKind });
+  }
+
+  /** The furthest moment of the shown branch, in microseconds. */
+  get endUs(): number {
+    const { branches } = this.#controller.state;
+    const shown = branches?.branches.find(({ id }) => id === branches.shown);
+    return Math.max(shown?.end.at_us ?? 0, this.#controller.frame?.nowUs ?? 0);
+  }
+
+  /** The time span of the whole run, with some room for future events. */
+  get whole(): Span {
+    return wholeRun(this.endUs);
+  }
+
+  /** Zooms the timeline in by a factor, around the displayed moment. */
+  zoom(by: number): void {
+    const span = this.#controller.state.span ?? this.whole;
+    this.showSpan(zoomed(span, this.whole, this.#controller.frame?.nowUs ?? 0, by));
+  }
+
+  /** Makes the scrubber show this part of the run. `undefined` means the whole run. */
+  showSpan(span: Span | undefined): void {
+    this.#controller.set({ span });
+  }
+
+  /**
+   * True if no virtual time has passed and no seek is in progress. Requests may already have been
+   * made.
+   */
+  get isAtStart(): boolean {
+    const { branches, seeking } = this.#controller.state;
+    return seeking === undefined && (branches?.now.at_us ?? 0) === 0;
+  }
+
+  /** True if the current seek has more than `HEAVY_EVENTS` events left to replay. */
+  get isHeavy(): boolean {
+    return (this.#controller.state.seeking?.left ?? 0) > HEAVY_EVENTS;
+  }
+
+  // --- branches ---
+
+  /**
+   * Returns up-to-date values for the state's `branches` and `picked`, without changing the state.
+   * `branches` is `undefined` without a world, and `picked` is `undefined` if the displayed branch
+   * has changed.
+   */
+  now(): Pick<TimeState, "branches" | "picked"> {
+    const before = this.#controller.state;
+    const branches = this.#controller.run?.look((world) => world.branches());
+    const same = branches?.shown === before.branches?.shown;
+    return { branches, picked: same ? before.picked : undefined };
+  }
+
+  pick(picked: number): void {
+    this.#controller.set({ picked });
+  }
+
+  rename(id: number, name: string): void {
+    this.#changeBranches((run) => run.call("renameBranch", id, name));
+    this.#controller.set(this.now());
+  }
+
+  remove(id: number): void {
+    if (this.#changeBranches((run) => run.deleteBranch(id))) {
+      this.#controller.set({ ...this.now(), picked: undefined });
+    }
+  }
+
+  restore(id: number): void {
+    if (this.#changeBranches((run) => run.call("restoreBranch", id))) {
+      this.#controller.set({ ...this.now(), picked: id });
+    }
+  }
+
+  /**
+   * Applies a change to the branches, and returns true on success. Deleting a branch may move the
+   * world to another moment.
+   */
+  #changeBranches(change: (run: RunningWorld) => void): boolean {
+    return this.#controller.withWorld((run) => {
+      const before = run.now;
+      change(run);
+      this.#controller.loop?.resync();
+      if (run.now.events !== before.events) {
+        this.#controller.loop?.jumped(before);
+      }
+    });
+  }
+
+  // --- two branches side by side ---
+
+  /** Replays two branches, and then shows how they differ. */
+  async compare(a: number, b: number): Promise<void> {
+    const { run } = this.#controller;
+    const wanted = () => {
+      const { comparison } = this.#controller.state;
+      return comparison?.a === a && comparison.b === b && run === this.#controller.run;
+    };
+    let progress = run?.look((world) => world.compare(a, b));
+    this.#controller.set({ comparison: progress && { a, b, result: undefined, ...progress } });
+    while (run && progress && !progress.done) {
+      await new Promise((resolve) => run.clock.nextFrame(resolve));
+      if (!wanted()) {
+        return;
+      }
+      progress = run.look((world) => forASlice(run.clock, (events) => world.compareOn(events)));
+      this.#controller.set({ comparison: progress && { a, b, result: undefined, ...progress } });
+    }
+    if (run && progress) {
+      const result = run.look((world) => world.comparison());
+      this.#controller.set({ comparison: result && { a, b, result, ...progress } });
+    }
+  }
+
+  /** Compares the displayed branch with the branch at the given index, if there is one. */
+  compareWith(place: number | undefined): void {
+    const { branches } = this.#controller.state;
+    const other = place === undefined ? undefined : branches?.branches[place];
+    if (branches && other && other.id !== branches.shown) {
+      void this.compare(branches.shown, other.id);
+    }
+  }
+
+  closeComparison(): void {
+    this.#controller.set({ comparison: undefined });
+  }
+}

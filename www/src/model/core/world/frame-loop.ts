@@ -1,0 +1,306 @@
+/**
+ * The frame loop, which drives virtual time. Each frame advances the virtual clock by speed ×
+ * elapsed wall time, and runs the events that are due by then, in order. The Rust code has no wall
+ * clock.
+ *
+ * In slow motion and when stepping, where the user can follow single events, JavaScript triggers
+ * every tick and every delivery. Otherwise one call runs a batch of events, because three calls per
+ * event would take as long as the events themselves.
+ */
+
+import type { Notice, SeekProgress, SeekRequest, Simulation } from "../../../../pkg/raftarium.js";
+import { Due } from "../../../../pkg/raftarium.js";
+import type { When } from "../events.js";
+import { isSlowMotion } from "../speed.js";
+import type { RunningWorld } from "./running-world.js";
+import { EVENTS_BETWEEN_NOTICES } from "./slices.js";
+
+/**
+ * The maximum time that a frame spends on events. The remaining events are left for the next frame.
+ */
+const BUDGET_MS = 10;
+/**
+ * The maximum wall time that one frame accounts for, so that a suspended tab does not try to catch
+ * up.
+ */
+const FRAME_MS_MAX = 100;
+
+/** A schedule that advances virtual time at a varying speed until `endUs`. */
+export interface Flow {
+  /** Returns the virtual time to display `elapsedMs` of wall time after the moment `us`. */
+  after(us: number, elapsedMs: number): number;
+  readonly endUs: number;
+}
+
+export interface FrameSink {
+  /** Draws the world at `nowUs`. The notices describe the events since the previous frame. */
+  frame(nowUs: number, notices: Notice[]): void;
+  /** Called during and at the end of a seek that started at the moment `from`. */
+  moved(progress: SeekProgress, from: When | undefined): void;
+  /** Called when a frame fails for any reason. The loop then requests no further frame. */
+  failed(error: unknown): void;
+}
+
+/**
+ * The playback settings that the frame loop follows. The controller owns them, because they outlive
+ * a world.
+ */
+interface Transport {
+  readonly playing: boolean;
+  readonly speed: number;
+  readonly session: { readonly inSight: boolean };
+  pause(): void;
+}
+
+export class FrameLoop {
+  /** The ratio of virtual time to wall time while the loop follows a `Flow`. */
+  tempo: number | undefined;
+  readonly #run: RunningWorld;
+  readonly #transport: Transport;
+  readonly #sink: FrameSink;
+  /**
+   * The virtual clock. It is fractional, because in slow motion a frame can cover less than a
+   * microsecond of virtual time.
+   */
+  #clockUs: number;
+  #lastMs: number | undefined;
+  #requested = false;
+  #cancelRedraw: (() => void) | undefined;
+  #stopped = false;
+  #slipping = false;
+  /** True while a seek is in progress. `#from` is the moment at which the seek started. */
+  #seeking = false;
+  #from: When | undefined;
+  /** The schedule that controls virtual time in place of the speed, until the schedule ends. */
+  #flow: Flow | undefined;
+
+  constructor(run: RunningWorld, transport: Transport, sink: FrameSink) {
+    this.#run = run;
+    this.#transport = transport;
+    this.#sink = sink;
+    this.#clockUs = run.now.at_us;
+    this.redraw();
+  }
+
+  get #playing(): boolean {
+    return this.#transport.playing || this.#flow !== undefined;
+  }
+
+  /** True if the computer is too slow for the requested speed. */
+  get slipping(): boolean {
+    return this.#playing && this.#slipping;
+  }
+
+  /**
+   * Makes virtual time follow the given schedule and pause at its end. With `undefined`, time
+   * follows the speed again.
+   */
+  follow(flow: Flow | undefined): void {
+    // A host that calls `play()` before every frame would otherwise stop the clock.
+    if (flow !== this.#flow || !this.#playing) {
+      this.#lastMs = undefined;
+    }
+    this.#flow = flow;
+    this.tempo = undefined;
+    this.redraw();
+  }
+
+  /**
+   * Discards the wall time since the last frame, for example after the world was paused or out of
+   * view.
+   */
+  skipWallTime(): void {
+    this.#lastMs = undefined;
+    this.redraw();
+  }
+
+  /** Runs the next event of any kind immediately. */
+  step(): Due {
+    this.#seeking = false;
+    const dueUs = this.#run.enter((world) => world.dueAt());
+    const due = dueUs === undefined ? Due.None : this.#run.enter((world) => proceed(world, dueUs));
+    if (dueUs !== undefined && due !== Due.None) {
+      this.#clockUs = dueUs;
+    }
+    this.redraw();
+    return due;
+  }
+
+  /**
+   * Reads the world's clock again and redraws. Call this after the world was changed outside the
+   * loop.
+   */
+  resync(): void {
+    this.#seeking = false;
+    this.#clockUs = this.#run.now.at_us;
+    this.redraw();
+  }
+
+  /**
+   * Continues the initial seek, if there is one. A world that is opened from a file or a link may
+   * start by seeking to the saved moment.
+   */
+  begin(): void {
+    const progress = this.#run.seekOn();
+    if (!progress.done || progress.replayed > 0) {
+      this.#arrive(progress);
+    }
+  }
+
+  /**
+   * Seeks to another moment. Unless `atOnce` is set, a long seek takes several frames, which show
+   * its progress.
+   */
+  seek(request: SeekRequest, atOnce: boolean): void {
+    this.#from ??= this.#run.now;
+    const begun = this.#run.seek(request);
+    // Most seeks finish in their first time slice, so run that slice now instead of waiting for a
+    // frame.
+    let progress = begun.done ? begun : this.#run.seekOn();
+    while (atOnce && !progress.done) {
+      progress = this.#run.seekOn();
+    }
+    this.#arrive(progress);
+  }
+
+  /** Cancels the current seek, and stays at the moment that it has reached. */
+  cancelSeek(): void {
+    if (this.#seeking) {
+      this.#run.cancelSeek();
+      this.resync();
+      this.jumped();
+    }
+  }
+
+  /** Notifies the sink that the world has moved to another moment without a seek. */
+  jumped(from?: When): void {
+    this.#from ??= from;
+    this.#reportMove({ done: true, found: true, now: this.#run.now, replayed: 0, left: 0 });
+  }
+
+  /**
+   * Requests a new frame, even while paused. While the element is out of view, time stands still
+   * and nothing is drawn.
+   */
+  redraw(): void {
+    if (this.#requested) {
+      return;
+    }
+    this.#requested = true;
+    this.#run.clock.nextFrame((nowMs) => {
+      this.#requested = false;
+      if (this.#transport.session.inSight && !this.#stopped) {
+        this.#frame(nowMs);
+      }
+    });
+  }
+
+  /** Stops the loop permanently. */
+  stop(): void {
+    this.#cancelRedraw?.();
+    this.#stopped = true;
+    this.#flow = undefined;
+  }
+
+  #frame(nowMs: number): void {
+    try {
+      const notices: Notice[] = [];
+      if (this.#seeking) {
+        this.#lastMs = undefined;
+        this.#arrive(this.#run.seekOn());
+      } else if (this.#playing) {
+        const elapsedMs = Math.min(nowMs - (this.#lastMs ?? nowMs), FRAME_MS_MAX);
+        this.#lastMs = nowMs;
+        this.#run.enter((world) => this.#runTo(world, this.#flowOn(elapsedMs), notices));
+      }
+      notices.push(...this.#run.takeNotices());
+      this.#sink.frame(this.#clockUs, notices);
+    } catch (error) {
+      this.#flow = undefined;
+      this.#sink.failed(error);
+      return;
+    }
+    if (this.#flow && this.#clockUs >= this.#flow.endUs) {
+      this.#transport.pause();
+    }
+    if (this.#playing || this.#seeking) {
+      this.redraw();
+    } else if (this.#run.recordsInMs > 0) {
+      // The recording lacks the latest changes, and only a frame updates it. No frames run while
+      // paused, so schedule one.
+      this.#cancelRedraw?.();
+      this.#cancelRedraw = this.#run.clock.after(this.#run.recordsInMs, () => this.redraw());
+    }
+  }
+
+  /** Returns the virtual time after `elapsedMs` more wall time. */
+  #flowOn(elapsedMs: number): number {
+    const fromUs = this.#clockUs;
+    if (!this.#flow) {
+      return fromUs + elapsedMs * 1000 * this.#transport.speed;
+    }
+    const untilUs = this.#flow.after(fromUs, elapsedMs);
+    if (elapsedMs > 0) {
+      this.tempo = (untilUs - fromUs) / (elapsedMs * 1000);
+    }
+    return untilUs;
+  }
+
+  /** Updates the clock and the display with the progress of a seek. */
+  #arrive(progress: SeekProgress): void {
+    this.#seeking = !progress.done;
+    this.#clockUs = progress.now.at_us;
+    this.#reportMove(progress);
+    this.redraw();
+  }
+
+  #reportMove(progress: SeekProgress): void {
+    // Clear the starting moment first, because a listener may start the next seek.
+    const from = this.#from;
+    this.#from = progress.done ? undefined : from;
+    this.#sink.moved(progress, from);
+  }
+
+  /** Runs all events that are due by `untilUs`, as far as the frame's time budget allows. */
+  #runTo(world: Simulation, untilUs: number, notices: Notice[]): void {
+    const until = Math.floor(untilUs);
+    const deadlineMs = this.#run.clock.nowMs() + BUDGET_MS;
+    const singly = isSlowMotion(this.#transport.speed);
+    const most = EVENTS_BETWEEN_NOTICES;
+    while (
+      (singly ? proceedSingly(world, until, most) : world.proceedUntil(until, most)) === most
+    ) {
+      notices.push(...this.#run.takeNotices());
+      if (this.#run.clock.nowMs() > deadlineMs) {
+        this.#clockUs = Math.min(untilUs, world.dueAt() ?? untilUs);
+        this.#slipping = true;
+        return;
+      }
+    }
+    world.advance(until);
+    this.#clockUs = untilUs;
+    this.#slipping = false;
+  }
+}
+
+/** Like `Simulation.proceedUntil`, but triggers each tick and each delivery from JavaScript. */
+function proceedSingly(world: Simulation, untilUs: number, mostEvents: number): number {
+  let events = 0;
+  while (events < mostEvents && proceed(world, untilUs) !== Due.None) {
+    events += 1;
+  }
+  return events;
+}
+
+/** Runs the next event, if one is due by `untilUs`. */
+function proceed(world: Simulation, untilUs: number): Due {
+  const due = world.nextDue(untilUs);
+  if (due === Due.Tick) {
+    world.tick(world.dueSubject() ?? 0);
+  } else if (due === Due.Delivery) {
+    world.deliver(world.dueSubject() ?? 0);
+  } else if (due === Due.Other) {
+    world.proceed();
+  }
+  return due;
+}

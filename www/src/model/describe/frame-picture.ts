@@ -1,0 +1,73 @@
+/** Makes the scene and the look of a frame, from the running cluster and the state of the page. */
+import type { View } from "../../../pkg/raftarium.js";
+import type { Look, StageParts } from "../../picture/paint/look.js";
+import type { Harm } from "../../picture/scene/harm.js";
+import type { Scene } from "../../picture/scene/scene.js";
+import { watchedIn } from "../../picture/scene/subject.js";
+import type { Controller } from "../core/controller.js";
+import type { Frame } from "../core/session.js";
+import { isFollowable } from "../core/speed.js";
+import type { RunningWorld } from "../core/world/running-world.js";
+import { harmIn } from "./find-harm.js";
+import type { SceneFilter } from "./options.js";
+import { regionsOf } from "./regions.js";
+import { entryReader, sceneOf } from "./simulated.js";
+
+type Playback = Pick<Controller, "state" | "tempo">;
+
+interface Setting {
+  readonly parts: StageParts | undefined;
+  readonly reducedMotion: boolean;
+}
+
+interface Contents {
+  readonly harm: Harm | undefined;
+  readonly filter?: SceneFilter;
+  readonly regionNames?: readonly string[] | undefined;
+}
+
+/** `framePicture`, or a function that builds on it. */
+export type DescribeFrame = (
+  playback: Playback,
+  run: RunningWorld,
+  frame: Frame,
+  setting: Setting,
+) => { scene: Scene; look: Look };
+
+export function framePicture(
+  { state, tempo }: Playback,
+  run: RunningWorld,
+  frame: Frame,
+  { parts, reducedMotion }: Setting,
+  { harm, filter, regionNames }: Contents = { harm: harmAt(run, frame.view) },
+): { scene: Scene; look: Look } {
+  const { view } = frame;
+  const { inspected, playing, selected } = state;
+  const isFast = playing && !reducedMotion && !isFollowable(tempo);
+  const scene = sceneOf(frame, run.details, {
+    parts,
+    speed: tempo,
+    isFast,
+    nowMs: run.clock.nowMs(),
+    watched: watchedIn(inspected),
+    ...filter,
+  });
+  const regions = parts?.layout === "regions" ? regionsOf(run, view, regionNames) : undefined;
+  return {
+    scene: { ...scene, regions, harm },
+    look: {
+      playing,
+      isFast,
+      reducedMotion,
+      selected,
+      inspected,
+      window: state.logs,
+      hidesIdleLinks: (parts?.layout ?? "ring") !== "ring",
+      readEntries: entryReader(view, run.details),
+    },
+  };
+}
+
+export function harmAt(run: RunningWorld | undefined, view: View): Harm | undefined {
+  return run?.look(() => run.details.derived("harm", view, harmIn));
+}

@@ -1,0 +1,75 @@
+/**
+ * Makes the flashes of a simulated scene. They depend only on virtual time, so they stay while the
+ * cluster is paused, and reappear when the user returns to a moment. At higher speeds they last for
+ * more virtual time, so that they are visible at any speed.
+ */
+
+import { endOf, type Flash } from "../../picture/scene/scene.js";
+import type { Frame } from "../core/session.js";
+import { flashKind, lifeUs } from "../core/time/flash-kinds.js";
+import { isBroken } from "./find-harm.js";
+import type { SceneOptions } from "./options.js";
+
+const FLASHES_MAX = 96;
+/** With more commits than this, none flashes. Each lasts 0.7 s, so more would exceed three flashes per second. */
+const COMMITS_MAX = 2;
+/** A whole story happens at this instant, so a cluster that takes it over would flash all of its events at once. */
+const STORY_US = 1;
+
+export function flashesOf(
+  { view, recent, nowUs }: Omit<Frame, "messages">,
+  { speed, hidesSuccess, hidesLoss }: SceneOptions,
+): Flash[] {
+  if (speed === undefined) {
+    return [];
+  }
+  const showsSuccess = !hidesSuccess && !isBroken(view);
+  const [flashes, commits]: [Flash[], Flash[]] = [[], []];
+  // Only the latest loss on each link is shown, so that losses don't pile up.
+  const losses = new Map<string, Flash>();
+  const committed = new Map<number, number>();
+  for (const { at_us, what } of recent) {
+    const kind = at_us > STORY_US ? flashKind(what) : undefined;
+    const age = kind && at_us <= nowUs ? (nowUs - at_us) / lifeUs(kind, speed) : 1;
+    if ("committed" in what) {
+      const { replica, commit_index: last } = what.committed;
+      if (age < 1 && showsSuccess) {
+        commits.push({
+          kind: "committed",
+          age,
+          replica,
+          first: Math.min(last, (committed.get(replica) ?? last) + 1),
+          last,
+        });
+      }
+      committed.set(replica, last);
+    }
+    if (age >= 1) {
+      continue;
+    }
+    if ("log_truncated" in what) {
+      flashes.push({
+        kind: "truncated",
+        age,
+        replica: what.log_truncated.replica,
+        first: what.log_truncated.last_index + 1,
+      });
+    } else if (
+      "leader_elected" in what &&
+      showsSuccess &&
+      view.replicas[what.leader_elected.replica - 1]?.role === "leader"
+    ) {
+      flashes.push({ kind: "elected", age, replica: what.leader_elected.replica });
+    } else if ("message_lost" in what) {
+      const lost = what.message_lost;
+      const [from, to, share] = [endOf(lost.from), endOf(lost.to), lost.way_ppm / 1e6];
+      // A cut's own mark shows where its messages end.
+      if (lost.cause !== "cut" && !hidesLoss?.(lost.kind, share)) {
+        losses.set(`${from} ${to}`, { kind: "lost", age, from, to, share });
+      }
+    }
+  }
+  return [...losses.values(), ...(commits.length > COMMITS_MAX ? [] : commits), ...flashes].slice(
+    -FLASHES_MAX,
+  );
+}

@@ -1,0 +1,102 @@
+/** Makes the messages of a simulated scene, with their progress and their words. */
+import { type MessageDetail, MessageField, type View } from "../../../pkg/raftarium.js";
+import { figureWords, lostWords } from "../../base/text/message-words.js";
+import { IS_REPLY } from "../../base/text/messages.js";
+import { countMessages, type InFlight, readMessages } from "../../base/wasm/in-flight.js";
+import { LINKED_MAX } from "../../picture/paint/layout.js";
+import type { Message } from "../../picture/scene/scene.js";
+import type { Frame } from "../core/session.js";
+import type { DetailCache } from "../core/world/detail-cache.js";
+import { type SceneOptions, termShown } from "./options.js";
+
+/** The greatest number of messages in a scene. A healthy cluster never has more in flight. */
+const SHOWN_MAX = 4096;
+/** With more messages in flight than this, none gets words, which each cost a call into the core. */
+const WORDED_MAX = 64;
+/** A message starts to fade at this part of its way to the place where it is lost. */
+const FADES_FROM = 0.6;
+
+export function messagesOf(
+  frame: Frame,
+  details: DetailCache,
+  { isFast, hidesTerms, spotlight, showsMessage, wordsOf }: SceneOptions,
+): Message[] {
+  const { view, messages: rows, nowUs } = frame;
+  const isWorded =
+    !isFast && view.replicas.length <= LINKED_MAX && (wordsOf || countMessages(rows) <= WORDED_MAX);
+  const messages: Message[] = [];
+  for (const [row, message] of readMessages(rows, SHOWN_MAX).entries()) {
+    if (showsMessage && !showsMessage(message)) {
+      continue;
+    }
+    const { id, from, to, kind, term } = message;
+    const { share, opacity } = progressOf(rows, row, nowUs);
+    const bare = {
+      id,
+      from,
+      to,
+      kind,
+      term: termShown(term, hidesTerms),
+      share,
+      opacity,
+      isReply: IS_REPLY[kind],
+      isHeld: message.held,
+      isDuplicate: message.duplicate,
+      label: kind === "heartbeat" ? [] : undefined,
+    };
+    const detail = isWorded && (wordsOf || kind !== "heartbeat") ? details.message(id) : undefined;
+    if (!detail) {
+      messages.push(bare);
+    } else if (wordsOf) {
+      messages.push({ ...bare, ...wordsOf(detail) });
+    } else {
+      messages.push({
+        ...bare,
+        label: answersHeartbeat(message, detail, view, details)
+          ? []
+          : figureWords(detail, view).lines,
+      });
+    }
+  }
+  const losses = spotlight?.losses(frame.recent, messages, nowUs) ?? [];
+  return [
+    ...losses.map(({ atUs: _, ...loss }) => ({
+      ...loss,
+      isLost: true,
+      label: ["✕"],
+      speech: lostWords(loss.kind),
+    })),
+    ...messages,
+  ];
+}
+
+/** True if an acknowledgement reports no new entry to its leader, and no read waits for it. */
+function answersHeartbeat(
+  { from, to }: InFlight,
+  { body }: MessageDetail,
+  view: View,
+  details: DetailCache,
+): boolean {
+  if (typeof body !== "object" || !("append_accepted" in body)) {
+    return false;
+  }
+  const known = details.followers(view, to).find((follower) => follower.id === from)?.match_index;
+  return (
+    body.append_accepted.match_index <= (known ?? Number.POSITIVE_INFINITY) &&
+    view.replicas[to - 1]?.waiting_reads === 0
+  );
+}
+
+function progressOf(rows: Float64Array, row: number, nowUs: number) {
+  const time = (field: MessageField) => rows[row * MessageField.Stride + field] ?? 0;
+  const sentUs = time(MessageField.SentUs);
+  // These times are negative if the message is not held, or will not be lost.
+  const [heldUs, lostUs] = [time(MessageField.HeldUs), time(MessageField.LostUs)];
+  const towards = (us: number) =>
+    Math.max(0, Math.min(1, ((heldUs >= 0 ? heldUs : nowUs) - sentUs) / Math.max(1, us - sentUs)));
+  const lost = lostUs >= 0 && heldUs < 0 ? towards(lostUs) : 0;
+  return {
+    share: towards(time(MessageField.ArriveUs)),
+    opacity: 1 - Math.max(0, lost - FADES_FROM),
+  };
+}

@@ -1,0 +1,243 @@
+/** Makes the replicas of a simulated scene, with their logs, stores and disks. */
+import type { MembershipView, ReplicaView, Simulation, View } from "../../../pkg/raftarium.js";
+import { replicaName, replicaSpans } from "../../base/text/names.js";
+import { joined } from "../../base/text/say.js";
+import { configurationOf, halvesOf, isJoint, standingIn } from "../../base/wasm/membership.js";
+import { hasBug } from "../../base/wasm/rules.js";
+import { LINKED_MAX } from "../../picture/paint/layout.js";
+import { CALM_MS } from "../../picture/paint/logs/window.js";
+import type { EntryReader } from "../../picture/paint/look.js";
+import type { Disk, Log, Replica, Slot, Store, Tally } from "../../picture/scene/scene.js";
+import type { Frame } from "../core/session.js";
+import type { DetailCache } from "../core/world/detail-cache.js";
+import { SLOW_US } from "../core/world/latencies.js";
+import { configurationBefore } from "./majorities.js";
+import { type SceneOptions, termShown } from "./options.js";
+
+/** The longest logs that are copied into the scene. */
+const COPIED_MAX = 40;
+
+export function replicasOf(
+  { view, nowUs }: Frame,
+  details: DetailCache,
+  options: SceneOptions,
+): Replica[] {
+  const { parts, hidesTerms, hidesTimers, hidesProgress, showsOwnStanding } = options;
+  const newest = configurationOf(view);
+  const stores = storesOf(view, details, options);
+  const showsDisks = (!parts || parts.layout === "disk") && view.replicas.length <= LINKED_MAX;
+  return view.replicas.map((replica) => {
+    const { id, status, role, voted_for: vote, receiving, lease_until_us: leaseUs = 0 } = replica;
+    const isDown = status === "crashed";
+    // A replica that is down or has an empty log believes in no configuration.
+    const membership =
+      showsOwnStanding && replica.log.last_index > 0 && !isDown ? replica.membership : newest;
+    const showsVote = !hidesTerms && replica.leader === undefined && vote !== id;
+    const rate = replica.stalled_until_us === undefined ? replica.clock_rate_ppm / 1e6 : 0;
+    return {
+      id,
+      name: replicaName(id),
+      status,
+      role,
+      term: termShown(replica.term, hidesTerms),
+      log: logOf(view, replica, details, options),
+      store: stores[id - 1],
+      disk: showsDisks ? diskOf(view, replica, details) : undefined,
+      votedFor: showsVote ? nameOf(vote) : undefined,
+      votes:
+        role === "candidate" || role === "pre_candidate"
+          ? talliesOf(replica.membership, replica.votes)
+          : undefined,
+      timer: hidesTimers ? undefined : timerOf(replica, nowUs),
+      clockRate: rate === 1 || status !== "running" ? undefined : rate,
+      standing: standingIn(membership, id),
+      leaseLeftUs: leaseUs > nowUs ? leaseUs - nowUs : undefined,
+      successor: nameOf(replica.handing_over_to),
+      receiving: receiving && receiving.received / Math.max(1, receiving.total),
+      waiting: replica.waiting_reads + replica.waiting_requests,
+      isWriting: replica.writing && !hidesProgress && !options.isFast,
+      isCorrupt: replica.corrupt,
+    };
+  });
+}
+
+export function entryReader(view: View, details: DetailCache): EntryReader {
+  return (id, first, count, withCommands) => {
+    const codes = details.logWindow(view, first, count).subarray((id - 1) * count, id * count);
+    const commands = withCommands ? details.commands(id, first, codes) : [];
+    const slots: Slot[] = [];
+    for (const code of codes) {
+      const [slot, index] = [slotOf(code, commands[slots.length]), first + slots.length];
+      slots.push(
+        withCommands && typeof slot === "object" && slot.isConfiguration
+          ? {
+              ...slot,
+              learners: details.kept(`learners ${id} ${index}`, `${code}`, (world) =>
+                learnersAdded(world, view, id, index),
+              ),
+            }
+          : slot,
+      );
+    }
+    return slots;
+  };
+}
+
+/** Decodes a number of `Simulation.logWindow`: twice the term, plus one for a configuration. */
+export function slotOf(code: number, command: string | undefined): Slot {
+  if (code <= 0) {
+    return code < 0 ? "snapshot" : undefined;
+  }
+  return { term: Math.floor(code / 2), command, isConfiguration: code % 2 === 1 };
+}
+
+function learnersAdded(
+  world: Simulation,
+  view: View,
+  id: number,
+  index: number,
+): string | undefined {
+  const { voters = [], learners = [] } = world.entry(id, index)?.membership ?? {};
+  const before = learners.length > 0 ? configurationBefore(world, view, id, index) : undefined;
+  const isSame = before && !isJoint(before) && before.voters.join() === voters.join();
+  const added = isSame ? learners.filter((learner) => !before.learners.includes(learner)) : [];
+  return added.length > 0 ? joined("items", replicaSpans(added)) : undefined;
+}
+
+function logOf(
+  view: View,
+  replica: ReplicaView,
+  details: DetailCache,
+  { hidesProgress, parts, watched, isFast }: SceneOptions,
+): Log {
+  const { id, status, log, snapshot_index: snapshot } = replica;
+  const [last, lastTerm] = [log.last_index, log.terms.at(-1)];
+  const isShort =
+    view.replicas.length <= LINKED_MAX &&
+    view.replicas.every(({ log }) => log.last_index <= COPIED_MAX);
+  const copy = () =>
+    entryReader(view, details)(id, 1, COPIED_MAX, true).filter((slot) => typeof slot === "object");
+  const isDisk = parts?.layout === "disk";
+  const progress =
+    watched !== undefined && watched === view.leader && !hidesProgress
+      ? details.followers(view, watched).find((follower) => follower.id === id)
+      : undefined;
+  return {
+    last,
+    lastTerm,
+    // With a broken rule, logs that end alike may still differ, so only the event identifies them.
+    entries: isShort ? details.derived(`entries ${id}`, view, copy) : undefined,
+    commit:
+      status === "crashed" ? Math.min(last, details.commitAtCrash(view, id)) : replica.commit_index,
+    durable: hidesProgress && !isDisk ? undefined : replica.durable_index,
+    snapshot,
+    copies: hidesProgress || isFast ? undefined : copiesOf(view, replica, details),
+    progress: progress && { match: progress.match_index, next: progress.next_index },
+  };
+}
+
+/** Counts the copies that a leader knows of its first uncommitted entry from its own term. Older entries don't count (§5.4.2). */
+function copiesOf(view: View, replica: ReplicaView, details: DetailCache): Log["copies"] {
+  const { id, role, log, term, commit_index: commit } = replica;
+  const own = log.terms.indexOf(term);
+  const index = Math.max(commit + 1, log.first_index + own);
+  if (role !== "leader" || own < 0 || index > log.last_index || view.replicas.length > LINKED_MAX) {
+    return undefined;
+  }
+  const holders = details
+    .followers(view, id)
+    .filter(({ match_index }) => match_index >= index)
+    .map(({ id }) => id);
+  return {
+    index,
+    tallies: talliesOf(
+      replica.membership,
+      replica.durable_index >= index ? [id, ...holders] : holders,
+    ),
+  };
+}
+
+/** Returns each replica's store. All list their keys in one order, the last written first, so that they can be compared. */
+function storesOf(
+  view: View,
+  details: DetailCache,
+  { parts, showsPending, isFast, nowMs = 0 }: SceneOptions,
+): (Store | undefined)[] {
+  const { replicas } = view;
+  const read = () => {
+    const furthest = replicas.reduce((a, b) =>
+      b.last_applied > a.last_applied || (b.last_applied === a.last_applied && b.id === view.leader)
+        ? b
+        : a,
+    );
+    const showsOne = replicas.length > LINKED_MAX && (parts?.ring || parts?.logs);
+    const written =
+      furthest.keys > 1
+        ? details
+            .writes(furthest)
+            .filter(({ index }) => index <= furthest.last_applied)
+            .map(({ key }) => key)
+        : [];
+    return replicas.map((replica) => {
+      const { id, status, keys, last_applied: applied } = replica;
+      if (status === "crashed" || (showsOne && replica !== furthest)) {
+        return undefined;
+      }
+      const pairs = details
+        .store(replica)
+        .toSorted((a, b) => written.lastIndexOf(b.key) - written.lastIndexOf(a.key));
+      // Where the logs are shown, they show the pending value.
+      const newest =
+        showsPending && !parts?.logs ? (details.writes(replica).at(-1)?.index ?? 0) : 0;
+      const [slot] = newest > applied ? entryReader(view, details)(id, newest, 1, true) : [];
+      return { pairs, keys, applied, pending: typeof slot === "object" ? slot.command : undefined };
+    });
+  };
+  // Values that changed in every frame would flicker.
+  return isFast
+    ? details.kept(
+        "stores",
+        `${Math.floor(nowMs / CALM_MS)} ${replicas.map(({ status }) => status)}`,
+        read,
+      )
+    : read();
+}
+
+function diskOf(view: View, replica: ReplicaView, details: DetailCache): Disk {
+  const { stored, lostWrite } = details.disk(view, replica);
+  // A flawed replica may have a term or a vote that it never writes.
+  const isWritten = stored.term === replica.term && stored.voted_for === replica.voted_for;
+  const isBehind = replica.role === "follower" && replica.durable_index < replica.log.last_index;
+  const write = replica.writing ? "running" : isWritten ? "done" : undefined;
+  return {
+    term: stored.term,
+    votedFor: nameOf(stored.voted_for),
+    slowUs: stored.write_us_max >= SLOW_US ? stored.write_us_max : undefined,
+    write: replica.status !== "crashed" ? write : lostWrite ? "lost" : undefined,
+    holdsReply: isBehind && stored.waiting > 0 && !hasBug(view),
+  };
+}
+
+function timerOf(
+  { timer, role, stalled_until_us: stalledUs = 0 }: ReplicaView,
+  nowUs: number,
+): number | undefined {
+  if (!timer || role === "leader") {
+    return undefined;
+  }
+  // No time passes on a stalled clock.
+  const left =
+    (timer.due_us - Math.max(nowUs, stalledUs)) / Math.max(1, timer.due_us - timer.set_us);
+  return Math.max(0, Math.min(1, left));
+}
+
+function talliesOf(membership: MembershipView, ids: readonly number[]): Tally[] {
+  return halvesOf(membership).map(({ voters, needed }) => ({
+    count: voters.filter((id) => ids.includes(id)).length,
+    needed,
+  }));
+}
+
+function nameOf(id: number | undefined): string | undefined {
+  return id === undefined ? undefined : replicaName(id);
+}

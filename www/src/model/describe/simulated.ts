@@ -1,0 +1,122 @@
+/** Makes the scene of a frame of the simulator. */
+import words from "../../../../src/text/en/stage.json" with { type: "json" };
+import type { ClientView, Notice, Simulation, View } from "../../../pkg/raftarium.js";
+import { commandText, outcomeText } from "../../base/text/message-words.js";
+import { clientName } from "../../base/text/names.js";
+import { say } from "../../base/text/say.js";
+import { PERSON } from "../../base/wasm/person.js";
+import type { Client, LogsSummary, Scene } from "../../picture/scene/scene.js";
+import type { Frame } from "../core/session.js";
+import { DetailCache } from "../core/world/detail-cache.js";
+import { endingIn } from "../core/world/details.js";
+import { isBroken } from "./find-harm.js";
+import { majoritiesIn } from "./majorities.js";
+import type { SceneOptions } from "./options.js";
+import { flashesOf } from "./simulated-flashes.js";
+import { messagesOf } from "./simulated-messages.js";
+import { replicasOf } from "./simulated-replicas.js";
+
+export { entryReader } from "./simulated-replicas.js";
+
+export function sceneOf(frame: Frame, details: DetailCache, options: SceneOptions = {}): Scene {
+  const { view } = frame;
+  const clients = seatedClients(view);
+  return {
+    replicas: replicasOf(frame, details, options),
+    clients: clients.map((client) =>
+      clientOf(
+        client,
+        client.id === PERSON
+          ? details.ending(view)
+          : client.current
+            ? undefined
+            : endingIn(frame.recent, client.id),
+        options,
+      ),
+    ),
+    messages: messagesOf(frame, details, options).filter(
+      ({ from, to }) => Math.min(from, to) >= -clients.length,
+    ),
+    cuts: view.cuts,
+    clogs: view.clogs,
+    logs: logsOf(view, details),
+    majorities: view.replicas.some(({ membership }) => membership.index > 0)
+      ? details.derived("majorities", view, majoritiesIn)
+      : undefined,
+    isBroken: isBroken(view),
+    flashes: flashesOf(frame, options),
+  };
+}
+
+/** Returns the scene of a world that no page is running. */
+export function sceneNow(world: Simulation): Scene {
+  const frame = { view: world.view(), messages: world.messages(), nowUs: world.nowUs, recent: [] };
+  return sceneOf(frame, new DetailCache((look) => look(world)));
+}
+
+function logsOf(view: View, details: DetailCache): LogsSummary {
+  const { newest, runs, differ } = details.overview(view);
+  return {
+    newest,
+    runs: runs.map(({ first_index: first, term }) => ({ first, term })),
+    differ: differ && { first: differ.first_index, last: differ.last_index },
+  };
+}
+
+/** Omits the last clients if they have left and are no longer in the workload, such as those that wrote a table's logs. */
+export function seatedClients({ clients, workload }: View): ClientView[] {
+  const last = clients.findLastIndex(
+    ({ id, away }) => !away || id <= PERSON + (workload.clients ?? 0),
+  );
+  return clients.slice(0, last + 1);
+}
+
+/** `ending` is the notice with which the client's latest request ended. */
+function clientOf(
+  client: ClientView,
+  ending: Notice | undefined,
+  { personName = words.card_you, showsClient = hasTakenPart }: SceneOptions,
+): Client {
+  const { id, current, away, queued } = client;
+  return {
+    id,
+    name: id === PERSON ? personName : clientName(id),
+    state: stateOf(client, ending),
+    attempts: current?.attempts,
+    asked: current?.asked,
+    queued,
+    isAway: away,
+    isHidden: !showsClient(client, ending),
+  };
+}
+
+function hasTakenPart(
+  { id, current, away, believed_leader }: ClientView,
+  ending?: Notice,
+): boolean {
+  return id === PERSON || believed_leader !== undefined || Boolean(current || ending || away);
+}
+
+function stateOf({ current }: ClientView, ending: Notice | undefined): Client["state"] {
+  if (current) {
+    const { operation } = current;
+    const text =
+      "get" in operation
+        ? say(words.card_reading, { key: operation.get.key })
+        : "delete" in operation
+          ? say(words.card_deleting, { key: operation.delete.key })
+          : say(words.card_saving, { command: commandText(operation) });
+    return { kind: "waiting", text: `${text} …` };
+  }
+  const what = ending?.what;
+  if (what && "answered" in what) {
+    const { text, succeeded } = outcomeText(what.answered.operation, what.answered.answer);
+    return succeeded ? { kind: "done", text: `✓ ${text}` } : { kind: "failed", text: `✕ ${text}` };
+  }
+  return what && "gave_up" in what
+    ? {
+        kind: "failed",
+        text: say(words.card_gave_up, { command: commandText(what.gave_up.operation) }),
+      }
+    : undefined;
+}

@@ -1,0 +1,38 @@
+/** The few things in a scene, besides its numbers of replicas and clients, that change the layout. */
+import type { Regions, Scene } from "../../scene/scene.js";
+import { islandsOf } from "../world/partitions.js";
+
+export interface Needs {
+  readonly regions?: Regions | undefined;
+  /** See `Layout.order`, `Layout.board` and `Layout.axis`. */
+  readonly order?: readonly number[] | undefined;
+  readonly hasBoard?: boolean;
+  readonly hasAxis?: boolean;
+  /** True if a harm's evidence is drawn beside two replicas. */
+  readonly hasEvidence?: boolean;
+}
+
+export function needsOf(scene: Scene): Needs {
+  const { regions, majorities, readTimes, leases, harm } = scene;
+  return {
+    regions,
+    order: orderByReach(scene),
+    hasBoard: Boolean(majorities ?? readTimes?.length),
+    hasAxis: leases !== undefined,
+    hasEvidence: harm?.against !== undefined && harm.against.replica !== harm.wrong?.replica,
+  };
+}
+
+/**
+ * During a change of voters, puts the replicas that can talk side by side. The old voters are next to the
+ * split, so that one outline can hold them.
+ */
+function orderByReach({ majorities, replicas, cuts }: Scene): number[] | undefined {
+  const islands = majorities ? islandsOf(replicas.length, cuts) : [];
+  const isOld = (id: number) => Number(majorities?.old.voters.includes(id));
+  return islands.length > 1
+    ? islands.flatMap((ids, at) =>
+        ids.toSorted((a, b) => (at === 0 ? 1 : -1) * (isOld(a) - isOld(b)) || a - b),
+      )
+    : undefined;
+}

@@ -1,0 +1,141 @@
+/** The default layout: the ring beside the logs, or above them on a narrow stage. */
+
+import { clamp, type Layout, LINKED_MAX, MARGIN, type Rect, type Size } from "../layout.js";
+import type { StageParts } from "../look.js";
+import { DEFAULT_STYLE } from "../style.js";
+import { seatInCorners, seatOnShelf, shelfHeight } from "./clients.js";
+import { seatCrowd } from "./crowd.js";
+import { labelSizeFor, STORE_RADIUS_MIN, seatPolygon } from "./polygon.js";
+import { planTables, tablesHeight, withStoreColumn } from "./tables.js";
+
+/** The logs are beside the ring from this width on, unless the stage is about as high as wide. */
+const BESIDE = { width: 600, aspect: 1.1 };
+/** Beside the logs, the ring takes at most this share of the width, and this multiple of its height. */
+const RING = { share: 0.57, aspect: 1.04 };
+const RING_HEIGHTS = { least: 200, crowded: 250, good: 400, most: 500 };
+/** A regular pentagon with its discs is about this much less high than wide. */
+const RING_FLATNESS = 0.94;
+const STAMP_INSIDE_FROM = 370;
+const RING_MARGIN = 4;
+const TABLE = { gap: 12, margin: 16, widthMax: 820 };
+/** A disc's radius, as a share of the ring's shorter side, for 0 to 9 replicas. */
+const DISC_SHARES = [0.2, 0.2, 0.15, 0.14, 0.125, 0.117, 0.105, 0.097, 0.085, 0.077];
+/** On a small stage, discs grow by up to a ninth to reach a radius at which two values are legible. */
+const RADIUS = { good: 41, growth: 1.11, most: 70 };
+/** The most replicas whose discs can hold their stores on a phone. */
+const STORES_IN_DISCS_MAX = 5;
+const OBLONG_MAX = 1.3;
+export const GUTTER = { width: 208, from: 1050 };
+
+export function planRing(size: Size, count: number, clients: number, parts: StageParts): Layout {
+  const common = { ...size, count, style: parts.style ?? DEFAULT_STYLE };
+  if (!parts.ring) {
+    const inside = {
+      x: MARGIN,
+      y: MARGIN / 2,
+      w: size.width - 2 * MARGIN,
+      h: size.height - MARGIN,
+    };
+    const noRing = { replicas: [], clients: [], spacing: 0, labelSize: 0, field: size };
+    const tables = planTables(inside, count, parts);
+    return { ...common, ...noRing, ...tables, banner: tables.logs?.footer };
+  }
+  const gutter =
+    size.width >= GUTTER.from ? { x: 0, y: 0, w: GUTTER.width, h: size.height } : undefined;
+  const arrange = (stores: boolean): Layout => {
+    const wanted = { ...parts, stores };
+    const { ring, table, field } = split(size, gutter?.w ?? 0, count, wanted);
+    const tables = table && planTables(table, count, wanted);
+    // A small ring has no room inside for the stamp of a harm.
+    const banner = ring.w < STAMP_INSIDE_FROM ? tables?.logs?.footer : undefined;
+    return { ...common, ...seatAll(ring, count, clients), ...tables, field, gutter, banner };
+  };
+  if (count > LINKED_MAX || !parts.stores) {
+    return arrange(parts.stores);
+  }
+  const layout = arrange(false);
+  if ((layout.replicas[0]?.r ?? 0) >= STORE_RADIUS_MIN) {
+    return { ...layout, hasStoresInDiscs: true };
+  }
+  return parts.logs ? withStoreColumn(layout) : arrange(true);
+}
+
+export function ringHeights(width: number, count: number, parts: StageParts) {
+  if (!parts.ring) {
+    return {
+      least: tablesHeight(count, parts, "least") + MARGIN,
+      good: tablesHeight(count, parts, "roomy") + MARGIN,
+    };
+  }
+  const isCrowd = count > LINKED_MAX;
+  const wanted = { ...parts, stores: parts.stores && (isCrowd || !parts.logs) };
+  const least = tablesHeight(count, wanted, "least") + MARGIN;
+  const good = tablesHeight(count, { ...parts, stores: parts.stores && isCrowd }, "good");
+  const ring = isCrowd ? RING_HEIGHTS.crowded : RING_HEIGHTS.least;
+  return width >= BESIDE.width
+    ? {
+        least: Math.max(ring, least),
+        good: clamp(RING_HEIGHTS.good, RING.share * width + MARGIN, RING_HEIGHTS.most),
+      }
+    : { least: ring + least, good: Math.min(RING_HEIGHTS.good, RING_FLATNESS * width) + good };
+}
+
+/** Divides the stage, from `left` on, between the ring and the tables. */
+function split(
+  { width, height }: Size,
+  left: number,
+  count: number,
+  wanted: StageParts,
+): { ring: Rect; table?: Rect; field: Size } {
+  const ringIn = (x: number, w: number, h: number) => ({
+    ring: { x: x + RING_MARGIN, y: RING_MARGIN, w: w - 2 * RING_MARGIN, h: h - RING_MARGIN },
+    field: { width: x + w, height: h },
+  });
+  if (!wanted.logs && !wanted.stores) {
+    return ringIn(left, width - 2 * left, height);
+  }
+  if (width >= BESIDE.width && width > BESIDE.aspect * height) {
+    const room = width - left;
+    const ring = Math.round(
+      Math.max(room - TABLE.widthMax, Math.min(RING.share * room, RING.aspect * height)),
+    );
+    const x = left + ring + TABLE.gap;
+    return {
+      ...ringIn(left, ring, height),
+      table: { x, y: MARGIN / 2, w: width - x - TABLE.margin, h: height - MARGIN },
+    };
+  }
+  // The rows give way first, while that keeps the stores in the discs. Other rows must hold the stores.
+  const ring =
+    count <= STORES_IN_DISCS_MAX
+      ? Math.min(RING_HEIGHTS.good, RING_FLATNESS * width)
+      : RING_HEIGHTS.crowded;
+  const spare =
+    count <= STORES_IN_DISCS_MAX
+      ? height - ring
+      : Math.min(height - ring, tablesHeight(count, wanted, "good"));
+  const h = Math.round(
+    clamp(tablesHeight(count, wanted, "least"), spare, tablesHeight(count, wanted, "roomy")),
+  );
+  const table = { x: left + MARGIN, y: height - h, w: width - left - 2 * MARGIN, h };
+  return { ...ringIn(left, width - left, height - h), table };
+}
+
+/** Puts the clients into the corners above the ring, or on a shelf below it if they are too many. */
+function seatAll(area: Rect, count: number, clientCount: number) {
+  const whole = seatReplicas(area, count);
+  const corners = seatInCorners(area, whole.replicas);
+  if (clientCount <= corners.length) {
+    return { ...whole, clients: corners.slice(0, clientCount) };
+  }
+  const above = { ...area, h: area.h - shelfHeight(area.w, clientCount) };
+  return { ...seatReplicas(above, count), clients: seatOnShelf(area, clientCount) };
+}
+
+function seatReplicas(area: Rect, count: number) {
+  const usual = (DISC_SHARES[count] ?? 0) * Math.max(0, Math.min(area.w, area.h));
+  const r = clamp(Math.min(RADIUS.good, RADIUS.growth * usual), usual, RADIUS.most);
+  const seats =
+    count > LINKED_MAX ? seatCrowd(area, count) : seatPolygon(area, count, r, OBLONG_MAX);
+  return { ...seats, labelSize: labelSizeFor(r) };
+}

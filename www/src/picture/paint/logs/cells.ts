@@ -1,0 +1,255 @@
+/**
+ * Draws log entries and the marks on them. An entry has the colour and the number of its term. Its
+ * outline is dotted until it is on disk, and dashed until its replica knows that it is committed;
+ * then it is filled. The entries that a snapshot has replaced form one block.
+ */
+import members from "../../../../../src/text/en/majorities.json" with { type: "json" };
+import words from "../../../../../src/text/en/stage.json" with { type: "json" };
+import { spaced } from "../../../base/text/notation.js";
+import { say } from "../../../base/text/say.js";
+import type { Brush } from "../../canvas/brush.js";
+import { TEXT_MIN } from "../../canvas/canvas-text.js";
+import { termPaint } from "../../canvas/palette.js";
+import type { Entry, Log } from "../../scene/scene.js";
+import { clamp, type Rect } from "../layout.js";
+import { SHEET } from "../marks/shapes.js";
+
+/** From this height on, a narrow cell has its term above its command. */
+export const STACKED_HEIGHT = 27;
+/** From this size on, the word “term” is above the number. */
+const TAB = { height: 48, width: 36, wordAt: 0.23, termAt: 0.3 };
+/** The term is beside the command in a cell of this aspect. It then takes these shares of the cell. */
+const BESIDE = { aspect: 1.6, ofHeight: 0.9, ofWidth: 0.34 };
+/** The share of a stacked cell's height for its term. */
+const TERM_ROW = 0.56;
+/** From this size on, a stacked cell says “term 1” in a low row, so that the digit is not taken for an index or a value. */
+const CAPTION = { height: 44, width: 46, row: 0.42, digit: 0.25 };
+const TERM_SIZE = { ofHeight: 0.46, stacked: 0.41, ofWidth: 0.75, least: 13 };
+const COMMAND_SIZE = { ofHeight: 0.6, ofWidth: 0.8, most: 24, plainMost: 14 };
+/** A command is narrowed by up to this factor before it is cut short. */
+const SQUEEZE = 1.2;
+const DASHES = { unwritten: [1.5, 2.5], uncommitted: [4, 2.5], unknown: [] };
+
+export interface Cell extends Entry {
+  /** An entry is struck out if it can never be committed. */
+  readonly state: "committed" | "struck" | keyof typeof DASHES;
+}
+
+export function cellOf(
+  { term, command, isConfiguration, learners }: Entry,
+  index: number,
+  { commit, last, durable = last }: Log,
+): Cell {
+  const pending = index > durable ? "unwritten" : "uncommitted";
+  return {
+    term,
+    command,
+    isConfiguration,
+    learners,
+    state: commit === undefined ? "unknown" : index <= commit ? "committed" : pending,
+  };
+}
+
+/** A lesson hides terms until it has explained them. Then it shows them on a tab in their full colour. */
+export type TermStyle = "plain" | "on tab" | "hidden";
+
+export function drawCell(brush: Brush, box: Rect, cell: Cell, style: TermStyle = "plain"): void {
+  const { x, y, w, h } = box;
+  const { state, command } = cell;
+  const paint = termPaint(brush.theme, cell.term ?? 0);
+  const corner = Math.min(10, h / 6, w / 5);
+  const ink = state === "committed" ? paint.ink : brush.theme[state === "struck" ? "muted" : "ink"];
+  if (state === "committed") {
+    brush.box(x, y, w, h, corner).fill(paint.fill);
+  } else if (state === "struck") {
+    brush.box(x, y, w, h, corner).fill(paint.tint);
+    brush.line(x + 2, y + h - 2, x + w - 2, y + 2).stroke(paint.edge, 1.25);
+  } else {
+    brush
+      .box(x + 0.75, y + 0.75, w - 1.5, h - 1.5, corner)
+      .fill(paint.tint)
+      .stroke(paint.edge, 1.5, DASHES[state]);
+  }
+  const term = String(cell.term ?? "?");
+  /** Draws the tab if there is one, and returns the colour of the term on it. */
+  const drawTab = (w: number, h: number, corners: number[]) => {
+    if (style === "on tab" && state !== "committed") {
+      brush.box(x, y, w, h, corners).fill(paint.fill);
+    }
+    return style === "on tab" ? paint.ink : ink;
+  };
+  if (style === "hidden") {
+    writeCommand(brush, box, cell, ink);
+  } else if (!command) {
+    writeTerm(brush, box, term, ink);
+    if (cell.isConfiguration) {
+      // A bar on top shows that the entry changes the cluster, not the store.
+      brush.bar(x + 2, y, w - 4, 2.5, brush.theme.ink);
+    }
+  } else if (isBeside(brush, box, command)) {
+    const tab = { ...box, w: Math.min(BESIDE.ofHeight * h, BESIDE.ofWidth * w) };
+    const termInk = drawTab(tab.w, h, [corner, 0, 0, corner]);
+    const isNamed = h >= TAB.height && tab.w >= TAB.width;
+    if (isNamed) {
+      brush
+        .font("center", 400, 12)
+        .text(words.term_word, x + tab.w / 2, y + TAB.wordAt * h, termInk);
+    }
+    const drop = isNamed ? TAB.termAt * h : 0;
+    writeTerm(brush, { ...tab, x: x + 1, y: y + drop, h: h - drop }, term, termInk);
+    brush.faded(0.35, () => brush.bar(Math.round(x + tab.w), y + 0.2 * h, 1, 0.6 * h, ink));
+    writeCommand(brush, { ...box, x: x + tab.w, w: w - tab.w }, cell, ink);
+  } else if (style === "on tab" && h >= CAPTION.height && w >= CAPTION.width) {
+    const row = CAPTION.row * h;
+    const termInk = drawTab(w, row, [corner, corner, 0, 0]);
+    writeCaption(brush, { ...box, h: row }, term, Math.round(CAPTION.digit * h), termInk);
+    writeCommand(brush, { x, y: y + row, w, h: h - row }, cell, ink);
+  } else {
+    const termInk = drawTab(w, TERM_ROW * h - 1, [corner, corner, 0, 0]);
+    brush
+      .font("center", 700, Math.round(TERM_SIZE.stacked * h))
+      .squeezed(term, x + w / 2, y + (TERM_ROW * h) / 2 + 0.5, termInk, w - 2);
+    writeCommand(brush, { x, y: y + TERM_ROW * h - 1.5, w, h: (1 - TERM_ROW) * h }, cell, ink);
+  }
+}
+
+/** Writes a term in the middle of a box. */
+export function writeTerm(brush: Brush, { x, y, w, h }: Rect, term: string, ink: string): void {
+  const size = clamp(
+    TEXT_MIN,
+    (TERM_SIZE.ofWidth * w) / Math.sqrt(term.length),
+    Math.max(TERM_SIZE.least, TERM_SIZE.ofHeight * h),
+  );
+  brush.font("center", 700, Math.round(size)).squeezed(term, x + w / 2, y + h / 2, ink, w - 1);
+}
+
+/** Writes a term, after the word “term” if both fit. */
+function writeCaption(
+  brush: Brush,
+  { x, y, w, h }: Rect,
+  term: string,
+  size: number,
+  ink: string,
+): void {
+  const digits = brush.font("center", 700, size).width(term);
+  const word = brush.font("left").width(`${words.term_word} `);
+  const indent = word + digits <= w - 4 ? word : 0;
+  if (indent > 0) {
+    brush.text(words.term_word, x + (w - word - digits) / 2, y + h / 2 + 1, ink);
+  }
+  brush.font("center", 700, size).squeezed(term, x + (w + indent) / 2, y + h / 2 + 1, ink, w - 2);
+}
+
+function isBeside(brush: Brush, { w, h }: Rect, command: string): boolean {
+  const fits = brush.font("center").width(command) + 4 <= (1 - BESIDE.ofWidth) * w;
+  return h < STACKED_HEIGHT || (w >= BESIDE.aspect * h && (fits || command.includes("→")));
+}
+
+function writeCommand(
+  brush: Brush,
+  { x, y, w, h }: Rect,
+  { command = "", isConfiguration, learners }: Cell,
+  ink: string,
+): void {
+  const isNoOp = command === "no-op";
+  const isPlain = isNoOp || isConfiguration;
+  const room = w - 4;
+  const weight = !isPlain && h >= TAB.height ? 700 : 400;
+  brush.font("center", weight);
+  const roomy = isNoOp
+    ? words.no_op
+    : (brush.firstFitting([spaced(command)], COMMAND_SIZE.ofWidth * room) ?? command);
+  const hasTwoLines = isConfiguration && h >= 2 * TEXT_MIN;
+  const named =
+    hasTwoLines && brush.width(members.learners) <= room
+      ? [members.learners, `${learners}`]
+      : [`+${learners}`];
+  const lists = command.split(/(?=→)/);
+  // A bare list of names does not say what it is a list of.
+  const caption = lists.length === 1 && brush.width(members.voters) <= room ? [members.voters] : [];
+  const whole = learners ? named : hasTwoLines ? [...caption, ...lists] : [roomy];
+  const widest = Math.max(1, ...whole.map((line) => brush.width(line)));
+  const lines =
+    isConfiguration && widest > room ? shortConfiguration(brush, command, whole, room) : whole;
+  const most = Math.min(
+    weight === 400 ? COMMAND_SIZE.plainMost : COMMAND_SIZE.most,
+    (COMMAND_SIZE.ofHeight * h) / Math.sqrt(lines.length),
+  );
+  const size = Math.floor(clamp(TEXT_MIN, (TEXT_MIN * COMMAND_SIZE.ofWidth * room) / widest, most));
+  brush.font("center", weight, size, isNoOp);
+  for (const [at, line] of lines.entries()) {
+    brush.squeezed(
+      brush.fitted(line, SQUEEZE * room),
+      x + w / 2,
+      y + h / 2 + (at - (lines.length - 1) / 2) * size,
+      ink,
+      room,
+    );
+  }
+}
+
+/** A list of members that was cut short would be another list. So it loses the “R” of its names, and then becomes a word. */
+function shortConfiguration(
+  brush: Brush,
+  command: string,
+  lines: readonly string[],
+  room: number,
+): string[] {
+  const numbers = lines.map((line) => line.replaceAll("R", ""));
+  const word = brush.firstFitting(
+    [command.includes("→") ? words.joint : words.members],
+    SQUEEZE * room,
+  );
+  return numbers.every((line) => brush.width(line) <= SQUEEZE * room) ? numbers : [word ?? "…"];
+}
+
+/**
+ * Draws the entries that a snapshot has replaced as one block, labelled with the snapshot's last
+ * index.
+ */
+export function drawSnapshot(brush: Brush, { x, y, w, h }: Rect, index: number, values = ""): void {
+  const { theme } = brush;
+  brush.box(x + 0.5, y + 0.5, w - 1, h - 1, 3);
+  brush.fill(theme.faint).stroke(theme.muted, 1.5);
+  brush.font("right", 600, h >= 30 ? 13 : TEXT_MIN);
+  const text = brush.firstFitting(
+    [
+      ...(values ? [say(words.snapshot_of, { values })] : []),
+      say(words.snapshot_up_to, { index }),
+      String(index),
+    ],
+    w - 20,
+  );
+  const width = text === undefined ? 0 : brush.width(text);
+  brush.shape(SHEET, text ? x + w - width - 13 : x + w / 2, y + h / 2).stroke(theme.ink, 1.25);
+  if (text) {
+    brush.text(text, x + w - 5, y + h / 2, theme.ink);
+  }
+}
+
+/** Draws a bracket over entries that are in the snapshot but still in the log. */
+export function drawCovered(brush: Brush, x: number, y: number, w: number): void {
+  brush.bar(x, y - 1, w, 2, brush.theme.muted);
+  brush.bar(x + w - 1, y - 1, 2, 6, brush.theme.muted);
+}
+
+/** Draws an ellipsis for omitted entries. */
+export function drawFold(brush: Brush, { x, y, w, h }: Rect): void {
+  brush.font("center", 700).text("…", x + w / 2, y + h / 2 - 3, brush.theme.muted);
+}
+
+/**
+ * Draws a dot at a follower's match index. `drawNextMark` draws the arrow before its next index.
+ */
+export function drawMatchMark(brush: Brush, x: number, y: number): void {
+  brush.circle(x, y + 3, 2.75).fill(brush.theme.ink);
+}
+
+export function drawNextMark(brush: Brush, x: number, y: number): void {
+  brush.shape("M0,3 L5,0 V6 z", x, y).stroke(brush.theme.ink, 1.25);
+}
+
+/** Draws a triangle at the last entry that the store has applied. */
+export function drawAppliedMark(brush: Brush, x: number, y: number): void {
+  brush.shape("M0,0 L4,5 H-4 z", x, y).stroke(brush.theme.surface, 2).fill(brush.theme.muted);
+}

@@ -1,0 +1,197 @@
+/**
+ * The row of one replica in the table of logs: its label, its entries, and the marks on them.
+ *
+ * Marks appear only for the inspected replica. A triangle is below its last applied entry, and a
+ * bracket is over the entries that its snapshot covers. If it is the leader, each follower's row
+ * has a dot at the match index and an arrow at the next index.
+ */
+import words from "../../../../../src/text/en/stage.json" with { type: "json" };
+import { say } from "../../../base/text/say.js";
+import type { Brush } from "../../canvas/brush.js";
+import { slotsOf } from "../../scene/logs.js";
+import type { Replica } from "../../scene/scene.js";
+import { watchedIn } from "../../scene/subject.js";
+import type { Picture } from "../drawing.js";
+import type { LogsPlan, Rect } from "../layout.js";
+import { drawStoreBox, storeLines } from "../world/store-box.js";
+import {
+  cellOf,
+  drawAppliedMark,
+  drawCell,
+  drawCovered,
+  drawFold,
+  drawMatchMark,
+  drawNextMark,
+  drawSnapshot,
+  type TermStyle,
+} from "./cells.js";
+import { boxOf, type GridRow, type LogGrid } from "./grid.js";
+import { drawRowLabel, rowLabel } from "./row-label.js";
+import { drawSnapshotCard, SNAPSHOT_CARD_HEIGHT } from "./snapshot.js";
+
+/** The opacity of a crashed replica's entries. */
+const FROZEN = 0.8;
+/** The height of a mark below a cell. */
+const MARK_HEIGHT = 7;
+
+type OwnRow = ReturnType<typeof ownRow>;
+
+/** Returns everything that the row shows, as plain data. */
+export function ownRow(
+  replica: Replica,
+  { columns }: GridRow,
+  { panes, folds }: LogGrid,
+  { scene, look, layout }: Picture,
+) {
+  const { id, log = { last: 0 } } = replica;
+  const withCommands = columns.some(({ isWorded }) => isWorded);
+  const slots = panes.flatMap(({ first, count }) =>
+    slotsOf(replica, look, first, count, withCommands),
+  );
+  const isWatched = watchedIn(look.inspected) === id && layout.style.logs.marksInspected;
+  const termStyle: TermStyle = look.hidesTerms
+    ? "hidden"
+    : layout.style.logs.hasTermTabs || layout.kind === "rows"
+      ? "on tab"
+      : "plain";
+  const storeBox = layout.storeBoxes?.[id - 1];
+  const endsUnseen = folds.some(({ first, last }) => log.last >= first && log.last <= last);
+  return {
+    // The counters of a change count stored copies. The leader's own count lags, and would seem to contradict them.
+    label: rowLabel(
+      scene.majorities && layout.replicas.length > 0
+        ? { ...replica, log: { ...log, copies: undefined } }
+        : replica,
+    ),
+    cells: columns.map(({ index, isWorded }, at) => {
+      const slot = slots[at];
+      return typeof slot === "object"
+        ? cellOf(
+            {
+              ...slot,
+              command: isWorded ? slot.command : undefined,
+              term: look.hidesTerms ? 1 : slot.term,
+            },
+            index,
+            log,
+          )
+        : undefined;
+    }),
+    folds: folds.filter(({ first }) => first <= log.last).map(({ x, w }) => ({ x, w })),
+    /** The last visible index that a snapshot has replaced. */
+    replaced: columns[slots.lastIndexOf("snapshot")]?.index ?? 0,
+    snapshot: log.snapshot ?? log.last - (log.entries?.length ?? log.last),
+    snapshotValues: snapshotValues(replica),
+    card: replica.snapshot,
+    ending: endingOf(replica, endsUnseen && slots.at(-1) === undefined),
+    isCorrupt: replica.isCorrupt,
+    termStyle,
+    store: storeBox && { box: storeBox, lines: storeLines(replica, storeBox.h) },
+    // The indices of the marks. No entry has index 0, so 0 hides a mark.
+    covered: isWatched ? (log.snapshot ?? 0) : 0,
+    applied: isWatched ? (replica.store?.applied ?? 0) : 0,
+    awaited: log.copies?.index ?? 0,
+    progress: log.progress,
+  };
+}
+
+export function drawOwnRow(brush: Brush, plan: LogsPlan, row: GridRow, content: OwnRow): void {
+  const { danger, muted } = brush.theme;
+  const { strip } = row;
+  const middle = strip.y + strip.h / 2;
+  drawRowLabel(brush, plan, row, content.label);
+  if (content.store) {
+    drawStoreBox(brush, content.store.box, content.store.lines, true);
+  }
+  if (content.isCorrupt) {
+    brush
+      .box(strip.x + 1, strip.y + 1, strip.w - 2, strip.h - 2, 8)
+      .fill(danger.tint)
+      .stroke(danger.edge, 1.5, [2, 4]);
+    brush
+      .font("center", 700, 13)
+      .text(words.unreadable, strip.x + strip.w / 2, middle, danger.edge);
+    return;
+  }
+  const snapshot = boxOf(row, 1, content.replaced);
+  let end = strip.x;
+  if (snapshot) {
+    if (
+      content.card &&
+      content.replaced === content.snapshot &&
+      snapshot.h >= SNAPSHOT_CARD_HEIGHT
+    ) {
+      drawSnapshotCard(brush, row, snapshot, content.snapshot, content.card);
+    } else {
+      drawSnapshot(brush, snapshot, content.snapshot, content.snapshotValues);
+    }
+    end = snapshot.x + snapshot.w;
+  }
+  // The snapshot's block also stands for the omitted entries that it spans.
+  for (const fold of content.folds.filter(({ x }) => !snapshot || x < snapshot.x || x >= end)) {
+    drawFold(brush, { ...strip, ...fold });
+    end = fold.x + fold.w;
+  }
+  brush.faded(content.label.status === "crashed" ? FROZEN : 1, () => {
+    for (const [at, { x, w }] of row.columns.entries()) {
+      const cell = content.cells[at];
+      if (cell) {
+        drawCell(brush, { x, y: strip.y, w, h: strip.h }, cell, content.termStyle);
+      }
+    }
+  });
+  const ending = brush
+    .font("left", 400, 12)
+    .firstFitting(content.ending, strip.x + strip.w - end - 4);
+  if (ending) {
+    brush.text(ending, end + 4, middle, muted);
+  }
+  drawMarks(brush, plan, row, content);
+}
+
+/** Draws the marks. They must stay inside the row's box, because only that box is cleared. */
+function drawMarks(brush: Brush, plan: LogsPlan, row: GridRow, content: OwnRow): void {
+  const { box, strip } = row;
+  const mark = (cell: Rect | undefined, draw: (cell: Rect) => void) => cell && draw(cell);
+  const below = Math.min(strip.y + strip.h + 1, box.y + box.h - MARK_HEIGHT);
+  const above = Math.max(box.y + 1, strip.y - 2);
+  mark(boxOf(row, content.replaced + 1, content.covered), ({ x, w }) =>
+    drawCovered(brush, x, above, w - 1),
+  );
+  mark(boxOf(row, content.applied), ({ x, w }) => drawAppliedMark(brush, x + w / 2, below));
+  mark(boxOf(row, content.progress?.match ?? 0), ({ x, w }) =>
+    drawMatchMark(brush, x + w - 5, below),
+  );
+  // The next index has no column yet if the follower has every entry.
+  const next = content.progress?.next ?? 0;
+  const before = boxOf(row, next - 1);
+  mark(
+    boxOf(row, next) ??
+      (before && { ...before, x: Math.min(before.x + before.w, strip.x + strip.w - 4) }),
+    ({ x }) => drawNextMark(brush, x + 1, below),
+  );
+  if (plan.label === "above") {
+    mark(boxOf(row, content.awaited), ({ x, y, w, h }) =>
+      brush.box(x - 1.5, y - 1.5, w + 3, h + 3, h / 6 + 2).stroke(brush.theme.ink, 1.5),
+    );
+  }
+}
+
+/** Returns the text that says where a log ends, if no visible entry does, in ever shorter forms. */
+function endingOf({ log }: Replica, endsInFold: boolean): string[] {
+  if (!log?.last) {
+    return log ? [words.no_entries] : [words.log_unknown, "?"];
+  }
+  return endsInFold ? [say(words.ends_at, { last: log.last }), `‹${log.last}`] : [];
+}
+
+/** Returns the pairs in a replica's snapshot. They are known only while its store has not moved on. */
+function snapshotValues({ log, store }: Replica): string {
+  const isKnown = store && store.applied === log?.snapshot && store.pairs.length === store.keys;
+  return isKnown
+    ? store.pairs
+        .map(({ key, value }) => `${key}=${value}`)
+        .sort()
+        .join(", ")
+    : "";
+}

@@ -1,0 +1,154 @@
+/** Draws the label of a replica's row: its name, and its role as a word or a symbol. */
+import words from "../../../../../src/text/en/stage.json" with { type: "json" };
+import { say } from "../../../base/text/say.js";
+import { type Brush, DOT } from "../../canvas/brush.js";
+import { termPaint } from "../../canvas/palette.js";
+import type { Replica } from "../../scene/scene.js";
+import type { Disc, LogsPlan, Rect } from "../layout.js";
+import { CROSS, PAUSE, STAR } from "../marks/shapes.js";
+import type { GridRow } from "./grid.js";
+import { captionSize } from "./headings.js";
+
+const SIGN_RADIUS = 5;
+const GAP = 7;
+
+type Role = Pick<Replica, "status" | "role" | "term" | "standing">;
+type RowLabel = ReturnType<typeof rowLabel>;
+
+/** Returns the part of a replica that its label shows. */
+export function rowLabel(replica: Replica) {
+  const { name, status, role, term, standing } = replica;
+  return { name, status, role, term, standing, notes: notesOf(replica) };
+}
+
+/** Returns the word for a replica's status or role. It is empty if the role is unknown. */
+export function roleName({ status, role, standing }: Role): string {
+  if (status !== "running") {
+    return status === "crashed" ? words.crashed : words.paused;
+  }
+  if (role === "follower" && (standing === "learner" || standing === "outsider")) {
+    return standing === "learner" ? words.learner : words.outside;
+  }
+  const names = {
+    leader: words.leader,
+    candidate: words.candidate,
+    pre_candidate: words.pre_candidate,
+    follower: words.follower,
+  };
+  return role ? names[role] : "";
+}
+
+export function drawRowLabel(
+  brush: Brush,
+  plan: LogsPlan,
+  { box, strip }: GridRow,
+  label: RowLabel,
+): void {
+  const { ink, muted, danger } = brush.theme;
+  const isCrashed = label.status === "crashed";
+  const isPlain = label.status === "running" && label.role === "follower";
+  const [role, size, colour] = [
+    roleName(label),
+    captionSize(box),
+    isCrashed ? danger.edge : isPlain ? muted : ink,
+  ];
+  if (plan.label === "name") {
+    drawName(brush, { ...strip, x: box.x, w: plan.labelWidth }, label);
+  } else if (plan.label === "role") {
+    const y = strip.y + strip.h / 2;
+    const term = label.term === undefined ? "" : say(words.term, { term: label.term });
+    brush
+      .font("left", isPlain ? 400 : 700, size + 1)
+      .squeezed(role, box.x, y - 0.7 * size, isCrashed ? colour : ink, plan.labelWidth - 2);
+    brush
+      .font("left", 400, size)
+      .text(isCrashed ? (label.notes[0] ?? "") : term, box.x, y + 0.7 * size, muted);
+  } else if (plan.label === "above") {
+    const y = (box.y + strip.y) / 2;
+    const name = brush.font("left", 700, size + 1).fittedEnds(label.name, box.w / 2);
+    brush.text(name, box.x, y, isCrashed ? muted : ink);
+    let x = box.x + brush.width(name) + GAP;
+    brush.font("left", isPlain ? 400 : 700, size).text(role, x, y, colour);
+    x += brush.width(role) + GAP;
+    if (label.role === "leader" && label.status === "running") {
+      drawRoleSign(brush, label, { x: x + SIGN_RADIUS, y, r: SIGN_RADIUS });
+      x += 2 * SIGN_RADIUS + GAP;
+    }
+    const note = brush
+      .font(isCrashed ? "left" : "right", 400, size)
+      .firstFitting(label.notes, box.x + box.w - x);
+    if (note) {
+      brush.text(note, isCrashed ? x : box.x + box.w, y, label.role === "leader" ? ink : muted);
+    }
+  }
+}
+
+/** Draws a name, followed by the symbol of any role but an ordinary follower's. */
+export function drawName(brush: Brush, { x, y, w, h }: Rect, label: RowLabel): void {
+  const { status, role = "follower", standing } = label;
+  const isFaint = status === "crashed" || standing === "outsider";
+  const hasSign = status !== "running" || role !== "follower" || isFaint || standing === "learner";
+  const name = brush
+    .font("left", 700, 13)
+    .fittedEnds(label.name, w - GAP - (hasSign ? 2 * SIGN_RADIUS : 0));
+  brush.text(name, x + 2, y + h / 2, isFaint ? brush.theme.muted : brush.theme.ink);
+  if (hasSign) {
+    drawRoleSign(brush, label, {
+      x: x + brush.width(name) + 2 * SIGN_RADIUS,
+      y: y + h / 2,
+      r: SIGN_RADIUS,
+    });
+  }
+}
+
+/** Returns the remark on a row, in ever shorter forms. */
+function notesOf({ status, log, isCorrupt, standing }: Replica): string[] {
+  if (status === "crashed") {
+    return log?.last && !isCorrupt ? [words.log_is_kept] : [];
+  }
+  const tallies = log?.copies?.tallies ?? [];
+  if (tallies[0]) {
+    const short = say(words.copies_short, {
+      copies: tallies.map(({ count, needed }) => `${count}/${needed}`).join(" "),
+    });
+    // A leader that votes counts its own copy once its disk has it.
+    const isWriting = tallies[0].count === 0 && standing === "voter";
+    const long = isWriting ? words.no_copy_yet : say(words.copies_known, { ...tallies[0] });
+    return tallies.length === 1 ? [long, short] : [short];
+  }
+  if (log?.progress) {
+    return [say(words.progress, { ...log.progress })];
+  }
+  return log?.snapshot ? [say(words.snapshot_up_to, { index: log.snapshot })] : [];
+}
+
+/**
+ * Draws the symbol of a replica's role or status. Leader: a star. Candidate: a dashed ring.
+ * Pre-candidate: a dotted ring. Follower: a ring. Learner: a thin ring with a dot. Non-member: a
+ * ring with a bar. Paused: two bars. Crashed: a cross.
+ */
+export function drawRoleSign(
+  brush: Brush,
+  { status, role = "follower", term = 0, standing }: Role,
+  { x, y, r }: Disc,
+): void {
+  const { theme } = brush;
+  const { edge } = termPaint(theme, term);
+  // A replica that does not run has no role worth showing.
+  if (status === "crashed") {
+    brush.shape(CROSS, x, y, r * 0.7).stroke(theme.danger.edge, 2);
+  } else if (status === "paused") {
+    brush.shape(PAUSE, x, y, r).fill(theme.ink);
+  } else if (role === "leader") {
+    brush.shape(STAR, x, y, r * 1.25).fill(theme.ink);
+  } else if (role === "follower" && standing === "learner") {
+    brush.circle(x, y, r * 0.95).stroke(edge);
+    brush.circle(x, y, r * 0.35).fill(edge);
+  } else if (role === "follower" && standing === "outsider") {
+    brush.circle(x, y, r * 0.95).stroke(theme.muted, 1.25);
+    brush.line(x - r / 2, y, x + r / 2, y).stroke(theme.muted, 1.25);
+  } else {
+    const dashes = { candidate: [r * 0.7, r * 0.55], pre_candidate: [DOT, r * 0.6], follower: [] };
+    brush.circle(x, y, r * 0.85).stroke(edge, 1.75, dashes[role]);
+  }
+}

@@ -1,0 +1,185 @@
+/**
+ * Draws the table of logs, with a row for each replica and a column for each index, so that
+ * differences between logs are visible. In a large cluster, replicas share rows.
+ */
+import type { Brush } from "../../canvas/brush.js";
+import { evidenceOf } from "../../scene/harm.js";
+import { lastIndexOf, lastTermOf, summaryOf } from "../../scene/logs.js";
+import type { LogsSummary, Scene } from "../../scene/scene.js";
+import { watchedIn } from "../../scene/subject.js";
+import type { Show } from "../backdrop.js";
+import { isLit, type Picture } from "../drawing.js";
+import { clamp, HEADER, type LogsPlan, orderOf, type Rect } from "../layout.js";
+import { FOLLOWING } from "../look.js";
+import { planColumns } from "./columns.js";
+import { LogGrid } from "./grid.js";
+import { drawIndices, drawLogLegend, drawTitle } from "./headings.js";
+import { drawLogMap, placeMap } from "./map.js";
+import { drawOwnRow, ownRow } from "./own-row.js";
+import { RowSharing, type SharedRow } from "./rows.js";
+import { drawSharedRow, drawSharingHint, sharedRow } from "./shared-row.js";
+import { CalmPanes, type Heads } from "./window.js";
+
+/** The room for a command. A longer one ends in an ellipsis. */
+const COMMAND = { least: 24, unknown: 48, most: 72 };
+/** The number of entries at the end of each log whose commands are measured. */
+const MEASURED_MAX = 40;
+
+export class LogTable {
+  readonly #panes = new CalmPanes();
+  readonly #sharing = new RowSharing();
+
+  /** Draws the parts of the table that have changed, and returns the positions of the entries. */
+  draw(brush: Brush, plan: LogsPlan, picture: Picture, show: Show): LogGrid {
+    const { scene, look } = picture;
+    const summary = summaryOf(scene);
+    const heads = headsOf(picture, summary);
+    const grid = this.#arrange(brush, plan, picture, heads, summary);
+    const { title, footer } = plan;
+    const columns = JSON.stringify([grid.rows[0]?.columns, grid.folds.map(({ x }) => x)]);
+    const knowsCommits = scene.replicas.some(({ log }) => log?.commit !== undefined);
+    if (title && grid.map) {
+      // The map has taken the legend's place.
+      show("title", title, knowsCommits, () => drawLogLegend(brush, title, knowsCommits, true));
+    } else if (title) {
+      show("title", title, "", () => drawTitle(brush, title));
+    }
+    show("indices", { ...plan.area, h: HEADER }, [columns, heads.named], () =>
+      drawIndices(brush, plan, grid, heads.named),
+    );
+    for (let place = 0; place < plan.rows; place += 1) {
+      const [row, box] = [grid.rows[place], rowBox(plan, place)];
+      const members = row?.ids.flatMap((id) => scene.replicas[id - 1] ?? []) ?? [];
+      // A row that begins with its disc needs no tint to show whose it is.
+      const isTinted = picture.layout.kind !== "rows" && members.some(({ id }) => isLit(look, id));
+      const showRow = (content: unknown, draw: () => void) =>
+        show(`log ${place}`, box, [columns, isTinted, content], () => {
+          if (isTinted) {
+            brush.box(box.x - 2, box.y + 1, box.w + 4, box.h - 2, 6).fill(brush.theme.accent.tint);
+          }
+          draw();
+        });
+      if (row && members[0] && members.length === 1) {
+        const content = ownRow(members[0], row, grid, picture);
+        showRow(content, () => drawOwnRow(brush, plan, row, content));
+      } else if (row) {
+        const content = sharedRow(members, row, grid, look);
+        showRow(content, () => drawSharedRow(brush, row, content));
+      } else {
+        showRow(place - grid.rows.length, () =>
+          drawSharingHint(brush, box, place - grid.rows.length),
+        );
+      }
+    }
+    const { map, panes, last } = grid;
+    if (footer && isStamped(plan, picture)) {
+      show("footer", footer, "", () => {});
+    } else if (footer && map) {
+      show("footer", footer, [summary, panes, last, heads.commit], () =>
+        drawLogMap(brush, map, summary, grid, heads.commit),
+      );
+    } else if (footer) {
+      const explainsTerms = !title && !look.hidesTerms;
+      show("footer", footer, [knowsCommits, explainsTerms], () =>
+        drawLogLegend(brush, footer, knowsCommits, explainsTerms),
+      );
+    }
+    return grid;
+  }
+
+  /** Chooses the entries that get a column, and the replicas that share a row. */
+  #arrange(
+    brush: Brush,
+    plan: LogsPlan,
+    picture: Picture,
+    heads: Heads,
+    newest: LogsSummary,
+  ): LogGrid {
+    const { scene, look, layout } = picture;
+    const { window = FOLLOWING, playing = false } = look;
+    const { replicas } = scene;
+    const highestTerm = Math.max(0, ...replicas.map((replica) => lastTermOf(replica) ?? 0));
+    const needs = {
+      last: heads.last,
+      named: heads.selected === undefined ? heads.named : [heads.selected, ...heads.named],
+      termWidth: Math.ceil(brush.font("center", 700).width(String(highestTerm))),
+      commandWidth: plan.shared ? 0 : commandWidthOf(brush, scene),
+      window,
+    };
+    const { columns, folds, panes } = planColumns(plan, needs, (count) =>
+      this.#panes.choose(heads, count, window, playing),
+    );
+    const crowd = {
+      replicas,
+      newest,
+      watched: watchedIn(look.inspected),
+      room: plan.rows,
+      row: window.row,
+    };
+    const shared: SharedRow[] = plan.shared
+      ? this.#sharing.rows({ ...crowd, nowMs: playing ? performance.now() : undefined })
+      : orderOf(layout).map((id) => ({ sharing: "alone", ids: [id], head: id }));
+    const rows = shared.map((row, place) => {
+      const box = rowBox(plan, place);
+      const w = box.w - plan.labelWidth - plan.storeWidth;
+      return {
+        ...row,
+        box,
+        columns,
+        strip: { x: box.x + plan.labelWidth, y: box.y + plan.cellTop, w, h: plan.cellHeight },
+      };
+    });
+    const rowsAway = plan.shared ? this.#sharing.away : 0;
+    const isPartial =
+      folds.length > 0 || rowsAway > 0 || window.first !== undefined || window.zoom !== 1;
+    const map =
+      isPartial && layout.style.logs.hasMap && !isStamped(plan, picture)
+        ? placeMap(plan)
+        : undefined;
+    return new LogGrid(rows, panes, heads.last, { folds, rowsAway, map });
+  }
+}
+
+/** True if the stamp of a harm takes the place of the legend and the map. */
+function isStamped({ footer }: LogsPlan, { scene, layout }: Picture): boolean {
+  return scene.harm !== undefined && layout.banner === footer;
+}
+
+function rowBox({ area, rowHeight }: LogsPlan, place: number): Rect {
+  return { ...area, y: area.y + HEADER + place * rowHeight, h: rowHeight };
+}
+
+/** Returns the room that the logs' commands need, or 0 if their entries have none. */
+function commandWidthOf(brush: Brush, { replicas }: Scene): number {
+  if (replicas.some(({ log }) => log && !log.entries)) {
+    return COMMAND.unknown;
+  }
+  brush.font("center");
+  let widest = 0;
+  for (const { log } of replicas) {
+    for (const { command = "", isConfiguration } of log?.entries?.slice(-MEASURED_MAX) ?? []) {
+      // A configuration has shorter forms, and must not widen all other entries.
+      widest = Math.max(widest, isConfiguration ? COMMAND.unknown : brush.width(command));
+    }
+  }
+  return widest && clamp(COMMAND.least, Math.ceil(widest), COMMAND.most);
+}
+
+function headsOf({ scene, look }: Picture, { differ }: LogsSummary): Heads {
+  const { replicas, harm, flashes } = scene;
+  const named = [
+    ...(harm ? evidenceOf(harm).flatMap(({ index }) => index ?? []) : []),
+    ...(look.spotlight?.cells() ?? []),
+  ];
+  return {
+    last: Math.max(lastIndexOf(scene), ...named),
+    commit: Math.max(0, ...replicas.map(({ log }) => log?.commit ?? 0)),
+    differ,
+    named,
+    selected: look.inspected?.kind === "entry" ? look.inspected.index : undefined,
+    cut: flashes?.findLast((flash) => flash.kind === "truncated")?.first,
+    ends: replicas
+      .filter(({ status, standing }) => status === "running" && standing !== "outsider")
+      .map(({ log }) => log?.last ?? 0),
+  };
+}

@@ -1,0 +1,186 @@
+/** Places and draws pills: small rounded labels at a replica's rim, for what a badge's symbol cannot show. */
+import words from "../../../../../src/text/en/stage.json" with { type: "json" };
+import { say } from "../../../base/text/say.js";
+import type { Brush } from "../../canvas/brush.js";
+import type { Point } from "../../canvas/hit.js";
+import type { Replica } from "../../scene/scene.js";
+import type { Picture } from "../drawing.js";
+import { boxAround, clamp, type Disc, gapBetween, type Layout, NAMED_INSIDE } from "../layout.js";
+import { shownClients } from "../world/clients.js";
+import { betweenRows, gutterWidth, inGutter, logBands } from "../world/gutter.js";
+import { regionHeadings } from "../world/regions.js";
+import { BOTH_CAPTIONS_FROM, outsideLabels } from "../world/replicas.js";
+import { badgePlaces } from "./badges.js";
+import { SHEET } from "./shapes.js";
+
+const HALF_HEIGHT = 8.5;
+const PADDING = 6;
+const GLYPH = 13;
+/** The middle of a pill is this far outside its disc. */
+const REACH = 6;
+/** A pill in the gutter takes at most this share of it, unless it has no shorter form. */
+const GUTTER_SHARE = 0.5;
+
+const CLOCK = "M-4.5,0 a4.5,4.5 0 0 0 9,0 a4.5,4.5 0 0 0 -9,0 M0,-2.8 V0 L2,1.2";
+const ARROW = "M-4.5,0 h9 M1,-3.5 L4.5,0 1,3.5";
+const HOURGLASS = "M-3.5,-4.5 h7 l-7,9 h7 z";
+
+interface Content {
+  /** The text, in ever shorter forms. */
+  readonly texts: readonly string[];
+  readonly glyph?: string;
+  readonly isAlarm?: boolean;
+  /** True if the pill prefers the place below its disc. Rows ignore this. */
+  readonly isBelow?: boolean;
+}
+
+export interface Pill extends Content, Required<Disc> {
+  readonly text: string;
+}
+
+/** Gives each pill its longest text and its best place that cover nothing. */
+export function placePills(brush: Brush, picture: Picture): Pill[] {
+  const { scene, layout } = picture;
+  const pills: Pill[] = [];
+  for (const replica of scene.replicas) {
+    const seat = layout.replicas[replica.id - 1];
+    if (!seat) {
+      continue;
+    }
+    for (const content of contentsAt(seat, replica, picture)) {
+      const taken = [
+        ...layout.replicas.filter((other) => other !== seat),
+        ...shownClients(picture).map(({ seat }) => seat),
+        ...outsideLabels(picture),
+        ...regionHeadings(layout),
+        ...logBands(layout),
+        ...(layout.kind === "rows" ? badgePlaces(picture) : []),
+        ...pills,
+      ];
+      const forms = content.texts.map((text) => measurePill(brush, content, text));
+      const trials = trialsAt(seat, forms, layout);
+      const free = trials.find((pill) => taken.every((other) => gapBetween(pill, other) >= 1));
+      pills.push(...(free ? [free] : []));
+    }
+  }
+  return pills;
+}
+
+function contentsAt({ r }: Disc, replica: Replica, { scene, layout }: Picture): Content[] {
+  const { kind, axis, logs } = layout;
+  // Among small discs, only a faulty clock is rare enough for a pill.
+  if (r < NAMED_INSIDE && !kind) {
+    return contentsOf({ clockRate: replica.clockRate });
+  }
+  const lacksRole = kind === "rows" && r < BOTH_CAPTIONS_FROM && logs?.label !== "role";
+  // An axis shows the lease itself, and beside the times of reads it would seem to be one of them.
+  const hidesLease = axis || scene.readTimes?.length;
+  return [
+    ...(lacksRole && replica.standing === "learner" ? [{ texts: [words.learner_brief] }] : []),
+    ...contentsOf(hidesLease ? { ...replica, leaseLeftUs: undefined } : replica),
+  ];
+}
+
+/** Returns the forms of a pill at each of their places, best first. */
+function trialsAt(seat: Disc, forms: readonly Pill[], layout: Layout): Pill[] {
+  const { field, kind, logs } = layout;
+  const isRows = kind === "rows";
+  const width = isRows && logs ? layout.width : field.width;
+  const near = forms
+    .flatMap((pill) =>
+      (isRows ? betweenRows : placesAround)(layout, seat, pill).map((at) => ({ ...pill, ...at })),
+    )
+    .filter(
+      ({ x, y, r, halfWidth }) =>
+        x >= halfWidth && x + halfWidth <= width && y >= r && y + r <= field.height + 1,
+    );
+  const isNarrow = (pill: Pill) =>
+    pill === forms.at(-1) || 2 * pill.halfWidth <= GUTTER_SHARE * gutterWidth(layout);
+  const narrow = isRows ? forms.filter(isNarrow) : [];
+  return [
+    ...near,
+    ...narrow.flatMap((pill) => inGutter(layout, seat, pill).map((at) => ({ ...pill, ...at }))),
+  ];
+}
+
+function placesAround({ field, kind }: Layout, { x, y, r }: Disc, pill: Pill): Point[] {
+  const { halfWidth, isBelow } = pill;
+  const middle = clamp(halfWidth + 3, x, field.width - halfWidth - 3);
+  const at = (side: number) => ({ x: middle, y: y + side * (r + REACH) });
+  const beside = [0, -1, 1].flatMap((line) =>
+    [-1, 1].map((side) => ({ x: x + side * (r + halfWidth), y: y + line * (2 * HALF_HEIGHT + 1) })),
+  );
+  const [first, second] = isBelow ? [at(1), at(-1)] : [at(-1), at(1)];
+  // Between regions, messages need the room above and below a disc.
+  return kind === "regions" ? [first, ...beside, second] : [first, second, ...beside];
+}
+
+export function measurePill(brush: Brush, content: Content, text: string): Pill {
+  const width = brush.font("center", 700).width(text) + (content.glyph ? GLYPH : 0) + 2 * PADDING;
+  return {
+    ...content,
+    text,
+    x: 0,
+    y: 0,
+    r: HALF_HEIGHT,
+    halfWidth: width / 2,
+  };
+}
+
+/** Returns a replica's pills, the most important first. */
+export function contentsOf({
+  votes,
+  receiving,
+  successor,
+  leaseLeftUs,
+  clockRate,
+  waiting,
+}: Partial<Replica>): Content[] {
+  const contents: Content[] = [];
+  if (votes?.[0]) {
+    const short = votes.map(({ count, needed }) => `${count}/${needed}`).join(" ");
+    const long = votes.length === 1 ? [say(words.pill_votes, { ...votes[0] })] : [];
+    contents.push({ texts: [...long, say(words.pill_joint_votes, { votes: short }), short] });
+  } else if (receiving !== undefined) {
+    contents.push({ glyph: SHEET, texts: [`${Math.floor(receiving * 100)} %`] });
+  } else if (successor !== undefined) {
+    contents.push({ glyph: ARROW, texts: [successor] });
+  } else if (leaseLeftUs !== undefined) {
+    const time =
+      leaseLeftUs < 1e6
+        ? `${Math.ceil(leaseLeftUs / 1e3)} ms`
+        : `${(leaseLeftUs / 1e6).toFixed(1)} s`;
+    contents.push({ glyph: CLOCK, texts: [say(words.pill_lease, { time }), time] });
+  }
+  if (clockRate) {
+    const factor = `×${Number(clockRate.toPrecision(3))}`;
+    contents.push({
+      texts: [say(words.pill_clock, { factor }), factor],
+      isAlarm: true,
+      isBelow: true,
+    });
+  }
+  if (waiting) {
+    contents.push({
+      glyph: HOURGLASS,
+      texts: [waiting > 99 ? "99+" : String(waiting)],
+      isBelow: true,
+    });
+  }
+  return contents;
+}
+
+export function drawPill(brush: Brush, pill: Pill): void {
+  const { surface, ink, danger } = brush.theme;
+  const { glyph, text, r } = pill;
+  const { x, y, w, h } = boxAround(pill);
+  brush
+    .box(x, y, w, h, r)
+    .fill(surface)
+    .stroke(pill.isAlarm ? danger.edge : ink, 1.5);
+  brush.font("center", 700);
+  brush.text(text, pill.x + (glyph ? GLYPH / 2 : 0), pill.y, ink);
+  if (glyph) {
+    brush.shape(glyph, x + PADDING + GLYPH / 3, pill.y).stroke(ink, 1.25);
+  }
+}

@@ -1,0 +1,70 @@
+/** Puts the messages on their tracks, and groups equal ones. */
+
+import type { Message, Scene } from "../../scene/scene.js";
+import type { Layout } from "../layout.js";
+import type { Look } from "../look.js";
+import { type Spot, spotOnTrack, type Track, trackBetween } from "./tracks.js";
+
+/** With more messages than this, equal ones that have just left one sender are grouped too. */
+const CROWD = 60;
+/** Equal messages on a link are grouped if they are closer together than this. */
+const REACH = { dots: 35, labels: 90 };
+/** Dots that would hide one another travel side by side, in this many lanes. */
+const LANES = { count: 4, width: 12 };
+
+export interface PlacedMessage {
+  readonly message: Message;
+  readonly track: Track;
+  readonly spot: Spot;
+  /** The sideways offset of `spot` from the track. */
+  readonly aside: number;
+  /** The IDs of the equal messages for which this one stands, with its own first. */
+  readonly ids: number[];
+}
+
+export function placeMessages(scene: Scene, layout: Layout): PlacedMessage[] {
+  const flight: PlacedMessage[] = [];
+  const lastOn = new Map<string, PlacedMessage>();
+  for (const message of scene.messages) {
+    const track = trackBetween(layout, scene, message);
+    if (!track) {
+      continue;
+    }
+    const spot = spotOnTrack(track, message.share);
+    const link = `${message.from} ${message.to}`;
+    const reach = message.label?.length ? REACH.labels : REACH.dots;
+    const stretch =
+      scene.messages.length > CROWD && spot.along - track.from.r < reach ? message.from : link;
+    const likeness = `${stretch} ${message.kind} ${message.term} ${message.isHeld} ${message.isLost} ${message.label}`;
+    const group = lastOn.get(likeness);
+    if (group && Math.abs(spot.along - group.spot.along) < reach) {
+      group.ids.push(message.id);
+      continue;
+    }
+    const aside = giveWay(spot, lastOn.get(link));
+    const placed = {
+      message,
+      track,
+      aside,
+      ids: [message.id],
+      spot: aside > 0 ? spotOnTrack(track, message.share, aside) : spot,
+    };
+    lastOn.set(link, placed).set(likeness, placed);
+    flight.push(placed);
+  }
+  return flight;
+}
+
+/** True if an arrow is drawn to the receiver: a text is about the message, and it will arrive. */
+export function hasArrow({ message, track }: PlacedMessage, { spotlight }: Look): boolean {
+  return Boolean(spotlight?.lights(message)) && !track.isCut && !message.isLost;
+}
+
+/**
+ * Returns a message's sideways offset, which keeps it from hiding the previous message on its link.
+ * The offset grows as the two get closer, so an overtaking message glides around the other.
+ */
+function giveWay({ along }: Spot, before: PlacedMessage | undefined): number {
+  const overlap = before ? LANES.width - Math.abs(along - before.spot.along) : 0;
+  return before && overlap > 0 ? (before.aside + overlap) % (LANES.count * LANES.width) : 0;
+}

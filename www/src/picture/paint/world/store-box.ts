@@ -1,0 +1,93 @@
+/** Draws a replica's store as a few lines in a box, in its disc or after its log. */
+import words from "../../../../../src/text/en/stage.json" with { type: "json" };
+import { say } from "../../../base/text/say.js";
+import type { Brush } from "../../canvas/brush.js";
+import { TEXT_MIN } from "../../canvas/canvas-text.js";
+import type { Pair, Replica } from "../../scene/scene.js";
+import { clamp, type Rect } from "../layout.js";
+
+export const KEY_ORDER = new Intl.Collator("en", { numeric: true }).compare;
+export const LINE_HEIGHT_MIN = 12;
+const LINES_MAX = 3;
+const TEXT_MAX = 20;
+const PADDING = 3;
+/** A line is narrowed by up to this factor before it is cut short. */
+const SQUEEZE = 1.25;
+
+export interface StoreLines {
+  readonly pairs: readonly Pair[];
+  /** The last line, which counts the omitted keys or says why there are none. */
+  readonly note: string | undefined;
+}
+
+/** Chooses the lines for a box of the given height. */
+export function storeLines({ store, status }: Replica, height: number): StoreLines {
+  if (status === "crashed" || !store || store.keys === 0) {
+    return { pairs: [], note: status === "crashed" ? words.off : store && words.empty };
+  }
+  const room = clamp(1, Math.floor(height / LINE_HEIGHT_MIN), LINES_MAX);
+  const pairs = store.pairs
+    .slice(0, store.keys <= room ? room : room - 1)
+    .sort((a, b) => KEY_ORDER(a.key, b.key));
+  const count = store.keys - pairs.length;
+  const note = pairs.length > 0 ? say(words.more_keys, { count }) : say(words.key_count, { count });
+  return {
+    pairs,
+    note: count > 0 ? note : undefined,
+  };
+}
+
+export function lineCount({ pairs, note }: StoreLines): number {
+  return pairs.length + (note ? 1 : 0);
+}
+
+/** Draws the lines. In a column all boxes are equally wide; elsewhere a box fits its text. */
+export function drawStoreBox(
+  brush: Brush,
+  { x, y, w, h }: Rect,
+  lines: StoreLines,
+  isInColumn = false,
+): void {
+  const { surface, line, ink, muted } = brush.theme;
+  const { pairs, note } = lines;
+  const count = lineCount(lines);
+  const pitch = clamp(LINE_HEIGHT_MIN, (h - PADDING) / count, TEXT_MAX + 2 * PADDING);
+  const room = w - 2 * PADDING;
+  const textsWith = (sign: string) => pairs.map(({ key, value }) => key + sign + (value || "“”"));
+  const widest = (texts: string[]) => Math.max(1, ...texts.map((text) => brush.width(text)));
+  // A long value first makes the letters smaller, then loses its spaces, and only then its end.
+  brush.font("center", 700);
+  const texts = textsWith(widest(textsWith(" = ")) <= room ? " = " : "=");
+  const size = Math.floor(
+    clamp(
+      TEXT_MIN,
+      (TEXT_MIN * (room - PADDING)) / widest(texts),
+      Math.min(TEXT_MAX, 0.84 * pitch),
+    ),
+  );
+  const noteSize = pairs.length > 0 ? TEXT_MIN : Math.min(13, size);
+  const wanted = Math.max(
+    (widest(texts) * size) / TEXT_MIN,
+    brush.font("center", 400, noteSize).width(note ?? ""),
+  );
+  const [width, height] = [
+    isInColumn ? w - 2 : Math.min(w, wanted + 5 * PADDING),
+    Math.min(h - 1, count * pitch + 3 * PADDING),
+  ];
+  if (pairs.length > 0 || !isInColumn) {
+    brush
+      .box(x + (w - width) / 2, y + (h - height) / 2, width, height, Math.min(9, height / 3))
+      .fill(surface);
+    if (isInColumn) {
+      brush.stroke(line);
+    }
+  }
+  const lineAt = (at: number) => y + h / 2 + (at - (count - 1) / 2) * pitch;
+  if (note) {
+    brush.squeezed(note, x + w / 2, lineAt(count - 1), muted, w - PADDING);
+  }
+  brush.font("center", 700, size);
+  for (const [at, text] of texts.entries()) {
+    brush.squeezed(brush.fitted(text, SQUEEZE * room), x + w / 2, lineAt(at), ink, room);
+  }
+}

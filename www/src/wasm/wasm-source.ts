@@ -1,7 +1,0 @@
-/**
- * Fetches the core from the file beside the script. The builds that carry the core inside use
- * `packaging/wasm-inside.ts` in place of this module.
- */
-export function fetchCore(): Promise<Response> {
-  return fetch(new URL("../../pkg/raftarium_bg.wasm", import.meta.url));
-}
