@@ -1,46 +1,64 @@
-/** Keeps the page's code in the layers that `docs/src/architecture.md` describes. It needs no browser. */
+/**
+ * Keeps the layers in `src`, and the folders of each layer, free of cycles. Each layer uses those below it, so any
+ * upward import closes a cycle. These tests need no browser.
+ */
 import { readdirSync, readFileSync } from "node:fs";
 import { posix, sep } from "node:path";
 import { expect, test } from "@playwright/test";
 
-/** The folders of each layer, from the lowest up. A subfolder is in its parent's layer, unless it is listed. */
-const LAYERS = {
-  base: ["wasm", "text", "jobs", "loading"],
-  picture: ["picture", "canvas", "stage/paint"],
-  model: ["core", "stage/scene"],
-  cluster: ["ui", "stage", "controls", "menus", "panels", "timeline", "spacetime"],
-  features: ["guide", "exercise", "grading", "lab", "logs", "story", "own", "report", "course"],
-  app: ["element", "embed", "first-picture", "."],
-};
+type Import = readonly [from: string, to: string];
 
 const SOURCES = new URL("../../src/", import.meta.url);
-const FILES = readdirSync(SOURCES, { recursive: true, encoding: "utf8" })
-  .filter((file) => /\.[jt]s$/.test(file))
-  .map((file) => file.replaceAll(sep, "/"));
 
-/** Returns the index of the layer that holds a path, or -1. */
-function layerOf(path: string): number {
-  const folder = posix.dirname(path);
-  const layer = Object.values(LAYERS).findIndex((folders) => folders.includes(folder));
-  return layer < 0 && folder.includes("/") ? layerOf(folder) : layer;
+/** Returns every relative path in the scripts' strings, so that types, lazy imports and workers count too. */
+function allImports(): Import[] {
+  return readdirSync(SOURCES, { recursive: true, encoding: "utf8" })
+    .filter((file) => /\.[jt]s$/.test(file))
+    .map((file) => file.replaceAll(sep, "/"))
+    .flatMap((file) => {
+      const paths = readFileSync(new URL(file, SOURCES), "utf8").match(/(?<=")\.\.?\/[^"\n]+/g);
+      return (paths ?? []).map((path): Import => [file, posix.join(posix.dirname(file), path)]);
+    });
 }
 
-/** Returns every relative path in a file's strings, so that types, lazy imports and workers count too. */
-function importsOf(file: string): string[] {
-  const paths = readFileSync(new URL(file, SOURCES), "utf8").match(/(?<=")\.\.?\/[^"\n]+/g) ?? [];
-  return paths.map((path) => posix.join(posix.dirname(file), path));
+/** Returns one import for each step of a cycle among the folders and files that are `depth` levels below `src`. */
+function cyclicImports(imports: readonly Import[], depth: number): string[] {
+  const partOf = (path: string) =>
+    path
+      .replace(/\.[jt]s$/, "")
+      .split("/", depth)
+      .join("/");
+  const uses = new Map<string, Map<string, string>>();
+  for (const [file, path] of imports) {
+    const [from, to] = [partOf(file), partOf(path)];
+    if (from !== to)
+      uses.set(from, (uses.get(from) ?? new Map()).set(to, `${file} imports ${path}`));
+  }
+  const reachedFrom = (start: string) => {
+    const reached = new Set([start]);
+    // This loop also visits the parts that it adds.
+    for (const part of reached) {
+      for (const used of uses.get(part)?.keys() ?? []) reached.add(used);
+    }
+    return reached;
+  };
+  return [...uses].flatMap(([from, used]) =>
+    [...used].filter(([to]) => reachedFrom(to).has(from)).map(([, example]) => example),
+  );
 }
 
-test("every folder of the page has a layer", () => {
-  expect(FILES.filter((file) => layerOf(file) < 0)).toEqual([]);
+test("neither the layers nor their folders import each other in a cycle", () => {
+  const imports = allImports();
+  expect(cyclicImports(imports, 1)).toEqual([]);
+  expect(cyclicImports(imports, 2)).toEqual([]);
 });
 
-test("no file imports from a higher layer", () => {
-  expect(importsOf("model/core/controller.ts")).toContain("model/core/store.js");
-  const upward = FILES.flatMap((file) =>
-    importsOf(file)
-      .filter((path) => layerOf(path) > layerOf(file))
-      .map((path) => `${file} imports ${path}`),
-  );
-  expect(upward).toEqual([]);
+test("an upward import and a cycle within a layer are both found", () => {
+  const imports = allImports();
+  for (const [from, to, depth] of [
+    ["model/core/state.ts", "features/guide/guide.js", 1],
+    ["features/report/run.ts", "features/own/start.js", 2],
+  ] as const) {
+    expect(cyclicImports([...imports, [from, to]], depth)).toContain(`${from} imports ${to}`);
+  }
 });
