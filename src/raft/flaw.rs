@@ -28,7 +28,7 @@ macro_rules! flaws {
     ($(
         $flaw:ident = $name:literal {
             title: $title:ident,
-            story: $story:ident,
+            effect: $effect:ident,
             source: $source:expr,
             caught_by: [$($property:literal),* $(,)?],
         }
@@ -51,7 +51,7 @@ macro_rules! flaws {
                 flaw: Flaw::$flaw,
                 name: $name,
                 title: template!($title),
-                story: template!($story),
+                story: template!($effect),
                 source: $source,
                 caught_by: &[$($property),*],
             },
@@ -65,7 +65,7 @@ macro_rules! flaws {
 flaws! {
     CommitsOlderTerm = "commits-older-term" {
         title: commits_older_term,
-        story: commits_older_term_story,
+        effect: commits_older_term_effect,
         source: "Raft §5.4.2, Figure 8",
         caught_by: [
             "leader-completeness",
@@ -76,31 +76,31 @@ flaws! {
     }
     VoteNotPersisted = "vote-not-persisted" {
         title: vote_not_persisted,
-        story: vote_not_persisted_story,
+        effect: vote_not_persisted_effect,
         source: "Raft §5.2, Figure 2",
         caught_by: ["write-before-send", "election-safety", "one-vote-a-term"],
     }
     VoteForgotten = "vote-forgotten" {
         title: vote_forgotten,
-        story: vote_forgotten_story,
+        effect: vote_forgotten_effect,
         source: "Raft §5.2",
         caught_by: ["one-vote-a-term", "election-safety", "write-before-send"],
     }
     VotesTwice = "votes-twice" {
         title: votes_twice,
-        story: votes_twice_story,
+        effect: votes_twice_effect,
         source: "Raft §5.2",
         caught_by: ["one-vote-a-term", "election-safety", "write-before-send"],
     }
     IgnoresOlderLog = "ignores-older-log" {
         title: ignores_older_log,
-        story: ignores_older_log_story,
+        effect: ignores_older_log_effect,
         source: "Raft §5.4.1",
         caught_by: ["leader-completeness"],
     }
     StaleAppendTruncates = "stale-append-truncates" {
         title: stale_append_truncates,
-        story: stale_append_truncates_story,
+        effect: stale_append_truncates_effect,
         source: "Raft §5.3, Figure 2",
         caught_by: [
             "committed-on-quorum",
@@ -113,7 +113,7 @@ flaws! {
     }
     NoMatchCheck = "no-match-check" {
         title: no_match_check,
-        story: no_match_check_story,
+        effect: no_match_check_effect,
         source: "Raft §5.3",
         caught_by: [
             "no-panic",
@@ -126,43 +126,43 @@ flaws! {
     }
     KeepsConflicts = "keeps-conflicts" {
         title: keeps_conflicts,
-        story: keeps_conflicts_story,
+        effect: keeps_conflicts_effect,
         source: "Raft §5.3, Figure 2",
         caught_by: ["log-matching", "match-index", "committed-on-quorum", "state-machine-safety"],
     }
     MatchFromHint = "match-from-hint" {
         title: match_from_hint,
-        story: match_from_hint_story,
+        effect: match_from_hint_effect,
         source: "Raft §5.3",
         caught_by: ["match-index", "committed-on-quorum"],
     }
     MatchGoesBack = "match-goes-back" {
         title: match_goes_back,
-        story: match_goes_back_story,
+        effect: match_goes_back_effect,
         source: "Raft §5.3, Figure 2",
         caught_by: ["never-back", "match-index"],
     }
     CommitGoesBack = "commit-goes-back" {
         title: commit_goes_back,
-        story: commit_goes_back_story,
+        effect: commit_goes_back_effect,
         source: "Raft §5.3, Figure 2",
         caught_by: ["never-back"],
     }
     UnionQuorum = "union-quorum" {
         title: union_quorum,
-        story: union_quorum_story,
+        effect: union_quorum_effect,
         source: "Raft §6",
         caught_by: ["committed-on-quorum", "election-safety", "leader-completeness"],
     }
     HalfIsMajority = "half-is-majority" {
         title: half_is_majority,
-        story: half_is_majority_story,
+        effect: half_is_majority_effect,
         source: "Raft §5.2",
         caught_by: ["committed-on-quorum", "election-safety", "leader-completeness"],
     }
     CountsLearners = "counts-learners" {
         title: counts_learners,
-        story: counts_learners_story,
+        effect: counts_learners_effect,
         source: "thesis §4.2.1",
         caught_by: [
             "leader-emerges",
@@ -173,7 +173,7 @@ flaws! {
     }
     ChangesTooEarly = "changes-too-early" {
         title: changes_too_early,
-        story: changes_too_early_story,
+        effect: changes_too_early_effect,
         source: source::MAILING_LIST.as_str(),
         caught_by: [
             "election-safety",
@@ -185,55 +185,55 @@ flaws! {
     }
     ChangeNotRolledBack = "change-not-rolled-back" {
         title: change_not_rolled_back,
-        story: change_not_rolled_back_story,
+        effect: change_not_rolled_back_effect,
         source: "Raft §6",
         caught_by: ["membership-of-log"],
     }
     ReadsTooEarly = "reads-too-early" {
         title: reads_too_early,
-        story: reads_too_early_story,
+        effect: reads_too_early_effect,
         source: "Raft §8; thesis §6.4",
         caught_by: ["no-stale-read", "answers-fit-the-log"],
     }
     ReadsWithoutRound = "reads-without-round" {
         title: reads_without_round,
-        story: reads_without_round_story,
+        effect: reads_without_round_effect,
         source: "Raft §8; thesis §6.4",
         caught_by: ["no-stale-read", "answers-fit-the-log"],
     }
     LeaseIgnoresDrift = "lease-ignores-drift" {
         title: lease_ignores_drift,
-        story: lease_ignores_drift_story,
+        effect: lease_ignores_drift_effect,
         source: "thesis §6.4.1",
         caught_by: ["no-stale-read", "answers-fit-the-log"],
     }
     LeaseAfterTransfer = "lease-after-transfer" {
         title: lease_after_transfer,
-        story: lease_after_transfer_story,
+        effect: lease_after_transfer_effect,
         source: "thesis §6.4.1, §3.10",
         caught_by: ["no-stale-read", "answers-fit-the-log"],
     }
     SnapshotWithoutSessions = "snapshot-without-sessions" {
         title: snapshot_without_sessions,
-        story: snapshot_without_sessions_story,
+        effect: snapshot_without_sessions_effect,
         source: "thesis §6.3",
         caught_by: ["equal-state", "exactly-once"],
     }
     AppliesRetries = "applies-retries" {
         title: applies_retries,
-        story: applies_retries_story,
+        effect: applies_retries_effect,
         source: "Raft §8; thesis §6.3",
         caught_by: ["exactly-once"],
     }
     SendsBeforeWrite = "sends-before-write" {
         title: sends_before_write,
-        story: sends_before_write_story,
+        effect: sends_before_write_effect,
         source: source::STABLE_STORAGE.as_str(),
         caught_by: ["write-before-send"],
     }
     SnapshotDropsTail = "snapshot-drops-tail" {
         title: snapshot_drops_tail,
-        story: snapshot_drops_tail_story,
+        effect: snapshot_drops_tail_effect,
         source: "Raft §7",
         caught_by: [
             "committed-on-quorum",
@@ -246,49 +246,49 @@ flaws! {
     }
     PreVoteResetsTimer = "pre-vote-resets-timer" {
         title: pre_vote_resets_timer,
-        story: pre_vote_resets_timer_story,
+        effect: pre_vote_resets_timer_effect,
         source: "thesis §9.6",
         caught_by: ["leader-emerges"],
     }
     TransfersTooEarly = "transfers-too-early" {
         title: transfers_too_early,
-        story: transfers_too_early_story,
+        effect: transfers_too_early_effect,
         source: "thesis §3.10",
         caught_by: ["prepared-successor"],
     }
     NoEntryAtStart = "no-entry-at-start" {
         title: no_entry_at_start,
-        story: no_entry_at_start_story,
+        effect: no_entry_at_start_effect,
         source: "Raft §8; thesis §6.4",
         caught_by: ["requests-answered", "leader-emerges", "logs-equal"],
     }
     HeedsRemoved = "heeds-removed" {
         title: heeds_removed,
-        story: heeds_removed_story,
+        effect: heeds_removed_effect,
         source: "Raft §6; thesis §4.2.3",
         caught_by: ["leader-emerges", "requests-answered"],
     }
     LeavesTooEarly = "leaves-too-early" {
         title: leaves_too_early,
-        story: leaves_too_early_story,
+        effect: leaves_too_early_effect,
         source: "Raft §6; thesis §4.2.2",
         caught_by: ["leader-emerges", "requests-answered"],
     }
     NewcomersVote = "newcomers-vote" {
         title: newcomers_vote,
-        story: newcomers_vote_story,
+        effect: newcomers_vote_effect,
         source: "Raft §6; thesis §4.2.1",
         caught_by: ["requests-answered", "leader-emerges"],
     }
     RefusalResetsTimer = "refusal-resets-timer" {
         title: refusal_resets_timer,
-        story: refusal_resets_timer_story,
+        effect: refusal_resets_timer_effect,
         source: "Raft §5.2, Figure 2",
         caught_by: ["leader-emerges", "requests-answered"],
     }
     CountsOldAnswers = "counts-old-answers" {
         title: counts_old_answers,
-        story: counts_old_answers_story,
+        effect: counts_old_answers_effect,
         source: "Raft §5.1",
         caught_by: [
             "election-safety",
@@ -301,7 +301,7 @@ flaws! {
     }
     AppliesUnmatched = "applies-unmatched" {
         title: applies_unmatched,
-        story: applies_unmatched_story,
+        effect: applies_unmatched_effect,
         source: "Raft §5.3, Figure 2",
         caught_by: [
             "state-machine-safety",
@@ -314,7 +314,7 @@ flaws! {
     }
     OlderSnapshot = "older-snapshot" {
         title: older_snapshot,
-        story: older_snapshot_story,
+        effect: older_snapshot_effect,
         source: "Raft §7, Figure 13",
         caught_by: ["never-back", "index-order", "match-index", "committed-on-quorum", "no-panic"],
     }

@@ -21,7 +21,7 @@ mod tables;
 mod tokens;
 
 pub use performance::{
-    MessageFate, PerformedEvent, PerformedStep, ReplicaChange, StoryEntry, StoryError, StoryHarm,
+    MessageFate, PerformedEvent, PerformedStep, ReplicaChange, StoryEntry, StoryError,
     StoryMessage, StoryPerformance, StoryRule,
 };
 pub use script::{TEXT_BYTES_MAX, is_story};

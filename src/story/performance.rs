@@ -5,6 +5,7 @@
 use raftarium_sentence::{Text, sentence};
 use serde::Serialize;
 
+use crate::sim::property::harm::HarmReport;
 use crate::sim::view::{MessageKind, RoleKind};
 
 /// A story, performed to its end or to the first line that cannot happen.
@@ -74,7 +75,7 @@ pub struct PerformedEvent {
     /// The replicas that differ afterwards.
     pub changes: Vec<ReplicaChange>,
     /// The harm that the event does. It stays in the picture until another replaces it.
-    pub harm: Option<StoryHarm>,
+    pub harm: Option<HarmReport>,
 }
 
 /// A message on its way.
@@ -151,26 +152,6 @@ pub struct StoryEntry {
     pub term: u64,
     /// Its command in short, such as `x=1`.
     pub command: String,
-}
-
-/// The damage that a bug has done.
-#[derive(Clone, Debug, Serialize)]
-#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
-pub struct StoryHarm {
-    /// The key of its title in `src/text/en/harm.json`.
-    #[cfg_attr(
-        target_family = "wasm",
-        tsify(
-            type = "'two_leaders' | 'two_votes' | 'disagree' | 'committed_lost' | 'stale_read' | 'applied_twice' | 'no_majority' | 'not_on_disk' | 'stalled' | 'broken'"
-        )
-    )]
-    pub kind: &'static str,
-    /// A sentence with the author's names.
-    pub text: Text,
-    /// The replicas at which it shows, the harmed one first.
-    pub replicas: Vec<u16>,
-    /// The entry that it concerns.
-    pub index: Option<u64>,
 }
 
 /// The line at which a story stops.

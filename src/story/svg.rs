@@ -2,9 +2,10 @@
 
 use raftarium_sentence::{Join, Text, sentence};
 
-use super::performance::{PerformedStep, ReplicaChange, StoryEntry, StoryHarm, StoryPerformance};
+use super::performance::{PerformedStep, ReplicaChange, StoryEntry, StoryPerformance};
 use crate::export::svg::{Colours, escaped};
 use crate::figure::svg::{PANEL, SMALL_CHARACTER, TERMS, width_of, wrap};
+use crate::sim::property::harm::HarmReport;
 use crate::sim::view::RoleKind;
 
 const MARGIN: usize = 10;
@@ -177,7 +178,7 @@ impl<'a> Layout<'a> {
         self.story.steps.iter().map(panel).collect()
     }
 
-    fn panel(&self, replicas: &[ReplicaChange], harm: Option<&StoryHarm>) -> String {
+    fn panel(&self, replicas: &[ReplicaChange], harm: Option<&HarmReport>) -> String {
         let Colours {
             ink, muted, danger, ..
         } = self.colours;
@@ -303,7 +304,7 @@ fn command(entry: &StoryEntry, translate: Translate) -> String {
     }
 }
 
-fn harm_in(step: &PerformedStep) -> Option<&StoryHarm> {
+fn harm_in(step: &PerformedStep) -> Option<&HarmReport> {
     step.events
         .iter()
         .rev()

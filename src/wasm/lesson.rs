@@ -13,8 +13,8 @@ use crate::sim::action::Action;
 use crate::sim::scenario::ScenarioError;
 use crate::sim::{Goal, GoalView, goal};
 
-/// Reads a lesson from the name of a shipped scenario (whose story becomes the lesson), an object, JSON text,
-/// or the link to an exercise. The lesson's recording has the steps as its story, so a `Simulation` of that
+/// Reads a lesson from the name of a shipped scenario (whose narration becomes the lesson), an object, JSON text,
+/// or the link to an exercise. The lesson's recording has the steps as its narration, so a `Simulation` of that
 /// recording follows the lesson.
 #[wasm_bindgen(js_name = readLesson)]
 pub fn read_lesson(
@@ -76,7 +76,7 @@ pub(super) fn read(lesson: &JsValue) -> Result<Lesson, JsValue> {
     Lesson::read(&text).map_err(|error| source_error(&text, error))
 }
 
-/// Converts a lesson for JavaScript, with its steps as the story of its recording. The rules move into
+/// Converts a lesson for JavaScript, with its steps as the narration of its recording. The rules move into
 /// the scenario, so that the recording is complete.
 fn give_lesson(mut lesson: Lesson) -> Result<Ts<Lesson>, JsValue> {
     lesson.recording = lesson.recording_with_rules().value;

@@ -30,7 +30,7 @@ pub struct ShippedScenario {
     pub scenario: Scenario,
 }
 
-/// The story of a rule that is broken on purpose.
+/// The description of a rule that is broken on purpose.
 #[derive(Serialize, Tsify)]
 pub struct FlawStory {
     /// The flaw's name, as a scenario spells it.

@@ -1,4 +1,4 @@
-//! The logs side by side, and the progress of the story.
+//! The logs side by side, and the progress of the narration.
 
 use js_sys::Float64Array;
 use tsify::Ts;
@@ -52,7 +52,7 @@ impl Simulation {
         entry.map_err(refused)?.as_ref().map(give).transpose()
     }
 
-    /// Returns the moments of the story's steps that have occurred so far.
+    /// Returns the moments of the narration's steps that have occurred so far.
     pub fn story(&self) -> Result<Vec<Ts<StoryMoment>>, JsValue> {
         self.world().story().iter().map(give).collect()
     }

@@ -67,7 +67,7 @@ pub use rules::{RuleStory, variants};
 pub use sheet::{CheckedTask, check_code, join_codes, seed_of_number};
 pub use simulation::{Due, MessageField, Simulation};
 #[doc(hidden)]
-pub use texts::{RuleTexts, rule_texts};
+pub use texts::{RuleTexts, harm_of, rule_texts};
 pub use trace::{CutsSince, HappeningField, HappeningKind, TraceBeginning};
 
 use error::throw;

@@ -51,7 +51,7 @@ pub struct RuleStory {
 pub fn variants() -> Result<Vec<Ts<RuleStory>>, JsValue> {
     Variant::all()
         .filter(|variant| variant.is_offered())
-        .map(|variant| give_story(Rule::new(RuleName::Variant(variant), None)))
+        .map(|variant| give_rule(Rule::new(RuleName::Variant(variant), None)))
         .collect()
 }
 
@@ -78,14 +78,14 @@ impl Simulation {
         let object = give(view)?;
         let is_in_flaws =
             |rule: &Rule| matches!(rule.name, RuleName::Flaw(_)) && rule.replica.is_none();
-        let mut stories = None;
+        let mut rules = None;
         for rule in self.world().rules().shown().filter(|it| !is_in_flaws(it)) {
-            stories
+            rules
                 .get_or_insert_with(Array::new)
-                .push(&give_story(rule)?.js_value());
+                .push(&give_rule(rule)?.js_value());
         }
-        if let Some(stories) = stories {
-            set(object.js_value(), &[], "rules", &stories)?;
+        if let Some(rules) = rules {
+            set(object.js_value(), &[], "rules", &rules)?;
         }
         if let Some(violation) = &view.violation {
             self.add_first_vote(violation, object.js_value(), &["violation"])?;
@@ -142,7 +142,7 @@ impl Simulation {
     }
 }
 
-fn give_story(Rule { name, replica, .. }: Rule) -> Result<Ts<RuleStory>, JsValue> {
+fn give_rule(Rule { name, replica, .. }: Rule) -> Result<Ts<RuleStory>, JsValue> {
     give(&RuleStory {
         name: name.name(),
         title: name.title(),

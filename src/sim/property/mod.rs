@@ -4,6 +4,8 @@
 //! In the sources, "Raft" is the paper by Ongaro and Ousterhout (2014), and "thesis" is Ongaro's dissertation
 //! of the same year.
 
+#[doc(hidden)]
+pub mod harm;
 pub mod violation;
 
 use raftarium_input::plain::echo;

@@ -215,139 +215,8 @@ pub enum Violation {
 impl Violation {
     /// Describes the violation in a clause, for translation.
     #[doc(hidden)]
-    #[expect(clippy::too_many_lines, reason = "one arm for each property")]
     pub fn text(&self) -> Text {
-        match *self {
-            Self::ElectionSafety {
-                term,
-                first,
-                second,
-            } => sentence!(election_safety, first, second, term),
-            Self::LeaderAppendOnly {
-                leader,
-                term,
-                index,
-            } => sentence!(leader_append_only, leader, term, index),
-            Self::LogMatching {
-                replica,
-                index,
-                term,
-            } => sentence!(log_matching, index, term, replica),
-            Self::LeaderCompleteness {
-                leader,
-                term,
-                index,
-                committed_in,
-            } => sentence!(leader_completeness, leader, term, index, committed_in),
-            Self::StateMachineSafety { replica, index } => {
-                sentence!(state_machine_safety, replica, index)
-            }
-            Self::CommittedStays { replica, index } => sentence!(committed_stays, replica, index),
-            Self::CommittedOnQuorum { replica, index } => {
-                sentence!(committed_on_quorum, replica, index)
-            }
-            Self::NeverBack {
-                replica,
-                what,
-                from,
-                to,
-            } => sentence!(never_back, what = what.text(), replica, from, to),
-            Self::PreparedSuccessor {
-                leader,
-                successor,
-                last,
-                durable_index,
-            } => {
-                if durable_index < last {
-                    sentence!(successor_behind, leader, last, successor, durable_index)
-                } else {
-                    sentence!(successor_older, leader, last, successor)
-                }
-            }
-            Self::OneVoteATerm {
-                replica,
-                term,
-                first,
-                second,
-            } => match second {
-                Some(second) => sentence!(voted_twice, replica, term, first, second),
-                None => sentence!(forgot_vote, replica, term, first),
-            },
-            Self::IndexOrder {
-                replica,
-                snapshot,
-                applied,
-                commit,
-                last,
-            } => {
-                if commit > last {
-                    sentence!(commit_beyond_log, replica, commit, last)
-                } else if applied > commit {
-                    sentence!(applied_beyond_commit, replica, applied, commit)
-                } else {
-                    sentence!(snapshot_beyond_applied, replica, snapshot, applied)
-                }
-            }
-            Self::MatchIndex {
-                leader,
-                follower,
-                match_index,
-                next_index,
-                durable_index,
-            } => {
-                if match_index >= next_index {
-                    sentence!(match_sends, leader, follower, match_index, next_index)
-                } else if durable_index < match_index {
-                    sentence!(match_ends, leader, follower, match_index, durable_index)
-                } else {
-                    sentence!(match_differs, leader, follower, match_index)
-                }
-            }
-            Self::EqualState { replica, index } => sentence!(equal_state, replica, index),
-            Self::OneUncommittedMembership {
-                replica,
-                first,
-                second,
-            } => sentence!(one_uncommitted_membership, replica, second, first),
-            Self::MembershipOfLog {
-                replica,
-                index,
-                latest,
-            } => sentence!(membership_of_log, replica, index, latest),
-            Self::WriteBeforeSend {
-                replica,
-                to,
-                term,
-                lacks,
-            } => sentence!(write_before_send, replica, to, term, lacks = lacks.text()),
-            Self::NoPhantomWrites {
-                index,
-                client,
-                sequence,
-            } => sentence!(no_phantom_writes, index, sequence, client = client.0),
-            Self::ExactlyOnce {
-                index,
-                client,
-                sequence,
-            } => sentence!(exactly_once, index, sequence, client = client.0),
-            Self::AcknowledgedStays {
-                index,
-                client,
-                sequence,
-            } => sentence!(acknowledged_stays, client = client.0, sequence, index),
-            Self::NoStaleRead {
-                replica,
-                client,
-                committed_index,
-                read_index,
-            } => sentence!(
-                no_stale_read,
-                replica,
-                client = client.0,
-                read_index,
-                committed_index
-            ),
-        }
+        self.harm(None, &|_| None).text
     }
 }
 
@@ -428,7 +297,7 @@ impl Violation {
 display_in_english!(Ratchet);
 
 impl Ratchet {
-    fn text(self) -> Text {
+    pub(super) fn text(self) -> Text {
         match self {
             Self::Term => sentence!(term),
             Self::DurableTerm => sentence!(durable_term),
@@ -442,7 +311,7 @@ impl Ratchet {
 display_in_english!(Lacking);
 
 impl Lacking {
-    fn text(self) -> Text {
+    pub(super) fn text(self) -> Text {
         match self {
             Self::Term => sentence!(term),
             Self::Vote => sentence!(vote),

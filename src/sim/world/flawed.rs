@@ -2,7 +2,7 @@
 
 use raftarium_raft::ReplicaId;
 use raftarium_raft::flaw::{Flaw, Flaws};
-use raftarium_sentence::{Template, Text, sentence, template};
+use raftarium_sentence::{Template, Text, template};
 
 use super::World;
 use crate::property::violation::{Lacking, Violation};
@@ -46,15 +46,7 @@ impl World {
     /// Returns the [description](Self::describe) of a violation for translation.
     #[doc(hidden)]
     pub fn violation_text(&self, violation: &Violation) -> Text {
-        match (violation, self.first_vote(violation)) {
-            (
-                Violation::WriteBeforeSend {
-                    replica, to, term, ..
-                },
-                Some(first),
-            ) => sentence!(second_vote, replica, term, first, to),
-            _ => violation.text(),
-        }
+        violation.harm(self.first_vote(violation), &|_| None).text
     }
 
     /// If exactly one rule is broken on purpose and it has no effect with the current protocol settings,

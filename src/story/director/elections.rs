@@ -8,9 +8,10 @@ use crate::raft::rules::{Voter, decide_vote_by};
 use crate::raft::variant::Variant;
 use crate::raft::{Position, ReplicaId, Role, VoteDecision, VotePurpose};
 use crate::sim::action::Action;
+use crate::sim::property::harm::{HarmKind, HarmReport};
 use crate::sim::view::{MessageKind, MessageView};
+use crate::story::MessageFate;
 use crate::story::grammar::Delivery;
-use crate::story::{MessageFate, StoryHarm};
 
 /// A replica's latest vote. The director remembers it, because a replica with a bug may not.
 pub(super) struct Vote {
@@ -248,12 +249,8 @@ impl Director<'_> {
                 second
             );
             self.narrate(text.clone());
-            self.note_harm(StoryHarm {
-                kind: "two_votes",
-                text,
-                replicas: vec![vote.voter.0],
-                index: None,
-            });
+            let harm = HarmReport::new(HarmKind::TwoVotes, text, &[vote.voter], None);
+            self.note_harm(harm);
         }
         self.votes.retain(|earlier| earlier.voter != vote.voter);
         self.votes.push(vote);

@@ -1,13 +1,14 @@
 //! Describes the world's notices, above all the broken properties, with the author's names.
 
-use raftarium_sentence::{Text, sentence};
+use raftarium_sentence::{Text, ToText, sentence};
 
 use super::Director;
 use crate::raft::{LogIndex, ReplicaId};
 use crate::sim::notice::TraceEvent;
 use crate::sim::property::NO_STALE_READ;
+use crate::sim::property::harm::{HarmKind, HarmReport, Party};
 use crate::sim::violation::Violation;
-use crate::story::{StoryHarm, StoryPerformance};
+use crate::story::StoryPerformance;
 
 impl Director<'_> {
     pub(super) fn describe_notice(&mut self, notice: &TraceEvent) {
@@ -47,7 +48,7 @@ impl Director<'_> {
                 );
                 return self.note_broken(
                     NO_STALE_READ.name,
-                    harm("stale_read", text, &[replica], None),
+                    HarmReport::new(HarmKind::StaleRead, text, &[replica], None),
                 );
             }
             TraceEvent::Violated { ref violation } => {
@@ -59,7 +60,7 @@ impl Director<'_> {
     }
 
     /// Gives the present event this harm, unless it has one that is as grave.
-    pub(super) fn note_harm(&mut self, harm: StoryHarm) {
+    pub(super) fn note_harm(&mut self, harm: HarmReport) {
         if self
             .event
             .harm
@@ -72,10 +73,11 @@ impl Director<'_> {
 
     /// Notes a bug that breaks no safety property, but prevents progress.
     pub(super) fn note_stall(&mut self, text: Text, id: ReplicaId, index: Option<u64>) {
-        self.note_harm(harm("stalled", text, &[id], index.map(LogIndex)));
+        let index = index.map(LogIndex);
+        self.note_harm(HarmReport::new(HarmKind::Stalled, text, &[id], index));
     }
 
-    fn note_broken(&mut self, property: &str, harm: StoryHarm) {
+    fn note_broken(&mut self, property: &str, harm: HarmReport) {
         if !self
             .performance
             .broken
@@ -87,78 +89,21 @@ impl Director<'_> {
         self.note_harm(harm);
     }
 
-    fn harm_of(&self, violation: &Violation) -> StoryHarm {
-        let rule = violation.property().statement_text();
-        let name = |id| self.name(id);
-        let at_entry = |kind, text, id, index| harm(kind, text, &[id], Some(index));
-        match *violation {
-            Violation::ElectionSafety {
-                term,
-                first,
-                second,
-            } => {
-                let text = sentence!(harm_two_leaders, names = self.names(&[first, second]), term);
-                harm("two_leaders", text, &[second, first], None)
-            }
-            Violation::LeaderCompleteness { leader, index, .. } => {
-                let text = sentence!(harm_leader_lacks, name = name(leader), index);
-                at_entry("committed_lost", text, leader, index)
-            }
-            Violation::CommittedStays { replica, index } => {
-                let text = sentence!(harm_replaced, name = name(replica), index);
-                at_entry("committed_lost", text, replica, index)
-            }
-            Violation::IndexOrder {
-                replica,
-                commit,
-                last,
-                ..
-            } if commit > last => {
-                let text = sentence!(harm_deleted, name = name(replica), index = commit);
-                at_entry("committed_lost", text, replica, commit)
-            }
-            Violation::CommittedOnQuorum { replica, index } => at_entry(
-                "no_majority",
-                sentence!(harm_no_majority, index),
-                replica,
-                index,
-            ),
-            Violation::StateMachineSafety { replica, index }
-            | Violation::EqualState { replica, index } => {
-                let text = sentence!(harm_other_state, name = name(replica), index);
-                at_entry("disagree", text, replica, index)
-            }
-            Violation::LogMatching { replica, index, .. } => {
-                let text = sentence!(harm_other_log, name = name(replica), index);
-                at_entry("disagree", text, replica, index)
-            }
-            Violation::ExactlyOnce { index, client, .. } => {
-                let appliers = self.or_those(&[], &|id| self.commit_index(id) >= index.0);
-                let text = sentence!(harm_applied_twice, command = self.command_by(client), index);
-                harm("applied_twice", text, &appliers, Some(index))
-            }
-            Violation::WriteBeforeSend { replica, to, .. } => {
-                let text = sentence!(harm_not_on_disk, name = name(replica), other = name(to));
-                harm("not_on_disk", text, &[replica], None)
-            }
-            Violation::MatchIndex {
-                leader,
-                follower,
-                match_index: index,
-                ..
-            } => {
-                let (name, other) = (name(leader), name(follower));
-                let text = sentence!(harm_match_index, name, other, index);
-                at_entry("broken", text, follower, index)
-            }
-            Violation::NeverBack { replica, .. }
-            | Violation::OneVoteATerm { replica, .. }
-            | Violation::IndexOrder { replica, .. } => {
-                let text = sentence!(harm_at, name = name(replica), rule);
-                harm("broken", text, &[replica], None)
-            }
-            _ => harm("broken", sentence!(harm, rule), &[], None),
+    fn harm_of(&self, violation: &Violation) -> HarmReport {
+        let mut harm = violation.harm(self.world.first_vote(violation), &|party| {
+            Some(match party {
+                Party::Replica(id) => self.name(id).to_text(),
+                Party::Client(_) => sentence!(harm_client),
+                Party::Request(client, _) => self.command_by(client).to_text(),
+            })
+        });
+        // The clause may begin with an author's name, which must keep its case.
+        harm.text = sentence!(harm, what = harm.text);
+        if let Violation::ExactlyOnce { index, .. } = violation {
+            let appliers = self.or_those(&[], &|id| self.commit_index(id) >= index.0);
+            harm.replicas = appliers.iter().map(|id| id.0).collect();
         }
+        harm
     }
 }
 
@@ -178,24 +123,10 @@ pub(super) fn keep_the_gravest(performance: &mut StoryPerformance) {
     }
 }
 
-fn gravity(harm: &StoryHarm) -> u8 {
+fn gravity(harm: &HarmReport) -> u8 {
     match harm.kind {
-        "broken" | "not_on_disk" | "stalled" => 0,
-        "two_votes" => 1,
+        HarmKind::Broken | HarmKind::EntryLost | HarmKind::NotOnDisk | HarmKind::Stalled => 0,
+        HarmKind::TwoVotes => 1,
         _ => 2,
-    }
-}
-
-fn harm(
-    kind: &'static str,
-    text: Text,
-    replicas: &[ReplicaId],
-    index: Option<LogIndex>,
-) -> StoryHarm {
-    StoryHarm {
-        kind,
-        text,
-        replicas: replicas.iter().map(|id| id.0).collect(),
-        index: index.map(|index| index.0),
     }
 }

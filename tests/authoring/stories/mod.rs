@@ -5,6 +5,7 @@ mod random;
 use std::fs;
 
 use raftarium::raft::variant::{Variant, VariantKind};
+use raftarium::sim::property::harm::HarmKind;
 use raftarium::sim::scenario::{Ruled, Timers};
 use raftarium::sim::{Recording, World};
 use raftarium::story::{self, Bugs, PerformedEvent, StoryPerformance, perform, take_over};
@@ -112,39 +113,43 @@ fn a_bug_shows_the_harm_that_the_author_means() {
         (
             example("figure-8-with-the-bug"),
             "leader-completeness",
-            "committed_lost",
+            HarmKind::CommittedLost,
         ),
-        (example("forgotten-vote"), "election-safety", "two_leaders"),
+        (
+            example("forgotten-vote"),
+            "election-safety",
+            HarmKind::TwoLeaders,
+        ),
         (
             example("late-message"),
             "committed-on-quorum",
-            "no_majority",
+            HarmKind::NoMajority,
         ),
-        (example("stale-read"), "no-stale-read", "stale_read"),
+        (example("stale-read"), "no-stale-read", HarmKind::StaleRead),
         (
             example("longest-log-wins"),
             "leader-completeness",
-            "committed_lost",
+            HarmKind::CommittedLost,
         ),
         (
             example("keeps-match-index"),
             "committed-on-quorum",
-            "no_majority",
+            HarmKind::NoMajority,
         ),
         (
             example("accepts-older-term"),
             "committed-on-quorum",
-            "no_majority",
+            HarmKind::NoMajority,
         ),
         (
             example("retry").replace("S2 stores x=2", "bug: applies-retries"),
             "exactly-once",
-            "applied_twice",
+            HarmKind::AppliedTwice,
         ),
         (
             "replicas: A B C D; bug: votes-twice at B; A C time out; A asks B; C asks B".into(),
             "write-before-send",
-            "two_votes",
+            HarmKind::TwoVotes,
         ),
     ] {
         let story = played(&text);

@@ -11,7 +11,7 @@ import { test } from "./model.js";
 /** The catalogue has each flaw's title under the flaw's name. */
 const TITLES = new Map(
   Object.entries(bugs)
-    .filter(([key]) => !key.endsWith("_story"))
+    .filter(([key]) => !key.endsWith("_effect"))
     .map(([key, title]) => [
       key.replaceAll("_", "-"),
       title.charAt(0).toLowerCase() + title.slice(1, -1),
@@ -74,9 +74,9 @@ test("what a broken rule leads to is told with the rule", ({ lab }) => {
   lab.open({ replicas: 3, seed: 1, flaw: "sends-before-write" });
   lab.playUntil(() => lab.controller.halted);
   const { failure } = lab.controller.state;
-  expect(failure).toContain("before its disk had");
+  expect(failure).toContain("in it was on its disk");
   expect(failure).toContain(`${textOf("sends-before-write")}. The simulation has stopped`);
-  expect(lab.alarms).toEqual([expect.stringContaining("before its disk had")]);
+  expect(lab.alarms).toEqual([expect.stringContaining("in it was on its disk")]);
 });
 
 test("the commit that a broken rule allows is told without asking for everything", ({ lab }) => {

@@ -23,8 +23,8 @@ export function ruleStory(name: string): Record<keyof RuleTexts, string> {
   if (!known.has(name)) {
     known.set(name, ruleTexts(name));
   }
-  const { title = name, story = "", source = "" } = known.get(name) ?? {};
-  return { title: worded(title), story: worded(story), source: worded(source) };
+  const { title = name, effect = "", source = "" } = known.get(name) ?? {};
+  return { title: worded(title), effect: worded(effect), source: worded(source) };
 }
 
 /**

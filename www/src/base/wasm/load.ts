@@ -62,6 +62,8 @@ export const courseFiles = () => callCore(core.courseFiles);
 export const defaultChoice = () => callCore(core.defaultChoice);
 export const flawedScenarios = () => callCore(core.flawedScenarios);
 export const freshSeed = () => callCore(core.freshSeed);
+export const harmOf = (violation: core.Violation, firstVote?: number) =>
+  callCore(() => core.harmOf(violation, firstVote));
 export const inputKind = (text: string) => callCore(() => core.inputKind(text));
 export const isDocument = (head: string) => callCore(() => core.isDocument(head));
 export const isLink = (text: string) => callCore(() => core.isLink(text));

@@ -67,14 +67,14 @@ export class RaftFlaw extends Part {
       ...bugsAmong(view.flaws, this.controller.run),
       ...furtherBugs(view).map(({ name }) => name),
     ];
-    const stories = joined(
+    const effects = joined(
       "sentences",
-      bugs.map((name) => ruleStory(name).story),
+      bugs.map((name) => ruleStory(name).effect),
     );
     const only = view.flaws.length === 1 ? view.flaws[0] : undefined;
     const idle = only && this.controller.state.run?.look((world) => world.idleText(only));
     return html`<p role="note">
-      <strong>${explains ? sentence(text) : text}</strong> ${explains ? stories : nothing}
+      <strong>${explains ? sentence(text) : text}</strong> ${explains ? effects : nothing}
       ${idle === undefined ? nothing : html`<br />${say(words.no_difference, { reason: worded(idle) })}`}
     </p>`;
   }

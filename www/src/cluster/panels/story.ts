@@ -166,9 +166,9 @@ export class RaftStoryPanel extends Part {
       <h2>${translated(title) || words.your_own_scenario}</h2>
       ${this.#doubt(run)} ${this.#steps(run, branches?.shown)}
       ${changes.map(
-        ({ is_bug, label, story, source }) => html`<section>
+        ({ is_bug, label, effect, source }) => html`<section>
               <h3>${is_bug ? `⚠ ${label}` : label}</h3>
-              <p>${story}</p>
+              <p>${effect}</p>
               <p class="muted">${say(words.the_rule, { rule: source })}</p>
             </section>`,
       )}

@@ -5,6 +5,7 @@ import { commandText } from "../../base/text/message-words.js";
 import { replicaName } from "../../base/text/names.js";
 import { spaced } from "../../base/text/notation.js";
 import { say } from "../../base/text/say.js";
+import { harmOf } from "../../base/wasm/load.js";
 import { payloadOf } from "../../base/wasm/match.js";
 import { isJoint } from "../../base/wasm/membership.js";
 import { hasBug } from "../../base/wasm/rules.js";
@@ -292,6 +293,13 @@ class Search {
     if (!violation) {
       return undefined;
     }
+    const { kind } = harmOf(violation);
+    const at = (replica: number, caption: string, index: number) => ({
+      replica,
+      index,
+      caption,
+      text: say(words.entry, { index }),
+    });
     if ("committed_on_quorum" in violation) {
       const { replica, index } = violation.committed_on_quorum;
       const wrong = this.#entry(replica, index, words.committed);
@@ -304,24 +312,16 @@ class Search {
           caption: words.on_disk,
           text: say(words.lacks, { command: wrong.text }),
         }));
-      return { kind: "no_majority", wrong, against, causes: causes.slice(0, CAUSES_MAX) };
+      return { kind, wrong, against, causes: causes.slice(0, CAUSES_MAX) };
     }
     if ("leader_append_only" in violation) {
       const { leader, index } = violation.leader_append_only;
-      return {
-        kind: "entry_lost",
-        wrong: {
-          replica: leader,
-          index,
-          caption: words.dropped,
-          text: say(words.entry, { index }),
-        },
-      };
+      return { kind, wrong: at(leader, words.dropped, index) };
     }
     if ("write_before_send" in violation) {
       const { replica, to } = violation.write_before_send;
       return {
-        kind: "not_on_disk",
+        kind,
         wrong: {
           replica,
           caption: words.sent_early,
@@ -331,18 +331,12 @@ class Search {
     }
     if ("never_back" in violation) {
       const { replica, from, to } = violation.never_back;
-      return { kind: "broken", wrong: { replica, caption: words.fell, text: `${from} → ${to}` } };
+      return { kind, wrong: { replica, caption: words.fell, text: `${from} → ${to}` } };
     }
-    const at = (replica: number, caption: string, index: number) => ({
-      replica,
-      index,
-      caption,
-      text: say(words.entry, { index }),
-    });
     if ("match_index" in violation) {
       const { leader, follower, match_index, durable_index } = violation.match_index;
       return {
-        kind: "broken",
+        kind,
         wrong: at(leader, words.believes, match_index),
         against:
           durable_index < match_index ? at(follower, words.disk_ends, durable_index) : undefined,
@@ -350,7 +344,7 @@ class Search {
     }
     const facts = payloadOf(violation);
     return {
-      kind: "broken",
+      kind,
       wrong:
         "replica" in facts && "index" in facts
           ? at(facts.replica, words.wrong_at, facts.index)

@@ -67,22 +67,22 @@ const DECISIONS: Cases<Decision, string> = {
   keep: ({ follower, decision }) => keepText(replicaName(follower), decision),
   transfer: ({ decision }) => transferText(decision),
   broken: ({ flaw, rightly }) => {
-    const { story, source } = ruleStory(flaw);
+    const { effect, source } = ruleStory(flaw);
     // The run of a table of logs may do this without breaking a rule.
     if (flaw === NO_OPENING_NO_OP) {
-      return story;
+      return effect;
     }
     const broken = say(words.rule_broken_in_full, { flaw, source });
     const right = match(rightly, CORRECT_DECISIONS);
     return right === ""
-      ? joined("sentences", [broken, story])
+      ? joined("sentences", [broken, effect])
       : say(words.by_the_rule_in_full, { broken, right });
   },
 };
 
 /**
  * Describes the decision that the unbroken rule would have made. If the text is empty, the flaw's
- * story is shown instead.
+ * effect is shown instead.
  */
 const CORRECT_DECISIONS: Cases<CorrectDecision, string> = {
   vote: (decision) =>

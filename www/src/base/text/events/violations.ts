@@ -1,104 +1,20 @@
-/** Describes violations, with one sentence for each property. */
+/** Describes violations. The sentence for each property comes from `src/sim/property/harm.rs`. */
 import words from "../../../../../src/text/en/properties.json" with { type: "json" };
 import type { EntryView, View, Violation } from "../../../../pkg/raftarium.js";
-import { type Cases, match } from "../../wasm/match.js";
-import { PERSON } from "../../wasm/person.js";
-import { clientName, datum, replicaName, replicaNames, sentenceCase } from "../names.js";
-import { say } from "../say.js";
+import { harmOf } from "../../wasm/load.js";
+import { payloadOf, tagOf } from "../../wasm/match.js";
+import { datum, replicaNames, sentence } from "../names.js";
+import { say, worded } from "../say.js";
 
-const BROKEN: Cases<Violation, string> = {
-  election_safety: ({ term, first, second }) =>
-    say(words.election_safety, { first: replicaName(first), second: replicaName(second), term }),
-  leader_append_only: ({ leader, term, index }) =>
-    say(words.leader_append_only, { leader: replicaName(leader), term, index }),
-  log_matching: ({ replica, index, term }) =>
-    say(words.log_matching, { index, term, replica: replicaName(replica) }),
-  leader_completeness: ({ leader, term, index, committed_in }) =>
-    say(words.leader_completeness, { leader: replicaName(leader), term, index, committed_in }),
-  state_machine_safety: ({ replica, index }) =>
-    say(words.state_machine_safety, { replica: replicaName(replica), index }),
-  committed_stays: ({ replica, index }) =>
-    say(words.committed_stays, { replica: replicaName(replica), index }),
-  committed_on_quorum: ({ replica, index }) =>
-    say(words.committed_on_quorum, { replica: replicaName(replica), index }),
-  never_back: ({ replica, what, from, to }) =>
-    say(words.never_back, {
-      replica: replicaName(replica),
-      what: words[`ratchet_${what}`],
-      from,
-      to,
-    }),
-  one_vote_a_term: ({ replica, term, first, second }) => {
-    const then = second
-      ? say(words.then_voted, { candidate: replicaName(second) })
-      : words.then_forgot;
-    return say(words.one_vote_a_term, {
-      replica: replicaName(replica),
-      first: replicaName(first),
-      term,
-      then,
-    });
-  },
-  index_order: ({ replica, snapshot, applied, commit, last }) =>
-    say(words.index_order, { replica: replicaName(replica), snapshot, applied, commit, last }),
-  match_index: ({ leader, follower, match_index, next_index, durable_index }) => {
-    const but =
-      match_index >= next_index
-        ? say(words.match_index_sends, { next_index })
-        : durable_index < match_index
-          ? say(words.match_index_ends, { durable_index })
-          : words.match_index_differs;
-    return say(words.match_index, {
-      leader: replicaName(leader),
-      follower: replicaName(follower),
-      match_index,
-      why: but,
-    });
-  },
-  prepared_successor: ({ leader, successor, last, durable_index }) =>
-    say(words.prepared_successor, {
-      leader: replicaName(leader),
-      successor: replicaName(successor),
-      durable_index,
-      last,
-    }),
-  equal_state: ({ replica, index }) =>
-    say(words.equal_state, { replica: replicaName(replica), index }),
-  one_uncommitted_membership: ({ replica, first, second }) =>
-    say(words.one_uncommitted_membership, { replica: replicaName(replica), second, first }),
-  membership_of_log: ({ replica, index, latest }) =>
-    say(words.membership_of_log, { replica: replicaName(replica), index, latest }),
-  write_before_send: (violation) => {
-    const { term, lacks } = violation;
-    const [replica, to] = [replicaName(violation.replica), replicaName(violation.to)];
-    // The core adds this field if the vote is missing from the disk because it is a second vote.
-    return "first_vote" in violation && typeof violation.first_vote === "number"
-      ? say(words.second_vote, {
-          replica,
-          term,
-          first: replicaName(violation.first_vote),
-          second: to,
-        })
-      : say(words.write_before_send, { replica, to, term, what: words[`lacking_${lacks}`] });
-  },
-  no_phantom_writes: ({ index, client, sequence }) =>
-    say(words.no_phantom_writes, { index, request: requestName(client, sequence) }),
-  exactly_once: ({ index, client, sequence }) =>
-    say(words.exactly_once, { index, request: requestName(client, sequence) }),
-  no_stale_read: ({ replica, client, committed_index, read_index }) =>
-    say(words.no_stale_read, {
-      replica: replicaName(replica),
-      client: clientName(client),
-      read_index,
-      committed_index,
-    }),
-  acknowledged_stays: ({ index, client, sequence }) =>
-    say(words.acknowledged_stays, { request: sentenceCase(requestName(client, sequence)), index }),
-};
-
-/** Returns a violation as a sentence. */
+/** Returns a violation as a sentence, with the name of the property if it is a well-known one. */
 export function violationText(violation: Violation): string {
-  return match(violation, BROKEN);
+  const facts = payloadOf(violation);
+  // The core adds this field if the vote is missing from the disk because it is a second vote.
+  const firstVote = "first_vote" in facts ? Number(facts.first_vote) : undefined;
+  const what = sentence(worded(harmOf(violation, firstVote).text));
+  const named: Partial<Record<string, string>> = words.named;
+  const frame = named[tagOf(violation)];
+  return frame ? say(frame, { what }) : what;
 }
 
 /**
@@ -134,10 +50,4 @@ export function diskFaultText({ replicas }: View): string {
   return forgetful.length === 0
     ? ""
     : say(words.disks_fault, { count: forgetful.length, replicas: replicaNames(forgetful) });
-}
-
-function requestName(client: number, sequence: number): string {
-  return client === PERSON
-    ? say(words.your_request, { sequence })
-    : say(words.request_of, { sequence, client: clientName(client) });
 }

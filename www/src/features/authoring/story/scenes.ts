@@ -2,10 +2,10 @@
 
 import words from "../../../../../src/text/en/story-player.json" with { type: "json" };
 import type {
+  HarmReport,
   PerformedEvent,
   PerformedStep,
   ReplicaChange,
-  StoryHarm,
   StoryMessage,
   StoryPerformance,
 } from "../../../../pkg/raftarium.js";
@@ -29,7 +29,7 @@ export interface Span {
 /** The cluster between two events. Its only messages are the delayed ones. */
 export interface Moment {
   readonly scene: Scene;
-  readonly harm?: StoryHarm | undefined;
+  readonly harm?: HarmReport | undefined;
   /** The entries that have been appended since the latest sentence. */
   readonly fresh: readonly Span[];
   /** The index that must be visible if the logs are too long for the picture. */

@@ -200,6 +200,6 @@ function onlyIn(name: string, { rules = [] }: View) {
 }
 
 function description(name: string) {
-  const { story, source } = ruleStory(name);
-  return html`<p class="muted">${remarked(story, joined("clauses", [name, source]))}</p>`;
+  const { effect, source } = ruleStory(name);
+  return html`<p class="muted">${remarked(effect, joined("clauses", [name, source]))}</p>`;
 }
