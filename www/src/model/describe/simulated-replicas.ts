@@ -6,7 +6,7 @@ import { configurationOf, halvesOf, isJoint, standingIn } from "../../base/wasm/
 import { hasBug } from "../../base/wasm/rules.js";
 import { LINKED_MAX } from "../../picture/paint/layout.js";
 import { CALM_MS } from "../../picture/paint/logs/window.js";
-import type { EntryReader } from "../../picture/paint/look.js";
+import type { EntryReader } from "../../picture/scene/logs.js";
 import type { Disk, Log, Replica, Slot, Store, Tally } from "../../picture/scene/scene.js";
 import type { Frame } from "../core/session.js";
 import type { DetailCache } from "../core/world/detail-cache.js";

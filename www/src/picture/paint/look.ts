@@ -1,6 +1,6 @@
 /** The reader's side of a picture: the parts that are wanted, and the things that are pointed at. */
 import type { StepLayout } from "../../../pkg/raftarium.js";
-import type { Slot } from "../scene/scene.js";
+import type { EntryReader } from "../scene/logs.js";
 import type { Spotlight } from "../scene/spotlight.js";
 import type { Name, Subject } from "../scene/subject.js";
 import type { Style } from "./style.js";
@@ -46,13 +46,6 @@ export interface Look {
   /** Reads `count` entries from index `first` on, for a log that omits its `entries`. */
   readonly readEntries?: EntryReader | undefined;
 }
-
-export type EntryReader = (
-  replica: number,
-  first: number,
-  count: number,
-  withCommands: boolean,
-) => readonly Slot[];
 
 /** The part of the logs that the user has chosen to display. */
 export interface LogWindow {

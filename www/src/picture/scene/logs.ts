@@ -1,11 +1,17 @@
 /** Reads the logs of a scene. */
-import type { Look } from "../paint/look.js";
 import type { Log, LogsSummary, Replica, Scene, Slot } from "./scene.js";
+
+export type EntryReader = (
+  replica: number,
+  first: number,
+  count: number,
+  withCommands: boolean,
+) => readonly Slot[];
 
 /** Returns the contents of a replica's log at `count` indices, from `first` on. */
 export function slotsOf(
   { id, log }: Replica,
-  look: Look,
+  look: { readonly readEntries?: EntryReader | undefined },
   first: number,
   count: number,
   withCommands = true,
