@@ -18,7 +18,7 @@ export class Driver {
       return () => this.#due.delete(call);
     },
     prefersStillness: () => false,
-    copy: () => Promise.resolve(),
+    copy: () => Promise.resolve(true),
     download: (name) => name,
   });
 

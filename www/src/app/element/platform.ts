@@ -2,6 +2,7 @@
 
 import { inLanguageOf, languageAt } from "../../base/languages/languages.js";
 import { useLanguage } from "../../base/text/language.js";
+import { copyText } from "../../cluster/ui/clipboard.js";
 import { download } from "../../cluster/ui/files/download.js";
 import type { Platform } from "../../model/core/platform.js";
 
@@ -13,7 +14,7 @@ export const BROWSER: Platform = {
     return () => clearTimeout(timer);
   },
   prefersStillness: () => matchMedia("(prefers-reduced-motion: reduce)").matches,
-  copy: (text) => navigator.clipboard.writeText(text),
+  copy: copyText,
   download,
 };
 

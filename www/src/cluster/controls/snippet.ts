@@ -4,6 +4,7 @@
 import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/controls.json" with { type: "json" };
 import { SYSTEMS, type System, snippet, takesPicture } from "../../base/text/snippets.js";
+import { copyText } from "../ui/clipboard.js";
 import { choicesOf, select } from "../ui/fields.js";
 import { download } from "../ui/files/download.js";
 import { saveIcon } from "../ui/icons.js";
@@ -104,13 +105,8 @@ export class RaftSnippet extends Part {
 
   readonly #copy = async () => {
     const area = this.renderRoot.querySelector("textarea");
-    area?.select();
-    try {
-      await navigator.clipboard.writeText(area?.value ?? "");
-      this.controller.say(words.on_the_clipboard);
-    } catch {
-      this.controller.say(words.copy_from_the_field);
-    }
+    const isCopied = await copyText(area?.value ?? "", area);
+    this.controller.say(isCopied ? words.on_the_clipboard : words.copy_from_the_field);
   };
 
   readonly #save = () => {

@@ -6,6 +6,7 @@ import words from "../../../../src/text/en/teachers.json" with { type: "json" };
 import { say } from "../../base/text/say.js";
 import { loadCore } from "../../base/wasm/load.js";
 import { anyLanguage } from "../../cluster/ui/any-language.js";
+import { copyText } from "../../cluster/ui/clipboard.js";
 import { download } from "../../cluster/ui/files/download.js";
 import { shared } from "../../cluster/ui/styles/shared.css.js";
 import { fragmentOf } from "../guide/exercise/exercise.js";
@@ -79,12 +80,8 @@ export class RaftReady extends anyLanguage(LitElement) {
   }
 
   async #copy(link: string): Promise<void> {
-    try {
-      await navigator.clipboard.writeText(link);
-      this.copied = { link, said: exerciseWords.copied };
-    } catch {
-      this.copied = { link, said: exerciseWords.copy_by_hand };
-    }
+    const said = (await copyText(link)) ? exerciseWords.copied : exerciseWords.copy_by_hand;
+    this.copied = { link, said };
   }
 }
 

@@ -1,6 +1,7 @@
 /** The start page, which offers the four ways to test your own Raft. */
 import { html } from "lit";
 import words from "../../../../src/text/en/own.json" with { type: "json" };
+import { copyText } from "../../cluster/ui/clipboard.js";
 import type { NamedFile } from "../../cluster/ui/files/drops.js";
 import { manual } from "../../cluster/ui/manual.js";
 
@@ -58,11 +59,7 @@ export function start(take: (files: NamedFile[]) => void) {
 
 async function copy({ currentTarget }: Event): Promise<void> {
   const button = currentTarget as HTMLElement;
-  try {
-    await navigator.clipboard.writeText(COMMAND);
+  if (await copyText(COMMAND, button.previousElementSibling)) {
     button.textContent = words.copied;
-  } catch {
-    // Select the command, so that the user can copy it with the keyboard.
-    getSelection()?.selectAllChildren(button.previousElementSibling ?? button);
   }
 }

@@ -7,6 +7,7 @@ import laneWords from "../../../../src/text/en/lanes.json" with { type: "json" }
 import words from "../../../../src/text/en/report.json" with { type: "json" };
 import { sentenceCase } from "../../base/text/names.js";
 import { count, counted, say } from "../../base/text/say.js";
+import { copyText } from "../../cluster/ui/clipboard.js";
 import { backIcon, copyIcon, nextIcon } from "../../cluster/ui/icons.js";
 import { withCode } from "./code-spans.js";
 import type { LookAt } from "./drawn.js";
@@ -180,15 +181,8 @@ export function command(text: string) {
   const copy = async ({ target }: Event) => {
     const card = (target as Element).closest(".command");
     const [code, status] = [card?.querySelector("code"), card?.querySelector("output")];
-    try {
-      await navigator.clipboard.writeText(text);
-      status?.replaceChildren(words.copied);
-    } catch {
-      if (code) {
-        getSelection()?.selectAllChildren(code);
-      }
-      status?.replaceChildren(words.copy_by_hand);
-    }
+    const isCopied = await copyText(text, code);
+    status?.replaceChildren(isCopied ? words.copied : words.copy_by_hand);
   };
   // Wrap each word in a span, so that a line never breaks inside a flag such as `--seed`.
   const parts = text

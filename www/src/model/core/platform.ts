@@ -4,8 +4,8 @@ export interface Platform extends Clock {
   prefersStillness(): boolean;
   /** Returns to the cluster's language after a wait, during which another figure may have run. */
   resumeLanguage?(): void;
-  /** Puts a text on the clipboard. Fails if access is denied. */
-  copy(text: string): Promise<void>;
+  /** Puts a text on the clipboard. Returns false if access is denied. */
+  copy(text: string): Promise<boolean>;
   /** Offers a file to the user. Returns the message for the user. */
   download(name: string, type: string, content: string): string;
 }

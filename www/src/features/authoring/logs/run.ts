@@ -6,6 +6,7 @@ import controls from "../../../../../src/text/en/controls.json" with { type: "js
 import words from "../../../../../src/text/en/logs.json" with { type: "json" };
 import player from "../../../../../src/text/en/story-player.json" with { type: "json" };
 import type { WrittenLine } from "../../../../pkg/raftarium.js";
+import { copyText } from "../../../cluster/ui/clipboard.js";
 import { backIcon, copyIcon } from "../../../cluster/ui/icons.js";
 import { RaftStory } from "../story/raft-story.js";
 import type { Demo } from "./findings.js";
@@ -73,12 +74,8 @@ export class Run {
   }
 
   async #copy(): Promise<void> {
-    try {
-      await navigator.clipboard.writeText(this.#text);
-      this.#status = controls.on_the_clipboard;
-    } catch {
-      this.#status = controls.copy_from_the_field;
-    }
+    const isCopied = await copyText(this.#text);
+    this.#status = isCopied ? controls.on_the_clipboard : controls.copy_from_the_field;
     this.#host.requestUpdate();
   }
 }

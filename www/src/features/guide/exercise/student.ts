@@ -8,6 +8,7 @@ import words from "../../../../../src/text/en/exercise.json" with { type: "json"
 import guideWords from "../../../../../src/text/en/guide.json" with { type: "json" };
 import { counted, say } from "../../../base/text/say.js";
 import { mayDeleteStorage } from "../../../cluster/ui/browser.js";
+import { copyText } from "../../../cluster/ui/clipboard.js";
 import { picker } from "../../../cluster/ui/files/pickers.js";
 import { backIcon, nextIcon, playIcon, restartIcon } from "../../../cluster/ui/icons.js";
 import type { GuidedController } from "../controller.js";
@@ -144,16 +145,10 @@ export function codeField({ lesson, exercise, solved, phase, at }: GuideState) {
   }
   const whole = gradedTasks(lesson).length;
   const earned = { solved: solvedSteps.length, whole, ...pointsOf(lesson, solvedSteps) };
-  const { copied, copy_by_hand } = words;
   const copy = async (event: Event) => {
     const button = event.currentTarget as HTMLElement;
-    button.parentElement?.querySelector("input")?.select();
-    try {
-      await navigator.clipboard.writeText(code);
-      button.textContent = copied;
-    } catch {
-      button.textContent = copy_by_hand;
-    }
+    const isCopied = await copyText(code, button.parentElement?.querySelector("input"));
+    button.textContent = isCopied ? words.copied : words.copy_by_hand;
   };
   // Recreate the button whenever the code changes, so that its label no longer says that the code
   // was copied.

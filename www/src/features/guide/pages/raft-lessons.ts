@@ -8,6 +8,7 @@ import words from "../../../../../src/text/en/lessons.json" with { type: "json" 
 import { joined, say } from "../../../base/text/say.js";
 import { errorText } from "../../../base/wasm/errors.js";
 import { mayDeleteStorage } from "../../../cluster/ui/browser.js";
+import { copyText } from "../../../cluster/ui/clipboard.js";
 import { download } from "../../../cluster/ui/files/download.js";
 import { Part } from "../../../cluster/ui/part.js";
 import { retryButton } from "../../../cluster/ui/retry.js";
@@ -155,14 +156,7 @@ export class RaftLessons extends Part {
 
   readonly #copy = async () => {
     const link = `${this.controller.sharing.base}#learn.${this.#progress.code}`;
-    try {
-      await navigator.clipboard.writeText(link);
-      this.controller.platform.resumeLanguage?.();
-      this.said = words.copied;
-    } catch {
-      this.controller.platform.resumeLanguage?.();
-      this.said = say(words.not_copied, { link });
-    }
+    this.said = (await copyText(link)) ? words.copied : say(words.not_copied, { link });
   };
 
   readonly #open = async ({ target }: Event) => {

@@ -14,6 +14,7 @@ import { STAGES, type Stage, stageNamed } from "../../../base/text/stage-names.j
 import { errorText } from "../../../base/wasm/errors.js";
 import { anyLanguage } from "../../../cluster/ui/any-language.js";
 import { mayDeleteStorage } from "../../../cluster/ui/browser.js";
+import { copyText } from "../../../cluster/ui/clipboard.js";
 import { download } from "../../../cluster/ui/files/download.js";
 import { fileIcon, linkIcon, playIcon, saveIcon } from "../../../cluster/ui/icons.js";
 import { isComposing } from "../../../cluster/ui/keys.js";
@@ -496,10 +497,9 @@ export class RaftWorkbench extends anyLanguage(LitElement) {
     return this.#showingErrors(async () => {
       const fragment = await fragmentOf({ code: this.opened.code, settings: this.settings });
       const link = location.href.replace(/[?#].*/, "") + fragment;
-      try {
-        await navigator.clipboard.writeText(link);
+      if (await copyText(link)) {
         this.said = status.link_copied;
-      } catch {
+      } else {
         this.link = link;
         this.said = status.copy_the_link;
       }

@@ -128,15 +128,10 @@ export class Sharing {
    * omits.
    */
   async copy(link: string, lacks = ""): Promise<void> {
-    try {
-      const { platform } = this.#controller;
-      await platform.copy(link).finally(platform.resumeLanguage);
-      this.#controller.set({ link: undefined });
-      this.#controller.say(joined("sentences", [words.link_copied, lacks]));
-    } catch {
-      this.#controller.set({ link });
-      this.#controller.say(joined("sentences", [words.copy_the_link, lacks]));
-    }
+    const isCopied = await this.#controller.platform.copy(link);
+    this.#controller.set({ link: isCopied ? undefined : link });
+    const said = isCopied ? words.link_copied : words.copy_the_link;
+    this.#controller.say(joined("sentences", [said, lacks]));
   }
 
   closeLink(): void {

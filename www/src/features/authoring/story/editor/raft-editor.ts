@@ -16,6 +16,7 @@ import { say } from "../../../../base/text/say.js";
 import { errorText } from "../../../../base/wasm/errors.js";
 import { enterCore } from "../../../../base/wasm/load.js";
 import { savePicture } from "../../../../cluster/controls/save-picture.js";
+import { copyText } from "../../../../cluster/ui/clipboard.js";
 import { definePart } from "../../../../cluster/ui/define.js";
 import { download } from "../../../../cluster/ui/files/download.js";
 import { shared } from "../../../../cluster/ui/styles/shared.css.js";
@@ -273,13 +274,8 @@ export class RaftEditor extends LitElement {
 
   async #copy(): Promise<void> {
     const field = this.renderRoot.querySelector<HTMLTextAreaElement>("#wrapped");
-    field?.select();
-    try {
-      await navigator.clipboard.writeText(field?.value ?? "");
-      this.status = controls.on_the_clipboard;
-    } catch {
-      this.status = controls.copy_from_the_field;
-    }
+    const isCopied = await copyText(field?.value ?? "", field);
+    this.status = isCopied ? controls.on_the_clipboard : controls.copy_from_the_field;
   }
 }
 
