@@ -18,7 +18,7 @@ import { openHow } from "../menus.mjs";
 
 async function how(cluster: Locator, name: string): Promise<void> {
   await openHow(cluster);
-  const line = cluster.locator("raft-how").getByRole("button", { name });
+  const line = cluster.locator("raft-help").getByRole("button", { name });
   await expect(line).toBeInViewport();
   await line.click();
 }
@@ -60,10 +60,14 @@ test("on a phone all of it is done by its name, one after the other", async ({ p
 
 test("the keyboard goes through the list, and on to what it leads to", async ({ page }) => {
   const cluster = await openPage(page);
-  await page.waitForFunction(() => customElements.get("raft-how") !== undefined);
+  await page.waitForFunction(() => customElements.get("raft-help") !== undefined);
   const open = cluster.getByRole("button", { name: "How do I…?" });
   await open.press("Enter");
-  expect(await violations(page, { within: ["raft-cluster", "raft-how-dialog"] })).toEqual([]);
+  await expect(cluster.getByRole("dialog").getByRole("heading")).toHaveText([
+    "How do I…?",
+    "What you can do",
+  ]);
+  expect(await violations(page, { within: ["raft-cluster", "raft-help"] })).toEqual([]);
   await page.keyboard.press("Escape");
   await expect(open).toBeFocused();
   expect(await call(cluster, ({ playing }) => playing)).toBe(true);
@@ -71,7 +75,7 @@ test("the keyboard goes through the list, and on to what it leads to", async ({ 
   await expect(cluster.getByRole("button", { name: "Crash the leader" })).toBeFocused();
   await page.keyboard.press("Shift+Tab");
   await page.keyboard.press("Shift+Tab");
-  await expect(cluster.locator("raft-how button").last()).toBeFocused();
+  await expect(cluster.locator("raft-help button").last()).toBeFocused();
   for (const key of ["Tab", "Tab", "ArrowDown", "ArrowDown", "Tab", "Enter"]) {
     await page.keyboard.press(key);
   }

@@ -157,9 +157,11 @@ test("the laboratory can be translated", { tag: "@all" }, async ({ page }) => {
   await click("raft-action-menu .quiet button");
   await check(cluster.locator("raft-store dialog"));
   await page.keyboard.press("Escape");
+  await click("button.how");
+  await check(cluster.locator("raft-help b"));
+  await page.keyboard.press("Escape");
   for (const [dialog, part] of [
     ["raft-story-picker", "raft-stories h3"],
-    ["raft-how-dialog", "raft-how b"],
     ["raft-export-dialog", "raft-export-dialog select"],
     ["raft-embed-dialog", "raft-snippet select"],
   ] as const) {

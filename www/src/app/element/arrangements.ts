@@ -2,6 +2,7 @@
 import { html, nothing } from "lit";
 import { classMap } from "lit/directives/class-map.js";
 import { guard } from "lit/directives/guard.js";
+import controlWords from "../../../../src/text/en/controls.json" with { type: "json" };
 import menus from "../../../../src/text/en/menus.json" with { type: "json" };
 import panelWords from "../../../../src/text/en/panels.json" with { type: "json" };
 import { currentLanguage } from "../../base/text/language.js";
@@ -59,7 +60,7 @@ export function laboratory(controller: Controller, options: Options) {
         : branches
     }
     ${steps ? html`<raft-compare .controller=${controller}></raft-compare>` : nothing}
-    <raft-help .controller=${controller}></raft-help>
+    <raft-help .controller=${controller} .hasList=${full && tabbed}></raft-help>
   </div>`;
 }
 
@@ -144,7 +145,7 @@ function messageRows(controller: Controller, { controls, parts, full, tabbed, wi
   return html`<div class="messages">
     <div class="requests">
       ${parts.has("form") ? html`<raft-client-form part="form" .controller=${controller}></raft-client-form>` : nothing}
-      ${full && tabbed && width === "window" ? html`<raft-how-dialog .controller=${controller}></raft-how-dialog>` : nothing}
+      ${full && tabbed && width === "window" ? html`<button class="how plain" aria-haspopup="dialog" @click=${() => controller.showHelp("how")}>${controlWords.how}</button>` : nothing}
     </div>
     <div class="line">
       ${failure === undefined ? nothing : banner(failure, givenUp, controller, search)}

@@ -83,6 +83,11 @@ export const laboratoryLayout = css`
     grid-template-columns: minmax(0, 1fr);
     gap: var(--_gap);
   }
+  .how {
+    color: var(--_accent);
+    font-weight: 700;
+    white-space: nowrap;
+  }
   .requests {
     display: flex;
     align-items: center;

@@ -59,6 +59,10 @@ export class RaftMoreMenu extends Part {
       .pairs :is(hr, small, kbd) {
         display: none;
       }
+      .how {
+        color: var(--_accent);
+        font-weight: 700;
+      }
       .title {
         margin-block-start: 0.25rem;
         padding-block: 0.375rem 0.125rem;
@@ -83,7 +87,7 @@ export class RaftMoreMenu extends Part {
     const { controller, has, alone } = this;
     const time = say(words.time_now, { time: seconds(controller.state.frame?.nowUs ?? 0) });
     const lines = html`
-      ${has.full && has.tabbed ? html`<raft-how-dialog .controller=${controller}></raft-how-dialog>` : nothing}
+      ${has.full && has.tabbed ? html`<div class="how">${menuLine(controls.how, () => controller.showHelp("how"))}</div>` : nothing}
       ${alone ? speedLine(controller) : nothing}
       ${alone && has.full ? this.#scenario() : nothing}
       ${alone && has.full && has.tabbed ? this.#tabs() : nothing}

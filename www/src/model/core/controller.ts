@@ -516,8 +516,8 @@ export class Controller extends Store {
     this.redraw();
   }
 
-  showHelp(shown = true): void {
-    this.set({ helpShown: shown });
+  showHelp(topic: State["helpShown"] = "keys"): void {
+    this.set({ helpShown: topic });
   }
 
   override fail(failure: WordedFailure, harm?: WordedFailure["message"]): void {

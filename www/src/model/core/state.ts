@@ -121,7 +121,8 @@ export interface State extends TimeState {
   readonly panel: PanelState;
   readonly tab: Tab;
   readonly sight: StageMode;
-  readonly helpShown: boolean;
+  /** The topic with which the help begins, while it is open. */
+  readonly helpShown: "keys" | "how" | false;
   /** The sentence in the status line. */
   readonly status: string;
   /** A status that the laboratory only announces to screen readers, because its timeline shows the same. */

@@ -2,7 +2,6 @@
 
 import { RaftClientForm } from "../../../cluster/controls/client-form.js";
 import { RaftFlaw } from "../../../cluster/controls/flaw.js";
-import { RaftHowDialog } from "../../../cluster/controls/how-dialog.js";
 import { RaftLinkField } from "../../../cluster/controls/link-field.js";
 import { RaftNarration } from "../../../cluster/controls/narration.js";
 import { RaftShare } from "../../../cluster/controls/share.js";
@@ -27,7 +26,6 @@ export const PARTS = {
   "raft-branches": RaftBranches,
   "raft-client-form": RaftClientForm,
   "raft-flaw": RaftFlaw,
-  "raft-how-dialog": RaftHowDialog,
   "raft-link-field": RaftLinkField,
   "raft-more-menu": RaftMoreMenu,
   "raft-narration": RaftNarration,

@@ -3,7 +3,6 @@
 import { RaftEmbedDialog } from "../../../cluster/controls/embed-dialog.js";
 import { RaftExportDialog } from "../../../cluster/controls/export-dialog.js";
 import { RaftHelp } from "../../../cluster/controls/help.js";
-import { RaftHow } from "../../../cluster/controls/how.js";
 import { RaftSnippet } from "../../../cluster/controls/snippet.js";
 import { RaftStories } from "../../../cluster/menus/raft-stories.js";
 import { RaftInspector } from "../../../cluster/panels/inspector/inspector.js";
@@ -28,7 +27,6 @@ export const PARTS = {
   "raft-exercise-dialog": RaftExerciseDialog,
   "raft-export-dialog": RaftExportDialog,
   "raft-help": RaftHelp,
-  "raft-how": RaftHow,
   "raft-inspector": RaftInspector,
   "raft-legend": RaftLegend,
   "raft-logs": RaftLogs,
