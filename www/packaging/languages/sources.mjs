@@ -21,7 +21,7 @@ const STAGES = "src/judge/text/en/stages";
 const CONTENT = ["src/lesson/course", "src/sim/scenario/shipped", "src/lesson/stories"];
 /** The fields of lessons and scenarios that a learner reads. */
 const CONTENT_FIELDS = [
-  ...["title", "about", "lines", "section", "say", "watch", "watch_task", "regions"],
+  ...["title", "about", "lines", "section", "thesis", "say", "watch", "watch_task", "regions"],
   ...["hints", "why", "happened", "learned", "without", "with", "good", "bad", "head"],
 ];
 

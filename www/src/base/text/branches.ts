@@ -10,7 +10,7 @@ import type {
   Moment,
 } from "../../../pkg/raftarium.js";
 import { actionText, isRoutine } from "./actions.js";
-import { count, replicaName, seconds } from "./names.js";
+import { count, replicaName, seconds, withoutStop } from "./names.js";
 import { counted, joined, say, translated } from "./say.js";
 
 /**
@@ -88,10 +88,6 @@ export function actionPhrase(action: Action | undefined): string {
     return say(words.clock_ticks, { replica: replicaName(action.tick.replica) });
   }
   return isRoutine(action) ? words.something_else : withoutStop(actionText(action));
-}
-
-function withoutStop(sentence: string): string {
-  return sentence.replace(/\p{Sentence_Terminal}$/u, "");
 }
 
 /**

@@ -3,7 +3,7 @@ import words from "../../../../src/text/en/failures.json" with { type: "json" };
 import type { Flaw, RuleStory, RuleTexts, View } from "../../../pkg/raftarium.js";
 import { ruleTexts } from "../wasm/load.js";
 import { furtherBugs } from "../wasm/rules.js";
-import { replicaName } from "./names.js";
+import { replicaName, withoutStop } from "./names.js";
 import { say, worded } from "./say.js";
 
 /** The thesis adds this rule, but the paper's Figure 2 does not have it. */
@@ -36,7 +36,7 @@ export function flawTitle(flaw: Flaw): string {
 }
 
 function asClause(title: string): string {
-  return title.charAt(0).toLowerCase() + title.slice(1).replace(/\p{Sentence_Terminal}$/u, "");
+  return title.charAt(0).toLowerCase() + withoutStop(title.slice(1));
 }
 
 /**

@@ -224,6 +224,11 @@ export function sentence(text: string): string {
   );
 }
 
+/** Returns a sentence as a label, in any language. */
+export function withoutStop(text: string): string {
+  return text.replace(/\p{Sentence_Terminal}$/u, "");
+}
+
 /** Joins names as "a", "a and b" or "a, b and c". */
 export function listed(names: readonly string[]): string {
   return joined("and", names);

@@ -161,18 +161,18 @@ function drawReign(
 ): void {
   const { theme } = brush;
   const { term, role, status } = stretch;
-  const paint = bandPaint(theme, term, role === 3);
+  const paint = bandPaint(theme, term, role === "leader");
   const width = to - from;
   if (status === "crashed") {
     brush.line(from, y, to, y).stroke(theme.ground, 12).stroke(theme.danger.edge, 1, [3, 5]);
     return;
   }
-  const high = role === 3 ? 12 : 6;
+  const high = role === "leader" ? 12 : 6;
   brush.bar(from, y - high / 2, width, high, term > 0 ? paint.fill : theme.faint);
-  if (role === 1 || role === 2) {
+  if (role === "pre_candidate" || role === "candidate") {
     brush.box(from + 0.75, y - 4.75, Math.max(0, width - 1.5), 9.5);
-    brush.stroke(paint.edge, 1.5, role === 1 ? [2, 2] : []);
-  } else if (role === 0 && term > 0) {
+    brush.stroke(paint.edge, 1.5, role === "pre_candidate" ? [2, 2] : []);
+  } else if (role === "follower" && term > 0) {
     brush.bar(from, y + 2, width, 1, paint.edge);
   }
   if (status === "paused") {
@@ -193,7 +193,7 @@ export function drawTerms(brush: CanvasBrush, picture: Picture): void {
     let before = -1;
     for (const { state, from, to } of inSight(picture, stretches)) {
       const { term, role, status } = state;
-      const leads = role === 3;
+      const leads = role === "leader";
       const texts = leads ? [say(words.leader_term, { term }), `${term}`] : [`${term}`];
       const text = brush.firstFitting(texts, to - from - 10);
       if (text !== undefined && term > 0 && status !== "crashed" && (leads || term !== before)) {

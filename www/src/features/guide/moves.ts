@@ -4,7 +4,7 @@ import words from "../../../../src/text/en/guide.json" with { type: "json" };
 import language from "../../../../src/text/en/language.json" with { type: "json" };
 import type { Action } from "../../../pkg/raftarium.js";
 import { actionText } from "../../base/text/actions.js";
-import { replicaName } from "../../base/text/names.js";
+import { replicaName, withoutStop } from "../../base/text/names.js";
 import { joined, say } from "../../base/text/say.js";
 import { payloadOf, tagOf } from "../../base/wasm/match.js";
 import { PERSON } from "../../base/wasm/person.js";
@@ -62,7 +62,7 @@ function moveName(action: Action, { offers }: Task, origin: typeof BUILT_IN): st
       return say(words.move_save, { key: operation.put.key, value: operation.put.value });
     }
   }
-  return buttonName(action) ?? actionText(action).replace(/\p{Sentence_Terminal}$/u, "");
+  return buttonName(action) ?? withoutStop(actionText(action));
 }
 
 /** Returns the words for an action on one replica or link, if the action names its replicas by number. */

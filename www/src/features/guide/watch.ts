@@ -2,13 +2,14 @@
 import words from "../../../../src/text/en/guide.json" with { type: "json" };
 import { replicaName } from "../../base/text/names.js";
 import { joined, say, translated } from "../../base/text/say.js";
+import { stepName } from "./course/course.js";
 import type { School } from "./course/school.js";
 import type { GuideState } from "./guide-state.js";
 
 /** Returns the lesson's own sentence. In a teacher's lesson, names the replicas that the step is `about`. */
 export function watchText({ chapters }: School, { lesson, at, place, phase }: GuideState): string {
   const field = phase === "moving" ? "watch" : "watch_task";
-  const own = place && chapters[place.chapter]?.[field]?.[`${place.part + 1}.${at + 1}`];
+  const own = place && chapters[place.chapter]?.[field]?.[stepName(place.part, at)];
   if (own) {
     return translated(own);
   }

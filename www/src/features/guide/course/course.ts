@@ -109,8 +109,10 @@ export interface DeadEnd<Condition = Goal> {
 export interface Rule {
   readonly title: string;
   readonly lines: readonly string[];
-  /** The source in the paper or the thesis, such as “§5.2”. */
+  /** The source in the paper, such as “§5.2”. */
   readonly section: string;
+  /** A further source, such as “thesis §6.2”. */
+  readonly thesis?: string;
 }
 
 /** A position in the lessons: a part, and the index of a step in that part, from 0. */
@@ -126,13 +128,18 @@ export const ESSENTIALS = 4;
 
 export const ALL_CHAPTERS = new Lazy(async () => (await import("./chapters.js")).CHAPTERS);
 
+/** Returns a step's name in a lesson's file, such as "8.2". Files and addresses count from 1, and the code from 0. */
+export function stepName(part: number, step: number): string {
+  return `${part + 1}.${step + 1}`;
+}
+
 /**
  * Returns the address of a step, such as `lesson-3.2.4` for lesson 3, part 2, step 4. The step's
  * number is omitted for a part's first step, as in `lesson-3.2` or `exam-before.7`.
  */
 export function placeText({ chapter, part, blind }: Place, step = 0): string {
   const lesson = chapter < EXAM ? `lesson-${chapter + 1}` : `exam-${blind ? "before" : "after"}`;
-  return step === 0 ? `${lesson}.${part + 1}` : `${lesson}.${part + 1}.${step + 1}`;
+  return step === 0 ? `${lesson}.${part + 1}` : `${lesson}.${stepName(part, step)}`;
 }
 
 /**

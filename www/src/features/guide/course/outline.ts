@@ -1,5 +1,5 @@
 /** The structure of a lesson or of the exam: teaching order, screens, tasks and themes. */
-import type { Chapter, Screen } from "./course.js";
+import { type Chapter, type Screen, stepName } from "./course.js";
 
 /** A part of a chapter, with the steps that it has. */
 export interface Section {
@@ -45,7 +45,7 @@ export function sectionsOf(
 }
 
 export function isSkipped(chapter: Chapter | undefined, part: number, step: number): boolean {
-  return chapter?.skipped?.includes(`${part + 1}.${step + 1}`) ?? false;
+  return chapter?.skipped?.includes(stepName(part, step)) ?? false;
 }
 
 /** The times that a learner is assumed to need for a screen, in seconds. */

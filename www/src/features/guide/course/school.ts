@@ -12,14 +12,16 @@ import {
   TOPICS,
   type Topic,
 } from "../guide-state.js";
-import type { DeadEnd, Endings } from "./course.js";
 import {
   ALL_CHAPTERS,
   type Chapter,
+  type DeadEnd,
   type Destination,
+  type Endings,
   EXAM,
   type Screen,
   type Stop,
+  stepName,
 } from "./course.js";
 import {
   isSkipped,
@@ -98,7 +100,7 @@ export class School {
   /** Returns the known dead ends of a step's task. */
   deadEndsAt({ place, at }: Pick<GuideState, "place" | "at">): readonly DeadEnd[] {
     const all = place && this.chapters[place.chapter]?.dead_ends;
-    return all?.filter(({ step }) => place && step === `${place.part + 1}.${at + 1}`) ?? [];
+    return all?.filter(({ step }) => place && step === stepName(place.part, at)) ?? [];
   }
 
   /** True if the opening screen comes right before this part. */

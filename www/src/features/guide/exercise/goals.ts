@@ -2,7 +2,7 @@
  * The name of a goal in the form. A teacher can choose any goal but `own` without writing a
  * condition.
  */
-import words from "../../../../../src/text/en/exercise.json" with { type: "json" };
+import type words from "../../../../../src/text/en/exercise.json";
 import type { Goal } from "../../../../pkg/raftarium.js";
 
 export type GoalName = keyof typeof words.goals;
@@ -32,7 +32,7 @@ export const GOAL_NAMES = Object.keys(GOALS) as readonly KnownGoal[];
 
 /** True if the goal is about a write, which the goal's text names. */
 export function isAboutWrite(name: GoalName): boolean {
-  return words.goals[name].includes("{write}");
+  return name === "saved" || name === "uncommitted" || name === "replaced";
 }
 
 export function goalOf(name: KnownGoal, write: string): Goal {
@@ -45,9 +45,19 @@ export function goalOf(name: KnownGoal, write: string): Goal {
  */
 export function nameOf(goal: Goal): { name: KnownGoal; write: string } | undefined {
   const text = JSON.stringify(goal);
-  const [, write = "x=1"] = /"write":"((?:[^"\\]|\\.)*)"/.exec(text) ?? [];
+  const write = writeIn(goal) ?? "x=1";
   const name = GOAL_NAMES.find((name) => JSON.stringify(goalOf(name, write)) === text);
   return name && { name, write };
+}
+
+/** Returns the first write that a condition names, at any depth. */
+function writeIn(value: unknown): string | undefined {
+  if (typeof value !== "object" || value === null) {
+    return undefined;
+  }
+  return "write" in value && typeof value.write === "string"
+    ? value.write
+    : Object.values(value).map(writeIn).find(Boolean);
 }
 
 /** A group of actions that students can be allowed to use. */

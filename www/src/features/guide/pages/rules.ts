@@ -80,13 +80,13 @@ export function allRules(school: School, ownsPage: boolean): Sheet {
 }
 
 function ruleCard(lesson: Chapter | undefined, chapter: number) {
-  const { title = lesson?.title, lines = [lesson?.about], section } = lesson?.rule ?? {};
+  const { title = lesson?.title, lines = [lesson?.about], section, thesis } = lesson?.rule ?? {};
   return html`<article class="rule">
     <header>
       ${picture(chapter)}
       <div>
         <p class="muted">
-          ${say(words.rule_of_lesson, { number: chapter + 1 })} ${section ? html`· ${sectionLinks(section)}` : nothing}
+          ${say(words.rule_of_lesson, { number: chapter + 1 })} ${section ? html`· ${sectionLinks(section, thesis)}` : nothing}
         </p>
         <h3>${translated(title ?? "")}</h3>
       </div>
@@ -97,14 +97,12 @@ function ruleCard(lesson: Chapter | undefined, chapter: number) {
   </article>`;
 }
 
-/** Links each reference in a text such as “§5.2, §5.6; thesis §6.2” to its source. */
-function sectionLinks(section: string) {
-  // A translation keeps the order of the sources, and the semicolons between them.
-  const pieces = (text: string) => text.split(/(; |；)/);
-  const addresses = pieces(section).map((piece) => (/thesis/i.test(piece) ? THESIS : PAPER));
-  return pieces(translated(section)).map((piece, at) =>
-    at % 2 === 1 ? piece : link(addresses[at] ?? PAPER, piece),
-  );
+/** Links a rule's sections in the paper, and those in the thesis if it has any. */
+function sectionLinks(section: string, thesis: string | undefined) {
+  const paper = link(PAPER, translated(section));
+  return thesis
+    ? shown(words.both_sections, { paper, thesis: link(THESIS, translated(thesis)) })
+    : paper;
 }
 
 /** Names the paper and the thesis that the sections refer to. */

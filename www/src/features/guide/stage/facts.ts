@@ -84,7 +84,10 @@ export function factsOf(
   return { facts: { remarks, slowLinks: slowLinks(latencies, replicas.length), cells }, notes };
 }
 
-/** Chooses the topics of a standalone story. An author's own file has no field for them, so its text decides. */
+/**
+ * Chooses the topics of a standalone lesson. Our ten lessons list theirs. An author's saved file has no field for
+ * them and must keep its notes, so only there the text decides.
+ */
 function topicsOf({ isOwn, lesson, at }: GuideState, { scenario }: RunningWorld) {
   const isTopic: Record<Topic, boolean | undefined> = {
     sessions: isOwn

@@ -22,8 +22,7 @@ const EVENTS_FIRST = 20_000;
 export interface Stretch {
   readonly fromUs: number;
   readonly term: number;
-  /** 0: follower, 1: pre-candidate, 2: candidate, 3: leader. */
-  readonly role: number;
+  readonly role: (typeof ROLES)[number];
   readonly status: "running" | "paused" | "crashed";
 }
 
@@ -33,6 +32,7 @@ export interface Cuts {
   readonly cuts: readonly LinkView[];
 }
 
+/** The roles, in the order in which the trace numbers them. */
 const ROLES = ["follower", "pre_candidate", "candidate", "leader"] as const;
 
 export class Trace {
@@ -152,7 +152,7 @@ export class Trace {
         this.cuts = beginning.cuts.map(({ at_us, cuts }) => ({ fromUs: at_us, cuts }));
         if (this.stretches.size === 0) {
           for (const { id, status, role, term } of beginning.beginning.replicas) {
-            const first = { fromUs: this.fromUs, term, role: ROLES.indexOf(role), status };
+            const first = { fromUs: this.fromUs, term, role, status };
             this.stretches.set(id, [first]);
           }
         }
@@ -214,11 +214,11 @@ export class Trace {
       case HappeningKind.Became:
         this.#become(row, {
           term: this.at(row, HappeningField.Term),
-          role: this.at(row, HappeningField.Detail),
+          role: ROLES[this.at(row, HappeningField.Detail)] ?? "follower",
         });
         break;
       case HappeningKind.Crashed:
-        this.#become(row, { status: "crashed", role: 0 });
+        this.#become(row, { status: "crashed", role: "follower" });
         break;
       case HappeningKind.Started:
       case HappeningKind.Resumed:
