@@ -127,11 +127,6 @@ export const grades = css`
     background: var(--_tint);
     font-weight: 600;
   }
-  summary {
-    min-height: var(--_target);
-    align-content: center;
-    cursor: pointer;
-  }
   th,
   td {
     position: relative;

@@ -44,11 +44,6 @@ export class RaftClass extends anyLanguage(LitElement) {
       :host {
         max-width: 46rem;
       }
-      summary {
-        min-height: var(--_target);
-        align-content: center;
-        cursor: pointer;
-      }
       .card,
       table,
       details,

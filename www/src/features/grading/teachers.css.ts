@@ -15,6 +15,11 @@ export const room = css`
     color: inherit;
     font-size: 1.125rem;
   }
+  summary {
+    min-height: var(--_target);
+    align-content: center;
+    cursor: pointer;
+  }
   .about {
     max-width: 46rem;
     margin-block-end: 1.25rem;
