@@ -1,7 +1,7 @@
 /** A lesson's timers and script never surprise the visitor of the laboratory. */
 import { RaftSituation } from "../../src/cluster/controls/situation.js";
+import { RaftStoryPanel } from "../../src/cluster/panels/narration.js";
 import { RaftNow } from "../../src/cluster/panels/now.js";
-import { RaftStoryPanel } from "../../src/cluster/panels/story.js";
 import { FIRST_SCENARIO } from "../../src/model/core/state.js";
 import { call, expect } from "../cluster.js";
 import { withLearner } from "../lessons/learner.js";

@@ -1,7 +1,7 @@
 /** The laboratory in Node. A test that asks only for `lab` starts no browser. */
 import type { Action, Operation } from "../../pkg/raftarium.js";
 import { replicaLabel } from "../../src/base/text/labels.js";
-import { RaftNarration } from "../../src/cluster/controls/narration.js";
+import { RaftNarration } from "../../src/cluster/controls/event-list.js";
 import { answered } from "../../src/cluster/controls/request-state.js";
 import { menuFor } from "../../src/cluster/stage/menu-items.js";
 import type { Part } from "../../src/cluster/ui/part.js";

@@ -1,4 +1,4 @@
-import { RaftNarration } from "../../src/cluster/controls/narration.js";
+import { RaftNarration } from "../../src/cluster/controls/event-list.js";
 import { call, expect, goTo, openPage, speedUp } from "../cluster.js";
 import { openStory } from "../menus.mjs";
 import { textIn } from "../rendered.js";

@@ -1,6 +1,6 @@
 /**
  * Makes sentences in the current language, from the catalogue and from the core's keys and arguments.
- * `tests/site/placeholders.spec.ts` checks that each call gives exactly the values that its sentence takes.
+ * `tests/languages/placeholders.spec.ts` checks that each call gives exactly the values that its sentence takes.
  */
 import words from "../../../../src/text/en/language.json" with { type: "json" };
 import type { Text } from "../../../pkg/raftarium.js";

@@ -10,7 +10,7 @@ import { keepPairs, operationText, seconds } from "../../base/text/names.js";
 import { say, translated } from "../../base/text/say.js";
 import { PERSON } from "../../base/wasm/person.js";
 import { FIRST_SCENARIO, type State, type Tab } from "../../model/core/state.js";
-import { storyNow, storySeed } from "../../model/core/time/story.js";
+import { storyNow, storySeed } from "../../model/core/time/narration.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { strandedNote } from "../controls/flaw.js";
 import { focusPanel } from "../ui/cluster-root.js";

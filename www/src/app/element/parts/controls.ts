@@ -1,20 +1,20 @@
 /** The parts that the laboratory shows before the reader opens a panel or a dialog. */
 
 import { RaftClientForm } from "../../../cluster/controls/client-form.js";
+import { RaftNarration } from "../../../cluster/controls/event-list.js";
 import { RaftFlaw } from "../../../cluster/controls/flaw.js";
 import { RaftLinkField } from "../../../cluster/controls/link-field.js";
-import { RaftNarration } from "../../../cluster/controls/narration.js";
 import { RaftShare } from "../../../cluster/controls/share.js";
 import { RaftSituation } from "../../../cluster/controls/situation.js";
 import { RaftTransport } from "../../../cluster/controls/transport.js";
 import { RaftMoreMenu } from "../../../cluster/menus/raft-more-menu.js";
-import { RaftStoryPicker } from "../../../cluster/menus/raft-story-picker.js";
+import { RaftStoryPicker } from "../../../cluster/menus/raft-scenario-picker.js";
 import { RaftTimeMenu } from "../../../cluster/menus/raft-time-menu.js";
 import { RaftViewMenu } from "../../../cluster/menus/raft-view-menu.js";
 import { RaftToolsMenu } from "../../../cluster/menus/tools-menu.js";
+import { RaftStoryPanel } from "../../../cluster/panels/narration.js";
 import { RaftNow } from "../../../cluster/panels/now.js";
 import { RaftSidePanel } from "../../../cluster/panels/raft-side-panel.js";
-import { RaftStoryPanel } from "../../../cluster/panels/story.js";
 import { RaftActionMenu } from "../../../cluster/stage/raft-action-menu.js";
 import { RaftPartition } from "../../../cluster/stage/raft-partition.js";
 import { RaftBranches } from "../../../cluster/timeline/raft-branches.js";

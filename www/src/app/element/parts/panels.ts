@@ -4,7 +4,7 @@ import { RaftEmbedDialog } from "../../../cluster/controls/embed-dialog.js";
 import { RaftExportDialog } from "../../../cluster/controls/export-dialog.js";
 import { RaftHelp } from "../../../cluster/controls/help.js";
 import { RaftSnippet } from "../../../cluster/controls/snippet.js";
-import { RaftStories } from "../../../cluster/menus/raft-stories.js";
+import { RaftStories } from "../../../cluster/menus/raft-scenarios.js";
 import { RaftInspector } from "../../../cluster/panels/inspector/inspector.js";
 import { RaftWhy } from "../../../cluster/panels/inspector/raft-why.js";
 import { RaftLegend } from "../../../cluster/panels/legend.js";

@@ -3,7 +3,7 @@ import { html, nothing } from "lit";
 import assigned from "../../../../../src/text/en/exercise.json" with { type: "json" };
 import words from "../../../../../src/text/en/guide.json" with { type: "json" };
 import lessons from "../../../../../src/text/en/lessons.json" with { type: "json" };
-import { storyAfter } from "../../../base/text/stories.js";
+import { storyAfter } from "../../../base/text/scenarios.js";
 import {
   backIcon,
   exploreIcon,

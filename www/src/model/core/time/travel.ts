@@ -10,7 +10,7 @@ import { type Span, wholeRun, zoomed } from "../../../picture/canvas/time-scale.
 import type { Controller } from "../controller.js";
 import type { RunningWorld } from "../world/running-world.js";
 import { forASlice } from "../world/slices.js";
-import { storyNow } from "./story.js";
+import { storyNow } from "./narration.js";
 
 /**
  * A seek with more events than this left to replay counts as long. A link that needs such a seek

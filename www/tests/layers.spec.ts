@@ -8,7 +8,7 @@ import { expect, test } from "@playwright/test";
 
 type Import = readonly [from: string, to: string];
 
-const SOURCES = new URL("../../src/", import.meta.url);
+const SOURCES = new URL("../src/", import.meta.url);
 
 /** Returns every relative path in the scripts' strings, so that types, lazy imports and workers count too. */
 function allImports(): Import[] {

@@ -1,6 +1,6 @@
 /** Tests that a story's steps follow the running world. */
 
-import { RaftStoryPanel } from "../../src/cluster/panels/story.js";
+import { RaftStoryPanel } from "../../src/cluster/panels/narration.js";
 import { call, expect, goTo, openPage, speedUp, view } from "../cluster.js";
 import { test } from "../laboratory/model.js";
 import { textsIn } from "../rendered.js";

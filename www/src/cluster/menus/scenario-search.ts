@@ -1,7 +1,7 @@
 /** Finds the shipped stories that match the words in the search field. */
 
 import { translated } from "../../base/text/say.js";
-import type { Chapter } from "../../base/text/stories.js";
+import type { Chapter } from "../../base/text/scenarios.js";
 
 /**
  * Returns the chapters with only the stories that contain every word of the query, in their name,

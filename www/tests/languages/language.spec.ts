@@ -1,6 +1,6 @@
 /**
  * Visits the learner's screens in the pseudo-language, where a word without accents can't be translated.
- * `tests/laboratory/translation.spec.ts` covers more sentences, without a browser.
+ * `tests/languages/laboratory.spec.ts` covers more sentences, without a browser.
  */
 import type { Locator, Page } from "@playwright/test";
 import { pseudoSentence } from "../../packaging/languages/catalogue.mjs";

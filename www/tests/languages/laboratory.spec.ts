@@ -6,14 +6,14 @@ import { RaftFlaw } from "../../src/cluster/controls/flaw.js";
 import { RaftSituation } from "../../src/cluster/controls/situation.js";
 import { questionsOf } from "../../src/cluster/panels/inspector/questions.js";
 import { RaftWhy } from "../../src/cluster/panels/inspector/raft-why.js";
-import { RaftStoryPanel } from "../../src/cluster/panels/story.js";
+import { RaftStoryPanel } from "../../src/cluster/panels/narration.js";
 import { menuFor } from "../../src/cluster/stage/menu-items.js";
 import { Trace } from "../../src/model/core/time/trace.js";
 import type { Subject } from "../../src/picture/scene/subject.js";
 import { expect } from "../cluster.js";
+import { type Laboratory, test } from "../laboratory/model.js";
 import { inLanguage, PSEUDO, strayEnglish } from "../languages.js";
 import { textIn } from "../rendered.js";
-import { type Laboratory, test } from "./model.js";
 
 /** Returns the menus of some subjects, and the answer to each question about them. */
 function subjectTexts(lab: Laboratory): unknown[] {

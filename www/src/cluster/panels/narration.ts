@@ -9,7 +9,7 @@ import { keepPairs, seconds } from "../../base/text/names.js";
 import { say, translated } from "../../base/text/say.js";
 import { COMMANDS } from "../../model/core/commands.js";
 import type { State } from "../../model/core/state.js";
-import { storyNow, storySeed } from "../../model/core/time/story.js";
+import { storyNow, storySeed } from "../../model/core/time/narration.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { commandButton } from "../ui/command-button.js";
 import { Part } from "../ui/part.js";

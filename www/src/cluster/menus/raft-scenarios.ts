@@ -4,12 +4,12 @@ import words from "../../../../src/text/en/menus.json" with { type: "json" };
 import type { ShippedTitle } from "../../../pkg/raftarium.js";
 import { ruleStory } from "../../base/text/flaws.js";
 import { say, translated } from "../../base/text/say.js";
-import { type Chapter, chaptersOf } from "../../base/text/stories.js";
+import { type Chapter, chaptersOf } from "../../base/text/scenarios.js";
 import { flawedScenarios, shippedScenarios } from "../../base/wasm/load.js";
 import { itemAfter } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/styles/shared.css.js";
-import { searchStories } from "./story-search.js";
+import { searchStories } from "./scenario-search.js";
 
 /** The searchable list of stories. It dispatches `chosen`, with the story's name as its detail. */
 export class RaftStories extends Part {
