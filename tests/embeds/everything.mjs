@@ -41,7 +41,7 @@ export async function useEverything(frame) {
     await isFilled(cluster.getByRole("tabpanel"));
   }
   await showTab(cluster, "Events");
-  await isFilled(cluster.locator("raft-narration ol"));
+  await isFilled(cluster.locator("raft-event-list ol"));
   await use(cluster, "Explain the latest event");
   await isFilled(cluster.locator("raft-why"));
   for (const sight of ["Space-time", "Both", "Ring"]) {

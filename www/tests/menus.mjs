@@ -149,14 +149,14 @@ export async function allowLongSearches(within) {
 }
 
 /**
- * Opens a shipped story from the list.
+ * Opens a shipped scenario from the list.
  *
  * @param {Scope} within
  * @param {string} name its name in links, such as `figure-8`
  */
-export async function openStory(within, name) {
+export async function pickScenario(within, name) {
   const list = await openMenu(within, "Scenario:");
-  // On a phone, the list of stories opens from a line of “…”.
+  // On a phone, the list of scenarios opens from a line of “…”.
   await openMenu(within, "Scenario:");
   await list.locator(`button[value="${name}"]`).click();
 }

@@ -26,6 +26,26 @@ const SINGULARS = new Map([
   ["figure.refusers", "figure.refuser"],
   ["situation.needs_yeses", "situation.needs_one_yes"],
 ]);
+/** These keys said “story” for something else. */
+const RENAMED = new Map([
+  ["experiment.watched_story", "experiment.watched_narration"],
+  ["guide.you_have_left_the_story", "guide.you_have_left_the_lesson"],
+  ["guide.not_in_the_story", "guide.not_in_the_lesson"],
+  ["guide.end_of_story", "guide.end_of_lesson"],
+  ["guide.story_mistake", "guide.lesson_mistake"],
+  ["guide.next_story_is", "guide.next_is"],
+  ["guide.back_to_the_story", "guide.back_to_the_lesson"],
+  ["guide.next_story", "guide.next_scenario"],
+  ["logs.story", "logs.narration"],
+  ["menus.stories", "menus.scenarios"],
+  ["menus.stories_now", "menus.scenario_now"],
+  ["menus.find_a_story", "menus.find_a_scenario"],
+  ["menus.find_a_story_example", "menus.find_a_scenario_example"],
+  ["menus.story_count", "menus.scenario_count"],
+  ["menus.no_story", "menus.no_scenario"],
+  ["panels.story", "panels.narration"],
+  ["panels.read_the_story", "panels.read_the_narration"],
+]);
 /** One build runs the bundler several times. */
 const printed = new Set();
 
@@ -77,7 +97,7 @@ export function converted(folder, code, before, wanted) {
       unused.push(`${english} (no longer in the English)`);
       continue;
     }
-    // Two stories may have translated the same English differently.
+    // Two scenarios may have translated the same English differently.
     if ((seen.get(english) ?? written) !== written)
       unused.push(`${english} (a second translation)`);
     seen.set(english, written);
@@ -99,9 +119,11 @@ export function converted(folder, code, before, wanted) {
   return { catalogue, unused };
 }
 
-/** Two subjects have each lost some of their sentences to a new one. */
+/** Returns today's key. Two subjects have each lost some of their sentences to a new one. */
 function movedKey(/** @type {string} */ key) {
-  return key.replace(/^report\./, "lanes.").replace(/^figure\./, "figure-labels.");
+  return (
+    RENAMED.get(key) ?? key.replace(/^report\./, "lanes.").replace(/^figure\./, "figure-labels.")
+  );
 }
 
 /** Joins each of `SINGULARS` with its plural. @param {Translated[]} sentences @returns {Translated[]} */

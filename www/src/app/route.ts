@@ -5,7 +5,7 @@
 
 export type Face = "learn" | "laboratory" | "own" | "story" | "teachers";
 
-/** The first story of lesson 1. It is also the cluster behind pages that show none. */
+/** The first scenario of lesson 1. It is also the cluster behind pages that show none. */
 export const FIRST_LESSON = "agreement";
 /** The key of the learner's progress in `localStorage`. */
 export const PROGRESS_KEY = "raftarium.progress";

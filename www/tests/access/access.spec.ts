@@ -13,7 +13,7 @@ import {
   speedUp,
   test,
 } from "../cluster.js";
-import { MORE, openMenu, openStory, showTab, use } from "../menus.mjs";
+import { MORE, openMenu, pickScenario, showTab, use } from "../menus.mjs";
 import { violations } from "./axe.js";
 
 /**
@@ -73,7 +73,7 @@ for (const colorScheme of ["light", "dark"] as const) {
     tag: colorScheme === "dark" ? "@all" : [],
   }, async ({ page }) => {
     await page.emulateMedia({ colorScheme });
-    // The scenario's story was written for another seed, and the panel says so.
+    // The scenario's narration was written for another seed, and the panel says so.
     const cluster = await openPage(page, "?scenario=leader-crash&seed=1");
     await goTo(cluster, 500_000);
     expect(await faults(page, "raft-side-panel"), "another seed").toEqual([]);
@@ -123,7 +123,7 @@ for (const colorScheme of ["light", "dark"] as const) {
     expect(await faults(page, "raft-spacetime"), "the diagram as a list").toEqual([]);
 
     // A world that has stopped, under a broken rule.
-    await openStory(cluster, "commits-older-term");
+    await pickScenario(cluster, "commits-older-term");
     await speedUp(cluster, 10);
     await call(cluster, (element) => element.play());
     await expect(cluster.locator(".banner")).toContainText("The simulation has stopped");

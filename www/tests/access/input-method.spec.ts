@@ -39,9 +39,9 @@ test("an input method's keys send no request, close no dialog and submit no form
   await page.keyboard.press("Enter");
   await expect.poll(request).toEqual({ put: { key: "x", value: "log=日志" } });
 
-  await cluster.locator("raft-story-picker .opener").first().click();
+  await cluster.locator("raft-scenario-picker .opener").first().click();
   await compose(cluster.getByRole("searchbox"));
-  await cluster.locator("#stories > header button").click();
+  await cluster.locator("#scenarios > header button").click();
 
   await call(cluster, ({ controller }) => controller.instruments?.search("goal"));
   await cluster.locator("raft-search summary").first().click();

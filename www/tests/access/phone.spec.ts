@@ -58,7 +58,7 @@ function tooSmall(page: Page): Promise<string[]> {
 test.describe("by touch", () => {
   test.use({ viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true });
 
-  test("the stage, play and the story are in sight together", async ({ page }) => {
+  test("the stage, play and the narration are in sight together", async ({ page }) => {
     // Four states: the start, with a button to heal links, with a broken rule, and after the
     // violation.
     for (const [scenario, us, told] of [
@@ -88,7 +88,7 @@ test.describe("by touch", () => {
       expect(timeline.y - (await boxOf(play)).y).toBeLessThan(60);
       expect(timeline.y + timeline.height - (parts[0]?.y ?? 0)).toBeLessThan(740);
     }
-    // Going back to before the story leaves the buttons where they are.
+    // Going back to before the narration leaves the buttons where they are.
     const first = await openPage(page, "?scenario=agreement");
     const heights = [];
     for (const us of [1_015_000, 900_000]) {

@@ -92,12 +92,12 @@ test("the sentence counts down the yeses, and each step names its event", async 
   await expect(sentence).toContainText("one more yes");
 });
 
-test("the laboratory keeps the story in sight beside a named step", async ({ page }) => {
+test("the laboratory keeps the narration in sight beside a named step", async ({ page }) => {
   const cluster = await openAsVisitor(page);
   await goTo(cluster, 500_000);
   await button(cluster, "Step forward").click();
   await expect(cluster.locator("p.status")).toContainText("Just now:");
-  await expect(cluster.locator("raft-now .story")).toBeVisible();
+  await expect(cluster.locator("raft-now .narration")).toBeVisible();
 });
 
 test("at the level steps, a step over the user's action names it, and the future is dashed", async ({
@@ -132,21 +132,21 @@ test("a new reader is invited to click, and hears of the result while the panel 
   await expect(invitation).toHaveCount(0);
   await speedUp(cluster);
   await button(cluster, "Play").click();
-  await expect(cluster.locator("raft-narration").getByRole("status")).toContainText("term 2");
+  await expect(cluster.locator("raft-event-list").getByRole("status")).toContainText("term 2");
   await expect(cluster.locator("raft-situation p")).toHaveText(/leads term 2\. R2 has crashed\./);
   await expect(cluster.getByRole("tab")).toHaveCount(0);
 });
 
-test("the side panel opens with “Explain”, the story, “Why?” or a tool", async ({ page }) => {
+test("the side panel opens with “Explain”, the narration, “Why?” or a tool", async ({ page }) => {
   const cluster = await openAsVisitor(page, "?scenario=leader-crash");
   await goTo(cluster, 500_000);
-  const story = button(cluster, "Read the whole story");
-  await expect(story).toContainText("R5 leads");
+  const narration = button(cluster, "Read the whole story");
+  await expect(narration).toContainText("R5 leads");
   for (const [tab, open] of [
     ["Story", () => button(cluster, "Explain").click()],
     ["Why?", () => page.keyboard.press("w")],
     ["Settings", () => use(cluster, "Settings")],
-    ["Story", () => story.click()],
+    ["Story", () => narration.click()],
   ] as const) {
     await expect(cluster.getByRole("tab")).toHaveCount(0);
     await open();
@@ -163,9 +163,9 @@ test("a link or a host that names the panel shows it, and it covers nothing", as
   const open = await call(cluster, ({ link }) => link);
   for (const [attributes, part] of [
     [`link="${open}"`, "raft-table"],
-    ['parts="ring logs story"', "raft-story-panel"],
-    ['parts="ring narration"', "raft-narration"],
-    ['parts="ring story" level="play"', "raft-story-panel"],
+    ['parts="ring logs story"', "raft-narration-panel"],
+    ['parts="ring narration"', "raft-event-list"],
+    ['parts="ring story" level="play"', "raft-narration-panel"],
   ] as const) {
     await rehost(page, `<raft-cluster paused ${attributes}></raft-cluster>`);
     await expect(cluster.locator(part)).toBeVisible();

@@ -73,12 +73,12 @@ for (const size of ["window", "frame"] as const) {
   });
 }
 
-test("on a phone, two presses show the stories, the seed, “How do I…?” or a branch's buttons", async ({
+test("on a phone, two presses show the scenarios, the seed, “How do I…?” or a branch's buttons", async ({
   page,
 }) => {
   const cluster = await embed(page, "phone");
   await button(await openMenu(cluster, MORE), /^Scenario:/).click();
-  await expect(cluster.locator("raft-stories button").first()).toBeInViewport();
+  await expect(cluster.locator("raft-scenarios button").first()).toBeInViewport();
   await expect(cluster.getByRole("textbox", { name: "Seed" })).toBeInViewport();
   await page.keyboard.press("Escape");
   await openHow(cluster);

@@ -128,14 +128,14 @@ test("the built-in table is the command line's, and a row is watched as it was r
 
   // The interventions are listed, and clicking one seeks to it.
   const crash = cluster
-    .locator("raft-story-panel li")
+    .locator("raft-narration-panel li")
     .filter({ hasText: /^\s*15\.000 s\s+R\d crashes\./ });
   await crash.getByRole("button").click();
   await expect.poll(async () => (await view(cluster)).now_us).toBeGreaterThan(14_900_000);
   const before = await view(cluster);
   await cluster.getByRole("button", { name: "Step forward", exact: true }).click();
   await showTab(cluster, "Events");
-  await expect(cluster.locator("raft-narration li").getByText(/^R\d crashes\.$/)).toBeVisible();
+  await expect(cluster.locator("raft-event-list li").getByText(/^R\d crashes\.$/)).toBeVisible();
   expect((await view(cluster)).replicas.filter(({ status }) => status === "crashed")).toHaveLength(
     1,
   );
@@ -143,7 +143,7 @@ test("the built-in table is the command line's, and a row is watched as it was r
   await crash.getByRole("button").click();
   await expect.poll(async () => (await view(cluster)).events).toBe(before.events);
 
-  // A long story does not make the page longer.
+  // A long narration does not make the page longer.
   const heights = () =>
     page.evaluate(() => document.documentElement.scrollHeight - document.body.offsetHeight);
   expect(await heights()).toBeLessThanOrEqual(1);
@@ -162,12 +162,12 @@ test("the built-in table is the command line's, and a row is watched as it was r
   await expect(crash).toBeVisible();
   await expect.poll(async () => (await view(cluster)).now_us).toBeLessThan(14_000_000);
 
-  // A manual action discards the rest of the recording. The story shows that even while paused,
+  // A manual action discards the rest of the recording. The narration shows that even while paused,
   // when no frame is drawn by itself.
   await call(cluster, (element) => element.pause());
   await call(cluster, (element) => element.apply({ crash: { replica: 2 } }));
   await expect(crash).toHaveCount(0);
-  await expect(cluster.locator("raft-story-panel")).toContainText("R2 crashes.");
+  await expect(cluster.locator("raft-narration-panel")).toContainText("R2 crashes.");
 });
 
 test("a click anywhere in a row watches it", async ({ page }) => {
@@ -262,7 +262,7 @@ test("a test file and a recording are opened like a scenario", async ({ page }) 
     });
   await open(FEW, pinned(FEW));
   await expect(cluster.getByRole("heading", { name: "A test file of the course" })).toBeVisible();
-  await expect(cluster.locator("raft-story-panel")).toContainText("The leader crashes.");
+  await expect(cluster.locator("raft-narration-panel")).toContainText("The leader crashes.");
 
   const crash = { after_events: 0, at_us: 0, action: { crash: { replica: 2 } } };
   const recording = { scenario: { title: "Kept" }, seed: 5, interventions: [crash] };

@@ -128,8 +128,8 @@ test("nothing of the host's text style comes in, and right-to-left stays outside
     </main>`,
   );
   await openPanel(cluster);
-  const story = cluster.locator("raft-story-panel .steps");
-  const style = await story.evaluate((element) => {
+  const steps = cluster.locator("raft-narration-panel .steps");
+  const style = await steps.evaluate((element) => {
     const { textAlign, letterSpacing, textTransform, cursor, direction, fontStyle } =
       getComputedStyle(element);
     return { textAlign, letterSpacing, textTransform, cursor, direction, fontStyle };
@@ -174,8 +174,8 @@ test("under a strict policy it logs nothing, and each thing on the stage has its
 test("parts and controls are graded", async ({ page }) => {
   const cluster = await host(page, "<raft-cluster controls='none' paused></raft-cluster>");
   const there = async () => {
-    const names = ["story-picker", "timeline", "transport", "client-form", "side-panel"];
-    const all = [...names, "story-panel", "narration", "stage"];
+    const names = ["scenario-picker", "timeline", "transport", "client-form", "side-panel"];
+    const all = [...names, "narration-panel", "event-list", "stage"];
     const found = await Promise.all(
       all.map(async (name) => ((await cluster.locator(`raft-${name}`).count()) > 0 ? [name] : [])),
     );
@@ -201,21 +201,27 @@ test("parts and controls are graded", async ({ page }) => {
   expect(await there()).toEqual(["transport", "stage"]);
   await expect(cluster.getByRole("slider")).toHaveCount(0);
   await set("steps", "ring logs story, form, something-of-later");
-  expect(await there()).toEqual(["timeline", "transport", "client-form", "story-panel", "stage"]);
+  expect(await there()).toEqual([
+    "timeline",
+    "transport",
+    "client-form",
+    "narration-panel",
+    "stage",
+  ]);
   // There is no panel that could answer.
   const why = opener(cluster, "Tools");
   await expect(why).toHaveCount(0);
   await set("play", "narration");
-  expect(await there()).toEqual(["transport", "narration"]);
+  expect(await there()).toEqual(["transport", "event-list"]);
   await set("full", null);
   expect(await there()).toEqual([
-    "story-picker",
+    "scenario-picker",
     "timeline",
     "transport",
     "client-form",
     "side-panel",
-    "story-panel",
-    "narration",
+    "narration-panel",
+    "event-list",
     "stage",
   ]);
   await expect(why).toBeVisible();
@@ -290,7 +296,7 @@ test("long words, addresses and turned text stay within", async ({ page }) => {
   await showTab(cluster, "Events");
   await cluster.getByRole("checkbox", { name: "everything" }).check();
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(360);
-  for (const panel of ["raft-narration", "[role=tabpanel]"]) {
+  for (const panel of ["raft-event-list", "[role=tabpanel]"]) {
     const over = await cluster
       .locator(panel)
       .evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth);
@@ -304,7 +310,7 @@ test("a value can't turn the sentence that it is in", async ({ page }) => {
     void element.put("k", "\u202edesrever");
     void element.put("k", "שלום");
   });
-  const lines = cluster.locator("raft-narration li");
+  const lines = cluster.locator("raft-event-list li");
   await expect(lines.filter({ hasText: "⟨U+202E⟩desrever" })).toHaveCount(1);
   await expect(lines.filter({ hasText: "\u2068שלום\u2069" })).toHaveCount(1);
 });
@@ -315,7 +321,7 @@ test("taken out and put back it still tells what happened", async ({ page }) => 
     element.simulation?.proceedUntil(1_500_000, 90_000);
     element.goTo(element.simulation?.events ?? 0);
   });
-  const lines = cluster.locator("raft-narration li");
+  const lines = cluster.locator("raft-event-list li");
   await expect.poll(() => lines.count()).toBeGreaterThan(2);
   const before = await lines.allTextContents();
   await call(cluster, (element) => {

@@ -102,7 +102,7 @@ test("on paper a light picture replaces the controls, unless the author has give
   const [inner, outer] = [await picture.boundingBox(), await cluster.boundingBox()];
   expect(inner?.height).toBeLessThan(outer?.height ?? 0);
   await expect(page.getByText("A caption.")).toBeVisible();
-  await expect(cluster.locator("raft-narration")).toBeVisible();
+  await expect(cluster.locator("raft-event-list")).toBeVisible();
   await expect(
     cluster.locator(
       "canvas:visible, .opener:visible, raft-transport:visible, raft-client-form:visible",

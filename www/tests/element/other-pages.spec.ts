@@ -53,7 +53,7 @@ test("the level of the controls has a name that no tool knows, and its old one",
     await cluster.scrollIntoViewIfNeeded();
     await ready(cluster);
     await expect(cluster.locator("raft-timeline")).toBeVisible();
-    await expect(cluster.locator("raft-story-picker")).toHaveCount(0);
+    await expect(cluster.locator("raft-scenario-picker")).toHaveCount(0);
   }
 });
 

@@ -92,7 +92,7 @@ test("searching again takes a rule into account that was broken since", async ({
   await button(search, "Search again").click();
   await expect(search.locator(".verdict")).toContainText("Yes.");
 
-  // An element without instruments opens a link to them with the ring and the story.
+  // An element without instruments opens a link to them with the ring and the narration.
   await call(cluster, (it) => {
     it.controller.showAs("comparison");
     it.replaceWith(Object.assign(document.createElement("raft-cluster"), { link: it.link }));

@@ -1,6 +1,6 @@
 /** A lesson's timers and script never surprise the visitor of the laboratory. */
 import { RaftSituation } from "../../src/cluster/controls/situation.js";
-import { RaftStoryPanel } from "../../src/cluster/panels/narration.js";
+import { RaftNarrationPanel } from "../../src/cluster/panels/narration.js";
 import { RaftNow } from "../../src/cluster/panels/now.js";
 import { FIRST_SCENARIO } from "../../src/model/core/state.js";
 import { call, expect } from "../cluster.js";
@@ -44,7 +44,7 @@ test("slow timers are announced for as long as they are slow, however the run wa
   expect(line()).not.toContain("slow");
 });
 
-test("a story says that it overwrites the user's value, before and after it does", async ({
+test("a narration says that it overwrites the user's value, before and after it does", async ({
   lab,
 }) => {
   const line = () => textIn(lab.render(RaftNow, { tabbed: true }));
@@ -60,8 +60,8 @@ test("a story says that it overwrites the user's value, before and after it does
   expect(line()).not.toContain("in your name");
 });
 
-test("no line of the story's panel can end inside “x = 7”", ({ lab }) => {
+test("no line of the narration's panel can end inside “x = 7”", ({ lab }) => {
   lab.open("agreement");
-  const pairs = JSON.stringify(lab.render(RaftStoryPanel)).match(/x\s=\s7/g);
+  const pairs = JSON.stringify(lab.render(RaftNarrationPanel)).match(/x\s=\s7/g);
   expect(new Set(pairs)).toEqual(new Set(["x\u00a0=\u00a07"]));
 });

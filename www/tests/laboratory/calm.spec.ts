@@ -20,14 +20,14 @@ const CONTROLS_MAX = { closed: 25, open: 32 };
 
 /**
  * Returns the names of the controls that are shown, those of the page's header included. The things on
- * the stage and the content of the open panel (story steps, events, answers) are not counted.
+ * the stage and the content of the open panel (narration steps, events, answers) are not counted.
  */
 function controls(page: Page): Promise<string[]> {
   const kinds = "button, a[href], input, select, summary, [role=slider], [role=treeitem]";
   return page.locator(kinds).evaluateAll((all) => {
     const isContent = (node: Element | undefined): boolean =>
       node !== undefined &&
-      (node.closest("raft-stage-a11y, raft-narration, raft-now, [role=tabpanel]") !== null ||
+      (node.closest("raft-stage-a11y, raft-event-list, raft-now, [role=tabpanel]") !== null ||
         isContent((node.getRootNode() as Partial<ShadowRoot>).host));
     return all
       .filter((control) => control.checkVisibility() && !isContent(control))
@@ -200,7 +200,7 @@ test("the menus work by keyboard, pass axe, and fit on a phone", async ({ page }
     Share: "raft-share",
     Tools: "raft-tools-menu",
     "Time:": "raft-transport",
-    "Scenario:": "raft-story-picker",
+    "Scenario:": "raft-scenario-picker",
     [MORE]: "raft-more-menu",
   };
   for (const [name, part] of Object.entries(parts)) {
@@ -225,34 +225,34 @@ test("the menus work by keyboard, pass axe, and fit on a phone", async ({ page }
   }
 });
 
-test("all stories are offered in chapters, and are found by their words", async ({ page }) => {
+test("all scenarios are offered in chapters, and are found by their words", async ({ page }) => {
   const cluster = await openPage(page);
   await showTab(cluster, "Legend");
   const list = await openMenu(cluster, "Scenario:");
-  const stories = list.getByRole("group").getByRole("button");
+  const scenarios = list.getByRole("group").getByRole("button");
   // Only `fast-clock` is left out, because a candidate catches up in it.
-  await expect(stories).toHaveCount(
+  await expect(scenarios).toHaveCount(
     await call(cluster, (it) => it.controller.state.shipped.length - 1),
   );
   await expect(list.locator("[value=fast-clock]")).toHaveCount(0);
   const field = list.getByRole("searchbox");
-  // The title of this story does not say what it is about.
+  // The title of this scenario does not say what it is about.
   await field.fill("LEASE clock");
-  await expect(stories.and(list.locator("[value=stale-lease]"))).toBeVisible();
+  await expect(scenarios.and(list.locator("[value=stale-lease]"))).toBeVisible();
   await expect(list.locator("[value=split-vote]")).toHaveCount(0);
   await field.fill("prevote");
   await expect(list.locator("[value=pre-vote]")).toBeVisible();
   await field.fill("paxos (");
   await expect(list.getByRole("status")).toHaveText("No story has all of these words.");
   await field.fill("fifty-one");
-  await expect(stories).toHaveCount(1);
+  await expect(scenarios).toHaveCount(1);
   await field.press("Enter");
   await expect(list).toBeHidden();
   expect(await call(cluster, ({ scenario }) => scenario)).toBe("big-cluster");
   await expect(cluster.getByRole("tab", { selected: true })).toHaveText("Story");
 });
 
-test("the story of a lost value is read as it plays, and its banner covers nothing", async ({
+test("the narration of a lost value is read as it plays, and its banner covers nothing", async ({
   page,
 }) => {
   const cluster = await openPage(page);
@@ -267,7 +267,7 @@ test("the story of a lost value is read as it plays, and its banner covers nothi
   for (const part of ["raft-stage", "raft-client-form", "raft-timeline", "raft-side-panel"]) {
     expect(overlap(await boxOf(banner), await boxOf(cluster.locator(part))), part).toBe(false);
   }
-  await expect(cluster.locator("raft-story-panel [aria-current=step]")).toBeInViewport({
+  await expect(cluster.locator("raft-narration-panel [aria-current=step]")).toBeInViewport({
     ratio: 1,
   });
 });

@@ -31,7 +31,7 @@ async function run(cluster: Locator, scenario: Scenario): Promise<void> {
 }
 
 function told(cluster: Locator, text: string | RegExp): Locator {
-  return cluster.locator("raft-narration li").filter({ hasText: text }).first();
+  return cluster.locator("raft-event-list li").filter({ hasText: text }).first();
 }
 
 function votersIn({ leader, replicas }: View): number[] {

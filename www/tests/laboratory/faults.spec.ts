@@ -19,7 +19,7 @@ import { showTab } from "../menus.mjs";
 import { test } from "./model.js";
 
 function told(cluster: Locator, text: string | RegExp): Locator {
-  return cluster.locator("raft-narration li").filter({ hasText: text }).first();
+  return cluster.locator("raft-event-list li").filter({ hasText: text }).first();
 }
 
 test("a corrupt disk: the replica comes back with an empty one, as a new replica", async ({

@@ -21,13 +21,13 @@ const textOf = (name: string) => `Bug on purpose: ${TITLES.get(name)}`;
 
 const FLAWED = { title: "Figure 8", story: "Watch.", replicas: 3, flaw: "commits-older-term" };
 
-test("a flawed scenario says so over the stage, in the menu, the story and the narration", async ({
+test("a flawed scenario says so over the stage, in the menu, the narration and the events", async ({
   page,
 }) => {
   const cluster = await openPage(page);
   const text = textOf("commits-older-term");
   await expect(cluster.getByRole("note")).toHaveCount(0);
-  const panels = cluster.locator("raft-stage, raft-side-panel, raft-narration");
+  const panels = cluster.locator("raft-stage, raft-side-panel, raft-event-list");
   await expect(panels.getByText(text)).toHaveCount(0);
 
   await cluster.evaluate((element, scenario) => {
@@ -36,16 +36,18 @@ test("a flawed scenario says so over the stage, in the menu, the story and the n
   await expect(cluster.getByRole("note")).toHaveText(text);
   const chosen = opener(cluster, "Scenario:");
   await expect(chosen).toHaveText("Figure 8 ⚠ bug on purpose");
-  const story = cluster.locator("raft-story-panel section");
-  await expect(story).toContainText(text);
-  await expect(story).toContainText("A leader counts the copies of an entry from an older term");
-  await expect(story).toContainText("Raft §5.4.2, Figure 8");
+  const narration = cluster.locator("raft-narration-panel section");
+  await expect(narration).toContainText(text);
+  await expect(narration).toContainText(
+    "A leader counts the copies of an entry from an older term",
+  );
+  await expect(narration).toContainText("Raft §5.4.2, Figure 8");
   await showTab(cluster, "Events");
-  await expect(cluster.locator("raft-narration").getByText(text)).toBeVisible();
+  await expect(cluster.locator("raft-event-list").getByText(text)).toBeVisible();
   await cluster.getByRole("tab", { name: "Why?" }).click();
   await expect(cluster.locator("raft-inspector strong")).toHaveText("commits-older-term");
 
-  // Without the controls, the note also shows the flaw's story.
+  // Without the controls, the note also shows the flaw's effect.
   await call(cluster, (element) => {
     element.controls = "none";
   });
@@ -66,7 +68,7 @@ test("a second vote is named, and so is the only replica with the bug", ({ lab }
   });
   lab.playUntil(() => lab.controller.halted);
   const { failure } = lab.controller.state;
-  expect(failure).toContain("R2 voted twice in term 1, for R1 and then for R3.");
+  expect(failure).toContain("R2 voted twice in term 1, for R1 and then for R3,");
   expect(failure).toContain("Bug on purpose in R2");
 });
 
@@ -110,7 +112,9 @@ test("the menu has every demonstration of a flaw", async ({ page }) => {
   const menu = await openMenu(cluster, "Scenario:");
   const flawed = menu.getByRole("group", { name: /^Bugs on purpose/ }).getByRole("button");
   await expect(flawed.first()).toBeVisible();
-  const names = await flawed.evaluateAll((all) => all.map((story) => story.getAttribute("value")));
+  const names = await flawed.evaluateAll((all) =>
+    all.map((button) => button.getAttribute("value")),
+  );
   // The menu is ordered by harm, unlike the table, so sort both.
   expect(names.toSorted()).toEqual(sizes.map(({ name }) => name).toSorted());
 });

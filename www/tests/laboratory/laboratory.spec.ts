@@ -136,7 +136,7 @@ test("what was asked is forgotten at a moment before it, and what happened last 
   await expect(said).toHaveText("");
   await goTo(cluster, 5_000_000);
   await showTab(cluster, "Events");
-  const last = cluster.locator("raft-narration li").last();
+  const last = cluster.locator("raft-event-list li").last();
   await expect(last).toBeInViewport({ ratio: 1 });
   await call(cluster, (element) => element.apply({ crash: { replica: 3 } }));
   await expect(last).toContainText("R3 crashes");

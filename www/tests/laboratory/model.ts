@@ -1,7 +1,7 @@
 /** The laboratory in Node. A test that asks only for `lab` starts no browser. */
 import type { Action, Operation } from "../../pkg/raftarium.js";
 import { replicaLabel } from "../../src/base/text/labels.js";
-import { RaftNarration } from "../../src/cluster/controls/event-list.js";
+import { RaftEventList } from "../../src/cluster/controls/event-list.js";
 import { answered } from "../../src/cluster/controls/request-state.js";
 import { menuFor } from "../../src/cluster/stage/menu-items.js";
 import type { Part } from "../../src/cluster/ui/part.js";
@@ -15,11 +15,11 @@ import { textIn, textsIn } from "../rendered.js";
 export class Laboratory extends Driver {
   /** The lines of the tab “Events”. */
   get journal(): string {
-    return textsIn(this.render(RaftNarration), "li").join("\n");
+    return textsIn(this.render(RaftEventList), "li").join("\n");
   }
 
   get alarms(): string[] {
-    return textsIn(this.render(RaftNarration), "li.alarm");
+    return textsIn(this.render(RaftEventList), "li.alarm");
   }
 
   get stores(): Record<string, string>[] {

@@ -1,6 +1,6 @@
-import { RaftNarration } from "../../src/cluster/controls/event-list.js";
+import { RaftEventList } from "../../src/cluster/controls/event-list.js";
 import { call, expect, goTo, openPage, speedUp } from "../cluster.js";
-import { openStory } from "../menus.mjs";
+import { pickScenario } from "../menus.mjs";
 import { textIn } from "../rendered.js";
 import { test } from "./model.js";
 
@@ -12,12 +12,12 @@ test("after a stop the next scenario plays; one that is paused says so", async (
   await expect(
     cluster.getByText(/The simulation has stopped because a property is broken/),
   ).toBeVisible();
-  await openStory(cluster, "bridge");
+  await pickScenario(cluster, "bridge");
   await expect(cluster.getByRole("button", { name: "Pause" })).toBeVisible();
 
   await page.keyboard.press("Escape");
   await cluster.getByRole("button", { name: "Pause" }).click();
-  await openStory(cluster, "split-vote");
+  await pickScenario(cluster, "split-vote");
   const atStart = cluster.getByText("Paused at the start: press Play.");
   await expect(atStart).toBeVisible();
   await call(cluster, (element) => element.step());
@@ -27,7 +27,7 @@ test("after a stop the next scenario plays; one that is paused says so", async (
 test("what is done is told in plain sentences", ({ lab }) => {
   lab.open("diverging-log", 200_000);
   expect(lab.journal).toContain("R1 times out early.");
-  expect(textIn(lab.render(RaftNarration))).not.toMatch(/by hand|is to be|You believe/);
+  expect(textIn(lab.render(RaftEventList))).not.toMatch(/by hand|is to be|You believe/);
 });
 
 test("with less motion it says why it is paused, and goes on in still pictures", async ({

@@ -6,7 +6,7 @@ import { RaftFlaw } from "../../src/cluster/controls/flaw.js";
 import { RaftSituation } from "../../src/cluster/controls/situation.js";
 import { questionsOf } from "../../src/cluster/panels/inspector/questions.js";
 import { RaftWhy } from "../../src/cluster/panels/inspector/raft-why.js";
-import { RaftStoryPanel } from "../../src/cluster/panels/narration.js";
+import { RaftNarrationPanel } from "../../src/cluster/panels/narration.js";
 import { menuFor } from "../../src/cluster/stage/menu-items.js";
 import { Trace } from "../../src/model/core/time/trace.js";
 import type { Subject } from "../../src/picture/scene/subject.js";
@@ -62,7 +62,7 @@ test("the story, the journal, the menus and “Why?” of every scenario can be 
       lab.goTo(Math.min(3e6, (actions.at(-1)?.at_us ?? 0) + 400_000));
       return [
         lab.journal,
-        ...[RaftStoryPanel, RaftSituation].map((part) => textIn(lab.render(part))),
+        ...[RaftNarrationPanel, RaftSituation].map((part) => textIn(lab.render(part))),
         textIn(lab.render(RaftFlaw, { explains: true })),
         ...subjectTexts(lab),
         ...happenings(lab),

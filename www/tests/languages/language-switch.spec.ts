@@ -25,7 +25,7 @@ test("the address, the last choice and the browser choose the language, without 
     route.fulfill({ contentType: "text/javascript" }),
   );
   const [root, note] = [page.locator("html"), page.locator(".translation-note")];
-  await page.goto("../site/");
+  await page.goto("./");
   await expect(root).toHaveAttribute("lang", "zh-Hans");
   await expect(page.locator(".first-words p").first()).toHaveText(/^⟦.*⟧$/);
   await note.getByRole("button").press("Enter");
@@ -39,7 +39,7 @@ test("the address, the last choice and the browser choose the language, without 
   await expect(root).toHaveAttribute("lang", "en");
   expect(downloads).toEqual([]);
 
-  await page.goto("../site/?lang=zh-SG");
+  await page.goto("./?lang=zh-SG");
   await expect(page.getByRole("link", { name: pseudoSentence(words.learn) })).toBeVisible();
   await expect(note).toBeHidden();
 
@@ -48,7 +48,7 @@ test("the address, the last choice and the browser choose the language, without 
     Object.defineProperty(navigator, "languages", { value: ["tlh", "en-US", "zh"] });
   });
   await page.setViewportSize({ width: 360, height: 640 });
-  await page.goto("../site/?lang=!");
+  await page.goto("./?lang=!");
   await expect(root).toHaveAttribute("lang", "en");
   await page.locator("header summary").click();
   await expect(page.locator(".language")).toBeInViewport({ ratio: 1 });
@@ -60,7 +60,7 @@ test("the switch keeps the lesson, the run and the text, and leaves no old sente
 }) => {
   await servePseudo(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto("../site/?lang=zh-Hans#learn.lesson-2.1.2");
+  await page.goto("./?lang=zh-Hans#learn.lesson-2.1.2");
   const [cluster, choice] = [page.locator("raft-cluster"), page.locator(".language select")];
   const translated = page.getByText("⟦");
   const keeps = async (work: () => Promise<unknown>) => {
@@ -112,7 +112,7 @@ test("the switch keeps the lesson, the run and the text, and leaves no old sente
 
 test("a failed download leaves the site in English", async ({ page, complaints }) => {
   await page.route(/zh-Hans/, (route) => route.abort());
-  await page.goto("../site/#laboratory");
+  await page.goto("./#laboratory");
   await ready(page.locator("raft-cluster"));
   await expect(page.locator("html")).toHaveAttribute("lang", "en");
   await page.getByRole("button", { name: "Pause", exact: true }).click();

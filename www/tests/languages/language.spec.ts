@@ -115,9 +115,9 @@ test("the laboratory can be translated", { tag: "@all" }, async ({ page }) => {
   const click = (part: string) => cluster.locator(part).first().click();
   await goTo(cluster, 1_500_000);
   const parts: Record<string, string> = {
-    story: "raft-story-panel li",
+    story: "raft-narration-panel li",
     inspect: "raft-why .answer",
-    events: "raft-narration li",
+    events: "raft-event-list li",
     table: "raft-table table",
     settings: "raft-network-panel input",
     legend: "raft-legend li",
@@ -161,7 +161,7 @@ test("the laboratory can be translated", { tag: "@all" }, async ({ page }) => {
   await check(cluster.locator("raft-help b"));
   await page.keyboard.press("Escape");
   for (const [dialog, part] of [
-    ["raft-story-picker", "raft-stories h3"],
+    ["raft-scenario-picker", "raft-scenarios h3"],
     ["raft-export-dialog", "raft-export-dialog select"],
     ["raft-embed-dialog", "raft-snippet select"],
   ] as const) {

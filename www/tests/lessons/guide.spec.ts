@@ -8,7 +8,7 @@ import { afterTimers, call, clickOnStage, expect, ready, replica, test, view } f
 import { boxOf, overlap } from "../looks.js";
 import { hurry } from "./lesson-screens.js";
 
-/** Opens the page at its first story, with the guide sped up. */
+/** Opens the page at its first lesson, with the guide sped up. */
 async function openGuide(page: Page, query = "#learn.lesson-1.1"): Promise<Locator> {
   await page.goto(`./${query}`);
   const cluster = page.locator("raft-cluster");
@@ -78,12 +78,12 @@ test("a press while time runs goes to the end of the step", async ({ page }) => 
   expect((await view(cluster)).leader).toBe(2);
 });
 
-test("what the step does not allow leaves the story, and the way back is offered", async ({
+test("what the step does not allow leaves the lesson, and the way back is offered", async ({
   page,
 }) => {
   const cluster = await openGuide(page);
   const us = await resting(cluster);
-  // Inspecting a replica does not leave the story.
+  // Inspecting a replica does not leave the lesson.
   await clickOnStage(cluster, 3);
   await expect(bar(cluster).getByText("R3, leader")).toBeVisible();
   await expect(cluster.getByRole("heading")).toHaveText("Five computers that agree");
@@ -165,7 +165,7 @@ test("hints lead to the solution, and the opening to the rest of lesson 1", asyn
   await expect(page).toHaveURL(/#learn\.lesson-1\.8\.3$/);
 });
 
-test("a story opens at its address, and leads to the lessons", async ({ page }) => {
+test("a scenario opens at its address, and leads to the lessons", async ({ page }) => {
   const cluster = await openGuide(page, "#learn.leader-crash.1");
   await expect(cluster.getByRole("heading")).toHaveText("No leader");
   await cluster.getByRole("button", { name: "All lessons" }).click();
@@ -216,7 +216,7 @@ test("the bar says “saved” only of the value that is in it", async ({ page }
   await hurry(cluster);
   await resting(cluster);
   const value = bar(cluster).getByRole("textbox");
-  // The form offers the value that the text asks for, and not the one that the story has saved.
+  // The form offers the value that the text asks for, and not the one that the lesson has saved.
   await expect(value).toHaveValue("9");
   await expect(bar(cluster).getByText("✓ saved")).toHaveCount(0);
   await bar(cluster).getByRole("button", { name: "Put" }).click();

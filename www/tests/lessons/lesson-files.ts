@@ -26,7 +26,7 @@ export interface CourseTask extends Stop {
 export const TASKS: readonly CourseTask[] = CHAPTERS.flatMap(({ parts }, chapter) =>
   parts.flatMap((source, part) => {
     const steps: Partial<Step>[] =
-      typeof source === "string" ? storySteps(source) : (source.steps as Partial<Step>[]);
+      typeof source === "string" ? scenarioSteps(source) : (source.steps as Partial<Step>[]);
     const place = { chapter, part };
     const lists = { offers: [], hints: [], not_yet: [], solution: [] };
     return steps.flatMap(({ task, may = [] }, step) => {
@@ -45,7 +45,7 @@ export function findTask(isWanted: (task: Task) => unknown): CourseTask {
   return found;
 }
 
-/** Returns the steps of a shipped story, without their texts. */
-export function storySteps(name: string): Partial<Step>[] {
+/** Returns the steps of a shipped scenario, without their texts. */
+export function scenarioSteps(name: string): Partial<Step>[] {
   return read(`stories/${name}.json`);
 }

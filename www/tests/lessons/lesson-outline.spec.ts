@@ -2,12 +2,12 @@
 import { EXAM } from "../../src/features/guide/course/course.js";
 import { sectionsOf } from "../../src/features/guide/course/outline.js";
 import { expect, test } from "../cluster.js";
-import { CHAPTERS, storySteps, TASKS } from "./lesson-files.js";
+import { CHAPTERS, scenarioSteps, TASKS } from "./lesson-files.js";
 import { openScreen, press } from "./lesson-screens.js";
 
 /** Each lesson as a letter per screen: `A` if the learner acts or answers. The opening, the quiz and the rule card count. */
 const RHYTHMS = CHAPTERS.slice(0, EXAM).map((chapter, at) => {
-  const screens = sectionsOf(chapter, storySteps).flatMap(({ part, steps, shown }) =>
+  const screens = sectionsOf(chapter, scenarioSteps).flatMap(({ part, steps, shown }) =>
     shown.map((step) => (steps[step]?.task || chapter.clock_trial === part + 1 ? "A" : "-")),
   );
   return `${at === 0 ? "A" : ""}${screens.join("")}${chapter.quiz ? "A" : ""}-`;
@@ -23,7 +23,7 @@ test("the learner acts on at least one of any four screens in a row", () => {
 
 test("lessons 3 and 4 begin with moves on the cluster, and Figure 8 is caused before it is named", () => {
   for (const [at, chapter] of [...CHAPTERS.entries()].slice(2, 4)) {
-    const screens = sectionsOf(chapter, storySteps).flatMap(({ part, steps, shown }) =>
+    const screens = sectionsOf(chapter, scenarioSteps).flatMap(({ part, steps, shown }) =>
       shown.map((step) => ({
         say: steps[step]?.say,
         task: TASKS.find(

@@ -1,4 +1,4 @@
-/** An author's own stories in JSON: the reports of wrong steps, and their end. It needs no browser. */
+/** An author's own lessons in JSON: the reports of wrong steps, and their end. It needs no browser. */
 import { expect, test } from "@playwright/test";
 import { readLesson } from "../../pkg/raftarium.js";
 import { withGuide } from "../../src/features/guide/controller.js";
@@ -25,8 +25,8 @@ test.afterEach(() => {
 });
 
 /** Plays every step, and returns the report that each shows. */
-function reportsOf(learner: Learner, story: object): string[] {
-  learner.controller.open(JSON.stringify(story));
+function reportsOf(learner: Learner, file: object): string[] {
+  learner.controller.open(JSON.stringify(file));
   return learner.state.lesson.steps.map(() => {
     learner.watch();
     const report = textsIn(learner.column, ".mistake").join();
@@ -86,7 +86,7 @@ test(
 );
 
 test(
-  "an author's copies of built-in stories raise no report, even if they end at a violation",
+  "an author's copies of built-in scenarios raise no report, even if they end at a violation",
   withLearner(({ controller, guide }) => {
     for (const source of ["leader-crash", "votes-twice"]) {
       const lesson = readLesson(source);
@@ -104,7 +104,7 @@ test(
 );
 
 test(
-  "only a built-in story leads on to the others",
+  "only a built-in scenario leads on to the others",
   withLearner((learner) => {
     const controller = withGuide(learner.controller);
     const endOf = (source: string) => {

@@ -333,7 +333,7 @@ test("another seed tells its command, unless the page opens it", async ({ page }
 
 test("the page opens a report, and saves the same file", async ({ page }) => {
   const buffer = Buffer.from(withRun(VIEWER, SAVED));
-  await page.goto("../own/#own");
+  await page.goto("./#own");
   const [chooser] = await Promise.all([
     page.waitForEvent("filechooser"),
     button(page, "Choose logs").click(),
@@ -368,10 +368,10 @@ test("possible causes have a line each, and a doubt is a sentence", async ({ pag
     await chooser.setFiles({ name: "run.json", mimeType: "application/json", buffer });
   };
   const check = "Two causes.\n1. The vote.\n2. The log.";
-  await page.goto("../own/#own");
+  await page.goto("./#own");
   await show({ ...SAVED, failure: { ...SAVED.failure, check } });
   expect(await page.locator(".card.check").innerText()).toContain(check);
-  await page.goto("../own/#own");
+  await page.goto("./#own");
   await show({ ...SAVED, failure: undefined, undecided: true, why_undecided: "the log was long" });
   await expect(page.getByText("The log was long.", { exact: true })).toBeVisible();
 });

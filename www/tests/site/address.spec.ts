@@ -13,7 +13,7 @@ import {
   test,
   view,
 } from "../cluster.js";
-import { opener, openStory, showTab, use } from "../menus.mjs";
+import { opener, pickScenario, showTab, use } from "../menus.mjs";
 
 const stateOf = (cluster: Locator) =>
   call(cluster, (element) => ({
@@ -88,7 +88,7 @@ test("reload, back and forward lose no branch", async ({ page }) => {
   await ready(cluster);
   await expect.poll(() => stateOf(cluster)).toEqual(first);
 
-  await openStory(cluster, "bridge");
+  await pickScenario(cluster, "bridge");
   await call(cluster, (element) => element.pause());
   await settled(page);
   const second = await stateOf(cluster);
@@ -194,7 +194,7 @@ test("where the clipboard is denied, the link is there to be copied by hand", as
 test("another scenario is a step of the history, and its link opens it", async ({ page }) => {
   const cluster = await openPage(page, "?scenario=leader-crash");
   await settled(page);
-  await openStory(cluster, "bridge");
+  await pickScenario(cluster, "bridge");
   await call(cluster, (element) => element.pause());
   await settled(page);
   const title = () => call(cluster, (element) => element.simulation?.scenario().title);
@@ -233,7 +233,7 @@ test("a saved file is opened with its branches, dropped or picked", async ({ pag
     use(cluster, "Save the run as a file"),
   ]);
   const text = await readFile(await download.path(), "utf8");
-  await openStory(cluster, "bridge");
+  await pickScenario(cluster, "bridge");
   await expect.poll(async () => (await stateOf(cluster)).tree?.length).toBe(1);
   await cluster.evaluate((element, text) => {
     const dataTransfer = new DataTransfer();
@@ -269,9 +269,9 @@ test("diagram and told events survive a link and a reload", async ({ page }) => 
   await use(cluster, "Both");
   await showTab(cluster, "Events");
   await cluster.getByRole("checkbox", { name: "everything" }).check();
-  const narration = cluster.locator("raft-narration");
-  const at = narration.getByRole("combobox").first();
-  const sort = narration.getByRole("combobox").last();
+  const eventList = cluster.locator("raft-event-list");
+  const at = eventList.getByRole("combobox").first();
+  const sort = eventList.getByRole("combobox").last();
   await at.selectOption("R3");
   await sort.selectOption("messages");
   await cluster.getByPlaceholder("a key, a kind").fill("vote");

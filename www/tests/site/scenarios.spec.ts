@@ -2,7 +2,7 @@
 import type { Locator, Page } from "@playwright/test";
 import { call, expect, openPage, speedUp, view } from "../cluster.js";
 import { test } from "../laboratory/model.js";
-import { openMenu, openStory, showTab, use } from "../menus.mjs";
+import { openMenu, pickScenario, showTab, use } from "../menus.mjs";
 
 const OWN = JSON.stringify({
   title: "Three of my own",
@@ -45,7 +45,7 @@ test("every scenario that ships runs", ({ lab }) => {
 test("the menu runs the chosen scenario", async ({ page }) => {
   const cluster = await openPage(page);
   await speedUp(cluster, 20);
-  await openStory(cluster, "bridge");
+  await pickScenario(cluster, "bridge");
   await expect.poll(() => call(cluster, (element) => element.scenario)).toBe("bridge");
   await expect.poll(async () => (await view(cluster)).events).toBeGreaterThan(100);
   await expect(cluster.getByRole("alert")).toHaveCount(0);

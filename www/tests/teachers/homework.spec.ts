@@ -111,7 +111,7 @@ test(
   "a move in one task never becomes part of the next task",
   withLearner((learner) => {
     learner.controller.open(JSON.stringify(SHEET));
-    // A move after the span that the guide has precomputed stays on the story's own branch.
+    // A move after the span that the guide has precomputed stays on the lesson's own branch.
     learner.goTo(700_000);
     learner.play(CUT_OFF);
     expect(learner.feedback).toContain("1 of 2 tasks: 3 of 4 points");

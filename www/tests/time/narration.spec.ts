@@ -1,6 +1,6 @@
-/** Tests that a story's steps follow the running world. */
+/** Tests that a narration's steps follow the running world. */
 
-import { RaftStoryPanel } from "../../src/cluster/panels/narration.js";
+import { RaftNarrationPanel } from "../../src/cluster/panels/narration.js";
 import { call, expect, goTo, openPage, speedUp, view } from "../cluster.js";
 import { test } from "../laboratory/model.js";
 import { textsIn } from "../rendered.js";
@@ -29,7 +29,7 @@ test("the steps light up as the world runs, and lead to where they begin", async
   await steps.getByRole("button", { name: /R2 leads/ }).click();
   await expect.poll(async () => (await view(cluster)).now_us).toBe(now_us);
 
-  // Playing also advances the story.
+  // Playing also advances the narration.
   await speedUp(cluster, 3);
   await call(cluster, (element) => element.play());
   await expect(now).toContainText("A crash of the leader");
@@ -37,11 +37,11 @@ test("the steps light up as the world runs, and lead to where they begin", async
 
 test("the step that is told now comes into sight, but not while one reads", async ({ page }) => {
   const cluster = await openPage(page, "?scenario=leader-crash");
-  // The panel is too low for the whole story.
+  // The panel is too low for the whole narration.
   await cluster.evaluate((element) => {
     element.style.height = "420px";
   });
-  const now = cluster.locator("raft-story-panel [aria-current=step]");
+  const now = cluster.locator("raft-narration-panel [aria-current=step]");
   const to = (us: number) =>
     cluster.evaluate((element, us) => {
       const { time } = (element as import("../../src/app/element/raft-cluster.js").RaftCluster)
@@ -63,7 +63,7 @@ test("the step that is told now comes into sight, but not while one reads", asyn
   expect(await page.evaluate(() => scrollY)).toBe(0);
 });
 
-test("a story that was written for another seed says so, and can be played with its own", async ({
+test("a narration that was written for another seed says so, and can be played with its own", async ({
   page,
 }) => {
   const cluster = await openPage(page, "?scenario=leader-crash&seed=1");
@@ -88,27 +88,33 @@ test("what the scenario does is marked as done or to come, and can be gone to", 
     element.pause();
     element.controller.time.seek({ to: { time_us: 2_200_000 } });
   });
-  const story = cluster.locator("raft-story-panel");
-  await expect(story.locator("li.past", { hasText: "R3 times out" })).toHaveCount(1);
-  await expect(story.locator("li.to-come", { hasText: "R1 is connected" })).toHaveCount(1);
-  await story.getByRole("button", { name: "To 2.500 s" }).click();
+  const narration = cluster.locator("raft-narration-panel");
+  await expect(narration.locator("li.past", { hasText: "R3 times out" })).toHaveCount(1);
+  await expect(narration.locator("li.to-come", { hasText: "R1 is connected" })).toHaveCount(1);
+  await narration.getByRole("button", { name: "To 2.500 s" }).click();
   await expect.poll(async () => (await view(cluster)).now_us).toBe(2_500_000);
-  await expect(story.locator("li.past", { hasText: "R1 is connected" })).toHaveCount(1);
+  await expect(narration.locator("li.past", { hasText: "R1 is connected" })).toHaveCount(1);
 });
 
-test("a plain text is a story as ever, and a faulty step is refused with its place", ({ lab }) => {
+test("a plain text is a narration as ever, and a faulty step is refused with its place", ({
+  lab,
+}) => {
   lab.open(JSON.stringify({ title: "Mine", story: "All of it." }));
-  expect(textsIn(lab.render(RaftStoryPanel), "p")).toContain("All of it.");
+  expect(textsIn(lab.render(RaftNarrationPanel), "p")).toContain("All of it.");
   lab.controller.open(JSON.stringify({ story: [{ say: "One" }, { say: "Two", at_us: -1 }] }));
   expect(lab.controller.state.failure).toContain("story[1].at_us");
   lab.open(JSON.stringify({ story: [{ say: "One" }, { say: "Two", at_us: 5_000_000 }] }));
-  expect(textsIn(lab.render(RaftStoryPanel), "li.now")).toEqual([expect.stringContaining("One")]);
+  expect(textsIn(lab.render(RaftNarrationPanel), "li.now")).toEqual([
+    expect.stringContaining("One"),
+  ]);
 });
 
-test("a story is no longer told as true once somebody has changed the run", async ({ page }) => {
+test("a narration is no longer told as true once somebody has changed the run", async ({
+  page,
+}) => {
   const cluster = await openPage(page, "?scenario=leader-crash");
   await goTo(cluster, 500_000);
-  const now = cluster.locator("raft-story-panel [aria-current=step]");
+  const now = cluster.locator("raft-narration-panel [aria-current=step]");
   const note = cluster.getByRole("note").filter({ hasText: "This run was changed" });
   await expect(now).toContainText("R5 leads");
   await call(cluster, (element) => void element.put("x", "1").catch(() => undefined));

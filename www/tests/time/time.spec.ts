@@ -31,7 +31,7 @@ test("steps forth and back to the very same world", { tag: "@journey" }, async (
 test("goes back to a moment of the narration", async ({ page }) => {
   const cluster = await openElected(page);
   await showTab(cluster, "Events");
-  const narration = cluster.locator("raft-narration");
+  const narration = cluster.locator("raft-event-list");
   const line = narration.getByRole("listitem").filter({ hasText: "starts an election" }).first();
   await line.getByRole("button").click();
   await expect.poll(async () => (await view(cluster)).leader).toBe(undefined);

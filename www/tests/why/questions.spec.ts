@@ -1,4 +1,4 @@
-/** The question that each scenario's story raises: the clicks that the manual names lead to its answer. */
+/** The question that each scenario's narration raises: the clicks that the manual names lead to its answer. */
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";

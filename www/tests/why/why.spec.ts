@@ -199,7 +199,7 @@ test("everything that happened is told whole, and each line goes to its moment",
 }) => {
   const cluster = await at(page, "leader-crash", 1_300_000);
   await showTab(cluster, "Events");
-  const list = cluster.locator("raft-narration");
+  const list = cluster.locator("raft-event-list");
   await list.getByText("everything").click();
   const lines = list.getByRole("listitem");
   await expect(lines.first()).toBeVisible();

@@ -79,7 +79,7 @@ export function stageParts(parts: ReadonlySet<PartName>, sight: StageMode): Stag
 /** Returns the sentence about the cluster, and as many menus as fit beside it. */
 function topRow(controller: Controller, plan: Plan) {
   const { full, tabbed, width } = plan;
-  const picker = html`<raft-story-picker part="scenario" .controller=${controller} .look=${width === "column" && full ? "quiet" : "titled"}></raft-story-picker>`;
+  const picker = html`<raft-scenario-picker part="scenario" .controller=${controller} .look=${width === "column" && full ? "quiet" : "titled"}></raft-scenario-picker>`;
   const sentence = full
     ? html`<raft-situation .controller=${controller} ${scrollable()}></raft-situation>`
     : nothing;
@@ -138,7 +138,7 @@ function stage(controller: Controller, { controls, parts, full, tabbed }: Plan) 
     </div>`;
 }
 
-/** Returns the form's row, and the line that shows the story, the status or a failure. */
+/** Returns the form's row, and the line that shows the narration, the status or a failure. */
 function messageRows(controller: Controller, { controls, parts, full, tabbed, width }: Plan) {
   const { failure, givenUp } = controller.state;
   const search = tabbed ? controller.instruments?.search : undefined;
@@ -165,20 +165,20 @@ function timeRow(controller: Controller, plan: Plan) {
   </div>`;
 }
 
-/** Returns the story and the list of events. With all controls they are two tabs of the side panel. */
+/** Returns the narration and the list of events. With all controls they are two tabs of the side panel. */
 function panels(controller: Controller, { parts, full, tabbed }: Plan, closed: boolean) {
-  const narrated = parts.has("narration");
+  const hasEvents = parts.has("narration");
   const folded = tabbed && (closed || controller.state.tab !== "events");
-  const events = narrated
-    ? html`<raft-narration part="narration" .controller=${controller} ?folded=${folded}></raft-narration>`
+  const events = hasEvents
+    ? html`<raft-event-list part="narration" .controller=${controller} ?folded=${folded}></raft-event-list>`
     : nothing;
   if (tabbed) {
-    return html`<raft-side-panel part="story" .controller=${controller} .narrated=${narrated} .closable=${full}>${events}</raft-side-panel>`;
+    return html`<raft-side-panel part="story" .controller=${controller} .hasEvents=${hasEvents} .closable=${full}>${events}</raft-side-panel>`;
   }
-  const story = parts.has("story")
-    ? html`<raft-story-panel part="story" class="panel" .controller=${controller} ${scrollable()}></raft-story-panel>`
+  const narration = parts.has("story")
+    ? html`<raft-narration-panel part="story" class="panel" .controller=${controller} ${scrollable()}></raft-narration-panel>`
     : nothing;
-  return html`${story}${events}`;
+  return html`${narration}${events}`;
 }
 
 /**

@@ -28,7 +28,7 @@ interface Source {
 
 export class GivenSource {
   /**
-   * True if the host named a shipped lesson, a page of the lessons or a step of a story, which the
+   * True if the host named a shipped lesson, a page of the lessons or a step of a scenario, which the
    * guide should show.
    */
   isGuided = false;
@@ -59,19 +59,19 @@ export class GivenSource {
     const controller = this.#controller;
     const text = typeof given === "string" ? withoutPunctuation(given.trim()) : "";
     const name = text.replace(/^#learn\./, "");
-    const [, story, step] = (name !== text && /^([\w-]+)(?:\.(\d+))?$/.exec(name)) || [];
+    const [, shipped, step] = (name !== text && /^([\w-]+)(?:\.(\d+))?$/.exec(name)) || [];
     const destination = destinationIn(name);
     const page = name === text ? undefined : pageIn(name);
-    this.isGuided = destination !== undefined || page !== undefined || story !== undefined;
+    this.isGuided = destination !== undefined || page !== undefined || shipped !== undefined;
     this.#replace({ given });
     if (destination) {
       this.#openLesson(name, destination);
     } else if (page) {
       this.#withGuide((guide) => guide.school.openPage(page));
-    } else if (story !== undefined) {
+    } else if (shipped !== undefined) {
       this.#withGuide((guide) => {
         guide.beginAt(Math.max(0, Number(step ?? 1) - 1));
-        controller.source = story;
+        controller.source = shipped;
       });
     } else {
       controller.source = given === null || given === undefined ? given : this.convert(given);

@@ -35,7 +35,7 @@ export const laboratoryLayout = css`
     padding-inline: 0.5rem;
     overflow: auto;
   }
-  .laboratory:not(.full) raft-story-picker {
+  .laboratory:not(.full) raft-scenario-picker {
     flex: 0 1 24rem;
     min-width: 0;
     margin-inline-end: auto;
@@ -247,7 +247,7 @@ export const laboratoryLayout = css`
     .laboratory.full {
       --_margin: clamp(0.5rem, 6cqi - 2.8rem, 2rem);
     }
-    .top > raft-story-picker {
+    .top > raft-scenario-picker {
       width: 19.5cqi;
       margin-inline-end: 0.75rem;
     }
@@ -269,7 +269,7 @@ export const laboratoryLayout = css`
     .sided .banner:has(.since) p span {
       display: none;
     }
-    /* There is room for the story beside a message. */
+    /* There is room for the narration beside a message. */
     .line:not(:has(.banner)) .status:not([data-quiet]) ~ raft-now {
       --_offer: none;
       display: flex;

@@ -12,6 +12,7 @@ export const CONTROLS = ["none", "play", "steps", "all"] as const;
 export type Controls = (typeof CONTROLS)[number];
 
 /** The names of the parts that can be shown. Later versions may add names, but never remove any. */
+// These names are promised: `story` is the narration, and `narration` is the list of events.
 export const PARTS = ["ring", "logs", "stores", "story", "narration", "form", "guide"] as const;
 export type PartName = (typeof PARTS)[number];
 

@@ -33,7 +33,7 @@ export const printLayout = css`
     .guided::before,
     .laboratory > :is(.top, .messages, .time),
     .sides:not([data-panel="docked"]),
-    raft-side-panel:not(:has(raft-narration)),
+    raft-side-panel:not(:has(raft-event-list)),
     raft-branches,
     .banner,
     .printout:has(~ [data-covered], ~ [data-compares]),

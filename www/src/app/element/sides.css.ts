@@ -30,19 +30,19 @@ export const sidesLayout = css`
   }
   /* The wheel stops at the end of the list, but touch scrolling continues with the page. */
   @media (hover: hover) {
-    raft-narration {
+    raft-event-list {
       overscroll-behavior: contain;
     }
   }
 
   @media screen {
-    raft-narration {
+    raft-event-list {
       /* Contain the hidden announcements, so that they do not lengthen the page. */
       position: relative;
       max-height: var(--_events-height, 24rem);
     }
-    raft-narration:not([folded]),
-    raft-story-panel.panel {
+    raft-event-list:not([folded]),
+    raft-narration-panel.panel {
       overflow: auto;
       scrollbar-width: thin;
     }

@@ -162,16 +162,16 @@ export function openLesson(fragment: string, cluster: RaftCluster): void {
   }
   const wanted = fragment.replace(/^#learn\./, "");
   const destination = destinationIn(wanted);
-  const [, story, step = "1"] = /^([\w-]+)\.(\d+)$/.exec(wanted) ?? [];
+  const [, scenario, step = "1"] = /^([\w-]+)\.(\d+)$/.exec(wanted) ?? [];
   const hasProgress = wanted.startsWith("progress_") && school.progress.readCode(wanted);
-  if (wanted !== fragment && !destination && !story && !hasProgress && !pageIn(wanted)) {
+  if (wanted !== fragment && !destination && !scenario && !hasProgress && !pageIn(wanted)) {
     const message = () => say(words.no_such_lesson, { name: wanted.slice(0, 40) });
     cluster.controller.fail({ message, code: "scenario" });
     if (cluster.run) {
       return;
     }
   }
-  const isReturn = !story && (hasProgress || !school.progress.isEmpty);
+  const isReturn = !scenario && (hasProgress || !school.progress.isEmpty);
   const opens = wanted === "lesson-1" || (wanted === fragment && !isReturn);
   const kind = opens ? "opening" : isReturn ? "lessons" : undefined;
   const page = pageIn(wanted) ?? (kind && ({ kind } as const));
@@ -190,8 +190,8 @@ export function openLesson(fragment: string, cluster: RaftCluster): void {
     }
     school.openPage(page);
   } else {
-    // The opening story is the first part of lesson 1.
-    const name = story ?? FIRST_LESSON;
+    // The opening scenario is the first part of lesson 1.
+    const name = scenario ?? FIRST_LESSON;
     const isOpening = name === school.chapters[0]?.parts[0] && name === FIRST_LESSON;
     guide.beginAt(Math.max(0, Number(step) - 1), isOpening ? { chapter: 0, part: 0 } : undefined);
     cluster.controller.set({ coursePage: undefined });

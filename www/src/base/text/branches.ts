@@ -91,7 +91,7 @@ export function actionPhrase(action: Action | undefined): string {
 }
 
 /**
- * True if the user has intervened in the displayed run at or before `nowUs`, so that its story may
+ * True if the user has intervened in the displayed run at or before `nowUs`, so that its narration may
  * no longer be true. Routine actions, such as client requests, do not count.
  */
 export function isChanged({ done }: { done: readonly Intervention[] }, nowUs: number): boolean {

@@ -19,7 +19,7 @@ export function bugsAmong(flaws: readonly Flaw[], run: Run): Flaw[] {
 const known = new Map<string, RuleTexts | undefined>();
 
 /** Returns the title, the description and the source of a flaw or a variant. The core must be loaded. */
-export function ruleStory(name: string): Record<keyof RuleTexts, string> {
+export function ruleDescription(name: string): Record<keyof RuleTexts, string> {
   if (!known.has(name)) {
     known.set(name, ruleTexts(name));
   }
@@ -32,7 +32,7 @@ export function ruleStory(name: string): Record<keyof RuleTexts, string> {
  * older terms".
  */
 export function flawTitle(flaw: Flaw): string {
-  return asClause(ruleStory(flaw).title);
+  return asClause(ruleDescription(flaw).title);
 }
 
 function asClause(title: string): string {
@@ -49,7 +49,7 @@ export function flawText(flaw: Flaw): string {
 
 /** Returns the label of a variant, or of one replica's flaw. */
 export function ruleText({ name, is_bug, replica: id }: RuleStory): string {
-  const rule = asClause(ruleStory(name).title);
+  const rule = asClause(ruleDescription(name).title);
   if (id === undefined) {
     return is_bug ? say(words.flaw_text, { flaw: rule }) : say(words.variant_text, { rule });
   }

@@ -1,8 +1,8 @@
-/** The stories, grouped by topic, in a good order for a newcomer. */
+/** The scenarios, grouped by topic, in a good order for a newcomer. */
 import words from "../../../../src/text/en/guide.json" with { type: "json" };
 import type { ShippedTitle } from "../../../pkg/raftarium.js";
 
-/** A chapter's title and the names of its stories. */
+/** A chapter's title and the names of its scenarios. */
 interface Topic {
   readonly title: string;
   readonly names: readonly string[];
@@ -40,7 +40,7 @@ const topics = (): readonly Topic[] => [
   { title: words.many_and_fast, names: ["big-cluster", "pipelining", "quorum-first"] },
 ];
 
-/** The stories about broken rules, grouped by the harm that results. */
+/** The scenarios about broken rules, grouped by the harm that results. */
 const bugTopics = (): readonly Topic[] => [
   {
     title: words.bugs_lost,
@@ -80,39 +80,39 @@ const bugTopics = (): readonly Topic[] => [
   },
 ];
 
-/** The stories that still open by name, each with the story that the menu offers in its place. */
+/** The scenarios that still open by name, each with the scenario that the menu offers in its place. */
 const SUCCESSORS = new Map<unknown, string>([["fast-clock", "disruptive-clock"]]);
 
 export interface Chapter {
   readonly title: string;
-  readonly stories: readonly ShippedTitle[];
+  readonly scenarios: readonly ShippedTitle[];
 }
 
-/** Groups the shipped stories into chapters. Stories with a broken rule come last. */
+/** Groups the shipped scenarios into chapters. Stories with a broken rule come last. */
 export function chaptersOf(shipped: readonly ShippedTitle[]): readonly Chapter[] {
   const placed = new Set([...topics(), ...bugTopics()].flatMap(({ names }) => names));
   const others = shipped.filter(({ name }) => !placed.has(name) && !SUCCESSORS.has(name));
   const chapter = ({ title, names }: Topic) => ({
     title,
-    stories: names.flatMap((name) => shipped.filter((story) => story.name === name)),
+    scenarios: names.flatMap((name) => shipped.filter((scenario) => scenario.name === name)),
   });
   return [
     ...topics().map(chapter),
-    { title: words.more, stories: others.filter(({ flaw }) => flaw === undefined) },
+    { title: words.more, scenarios: others.filter(({ flaw }) => flaw === undefined) },
     ...bugTopics().map(chapter),
-    { title: words.bugs_differ, stories: others.filter(({ flaw }) => flaw !== undefined) },
-  ].filter(({ stories }) => stories.length > 0);
+    { title: words.bugs_differ, scenarios: others.filter(({ flaw }) => flaw !== undefined) },
+  ].filter(({ scenarios }) => scenarios.length > 0);
 }
 
 /**
- * Returns the story that follows the named one, or `undefined` after the last. If no story has that
- * name, returns the first story.
+ * Returns the scenario that follows the named one, or `undefined` after the last. If no scenario has that
+ * name, returns the first scenario.
  */
-export function storyAfter(
+export function scenarioAfter(
   shipped: readonly ShippedTitle[],
   name: unknown,
 ): ShippedTitle | undefined {
-  const all = chaptersOf(shipped).flatMap(({ stories }) => stories);
-  const here = all.findIndex((story) => story.name === (SUCCESSORS.get(name) ?? name));
+  const all = chaptersOf(shipped).flatMap(({ scenarios }) => scenarios);
+  const here = all.findIndex((scenario) => scenario.name === (SUCCESSORS.get(name) ?? name));
   return all[here + 1];
 }

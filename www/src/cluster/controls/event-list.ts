@@ -15,7 +15,7 @@ import { flawsText } from "../../base/text/flaws.js";
 import { clientName, replicaName, seconds, sentenceCase } from "../../base/text/names.js";
 import { joined, say } from "../../base/text/say.js";
 import type { Frame } from "../../model/core/session.js";
-import type { NarrationFilter, State } from "../../model/core/state.js";
+import type { EventFilter, State } from "../../model/core/state.js";
 import { Trace } from "../../model/core/time/trace.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { checkBox, choicesOf, select } from "../ui/fields.js";
@@ -44,9 +44,9 @@ const SENTENCES_MAX = 3;
 /** The list scrolls to new lines if it is within this distance of its end. */
 const NEAR_PX = 24;
 
-const EVERYTHING: NarrationFilter = { at: undefined, sought: "", sort: undefined };
+const EVERYTHING: EventFilter = { at: undefined, sought: "", sort: undefined };
 
-export class RaftNarration extends Part {
+export class RaftEventList extends Part {
   static override properties = {
     announced: { state: true },
     folded: { type: Boolean },
@@ -278,7 +278,7 @@ export class RaftNarration extends Part {
     `;
   }
 
-  #filters(eventFilter: NarrationFilter) {
+  #filters(eventFilter: EventFilter) {
     const view = this.controller.state.frame?.view;
     const places = [
       ...(view?.replicas.map(({ id }) => [id, replicaName(id)] as const) ?? []),
@@ -311,7 +311,7 @@ export class RaftNarration extends Part {
    * Renders the view “Everything”: each message, decision, append, write and commit that matches
    * the filter.
    */
-  #whole(eventFilter: NarrationFilter) {
+  #whole(eventFilter: EventFilter) {
     const { run } = this.controller;
     const trace = run?.trace;
     if (!run || !trace) {

@@ -5,7 +5,7 @@
 import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/controls.json" with { type: "json" };
 import type { View } from "../../../pkg/raftarium.js";
-import { bugsAmong, flawsText, ruleStory, ruleText } from "../../base/text/flaws.js";
+import { bugsAmong, flawsText, ruleDescription, ruleText } from "../../base/text/flaws.js";
 import { replicaName, replicaNames, sentence } from "../../base/text/names.js";
 import { joined, say, worded } from "../../base/text/say.js";
 import { furtherBugs } from "../../base/wasm/rules.js";
@@ -69,7 +69,7 @@ export class RaftFlaw extends Part {
     ];
     const effects = joined(
       "sentences",
-      bugs.map((name) => ruleStory(name).effect),
+      bugs.map((name) => ruleDescription(name).effect),
     );
     const only = view.flaws.length === 1 ? view.flaws[0] : undefined;
     const idle = only && this.controller.state.run?.look((world) => world.idleText(only));

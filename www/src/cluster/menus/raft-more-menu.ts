@@ -102,10 +102,10 @@ export class RaftMoreMenu extends Part {
   #scenario() {
     const { controller } = this;
     return section(words.scenario, [
-      html`<raft-story-picker part="scenario" .controller=${controller} .look=${"listed"}></raft-story-picker>`,
+      html`<raft-scenario-picker part="scenario" .controller=${controller} .look=${"listed"}></raft-scenario-picker>`,
       commandLine(COMMANDS.restart, controller),
       menuLine(controls.open_file, () =>
-        this.renderRoot.querySelector("raft-story-picker")?.pickFile(),
+        this.renderRoot.querySelector("raft-scenario-picker")?.pickFile(),
       ),
       commandLine(COMMANDS.newSeed, controller),
     ]);
@@ -119,7 +119,7 @@ export class RaftMoreMenu extends Part {
     const showBranches = () =>
       clusterRoot(this)?.querySelector<HTMLElement>("raft-branches")?.focus();
     return section(panels.explain, [
-      menuLine(panels.story, () => show("story")),
+      menuLine(panels.narration, () => show("story")),
       menuLine(panels.why, () => show("inspect")),
       menuLine(panels.events, () => show("events")),
       hasBranches(this.controller.state) ? menuLine(timeline.branches, showBranches) : nothing,

@@ -1,4 +1,4 @@
-/** The button with the running story's title. It opens the list of stories, the seed and the file picker. */
+/** The button with the running scenario's title. It opens the list of scenarios, the seed and the file picker. */
 import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/controls.json" with { type: "json" };
 import menus from "../../../../src/text/en/menus.json" with { type: "json" };
@@ -16,14 +16,14 @@ import { dialog } from "../ui/styles/dialog.css.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { COLUMN, WINDOW } from "../ui/styles/widths.css.js";
 
-export class RaftStoryPicker extends Part {
+export class RaftScenarioPicker extends Part {
   static override properties = {
     look: { attribute: false },
     opened: { state: true },
     isSeedWrong: { state: true },
   };
   static override readonly draws = ["shipped", "source", "run", "seed"] as const;
-  /** The button shows the story's title, or is a quiet “Scenario”, or is a line of a menu. */
+  /** The button shows the scenario's title, or is a quiet “Scenario”, or is a line of a menu. */
   declare look: "titled" | "quiet" | "listed";
   declare private opened: boolean | undefined;
   /** True if the last text in the field “Seed” was not a valid seed. */
@@ -59,7 +59,7 @@ export class RaftStoryPicker extends Part {
         height: min(46rem, 100dvh - 2rem);
         padding-block-start: 0.625rem;
       }
-      raft-stories {
+      raft-scenarios {
         flex: 1 0 10rem;
       }
       footer {
@@ -123,18 +123,18 @@ export class RaftStoryPicker extends Part {
       ? translated(run.scenario.title)
       : caption(shipped.find(({ name }) => name === source) ?? run?.scenario);
     const close = () => this.#close();
-    return html`<button class="opener ${this.look}" part="opener" popovertarget="stories" title=${title}
-        aria-label=${say(menus.stories_now, { title })}
+    return html`<button class="opener ${this.look}" part="opener" popovertarget="scenarios" title=${title}
+        aria-label=${say(menus.scenario_now, { title })}
       >
         <span>${this.look === "quiet" ? menus.scenario : title}</span>${downIcon}
       </button>
-      <div id="stories" popover role="dialog" aria-labelledby="title"
+      <div id="scenarios" popover role="dialog" aria-labelledby="title"
         @beforetoggle=${this.#toggling}
         @toggle=${this.#toggled}
         @keydown=${(event: Event) => event.stopPropagation()}
       >
-        ${dialogHeader(menus.stories, words.close, close)}
-        ${this.opened ? html`<raft-stories .controller=${controller} @chosen=${this.#chosen}></raft-stories>` : nothing}
+        ${dialogHeader(menus.scenarios, words.close, close)}
+        ${this.opened ? html`<raft-scenarios .controller=${controller} @chosen=${this.#chosen}></raft-scenarios>` : nothing}
         <footer>
           <raft-logs-dialog .controller=${controller} @started=${close}></raft-logs-dialog>
           <span class="group" @click=${close}>
@@ -169,14 +169,14 @@ export class RaftStoryPicker extends Part {
    * would cover the list.
    */
   #toggled({ newState }: ToggleEvent) {
-    if (newState === "open" && this.renderRoot.querySelector("#stories :focus") === null) {
-      const first = matchMedia("(pointer: coarse)").matches ? "header button" : "raft-stories";
+    if (newState === "open" && this.renderRoot.querySelector("#scenarios :focus") === null) {
+      const first = matchMedia("(pointer: coarse)").matches ? "header button" : "raft-scenarios";
       void focusWhenDefined(this.renderRoot.querySelector<HTMLElement>(first));
     }
   }
 
   #close(): void {
-    this.renderRoot.querySelector<HTMLElement>("#stories")?.togglePopover(false);
+    this.renderRoot.querySelector<HTMLElement>("#scenarios")?.togglePopover(false);
     closeMenuAround(this);
   }
 

@@ -1,24 +1,24 @@
-/** All shipped stories in their chapters, with a search field. */
+/** All shipped scenarios in their chapters, with a search field. */
 import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/menus.json" with { type: "json" };
 import type { ShippedTitle } from "../../../pkg/raftarium.js";
-import { ruleStory } from "../../base/text/flaws.js";
+import { ruleDescription } from "../../base/text/flaws.js";
 import { say, translated } from "../../base/text/say.js";
 import { type Chapter, chaptersOf } from "../../base/text/scenarios.js";
 import { flawedScenarios, shippedScenarios } from "../../base/wasm/load.js";
 import { itemAfter } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/styles/shared.css.js";
-import { searchStories } from "./scenario-search.js";
+import { searchScenarios } from "./scenario-search.js";
 
-/** The searchable list of stories. It dispatches `chosen`, with the story's name as its detail. */
-export class RaftStories extends Part {
+/** The searchable list of scenarios. It dispatches `chosen`, with the scenario's name as its detail. */
+export class RaftScenarios extends Part {
   static override properties = { query: { state: true } };
   static override readonly draws = ["shipped", "source"] as const;
   static override shadowRootOptions = { ...Part.shadowRootOptions, delegatesFocus: true };
   declare private query: string;
 
-  /** The text of each story by its name. It is read at the first search. */
+  /** The text of each scenario by its name. It is read at the first search. */
   #texts: ReadonlyMap<string, string> | undefined;
 
   static override styles = [
@@ -88,33 +88,33 @@ export class RaftStories extends Part {
   override render() {
     const { query } = this;
     const all = chaptersOf(this.controller.state.shipped);
-    const chapters = query === "" ? all : searchStories(all, query, this.#storyTexts());
-    const count = chapters.flatMap(({ stories }) => stories).length;
+    const chapters = query === "" ? all : searchScenarios(all, query, this.#narrations());
+    const count = chapters.flatMap(({ scenarios }) => scenarios).length;
     return html`<input
         type="search"
-        aria-label=${words.find_a_story}
-        placeholder=${words.find_a_story_example}
+        aria-label=${words.find_a_scenario}
+        placeholder=${words.find_a_scenario_example}
         autocomplete="off"
         @input=${({ target }: Event) => {
           this.query = (target as HTMLInputElement).value;
         }}
         @keydown=${this.#keydown}
       />
-      <p class="muted" role="status">${count === 0 ? words.no_story : say(words.story_count, { count })}</p>
+      <p class="muted" role="status">${count === 0 ? words.no_scenario : say(words.scenario_count, { count })}</p>
       <div class="list" @keydown=${this.#keydown}>
         <div class="columns">${chapters.map((chapter) => this.#chapter(chapter))}</div>
       </div>`;
   }
 
-  #chapter({ title, stories }: Chapter) {
-    const isFlawed = stories.every(({ flaw }) => flaw !== undefined);
+  #chapter({ title, scenarios }: Chapter) {
+    const isFlawed = scenarios.every(({ flaw }) => flaw !== undefined);
     return html`<section role="group" aria-label=${title} class=${isFlawed ? "flawed" : ""}>
       <h3>${title}</h3>
-      ${stories.map((story) => this.#story(story))}
+      ${scenarios.map((scenario) => this.#scenario(scenario))}
     </section>`;
   }
 
-  #story({ name, title }: ShippedTitle) {
+  #scenario({ name, title }: ShippedTitle) {
     return html`<button
       class="plain"
       value=${name}
@@ -125,26 +125,30 @@ export class RaftStories extends Part {
     </button>`;
   }
 
-  #storyTexts(): ReadonlyMap<string, string> {
+  #narrations(): ReadonlyMap<string, string> {
     const { shipped } = this.controller.state;
-    // The core can be queried only once it has listed the stories.
+    // The core can be queried only once it has listed the scenarios.
     if (shipped.length === 0) {
       return new Map();
     }
     this.#texts ??= new Map(
-      [...shippedScenarios(), ...flawedScenarios()].map(({ name, scenario: { story = "" } }) => {
-        const flaw = shipped.find((other) => other.name === name)?.flaw;
-        const text =
-          typeof story === "string" ? story : story.map((step) => translated(step.say)).join(" ");
-        return [name, `${text} ${flaw === undefined ? "" : ruleStory(flaw).title}`];
-      }),
+      [...shippedScenarios(), ...flawedScenarios()].map(
+        ({ name, scenario: { story: narration = "" } }) => {
+          const flaw = shipped.find((other) => other.name === name)?.flaw;
+          const text =
+            typeof narration === "string"
+              ? narration
+              : narration.map((step) => translated(step.say)).join(" ");
+          return [name, `${text} ${flaw === undefined ? "" : ruleDescription(flaw).title}`];
+        },
+      ),
     );
     return this.#texts;
   }
 
   /**
-   * The up and down arrows move the focus through the search field and the stories. Enter in the
-   * field opens the first matching story, unless the field is empty.
+   * The up and down arrows move the focus through the search field and the scenarios. Enter in the
+   * field opens the first matching scenario, unless the field is empty.
    */
   #keydown(event: KeyboardEvent): void {
     const stops = [...this.renderRoot.querySelectorAll<HTMLElement>("input, button")];

@@ -1,14 +1,14 @@
-/** Finds the shipped stories that match the words in the search field. */
+/** Finds the shipped scenarios that match the words in the search field. */
 
 import { translated } from "../../base/text/say.js";
 import type { Chapter } from "../../base/text/scenarios.js";
 
 /**
- * Returns the chapters with only the stories that contain every word of the query, in their name,
+ * Returns the chapters with only the scenarios that contain every word of the query, in their name,
  * title, chapter's title or text. Chapters without a match are omitted. `texts` has the text of
- * each story by its name.
+ * each scenario by its name.
  */
-export function searchStories(
+export function searchScenarios(
   chapters: readonly Chapter[],
   query: string,
   texts: ReadonlyMap<string, string>,
@@ -17,7 +17,7 @@ export function searchStories(
   return chapters
     .map((chapter) => ({
       ...chapter,
-      stories: chapter.stories.filter(({ name, title }) => {
+      scenarios: chapter.scenarios.filter(({ name, title }) => {
         const text = wordsOf(
           `${name} ${translated(title)} ${chapter.title} ${texts.get(name) ?? ""}`,
         );
@@ -25,7 +25,7 @@ export function searchStories(
         return sought.every((word) => text.includes(word));
       }),
     }))
-    .filter(({ stories }) => stories.length > 0);
+    .filter(({ scenarios }) => scenarios.length > 0);
 }
 
 /**

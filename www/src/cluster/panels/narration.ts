@@ -1,15 +1,15 @@
-/** The panel with the running scenario's story and its scheduled actions. */
+/** The panel with the running scenario's narration and its scheduled actions. */
 import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/panels.json" with { type: "json" };
 import type { Action } from "../../../pkg/raftarium.js";
 import { actionText, isRoutine } from "../../base/text/actions.js";
 import { isChanged } from "../../base/text/branches.js";
-import { bugsAmong, flawText, ruleStory, ruleText } from "../../base/text/flaws.js";
+import { bugsAmong, flawText, ruleDescription, ruleText } from "../../base/text/flaws.js";
 import { keepPairs, seconds } from "../../base/text/names.js";
 import { say, translated } from "../../base/text/say.js";
 import { COMMANDS } from "../../model/core/commands.js";
 import type { State } from "../../model/core/state.js";
-import { storyNow, storySeed } from "../../model/core/time/narration.js";
+import { narrationNow, narrationSeed } from "../../model/core/time/narration.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { commandButton } from "../ui/command-button.js";
 import { Part } from "../ui/part.js";
@@ -20,7 +20,7 @@ import { shared } from "../ui/styles/shared.css.js";
 /** The maximum number of actions in a list. */
 const ACTIONS_MAX = 50;
 
-export class RaftStoryPanel extends Part {
+export class RaftNarrationPanel extends Part {
   static override readonly draws = ["run", "frame", "branches", "failure"] as const;
 
   static override styles = [
@@ -155,10 +155,10 @@ export class RaftStoryPanel extends Part {
     const { title } = run.scenario;
     const flaws = bugsAmong(frame?.view.flaws ?? [], run);
     const changes = [
-      ...flaws.map((flaw) => ({ ...ruleStory(flaw), is_bug: true, label: flawText(flaw) })),
+      ...flaws.map((flaw) => ({ ...ruleDescription(flaw), is_bug: true, label: flawText(flaw) })),
       ...(frame?.view.rules ?? []).map((rule) => ({
         ...rule,
-        ...ruleStory(rule.name),
+        ...ruleDescription(rule.name),
         label: ruleText(rule),
       })),
     ];
@@ -185,12 +185,12 @@ export class RaftStoryPanel extends Part {
   }
 
   /**
-   * Renders a note if the story may not match this run, because the seed differs or the user has
+   * Renders a note if the narration may not match this run, because the seed differs or the user has
    * intervened, for example by crashing a replica. Client requests don't count.
    */
   #doubt(run: RunningWorld) {
     const { controller } = this;
-    const seed = storySeed(run);
+    const seed = narrationSeed(run);
     if (seed === undefined) {
       return this.#isChanged(run)
         ? html`<p class="seed" role="note">
@@ -207,15 +207,15 @@ export class RaftStoryPanel extends Part {
   }
 
   #steps(run: RunningWorld, branch: number | undefined) {
-    const story = storyNow(run, branch);
-    if (!story) {
+    const narration = narrationNow(run, branch);
+    if (!narration) {
       return html`<p>${keepPairs(translated(String(run.scenario.story)))}</p>`;
     }
     // The steps name the replicas and times of their own seed.
-    if (storySeed(run) !== undefined) {
+    if (narrationSeed(run) !== undefined) {
       return nothing;
     }
-    const { steps, came, moments } = story;
+    const { steps, came, moments } = narration;
     // After the user has acted, the steps may not be true, so none is marked as reached.
     const isAccurate = !this.#isChanged(run);
     return html`<ol class="steps" aria-label=${words.step_by_step}>

@@ -1,5 +1,5 @@
 /**
- * The line below the stage, which shows the story's current step. Its end invites a new reader to
+ * The line below the stage, which shows the narration's current step. Its end invites a new reader to
  * click a replica, and later offers the question that “Why?” answers about the selection.
  */
 import { css, html, nothing } from "lit";
@@ -10,7 +10,7 @@ import { keepPairs, operationText, seconds } from "../../base/text/names.js";
 import { say, translated } from "../../base/text/say.js";
 import { PERSON } from "../../base/wasm/person.js";
 import { FIRST_SCENARIO, type State, type Tab } from "../../model/core/state.js";
-import { storyNow, storySeed } from "../../model/core/time/narration.js";
+import { narrationNow, narrationSeed } from "../../model/core/time/narration.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { strandedNote } from "../controls/flaw.js";
 import { focusPanel } from "../ui/cluster-root.js";
@@ -29,7 +29,7 @@ export class RaftNow extends Part {
     "wonder",
     "panel",
   ] as const;
-  /** True if the element has the side panel, with the story and “Why?”. */
+  /** True if the element has the side panel, with the narration and “Why?”. */
   declare tabbed: boolean | undefined;
 
   #hasOpenedMenu = false;
@@ -49,7 +49,7 @@ export class RaftNow extends Part {
         border: 0;
         text-align: start;
       }
-      .story,
+      .narration,
       [role="note"] {
         flex: 1;
       }
@@ -76,23 +76,23 @@ export class RaftNow extends Part {
         font-weight: 600;
       }
       @container ${COLUMN} {
-        .story,
+        .narration,
         .offer {
           --_lines: 1;
         }
       }
-      /* Where room is short, a story that the host has not chosen gives way. */
+      /* Where room is short, a narration that the host has not chosen gives way. */
       @container ${PHONE} or ${COLUMN} {
-        .story.default:has(+ .offer) {
+        .narration.default:has(+ .offer) {
           display: none;
         }
       }
       @container ${PHONE} {
-        .story:has(+ button.offer),
+        .narration:has(+ button.offer),
         [role="note"] + .offer {
           display: none;
         }
-        .story:not(.default) + p.offer {
+        .narration:not(.default) + p.offer {
           width: 8.5em;
         }
       }
@@ -105,17 +105,17 @@ export class RaftNow extends Part {
   }
 
   override render() {
-    return html`${strandedNote(this.controller) ?? this.#story()}${this.#offer()}`;
+    return html`${strandedNote(this.controller) ?? this.#narration()}${this.#offer()}`;
   }
 
-  #story() {
+  #narration() {
     const { state } = this.controller;
-    const text = this.tabbed && storyText(state);
+    const text = this.tabbed && narrationText(state);
     if (!text) {
       return nothing;
     }
     const kind = state.source === FIRST_SCENARIO ? "default" : "";
-    return html`<button class="plain story ${kind}" aria-label=${words.read_the_story} title=${text} @click=${() => this.#show("story")}>
+    return html`<button class="plain narration ${kind}" aria-label=${words.read_the_narration} title=${text} @click=${() => this.#show("story")}>
       <span>${keepPairs(text)}</span>
     </button>`;
   }
@@ -142,16 +142,16 @@ export class RaftNow extends Part {
   }
 }
 
-/** Returns the story's current step, or the reason why the story may not describe this run. */
-function storyText({ run, branches, frame }: State): string | undefined {
-  const story = run && storyNow(run, branches?.shown);
-  const text = story
-    ? (story.steps[story.came - 1]?.say ?? run.scenario.title)
+/** Returns the narration's current step, or the reason why the narration may not describe this run. */
+function narrationText({ run, branches, frame }: State): string | undefined {
+  const narration = run && narrationNow(run, branches?.shown);
+  const text = narration
+    ? (narration.steps[narration.came - 1]?.say ?? run.scenario.title)
     : run?.scenario.story;
   if (!run || typeof text !== "string" || text === "") {
     return undefined;
   }
-  const seed = storySeed(run);
+  const seed = narrationSeed(run);
   if (seed !== undefined) {
     return say(words.other_seed_below, { written: seed, seed: run.seed });
   }
@@ -159,7 +159,7 @@ function storyText({ run, branches, frame }: State): string | undefined {
   return overwriteText(run, nowUs) ?? (isChanged(run, nowUs) ? words.changed : translated(text));
 }
 
-/** Names the story's write that will replace, or has replaced, the user's latest one. */
+/** Names the narration's write that will replace, or has replaced, the user's latest one. */
 function overwriteText({ done, scenario }: RunningWorld, nowUs: number): string | undefined {
   const own = done.findLast(({ at_us, action }) => at_us <= nowUs && writeIn(action));
   if (!own) {

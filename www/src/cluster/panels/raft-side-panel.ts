@@ -10,7 +10,7 @@ import { Part } from "../ui/part.js";
 import { shared } from "../ui/styles/shared.css.js";
 
 const tabNames = (): Partial<Record<Tab, string>> => ({
-  story: words.story,
+  story: words.narration,
   inspect: words.why,
   events: words.events,
   search: lab.search,
@@ -21,10 +21,10 @@ const tabNames = (): Partial<Record<Tab, string>> => ({
 });
 
 export class RaftSidePanel extends Part {
-  static override properties = { narrated: { attribute: false }, closable: { attribute: false } };
+  static override properties = { hasEvents: { attribute: false }, closable: { attribute: false } };
   static override readonly draws = ["tab", "panel"] as const;
   /** True if the list of events is this element's child. */
-  declare narrated: boolean | undefined;
+  declare hasEvents: boolean | undefined;
   /** True if the element has a control that opens the panel again. */
   declare closable: boolean | undefined;
 
@@ -134,17 +134,17 @@ export class RaftSidePanel extends Part {
   }
 
   get #order(): Tab[] {
-    const order = ["story", "inspect", this.narrated ? "events" : undefined, this.#tool] as const;
+    const order = ["story", "inspect", this.hasEvents ? "events" : undefined, this.#tool] as const;
     return order.filter((tab): tab is Tab => tab !== undefined && this.controller.offers(tab));
   }
 
   /**
-   * The panel that is shown. Falls back to the story if the state selects the events but this
+   * The panel that is shown. Falls back to the narration if the state selects the events but this
    * element has no event list.
    */
   get #shown(): Tab {
     const { tab } = this.controller.state;
-    return tab === "events" && !this.narrated ? "story" : tab;
+    return tab === "events" && !this.hasEvents ? "story" : tab;
   }
 
   get #selected(): Tab {
@@ -192,7 +192,7 @@ export class RaftSidePanel extends Part {
     const { controller } = this;
     switch (tab) {
       case "story":
-        return html`<raft-story-panel .controller=${controller}></raft-story-panel>`;
+        return html`<raft-narration-panel .controller=${controller}></raft-narration-panel>`;
       case "inspect":
         return html`<raft-inspector .controller=${controller}></raft-inspector>`;
       case "events":

@@ -93,7 +93,7 @@ export class Attempt {
     const task = this.#step?.task?.guess ? undefined : this.#step?.task;
     const goals = task ? [...goalsOf(task), ...this.#deadEnds.map((it) => it.if)] : [];
     this.moves = [];
-    // A detour from a story is kept, so that the user can return to it in the laboratory.
+    // A detour from a lesson is kept, so that the user can return to it in the laboratory.
     this.#playback.forgetTries(this.#step?.task !== undefined);
     const fromUs = this.#playback.endUs(this.#state?.at ?? 0);
     this.#playback.run?.look((world) => world.pursue(goals, fromUs));
@@ -510,7 +510,7 @@ function allows({ may, task }: Step, did: Did): boolean {
 
 /**
  * Returns a sentence that describes the action or request with which the learner deviated from the
- * story.
+ * lesson.
  */
 function didText(did: Did): string {
   if ("acted" in did) {

@@ -69,10 +69,10 @@ export type Phase =
   | "showing"
   /**
    * The user has done something that the step does not allow, so the run no longer follows the
-   * story.
+   * lesson.
    */
   | "left"
-  /** The user has gone past the last step of a standalone story or an exercise. */
+  /** The user has gone past the last step of a standalone lesson or an exercise. */
   | "over";
 
 /** The facts about clients that the stage notes only where they matter. */
@@ -81,9 +81,9 @@ export type Topic = (typeof TOPICS)[number];
 
 export interface GuideState {
   readonly lesson: Script;
-  /** True for an author's own story or exercise, which never leads to the built-in ones. */
+  /** True for an author's own lesson or exercise, which never leads to the built-in ones. */
   readonly isOwn?: boolean;
-  /** The way in which the run contradicts the current step of such a story. */
+  /** The way in which the run contradicts the current step of such a lesson. */
   readonly mistake?: string | undefined;
   /** The index of the current step. */
   readonly at: number;
@@ -95,7 +95,7 @@ export interface GuideState {
   /** The kind of harm with which the stretch that is playing will end. No other kind is stamped on the way. */
   readonly stamp?: string | undefined;
   /**
-   * A description of the action with which the user left the story. While the solution is being
+   * A description of the action with which the user left the lesson. While the solution is being
    * shown, it describes the solution's latest move instead.
    */
   readonly did: Wording | undefined;
@@ -120,7 +120,7 @@ export interface GuideState {
   readonly rests: boolean;
   /** True if the user has just taken back a move, and may want to take back the one before it. */
   readonly undone?: boolean;
-  /** The position in the lessons, or `undefined` for a standalone story. */
+  /** The position in the lessons, or `undefined` for a standalone lesson. */
   readonly place: Place | undefined;
   /** The topics that the lesson lists for this place. */
   readonly topics?: readonly Topic[] | undefined;
@@ -148,7 +148,7 @@ export interface GuideState {
    * feedback on a wrong move. The next request for a hint then skips that feedback.
    */
   readonly corrected: boolean;
-  /** The exercise that a teacher has set, or `undefined` for a shipped lesson or story. */
+  /** The exercise that a teacher has set, or `undefined` for a shipped lesson or scenario. */
   readonly exercise: Exercise | undefined;
 }
 

@@ -70,7 +70,7 @@ export class Guide implements GuideListener {
   }
 
   /**
-   * Activates the guide, and starts the story of the running world unless it has already been
+   * Activates the guide, and starts the lesson of the running world unless it has already been
    * started.
    */
   open(): void {
@@ -131,7 +131,7 @@ export class Guide implements GuideListener {
   #isBuiltIn({ scenario }: RunningWorld): boolean {
     const { shipped, source } = this.#controller.state;
     const parts: unknown[] = this.school.chapters.flatMap(({ parts }) => parts);
-    // A visitor who comes from the site's laboratory may bring a link to a built-in story, or no story.
+    // A visitor who comes from the site's laboratory may bring a link to a built-in scenario, or one without narration.
     const isVisit =
       this.ownsPage &&
       (scenario.story.length === 0 || shipped.some(({ title }) => title === scenario.title));
@@ -143,7 +143,7 @@ export class Guide implements GuideListener {
   /**
    * Goes to the next step. If the current step or the outcome of a prediction is still playing,
    * skips to its end instead. After the last step, opens the next part or page of the lessons, or
-   * ends a standalone story.
+   * ends a standalone lesson.
    */
   next(): void {
     const state = this.#state;
@@ -273,11 +273,11 @@ export class Guide implements GuideListener {
   }
 
   /**
-   * If the story's branch contains moves of the learner, reopens the exercise or the lesson at `step`
+   * If the lesson's branch contains moves of the learner, reopens the exercise or the lesson at `step`
    * without them. Returns true if it did.
    */
   #reopenAt(step: number): boolean {
-    // A move forks no branch if the story has no event ahead, as when all replicas are down.
+    // A move forks no branch if the lesson has no event ahead, as when all replicas are down.
     const place = this.#state?.place;
     if (place && this.#playback.run?.look((world) => world.recording().interventions?.length)) {
       return this.school.open(place, step);

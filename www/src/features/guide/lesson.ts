@@ -8,14 +8,14 @@ import type { Script } from "./guide-state.js";
 
 /**
  * Returns the lesson that a world was made from. For any other world, builds one from the
- * scenario's story, with logs, terms and timers visible.
+ * scenario's narration, with logs, terms and timers visible.
  */
 export function lessonOf(run: RunningWorld, source: WorldSource): Script {
   try {
     return run.enter(() => readScript(plain(source) as string));
   } catch {
-    const { title, story } = run.scenario;
-    const steps = typeof story === "string" ? [{ say: story }] : story;
+    const { title, story: narration } = run.scenario;
+    const steps = typeof narration === "string" ? [{ say: narration }] : narration;
     return {
       title: title || words.your_own_scenario,
       steps: steps

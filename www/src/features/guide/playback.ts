@@ -28,12 +28,12 @@ const BEYOND_US = 20_000;
 
 export class Playback {
   haste: Haste = "normal";
-  /** The world whose story is played. */
+  /** The world whose lesson is played. */
   run: RunningWorld | undefined;
   /** The moment that the steps show which never come, and the violation if that has stopped the run. */
   deadEnd: { readonly us: number; readonly violation: Violation | undefined } | undefined;
   readonly #controller: Controller;
-  /** The branch on which the story runs as it was written. */
+  /** The branch on which the lesson runs as it was written. */
   #branch = 0;
   /** The branches that `goTo` keeps, or `undefined` if it keeps all. */
   #kept: readonly number[] | undefined;
@@ -135,7 +135,7 @@ export class Playback {
   }
 
   /**
-   * Jumps to a virtual time on the story's original branch, which has none of the learner's moves.
+   * Jumps to a virtual time on the lesson's original branch, which has none of the learner's moves.
    */
   goTo(us: number): void {
     this.#controller.time.seek({ branch: this.#branch, to: { time_us: us } }, { atOnce: true });
@@ -169,8 +169,8 @@ export class Playback {
         goOn(world, endUs);
         traffic.add(world.messages());
       }
-      const story = this.run?.scenario.story;
-      const step = Array.isArray(story) ? story[at] : undefined;
+      const narration = this.run?.scenario.story;
+      const step = Array.isArray(narration) ? narration[at] : undefined;
       if (step && world.dueAt() === undefined && !world.view().violation) {
         // No event is due while all replicas are down, but the step's time still comes.
         world.advance(Math.min(step.at_us ?? 0, fromUs + STEP_US_MAX));

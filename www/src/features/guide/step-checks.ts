@@ -1,4 +1,4 @@
-/** Checks each step of an author's story against its run. The tests do that for the built-in stories. */
+/** Checks each step of an author's lesson against its run. The tests do that for the built-in lessons. */
 import words from "../../../../src/text/en/guide.json" with { type: "json" };
 import { violationText } from "../../base/text/events/violations.js";
 import { replicaName, seconds } from "../../base/text/names.js";
@@ -40,8 +40,8 @@ export class StepChecks {
 
   #absence(at: number): string | undefined {
     const { run, knownSteps, deadEnd } = this.#playback;
-    const story = run?.scenario.story;
-    if (!deadEnd || !Array.isArray(story)) {
+    const narration = run?.scenario.story;
+    if (!deadEnd || !Array.isArray(narration)) {
       return undefined;
     }
     const step = at + 1;
@@ -52,7 +52,7 @@ export class StepChecks {
     if (at > knownSteps) {
       return say(words.step_after_missing, { step, missing: knownSteps + 1 });
     }
-    const { on: event, replica } = story[at] ?? {};
+    const { on: event, replica } = narration[at] ?? {};
     const limit = STEP_US_MAX / 1e6;
     if (event === undefined) {
       return say(words.step_too_late, { step, limit });

@@ -6,7 +6,7 @@ import { counted, say } from "../../base/text/say.js";
 import { backIcon, closeIcon, nextIcon } from "../../cluster/ui/icons.js";
 import type { LookAt } from "./drawn.js";
 import type { Causes } from "./model/causes.js";
-import { fateText, indented, operationStory, thingText } from "./model/descriptions.js";
+import { fateText, indented, operationDetails, thingText } from "./model/descriptions.js";
 import type { Lanes } from "./model/lanes.js";
 import { impliedAt, logAt } from "./model/log.js";
 import { beside, type Picked } from "./model/things.js";
@@ -67,7 +67,7 @@ function about(lanes: Lanes, picked: Picked, lookAt: LookAt): { title: string; b
   if (operation) {
     return {
       title: thingText(lanes, picked, us),
-      body: html`<p>${operationStory(lanes, operation, at)}</p>`,
+      body: html`<p>${operationDetails(lanes, operation, at)}</p>`,
     };
   }
   const fault = kind === "fault" && run.faults[at];

@@ -20,10 +20,11 @@ import { type Frame, Session } from "./session.js";
 import { inverseOf } from "./settings.js";
 import { FIRST_SPEED, SPEED_MAX, SPEED_MIN } from "./speed.js";
 import {
+  type EventFilter,
   FIRST_SCENARIO,
   isInstrument,
-  type NarrationFilter,
   type StageMode,
+  type State,
   stateAtFirst,
   type Tab,
 } from "./state.js";
@@ -65,7 +66,7 @@ export class Controller extends Store {
   /** Navigates between moments and branches. */
   readonly time = new TimeTravel(this);
   readonly sharing = new Sharing(this);
-  /** The guide that leads through the story. `features/guide/controller.ts` adds it to a cluster that shows a lesson. */
+  /** The guide that leads through the lesson. `features/guide/controller.ts` adds it to a cluster that shows a lesson. */
   guide: GuideListener | undefined;
   readonly logs = new LogScroller(this);
   /** The world and its frame loop. Only the session replaces them. */
@@ -320,7 +321,7 @@ export class Controller extends Store {
   }
 
   /** @deprecated Use `filterEvents`. */
-  tell(filter: NarrationFilter | undefined): void {
+  tell(filter: EventFilter | undefined): void {
     this.filterEvents(filter);
   }
 
@@ -505,7 +506,7 @@ export class Controller extends Store {
    * Sets the filter of the event list, which then shows all matching events. With `undefined`, the
    * list shows only the important events.
    */
-  filterEvents(eventFilter: NarrationFilter | undefined): void {
+  filterEvents(eventFilter: EventFilter | undefined): void {
     this.set({ eventFilter });
     this.redraw();
   }

@@ -422,7 +422,7 @@ export class Session implements Resident {
     if (run !== controller.run) {
       return;
     }
-    // Switch from the inspector to the story tab, because the inspected item belonged to the
+    // Switch from the inspector to the narration tab, because the inspected item belonged to the
     // previous world.
     const tab = controller.state.tab === "inspect" ? "story" : controller.state.tab;
     controller.set({ ...OF_NEW_WORLD, ...controller.time.now(), run, seed: run.seed, tab });

@@ -30,6 +30,7 @@ export function isInstrument(name: string): name is Instrument {
   return [...LAB_TABS, ...LAB_SIGHTS].includes(name as Instrument);
 }
 
+/** Links store these names, so the tab of the narration stays `story`. */
 export const TABS = [
   "story",
   "inspect",
@@ -58,7 +59,7 @@ export const SIGHTS = [...LAYOUTS, "both", "spacetime", ...LAB_SIGHTS] as const;
 export type StageMode = (typeof SIGHTS)[number];
 
 /** A filter for the list of all events. */
-export interface NarrationFilter {
+export interface EventFilter {
   /**
    * Keeps only the events that involve the replica with this ID, including messages to or from it.
    * A negative number selects a client, and `undefined` keeps all events.
@@ -106,7 +107,7 @@ export interface State extends TimeState {
   /**
    * The filter for the list of all events. With `undefined`, only the important events are listed.
    */
-  readonly eventFilter: NarrationFilter | undefined;
+  readonly eventFilter: EventFilter | undefined;
   /** The actions that undo the changes of settings, oldest first. */
   readonly undoable: readonly Action[];
   /**

@@ -1,18 +1,18 @@
 /** The parts that the laboratory shows before the reader opens a panel or a dialog. */
 
 import { RaftClientForm } from "../../../cluster/controls/client-form.js";
-import { RaftNarration } from "../../../cluster/controls/event-list.js";
+import { RaftEventList } from "../../../cluster/controls/event-list.js";
 import { RaftFlaw } from "../../../cluster/controls/flaw.js";
 import { RaftLinkField } from "../../../cluster/controls/link-field.js";
 import { RaftShare } from "../../../cluster/controls/share.js";
 import { RaftSituation } from "../../../cluster/controls/situation.js";
 import { RaftTransport } from "../../../cluster/controls/transport.js";
 import { RaftMoreMenu } from "../../../cluster/menus/raft-more-menu.js";
-import { RaftStoryPicker } from "../../../cluster/menus/raft-scenario-picker.js";
+import { RaftScenarioPicker } from "../../../cluster/menus/raft-scenario-picker.js";
 import { RaftTimeMenu } from "../../../cluster/menus/raft-time-menu.js";
 import { RaftViewMenu } from "../../../cluster/menus/raft-view-menu.js";
 import { RaftToolsMenu } from "../../../cluster/menus/tools-menu.js";
-import { RaftStoryPanel } from "../../../cluster/panels/narration.js";
+import { RaftNarrationPanel } from "../../../cluster/panels/narration.js";
 import { RaftNow } from "../../../cluster/panels/now.js";
 import { RaftSidePanel } from "../../../cluster/panels/raft-side-panel.js";
 import { RaftActionMenu } from "../../../cluster/stage/raft-action-menu.js";
@@ -28,15 +28,15 @@ export const PARTS = {
   "raft-flaw": RaftFlaw,
   "raft-link-field": RaftLinkField,
   "raft-more-menu": RaftMoreMenu,
-  "raft-narration": RaftNarration,
+  "raft-event-list": RaftEventList,
   "raft-now": RaftNow,
   "raft-partition": RaftPartition,
   "raft-scrubber": RaftScrubber,
   "raft-share": RaftShare,
   "raft-side-panel": RaftSidePanel,
   "raft-situation": RaftSituation,
-  "raft-story-panel": RaftStoryPanel,
-  "raft-story-picker": RaftStoryPicker,
+  "raft-narration-panel": RaftNarrationPanel,
+  "raft-scenario-picker": RaftScenarioPicker,
   "raft-time-menu": RaftTimeMenu,
   "raft-timeline": RaftTimeline,
   "raft-tools-menu": RaftToolsMenu,

@@ -4,7 +4,7 @@ import { RaftEmbedDialog } from "../../../cluster/controls/embed-dialog.js";
 import { RaftExportDialog } from "../../../cluster/controls/export-dialog.js";
 import { RaftHelp } from "../../../cluster/controls/help.js";
 import { RaftSnippet } from "../../../cluster/controls/snippet.js";
-import { RaftStories } from "../../../cluster/menus/raft-scenarios.js";
+import { RaftScenarios } from "../../../cluster/menus/raft-scenarios.js";
 import { RaftInspector } from "../../../cluster/panels/inspector/inspector.js";
 import { RaftWhy } from "../../../cluster/panels/inspector/raft-why.js";
 import { RaftLegend } from "../../../cluster/panels/legend.js";
@@ -38,7 +38,7 @@ export const PARTS = {
   "raft-spacetime": RaftSpacetime,
   "raft-start-panel": RaftStartPanel,
   "raft-store": RaftStore,
-  "raft-stories": RaftStories,
+  "raft-scenarios": RaftScenarios,
   "raft-table": RaftTable,
   "raft-why": RaftWhy,
   "raft-workload-panel": RaftWorkloadPanel,

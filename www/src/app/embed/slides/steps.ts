@@ -7,14 +7,14 @@ import type { RaftStory } from "../../../features/authoring/story/raft-story.js"
 import type { RaftCluster } from "../../element/raft-cluster.js";
 import { deckShowing } from "./reveal.js";
 
-type Story = Pick<RaftStory, "step" | "steps"> & { next(): void };
+type Stepper = Pick<RaftStory, "step" | "steps"> & { next(): void };
 
 export function stepWithDeck(figure: HTMLElement): void {
   if (figure.matches("raft-story")) {
     figure.addEventListener("raft-step", link(figure, figure as RaftStory));
   } else if (figure.matches("raft-cluster")) {
     const cluster = figure as RaftCluster;
-    const changed = link(figure, storyIn(cluster));
+    const changed = link(figure, stepsIn(cluster));
     const observer = { stateChanged: () => queueMicrotask(changed) };
     // With the light script, the controller arrives later.
     cluster.controller?.observe(observer);
@@ -22,8 +22,8 @@ export function stepWithDeck(figure: HTMLElement): void {
   }
 }
 
-/** Returns the story in a cluster's guide. Lessons and exercises wait for answers, so they have no steps here. */
-function storyIn(cluster: RaftCluster): Story {
+/** Returns the steps of a cluster's guide. Lessons and exercises wait for answers, so they have no steps here. */
+function stepsIn(cluster: RaftCluster): Stepper {
   return {
     get steps() {
       const guide = cluster.controller?.state.guide;
@@ -45,8 +45,8 @@ function storyIn(cluster: RaftCluster): Story {
   };
 }
 
-/** Keeps a story and its fragments at the same step. Returns the function to call when the story has changed. */
-function link(figure: HTMLElement, story: Story): () => void {
+/** Keeps a figure and its fragments at the same step. Returns the function to call when the figure has changed. */
+function link(figure: HTMLElement, stepper: Stepper): () => void {
   const holder = document.createElement("span");
   holder.className = "raft-steps";
   holder.hidden = true;
@@ -60,15 +60,15 @@ function link(figure: HTMLElement, story: Story): () => void {
 
   const followDeck = () => {
     const step = deckStep();
-    if (step === story.step + 1 && !figure.closest("section.past")) {
-      story.next();
-    } else if (step !== story.step) {
-      story.step = step;
+    if (step === stepper.step + 1 && !figure.closest("section.past")) {
+      stepper.next();
+    } else if (step !== stepper.step) {
+      stepper.step = step;
     }
   };
-  const followStory = () => {
+  const followFigure = () => {
     const before = known;
-    known = { step: story.step, steps: story.steps };
+    known = { step: stepper.step, steps: stepper.steps };
     if (known.steps !== before.steps) {
       addFragments(figure, holder, known.steps - 1);
       showFragments(holder, isPassed && before.steps === 0 ? known.steps : known.step);
@@ -85,8 +85,8 @@ function link(figure: HTMLElement, story: Story): () => void {
     figure.closest(".reveal")?.addEventListener(name, notePlace);
   }
   notePlace();
-  followStory();
-  return followStory;
+  followFigure();
+  return followFigure;
 }
 
 /** Numbers the new fragments so that they follow the author's fragments above the figure, and precede the later ones. */

@@ -19,7 +19,7 @@ import type {
   VoteDecision,
 } from "../../../../pkg/raftarium.js";
 import { type Cases, match } from "../../wasm/match.js";
-import { NO_OPENING_NO_OP, ruleStory } from "../flaws.js";
+import { NO_OPENING_NO_OP, ruleDescription } from "../flaws.js";
 import { bytesText, replicaName, sentence } from "../names.js";
 import { counted, joined, say } from "../say.js";
 
@@ -67,7 +67,7 @@ const DECISIONS: Cases<Decision, string> = {
   keep: ({ follower, decision }) => keepText(replicaName(follower), decision),
   transfer: ({ decision }) => transferText(decision),
   broken: ({ flaw, rightly }) => {
-    const { effect, source } = ruleStory(flaw);
+    const { effect, source } = ruleDescription(flaw);
     // The run of a table of logs may do this without breaking a rule.
     if (flaw === NO_OPENING_NO_OP) {
       return effect;

@@ -43,7 +43,7 @@ export class RaftWhy extends Part {
   declare questions: readonly Asked[];
   /**
    * True to hide the chain of causes. Lessons do so, because clicking a cause would jump to another
-   * moment and leave the story.
+   * moment and leave the narration.
    */
   declare brief: boolean;
   /** The label of the chosen question; by default the first question. */

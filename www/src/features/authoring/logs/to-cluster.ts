@@ -49,7 +49,7 @@ function introduction({ table }: Given, lacksNoOps: boolean): string {
   );
   const isRenamed = names.some((name, row) => name !== replicaName(row + 1));
   return joined("sentences", [
-    isRenamed && say(words.story, { names: listed(pairs) }),
+    isRenamed && say(words.narration, { names: listed(pairs) }),
     lacksNoOps && words.no_ops_so_far,
   ]);
 }

@@ -39,7 +39,7 @@ export interface Chapter {
 }
 
 /**
- * A part of a lesson: either the name of a built-in story, or an inline lesson file with its own
+ * A part of a lesson: either the name of a built-in scenario, or an inline lesson file with its own
  * cluster.
  */
 export type ChapterPart = string | { readonly title: string; readonly steps: readonly Screen[] };
@@ -66,7 +66,7 @@ export interface Endings {
   readonly causes: Readonly<Record<"off" | "on", readonly Cause[]>>;
   /** The replicas from left to right, if not in order of ID. */
   readonly order?: readonly number[];
-  /** The indices whose puts are shown below the replicas. A story about who leads omits the field. */
+  /** The indices whose puts are shown below the replicas. A lesson about who leads omits the field. */
   readonly entries?: readonly number[];
   /** The moment that ends a run, if it is not that of the part's last step. */
   readonly until_us?: { readonly off?: number; readonly on?: number };

@@ -25,17 +25,17 @@ export function orderOf({ order, parts }: Chapter): number[] {
 }
 
 /**
- * Returns a chapter's parts with their steps, in teaching order. `stepsOfStory` returns the steps
- * of a built-in story.
+ * Returns a chapter's parts with their steps, in teaching order. `stepsOfScenario` returns the steps
+ * of a built-in scenario.
  */
 export function sectionsOf(
   chapter: Chapter,
-  stepsOfStory: (name: string) => readonly Screen[],
+  stepsOfScenario: (name: string) => readonly Screen[],
   parts = orderOf(chapter),
 ): Section[] {
   return parts.map((part) => {
     const source = chapter.parts[part];
-    const steps = typeof source === "string" ? stepsOfStory(source) : (source?.steps ?? []);
+    const steps = typeof source === "string" ? stepsOfScenario(source) : (source?.steps ?? []);
     return {
       part,
       steps,

@@ -36,8 +36,8 @@ import { Progress } from "./progress.js";
 
 /** The learner's progress, which all elements of a page share. */
 const progress = new Progress();
-/** A cache of the steps of the shipped stories, by story name. */
-const stories = new Map<string, readonly Screen[]>();
+/** A cache of the steps of the shipped scenarios, by scenario name. */
+const scenarios = new Map<string, readonly Screen[]>();
 
 export class School {
   /** The lessons and the exam. Until `load` has finished, this is lesson 1 alone. */
@@ -71,14 +71,14 @@ export class School {
   /** Returns the parts of a chapter in teaching order, with their steps. */
   sectionsOf(chapter: number): Section[] {
     const file = this.chapters[chapter];
-    return file ? sectionsOf(file, (name) => this.#stepsOfStory(name)) : [];
+    return file ? sectionsOf(file, (name) => this.#stepsOfScenario(name)) : [];
   }
 
   /** Returns the parts that a chapter offers as more practice. */
   practiceOf(chapter: number): Section[] {
     const file = this.chapters[chapter];
     const parts = file?.practice?.map((number) => number - 1) ?? [];
-    return file ? sectionsOf(file, (name) => this.#stepsOfStory(name), parts) : [];
+    return file ? sectionsOf(file, (name) => this.#stepsOfScenario(name), parts) : [];
   }
 
   /** Returns the next or previous step that is not skipped. The result may be beyond the part's steps. */
@@ -134,12 +134,12 @@ export class School {
     return (this.endingsAt(state) ?? this.clockTrialAt(state)) !== undefined;
   }
 
-  #stepsOfStory(name: string): readonly Screen[] {
-    // Only the core knows these stories. Until it is loaded, each counts as one step.
-    if (!stories.has(name) && this.#controller.state.shipped.length > 0) {
-      stories.set(name, enterCore(() => readLesson(name)).steps);
+  #stepsOfScenario(name: string): readonly Screen[] {
+    // Only the core knows these scenarios. Until it is loaded, each counts as one step.
+    if (!scenarios.has(name) && this.#controller.state.shipped.length > 0) {
+      scenarios.set(name, enterCore(() => readLesson(name)).steps);
     }
-    return stories.get(name) ?? [{}];
+    return scenarios.get(name) ?? [{}];
   }
 
   /**

@@ -41,7 +41,7 @@ export function actAgainst(controller: Controller, ruling: Ruling): Consequence 
   }
   const { id, sent_us: sentUs, arrive_us: arriveUs } = message.view;
   const isDone = (world: Simulation) => hasSucceeded(world, ruling, message);
-  // This look-ahead also lengthens the story's branch, so that the answer forks a branch of its own.
+  // This look-ahead also lengthens the lesson's branch, so that the answer forks a branch of its own.
   const usualUs = firstTime(
     controller,
     (world) => world.nowUs >= arriveUs && (!yes || isDone(world)),

@@ -19,10 +19,10 @@ export interface Ending {
   readonly harm: Harm | undefined;
   /** The causes that have happened so far. */
   readonly causes: readonly Cause[];
-  /** The cluster. Its stores hold only the key that the story is about. */
+  /** The cluster. Its stores hold only the key that the lesson is about. */
   readonly scene: Scene;
   readonly order: readonly number[];
-  /** The entries below each replica, in order of ID. It is `undefined` if the story is about who leads. */
+  /** The entries below each replica, in order of ID. It is `undefined` if the lesson is about who leads. */
   readonly entries: readonly (readonly ShownEntry[])[] | undefined;
   /** False before the lessons have explained terms. */
   readonly hasTerms: boolean;
@@ -41,7 +41,7 @@ export interface ShownEntry {
   readonly isSkipped: boolean;
 }
 
-/** The key that every lesson's story is about. */
+/** The key that every lesson is about. */
 const KEY = "x";
 const NOTICES = 200;
 /** The logs are searched this often for puts that may be lost later. No message is faster. */

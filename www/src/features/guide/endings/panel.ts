@@ -18,7 +18,7 @@ import type { Ending } from "./ending.js";
 
 /** Lengths in this file are those of a panel of this size, times a `unit` that fits the real one. */
 const FULL = { w: 600, h: 540, unitMin: 0.58 };
-/** Heights as shares of the panel. A story about who leads has no receipt. */
+/** Heights as shares of the panel. A lesson about who leads has no receipt. */
 const LEVELS = {
   values: { top: 0.15, bottom: 0.735, verdict: 0.805 },
   leaders: { top: 0.15, bottom: 0.78, verdict: 0.89 },

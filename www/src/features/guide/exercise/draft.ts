@@ -83,7 +83,7 @@ export function fileOf({ recording }: Basis, draft: Draft): string {
     behaviour,
     interventions = [],
   } = isUnmoved ? lesson.recording : recording;
-  // The steps take the place of the scenario's story.
+  // The steps take the place of the scenario's narration.
   const { story: _, ...cluster } = scenario;
 
   const steps = lesson?.steps ?? [{ show: ["logs", "terms", "timers"] }];

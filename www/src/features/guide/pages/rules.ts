@@ -37,7 +37,7 @@ export function lessonEnd(school: School, chapter: number, ownsPage: boolean): S
     words: html`<h2>${say(isDone ? words.lesson_done : words.end_of_lesson, { number: chapter + 1 })}</h2>
       ${isDone ? nothing : html`<p>${words.to_complete}</p>`}
       ${chapter + 1 === ESSENTIALS ? html`<p>${words.essentials_over}</p>` : nothing}
-      <p>${guideWords.next_story_is}${space()}<b>${translated(next?.title ?? "")}</b></p>`,
+      <p>${guideWords.next_is}${space()}<b>${translated(next?.title ?? "")}</b></p>`,
     buttons: html`${bigButton(afterLesson(school, chapter))}${backRow(back)}`,
     note: html`<p class="links">
       ${lastTask ? html`<button class="link" @click=${() => school.open(lastTask.place, lastTask.step)}>${words.try_last_task}</button>` : nothing}

@@ -3,7 +3,7 @@ import { html, nothing } from "lit";
 import assigned from "../../../../../src/text/en/exercise.json" with { type: "json" };
 import words from "../../../../../src/text/en/guide.json" with { type: "json" };
 import lessons from "../../../../../src/text/en/lessons.json" with { type: "json" };
-import { storyAfter } from "../../../base/text/scenarios.js";
+import { scenarioAfter } from "../../../base/text/scenarios.js";
 import {
   backIcon,
   exploreIcon,
@@ -45,13 +45,13 @@ function mainButton(controller: GuidedController, state: GuideState): BigButton 
   const { guide } = controller;
   const { phase, exercise, place, chosen, guessed } = state;
   if (phase === "left") {
-    const label = exercise ? assigned.back_to_the_exercise : words.back_to_the_story;
+    const label = exercise ? assigned.back_to_the_exercise : words.back_to_the_lesson;
     return { label, press: () => guide.resume() };
   }
   if (phase === "over") {
     return state.isOwn
       ? { label: words.start_again, look: "line", icon: restartIcon, press: () => guide.show(0) }
-      : afterStory(controller);
+      : afterScenario(controller);
   }
   if (questionOf(state) && answersAtOnce(state)) {
     return { label: lessons.choose_an_answer, press: undefined };
@@ -74,16 +74,16 @@ function mainButton(controller: GuidedController, state: GuideState): BigButton 
 }
 
 /**
- * Returns the button at the end of a story, which opens the next story. After the last story, and
- * after the story that opens lesson 1, the button opens the list of lessons instead.
+ * Returns the button at the end of a scenario, which opens the next scenario. After the last scenario, and
+ * after the scenario that opens lesson 1, the button opens the list of lessons instead.
  */
-function afterStory(controller: GuidedController): BigButton {
+function afterScenario(controller: GuidedController): BigButton {
   const { shipped, source } = controller.state;
   const { school } = controller.guide;
   const isOpening = source === school.chapters[0]?.parts[0];
-  const next = isOpening ? undefined : storyAfter(shipped, source);
+  const next = isOpening ? undefined : scenarioAfter(shipped, source);
   if (next) {
-    return { label: words.next_story, look: "forward", press: () => controller.open(next.name) };
+    return { label: words.next_scenario, look: "forward", press: () => controller.open(next.name) };
   }
   return {
     label: words.to_the_lessons,

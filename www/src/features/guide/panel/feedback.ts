@@ -58,12 +58,15 @@ function soFar(state: GuideState) {
 /** Renders whether a guess was correct, followed by the outcome and the lesson to draw from it. */
 function guessVerdict(state: GuideState, { happened, learned }: Task) {
   const { solved, notYet, outcome } = state;
-  const story = joined("sentences", [lessonText(state, happened), lessonText(state, learned)]);
+  const explanation = joined("sentences", [
+    lessonText(state, happened),
+    lessonText(state, learned),
+  ]);
   if (solved) {
-    return html`<p class="yes"><b>${lessons.right}</b>${space()}${sentences(state, story)}</p>`;
+    return html`<p class="yes"><b>${lessons.right}</b>${space()}${sentences(state, explanation)}</p>`;
   }
-  return html`<p class="not"><b>${lessons.not_quite}</b>${space()}${sentences(state, mistakeIn(state), notYet ?? story, outcome)}
-    ${notYet && story ? html`<span class="story">${sentences(state, story)}</span>` : nothing}</p>`;
+  return html`<p class="not"><b>${lessons.not_quite}</b>${space()}${sentences(state, mistakeIn(state), notYet ?? explanation, outcome)}
+    ${notYet && explanation ? html`<span class="explanation">${sentences(state, explanation)}</span>` : nothing}</p>`;
 }
 
 /**

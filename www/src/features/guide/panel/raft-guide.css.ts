@@ -187,7 +187,7 @@ export const guideStyles = css`
     font-size: 1rem;
     line-height: 1.45;
   }
-  .answer .story {
+  .answer .explanation {
     display: block;
     margin-block-start: 0.375rem;
   }

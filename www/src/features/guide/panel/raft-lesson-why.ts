@@ -1,6 +1,6 @@
 /**
  * "Why?" inside a lesson: a button that opens a dialog with explanations about the selected object.
- * Using it does not affect the story.
+ * Using it does not affect the lesson.
  */
 import { css, html, nothing } from "lit";
 import guideWords from "../../../../../src/text/en/guide.json" with { type: "json" };

@@ -6,7 +6,7 @@ import words from "../../../../../src/text/en/guide.json" with { type: "json" };
 import lessons from "../../../../../src/text/en/lessons.json" with { type: "json" };
 import { spelled } from "../../../base/text/language.js";
 import { counted, joined, say, translated } from "../../../base/text/say.js";
-import { storyAfter } from "../../../base/text/scenarios.js";
+import { scenarioAfter } from "../../../base/text/scenarios.js";
 import { situationOf } from "../../../base/text/situation.js";
 import { space } from "../../../base/text/spacing.js";
 import type { GuidedController } from "../controller.js";
@@ -30,11 +30,11 @@ export function stepWords(controller: GuidedController, state: GuideState) {
     return leftWords(controller, state);
   }
   if (phase === "over") {
-    const next = !state.isOwn && storyAfter(controller.state.shipped, controller.state.source);
-    return html`<h2>${words.end_of_story}</h2>
+    const next = !state.isOwn && scenarioAfter(controller.state.shipped, controller.state.source);
+    return html`<h2>${words.end_of_lesson}</h2>
       <p>${unbroken(lessonText(state, lesson.learned ?? step?.task?.learned ?? step?.say))}</p>
       ${mistakeNote(state)}
-      ${next ? html`<p>${words.next_story_is}${space()}<b>${translated(next.title)}</b></p>` : nothing}`;
+      ${next ? html`<p>${words.next_is}${space()}<b>${translated(next.title)}</b></p>` : nothing}`;
   }
   if (state.textUs !== undefined) {
     return html`<h2 class="muted">${unbroken(lessonText(state, lesson.title))}</h2>
@@ -56,18 +56,18 @@ export function stepWords(controller: GuidedController, state: GuideState) {
 
 function mistakeNote({ mistake }: GuideState) {
   return mistake
-    ? html`<p class="mistake"><b>${words.story_mistake}</b>${space()}${mistake}</p>`
+    ? html`<p class="mistake"><b>${words.lesson_mistake}</b>${space()}${mistake}</p>`
     : nothing;
 }
 
 /**
- * Renders the text shown after the learner has deviated from the story: their move, and the
+ * Renders the text shown after the learner has deviated from the lesson: their move, and the
  * cluster's current situation.
  */
 function leftWords({ state: { frame } }: GuidedController, { exercise, did }: GuideState) {
   const now = frame && situationOf(frame.view);
-  return html`<h2>${exercise ? assigned.not_allowed : words.you_have_left_the_story}</h2>
-    <p>${say(words.not_in_the_story, { did: spelled(did) })}</p>
+  return html`<h2>${exercise ? assigned.not_allowed : words.you_have_left_the_lesson}</h2>
+    <p>${say(words.not_in_the_lesson, { did: spelled(did) })}</p>
     ${now ? html`<p><b>${words.now}</b>${space()}${joined("sentences", [now.first, now.more])}</p>` : nothing}`;
 }
 

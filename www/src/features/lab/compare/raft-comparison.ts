@@ -293,7 +293,7 @@ export class RaftComparison extends Part {
       const name = SIDE_NAMES[side];
       recording.scenario.title = recorded(() => say(words.watched_title, { seed, side: name }));
       recording.scenario.story = recorded(() =>
-        say(words.watched_story, {
+        say(words.watched_narration, {
           situation: words.situations[plan.situation],
           side: name,
           settings: sideText(plan, side, ground.tickUs),

@@ -4,7 +4,7 @@ import { live } from "lit/directives/live.js";
 import controls from "../../../../../src/text/en/controls.json" with { type: "json" };
 import words from "../../../../../src/text/en/flaws.json" with { type: "json" };
 import type { Flaw, RuleStory, View } from "../../../../pkg/raftarium.js";
-import { bugsAmong, ruleStory } from "../../../base/text/flaws.js";
+import { bugsAmong, ruleDescription } from "../../../base/text/flaws.js";
 import { remarked, replicaNames } from "../../../base/text/names.js";
 import { joined, say, worded } from "../../../base/text/say.js";
 import { variants } from "../../../base/wasm/load.js";
@@ -124,7 +124,7 @@ export class RaftFlaws extends Part {
           .checked=${live(broken)}
           @change=${({ target }: Event) => this.#set(flaw, (target as HTMLInputElement).checked)}
         />
-        ${ruleStory(flaw).title}
+        ${ruleDescription(flaw).title}
       </label>
       <div id=${flaw}>
         ${broken ? nothing : onlyIn(flaw, view)}
@@ -146,7 +146,7 @@ export class RaftFlaws extends Part {
           .checked=${live(isOn)}
           @change=${() => this.#restart(name, !isOn, view)}
         />
-        ${ruleStory(name).title}
+        ${ruleDescription(name).title}
       </label>
       <div id=${name}>
         ${is_bug ? nothing : html`<p class="muted">${words.correct}</p>`}
@@ -200,6 +200,6 @@ function onlyIn(name: string, { rules = [] }: View) {
 }
 
 function description(name: string) {
-  const { effect, source } = ruleStory(name);
+  const { effect, source } = ruleDescription(name);
   return html`<p class="muted">${remarked(effect, joined("clauses", [name, source]))}</p>`;
 }

@@ -16,7 +16,7 @@ import { ReportDiagram } from "../../report/diagram/diagram.js";
 import { diagramButtons, toolsStyle } from "../../report/diagram/tools.js";
 import type { Look, LookAt } from "../../report/drawn.js";
 import { ReportList } from "../../report/list.js";
-import { operationStory, operationText, thingText } from "../../report/model/descriptions.js";
+import { operationDetails, operationText, thingText } from "../../report/model/descriptions.js";
 import type { Lanes } from "../../report/model/lanes.js";
 import { failureSpan } from "../../report/model/spans.js";
 import type { Run } from "../../report/run.js";
@@ -271,7 +271,7 @@ export class RaftClients extends Part {
     return (
       picked &&
       html`<b>${sentence(thingText(lanes, picked, picked.us))}</b>
-        ${operation && operationStory(lanes, operation, picked.at)} ${situationAt(lanes, picked.us)}`
+        ${operation && operationDetails(lanes, operation, picked.at)} ${situationAt(lanes, picked.us)}`
     );
   }
 

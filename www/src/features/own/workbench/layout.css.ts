@@ -208,7 +208,7 @@ export const layout = css`
     background: var(--_tint);
     white-space: pre-line;
   }
-  .rules ol, .story {
+  .rules ol, .test-steps {
     display: grid;
     gap: 0.375rem;
     padding-inline-start: 1.75rem;

@@ -57,16 +57,16 @@ export function verdict(given: Verdict) {
         : nothing
     }
     ${campaign && !workbench.isCurrent ? html`<p class="muted">${words.changed_since}</p>` : nothing}
-    <div class="more">${test && story(run)} ${findingsTable(run.findings)} ${costsTable(run.costs)}</div>
+    <div class="more">${test && testSteps(run)} ${findingsTable(run.findings)} ${costsTable(run.costs)}</div>
   </div>`;
   return { title, body };
 }
 
 /** Lists a test's steps. The last is the failure itself, which the verdict has stated. */
-function story({ failure }: Run) {
+function testSteps({ failure }: Run) {
   const steps = failure?.steps.slice(0, -1) ?? [];
   return steps.length > 0
-    ? html`<ol class="story" aria-label=${stageWords.steps}>${steps.map(({ text }) => html`<li>${sentence(text)}</li>`)}</ol>`
+    ? html`<ol class="test-steps" aria-label=${stageWords.steps}>${steps.map(({ text }) => html`<li>${sentence(text)}</li>`)}</ol>`
     : nothing;
 }
 

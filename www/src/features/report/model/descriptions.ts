@@ -79,7 +79,7 @@ export function keyName(key: string): string {
  * Describes when an operation was called and answered, its outcome, and its position in the
  * linearization.
  */
-export function operationStory(lanes: Lanes, operation: Operation, at: number): string {
+export function operationDetails(lanes: Lanes, operation: Operation, at: number): string {
   const { node, answered_by, called_us, ended_us, outcome, key } = operation;
   const [time, end] = [lanes.time(called_us), lanes.time(ended_us ?? 0)];
   const number = lanes.order.numberOf(at, key);

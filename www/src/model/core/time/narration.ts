@@ -1,5 +1,5 @@
 /**
- * Tracks how far the story has progressed, and when each step occurred. The moments of later steps
+ * Tracks how far the narration has progressed, and when each step occurred. The moments of later steps
  * are known if the branch has reached them before.
  */
 import type { StoryMoment, StoryStep } from "../../../../pkg/raftarium.js";
@@ -8,7 +8,7 @@ import type { RunningWorld } from "../world/running-world.js";
 
 type Step = DeepRequired<StoryStep>;
 
-export interface StoryNow {
+export interface NarrationNow {
   readonly steps: readonly Step[];
   /** The number of steps that have occurred. */
   readonly came: number;
@@ -17,27 +17,30 @@ export interface StoryNow {
 }
 
 /**
- * The known moments of the story's steps, by world and branch. They are kept when the user goes
+ * The known moments of the narration's steps, by world and branch. They are kept when the user goes
  * back in time.
  */
 const known = new WeakMap<RunningWorld, Map<number, readonly StoryMoment[]>>();
 
 /**
- * Returns the seed that the story was written for, if the world runs with another seed. The leaders
- * and times may then differ from the story's text.
+ * Returns the seed that the narration was written for, if the world runs with another seed. The leaders
+ * and times may then differ from the narration's text.
  */
-export function storySeed(run: RunningWorld): number | undefined {
-  const { seed, story } = run.scenario;
-  return story.length > 0 && seed !== run.seed ? seed : undefined;
+export function narrationSeed(run: RunningWorld): number | undefined {
+  const { seed, story: narration } = run.scenario;
+  return narration.length > 0 && seed !== run.seed ? seed : undefined;
 }
 
 /**
- * Returns the progress of the story, or `undefined` if the story is a single text instead of a list
+ * Returns the progress of the narration, or `undefined` if the narration is a single text instead of a list
  * of steps.
  */
-export function storyNow(run: RunningWorld, branch: number | undefined): StoryNow | undefined {
-  const { story } = run.scenario;
-  if (typeof story === "string") {
+export function narrationNow(
+  run: RunningWorld,
+  branch: number | undefined,
+): NarrationNow | undefined {
+  const { story: narration } = run.scenario;
+  if (typeof narration === "string") {
     return undefined;
   }
   const came = run.look((world) => world.story()) ?? [];
@@ -46,5 +49,5 @@ export function storyNow(run: RunningWorld, branch: number | undefined): StoryNo
   const before = ofWorld.get(branch ?? 0) ?? [];
   const all = came.length >= before.length ? came : [...came, ...before.slice(came.length)];
   ofWorld.set(branch ?? 0, all);
-  return { steps: story, came: came.length, moments: story.map((_, at) => all[at]) };
+  return { steps: narration, came: came.length, moments: narration.map((_, at) => all[at]) };
 }

@@ -21,7 +21,7 @@ import { FOLLOWING, type LogWindow } from "../../../picture/paint/look.js";
 import type { Subject } from "../../../picture/scene/subject.js";
 import type { Controller } from "../controller.js";
 import { SPEED_MIN } from "../speed.js";
-import { type NarrationFilter, SIGHTS, type State, TABS } from "../state.js";
+import { type EventFilter, SIGHTS, type State, TABS } from "../state.js";
 import { inCopy, playedTo } from "../world/copies.js";
 import type { WorldSource } from "../world/running-world.js";
 
@@ -95,7 +95,7 @@ export class Sharing {
       inspected: subjectIn(view),
       eventFilter: filterIn(view),
     });
-    // Older links always name a tab, which is the story unless their author chose another. The story
+    // Older links always name a tab, which is the narration unless their author chose another. The narration
     // also has a line below the stage, so its panel is not worth making a frame scroll.
     if (tab && (tab !== "story" || this.hasRoomForPanel())) {
       controller.showPanel("docked");
@@ -254,14 +254,14 @@ function logsIn({ logs }: SharedView): LogWindow {
 }
 
 /**
- * Returns the tab that a link opens. If the link would open the story tab but has an event filter,
+ * Returns the tab that a link opens. If the link would open the narration tab but has an event filter,
  * returns the events tab instead.
  */
 function tabIn({ tab, happened }: SharedView): string | undefined {
   return happened && (tab ?? "story") === "story" ? "events" : tab;
 }
 
-function filterIn({ happened }: SharedView): NarrationFilter | undefined {
+function filterIn({ happened }: SharedView): EventFilter | undefined {
   if (!happened) {
     return undefined;
   }
@@ -273,7 +273,7 @@ function filterIn({ happened }: SharedView): NarrationFilter | undefined {
   return { at: replica ?? client, sought, sort: known };
 }
 
-function happenedOf({ at, sought, sort }: NarrationFilter): SharedHappened {
+function happenedOf({ at, sought, sort }: EventFilter): SharedHappened {
   return {
     ...(at === undefined ? {} : { at: at > 0 ? { replica: { id: at } } : { client: { id: -at } } }),
     ...(sought === "" ? {} : { with: sought }),

@@ -10,7 +10,7 @@ import { type Span, wholeRun, zoomed } from "../../../picture/canvas/time-scale.
 import type { Controller } from "../controller.js";
 import type { RunningWorld } from "../world/running-world.js";
 import { forASlice } from "../world/slices.js";
-import { storyNow } from "./narration.js";
+import { narrationNow } from "./narration.js";
 
 /**
  * A seek with more events than this left to replay counts as long. A link that needs such a seek
@@ -125,12 +125,12 @@ export class TimeTravel {
     return found?.it;
   }
 
-  /** Seeks forwards or backwards to a step of the story. */
+  /** Seeks forwards or backwards to a step of the narration. */
   toStep(step: number): void {
     const { run } = this.#controller;
-    const story = run && storyNow(run, this.#controller.state.branches?.shown);
-    const moment = story?.moments[step];
-    const { at_us, on } = story?.steps[step] ?? {};
+    const narration = run && narrationNow(run, this.#controller.state.branches?.shown);
+    const moment = narration?.moments[step];
+    const { at_us, on } = narration?.steps[step] ?? {};
     if (at_us !== undefined && on === undefined) {
       this.seek({ to: { time_us: at_us } });
     } else {

@@ -232,7 +232,7 @@ test("of a burst only the latest is read out", async ({ page }) => {
   const cluster = await openPage(page);
   await call(cluster, (element) => element.pause());
   await call(cluster, (element) => {
-    const narration = element.renderRoot.querySelector("raft-narration");
+    const eventList = element.renderRoot.querySelector("raft-event-list");
     const { state } = element.controller;
     const last = state.journal.at(-1)?.key ?? 0;
     const burst = Array.from({ length: 500 }, (_, place) => {
@@ -246,8 +246,8 @@ test("of a burst only the latest is read out", async ({ page }) => {
         alarms: false,
       } as const;
     });
-    narration?.stateChanged(state, { ...state, journal: [...state.journal, ...burst] });
+    eventList?.stateChanged(state, { ...state, journal: [...state.journal, ...burst] });
   });
-  const announced = cluster.locator("raft-narration [role=status]");
+  const announced = cluster.locator("raft-event-list [role=status]");
   await expect(announced).toHaveText("JournalLine 497. JournalLine 498. JournalLine 499.");
 });
