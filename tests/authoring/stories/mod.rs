@@ -170,6 +170,18 @@ fn a_bug_shows_the_harm_that_the_author_means() {
 }
 
 #[test]
+fn a_harm_is_described_with_the_authors_names() {
+    let story = played(
+        "replicas: ann bob cy; bug: votes-twice; ann cy time out; ann asks bob; cy asks bob",
+    );
+    let harm = events(&story).find_map(|event| event.harm.as_ref());
+    assert_eq!(
+        harm.unwrap().text.english(),
+        "A rule is broken: ann and cy were both elected in term 1."
+    );
+}
+
+#[test]
 fn nothing_happens_unless_a_line_says_so() {
     for rest in [
         "A times out; B is in term 0; nobody leads; A wins; A leads term 1",

@@ -2,6 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import bugs from "../../../src/raft/text/en/bugs.json" with { type: "json" };
+import { violationText } from "../../src/base/text/events/violations.js";
 import { RaftFlaw } from "../../src/cluster/controls/flaw.js";
 import { call, expect, openPage } from "../cluster.js";
 import { opener, openMenu, showTab } from "../menus.mjs";
@@ -70,6 +71,17 @@ test("a second vote is named, and so is the only replica with the bug", ({ lab }
   const { failure } = lab.controller.state;
   expect(failure).toContain("R2 voted twice in term 1, for R1 and then for R3,");
   expect(failure).toContain("Bug on purpose in R2");
+});
+
+test("a violation names the reader's own request, and a well-known property", ({ lab }) => {
+  lab.open({ replicas: 3 });
+  const twice = (client: number) =>
+    violationText({ exactly_once: { index: 4, client, sequence: 2 } });
+  expect(twice(1)).toMatch(/^Entry 4 applied your request 2 a second time/);
+  expect(twice(3)).toMatch(/^Entry 4 applied request 2 of C3 a second time/);
+  expect(violationText({ election_safety: { term: 2, first: 1, second: 3 } })).toBe(
+    "R1 and R3 were both elected in term 2. This breaks Election Safety.",
+  );
 });
 
 test("what a broken rule leads to is told with the rule", ({ lab }) => {
