@@ -72,7 +72,10 @@ fn imports_point_down() {
     let mut upward = Vec::new();
     for path in sources(root) {
         let parts: Vec<_> = path.strip_prefix(root).unwrap().iter().collect();
-        if ["lib.rs", "layers.rs"].iter().any(|&name| parts == [name]) {
+        if ["build.rs", "lib.rs", "layers.rs"]
+            .iter()
+            .any(|&name| parts == [name])
+        {
             continue;
         }
         let own = LAYERS.iter().position(|&layer| parts[0] == layer);

@@ -12,12 +12,15 @@
 //!
 //! | folder | job |
 //! |---|---|
-//! | [`wording`] | the sentences and the advice, for each audience |
+//! | [`wording`] | the symptoms' sentences, and the advice for each audience |
 //! | [`mit`] | checks a solution of MIT's lab from its RPCs and its `applyCh` |
 //! | [`stages`] | the named tests of the seven stages, and those of MIT's lab |
 //! | [`engine`] | the [`Judge`]: a faulty network, clients and scripts. [`lock_step`] drives it in virtual time |
 //! | `checks` | decides whether a run is correct, and finds the likely cause if it is not |
 //! | `data` | [`Settings`], the steps of a [`script`], a [`Run`] and its [`failure`] |
+//!
+//! The sentences that `checks`, `engine` and `mit` make with `sentence!` are in `text/en`, in a file for each folder.
+//! They are not translated, so the page's catalogue omits them.
 //!
 //! Start with `data/run.rs`, and then read [`Judge::proceed`] and [`Judge::finish`].
 //!

@@ -7,7 +7,7 @@ use super::values::{DIGITS, Explanation};
 use super::{Life, Simulator, notes};
 use crate::course::outcome::{Fault, Outcome, exceeds};
 use crate::judge::failure::{
-    Absent, Cause, Clue, Criterion, Doubt, Incident, Kind, Mismatch, Names, Seconds, Symptom,
+    Absent, Cause, Clue, Criterion, Doubt, Kind, Mismatch, Names, Seconds, Symptom,
 };
 use crate::judge::run::{Failure, FaultKind, Role, Run, State, Step};
 use crate::judge::wording::Setup;
@@ -235,25 +235,17 @@ impl Simulator {
     /// Describes an operation as a step at the time of its answer, or of its call if it has no answer.
     fn step_of(&self, place: usize) -> Step {
         let it = &self.recorder.run.operations[place];
-        let id = |lane: usize| self.ids[lane].clone();
-        let (client, key, asked) = (id(it.client), it.key.clone(), it.asked.clone());
-        let event = match it.answered_by {
-            Some(node) => Incident::CourseAnswer {
-                client,
-                key,
-                asked,
-                node: id(node),
-                answer: it.answer.clone(),
-            },
-            None => Incident::CourseRequest {
-                client,
-                key,
-                asked,
-                node: it.node.map(id),
-                sendings: self.requests.all[place].sendings.into(),
-            },
+        let receiver = it.node.map_or("nobody", |node| &self.ids[node]);
+        let outcome = match (it.answered_by, self.requests.all[place].sendings) {
+            (Some(node), _) => format!("{} answered {}", self.ids[node], it.answer),
+            (None, 0..=1) => format!("{receiver} did not answer"),
+            (None, sendings) => {
+                format!("sent {sendings} times without an `ok`, last to {receiver}")
+            }
         };
-        Step::of(it.ended_us.unwrap_or(it.called_us), Some(it.client), &event)
+        let (client, key, asked) = (&self.ids[it.client], &it.key, &it.asked);
+        let text = format!("Client {client}, key {key}, {asked}: {outcome}");
+        Step::new(it.ended_us.unwrap_or(it.called_us), Some(it.client), text)
     }
 }
 

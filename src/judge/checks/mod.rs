@@ -19,6 +19,8 @@
 //! A broken rule takes precedence over a wrong answer, and a wrong answer over a stall, because each is nearer to the
 //! mistake than the next.
 
+include!(concat!(env!("OUT_DIR"), "/checks.rs"));
+
 pub mod answers;
 pub mod compare;
 pub(crate) mod diagnosis;

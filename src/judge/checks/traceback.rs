@@ -2,6 +2,8 @@
 //!
 //! An exception often ends only one thread. The process lives on, and buries the traceback under its heartbeats.
 
+use raftarium_sentence::sentence;
+
 use crate::data::failure::{Cause, Clue, Kind};
 use crate::data::run::{Line, Run};
 use crate::short;
@@ -102,19 +104,18 @@ fn printed(run: &Run, node: usize, until_us: u64) -> Vec<Traceback> {
 /// run did not fail, adds a note instead, but only for an uncaught error.
 pub fn mention(run: &mut Run) {
     if let Some((crash, failure)) = of_crash(run).zip(run.failure.as_mut()) {
-        return failure.clues.push(Clue::Crashed { error: crash.error });
+        return failure
+            .clues
+            .push(Clue::Fact(sentence!(crashed, error = crash.error)));
     }
     let found = all(run);
     let Some(traceback) = found.first() else {
         return;
     };
     let error = &traceback.error;
-    let clue = Clue::Traceback {
-        node: run.name(traceback.node).into(),
-        at: run.at(traceback.at_us),
-        error: error.clone(),
-        others: found.len() - 1,
-    };
+    let (node, at) = (run.name(traceback.node), run.at(traceback.at_us));
+    let others = (found.len() > 1).then(|| sentence!(other_tracebacks, count = found.len() - 1));
+    let clue = Clue::Fact(sentence!(traceback, node, at, error).then(others.unwrap_or_default()));
     let answers_again = run.messages.iter().any(|message| {
         message.from == traceback.node
             && message.sent_us > traceback.at_us

@@ -1,6 +1,7 @@
 //! The items of a [run](crate::run): messages, operations, faults, lines and states.
 
 use raftarium_history::Operation as Request;
+use raftarium_sentence::ToText;
 use serde::{Serialize, Serializer};
 use serde_json::json;
 
@@ -331,8 +332,8 @@ pub struct Step {
 
 impl Step {
     /// Returns the step for an event from [`failure`](crate::failure), such as an [`Incident`](crate::failure::Incident).
-    pub fn of(at_us: u64, lane: Option<usize>, event: &impl ToString) -> Self {
-        Self::new(at_us, lane, event.to_string())
+    pub fn of(at_us: u64, lane: Option<usize>, event: &impl ToText) -> Self {
+        Self::new(at_us, lane, event.to_text().english())
     }
 
     /// Returns a step at this time, in this lane.

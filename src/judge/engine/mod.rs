@@ -26,6 +26,8 @@
 //! Printed commands must repeat their runs in later versions. So the order of the calls in [`Judge::proceed`] and of
 //! the random draws is fixed, and a new kind of fault needs a stream of its own.
 
+include!(concat!(env!("OUT_DIR"), "/engine.rs"));
+
 mod clients;
 pub(crate) mod conclusion;
 mod control;

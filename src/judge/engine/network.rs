@@ -3,12 +3,13 @@
 use std::collections::BTreeMap;
 
 use raftarium_raft::rng::Pcg32;
+use raftarium_sentence::sentence;
 
 use super::control::Fate;
 use super::faults::Active;
 use super::node::Busy;
 use super::{Judge, Message, Order, Status, services};
-use crate::data::failure::{Cause, Flood, Kind, Problem};
+use crate::data::failure::{Cause, Kind, Problem};
 use crate::data::run::{self, FaultKind, Lost, Role};
 use crate::short;
 
@@ -456,9 +457,9 @@ impl Judge {
         network.idle_messages += 1;
         let (count, bytes) = (network.in_flight.len(), network.bytes);
         let flood = if count > MESSAGES_MAX || bytes > BYTES_MAX {
-            Flood::InFlight { count, bytes }
+            sentence!(flood_in_flight, count, bytes)
         } else if network.idle_messages > IDLE_MESSAGES_MAX {
-            Flood::Idle(IDLE_MESSAGES_MAX)
+            sentence!(flood_idle, count = IDLE_MESSAGES_MAX)
         } else {
             return;
         };

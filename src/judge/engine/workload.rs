@@ -1,5 +1,6 @@
 //! Recognises a node that was written for another of Maelstrom's workloads, such as `echo` or `broadcast`.
 
+use raftarium_sentence::sentence;
 use serde_json::Value as Json;
 
 use super::{Judge, Phase};
@@ -70,7 +71,7 @@ pub(super) fn mention(run: &mut Run) {
     if let Some(text) = lines.chain(errors.map(|it| &it.text)).find(lacks_handler) {
         failure
             .clues
-            .insert(0, Clue::NoHandler { text: short(text) });
+            .insert(0, Clue::Fact(sentence!(no_handler, text = short(text))));
         failure.causes = vec![Cause::OtherWorkload];
     }
 }

@@ -1,8 +1,10 @@
 //! Adds what the watch has seen to a failure: panics, blocked calls, empty persisters and warnings.
 
+use raftarium_sentence::sentence;
+
 use super::{Watch, goroutines};
 use crate::data::audience::{Audience, Setup};
-use crate::data::failure::{Cause, Clue, Kind, LabClue, Problem, Seconds, Sign, Stall, Symptom};
+use crate::data::failure::{Cause, Clue, Kind, Problem, Seconds, Sign, Stall, Symptom};
 use crate::data::run::{Failure, FaultKind};
 use crate::{Run, short};
 
@@ -46,13 +48,9 @@ impl Watch {
             );
             failure.causes = vec![Cause::Unsaved];
         }
-        failure.clues.extend(
-            self.warnings
-                .iter()
-                .cloned()
-                .map(LabClue::Warning)
-                .map(Clue::Lab),
-        );
+        failure
+            .clues
+            .extend(self.warnings.iter().cloned().map(Clue::Warning));
         run.failure = Some(failure);
     }
 
@@ -106,23 +104,24 @@ impl Watch {
         hide_answers(failure);
         let commands = self.applies.commands_started();
         if let Some(stuck) = &self.stuck {
-            let heading = LabClue::Blocked {
-                node: self.names[stuck.when.node].clone(),
-                at: Seconds(stuck.when.at_us),
-                call: stuck.call.clone(),
-            };
+            let heading = sentence!(
+                blocked,
+                node = self.names[stuck.when.node],
+                at = Seconds(stuck.when.at_us),
+                call = stuck.call
+            );
             failure.clues.splice(
                 ..0,
                 [heading]
                     .into_iter()
                     .chain(stuck.places.clone())
-                    .map(Clue::Lab),
+                    .map(Clue::Fact),
             );
             failure.causes = stuck.causes.to_vec();
         } else if self.given.is_none() && commands > 0 && self.applies.highest() == 0 {
             failure
                 .clues
-                .insert(0, Clue::Lab(LabClue::NothingApplied { commands }));
+                .insert(0, Clue::Fact(sentence!(nothing_applied, count = commands)));
             // With several leaders, the elections may be at fault.
             if self.tally.leaders == 1 && !failure.steps.iter().any(|step| step.is_culprit) {
                 failure.causes = vec![Cause::NeverApplies];

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use raftarium_sentence::{Text, sentence};
+
 use super::rpc::Request;
 use super::{Verdict, Watch, When};
 use crate::data::command::Command;
-use crate::data::failure::{
-    Breach, Cause, Clue, Doubt, LabAct, LabClue, LabWarning, Predecessor, Seconds, StartCall,
-};
+use crate::data::failure::{Breach, Cause, Clue, Doubt, LabAct, LabWarning, Predecessor, Seconds};
 
 /// The limit on the size of the persisted Raft state that MIT's lab sets, in bytes.
 pub(super) const STATE_BYTES_MAX: usize = 2_000;
@@ -81,7 +81,7 @@ struct Place {
 /// The explanation of why two replicas applied different commands at one index.
 struct Conflict {
     /// Where both commands came from, if that is known.
-    hint: Option<LabClue>,
+    hint: Option<Text>,
     causes: &'static [Cause],
 }
 
@@ -219,7 +219,7 @@ impl Watch {
             }
             let Conflict { hint, causes } = self.explain_conflict(when.node, index, command, first);
             let mut failure = self.blame(when, Breach::AppliesOtherCommand, did, causes);
-            failure.clues.extend(hint.map(Clue::Lab));
+            failure.clues.extend(hint.map(Clue::Fact));
             return Err(self.though(failure, earlier.when, LabAct::AppliedThere(first.clone())));
         }
         self.applies.log.insert(
@@ -387,17 +387,16 @@ impl Watch {
                 causes: &[],
             };
         };
-        let origin = |Started { index, term, when }| StartCall {
-            node: self.names[when.node].clone(),
-            at: Seconds(when.at_us),
-            index,
-            term,
+        let origin = |Started { index, term, when }| {
+            let (node, at) = (&self.names[when.node], Seconds(when.at_us));
+            sentence!(start_call, node, at, index, term)
         };
-        let hint = LabClue::Origins {
-            node: self.names[node].clone(),
-            own: origin(own),
-            other: origin(other),
-        };
+        let hint = sentence!(
+            origins,
+            node = self.names[node],
+            own = origin(own),
+            other = origin(other)
+        );
         let reaches = |request: &Request| matches!(request, Request::Append(append) if append.term > own.term && append.end >= index);
         let was_checked = self.replication.matched_after(node, own.term) >= Some(index)
             || self.calls.unanswered(node).any(reaches);

@@ -2,9 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use raftarium_sentence::{Text, sentence};
+
 use super::event::Blocked;
 use super::{STAND_INS, Verdict, Watch, When};
-use crate::data::failure::{Breach, Cause, Clue, Frames, Kind, LabAct, LabClue, Seconds, Wait};
+use crate::data::failure::{Breach, Cause, Clue, Frames, Kind, LabAct, Seconds};
 use crate::data::run::Line;
 use crate::short;
 
@@ -13,6 +15,22 @@ const PLACES_MAX: usize = 8;
 /// The maximum number of the student's frames that are shown for one goroutine.
 const FRAMES_MAX: usize = 3;
 
+/// The state of a goroutine in a traceback. The states in which it is most likely to hold the lock sort
+/// first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Wait {
+    /// It waits to send on a channel.
+    Send,
+    /// It runs, or could run.
+    Running,
+    /// It waits for a lock.
+    Lock,
+    /// It waits for an RPC.
+    Call,
+    /// It sleeps, or waits for something else.
+    Other,
+}
+
 /// A call into a solution that had not returned for a long time, with the diagnosis from Go's dump of all
 /// goroutines.
 #[derive(Debug)]
@@ -20,7 +38,7 @@ pub(super) struct Stuck {
     pub(super) when: When,
     pub(super) call: String,
     /// A clue for each place in the student's code at which goroutines wait or run.
-    pub(super) places: Vec<LabClue>,
+    pub(super) places: Vec<Text>,
     pub(super) causes: &'static [Cause],
 }
 
@@ -134,14 +152,14 @@ impl Watch {
         };
         let mut failure = self.blame(when, Breach::Hangs, did, causes);
         failure.kind = Kind::Hang;
-        failure.clues = stuck.places.into_iter().map(Clue::Lab).collect();
+        failure.clues = stuck.places.into_iter().map(Clue::Fact).collect();
         Err(failure)
     }
 }
 
 /// Returns a clue for each place in the student's code at which goroutines wait or run, up to
 /// `PLACES_MAX`.
-fn places(goroutines: &[Goroutine]) -> Vec<LabClue> {
+fn places(goroutines: &[Goroutine]) -> Vec<Text> {
     let mut counts = BTreeMap::<_, usize>::new();
     for goroutine in goroutines {
         // List deeper stacks first, because a goroutine that takes the lock twice has the deepest stack.
@@ -150,6 +168,12 @@ fn places(goroutines: &[Goroutine]) -> Vec<LabClue> {
             .entry((goroutine.wait, depth, goroutine.place()))
             .or_default() += 1;
     }
-    let clue = |((wait, _, place), count)| LabClue::Goroutines { count, wait, place };
+    let clue = |((wait, _, place), count)| match wait {
+        Wait::Send => sentence!(goroutines_send, count, place),
+        Wait::Running => sentence!(goroutines_running, count, place),
+        Wait::Lock => sentence!(goroutines_lock, count, place),
+        Wait::Call => sentence!(goroutines_call, count, place),
+        Wait::Other => sentence!(goroutines_other, count, place),
+    };
     counts.into_iter().take(PLACES_MAX).map(clue).collect()
 }

@@ -17,6 +17,8 @@
 //! | say what was checked, and what was not | `tally`, `obstacles` |
 //! | do all this for a run of the lab's own tester | `recorded` |
 
+include!(concat!(env!("OUT_DIR"), "/mit.rs"));
+
 mod advice;
 mod applies;
 mod calls;
@@ -47,6 +49,7 @@ use goroutines::Stuck;
 pub use logs::ImpliedLog;
 use logs::Logs;
 use numbering::Numbering;
+use raftarium_sentence::sentence;
 use replication::Replication;
 use replies::Meaning;
 use rpc::Request;
@@ -56,7 +59,7 @@ use views::Views;
 use votes::Votes;
 
 use crate::data::failure::{
-    Breach, Cause, Doubt, Earlier, Incident, Kind, LabAct, LabWarning, Seconds, Symptom,
+    Breach, Cause, Doubt, Earlier, Kind, LabAct, LabWarning, Seconds, Symptom,
 };
 use crate::data::keys::{EntryId, NodeInTerm};
 use crate::data::run::{Failure, Step};
@@ -469,10 +472,7 @@ impl Watch {
                 earlier,
             });
         }
-        let event = Incident::SeenInLab {
-            node: name.clone(),
-            done,
-        };
+        let event = sentence!(seen, node = name, done);
         failure
             .steps
             .insert(0, Step::of(when.at_us, Some(when.node), &event));

@@ -3,13 +3,15 @@
 //! The lab's tester reads `applyCh` and calls `Snapshot` in one goroutine, and a named test only delays that goroutine.
 //! So `Snapshot` can come after a newer `InstallSnapshot`, but never after that snapshot's `CondInstallSnapshot`.
 
+use raftarium_sentence::sentence;
+
 use super::calls::Call;
 use super::replies::Meaning;
 use super::rpc::{Request, Snapshot};
 use super::{Watch, When};
 use crate::Run;
 use crate::data::failure::{
-    Cause, Clue, Failure, Kind, LabAct, LabClue, Predecessor, Problem, Seconds, Symptom,
+    Cause, Clue, Failure, Kind, LabAct, Predecessor, Problem, Seconds, Symptom,
 };
 use crate::data::run::FaultKind;
 use crate::data::script::{Condition, Step};
@@ -55,7 +57,7 @@ impl Watch {
             && (failure.is_outage() || failure.kind == Kind::Linearizability)
             && let Some(index) = (1..self.applies.highest()).find(is_unaccepted)
         {
-            failure.clues = vec![Clue::Lab(LabClue::NeverAccepted(index))];
+            failure.clues = vec![Clue::Fact(sentence!(never_accepted, index))];
             failure.causes = vec![Cause::StartRefuses];
         }
     }
@@ -132,7 +134,7 @@ impl Watch {
             let at = Seconds(when.at_us);
             failure
                 .clues
-                .push(Clue::Lab(LabClue::LateSnapshotCall { at, index, end }));
+                .push(Clue::Fact(sentence!(late_snapshot_call, at, index, end)));
             failure.causes = vec![Cause::LateSnapshotCall];
         }
     }

@@ -2,11 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use raftarium_sentence::sentence;
+
 use super::replication::Shortfall;
 use super::replies::{Answer, Meaning, Replies};
 use super::rpc::Vote;
 use super::{Verdict, Watch, When};
-use crate::data::failure::{Breach, Cause, Clue, LabAct, LabClue, Names, Seconds};
+use crate::data::failure::{Breach, Cause, Clue, LabAct, Names, Seconds};
 use crate::data::keys::{EntryId, NodeInTerm};
 
 #[derive(Debug, Default)]
@@ -252,7 +254,7 @@ impl Watch {
         };
         failure
             .clues
-            .extend(restart_us.map(|us| Clue::Lab(LabClue::Restarted(Seconds(us)))));
+            .extend(restart_us.map(|us| Clue::Fact(sentence!(restarted, at = Seconds(us)))));
         let done = match (first != when.node).then(|| self.names[first].clone()) {
             None if won.is_some() => LabAct::HadLed,
             candidate => LabAct::HadVoted { candidate },

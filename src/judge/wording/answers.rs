@@ -1,14 +1,11 @@
-//! The words for wrong answers, and the clues to their causes.
+//! The words for wrong answers.
 
 use std::fmt;
 
 use raftarium_history::{Answer, Operation, Value};
 
-use super::values::optional;
 use crate::checks::answers::symptom::Row;
-use crate::data::failure::{
-    Anomaly, AnswerClue, Contradiction, Exchange, Leadership, Loss, Newer, Parties, Server,
-};
+use crate::data::failure::{Anomaly, Contradiction, Exchange, Loss, Parties, Server};
 
 impl fmt::Display for Server {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -102,7 +99,7 @@ impl fmt::Display for Contradiction {
             Self::SwappedTwice(by) => write!(out, "though {} had let {} replace the same value at {}", by.node, by.client, by.at),
             Self::Refused(value) => write!(out, "though the client that wanted to write {value:#} had been refused"),
             Self::AppendedTwice(text) => write!(out, "which has {text:#} more than once, though only one request wrote it"),
-            Self::Old(newer) => write!(out, "though {newer}"),
+            Self::Old(newer) => write!(out, "though {}", newer.english()),
         }
     }
 }
@@ -116,19 +113,6 @@ impl Contradiction {
             Self::Refused(_) => "showed a write that was refused".into(),
             Self::AppendedTwice(_) => "applied a request twice".into(),
             Self::Old(_) => "gave an old answer".into(),
-        }
-    }
-}
-
-#[rustfmt::skip]
-impl fmt::Display for Newer {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Created { node, new, at } => write!(out, "{node} had acknowledged the value {new:#} at {at}"),
-            Self::Written { node, new, at } => write!(out, "{node} had acknowledged the newer value {new:#} at {at}"),
-            Self::Appended { node, text, at } => write!(out, "{node} had acknowledged the append of {text:#} at {at}"),
-            Self::Seen { client, new, at } => write!(out, "{client} had already seen the newer value {new:#} at {at}"),
-            Self::SeenUnordered { client, new, at, old } => write!(out, "{client} had seen {new:#} at {at}, after {old:#} had been written"),
         }
     }
 }
@@ -158,44 +142,6 @@ impl fmt::Display for Loss {
     }
 }
 
-#[rustfmt::skip]
-impl fmt::Display for AnswerClue {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::SecondCopy { client, asked, to, at } => write!(out, "The second copy of {client}'s “{asked}” reached {to} at {at}. If {to} applied that copy as a new request, that explains the wrong answer."),
-            Self::Resent { client, asked } => write!(out, "{client} sent “{asked}” more than once, with the same `msg_id`. If the later copy was applied as a new request, that explains the wrong answer."),
-            Self::Refused { by, asked, is_certain, text } => write!(out, "{} refused {}'s “{asked}” at {}, but {}{}.", by.node, by.client, by.at, effect(*is_certain), optional(". The refusal was ", text.as_ref())),
-            Self::Lost { loss, is_acknowledged } => write!(out, "{} {loss}.", lost(*loss, *is_acknowledged)),
-            Self::EarlierWithoutMajority { node, value, is_acknowledged } => write!(out, "{node} {} the value {value:#} without hearing from a majority after the request arrived.", if *is_acknowledged { "acknowledged" } else { "returned" }),
-            Self::WithoutMajority { node } => write!(out, "{node} gave the wrong answer without hearing from a majority after the request arrived."),
-            Self::WithMajority { node, is_replicated: true } => write!(out, "{node} sent the request to the other replicas like any log entry, and heard from a majority before it answered."),
-            Self::WithMajority { node, .. } => write!(out, "{node} heard from a majority before it answered."),
-            Self::CameBack { value, node, at } => write!(out, "The value {value:#} came back: {node} showed it at {at}."),
-            Self::Unacknowledged(value) => write!(out, "The write of {value:#} had not been acknowledged, so the earlier answer may have shown an entry that was not committed."),
-            Self::LaterWrite { node, at } => write!(out, "{node} still gave the old value after it had acknowledged a later write at {at}."),
-            Self::NotDelivered { node, value } => write!(out, "No message with the value {value:#} had reached {node}."),
-            Self::Delivered { node, value, at } => write!(out, "A message with the value {value:#} reached {node} at {at}. So {node} may have rejected the entry, removed it, or never applied it."),
-            Self::OtherServer { old, new, after } => write!(out, "{old} served the earlier request and {new} the later one, so the leader has probably changed{}.", optional(", after ", after.as_ref())),
-            Self::Leaders { fact, is_guess: true } => write!(out, "The messages suggest that {fact}."),
-            Self::Leaders { fact, .. } => write!(out, "{fact}."),
-        }
-    }
-}
-
-#[rustfmt::skip]
-impl fmt::Display for Leadership {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Rivals { first, second, term } => write!(out, "{first} and {second} both led term {term}"),
-            Self::ElectedAgain { node, term, at, after } => write!(out, "{node} was elected again for term {term} at {at}{}", optional(", after ", after.as_ref())),
-            Self::Changed { old, new, term, at, after } => write!(out, "{new} replaced {old} as the leader in term {term} at {at}{}", optional(", after ", after.as_ref())),
-            Self::ReplacedBeforeWrite { node } => write!(out, "{node} had been replaced before it acknowledged the write"),
-            Self::Behind { node, leader, term, at } => write!(out, "{node} was not the current leader: {leader} had been elected for term {term} at {at}"),
-            Self::New { node } => write!(out, "{node} was a new leader that had acknowledged no later write before this request, so it may not have known which entries were committed"),
-        }
-    }
-}
-
 fn lost(loss: Loss, is_acknowledged: bool) -> String {
     let write = if is_acknowledged {
         "An acknowledged write"
@@ -206,13 +152,5 @@ fn lost(loss: Loss, is_acknowledged: bool) -> String {
         Loss::Overlooked => format!("{write} was overlooked"),
         Loss::Undone => format!("{write} was undone"),
         _ => format!("{write} was lost"),
-    }
-}
-
-fn effect(is_certain: bool) -> &'static str {
-    if is_certain {
-        "the request took effect"
-    } else {
-        "its value was replicated, so the request may have taken effect"
     }
 }

@@ -1,13 +1,11 @@
-//! The words for the symptoms and clues of MIT's lab.
+//! The words for the symptoms and warnings of MIT's lab.
 
 use std::fmt;
 
 use super::values::optional;
 use crate::counted;
 use crate::data::command::{Command, KEY_RANGE, VALUE_RANGE, is_command};
-use crate::data::failure::{
-    Advised, Frames, LabAct, LabClue, LabWarning, Obstacle, Predecessor, StartCall, Wait,
-};
+use crate::data::failure::{Advised, Frames, LabAct, LabWarning, Obstacle, Predecessor};
 
 #[rustfmt::skip]
 impl fmt::Display for LabAct {
@@ -66,38 +64,9 @@ impl fmt::Display for Predecessor {
     }
 }
 
-impl fmt::Display for StartCall {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self {
-            node,
-            at,
-            index,
-            term,
-        } = self;
-        write!(out, "{node} at {at}, for index {index} in term {term}")
-    }
-}
-
 impl fmt::Display for Frames {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         out.write_str(&self.0.join(", called from "))
-    }
-}
-
-#[rustfmt::skip]
-impl fmt::Display for LabClue {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Origins { node, own, other } => write!(out, "Start accepted the command that {node} applied on {own}, and the other on {other}."),
-            Self::LateSnapshotCall { at, index, end } => write!(out, "At {at}, Snapshot was called with index {index}, after an InstallSnapshot through index {end} had arrived."),
-            Self::NeverAccepted(index) => write!(out, "A command was applied at index {index}, though no call of Start returned true for it."),
-            Self::Restarted(at) => write!(out, "It was killed in between, and restarted at {at}."),
-            Self::Blocked { node, at, call } => write!(out, "At {at}, {node} had not returned from {call} for over a second:"),
-            Self::Goroutines { count, wait, place } => write!(out, "{} in {place}.", goroutines(*count, *wait)),
-            Self::NothingApplied { commands } => write!(out, "Start accepted {}, and no peer applied any.", counted(*commands, "command", "commands")),
-            Self::NeverShrank { calls } => write!(out, "Snapshot was called {}, and no call made the persisted Raft state smaller.", counted(*calls, "time", "times")),
-            Self::Warning(warning) => write!(out, "{warning}"),
-        }
     }
 }
 
@@ -146,20 +115,6 @@ fn quoted(fields: &[String]) -> String {
         [] => "no fields".into(),
         _ => format!("`{}`", fields.join("`, `")),
     }
-}
-
-fn goroutines(count: usize, wait: Wait) -> String {
-    let (one, many) = match wait {
-        Wait::Send => (
-            "goroutine waits to send on a channel",
-            "goroutines wait to send on a channel",
-        ),
-        Wait::Running => ("goroutine runs", "goroutines run"),
-        Wait::Lock => ("goroutine waits for a lock", "goroutines wait for a lock"),
-        Wait::Call => ("goroutine waits for an RPC", "goroutines wait for an RPC"),
-        Wait::Other => ("goroutine sleeps or waits", "goroutines sleep or wait"),
-    };
-    counted(count, one, many)
 }
 
 impl fmt::Display for Command {

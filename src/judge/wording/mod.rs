@@ -6,8 +6,10 @@
 //!
 //! A symptom reads the same for everybody, but advice does not: the page has no flags, a starter has its own function
 //! names, and a student of MIT's lab has written no store. [`Audience::advice`] looks in `audiences` for the reader's
-//! setup, then for the stage, and otherwise takes the general text from `advice`. Clues and causes stay data until they
-//! are printed, or until `json` writes them into a report.
+//! setup, then for the stage, and otherwise takes the general text from `advice`. All advice is in `text/en/advice.json`.
+//! Clues and causes stay data until they are printed, or until `json` writes them into a report.
+
+include!(concat!(env!("OUT_DIR"), "/advice.rs"));
 
 mod advice;
 mod answers;
@@ -17,9 +19,7 @@ mod course;
 mod imported;
 mod json;
 mod lab;
-mod outage;
 mod progress;
-mod rpcs;
 mod rules;
 mod story;
 mod symptom;

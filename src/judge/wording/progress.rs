@@ -3,9 +3,7 @@
 use std::fmt;
 
 use super::values::{list, optional};
-use crate::data::failure::{
-    Defect, Flood, Goal, Problem, Refusal, ReignEnd, RoleInTerm, Sign, Stall,
-};
+use crate::data::failure::{Defect, Goal, Problem, Refusal, ReignEnd, RoleInTerm, Sign, Stall};
 use crate::data::run::Role;
 use crate::data::stage::LOG_MAX;
 
@@ -24,7 +22,7 @@ impl fmt::Display for Problem {
             Self::ServiceInStage(service) => write!(out, "sent a request to the service {service}, which is not available in the stages"),
             Self::ServiceSwitchedOff(service) => write!(out, "sent a request to the judge's service {service}, which --require and --strict switch off"),
             Self::UnknownDestination { dest, text } => write!(out, "sent a message to {dest:?}, which does not exist: {text}"),
-            Self::Floods { flood, text } => write!(out, "floods the network: {flood}, and the last is {text}"),
+            Self::Floods { flood, text } => write!(out, "floods the network: {}, and the last is {text}", flood.english()),
             Self::OtherWorkload { text } => write!(out, "refused a `write` with code 10, “not supported”, as every replica did: {text}"),
             Self::InitUnanswered(wait) => write!(out, "has not answered `init` for {wait}"),
             Self::Silent { since, asked } => write!(out, "has sent nothing since {since}, though it is running and was sent {asked} requests"),
@@ -82,16 +80,6 @@ impl fmt::Display for Defect {
             Self::InitType => write!(out, "answered `init` with something other than `init_ok`"),
             Self::MisnamedValue { client, field } => write!(out, "answered a `read` from {client} with `{field}` in place of `value`"),
             Self::WrongType { client, kind } => write!(out, "answered a `{kind}` from {client} with a message of the wrong type"),
-        }
-    }
-}
-
-#[rustfmt::skip]
-impl fmt::Display for Flood {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::InFlight { count, bytes } => write!(out, "{count} messages with {bytes} bytes are in flight"),
-            Self::Idle(count) => write!(out, "{count} messages were sent while no client request succeeded"),
         }
     }
 }

@@ -1,10 +1,12 @@
-//! The words for what the judge saw, and the events that led to it.
+//! The words for what the judge saw.
 
 use std::fmt;
 
+use raftarium_sentence::Text;
+
 use super::story;
 use super::values::optional;
-use crate::data::failure::{Criterion, Incident, Mismatch, Symptom, Titled};
+use crate::data::failure::{Criterion, Mismatch, Symptom, Titled};
 
 #[rustfmt::skip]
 impl fmt::Display for Symptom {
@@ -15,7 +17,7 @@ impl fmt::Display for Symptom {
             Self::Replica { node, problem } => write!(out, "{node} {problem}"),
             Self::Stall(stall) => write!(out, "{stall}"),
             Self::Unmet { step, cause, nodes, waited } => write!(out, "{}", story::unmet(*step, *cause, &nodes.0, *waited).1),
-            Self::WrongAnswer { exchange, contradiction, after, .. } => write!(out, "{exchange}, {contradiction}{}", optional("; ", after.as_ref())),
+            Self::WrongAnswer { exchange, contradiction, after, .. } => write!(out, "{exchange}, {contradiction}{}", optional("; ", after.as_ref().map(Text::english))),
             Self::MissedCriterion { figures, .. } => write!(out, "{figures}"),
             Self::WrongGet { node, client, key, value, at, last, acknowledged, fault, .. } => write!(out, "Client {client} got {value} for key {key} from {node} at {at}, though {last} was the last value to be acknowledged, at {acknowledged}{}", optional("; ", fault.as_ref().map(|(absent, at)| format!("{absent} at {at}")))),
         }
@@ -58,35 +60,6 @@ impl fmt::Display for Mismatch {
             Self::Overwritten => write!(out, "gave a value that had been overwritten"),
             Self::NeverPut => write!(out, "gave a value that was never put under that key"),
             Self::Old => write!(out, "gave an old answer"),
-        }
-    }
-}
-
-#[rustfmt::skip]
-impl fmt::Display for Incident {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Fault(fault) => write!(out, "{fault}"),
-            Self::Reported { node, done } => write!(out, "{node} has {done}"),
-            Self::SeenInLab { node, done } => write!(out, "{node} has {done}"),
-            Self::WrongAnswer { exchange, contradiction } => write!(out, "{exchange}, {contradiction}"),
-            Self::Elected { node, term, is_guess: true } => write!(out, "{node} seems to have become the leader of term {term}"),
-            Self::Elected { node, term, .. } => write!(out, "{node} became the leader of term {term}"),
-            Self::Duplicated { client, asked, from, to } => write!(out, "the judge had delivered {client}'s “{asked}” twice when {from} forwarded it to {to}"),
-            Self::ForwardedTwice { client, asked, from } => write!(out, "{from} had forwarded {client}'s “{asked}” twice"),
-            Self::Resent { client, asked, to, at } => write!(out, "a second copy of {client}'s “{asked}” had reached {to} at {at}"),
-            Self::NoElection { length } => write!(out, "no election started in the next {length}"),
-            Self::BecameCandidate { node, term } => write!(out, "{node} became a candidate in term {term}"),
-            Self::StartedElection { node } => write!(out, "{node} started an election"),
-            Self::RepeatedElection { node } => write!(out, "{node} started another election"),
-            Self::Replied { voter, to, is_granted: Some(true) } => write!(out, "{voter} sent its vote to {to}"),
-            Self::Replied { voter, to, is_granted: Some(false) } => write!(out, "{voter} sent a refusal to {to}"),
-            Self::Replied { voter, to, .. } => write!(out, "{voter} sent a reply to {to}"),
-            Self::BeganToLead { node, term: 0 } => write!(out, "{node} began to lead"),
-            Self::BeganToLead { node, term } => write!(out, "{node} began to lead term {term}"),
-            Self::CourseAnswer { client, key, asked, node, answer } => write!(out, "Client {client}, key {key}, {asked}: {node} answered {answer}"),
-            Self::CourseRequest { client, key, asked, node, sendings: 0..=1 } => write!(out, "Client {client}, key {key}, {asked}: {} did not answer", node.as_deref().unwrap_or("nobody")),
-            Self::CourseRequest { client, key, asked, node, sendings } => write!(out, "Client {client}, key {key}, {asked}: sent {sendings} times without an `ok`, last to {}", node.as_deref().unwrap_or("nobody")),
         }
     }
 }

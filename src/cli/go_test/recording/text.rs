@@ -2,7 +2,7 @@
 
 use std::io::{self, Write};
 
-use raftarium::judge::failure::{Clue, Failure, LabClue, LabWarning};
+use raftarium::judge::failure::{Clue, Failure, LabWarning};
 use raftarium::judge::seconds;
 use raftarium::judge::wording::possibilities;
 
@@ -78,8 +78,7 @@ fn add_advice(text: &mut Text, failure: &Failure, earlier: &[(&str, &Diagnosis)]
             .failure()
             .is_some_and(|other| other.causes == failure.causes)
     });
-    let is_no_op =
-        |clue: &Clue| matches!(clue, Clue::Lab(LabClue::Warning(LabWarning::OwnCommand(_))));
+    let is_no_op = |clue: &Clue| matches!(clue, Clue::Warning(LabWarning::OwnCommand(_)));
     match (&failure.advice()[..], same) {
         // That note has already named a possible cause.
         ([], _) if failure.clues.iter().any(is_no_op) => {}

@@ -1,12 +1,13 @@
 //! Chooses the advice for a wrong answer: a doubled request, a refused write, an overlooked write, or none of those.
 
 use raftarium_history::{Answer, Completion, Record, Value};
+use raftarium_sentence::{Text, sentence};
 
 use super::leaders::{AFTERMATH_US, Leaders};
 use super::reason::{Reason, answer, is_before, proposed, seen, written};
 use super::trace::{self, Delivery, Service};
 use super::{Case, end_us};
-use crate::data::failure::{Anomaly, AnswerClue, Cause, Clue, Contradiction, Incident};
+use crate::data::failure::{Anomaly, Cause, Clue, Contradiction, Parties};
 use crate::data::run::{Clock, Fault, FaultKind, Message, Operation};
 use crate::short;
 
@@ -20,8 +21,8 @@ pub(super) struct Diagnosis<'a> {
     /// The injected fault that the failure message mentions as the likely trigger.
     pub(super) fault: Option<&'a Fault>,
     /// The second copy of a request, and its arrival, which the failure mentions instead of a fault.
-    pub(super) copy: Option<(&'a Message, Incident)>,
-    pub(super) hints: Vec<AnswerClue>,
+    pub(super) copy: Option<(&'a Message, Text)>,
+    pub(super) hints: Vec<Text>,
     pub(super) clue: Option<Clue>,
     pub(super) causes: &'static [Cause],
 }
@@ -65,11 +66,10 @@ impl<'a> Case<'a> {
             .overlooked
             .and_then(|it| self.unordered_values(it, last))
         {
+            let [one, other] = values.map(|value| format!("{value:#}"));
             return Diagnosis {
                 anomaly: Some(Anomaly::Unordered),
-                clue: Some(Clue::WritesOverlap {
-                    values: values.map(|value| format!("{value:#}")),
-                }),
+                clue: Some(Clue::Fact(sentence!(writes_overlap, one, other))),
                 ..Diagnosis::new(
                     &[
                         Cause::ReadWithoutMajority,
@@ -165,12 +165,16 @@ impl<'a> Case<'a> {
             &[Cause::RefusesLoggedWrite]
         };
         let mut diagnosis = Diagnosis::new(causes, fault);
-        diagnosis.hints.push(AnswerClue::Refused {
-            by: self.parties(record),
-            asked: write.asked.clone(),
-            is_certain,
-            text: answer.map(|it| short(&it.text)),
-        });
+        let (Parties { client, node, at }, asked) = (self.parties(record), &write.asked);
+        let refused = if is_certain {
+            sentence!(refused_but_applied, node, client, asked, at)
+        } else {
+            sentence!(refused_but_replicated, node, client, asked, at)
+        };
+        let quote = answer.map(|it| sentence!(refusal_was, text = short(&it.text)));
+        diagnosis
+            .hints
+            .push(refused.then(quote.unwrap_or_default()));
         if let (Some(old), Some(new)) = (Service::of(run, write), Service::of(run, wrong))
             && !run.states.is_empty()
             && let Some(change) =

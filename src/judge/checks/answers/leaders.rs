@@ -1,6 +1,8 @@
 //! Finds the leaders around a wrong answer, and the fault that made one replace another.
 
-use crate::data::failure::{AnswerClue, Circumstance, Leadership};
+use raftarium_sentence::{Text, sentence};
+
+use crate::data::failure::Circumstance;
 use crate::data::run::{Fault, FaultKind, Reign, Run, State};
 
 /// A fault that ended this long before an event may still be its cause.
@@ -32,7 +34,7 @@ pub(super) enum Position<'a> {
 pub(super) struct Change<'a> {
     /// The fault that is most likely to have caused the change.
     pub(super) fault: Option<&'a Fault>,
-    pub(super) clue: AnswerClue,
+    pub(super) clue: Text,
     /// True if the run shows the election. Otherwise the change is assumed, because two replicas served.
     pub(super) is_seen: bool,
 }
@@ -66,7 +68,7 @@ impl<'a> Leaders<'a> {
 
     /// Returns a clue that names two replicas which led the same term, if at least one of them led at
     /// some time between `from_us` and `until_us`.
-    pub(super) fn rivals(&self, from_us: u64, until_us: u64) -> Option<AnswerClue> {
+    pub(super) fn rivals(&self, from_us: u64, until_us: u64) -> Option<Text> {
         let recent = self.reigns.iter().filter(|reign| {
             reign.state.term > 0
                 && reign.state.at_us <= until_us
@@ -75,12 +77,13 @@ impl<'a> Leaders<'a> {
         recent.into_iter().find_map(|&Reign { state: one, .. }| {
             let mut all = self.begun_by(until_us);
             let other = all.find(|it| it.term == one.term && it.node != one.node)?;
-            let both = Leadership::Rivals {
-                first: self.run.name(one.node).into(),
-                second: self.run.name(other.node).into(),
-                term: one.term,
-            };
-            Some(hedged(one, both))
+            let both = sentence!(
+                rival_leaders,
+                first = self.run.name(one.node),
+                second = self.run.name(other.node),
+                term = one.term
+            );
+            Some(hedged(one, &both))
         })
     }
 
@@ -102,31 +105,21 @@ impl<'a> Leaders<'a> {
         // The old leader may have been replaced before it served the request, without knowing it.
         let fault = self.fault_before(old, heir, from_us.min(at_us), at_us);
         let after = fault.map(|fault| Circumstance::of(run, fault, at_us));
+        let after = after.map_or_else(Text::default, |fault| sentence!(after_fault, fault));
         let is_same = old == heir;
-        let (old, new) = (run.name(old).into(), run.name(heir).into());
+        let (old, new) = (run.name(old), run.name(heir));
         let clue = match successor {
             Some(state) => {
                 let (term, at) = (state.term, run.at(at_us));
                 let changed = if is_same {
-                    Leadership::ElectedAgain {
-                        node: old,
-                        term,
-                        at,
-                        after,
-                    }
+                    sentence!(elected_again, node = old, term, at, after)
                 } else {
-                    Leadership::Changed {
-                        old,
-                        new,
-                        term,
-                        at,
-                        after,
-                    }
+                    sentence!(leader_changed, old, new, term, at, after)
                 };
-                hedged(state, changed)
+                hedged(state, &changed)
             }
             None if is_same => return None,
-            None => AnswerClue::OtherServer { old, new, after },
+            None => sentence!(other_server, old, new, after),
         };
         Some(Change {
             fault,
@@ -176,7 +169,10 @@ impl<'a> Leaders<'a> {
 }
 
 /// Returns the clue for a fact that rests on this state, which may be a guess.
-pub(super) fn hedged(state: &State, fact: Leadership) -> AnswerClue {
-    let is_guess = state.guessed;
-    AnswerClue::Leaders { fact, is_guess }
+pub(super) fn hedged(state: &State, fact: &Text) -> Text {
+    if state.guessed {
+        sentence!(guessed_fact, fact)
+    } else {
+        sentence!(known_fact, fact)
+    }
 }

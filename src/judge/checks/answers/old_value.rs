@@ -2,13 +2,14 @@
 //! distinguish a stale read from a lost write, the advice names both.
 
 use raftarium_history::Operation;
+use raftarium_sentence::{Text, sentence};
 
 use super::cause::Diagnosis;
 use super::end_us;
 use super::leaders::{Change, Leaders, Position, hedged};
 use super::oversight::{Conclusion, Oversight};
 use super::trace::Delivery;
-use crate::data::failure::{Anomaly, AnswerClue, Cause, Leadership, Loss, Server};
+use crate::data::failure::{Anomaly, Cause, Loss, Server};
 use crate::data::run::{Fault, FaultKind, Run};
 
 impl<'a> Oversight<'a> {
@@ -75,10 +76,8 @@ impl<'a> Oversight<'a> {
             .successor
             .filter(|_| !is_stale && self.comeback.is_none())
         {
-            let fact = Leadership::ReplacedBeforeWrite {
-                node: run.name(old).into(),
-            };
-            diagnosis.hints.push(hedged(state, fact));
+            let fact = sentence!(replaced_before_write, node = run.name(old));
+            diagnosis.hints.push(hedged(state, &fact));
             if matches!(conclusion, Conclusion::Lost | Conclusion::Unreplicated) {
                 diagnosis.causes = &[
                     Cause::AnswersByIndex,
@@ -117,47 +116,47 @@ impl<'a> Oversight<'a> {
             None => (&[Cause::WriteUndone], Loss::Undone),
         };
         let is_acknowledged = self.is_acknowledged;
+        let anomaly = Anomaly::Lost {
+            loss,
+            is_acknowledged,
+        };
         Diagnosis {
-            anomaly: Some(Anomaly::Lost {
-                loss,
-                is_acknowledged,
-            }),
-            hints: vec![AnswerClue::Lost {
-                loss,
-                is_acknowledged,
-            }],
+            hints: vec![sentence!(lost, anomaly, loss)],
+            anomaly: Some(anomaly),
             ..Diagnosis::new(causes, restart)
         }
     }
 
     /// Returns the evidence that speaks for a cause.
-    fn observations(&self, run: &Run, conclusion: Conclusion) -> Vec<AnswerClue> {
-        let (node, value) = (run.name(self.service.node), self.value);
+    fn observations(&self, run: &Run, conclusion: Conclusion) -> Vec<Text> {
+        let (node, value) = (run.name(self.service.node), format!("{:#}", self.value));
         let mut hints = Vec::new();
         if self.earlier_service.has_majority == Some(false) {
-            hints.push(AnswerClue::EarlierWithoutMajority {
-                node: run.name(self.earlier_service.node).into(),
-                value: value.clone(),
-                is_acknowledged: self.is_acknowledged,
+            let node = run.name(self.earlier_service.node);
+            hints.push(if self.is_acknowledged {
+                sentence!(acknowledged_without_majority, node, value)
+            } else {
+                sentence!(returned_without_majority, node, value)
             });
         }
         match self.service.has_majority {
             _ if run.nodes.len() == 1 => {}
-            Some(false) => hints.push(AnswerClue::WithoutMajority { node: node.into() }),
-            Some(true) => hints.push(AnswerClue::WithMajority {
-                node: node.into(),
-                is_replicated: self.service.is_replicated,
-            }),
+            Some(false) => hints.push(sentence!(without_majority, node)),
+            Some(true) if self.service.is_replicated => {
+                hints.push(sentence!(replicated_to_majority, node));
+            }
+            Some(true) => hints.push(sentence!(with_majority, node)),
             None => {}
         }
         if let Position::Behind(state) = self.position {
-            let fact = Leadership::Behind {
-                node: node.into(),
-                leader: run.name(state.node).into(),
-                term: state.term,
-                at: run.at(state.at_us),
-            };
-            hints.push(hedged(state, fact));
+            let fact = sentence!(
+                former_leader,
+                node,
+                leader = run.name(state.node),
+                term = state.term,
+                at = run.at(state.at_us)
+            );
+            hints.push(hedged(state, &fact));
         }
         if let Position::Leader(state) = self.position
             && matches!(
@@ -167,35 +166,31 @@ impl<'a> Oversight<'a> {
             && self.later_write.is_none()
             && state.at_us > self.earlier.called_us
         {
-            let fact = Leadership::New { node: node.into() };
-            hints.push(hedged(state, fact));
+            let fact = sentence!(new_leader, node);
+            hints.push(hedged(state, &fact));
         }
         if let Some(later) = self.comeback.map(|comeback| comeback.operation) {
-            hints.push(AnswerClue::CameBack {
-                value: value.clone(),
-                node: Server(later.answered_by.map(|it| run.name(it).into())),
-                at: run.at(end_us(later)),
-            });
+            hints.push(sentence!(
+                came_back,
+                value,
+                node = Server(later.answered_by.map(|it| run.name(it).into())),
+                at = run.at(end_us(later))
+            ));
         }
         if !self.is_acknowledged && matches!(conclusion, Conclusion::Lost | Conclusion::Undecided) {
-            hints.push(AnswerClue::Unacknowledged(value.clone()));
+            hints.push(sentence!(unacknowledged, value));
         }
         if conclusion == Conclusion::Lost {
-            hints.extend(self.later_write.map(|write| AnswerClue::LaterWrite {
-                node: node.into(),
-                at: run.at(end_us(write)),
-            }));
+            hints.extend(
+                self.later_write
+                    .map(|write| sentence!(later_write, node, at = run.at(end_us(write)))),
+            );
             match self.delivery {
                 Delivery::Unknown => {}
-                Delivery::Never => hints.push(AnswerClue::NotDelivered {
-                    node: node.into(),
-                    value: value.clone(),
-                }),
-                Delivery::At(at_us) => hints.push(AnswerClue::Delivered {
-                    node: node.into(),
-                    value: value.clone(),
-                    at: run.at(at_us),
-                }),
+                Delivery::Never => hints.push(sentence!(not_delivered, node, value)),
+                Delivery::At(at_us) => {
+                    hints.push(sentence!(delivered, node, value, at = run.at(at_us)))
+                }
             }
         }
         hints

@@ -2,9 +2,10 @@
 //! recognises the common causes.
 
 use raftarium_history::{Answer, Completion, Operation, Record, Value};
+use raftarium_sentence::sentence;
 
 use super::Case;
-use crate::data::failure::{Contradiction, Newer, Parties};
+use crate::data::failure::{Contradiction, Parties};
 
 /// The reason why an answer is wrong.
 pub(super) struct Reason<'a> {
@@ -103,17 +104,14 @@ impl Case<'_> {
         let mut held = earlier.filter_map(|it| Some((it, written(it).or(seen(it))?)));
         let (newer, new) = held.rfind(|(record, new)| *new != value && is_newer(record))?;
         let Parties { client, node, at } = self.parties(newer);
-        let (old, new) = (value.clone(), new.clone());
+        let (old, new) = (format!("{value:#}"), format!("{new:#}"));
         let missed = match written(newer) {
-            Some(_) if old == Value::Null => Newer::Created { node, new, at },
-            Some(_) => Newer::Written { node, new, at },
-            None if self.unordered_values(newer, last).is_some() => Newer::SeenUnordered {
-                client,
-                new,
-                at,
-                old,
-            },
-            None => Newer::Seen { client, new, at },
+            Some(_) if *value == Value::Null => sentence!(newer_created, node, new, at),
+            Some(_) => sentence!(newer_written, node, new, at),
+            None if self.unordered_values(newer, last).is_some() => {
+                sentence!(newer_seen_unordered, client, new, at, old)
+            }
+            None => sentence!(newer_seen, client, new, at),
         };
         Some(Reason::new(Contradiction::Old(missed), Some(newer)))
     }
@@ -134,8 +132,8 @@ impl Case<'_> {
                 .all(|it| written(it).is_none() || is_before(it, record));
             (is_before(record, last) && stays && !read.contains(&**text)).then(|| {
                 let Parties { node, at, .. } = self.parties(record);
-                let text = Value::Text(text.clone());
-                let missed = Newer::Appended { node, text, at };
+                let text = format!("{:#}", Value::Text(text.clone()));
+                let missed = sentence!(newer_appended, node, text, at);
                 Reason::new(Contradiction::Old(missed), Some(record))
             })
         })

@@ -1,12 +1,13 @@
 //! Finds a forwarded write that arrived twice, and whose second arrival explains a wrong answer.
 
 use raftarium_history::Record;
+use raftarium_sentence::sentence;
 
 use super::cause::Diagnosis;
 use super::reason::{Reason, proposed, seen, written};
 use super::trace::{self, Service};
 use super::{Case, end_us};
-use crate::data::failure::{Anomaly, AnswerClue, Cause, Incident};
+use crate::data::failure::{Anomaly, Cause};
 use crate::data::run::{Message, Operation};
 
 /// A replica may apply a request this long after its arrival, and serve reads of the previous value meanwhile.
@@ -86,31 +87,23 @@ impl Case<'_> {
         let [client, from, to] =
             [write.client, copy.from, copy.to].map(|lane| run.name(lane).to_owned());
         let (asked, node) = (write.asked.clone(), to.clone());
-        let hint = AnswerClue::SecondCopy {
-            client: client.clone(),
-            asked: asked.clone(),
-            to: to.clone(),
-            at: run.at(copy.arrived_us.unwrap_or(copy.sent_us)),
-        };
+        let hint = sentence!(
+            second_copy,
+            client,
+            asked,
+            to,
+            at = run.at(copy.arrived_us.unwrap_or(copy.sent_us))
+        );
         let (anomaly, event, causes): (_, _, &[Cause]) = if copy.is_copy {
             (
                 Anomaly::Duplicated { node },
-                Incident::Duplicated {
-                    client,
-                    asked,
-                    from,
-                    to,
-                },
+                sentence!(duplicated, client, asked, from, to),
                 &[Cause::DuplicatedByJudge],
             )
         } else {
             (
                 Anomaly::ForwardedTwice { node },
-                Incident::ForwardedTwice {
-                    client,
-                    asked,
-                    from,
-                },
+                sentence!(forwarded_twice, client, asked, from),
                 &[Cause::ForwardedTwice],
             )
         };

@@ -1,11 +1,12 @@
 //! Finds a write that its client sent again, and whose second copy explains a wrong answer.
 
 use raftarium_history::Record;
+use raftarium_sentence::sentence;
 
 use super::cause::Diagnosis;
 use super::reason::{Reason, proposed, seen};
 use super::{Case, end_us};
-use crate::data::failure::{Anomaly, AnswerClue, Cause, Incident};
+use crate::data::failure::{Anomaly, Cause};
 use crate::data::run::{Message, Operation};
 use crate::data::stage::Stage;
 
@@ -44,16 +45,17 @@ impl Case<'_> {
         } else {
             &[Cause::Sessions]
         };
-        let event = Incident::Resent {
-            client: client.clone(),
-            asked: asked.clone(),
-            to: run.name(copy.to).into(),
-            at: run.at(arrived_us),
-        };
+        let event = sentence!(
+            copy_arrived,
+            client,
+            asked,
+            to = run.name(copy.to),
+            at = run.at(arrived_us)
+        );
         Some(Diagnosis {
             anomaly: Some(Anomaly::Resent),
             copy: Some((copy, event)),
-            hints: vec![AnswerClue::Resent { client, asked }],
+            hints: vec![sentence!(resent, client, asked)],
             ..Diagnosis::new(causes, None)
         })
     }

@@ -1,11 +1,12 @@
 //! Assembles the failure for a wrong answer: its symptom, the steps that lead to it, and its causes.
 
 use raftarium_history::Record;
+use raftarium_sentence::{ToText, sentence};
 
 use super::reason::{Reason, answer};
 use super::{Case, end_us};
 use crate::data::failure::{
-    Circumstance, Clue, Contradiction, Exchange, Incident, Kind, Parties, Server, Symptom,
+    Circumstance, Clue, Contradiction, Exchange, Kind, Parties, Server, Symptom,
 };
 use crate::data::run::{Failure, Fault, Operation, Role, Run, Step};
 
@@ -31,7 +32,7 @@ impl Case<'_> {
             exchange: self.exchange(last),
             contradiction: reason.contradiction.clone(),
             anomaly: diagnosis.anomaly,
-            after: event.or_else(|| Some(Incident::Fault(Circumstance::of(run, fault?, at_us)))),
+            after: event.or_else(|| Some(Circumstance::of(run, fault?, at_us).to_text())),
         };
 
         let mut records: Vec<&Record> = part
@@ -50,10 +51,11 @@ impl Case<'_> {
             )
         }));
         steps.sort_by_key(|step| step.at_us);
-        let event = Incident::WrongAnswer {
-            exchange: self.exchange(last),
-            contradiction: reason.contradiction,
-        };
+        let event = sentence!(
+            wrong_answer,
+            exchange = self.exchange(last),
+            contradiction = reason.contradiction
+        );
         steps.push(Step::of(at_us, Some(wrong.client), &event));
         Failure {
             at_us,
@@ -75,7 +77,7 @@ impl Case<'_> {
             clues: diagnosis
                 .clue
                 .into_iter()
-                .chain(diagnosis.hints.into_iter().map(Clue::Answer))
+                .chain(diagnosis.hints.into_iter().map(Clue::Fact))
                 .collect(),
             causes: diagnosis.causes.to_vec(),
             ..Failure::of(Kind::Linearizability, symptom)
@@ -111,10 +113,11 @@ impl Case<'_> {
         let mut term = 0;
         for state in self.run.states.iter().filter(|it| it.role == Role::Leader) {
             if state.term > term && (from_us..at_us).contains(&state.at_us) {
-                let event = Incident::Elected {
-                    node: self.run.name(state.node).into(),
-                    term: state.term,
-                    is_guess: state.guessed,
+                let (node, term) = (self.run.name(state.node), state.term);
+                let event = if state.guessed {
+                    sentence!(seems_elected, node, term)
+                } else {
+                    sentence!(elected, node, term)
                 };
                 steps.push(Step::of(state.at_us, Some(state.node), &event));
             }

@@ -377,5 +377,5 @@ fn after_overlapping_writes_either_read_may_be_the_wrong_one() {
         failure.may_be(Cause::ReadBeforeApply) && failure.may_be(Cause::LostWrite),
         "{failure:?}"
     );
-    assert!(matches!(failure.clues[..], [Clue::WritesOverlap { .. }]));
+    assert!(matches!(&failure.hints()[..], [hint] if hint.contains("overlapped")));
 }

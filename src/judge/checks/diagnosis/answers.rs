@@ -1,5 +1,7 @@
 //! Narrows the causes of a wrong answer down, if the logs were reported and broke no rule.
 
+use raftarium_sentence::sentence;
+
 use super::Diagnosis;
 use super::timeline::Timeline;
 use crate::data::failure::{Cause, Clue, Failure};
@@ -129,11 +131,12 @@ fn replaced(
             .replaced_from
             .filter(|&index| index <= appended.end.index)
     })?;
-    Some(Clue::AnsweredReplaced {
-        node: timeline.name(node),
-        client: timeline.name(operation.client),
-        index,
-    })
+    Some(Clue::Fact(sentence!(
+        answered_replaced,
+        node = timeline.name(node),
+        client = timeline.name(operation.client),
+        index
+    )))
 }
 
 /// True if the replica that answered had appended an entry when the request arrived, and had committed it since.

@@ -2,10 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use raftarium_sentence::sentence;
+
 use super::Diagnosis;
 use super::timeline::{Moment, Timeline};
 use crate::checks::inferred::{RpcKind, classify};
-use crate::data::failure::{Cause, Clue, LogEnd};
+use crate::data::failure::{Cause, Clue, LogEnd, Names, Seconds};
 use crate::data::run::{Message, Role};
 use crate::short;
 
@@ -33,7 +35,7 @@ pub(super) fn false_leader(timeline: &Timeline, node: usize) -> Option<Diagnosis
         let node = timeline.name(candidate.node);
         return Some(Diagnosis::certain(
             Cause::OwnVoteUnrecorded,
-            Clue::LackedOwnVote { node, term },
+            Clue::Fact(sentence!(lacked_own_vote, node, term)),
         ));
     }
     let granted = in_term.clone().filter(|it| it.vote == Some(node));
@@ -57,12 +59,13 @@ pub(super) fn false_leader(timeline: &Timeline, node: usize) -> Option<Diagnosis
         if let Some(old_term) = timeline.older_term(last, term) {
             return Some(Diagnosis::certain(
                 Cause::OldVoteCounted,
-                Clue::CountedOldAnswer {
-                    node: name,
+                Clue::LastMessage(sentence!(
+                    counted_old_answer,
+                    node = name,
                     from,
                     old_term,
-                    term,
-                },
+                    term
+                )),
             ));
         } else if !has_voted(last.from) {
             // A voter that reports its vote for a rival does record its votes.
@@ -73,11 +76,18 @@ pub(super) fn false_leader(timeline: &Timeline, node: usize) -> Option<Diagnosis
                 (Cause::RefusalCounted, true),
                 (Cause::VoteUnreported, !is_reported),
             ];
-            return Diagnosis::among(causes, Some(Clue::CountedNonVoter { node: name, from }));
+            return Diagnosis::among(
+                causes,
+                Some(Clue::LastMessage(sentence!(
+                    counted_non_voter,
+                    node = name,
+                    from
+                ))),
+            );
         } else if is_repeated(last.from) {
             return Some(Diagnosis::certain(
                 Cause::VoteCountedTwice,
-                Clue::CountedAgain { node: name, from },
+                Clue::LastMessage(sentence!(counted_again, node = name, from)),
             ));
         }
     }
@@ -131,11 +141,12 @@ pub(super) fn false_heartbeats(timeline: &Timeline) -> Option<Diagnosis> {
             message.sent_us > heartbeat.sent_us && message.kind == heartbeat.kind
         });
         let count = later.count();
-        let clue = Clue::KeptSending {
-            node: timeline.name(node),
-            kind: short(&heartbeat.kind),
-            count,
-        };
+        let clue = Clue::Fact(sentence!(
+            kept_sending,
+            node = timeline.name(node),
+            kind = short(&heartbeat.kind),
+            count
+        ));
         (count >= HEARTBEATS_MIN).then(|| Diagnosis::certain(Cause::HeartbeatsAfterStepDown, clue))
     })
 }
@@ -197,11 +208,12 @@ fn wrong_refusal(timeline: &Timeline, start: Moment, voter: usize) -> Option<Dia
         let is_candidate = timeline.moments[vote]
             .iter()
             .any(|it| it.term == term && it.role != Role::Follower);
-        let clue = Clue::KeptVote {
-            voter: name,
-            candidate: timeline.name(vote),
-            term,
-        };
+        let clue = Clue::Fact(sentence!(
+            kept_vote,
+            voter = name,
+            candidate = timeline.name(vote),
+            term
+        ));
         return (before.vote == last.vote && !is_candidate)
             .then(|| Diagnosis::certain(Cause::VoteKept, clue));
     }
@@ -219,6 +231,12 @@ fn wrong_refusal(timeline: &Timeline, start: Moment, voter: usize) -> Option<Dia
     let is_newer = has_logs.then_some(start.end > last.end);
     // The voter may have decided before it cleared its vote from the term before.
     let had_voted = before.vote.is_some_and(|vote| vote != start.node);
+    let (voter, candidate) = (name, timeline.name(start.node));
+    let refusal = match is_newer {
+        Some(true) => sentence!(refused_newer_log, voter, candidate, term),
+        Some(false) => sentence!(refused_equal_log, voter, candidate, term),
+        None => sentence!(refused_vote, voter, candidate, term),
+    };
     Diagnosis::among(
         [
             (
@@ -228,12 +246,7 @@ fn wrong_refusal(timeline: &Timeline, start: Moment, voter: usize) -> Option<Dia
             (Cause::LogComparison, has_logs),
             (Cause::VoteRefused, !has_logs || had_voted),
         ],
-        Some(Clue::RefusedVote {
-            voter: name,
-            candidate: timeline.name(start.node),
-            term,
-            is_newer,
-        }),
+        Some(Clue::Fact(refusal)),
     )
 }
 
@@ -262,13 +275,10 @@ fn ignored_majority(timeline: &Timeline, start: Moment) -> Option<Diagnosis> {
         .map(|voter| timeline.name(voter))
         .collect();
     (voters.len() >= count / 2).then(|| {
+        let (node, voters) = (timeline.name(node), Names(voters));
         Diagnosis::certain(
             Cause::VotesNotCounted,
-            Clue::IgnoredMajority {
-                node: timeline.name(node),
-                term,
-                voters,
-            },
+            Clue::Fact(sentence!(ignored_majority, node, term, voters)),
         )
     })
 }
@@ -315,11 +325,12 @@ fn idle(
         if last.role == Role::Candidate {
             return Some(Diagnosis::certain(
                 Cause::NoSecondElection,
-                Clue::StayedCandidate {
-                    node: name,
-                    term: last.term,
-                    for_us,
-                },
+                Clue::Fact(sentence!(
+                    stayed_candidate,
+                    node = name,
+                    term = last.term,
+                    length = Seconds(for_us)
+                )),
             ));
         }
         let role = timeline.moments[node]
@@ -333,6 +344,8 @@ fn idle(
             .restarts(node)
             .any(|us| role.is_none_or(|moment| moment.at_us < us));
         let led_term = led_term.filter(|_| !is_restarted);
+        let idle = sentence!(started_no_election, node = name, length = Seconds(for_us));
+        let before = led_term.map(|term| sentence!(had_led, term));
         Diagnosis::among(
             [
                 (Cause::NoTimerAfterRestart, is_restarted),
@@ -340,11 +353,7 @@ fn idle(
                 (Cause::TimerRestartedByRefusal, has_refused),
                 (Cause::NoElection, led_term.is_none() || !has_refused),
             ],
-            Some(Clue::StartedNoElection {
-                node: name,
-                for_us,
-                led_term,
-            }),
+            Some(Clue::Fact(idle.then(before.unwrap_or_default()))),
         )
     })
 }

@@ -4,10 +4,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use raftarium_sentence::sentence;
+
 use super::Diagnosis;
 use super::timeline::{Moment, Timeline};
 use crate::checks::inferred::is_client_request;
-use crate::data::failure::{Cause, Clue};
+use crate::data::failure::{Cause, Clue, Seconds};
 use crate::data::run::{Entry, Role, State};
 use crate::data::stage::Stage;
 
@@ -52,7 +54,7 @@ pub(super) fn first_wrong_change(timeline: &Timeline) -> Option<Diagnosis> {
                 let (node, index) = (timeline.name(change.after.node), change.kept?);
                 Some(Diagnosis::certain(
                     Cause::ConflictKept,
-                    Clue::KeptTail { node, index },
+                    Clue::Fact(sentence!(kept_tail, node, index)),
                 ))
             })
     })
@@ -96,11 +98,12 @@ fn changed_alone(timeline: &Timeline, change: &Change) -> Option<Diagnosis> {
     let Change { before, after, .. } = *change;
     let Moment { node, at_us, .. } = after;
     let index = after.replaced_from?;
-    let clue = Clue::ChangedLogAlone {
-        node: timeline.name(node),
+    let clue = Clue::Fact(sentence!(
+        changed_log_alone,
+        node = timeline.name(node),
         index,
-        at_us,
-    };
+        at = Seconds(at_us)
+    ));
     if after.role == Role::Leader && after.snapshot > before.snapshot {
         return Some(Diagnosis::certain(Cause::SnapshotOffset, clue));
     }
@@ -121,12 +124,13 @@ fn stored_foreign(
 ) -> Option<Diagnosis> {
     let Moment { node, at_us, .. } = change.after;
     let entry = change.added[&index];
-    let clue = Clue::StoredForeign {
-        node: timeline.name(node),
+    let clue = Clue::Fact(sentence!(
+        stored_foreign,
+        node = timeline.name(node),
         index,
-        term: entry.term,
-        at_us,
-    };
+        term = entry.term,
+        at = Seconds(at_us)
+    ));
     if is_client_request(timeline.arrivals(node, at_us, at_us).first()?.message) {
         return Some(Diagnosis::certain(Cause::FollowerServes, clue));
     }

@@ -1,9 +1,11 @@
 //! Finds the step of replication that failed.
 
+use raftarium_sentence::sentence;
+
 use super::Diagnosis;
 use super::timeline::{Moment, Timeline};
 use crate::checks::inferred::is_client_request;
-use crate::data::failure::{Cause, Clue};
+use crate::data::failure::{Cause, Clue, Seconds};
 use crate::data::run::Role;
 use crate::data::stage::Stage;
 
@@ -46,10 +48,11 @@ pub(super) fn broken_rule(timeline: &Timeline, node: usize, usual: Cause) -> Opt
         }
         Cause::LogUnchecked if is_suffix_kept => Some(Diagnosis::certain(
             Cause::SuffixKept,
-            Clue::KeptSuffix {
-                node: timeline.name(node),
-                index: after.snapshot,
-            },
+            Clue::Fact(sentence!(
+                kept_suffix,
+                node = timeline.name(node),
+                index = after.snapshot
+            )),
         )),
         Cause::LogUnchecked if after.snapshot > 0 => {
             Diagnosis::among([(Cause::SnapshotOffset, true), (usual, true)], None)
@@ -161,13 +164,14 @@ fn obeyed_old_message(timeline: &Timeline, node: usize) -> Option<Clue> {
     changes.rev().find_map(|(before, after)| {
         let message = timeline.trigger(after)?;
         let old_term = timeline.older_term(message, before.term)?;
-        Some(Clue::ObeyedOldMessage {
-            node: timeline.name(node),
-            from: timeline.name(message.from),
+        Some(Clue::LastMessage(sentence!(
+            obeyed_old_message,
+            node = timeline.name(node),
+            from = timeline.name(message.from),
             old_term,
-            term: before.term,
-            at_us: after.at_us,
-        })
+            term = before.term,
+            at = Seconds(after.at_us)
+        )))
     })
 }
 
@@ -183,12 +187,13 @@ fn early_commit(timeline: &Timeline, leader: Moment) -> Option<Diagnosis> {
         let from = timeline.name(message.from);
         return Some(Diagnosis::certain(
             Cause::OldReplyCounted,
-            Clue::CountedOldAnswer {
-                node: name,
+            Clue::LastMessage(sentence!(
+                counted_old_answer,
+                node = name,
                 from,
                 old_term,
-                term,
-            },
+                term
+            )),
         ));
     }
     let (logs, own) = (&timeline.logs, &timeline.logs[node]);
@@ -205,6 +210,10 @@ fn early_commit(timeline: &Timeline, leader: Moment) -> Option<Diagnosis> {
     let from =
         trigger.map(|message| (timeline.name(message.from), timeline.last(message.from).end));
     let has_faults = !timeline.run.faults.is_empty();
+    let raised = match from {
+        Some((from, end)) => sentence!(raised_commit_on_answer, node = name, commit, from, end),
+        None => sentence!(raised_commit, node = name, commit),
+    };
     Diagnosis::among(
         [
             (Cause::MinorityCommits, adds_copy || has_copy),
@@ -214,11 +223,7 @@ fn early_commit(timeline: &Timeline, leader: Moment) -> Option<Diagnosis> {
                 has_faults && (!adds_copy || (0..logs.len()).any(has_conflict)),
             ),
         ],
-        Some(Clue::Committed {
-            node: name,
-            commit,
-            from,
-        }),
+        Some(Clue::Fact(raised)),
     )
 }
 

@@ -29,6 +29,7 @@ mod tests;
 mod timeline;
 
 pub(crate) use premises::{admit_unknown_cause, drop_unsupported, keep_supported};
+use raftarium_sentence::sentence;
 use timeline::{Moment, Timeline};
 
 use crate::data::failure::{Cause, Clue, Defect, Failure, Kind, Problem, Symptom};
@@ -51,13 +52,7 @@ impl Diagnosis {
     }
 
     fn rests_on_last_message(&self) -> bool {
-        matches!(
-            self.clues[..],
-            [Clue::CountedOldAnswer { .. }
-                | Clue::CountedAgain { .. }
-                | Clue::CountedNonVoter { .. }
-                | Clue::ObeyedOldMessage { .. }]
-        )
+        matches!(self.clues[..], [Clue::LastMessage(_)])
     }
 
     /// Returns the causes that are marked as possible, or `None` if none is.
@@ -147,10 +142,11 @@ fn ended(timeline: &Timeline, node: usize) -> Option<Diagnosis> {
         at_us: timeline.end_us,
         ..Moment::default()
     })?;
-    let clue = Clue::EndedOn {
-        from: timeline.name(message.from),
-        text: short(&message.text),
-    };
+    let clue = Clue::Fact(sentence!(
+        ended_on,
+        from = timeline.name(message.from),
+        text = short(&message.text)
+    ));
     Some(Diagnosis::certain(Cause::Ended, clue))
 }
 

@@ -1,11 +1,12 @@
 //! Removes each cause whose [`Premise`] the run does not show.
 
 use raftarium_history::Operation as Request;
+use raftarium_sentence::sentence;
 
 use super::timeline::Timeline;
 use crate::checks::inferred::{self, RpcKind, classify, is_client_request};
 use crate::data::audience::Setup;
-use crate::data::failure::{Clue, Failure, Kind, OutageClue, Premise};
+use crate::data::failure::{Clue, Failure, Kind, Premise, Seconds};
 use crate::data::run::{Clock, FaultKind, Message, Role, Run, State};
 
 /// A replica may be blocked if it has ignored this many messages, each for [`IGNORED_US`].
@@ -100,7 +101,7 @@ impl Facts<'_> {
             Premise::SecondElection => states.any(|it| it.term > 1),
             Premise::Leader => states.any(|it| it.role == Role::Leader),
             Premise::SittingLeader => {
-                let is_reign = |clue| matches!(clue, &Clue::Outage(OutageClue::NoWrite { .. }));
+                let is_reign = |clue| matches!(clue, &Clue::NoWrite(_));
                 self.has_leader() || failure.clues.iter().any(is_reign)
             }
             Premise::Leaderless => !self.has_leader(),
@@ -194,10 +195,13 @@ impl Facts<'_> {
                 .filter_map(|it| it.arrived_us)
                 .filter(|&us| since_us < us && us + IGNORED_US <= self.failure.at_us)
                 .count();
-            (count >= IGNORED_MIN).then(|| Clue::Unresponsive {
-                node: run.name(node).into(),
-                since_us,
-                count,
+            (count >= IGNORED_MIN).then(|| {
+                Clue::Fact(sentence!(
+                    unresponsive,
+                    node = run.name(node),
+                    since = Seconds(since_us),
+                    count
+                ))
             })
         })
     }

@@ -3,6 +3,8 @@
 //! A request is appended, copied, committed and answered. The reports show how far it got, so the code of the earlier
 //! steps needs no advice.
 
+use raftarium_sentence::sentence;
+
 use super::Diagnosis;
 use super::timeline::{Moment, Timeline};
 use crate::checks::inferred::is_client_request;
@@ -94,12 +96,13 @@ fn not_copied(timeline: &Timeline, leader: Moment, behind: Moment) -> Option<Dia
             (Cause::MatchIndex, has_faults),
             (Cause::LogUnchecked, has_faults && !has_snapshot),
         ],
-        Some(Clue::LogBehind {
-            node: timeline.name(behind.node),
-            end: behind.end,
-            leader: timeline.name(leader.node),
-            leader_end: leader.end,
-        }),
+        Some(Clue::Fact(sentence!(
+            log_behind,
+            node = timeline.name(behind.node),
+            end = behind.end,
+            leader = timeline.name(leader.node),
+            leader_end = leader.end
+        ))),
     )
 }
 
@@ -116,12 +119,13 @@ fn after_copying(
         .map(|other| shared(timeline, timeline.last(other), leader))
         .collect();
     copies.sort_unstable();
-    let clue = Some(Clue::LeaderProgress {
-        node: timeline.name(node),
-        last: leader.end.index,
-        copied: copies[(count - 1) / 2],
-        commit: leader.commit,
-    });
+    let clue = Some(Clue::Fact(sentence!(
+        leader_progress,
+        node = timeline.name(node),
+        last = leader.end.index,
+        copied = copies[(count - 1) / 2],
+        commit = leader.commit
+    )));
     if is_mostly_uncommitted(timeline, node, asked_us) {
         let is_unanswered = failure.may_be(Cause::AppendUnanswered);
         return Diagnosis::among(

@@ -135,7 +135,7 @@ fn advice_about_timers_needs_replicas_that_react() {
     assert_eq!(failure.causes, []);
     assert!(matches!(
         failure.clues[..],
-        [Clue::Unresponsive { count: 3, .. }, Clue::CauseUnknown]
+        [Clue::Fact(ref fact), Clue::CauseUnknown] if fact.english().contains("at least 3 more messages")
     ));
     messages.push((0, 1, "request_vote_res", "{}"));
     let failure = supported(Cause::RareHeartbeats, &messages);

@@ -2,9 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use raftarium_sentence::{Text, sentence};
+
 use super::outage::{Classified, Diagnosis, Outage, Reign};
 use super::rpc::RpcKind;
-use crate::data::failure::{Cause, Incident, Led, Length, OutageClue};
+use crate::data::failure::{Cause, Clue, Length};
 use crate::data::run::Step;
 
 /// The tolerance for comparing times: a state report may be seen this much earlier than a message that the
@@ -45,18 +47,20 @@ pub(super) fn stalled(outage: &Outage, reign: &Reign) -> Diagnosis {
         .collect();
     let (evidence, cause) = if let Some(last_us) = outage.fell_silent(reign) {
         (
-            OutageClue::LeaderSilent {
-                node: name.into(),
-                since: run.at(last_us),
-            },
+            Clue::Fact(sentence!(
+                leader_silent,
+                node = name,
+                since = run.at(last_us)
+            )),
             Cause::RareHeartbeats,
         )
     } else if replies.clone().count() == 0 {
         (
-            OutageClue::NoAppendReplies {
-                node: name.into(),
-                sent: sent.count(),
-            },
+            Clue::Fact(sentence!(
+                no_append_replies,
+                node = name,
+                count = sent.count()
+            )),
             Cause::AppendUnanswered,
         )
     } else if rejected > accepted
@@ -65,25 +69,25 @@ pub(super) fn stalled(outage: &Outage, reign: &Reign) -> Diagnosis {
     {
         let all = replies.count();
         (
-            OutageClue::AppendsRejected { rejected, all },
+            Clue::Fact(sentence!(appends_rejected, rejected, all)),
             Cause::AppendRejected,
         )
     } else {
-        let all = replies.count();
-        (
-            OutageClue::AppendsAnswered { accepted, all },
-            Cause::NotCommitted,
-        )
+        let answered = match accepted {
+            0 => sentence!(appends_answered, count = replies.count()),
+            _ => sentence!(appends_accepted, accepted),
+        };
+        (Clue::AppendsAnswered(answered), Cause::NotCommitted)
     };
-    let headline = OutageClue::NoWrite {
-        led: led(outage, reign),
-        from: run.at(reign.from_us),
-        until: run.at(reign.until_us),
-        since: (reign.from_us < outage.from_us).then(|| run.at(outage.from_us)),
-        is_guess: !outage.is_reported,
+    let (led, caveat) = (led(outage, reign), outage.caveat());
+    let [from, until, since] = [reign.from_us, reign.until_us, outage.from_us].map(|us| run.at(us));
+    let headline = if reign.from_us < outage.from_us {
+        sentence!(no_write_since, led, from, until, since, caveat)
+    } else {
+        sentence!(no_write, led, from, until, caveat)
     };
     Diagnosis {
-        hints: vec![headline, evidence],
+        hints: vec![Clue::NoWrite(headline), evidence],
         steps: vec![elected(outage, reign)],
         causes: vec![cause],
     }
@@ -103,13 +107,14 @@ pub(super) fn deposed(outage: &Outage, reigns: &[Reign]) -> Diagnosis {
         .find(|reign| reign.until_us - reign.from_us == median_us);
     let reign = typical.expect("the median is the length of a reign");
     let mut diagnosis = Diagnosis {
-        hints: vec![OutageClue::ShortReigns {
-            is_guess: !outage.is_reported,
-            count: reigns.len(),
-            from: run.at(outage.from_us),
-            until: run.at(outage.until_us),
-            median: Length(median_us),
-        }],
+        hints: vec![Clue::Fact(sentence!(
+            short_reigns,
+            caveat = outage.caveat(),
+            count = reigns.len(),
+            from = run.at(outage.from_us),
+            until = run.at(outage.until_us),
+            median = Length(median_us)
+        ))],
         steps: vec![elected(outage, reign)],
         causes: vec![Cause::TimerNotRestarted],
     };
@@ -120,10 +125,8 @@ pub(super) fn deposed(outage: &Outage, reigns: &[Reign]) -> Diagnosis {
     let Some(request) = challenge.map(|it| it.message) else {
         return diagnosis;
     };
-    let (rival, at_us) = (run.name(request.from).to_owned(), request.sent_us);
-    let event = Incident::StartedElection {
-        node: rival.clone(),
-    };
+    let (rival, at_us) = (run.name(request.from), request.sent_us);
+    let event = sentence!(started_election, node = rival);
     let from_leader = outage.messages.iter().filter(|Classified { message, .. }| {
         let is_to_rival = message.to == request.from || request.from == reign.node;
         message.from == reign.node
@@ -138,25 +141,17 @@ pub(super) fn deposed(outage: &Outage, reigns: &[Reign]) -> Diagnosis {
     // An inferred reign lasts until the next election, so only reported roles can show that a leader stepped
     // down earlier.
     let hint = if reign.until_us + SLACK_US < at_us {
-        OutageClue::SteppedDown(led)
+        Clue::Fact(sentence!(stepped_down, led))
     } else if silence_us * 4 > (at_us - reign.from_us) * 3 {
         if silence_us < SILENCE_US_MIN {
             return diagnosis;
         }
         diagnosis.causes = vec![Cause::RareHeartbeats];
-        OutageClue::SilentBeforeElection {
-            led,
-            silence,
-            rival,
-        }
+        Clue::Fact(sentence!(silent_before_election, led, silence, rival))
     } else if request.from == reign.node {
-        OutageClue::DeposedItself { led, after }
+        Clue::Fact(sentence!(deposed_itself, led, after))
     } else {
-        OutageClue::HeartbeatIgnored {
-            led,
-            silence,
-            rival,
-        }
+        Clue::Fact(sentence!(heartbeat_ignored, led, silence, rival))
     };
     diagnosis.hints.push(hint);
     diagnosis
@@ -166,17 +161,19 @@ pub(super) fn deposed(outage: &Outage, reigns: &[Reign]) -> Diagnosis {
 }
 
 fn elected(outage: &Outage, reign: &Reign) -> Step {
-    let Led { node, term } = led(outage, reign);
-    Step::of(
-        reign.from_us,
-        Some(reign.node),
-        &Incident::BeganToLead { node, term },
-    )
+    let node = outage.run.name(reign.node);
+    let event = match reign.term {
+        0 => sentence!(began_to_lead, node),
+        term => sentence!(began_to_lead_term, node, term),
+    };
+    Step::of(reign.from_us, Some(reign.node), &event)
 }
 
-fn led(outage: &Outage, reign: &Reign) -> Led {
-    Led {
-        node: outage.run.name(reign.node).into(),
-        term: reign.term,
+/// Names a leader, and its term unless that is unknown.
+fn led(outage: &Outage, reign: &Reign) -> Text {
+    let node = outage.run.name(reign.node);
+    match reign.term {
+        0 => sentence!(led, node),
+        term => sentence!(led_term, node, term),
     }
 }

@@ -2,11 +2,13 @@
 
 use std::collections::BTreeSet;
 
+use raftarium_sentence::{Text, sentence};
+
 use super::elections::Elections;
 use super::rpc::{Body, Rpc, RpcKind, classify};
 use super::{is_client_request, leaders};
 use crate::checks::recorder::MESSAGES_MAX;
-use crate::data::failure::{Cause, Clue, Incident, Kind, Length, OutageClue};
+use crate::data::failure::{Cause, Clue, Kind, Length};
 use crate::data::run::{FaultKind, Message, Role, Run, Step};
 
 /// The shortest outage that is diagnosed. A shorter one may be one ordinary election.
@@ -18,7 +20,7 @@ const REIGNS_MIN: usize = 3;
 
 /// The likely cause of an outage.
 pub(super) struct Diagnosis {
-    pub(super) hints: Vec<OutageClue>,
+    pub(super) hints: Vec<Clue>,
     pub(super) steps: Vec<Step>,
     pub(super) causes: Vec<Cause>,
 }
@@ -70,9 +72,7 @@ pub fn diagnose(run: &mut Run, from_us: u64, until_us: u64) {
     failure.steps.append(&mut diagnosis.steps);
     failure.steps.sort_by_key(|step| step.at_us);
     failure.steps.extend(last);
-    failure
-        .clues
-        .extend(diagnosis.hints.into_iter().map(Clue::Outage));
+    failure.clues.extend(diagnosis.hints);
 }
 
 impl<'a> Outage<'a> {
@@ -186,32 +186,28 @@ impl<'a> Outage<'a> {
         let never_named = self.never_named_a_leader();
         if !is_readable && !self.is_reported {
             return never_named.then(|| Diagnosis {
-                hints: vec![OutageClue::NoLeaderNamed],
+                hints: vec![Clue::Fact(sentence!(no_leader_named))],
                 steps: Vec::new(),
                 causes: vec![Cause::VotesNotRequested],
             });
         }
-        let is_guess = !self.is_reported;
-        let headline = if has_ever_led {
-            OutageClue::Leaderless {
-                has_faults: !self.harmed.is_empty(),
-                from: run.at(from_us),
-                until: run.at(self.until_us),
-                is_guess,
-                never_named,
-            }
+        let (from, until, caveat) = (run.at(from_us), run.at(self.until_us), self.caveat());
+        let mut headline = if !has_ever_led {
+            sentence!(never_led, caveat)
+        } else if self.harmed.is_empty() {
+            sentence!(leaderless, from, until, caveat)
         } else {
-            OutageClue::NeverLed {
-                is_guess,
-                never_named,
-            }
+            sentence!(majority_leaderless, from, until, caveat)
         };
+        if never_named {
+            headline = headline.then(sentence!(no_leader_named));
+        }
         let mut diagnosis = if elections.len() > 0 {
             elections.diagnose()?
         } else {
             self.without_requests(from_us, is_readable)
         };
-        diagnosis.hints.insert(0, headline);
+        diagnosis.hints.insert(0, Clue::Fact(headline));
         Some(diagnosis)
     }
 
@@ -226,24 +222,34 @@ impl<'a> Outage<'a> {
         let Some(state) = candidate.filter(|_| self.is_reported) else {
             let length = Length(self.until_us - from_us);
             return Diagnosis {
-                hints: vec![OutageClue::NoElection(length)],
-                steps: vec![Step::of(from_us, None, &Incident::NoElection { length })],
+                hints: vec![Clue::Fact(sentence!(no_election, length))],
+                steps: vec![Step::of(
+                    from_us,
+                    None,
+                    &sentence!(no_election_step, length),
+                )],
                 causes: vec![Cause::NoElection],
             };
         };
-        let (node, term) = (run.name(state.node).to_owned(), state.term);
-        let event = Incident::BecameCandidate {
-            node: node.clone(),
-            term,
-        };
+        let (node, term) = (run.name(state.node), state.term);
+        let event = sentence!(became_candidate, node, term);
         Diagnosis {
-            hints: vec![OutageClue::LoneCandidate {
-                node,
-                term,
-                is_readable,
-            }],
+            hints: vec![Clue::Fact(if is_readable {
+                sentence!(candidate_sent_nothing, node, term)
+            } else {
+                sentence!(candidate_did_not_win, node, term)
+            })],
             steps: vec![Step::of(state.at_us, Some(state.node), &event)],
             causes: vec![Cause::VotesNotRequested],
+        }
+    }
+
+    /// Returns the words that mark a statement about roles as a guess, unless the replicas report their roles.
+    pub(super) fn caveat(&self) -> Text {
+        if self.is_reported {
+            Text::default()
+        } else {
+            sentence!(caveat)
         }
     }
 

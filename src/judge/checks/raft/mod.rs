@@ -23,6 +23,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 pub use elections::{FORGETS_VOTE, VOTES_TWICE};
 pub use entries::{DROPS_ENTRY, FORGETS_ENTRY, LEADER_COMPLETENESS};
 use log::{Applied, Log};
+use raftarium_sentence::sentence;
 use report::StateUpdate;
 pub(crate) use report::read;
 use snapshots::Snapshot;
@@ -30,7 +31,7 @@ use unsent::Unsent;
 pub(crate) use view::{ANSWERS_EARLY, View};
 
 use crate::data::failure::{
-    Act, Breach, Cause, Earlier, Incident, Kind, Minority, Names, Objection, Seconds, Symptom,
+    Act, Breach, Cause, Earlier, Kind, Minority, Names, Objection, Seconds, Symptom,
 };
 use crate::data::keys::{EntryId, NodeInTerm};
 use crate::data::run::{Entry, Failure, Role, State, Step};
@@ -483,10 +484,7 @@ impl Checker {
             at: Seconds(earlier.at_us),
         });
         self.broken(rule, when, did, though).map_err(|mut failure| {
-            let event = Incident::Reported {
-                node: other.clone(),
-                done,
-            };
+            let event = sentence!(reported, node = other, done);
             failure
                 .steps
                 .insert(0, Step::of(earlier.at_us, Some(earlier.node), &event));

@@ -3,8 +3,10 @@
 //! With group commit, a replica saves several changes at once, and holds its messages back until then. No other
 //! replica knows of such a change, so Raft is safe without it.
 
+use raftarium_sentence::sentence;
+
 use super::{Change, Checker, When};
-use crate::data::failure::Clue;
+use crate::data::failure::{Clue, Seconds};
 
 /// The state of a replica before a change that no message has followed yet.
 #[derive(Clone, Copy, Debug)]
@@ -36,9 +38,12 @@ impl Checker {
 
     /// Returns the clue for the last loss that was excused.
     pub(crate) fn excused_loss(&self) -> Option<Clue> {
-        self.excused.map(|When { node, at_us }| Clue::LostUnsent {
-            node: self.names[node].clone(),
-            at_us,
+        self.excused.map(|When { node, at_us }| {
+            Clue::Fact(sentence!(
+                lost_unsent,
+                node = self.names[node],
+                at = Seconds(at_us)
+            ))
         })
     }
 

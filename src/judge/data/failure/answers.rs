@@ -1,4 +1,4 @@
-//! Wrong answers, and the clues to their causes.
+//! Wrong answers.
 
 #![expect(
     missing_docs,
@@ -6,8 +6,9 @@
 )]
 
 use raftarium_history::{Answer, Operation, Value};
+use raftarium_sentence::Text;
 
-use super::{Circumstance, Time};
+use super::Time;
 
 /// The name of the replica that answered, if it is known.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,38 +42,8 @@ pub enum Contradiction {
     SwappedTwice(Parties),
     Refused(Value),
     AppendedTwice(Value),
-    Old(Newer),
-}
-
-/// The operation that an old answer overlooks.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Newer {
-    Created {
-        node: Server,
-        new: Value,
-        at: Time,
-    },
-    Written {
-        node: Server,
-        new: Value,
-        at: Time,
-    },
-    Appended {
-        node: Server,
-        text: Value,
-        at: Time,
-    },
-    Seen {
-        client: String,
-        new: Value,
-        at: Time,
-    },
-    SeenUnordered {
-        client: String,
-        new: Value,
-        at: Time,
-        old: Value,
-    },
+    /// Holds a clause about the operation that the answer overlooks.
+    Old(Text),
 }
 
 /// The anomaly that a wrong answer shows, if that is more than its contradiction.
@@ -93,104 +64,4 @@ pub enum Loss {
     Restart,
     Overlooked,
     Undone,
-}
-
-/// Evidence about a wrong answer.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum AnswerClue {
-    SecondCopy {
-        client: String,
-        asked: String,
-        to: String,
-        at: Time,
-    },
-    Resent {
-        client: String,
-        asked: String,
-    },
-    Refused {
-        by: Parties,
-        asked: String,
-        is_certain: bool,
-        text: Option<String>,
-    },
-    Lost {
-        loss: Loss,
-        is_acknowledged: bool,
-    },
-    EarlierWithoutMajority {
-        node: String,
-        value: Value,
-        is_acknowledged: bool,
-    },
-    WithoutMajority {
-        node: String,
-    },
-    WithMajority {
-        node: String,
-        is_replicated: bool,
-    },
-    CameBack {
-        value: Value,
-        node: Server,
-        at: Time,
-    },
-    Unacknowledged(Value),
-    LaterWrite {
-        node: String,
-        at: Time,
-    },
-    NotDelivered {
-        node: String,
-        value: Value,
-    },
-    Delivered {
-        node: String,
-        value: Value,
-        at: Time,
-    },
-    OtherServer {
-        old: String,
-        new: String,
-        after: Option<Circumstance>,
-    },
-    Leaders {
-        fact: Leadership,
-        is_guess: bool,
-    },
-}
-
-/// A fact about the leaders around a wrong answer.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Leadership {
-    Rivals {
-        first: String,
-        second: String,
-        term: u64,
-    },
-    ElectedAgain {
-        node: String,
-        term: u64,
-        at: Time,
-        after: Option<Circumstance>,
-    },
-    Changed {
-        old: String,
-        new: String,
-        term: u64,
-        at: Time,
-        after: Option<Circumstance>,
-    },
-    ReplacedBeforeWrite {
-        node: String,
-    },
-    Behind {
-        node: String,
-        leader: String,
-        term: u64,
-        at: Time,
-    },
-    New {
-        node: String,
-    },
 }

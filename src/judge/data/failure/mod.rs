@@ -9,38 +9,31 @@
 //! A check creates the failure with the usual cause of its symptom. The diagnosis may then replace the clues and the
 //! causes, and drops each cause whose premise the run does not show. If more than three causes fit, none is named.
 //!
-//! Code decides by these values only. A failure also keeps its title and sentences, because an imported failure has
-//! nothing else. They come from [`wording`](crate::wording), through `Display` and the traits at the end of this file.
+//! Code decides by these values only. A part that is only printed needs no variant: the check makes it with `sentence!`.
+//! A failure also keeps its title and sentences, because an imported failure has nothing else. They come from
+//! [`wording`](crate::wording), through `Display` and the traits at the end of this file.
 
 mod answers;
 pub(crate) mod cause;
 mod clue;
 mod course;
 mod lab;
-mod outage;
 mod premise;
 mod progress;
 mod rules;
 mod symptom;
 mod values;
 
-pub use answers::{
-    Anomaly, AnswerClue, Contradiction, Exchange, Leadership, Loss, Newer, Parties, Server,
-};
+pub use answers::{Anomaly, Contradiction, Exchange, Loss, Parties, Server};
 pub use cause::Cause;
 pub use clue::{Clue, Doubt, Limit, Load, LogEnd};
 pub use course::CourseClue;
-pub use lab::{
-    Frames, LabAct, LabClue, LabWarning, Obstacle, Predecessor, RpcEvent, RpcStep, StartCall, Wait,
-};
-pub use outage::{ElectionResult, Led, OutageClue, Replies, VoteRequest};
+pub use lab::{Frames, LabAct, LabWarning, Obstacle, Predecessor};
 pub(crate) use premise::Premise;
-pub use progress::{
-    Defect, Flood, Goal, Problem, Quote, Refusal, ReignEnd, RoleInTerm, Sign, Stall,
-};
+pub use progress::{Defect, Goal, Problem, Quote, Refusal, ReignEnd, RoleInTerm, Sign, Stall};
 pub use rules::{Act, Breach, Earlier, EntryAt, Objection};
 use serde::Serialize;
-pub use symptom::{Criterion, Incident, Mismatch, Symptom};
+pub use symptom::{Criterion, Mismatch, Symptom};
 pub use values::{Absent, Circumstance, Length, Minority, Names, Seconds, Time};
 
 use crate::data::audience::Audience;

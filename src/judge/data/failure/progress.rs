@@ -5,6 +5,8 @@
     reason = "the sentences in `wording/progress.rs` explain the variants and fields"
 )]
 
+use raftarium_sentence::Text;
+
 use super::{Absent, Frames, LogEnd, Names, Seconds};
 use crate::data::events::Role;
 use crate::data::stage::Stage;
@@ -49,7 +51,7 @@ pub enum Problem {
         text: String,
     },
     Floods {
-        flood: Flood,
+        flood: Text,
         text: String,
     },
     OtherWorkload {
@@ -106,13 +108,6 @@ pub enum Defect {
     InitType,
     MisnamedValue { client: String, field: String },
     WrongType { client: String, kind: &'static str },
-}
-
-/// The limit that a flood of messages has exceeded.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Flood {
-    InFlight { count: usize, bytes: usize },
-    Idle(u64),
 }
 
 /// A lack of progress of the whole cluster, or of a majority.

@@ -1,13 +1,15 @@
-//! The observation that fails a run, and the events that led to it.
+//! The observation that fails a run.
 
 #![expect(
     missing_docs,
     reason = "the sentences in `wording/symptom.rs` explain the variants and fields"
 )]
 
+use raftarium_sentence::Text;
+
 use super::{
-    Absent, Act, Anomaly, Breach, Cause, Circumstance, Contradiction, Earlier, Exchange, LabAct,
-    Length, Names, Objection, Problem, Seconds, Stall, Time,
+    Absent, Act, Anomaly, Breach, Cause, Contradiction, Earlier, Exchange, LabAct, Names,
+    Objection, Problem, Seconds, Stall,
 };
 use crate::data::script::Step;
 
@@ -45,7 +47,7 @@ pub enum Symptom {
         exchange: Exchange,
         contradiction: Contradiction,
         anomaly: Option<Anomaly>,
-        after: Option<Incident>,
+        after: Option<Text>,
     },
     MissedCriterion {
         criterion: Criterion,
@@ -80,80 +82,4 @@ pub enum Mismatch {
     Overwritten,
     NeverPut,
     Old,
-}
-
-/// An event that leads to a failure.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Incident {
-    Fault(Circumstance),
-    Reported {
-        node: String,
-        done: Act,
-    },
-    SeenInLab {
-        node: String,
-        done: LabAct,
-    },
-    WrongAnswer {
-        exchange: Exchange,
-        contradiction: Contradiction,
-    },
-    Elected {
-        node: String,
-        term: u64,
-        is_guess: bool,
-    },
-    Duplicated {
-        client: String,
-        asked: String,
-        from: String,
-        to: String,
-    },
-    ForwardedTwice {
-        client: String,
-        asked: String,
-        from: String,
-    },
-    Resent {
-        client: String,
-        asked: String,
-        to: String,
-        at: Time,
-    },
-    NoElection {
-        length: Length,
-    },
-    BecameCandidate {
-        node: String,
-        term: u64,
-    },
-    StartedElection {
-        node: String,
-    },
-    RepeatedElection {
-        node: String,
-    },
-    Replied {
-        voter: String,
-        to: String,
-        is_granted: Option<bool>,
-    },
-    BeganToLead {
-        node: String,
-        term: u64,
-    },
-    CourseAnswer {
-        client: String,
-        key: String,
-        asked: String,
-        node: String,
-        answer: String,
-    },
-    CourseRequest {
-        client: String,
-        key: String,
-        asked: String,
-        node: Option<String>,
-        sendings: u64,
-    },
 }

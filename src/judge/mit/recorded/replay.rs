@@ -2,15 +2,14 @@
 
 use std::collections::BTreeMap;
 
+use raftarium_sentence::sentence;
 use serde_json::Value as Json;
 
 use super::standstill::{self, OVERDUE_US};
 use super::starts::{Accepted, Starts};
 use super::{Commands, Contention, Ending, Fact, Record};
 use crate::checks::inferred;
-use crate::data::failure::{
-    Breach, Cause, Clue, Failure, Kind, LabAct, LabClue, LabWarning, RpcEvent, RpcStep, Seconds,
-};
+use crate::data::failure::{Breach, Cause, Clue, Failure, Kind, LabAct, LabWarning, Seconds};
 use crate::data::run::{Clock, FaultKind, Lost, Message, Step};
 use crate::mit::event::Event;
 use crate::mit::{Watch, When};
@@ -249,14 +248,8 @@ impl Replay {
 
     fn panic_step(&self, id: u64, args: &Json) -> Option<Step> {
         let (request, names) = (self.message(id)?, &self.watch.names);
-        let step = RpcStep {
-            caller: names[request.from].clone(),
-            receiver: names[request.to].clone(),
-            event: RpcEvent::Panicked {
-                method: request.kind.clone(),
-                args: args.to_string(),
-            },
-        };
+        let (caller, receiver) = (&names[request.from], &names[request.to]);
+        let step = sentence!(panicked, caller, receiver, method = request.kind, args);
         Some(Step {
             is_culprit: true,
             message: self.latest.get(&id).copied(),
@@ -337,9 +330,10 @@ impl Replay {
             && !self.trims.is_empty()
             && !self.trims.contains(&true)
         {
-            failure.clues.push(Clue::Lab(LabClue::NeverShrank {
-                calls: self.trims.len(),
-            }));
+            failure.clues.push(Clue::NeverShrank(sentence!(
+                never_shrank,
+                count = self.trims.len()
+            )));
             failure.causes.push(Cause::LogNotCompacted);
             return;
         }
@@ -359,9 +353,10 @@ impl Replay {
                 .first()
                 .is_some_and(|call| call.when.at_us + OVERDUE_US <= self.now_us)
         {
-            failure.clues.push(Clue::Lab(LabClue::NothingApplied {
-                commands: pending.len(),
-            }));
+            failure.clues.push(Clue::Fact(sentence!(
+                nothing_applied,
+                count = pending.len()
+            )));
             // With several leaders, the elections may be at fault.
             failure
                 .causes

@@ -1,7 +1,8 @@
 //! Finds the guilty RPC of a failure that is about an applied entry.
 
+use raftarium_sentence::sentence;
+
 use super::culprit::Story;
-use crate::data::failure::RpcEvent;
 use crate::mit::calls::Call;
 use crate::mit::replies::Meaning;
 use crate::mit::{Watch, When};
@@ -23,12 +24,16 @@ impl Watch {
             .filter(|call| followers.insert(call.receiver))
             .nth((self.names.len() / 2).checked_sub(1)?)?;
         let last = call.append()?.ids().last()?;
-        let event = RpcEvent::OlderTerm {
-            end: last.index,
-            entry_term: last.term,
-            term,
-        };
-        let step = self.reply_step(call, event).filter(|_| last.term < term)?;
+        let (caller, receiver) = self.parties(call);
+        let event = sentence!(
+            older_term,
+            caller,
+            receiver,
+            end = last.index,
+            entry_term = last.term,
+            term
+        );
+        let step = self.reply_step(call, &event).filter(|_| last.term < term)?;
         Some(
             Story::of(step)
                 .after(self.acceptance_step(call))
@@ -56,10 +61,11 @@ impl Watch {
         };
         let append = call.append()?;
         match append.commit? {
-            commit if commit < index => Some(
-                Story::of(self.request_step(call, RpcEvent::BeyondCommit { commit, index })?)
-                    .about(index),
-            ),
+            commit if commit < index => {
+                let (caller, receiver) = self.parties(call);
+                let event = sentence!(beyond_commit, caller, receiver, commit, index);
+                Some(Story::of(self.request_step(call, &event)?).about(index))
+            }
             _ => self.miscounted_reply(
                 When {
                     node: call.caller,
@@ -86,23 +92,27 @@ impl Watch {
             .last()
             .filter(|call| call.returned_us() >= Some(started_us)))?;
         let (asked, end) = (call.term()?, call.end()?);
+        let (caller, receiver) = self.parties(call);
         let event = if is_stale(call) {
-            RpcEvent::StaleAcceptance { asked, end, term }
+            sentence!(stale_acceptance, caller, receiver, asked, end, term)
         } else if call.says(Meaning::No) {
-            RpcEvent::LastRejection { index }
+            sentence!(last_rejection, caller, receiver, index)
         } else if end < index {
-            RpcEvent::ShortAcceptance { end, index }
+            sentence!(short_acceptance, caller, receiver, end, index)
         } else {
-            RpcEvent::LastAcceptance {
+            sentence!(
+                last_acceptance,
+                caller,
+                receiver,
                 index,
-                needed: self.names.len() / 2 + 1,
-            }
+                needed = self.names.len() / 2 + 1
+            )
         };
         let accepted = self
             .acceptance_step(call)
             .filter(|_| call.says(Meaning::Yes));
         Some(
-            Story::of(self.reply_step(call, event)?)
+            Story::of(self.reply_step(call, &event)?)
                 .after(accepted)
                 .about(index),
         )
@@ -126,23 +136,30 @@ impl Watch {
             })
         })?;
         let append = call.append()?;
+        let (caller, receiver) = self.parties(call);
         let event = if append.end < index {
-            RpcEvent::UnmatchedCommit {
-                commit: append.commit?,
-                end: append.end,
+            sentence!(
+                unmatched_commit,
+                caller,
+                receiver,
+                commit = append.commit?,
+                end = append.end,
                 index,
-                own_term,
-            }
+                own_term
+            )
         } else if append.previous < index && !call.says(Meaning::No) {
-            RpcEvent::KeptConflict { index, own_term }
+            sentence!(kept_conflict, caller, receiver, index, own_term)
         } else {
-            RpcEvent::Mismatch {
-                previous: append.previous,
-                previous_term: append.previous_term?,
+            sentence!(
+                mismatch,
+                caller,
+                receiver,
+                previous = append.previous,
+                previous_term = append.previous_term?,
                 index,
-                own_term,
-            }
+                own_term
+            )
         };
-        Some(Story::of(self.request_step(call, event)?).about(index))
+        Some(Story::of(self.request_step(call, &event)?).about(index))
     }
 }

@@ -1,8 +1,8 @@
 //! Finds the RPC that did the damage, which may lie long before the failure, and makes it a step.
 
-use crate::data::failure::{
-    Breach, Cause, Clue, LabAct, OutageClue, RpcEvent, RpcStep, Seconds, Symptom,
-};
+use raftarium_sentence::{Text, sentence};
+
+use crate::data::failure::{Breach, Cause, Clue, LabAct, Seconds, Symptom};
 use crate::data::run::{Failure, Step};
 use crate::mit::calls::Call;
 use crate::mit::replies::Meaning;
@@ -62,9 +62,9 @@ impl Watch {
             _ if failure.is_outage() && self.stuck.is_none() => {
                 self.endless_rejection(at_us, None).inspect(|_| {
                     // This clue counts the replies of all followers together, and so points elsewhere.
-                    failure.clues.retain(|clue| {
-                        !matches!(clue, Clue::Outage(OutageClue::AppendsAnswered { .. }))
-                    });
+                    failure
+                        .clues
+                        .retain(|clue| !matches!(clue, Clue::AppendsAnswered(_)));
                 })
             }
             _ => None,
@@ -88,7 +88,7 @@ impl Watch {
             index: culprit.index,
             ..last
         });
-        // An RPC says more than the bare fact that it established.
+        // An RPC's step replaces the check's step for the same time and peer, because it has more detail.
         failure.steps.retain(|old| {
             !before
                 .iter()
@@ -173,29 +173,41 @@ impl Watch {
         let is_explained = log_end.is_some() && cut.is_some_and(|call| !is_heartbeat(call));
         let restart_us = self.restart_since(when.node, since_us);
         if let Some(restart_us) = restart_us.filter(|_| !is_explained) {
-            let event = RpcEvent::Unsaved {
-                end: stored?.end()?,
-                restart: Seconds(restart_us),
-            };
+            let (caller, receiver) = self.parties(stored?);
+            let event = sentence!(
+                unsaved,
+                caller,
+                receiver,
+                end = stored?.end()?,
+                restart = Seconds(restart_us)
+            );
             return Some(Story {
                 // A rejection shows only that this entry is gone.
                 cut: log_end.is_none().then_some(index - 1),
-                ..Story::of(self.request_step(stored?, event)?).about(index)
+                ..Story::of(self.request_step(stored?, &event)?).about(index)
             });
         }
         let (cut, end) = (cut?, cut?.end()?);
         let (sent, had) = (Seconds(cut.out.sent_us), had(cut));
+        let (caller, receiver) = self.parties(cut);
         let event = match cut.append() {
-            Some(append) => RpcEvent::ShortAppend {
-                sent,
-                previous: append.previous,
-                end,
-                had,
-            },
-            None => RpcEvent::ShortSnapshot { sent, end, had },
+            Some(append) => {
+                let (previous, count) = (append.previous, (end - append.previous).max(0));
+                sentence!(
+                    short_append,
+                    caller,
+                    receiver,
+                    sent,
+                    previous,
+                    count,
+                    end,
+                    had
+                )
+            }
+            None => sentence!(short_snapshot, caller, receiver, sent, end, had),
         };
         let stored = stored.and_then(|call| self.acceptance_step(call));
-        let story = Story::of(self.request_step(cut, event)?)
+        let story = Story::of(self.request_step(cut, &event)?)
             .after(stored)
             .about(end + 1);
         Some(Story {
@@ -229,7 +241,9 @@ impl Watch {
         } else {
             Cause::SuffixKept
         };
-        let step = self.request_step(call, RpcEvent::SnapshotEnd { end, term })?;
+        let (caller, receiver) = self.parties(call);
+        let event = sentence!(snapshot_end, caller, receiver, end, term);
+        let step = self.request_step(call, &event)?;
         Some(Story::of(step).about(end).because(cause))
     }
 
@@ -279,10 +293,12 @@ impl Watch {
             .restart_since(call.caller, 0)
             .filter(|&us| us <= call.out.sent_us)
             .map(Seconds);
-        Some(Story::of(self.request_step(
-            call,
-            RpcEvent::EmptySnapshot { end, restart },
-        )?))
+        let (caller, receiver) = self.parties(call);
+        let event = match restart {
+            Some(at) => sentence!(empty_snapshot_after_restart, caller, receiver, end, at),
+            None => sentence!(empty_snapshot, caller, receiver, end),
+        };
+        Some(Story::of(self.request_step(call, &event)?))
     }
 
     /// Returns the calls that have reached a peer by this time, in the order in which it handled them.
@@ -312,12 +328,8 @@ impl Watch {
     }
 
     /// Returns the step in which a request is handled.
-    pub(super) fn request_step(&self, call: &Call, event: RpcEvent) -> Option<Step> {
-        let step = Step::of(
-            call.handled_us()?,
-            Some(call.receiver),
-            &self.worded(call, event),
-        );
+    pub(super) fn request_step(&self, call: &Call, event: &Text) -> Option<Step> {
+        let step = Step::of(call.handled_us()?, Some(call.receiver), event);
         Some(Step {
             message: Some(call.out.message?),
             ..step
@@ -325,12 +337,8 @@ impl Watch {
     }
 
     /// Returns the step in which a reply arrives.
-    pub(super) fn reply_step(&self, call: &Call, event: RpcEvent) -> Option<Step> {
-        let step = Step::of(
-            call.returned_us()?,
-            Some(call.caller),
-            &self.worded(call, event),
-        );
+    pub(super) fn reply_step(&self, call: &Call, event: &Text) -> Option<Step> {
+        let step = Step::of(call.returned_us()?, Some(call.caller), event);
         Some(Step {
             message: Some(call.reply.as_ref()?.back.message?),
             ..step
@@ -339,20 +347,13 @@ impl Watch {
 
     pub(super) fn acceptance_step(&self, call: &Call) -> Option<Step> {
         let append = call.append()?;
-        self.request_step(
-            call,
-            RpcEvent::Accepted {
-                term: append.term,
-                end: append.end,
-            },
-        )
+        let (caller, receiver) = self.parties(call);
+        let (term, end) = (append.term, append.end);
+        self.request_step(call, &sentence!(accepted, caller, receiver, term, end))
     }
 
-    fn worded(&self, call: &Call, event: RpcEvent) -> RpcStep {
-        RpcStep {
-            caller: self.names[call.caller].clone(),
-            receiver: self.names[call.receiver].clone(),
-            event,
-        }
+    /// Returns the names of an RPC's caller and receiver.
+    pub(super) fn parties(&self, call: &Call) -> (&str, &str) {
+        (&self.names[call.caller], &self.names[call.receiver])
     }
 }

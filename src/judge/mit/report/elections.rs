@@ -1,7 +1,10 @@
 //! Finds the guilty RPC of a failure that is about votes or leaders.
 
+use raftarium_sentence::sentence;
+
 use super::culprit::Story;
-use crate::data::failure::{Cause, RpcEvent, Seconds};
+use crate::data::failure::{Cause, Seconds};
+use crate::data::run::Step;
 use crate::mit::calls::Call;
 use crate::mit::replies::Meaning;
 use crate::mit::{Watch, When};
@@ -31,17 +34,22 @@ impl Watch {
                 return news;
             }
             let last = replies.last().filter(|call| call.term() == Some(term))?;
-            let event = RpcEvent::LastVote {
-                is_granted: !last.says(Meaning::No),
-                needed: self.names.len() / 2 + 1,
+            let (caller, receiver) = self.parties(last);
+            let needed = self.names.len() / 2 + 1;
+            let event = if last.says(Meaning::No) {
+                sentence!(last_refusal, caller, receiver, needed)
+            } else {
+                sentence!(last_vote, caller, receiver, needed)
             };
-            return Some(Story::of(self.reply_step(last, event)?));
+            return Some(Story::of(self.reply_step(last, &event)?));
         };
         let asked = granted_term(stale)?;
-        let story = Story::of(self.reply_step(stale, RpcEvent::StaleVote { asked, term })?);
+        let (caller, receiver) = self.parties(stale);
+        let event = sentence!(stale_vote, caller, receiver, asked, term);
+        let story = Story::of(self.reply_step(stale, &event)?);
         Some(
             story
-                .after(self.request_step(stale, RpcEvent::Granted { term: asked }))
+                .after(self.vote_step(stale, asked))
                 .because(Cause::VotesMiscounted),
         )
     }
@@ -58,8 +66,17 @@ impl Watch {
                 .is_some_and(|reply| reply.term == Some(term))
         });
         let steps = [
-            request.and_then(|call| self.request_step(call, RpcEvent::NewTermInRequest { term })),
-            reply.and_then(|call| self.reply_step(call, RpcEvent::NewTermInReply { term })),
+            request.and_then(|call| {
+                let (caller, receiver) = self.parties(call);
+                self.request_step(
+                    call,
+                    &sentence!(new_term_in_request, caller, receiver, term),
+                )
+            }),
+            reply.and_then(|call| {
+                let (caller, receiver) = self.parties(call);
+                self.reply_step(call, &sentence!(new_term_in_reply, caller, receiver, term))
+            }),
         ];
         // Every peer starts in term 0, and a term below its own is no news either.
         let passed_us = self
@@ -89,19 +106,28 @@ impl Watch {
         let restart = self
             .restart_since(when.node, first_us)
             .filter(|&us| Some(us) <= last.handled_us());
-        let event = RpcEvent::SecondVote {
-            term,
-            first: first.map(|call| self.names[call.caller].clone()),
-            has_led: self.votes.leader_of(term) == Some(when.node),
-            restart: restart.map(Seconds),
+        let (caller, receiver) = self.parties(last);
+        let mut voted = match first {
+            Some(call) => sentence!(voted_for_other, first = self.names[call.caller]),
+            None if self.votes.leader_of(term) == Some(when.node) => sentence!(won_term),
+            None => sentence!(voted_for_itself),
         };
-        let first = first.and_then(|call| self.request_step(call, RpcEvent::Granted { term }));
+        if let Some(us) = restart {
+            voted = sentence!(before_restart, voted, at = Seconds(us));
+        }
+        let event = sentence!(second_vote, caller, receiver, term, voted);
+        let first = first.and_then(|call| self.vote_step(call, term));
         let cause = restart.map_or(Cause::VotesTwice, |_| Cause::VoteUnsaved);
         Some(
-            Story::of(self.request_step(last, event)?)
+            Story::of(self.request_step(last, &event)?)
                 .after(first)
                 .because(cause),
         )
+    }
+
+    fn vote_step(&self, call: &Call, term: i64) -> Option<Step> {
+        let (caller, receiver) = self.parties(call);
+        self.request_step(call, &sentence!(granted, caller, receiver, term))
     }
 
     /// Blames the last vote that fits, among those for a log that is less up to date than the voter's.
@@ -116,14 +142,18 @@ impl Watch {
         });
         granted.find_map(|call| {
             let (theirs, own) = (call.vote()?.log_end?, call.reply.as_ref()?.log.entry);
-            let event = RpcEvent::OlderLog {
-                index: theirs.index,
-                term: theirs.term,
-                own_index: own.index,
-                own_term: own.term,
-            };
+            let (caller, receiver) = self.parties(call);
+            let event = sentence!(
+                older_log,
+                caller,
+                receiver,
+                index = theirs.index,
+                term = theirs.term,
+                own_index = own.index,
+                own_term = own.term
+            );
             let step = self
-                .request_step(call, event)
+                .request_step(call, &event)
                 .filter(|_| (theirs.term, theirs.index) < (own.term, own.index))?;
             Some(Story::of(step).about(own.index))
         })

@@ -19,7 +19,7 @@ pub(super) use warnings::Sighting;
 use super::Watch;
 use crate::Run;
 use crate::data::evidence::Topic;
-use crate::data::failure::{Advised, Clue, LabClue};
+use crate::data::failure::{Advised, Clue};
 
 impl Watch {
     /// Adds the guilty RPC, the labels of the messages, the implied logs and the warnings.
@@ -39,9 +39,7 @@ impl Watch {
         ] {
             let Some(warning) = warning else { continue };
             if let Some(failure) = &mut run.failure {
-                failure
-                    .clues
-                    .push(Clue::Lab(LabClue::Warning(warning.clone())));
+                failure.clues.push(Clue::Warning(warning.clone()));
             }
             // A stage that does not pass has no table. The note has no figures, so that all runs share it.
             if let Some(advice) = warning

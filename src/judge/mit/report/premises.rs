@@ -2,7 +2,7 @@
 
 use crate::Run;
 use crate::checks::diagnosis;
-use crate::data::failure::{Breach, Clue, Failure, Kind, LabAct, LabClue, Premise, Symptom};
+use crate::data::failure::{Breach, Clue, Failure, Kind, LabAct, Premise, Symptom};
 use crate::mit::Watch;
 use crate::mit::replies::Meaning;
 use crate::mit::rpc::Request;
@@ -74,10 +74,7 @@ impl Watch {
             }),
             Premise::LongLog => {
                 matches!(breach, Some(Breach::KeepsLog))
-                    || matches!(
-                        failure.clues[..],
-                        [Clue::Lab(LabClue::NeverShrank { .. }), ..]
-                    )
+                    || matches!(failure.clues[..], [Clue::NeverShrank(_), ..])
             }
             Premise::Snapshot => {
                 self.applies.may_be_compacted(1)

@@ -2,8 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use raftarium_sentence::sentence;
+
 use super::culprit::Story;
-use crate::data::failure::{Cause, RpcEvent};
+use crate::data::failure::Cause;
 use crate::mit::Watch;
 use crate::mit::calls::Call;
 use crate::mit::replies::Meaning;
@@ -50,11 +52,15 @@ impl Watch {
                 !self.logs_match(calls[0]) || calls.iter().any(|call| call.end() > Some(*previous))
             });
         let ((_, previous), calls) = stuck.max_by_key(|(_, calls)| calls.len())?;
-        let event = RpcEvent::EndlessRejection {
+        let (caller, receiver) = self.parties(calls[0]);
+        let event = sentence!(
+            endless_rejection,
+            caller,
+            receiver,
             previous,
-            repeats: calls.len() - 1,
-        };
-        let story = Story::of(self.reply_step(calls[0], event)?).about(previous);
+            repeats = calls.len() - 1
+        );
+        let story = Story::of(self.reply_step(calls[0], &event)?).about(previous);
         // A leader that answers the rejections with snapshots has done its part.
         let snapshots = self.calls.history.iter().filter(is_recent).filter(|call| {
             matches!(call.request, Request::Snapshot(_))

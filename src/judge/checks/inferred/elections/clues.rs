@@ -1,29 +1,29 @@
 //! Collects the clues, steps and causes of a failed election.
 
+use raftarium_sentence::{Text, sentence};
+
 use super::{Election, Elections, Ending};
 use crate::checks::inferred::outage::Diagnosis;
-use crate::data::failure::{
-    Cause, ElectionResult, Incident, Length, Names, OutageClue, Replies, VoteRequest,
-};
+use crate::data::failure::{Cause, Clue, Length, Names};
 use crate::data::run::Step;
 
 impl Elections<'_> {
     pub(super) fn describe(&self, election: &Election, result: Ending) -> Diagnosis {
         let run = self.outage.run;
         let (lane, name) = (Some(election.candidate), run.name(election.candidate));
-        let request = VoteRequest {
-            node: name.into(),
-            is_pre_vote: election.is_pre_vote,
-            term: election.term,
-            at: run.at(election.at_us),
+        let votes = if election.is_pre_vote {
+            sentence!(pre_votes)
+        } else {
+            sentence!(votes)
         };
-        let (explained, cause) = self.explain(election, result);
+        let request = match election.term {
+            Some(term) => sentence!(asked_in_term, node = name, votes, term),
+            None => sentence!(asked_at, node = name, votes, at = run.at(election.at_us)),
+        };
+        let (explained, cause) = self.explain(election, &request, result);
         let mut diagnosis = Diagnosis {
             steps: vec![Step::of(election.at_us, lane, &request)],
-            hints: vec![OutageClue::Election {
-                request,
-                result: explained,
-            }],
+            hints: vec![Clue::Fact(explained)],
             causes: vec![cause],
         };
         if result == Ending::Answered {
@@ -31,20 +31,23 @@ impl Elections<'_> {
         }
         self.add_replies(election, &mut diagnosis);
         if let Some(ended_us) = election.ended_us.filter(|_| election.is_repeated) {
-            let event = Incident::RepeatedElection { node: name.into() };
+            let event = sentence!(repeated_election, node = name);
             diagnosis.steps.push(Step::of(ended_us, lane, &event));
         }
         diagnosis
     }
 
     /// Returns the facts of the election's result, and its likely cause.
-    fn explain(&self, election: &Election, result: Ending) -> (ElectionResult, Cause) {
-        let (run, is_repeated) = (self.outage.run, election.is_repeated);
-        let last_us = election.timely().filter_map(|reply| reply.arrived_us).max();
-        let replies = Replies {
-            count: election.timely().count(),
-            within: Length(last_us.unwrap_or(election.at_us) - election.at_us),
+    fn explain(&self, election: &Election, request: &Text, result: Ending) -> (Text, Cause) {
+        let run = self.outage.run;
+        let sequel = if election.is_repeated {
+            sentence!(then_repeated)
+        } else {
+            sentence!(did_not_lead)
         };
+        let last_us = election.timely().filter_map(|reply| reply.arrived_us).max();
+        let within = Length(last_us.unwrap_or(election.at_us) - election.at_us);
+        let replies = sentence!(replies, count = election.timely().count(), within);
         match result {
             Ending::Won => {
                 let granted = election
@@ -52,42 +55,40 @@ impl Elections<'_> {
                     .filter(|reply| reply.rpc.accepted == Some(true));
                 let (count, all) = (granted.count() + 1, run.nodes.len());
                 (
-                    ElectionResult::Won {
-                        replies,
-                        is_repeated,
-                        count,
-                        all,
-                    },
+                    sentence!(election_won, request, replies, sequel, count, all),
                     Cause::VotesNotCounted,
                 )
             }
             Ending::Answered => (
-                ElectionResult::Answered {
-                    replies,
-                    is_repeated,
-                },
+                sentence!(election_answered, request, replies, sequel),
                 Cause::VotesNotCounted,
             ),
-            Ending::Refused => self.explain_refusal(election, replies),
+            Ending::Refused => self.explain_refusal(election, request, &replies),
             Ending::Split => {
                 let rivals = self.rivals(election);
-                (ElectionResult::Split { rivals }, Cause::TimeoutRange)
+                (
+                    sentence!(election_split, request, count = rivals),
+                    Cause::TimeoutRange,
+                )
             }
             Ending::Misdirected => {
                 let mut replies = election.replies.iter();
                 let wrong = replies.find(|(_, reply)| reply.to != election.candidate);
                 let (&voter, reply) = wrong.expect("a reply went elsewhere");
-                let (voter, to) = (run.name(voter).into(), run.name(reply.to).into());
-                (
-                    ElectionResult::Misdirected { voter, to },
-                    Cause::VoteMisaddressed,
-                )
+                let (voter, to) = (run.name(voter), run.name(reply.to));
+                let result = if to == voter {
+                    sentence!(replied_to_itself, request, voter)
+                } else {
+                    sentence!(replied_to_other, request, voter, to)
+                };
+                (result, Cause::VoteMisaddressed)
             }
-            Ending::Late => (ElectionResult::Late, Cause::TimeoutRange),
+            Ending::Late => (sentence!(election_late, request), Cause::TimeoutRange),
             _ => {
-                let result = ElectionResult::Unanswered {
-                    reached: election.reached.len(),
-                    replied: election.replies.len(),
+                let result = match (election.reached.len(), election.replies.len()) {
+                    (0, _) => sentence!(asked_only_itself, request),
+                    (count, 0) => sentence!(election_unanswered, request, count),
+                    (count, replied) => sentence!(election_few_replies, request, count, replied),
                 };
                 (result, Cause::VoteUnanswered)
             }
@@ -96,7 +97,12 @@ impl Elections<'_> {
 
     /// Explains an election that voters refused. A refusal is correct if the candidate's log is behind; then
     /// the mistake is that the voter never starts an election.
-    fn explain_refusal(&self, election: &Election, replies: Replies) -> (ElectionResult, Cause) {
+    fn explain_refusal(
+        &self,
+        election: &Election,
+        request: &Text,
+        replies: &Text,
+    ) -> (Text, Cause) {
         let refusers = election
             .replies
             .iter()
@@ -111,16 +117,12 @@ impl Elections<'_> {
             .collect();
         if idle.0.is_empty() {
             (
-                ElectionResult::Refused { replies, count },
+                sentence!(election_refused, request, replies, count),
                 Cause::VoteRefused,
             )
         } else {
             (
-                ElectionResult::RefusedByIdle {
-                    replies,
-                    count,
-                    idle,
-                },
+                sentence!(election_refused_by_idle, request, replies, count, idle),
                 Cause::IdleVoter,
             )
         }
@@ -129,15 +131,16 @@ impl Elections<'_> {
     /// Adds a step for each reply, and a hint if a timely reply has an older term than the request.
     fn add_replies(&self, election: &Election, diagnosis: &mut Diagnosis) {
         let run = self.outage.run;
-        for (&voter, reply) in &election.replies {
-            let event = Incident::Replied {
-                voter: run.name(voter).into(),
-                to: run.name(reply.to).into(),
-                is_granted: reply.rpc.accepted,
+        for (&lane, reply) in &election.replies {
+            let (voter, to) = (run.name(lane), run.name(reply.to));
+            let event = match reply.rpc.accepted {
+                Some(true) => sentence!(sent_vote, voter, to),
+                Some(false) => sentence!(sent_refusal, voter, to),
+                None => sentence!(sent_reply, voter, to),
             };
             diagnosis
                 .steps
-                .push(Step::of(reply.sent_us, Some(voter), &event));
+                .push(Step::of(reply.sent_us, Some(lane), &event));
         }
         let terms = election.timely().filter_map(|reply| reply.rpc.term);
         if let Some((older, term)) = terms
@@ -145,7 +148,9 @@ impl Elections<'_> {
             .zip(election.term)
             .filter(|(older, term)| older < term)
         {
-            diagnosis.hints.push(OutageClue::OlderReply { older, term });
+            diagnosis
+                .hints
+                .push(Clue::Fact(sentence!(older_reply, older, term)));
         }
     }
 }

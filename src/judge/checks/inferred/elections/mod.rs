@@ -8,9 +8,11 @@ mod clues;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use raftarium_sentence::sentence;
+
 use super::outage::{Classified, Diagnosis, Outage};
 use super::rpc::{Rpc, RpcKind};
-use crate::data::failure::{Cause, Length, OutageClue};
+use crate::data::failure::{Cause, Clue, Length};
 use crate::data::run::Message;
 
 /// A message counts as the reply to a request for at most this long.
@@ -284,7 +286,7 @@ impl<'a> Elections<'a> {
             let (same, all) = (elections.len(), self.all.len());
             diagnosis
                 .hints
-                .push(OutageClue::ElectionsAlike { same, all });
+                .push(Clue::Fact(sentence!(elections_alike, same, all)));
         }
         let last_us = self
             .all
@@ -294,16 +296,17 @@ impl<'a> Elections<'a> {
             .unwrap_or(0);
         let idle_us = self.outage.until_us.saturating_sub(last_us);
         if result != Ending::Won && 2 * idle_us > self.outage.until_us - self.outage.from_us {
-            diagnosis
-                .hints
-                .push(OutageClue::NoFurtherElection(Length(idle_us)));
+            diagnosis.hints.push(Clue::Fact(sentence!(
+                no_further_election,
+                length = Length(idle_us)
+            )));
             // Correct timeouts split a vote now and then. The outage lasts because no candidate tries again.
             if result == Ending::Split {
                 diagnosis.causes = vec![Cause::NoSecondElection];
             }
         }
         if result == Ending::Split && !has_replies {
-            diagnosis.hints.push(OutageClue::NoVoteReplies);
+            diagnosis.hints.push(Clue::Fact(sentence!(no_vote_replies)));
         }
         Some(diagnosis)
     }
