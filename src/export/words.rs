@@ -116,15 +116,17 @@ fn what(happening: &Happening) -> String {
         What::ReadServed { index, .. } => format!("read at {index}"),
         What::Done(action) => format!("done: {}", name(&**action)),
         What::Noted(event) => text::event(event).unwrap_or_else(|| name(&**event).into()),
-        What::Asked { operation, .. } => format!("ask: {}", text::request(operation)),
+        What::Asked { operation, .. } => format!("ask: {}", text::request(operation).english()),
         What::Told {
             operation, answer, ..
         } => format!(
             "answer to {}: {}",
-            text::request(operation),
-            text::answered(answer)
+            text::request(operation).english(),
+            text::answered(answer).english()
         ),
-        What::GaveUp { operation, .. } => format!("give up: {}", text::request(operation)),
+        What::GaveUp { operation, .. } => {
+            format!("give up: {}", text::request(operation).english())
+        }
         other => name(other).replace('_', " "),
     }
 }

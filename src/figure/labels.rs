@@ -4,7 +4,6 @@
 use raftarium_sentence::{Text, sentence};
 
 use super::Fate;
-use crate::text::say;
 
 include!(concat!(env!("OUT_DIR"), "/figure-labels.rs"));
 
@@ -21,14 +20,14 @@ pub(crate) fn entries<T: Copy + PartialEq + std::fmt::Display>(first: T, last: T
 }
 
 pub(super) fn highest_term(term: u32) -> String {
-    say!(highest_term, term)
+    sentence!(highest_term, term).english()
 }
 
 pub(super) fn fate_label(fate: Fate) -> String {
     match fate {
-        Fate::Safe => say!(label_safe),
-        Fate::MayBeLost => say!(label_may_be_lost),
-        Fate::NeverCommitted => say!(label_never_committed),
-        Fate::Undecided => say!(label_undecided),
+        Fate::Safe => text!(label_safe).into(),
+        Fate::MayBeLost => text!(label_may_be_lost).into(),
+        Fate::NeverCommitted => text!(label_never_committed).into(),
+        Fate::Undecided => text!(label_undecided).into(),
     }
 }

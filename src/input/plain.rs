@@ -1,4 +1,4 @@
-//! Rewords the errors of the JSON parser for users.
+//! Puts counts, times and the errors of the JSON parser into words for users.
 //!
 //! `serde` and `serde_json` word their errors for programmers: "invalid type: string \"five\", expected u16".
 //! This module is the one place where that becomes "must be a whole number from 0 to 65535, not the string
@@ -19,6 +19,11 @@ pub fn counted(count: impl std::fmt::Display, noun: &str) -> String {
         Some(stem) => format!("{count} {stem}tries"),
         None => format!("{count} {noun}s"),
     }
+}
+
+/// Formats a time in microseconds as seconds, such as `1.250 s`.
+pub fn seconds(us: u64) -> String {
+    format!("{}.{:03} s", us / 1_000_000, us / 1_000 % 1_000)
 }
 
 /// Rewords a `serde_json` error for users, and drops its line and column.

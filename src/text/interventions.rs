@@ -1,5 +1,7 @@
 //! Actions as commands in words, such as "crash R2".
 
+use raftarium_sentence::{Join, Text, ToText, sentence};
+
 use super::notices::{name as client_name, seconds};
 use super::requests::request;
 use crate::kv::ClientId;
@@ -12,39 +14,43 @@ include!(concat!(env!("OUT_DIR"), "/interventions.rs"));
 /// Returns an action as a command in words, such as "crash R2" or "heal all links".
 #[expect(clippy::too_many_lines, reason = "it has one arm for each action")]
 pub fn action(action: &Action) -> String {
-    match *action {
-        Action::Tick { replica } => say!(tick, replica),
-        Action::Deliver { message } => say!(deliver, message = message.0),
-        Action::Drop { message } => say!(drop, message = message.0),
-        Action::Persist { replica } => say!(persist, replica),
-        Action::Wake { client } => say!(wake, client = client_name(client)),
-        Action::Offer {} => say!(offer),
+    let text = match *action {
+        Action::Tick { replica } => sentence!(tick, replica),
+        Action::Deliver { message } => sentence!(deliver, message = message.0),
+        Action::Drop { message } => sentence!(drop, message = message.0),
+        Action::Persist { replica } => sentence!(persist, replica),
+        Action::Wake { client } => sentence!(wake, client = client_name(client)),
+        Action::Offer {} => sentence!(offer),
 
         Action::Crash { replica, write } => match write {
-            UnfinishedWrite::Lost => say!(crash, replica = name(replica)),
-            UnfinishedWrite::Torn => say!(crash_torn, replica = name(replica)),
-            UnfinishedWrite::Kept => say!(crash_kept, replica = name(replica)),
+            UnfinishedWrite::Lost => sentence!(crash, replica = name(replica)),
+            UnfinishedWrite::Torn => sentence!(crash_torn, replica = name(replica)),
+            UnfinishedWrite::Kept => sentence!(crash_kept, replica = name(replica)),
         },
-        Action::Restart { replica } => say!(restart, replica = name(replica)),
-        Action::Pause { replica } => say!(pause, replica = name(replica)),
-        Action::Resume { replica } => say!(resume, replica = name(replica)),
+        Action::Restart { replica } => sentence!(restart, replica = name(replica)),
+        Action::Pause { replica } => sentence!(pause, replica = name(replica)),
+        Action::Resume { replica } => sentence!(resume, replica = name(replica)),
 
-        Action::Corrupt { replica } => say!(corrupt, replica = name(replica)),
-        Action::Format { replica } => say!(format, replica = name(replica)),
-        Action::ForgetVote { replica } => say!(forget_vote, replica = name(replica)),
-        Action::LoseEntries { replica, count: 1 } => say!(lose_entry, replica = name(replica)),
+        Action::Corrupt { replica } => sentence!(corrupt, replica = name(replica)),
+        Action::Format { replica } => sentence!(format, replica = name(replica)),
+        Action::ForgetVote { replica } => sentence!(forget_vote, replica = name(replica)),
+        Action::LoseEntries { replica, count: 1 } => sentence!(lose_entry, replica = name(replica)),
         Action::LoseEntries { replica, count } => {
-            say!(lose_entries, replica = name(replica), count)
+            sentence!(lose_entries, replica = name(replica), count)
         }
 
-        Action::TimeOut { replica } => say!(time_out, replica = name(replica)),
-        Action::JumpClock { replica, ticks: 1 } => say!(jump_clock_once, replica = name(replica)),
-        Action::JumpClock { replica, ticks } => say!(jump_clock, replica = name(replica), ticks),
+        Action::TimeOut { replica } => sentence!(time_out, replica = name(replica)),
+        Action::JumpClock { replica, ticks: 1 } => {
+            sentence!(jump_clock_once, replica = name(replica))
+        }
+        Action::JumpClock { replica, ticks } => {
+            sentence!(jump_clock, replica = name(replica), ticks)
+        }
         Action::StallClock { replica, for_us } => {
-            say!(stall_clock, replica = name(replica), time = seconds(for_us))
+            sentence!(stall_clock, replica = name(replica), time = seconds(for_us))
         }
         Action::SetClock { replica, rate_ppm } => {
-            say!(set_clock, replica, percent = f64::from(rate_ppm) / 10_000.0)
+            sentence!(set_clock, replica, percent = f64::from(rate_ppm) / 10_000.0)
         }
 
         Action::ChangeMembership {
@@ -52,38 +58,38 @@ pub fn action(action: &Action) -> String {
             ref learners,
         } => {
             let learners = match learners[..] {
-                [] => String::new(),
-                _ => say!(with_learners, replicas = names(learners)),
+                [] => Text::default(),
+                _ => sentence!(with_learners, replicas = names(learners)),
             };
-            say!(change_membership, voters = names(voters), learners)
+            sentence!(change_membership, voters = names(voters), learners)
         }
-        Action::TransferLeadership { to: None } => say!(hand_over),
-        Action::TransferLeadership { to: Some(to) } => say!(hand_over_to, to = name(to)),
-        Action::TakeSnapshot { replica } => say!(take_snapshot, replica = name(replica)),
+        Action::TransferLeadership { to: None } => sentence!(hand_over),
+        Action::TransferLeadership { to: Some(to) } => sentence!(hand_over_to, to = name(to)),
+        Action::TakeSnapshot { replica } => sentence!(take_snapshot, replica = name(replica)),
 
-        Action::Duplicate { message } => say!(duplicate, message = message.0),
-        Action::Hold { message } => say!(hold, message = message.0),
-        Action::Release { message } => say!(release, message = message.0),
+        Action::Duplicate { message } => sentence!(duplicate, message = message.0),
+        Action::Hold { message } => sentence!(hold, message = message.0),
+        Action::Release { message } => sentence!(release, message = message.0),
         Action::HoldNext { from, to, for_us } => {
             let (from, to) = (name(from), name(to));
-            say!(hold_next, from, to, time = seconds(for_us))
+            sentence!(hold_next, from, to, time = seconds(for_us))
         }
 
-        Action::Cut { from, to, both } => say!(cut, link = link(from, to, both)),
-        Action::Heal { from, to, both } => say!(heal, link = link(from, to, both)),
-        Action::Clog { from, to, both } => say!(clog, link = link(from, to, both)),
-        Action::Unclog { from, to, both } => say!(unclog, link = link(from, to, both)),
-        Action::Isolate { replica } => say!(isolate, replica = name(replica)),
-        Action::Rejoin { replica } => say!(rejoin, replica = name(replica)),
+        Action::Cut { from, to, both } => sentence!(cut, link = link(from, to, both)),
+        Action::Heal { from, to, both } => sentence!(heal, link = link(from, to, both)),
+        Action::Clog { from, to, both } => sentence!(clog, link = link(from, to, both)),
+        Action::Unclog { from, to, both } => sentence!(unclog, link = link(from, to, both)),
+        Action::Isolate { replica } => sentence!(isolate, replica = name(replica)),
+        Action::Rejoin { replica } => sentence!(rejoin, replica = name(replica)),
         Action::Partition { ref groups } => {
-            let groups: Vec<String> = groups.iter().map(|group| names(group)).collect();
+            let groups: Vec<String> = groups.iter().map(|group| names(group).english()).collect();
             match &groups[..] {
-                [] => say!(partition, groups = text!(every_replica)),
-                [group] => say!(partition_one, group),
-                _ => say!(partition, groups = groups.join(" | ")),
+                [] => sentence!(partition, groups = text!(every_replica)),
+                [group] => sentence!(partition_one, group),
+                _ => sentence!(partition, groups = groups.join(" | ")),
             }
         }
-        Action::HealAll {} => say!(heal_all),
+        Action::HealAll {} => sentence!(heal_all),
 
         Action::Request {
             client,
@@ -93,34 +99,34 @@ pub fn action(action: &Action) -> String {
             let client = client_name(client.unwrap_or(ClientId(1)));
             let operation = request(operation);
             match reads.map(read_mode) {
-                None => say!(request, client, operation),
-                Some(reads) => say!(request_with_reads, client, operation, reads),
+                None => sentence!(request, client, operation),
+                Some(reads) => sentence!(request_with_reads, client, operation, reads),
             }
         }
-        Action::Leave { client } => say!(leave, client = client_name(client)),
-        Action::Return { client } => say!(reconnect, client = client_name(client)),
+        Action::Leave { client } => sentence!(leave, client = client_name(client)),
+        Action::Return { client } => sentence!(reconnect, client = client_name(client)),
         Action::Mislead { client, replica } => {
             let (client, replica) = (client_name(client), name(replica));
-            say!(mislead, client, replica)
+            sentence!(mislead, client, replica)
         }
 
-        Action::SetNetwork { quality } => say!(set_network, quality = link_quality(quality)),
+        Action::SetNetwork { quality } => sentence!(set_network, quality = link_quality(quality)),
         Action::SetLink { from, to, quality } => {
             let link = link(from.into(), to.into(), false);
             match quality.map(link_quality) {
-                None => say!(reset_link, link),
-                Some(quality) => say!(set_link, link, quality),
+                None => sentence!(reset_link, link),
+                Some(quality) => sentence!(set_link, link, quality),
             }
         }
         Action::SetClientNetwork { quality } => {
-            say!(set_client_network, quality = link_quality(quality))
+            sentence!(set_client_network, quality = link_quality(quality))
         }
         Action::SetDisk { replica, disk } => {
             let latency = latency(disk.write_latency);
-            say!(set_disk, replica = one_or_all(replica), latency)
+            sentence!(set_disk, replica = one_or_all(replica), latency)
         }
         Action::SetProtocol { replica, protocol } => set_protocol(replica, protocol),
-        Action::SetTiming { replica, timing } => say!(
+        Action::SetTiming { replica, timing } => sentence!(
             set_timing,
             replica = one_or_all(replica),
             min = timing.election_timeout_ticks_min,
@@ -131,31 +137,32 @@ pub fn action(action: &Action) -> String {
                 ticks => ticks,
             }
         ),
-        Action::SetSnapshots { snapshots } => say!(
+        Action::SetSnapshots { snapshots } => sentence!(
             set_snapshots,
             every_entries = match snapshots.every_entries {
-                0 => say!(unlimited),
-                entries => entries.to_string(),
+                0 => sentence!(unlimited),
+                entries => entries.to_text(),
             },
             every_bytes = snapshots.every_bytes,
             retain_entries = snapshots.retain_entries
         ),
-        Action::SetWorkload { workload } => say!(
+        Action::SetWorkload { workload } => sentence!(
             set_workload,
             clients = workload.clients,
             rate = workload.operations_per_second,
             reads = workload.reads,
             keys = workload.keys
         ),
-        Action::Reseed { seed } => say!(reseed, seed),
-        Action::BreakRule { flaw } => say!(break_rule, flaw = flaw.name()),
-        Action::MendRule { flaw } => say!(mend_rule, flaw = flaw.name()),
-    }
+        Action::Reseed { seed } => sentence!(reseed, seed),
+        Action::BreakRule { flaw } => sentence!(break_rule, flaw = flaw.name()),
+        Action::MendRule { flaw } => sentence!(mend_rule, flaw = flaw.name()),
+    };
+    text.english()
 }
 
-fn set_protocol(replica: Option<ReplicaId>, protocol: Protocol) -> String {
+fn set_protocol(replica: Option<ReplicaId>, protocol: Protocol) -> Text {
     let switch = |is_on| if is_on { text!(on) } else { text!(off) };
-    say!(
+    sentence!(
         set_protocol,
         replica = one_or_all(replica),
         pre_vote = switch(protocol.pre_vote),
@@ -168,41 +175,41 @@ fn set_protocol(replica: Option<ReplicaId>, protocol: Protocol) -> String {
     )
 }
 
-fn name(target: Target) -> String {
+fn name(target: Target) -> Text {
     match target {
-        Target::Replica(id) => id.to_string(),
-        Target::Leader => say!(some_leader),
-        Target::Follower => say!(some_follower),
-        Target::Candidate => say!(some_candidate),
-        Target::Crashed => say!(some_crashed),
-        Target::Paused => say!(some_paused),
-        Target::Any => say!(some_running),
+        Target::Replica(id) => id.to_text(),
+        Target::Leader => sentence!(some_leader),
+        Target::Follower => sentence!(some_follower),
+        Target::Candidate => sentence!(some_candidate),
+        Target::Crashed => sentence!(some_crashed),
+        Target::Paused => sentence!(some_paused),
+        Target::Any => sentence!(some_running),
     }
 }
 
-fn names(replicas: &[impl Into<Target> + Copy]) -> String {
+fn names(replicas: &[impl Into<Target> + Copy]) -> Text {
     if replicas.is_empty() {
-        return say!(no_replica);
+        return sentence!(no_replica);
     }
     let names = replicas.iter().map(|&replica| name(replica.into()));
-    names.collect::<Vec<_>>().join(", ")
+    Text::list(Join::Items, names)
 }
 
-fn one_or_all(replica: Option<ReplicaId>) -> String {
-    replica.map_or_else(|| say!(every_replica), |id| id.to_string())
+fn one_or_all(replica: Option<ReplicaId>) -> Text {
+    replica.map_or_else(|| sentence!(every_replica), |id| id.to_text())
 }
 
-fn link(from: Target, to: Target, both: bool) -> String {
+fn link(from: Target, to: Target, both: bool) -> Text {
     let (from, to) = (name(from), name(to));
     if both {
-        say!(both_ways, from, to)
+        sentence!(both_ways, from, to)
     } else {
-        say!(one_way, from, to)
+        sentence!(one_way, from, to)
     }
 }
 
-fn link_quality(quality: LinkQuality) -> String {
-    say!(
+fn link_quality(quality: LinkQuality) -> Text {
+    sentence!(
         quality,
         latency = latency(quality.latency),
         loss = quality.loss,
@@ -211,17 +218,17 @@ fn link_quality(quality: LinkQuality) -> String {
     )
 }
 
-fn latency(latency: Latency) -> String {
+fn latency(latency: Latency) -> Text {
     match latency {
-        Latency::Fixed { us } => seconds(us),
+        Latency::Fixed { us } => seconds(us).to_text(),
         Latency::Uniform { min_us, max_us } => {
-            say!(latency_range, min = seconds(min_us), max = seconds(max_us))
+            sentence!(latency_range, min = seconds(min_us), max = seconds(max_us))
         }
         Latency::LongTail {
             min_us,
             typical_us,
             max_us,
-        } => say!(
+        } => sentence!(
             latency_long_tail,
             min = seconds(min_us),
             typical = seconds(typical_us),

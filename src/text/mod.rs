@@ -4,19 +4,7 @@
 //! the golden scripts, exports and the page. Placeholders are named, as in `{candidate}`. A key that ends in
 //! `_in_full` or `_why` is the page's longer form, with the reason and its source. `build.rs` turns the
 //! sentences into literals, so a missing key or value is a compile error. The page fills in placeholders in
-//! `www/src/base/text/say.ts`. This module makes only English; text that the page translates is a
-//! `raftarium_sentence::Text`.
-
-/// Formats a sentence with its values: `say!(vote_granted, candidate, term = 3)`. The calling module must
-/// include the `text!` macro of its subject.
-macro_rules! say {
-    (@ $name:ident) => { $name };
-    (@ $name:ident $value:expr) => { $value };
-    ($key:ident) => { String::from(text!($key)) };
-    ($key:ident $(, $name:ident $(= $value:expr)?)+) => {
-        format!(text!($key) $(, $name = say!(@ $name $($value)?))+)
-    };
-}
+//! `www/src/base/text/say.ts`. This module's public functions return English.
 
 mod decisions;
 mod interventions;
@@ -32,4 +20,3 @@ pub use interventions::action;
 pub use notices::violated;
 pub use notices::{event, seconds};
 pub(crate) use requests::{answered, request};
-pub(crate) use say;

@@ -1,5 +1,7 @@
 //! Describes the events of a world.
 
+use raftarium_sentence::{Text, ToText, sentence};
+
 use super::requests::{answered, request};
 use super::{decisions, interventions};
 use crate::kv::ClientId;
@@ -13,37 +15,37 @@ include!(concat!(env!("OUT_DIR"), "/notices.rs"));
 
 /// Returns a sentence that describes an event, or `None` for routine events (commits and lost messages).
 pub fn event(what: &TraceEvent) -> Option<String> {
-    Some(match what {
-        TraceEvent::ElectionStarted { replica, term } => say!(election_started, replica, term),
-        TraceEvent::LeaderElected { replica, term } => say!(leader_elected, replica, term),
-        TraceEvent::SteppedDown { replica, term } => say!(stepped_down, replica, term),
-        TraceEvent::PreVoteStarted { replica, term } => say!(pre_vote_started, replica, term),
-        TraceEvent::QuorumLost { replica, term } => say!(quorum_lost, replica, term),
+    let text = match what {
+        TraceEvent::ElectionStarted { replica, term } => sentence!(election_started, replica, term),
+        TraceEvent::LeaderElected { replica, term } => sentence!(leader_elected, replica, term),
+        TraceEvent::SteppedDown { replica, term } => sentence!(stepped_down, replica, term),
+        TraceEvent::PreVoteStarted { replica, term } => sentence!(pre_vote_started, replica, term),
+        TraceEvent::QuorumLost { replica, term } => sentence!(quorum_lost, replica, term),
         TraceEvent::MembershipAsked { replica, decision } => {
-            say!(membership_asked, replica, decision)
+            sentence!(membership_asked, replica, decision)
         }
         TraceEvent::MembershipAppended {
             replica,
             membership,
         } => {
             let [voters, outgoing, learners] = members(membership);
-            say!(membership_appended, replica, voters, outgoing, learners)
+            sentence!(membership_appended, replica, voters, outgoing, learners)
         }
         TraceEvent::MembershipCommitted {
             replica,
             membership,
         } => {
             let [voters, outgoing, learners] = members(membership);
-            say!(membership_committed, replica, voters, outgoing, learners)
+            sentence!(membership_committed, replica, voters, outgoing, learners)
         }
         TraceEvent::Transfer { replica, decision } => transfer(*replica, *decision),
         TraceEvent::SnapshotTaken {
             replica,
             index,
             bytes,
-        } => say!(snapshot_taken, replica, index, bytes),
+        } => sentence!(snapshot_taken, replica, index, bytes),
         TraceEvent::SnapshotInstalled { replica, index } => {
-            say!(snapshot_installed, replica, index)
+            sentence!(snapshot_installed, replica, index)
         }
         TraceEvent::LogKept {
             replica,
@@ -51,25 +53,25 @@ pub fn event(what: &TraceEvent) -> Option<String> {
             decision,
         } => {
             let decision = decisions::keep(*follower, *decision);
-            say!(log_kept, replica, decision)
+            sentence!(log_kept, replica, decision)
         }
         TraceEvent::WriteInterrupted {
             replica,
             whole,
             records: 1,
-        } => say!(single_write_interrupted, whole, replica),
+        } => sentence!(single_write_interrupted, whole, replica),
         TraceEvent::WriteInterrupted {
             replica,
             whole,
             records,
-        } => say!(write_interrupted, whole, records, replica),
+        } => sentence!(write_interrupted, whole, records, replica),
         TraceEvent::StaleRead {
             replica,
             client,
             committed_index,
             read_index,
             voided_by,
-        } => say!(
+        } => sentence!(
             stale_read,
             replica,
             client = name(*client),
@@ -78,26 +80,29 @@ pub fn event(what: &TraceEvent) -> Option<String> {
             why = voided(*voided_by)
         ),
         TraceEvent::SessionRenewed { client, session } => {
-            say!(session_renewed, client = name(*client), session)
+            sentence!(session_renewed, client = name(*client), session)
         }
         TraceEvent::LogTruncated {
             replica,
             last_index,
-        } => say!(log_truncated, replica, last_index),
+        } => sentence!(log_truncated, replica, last_index),
         TraceEvent::MessageRefused {
             replica, refusal, ..
-        } => say!(message_refused, replica, refusal),
-        TraceEvent::Answered { .. } | TraceEvent::GaveUp { .. } => return ended(what),
-        TraceEvent::Done { action } => say!(done, action = interventions::action(action)),
-        TraceEvent::Skipped { action } => say!(skipped, action = interventions::action(action)),
-        TraceEvent::Stuck { why, .. } => say!(stuck, why),
-        TraceEvent::Violated { violation } => violated(violation, &violation.to_string()),
+        } => sentence!(message_refused, replica, refusal),
+        TraceEvent::Answered { .. } | TraceEvent::GaveUp { .. } => ended(what)?,
+        TraceEvent::Done { action } => sentence!(done, action = interventions::action(action)),
+        TraceEvent::Skipped { action } => {
+            sentence!(skipped, action = interventions::action(action))
+        }
+        TraceEvent::Stuck { why, .. } => sentence!(stuck, why),
+        TraceEvent::Violated { violation } => violated(violation, &violation.to_string()).to_text(),
         TraceEvent::Committed { .. } | TraceEvent::MessageLost { .. } => return None,
-    })
+    };
+    Some(text.english())
 }
 
 /// Returns a sentence that describes how a client's operation ended.
-fn ended(what: &TraceEvent) -> Option<String> {
+fn ended(what: &TraceEvent) -> Option<Text> {
     Some(match what {
         TraceEvent::Answered {
             client,
@@ -106,7 +111,7 @@ fn ended(what: &TraceEvent) -> Option<String> {
             answer,
             took_us,
             ..
-        } => say!(
+        } => sentence!(
             answered,
             client = name(*client),
             replica,
@@ -120,7 +125,7 @@ fn ended(what: &TraceEvent) -> Option<String> {
             attempts: 1,
             took_us,
             ..
-        } => say!(
+        } => sentence!(
             gave_up_at_once,
             client = name(*client),
             time = seconds(*took_us),
@@ -132,7 +137,7 @@ fn ended(what: &TraceEvent) -> Option<String> {
             attempts,
             took_us,
             ..
-        } => say!(
+        } => sentence!(
             gave_up,
             client = name(*client),
             attempts,
@@ -147,31 +152,31 @@ pub(super) fn name(client: ClientId) -> String {
     format!("C{}", client.0)
 }
 
-fn transfer(replica: ReplicaId, decision: TransferDecision) -> String {
+fn transfer(replica: ReplicaId, decision: TransferDecision) -> Text {
     match decision {
-        TransferDecision::Started { to } => say!(transfer_started, replica, to),
-        TransferDecision::Aborted { .. } => say!(transfer_aborted, replica, why = decision),
-        TransferDecision::UnderWay { to } => say!(transfer_under_way, replica, to),
-        _ => say!(transfer_refused, replica, why = decision),
+        TransferDecision::Started { to } => sentence!(transfer_started, replica, to),
+        TransferDecision::Aborted { .. } => sentence!(transfer_aborted, replica, why = decision),
+        TransferDecision::UnderWay { to } => sentence!(transfer_under_way, replica, to),
+        _ => sentence!(transfer_refused, replica, why = decision),
     }
 }
 
 /// Returns the texts for the voters, the outgoing voters and the learners. The last two are empty if there
 /// are none.
-fn members(membership: &MembershipView) -> [String; 3] {
+fn members(membership: &MembershipView) -> [Text; 3] {
     let names = |ids: &[ReplicaId]| {
         let names: Vec<String> = ids.iter().map(ToString::to_string).collect();
         names.join(" ")
     };
     let outgoing = match &membership.outgoing[..] {
-        [] => String::new(),
-        ids => say!(with_outgoing, replicas = names(ids)),
+        [] => Text::default(),
+        ids => sentence!(with_outgoing, replicas = names(ids)),
     };
     let learners = match &membership.learners[..] {
-        [] => String::new(),
-        ids => say!(with_learners, replicas = names(ids)),
+        [] => Text::default(),
+        ids => sentence!(with_learners, replicas = names(ids)),
     };
-    [names(&membership.voters), outgoing, learners]
+    [names(&membership.voters).to_text(), outgoing, learners]
 }
 
 /// Formats a virtual time in seconds, to the microsecond.
@@ -182,17 +187,19 @@ pub fn seconds(us: u64) -> String {
 /// Returns the announcement of a violation: its `description`, and then the property that must hold.
 pub fn violated(violation: &Violation, description: &str) -> String {
     let statement = violation.property().statement;
-    let violated = say!(violated, violation = description);
+    let violated = sentence!(violated, violation = description).english();
     format!("{violated}\n{:14}{statement}", "")
 }
 
 /// Returns the reason why a lease allowed a stale read.
-fn voided(by: BrokenLease) -> String {
+fn voided(by: BrokenLease) -> Text {
     match by {
-        BrokenLease::Flaw {} => say!(void_flaw),
-        BrokenLease::RatesApart { leader, follower } => say!(void_rates_apart, leader, follower),
-        BrokenLease::ClockJumped { replica } => say!(void_clock_jumped, replica),
-        BrokenLease::ClockStalled { replica } => say!(void_clock_stalled, replica),
-        BrokenLease::TimedOutByHand { replica } => say!(void_timed_out_by_hand, replica),
+        BrokenLease::Flaw {} => sentence!(void_flaw),
+        BrokenLease::RatesApart { leader, follower } => {
+            sentence!(void_rates_apart, leader, follower)
+        }
+        BrokenLease::ClockJumped { replica } => sentence!(void_clock_jumped, replica),
+        BrokenLease::ClockStalled { replica } => sentence!(void_clock_stalled, replica),
+        BrokenLease::TimedOutByHand { replica } => sentence!(void_timed_out_by_hand, replica),
     }
 }

@@ -2,10 +2,12 @@
 
 use std::cmp::Reverse;
 
+use raftarium_input::plain::counted;
+
 use super::daemons::sharing;
 use super::paths::Paths;
 use super::runner::{Run, Runner};
-use super::text::{OUTSIDE, counted, seconds};
+use super::text::{OUTSIDE, seconds};
 use crate::cli::virtual_time::{Distortion, Event, Report, Stop};
 
 /// The maximum numbers of groups of goroutines that are shown, and of lines for each group.
@@ -15,10 +17,7 @@ const FRAMES_MAX: usize = 3;
 /// Returns the lines that explain a run.
 pub(super) fn of(run: &Run, runner: &Runner) -> Vec<String> {
     let (report, paths) = (&run.report, &runner.paths);
-    let races = format!(
-        "The run has {}.",
-        counted(run.races.len() as u64, "data race")
-    );
+    let races = format!("The run has {}.", counted(run.races.len(), "data race"));
     if run.has_only_races() {
         return vec![races];
     }
@@ -128,7 +127,7 @@ fn goroutines(report: &Report, paths: &Paths) -> Vec<String> {
     if groups.len() > GROUPS_MAX {
         lines.push(format!(
             "and goroutines at {}",
-            counted((groups.len() - GROUPS_MAX) as u64, "other place")
+            counted(groups.len() - GROUPS_MAX, "other place")
         ));
     }
     lines

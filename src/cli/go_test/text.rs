@@ -2,6 +2,8 @@
 
 use std::io::{self, Write};
 
+use raftarium_input::plain::counted;
+
 use super::daemons::sharing;
 use super::races::Access;
 use super::recording;
@@ -260,10 +262,7 @@ fn reason(obstacle: Obstacle) -> &'static str {
     }
 }
 
-pub(super) fn counted(count: u64, noun: &str) -> String {
-    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
-}
-
+/// Formats a time to a tenth of a second.
 pub(super) fn seconds(time_us: u64) -> String {
     format!(
         "{:.1} s",

@@ -1,10 +1,5 @@
 //! Small functions that shorten, join and read the texts of a run.
 
-/// Formats a time in microseconds as seconds, such as `1.250 s`.
-pub fn seconds(us: u64) -> String {
-    format!("{}.{:03} s", us / 1_000_000, us / 1_000 % 1_000)
-}
-
 /// Truncates an untrusted text to 300 bytes and replaces its control characters, so that it can be printed as
 /// one line.
 pub fn short(text: &str) -> String {
@@ -53,9 +48,4 @@ pub fn without_colours(text: &str) -> String {
             .unwrap_or(rest);
     }
     plain
-}
-
-/// Returns a number with the singular or the plural of its noun.
-pub(crate) fn counted(count: usize, one: &str, many: &str) -> String {
-    format!("{count} {}", if count == 1 { one } else { many })
 }

@@ -88,7 +88,7 @@ impl Tally {
         });
         let mut rows = vec![self.votes_row()];
         if stage >= Stage::Repair {
-            let applies = counted(self.applies, "command", "commands");
+            let applies = counted(self.applies, "command");
             let text = format!("{applies} on applyCh, in order, and equal at each index");
             rows.extend([row(Topic::Applies, Status::Shown, text), self.commits_row()]);
             rows.extend(self.logs_row());
@@ -145,10 +145,7 @@ impl Tally {
         if let Some(obstacle) = self.obstacle_to(Fact::Vote) {
             return row(Topic::Votes, Status::NotTested, obstacle);
         }
-        let (votes, leaders) = (
-            counted(self.votes, "vote", "votes"),
-            counted(self.leaders, "leader", "leaders"),
-        );
+        let (votes, leaders) = (counted(self.votes, "vote"), counted(self.leaders, "leader"));
         let text =
             format!("{votes} and {leaders}: one vote for each peer and one leader in a term");
         row(Topic::Votes, Status::Shown, text)
@@ -158,7 +155,7 @@ impl Tally {
         if let Some(obstacle) = self.obstacle_to(Fact::Copy) {
             return row(Topic::Commits, Status::NotTested, obstacle);
         }
-        let commits = counted(self.commits, "entry", "entries");
+        let commits = counted(self.commits, "entry");
         let text = format!(
             "{commits} applied only after a majority had accepted an entry from the leader's term"
         );
@@ -177,7 +174,7 @@ impl Tally {
     fn snapshots_row(&self) -> Finding {
         let facts = format!(
             "{} caught up by a snapshot; at most {} bytes of Raft state through index {} (the lab allows {STATE_BYTES_MAX})",
-            counted(self.installs, "peer", "peers"),
+            counted(self.installs, "peer"),
             self.state_bytes,
             self.measured_index
         );

@@ -41,7 +41,7 @@ impl fmt::Display for LabAct {
             Self::Rejected { after, term } => write!(out, "rejected the entries after index {after} in term {term}"),
             Self::Accepted(index) => write!(out, "accepted entry {index} from the same leader"),
             Self::AppliedOlderTerm { index, term } => write!(out, "applied index {index}, an entry from a term before {term}, though no majority had an entry from term {term} yet"),
-            Self::AppliedEarly { index, copies, nodes } => write!(out, "applied index {index}, though only {} of {nodes} had accepted it", counted(*copies, "peer", "peers")),
+            Self::AppliedEarly { index, copies, nodes } => write!(out, "applied index {index}, though only {} of {nodes} had accepted it", counted(*copies, "peer")),
             Self::Lagged { reached, wait, index, at } => write!(out, "has applied nothing after index {reached} for {wait}, though there was no fault, and index {index} was committed at {at}"),
             Self::Blocked { call, wait } => write!(out, "has not returned from {call} for {wait}"),
         }

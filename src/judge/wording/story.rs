@@ -11,13 +11,7 @@ impl Narrated for Step {
         let names =
             |nodes: &[usize]| listed(&nodes.iter().map(|&node| name(node)).collect::<Vec<_>>());
         let link = |from, to| format!("messages from {} to {}", name(from), name(to));
-        let writes = |count| {
-            counted(
-                usize::try_from(count).unwrap_or(usize::MAX),
-                "write",
-                "writes",
-            )
-        };
+        let writes = |count| counted(count, "write");
         Some(match self {
             Step::Connect([]) => "all links are cut".into(),
             Step::Connect(group) if group.len() == run.nodes.len() => {

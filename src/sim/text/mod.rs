@@ -1,5 +1,6 @@
 //! Phrases that the explanations and the watchdog share. `en/` holds all of this package's sentences.
 
+pub(crate) use raftarium_input::plain::seconds;
 use raftarium_raft::ReplicaId;
 use raftarium_sentence::{Text, ToText, sentence};
 
@@ -17,8 +18,4 @@ pub(crate) fn ticks(count: u32) -> Text {
 /// Returns the leader's name, or “a leader” if it is unknown.
 pub(crate) fn some_leader(leader: Option<ReplicaId>) -> Text {
     leader.map_or_else(|| sentence!(a_leader), |leader| leader.to_text())
-}
-
-pub(crate) fn seconds(us: u64) -> String {
-    format!("{}.{:03} s", us / 1_000_000, us / 1_000 % 1_000)
 }

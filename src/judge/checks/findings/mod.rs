@@ -41,10 +41,7 @@ impl Evidence {
         if let Some(stage) = self.stage {
             return stage::findings(stage, self);
         }
-        let answers = format!(
-            "linearizable, in {}",
-            counted(self.answered, "request", "requests")
-        );
+        let answers = format!("linearizable, in {}", counted(self.answered, "request"));
         // Report the outage under one-way cuts only if it exceeds all other outages. A shorter one may be an
         // ordinary election. It fails no run, because the paper's Raft has such outages too.
         let one_way = (self.one_way_outage_us > self.outage_us).then(|| {
@@ -106,20 +103,17 @@ impl Evidence {
             (false, _) => "no leader is known".into(),
             (true, 0) => format!(
                 "{} (inferred from messages)",
-                counted(self.leader_changes, "leader change", "leader changes")
+                counted(self.leader_changes, "leader change")
             ),
-            (true, _) => counted(self.leader_changes, "leader change", "leader changes"),
+            (true, _) => counted(self.leader_changes, "leader change"),
         };
         let unserved = match self.unserved {
             0 => String::new(),
-            count => format!(
-                ", and {} ended before it did",
-                counted(count, "fault", "faults")
-            ),
+            count => format!(", and {} ended before it did", counted(count, "fault")),
         };
         let facts = format!(
             "a majority served {} while a minority was cut off, paused or killed{unserved}; {leaders}; longest outage {}",
-            counted(self.served, "time", "times"),
+            counted(self.served, "time"),
             seconds(self.outage_us)
         );
         if self.is_failover_required {
@@ -142,7 +136,7 @@ impl Evidence {
     fn durability(&self) -> Finding {
         let row =
             |status, text: &str, advice| Finding::new(Topic::Restarts, status, text.into(), advice);
-        let restarts = counted(self.restarts, "restart", "restarts");
+        let restarts = counted(self.restarts, "restart");
         if self.uses_services {
             let text = "the replicas use the judge's built-in services, which are never killed";
             row(
@@ -151,7 +145,7 @@ impl Evidence {
                 Some("--require durability switches those services off."),
             )
         } else if self.restarts_survived > 0 {
-            let whole = counted(self.restarts_survived, "restart", "restarts");
+            let whole = counted(self.restarts_survived, "restart");
             let text = format!(
                 "data survived {whole} of the whole cluster; {restarts} of replicas in all"
             );
@@ -197,10 +191,7 @@ impl Evidence {
             .into_iter()
             .filter_map(|(name, count)| (count == 0).then_some(name))
             .collect();
-        let checked = format!(
-            "checked in {}",
-            counted(states, "reported state", "reported states")
-        );
+        let checked = format!("checked in {}", counted(states, "reported state"));
         if missing.is_empty() {
             row(Status::Shown, checked, None)
         } else {

@@ -16,15 +16,9 @@ pub(crate) fn findings(stage: Stage, evidence: &Evidence) -> Vec<Finding> {
             _ => Finding::new(topic, Status::Shown, text, None),
         });
     };
-    let times = |count: u64| {
-        counted(
-            usize::try_from(count).unwrap_or(usize::MAX),
-            "time",
-            "times",
-        )
-    };
+    let times = |count: u64| counted(count, "time");
     if stage != Stage::Elections {
-        let requests = counted(evidence.answered, "request", "requests");
+        let requests = counted(evidence.answered, "request");
         // The earlier stages have not introduced this term.
         let text = if stage >= Stage::Clients {
             format!("{requests} got correct (linearizable) answers")
@@ -102,7 +96,7 @@ pub(crate) fn findings(stage: Stage, evidence: &Evidence) -> Vec<Finding> {
 }
 
 fn rules(stage: Stage, evidence: &Evidence) -> Finding {
-    let states = counted(evidence.reported.states, "state", "states");
+    let states = counted(evidence.reported.states, "state");
     let rules = match stage {
         Stage::Elections => "terms and votes",
         Stage::Snapshots => "terms, votes, logs, commits and snapshots",
