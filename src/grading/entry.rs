@@ -5,7 +5,6 @@ use xxhash_rust::xxh64::xxh64;
 use super::codes;
 use super::files::Unread;
 use super::lines::without_markup;
-use super::matching::Caution;
 use super::number::Number;
 use crate::text::printable::printed;
 
@@ -68,6 +67,29 @@ pub(super) struct Entry {
     pub(super) owners: Vec<usize>,
     /// The reason why the teacher should check whose submission this is.
     pub(super) caution: Option<Caution>,
+}
+
+/// The reason why the teacher should check whose submission this is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Caution {
+    /// A detail differs from the list's, but fits no other student either.
+    Differs(Detail),
+    /// The match depends on whether some digits are a date or a student number.
+    MayBeDate,
+    /// A folder names the student, and the rest of the path may name a stranger.
+    OnlyFolder,
+    /// There is no class list, and only the name agrees with another row.
+    SameName,
+}
+
+/// A detail by which a student is known.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Detail {
+    Name,
+    Number,
+    Email,
+    Id,
+    Login,
 }
 
 impl Entry {

@@ -23,7 +23,9 @@ mod list;
 mod marker;
 mod matching;
 mod moodle;
+mod names;
 mod number;
+mod options;
 mod points;
 mod questions;
 mod replacing;
@@ -34,40 +36,16 @@ mod watch;
 
 pub use self::files::{CODES_BYTES_MAX, FILES_MAX, bytes_max};
 pub use self::matching::ANSWERS_BYTES_MAX;
+pub use self::options::GradingOptions;
 pub use self::replacing::{ReplacedFile, ResultsFormat};
 pub use self::sheet::{GradingReport, Sheet};
 
 use std::collections::BTreeMap;
 
-use serde::Deserialize;
-
 use self::class::Class;
 use self::files::Documents;
 use crate::lesson::{Lesson, Replayed, Replayer};
 use crate::sim::scenario::ScenarioError;
-
-/// The teacher's choices. A column is named by its heading, or by its position such as `#3`. A column that is not
-/// named is guessed from the headings and the values.
-#[derive(Clone, Debug, Default, Deserialize)]
-#[serde(default, deny_unknown_fields)]
-#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
-pub struct GradingOptions {
-    /// The column with the students' names.
-    pub name: Option<String>,
-    /// The column with the student numbers. An empty text means that no column has them.
-    pub number: Option<String>,
-    /// The column with the codes.
-    pub code: Option<String>,
-    /// The points that a student gets for solving the whole exercise, such as `10` or `2.5`.
-    pub points: Option<String>,
-    /// The column that gets the points. It is added if the table does not have it, except in a Moodle
-    /// worksheet, where that is an error.
-    pub into: Option<String>,
-    /// True if a Canvas quiz report is to become a file for Canvas's gradebook.
-    pub canvas: bool,
-    /// The text of a file with the teacher's answers: the owners of submissions, and points.
-    pub answers: Option<String>,
-}
 
 /// The grading of one exercise: add the files, [prepare](Self::prepare), and [finish](Self::finish).
 ///
@@ -155,5 +133,18 @@ impl Grading {
         while self.advance() > 0 {}
         let exercise = self.replayer.exercise();
         Sheet::of_class(exercise, self.class.clone(), &self.replayed, &self.options)
+    }
+}
+
+impl Sheet {
+    /// Grades the codes in a text: a list with a name and a code on each line, or a table.
+    ///
+    /// # Errors
+    /// If the exercise can't be graded, or there is no code in the text.
+    pub fn new(exercise: &Lesson, text: &str) -> Result<Self, ScenarioError> {
+        let mut grading = Grading::new(exercise)?;
+        grading.add("", text.as_bytes(), false)?;
+        grading.prepare(GradingOptions::default())?;
+        grading.finish()
     }
 }

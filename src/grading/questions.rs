@@ -5,8 +5,9 @@ use std::fmt::Write as _;
 use raftarium_input::plain::counted;
 use serde::Serialize;
 
+use super::entry::{Caution, Detail};
 use super::marker::Marker;
-use super::matching::{Caution, Detail, Doubt, Question};
+use super::matching::{Doubt, Question};
 use super::student::GradedStudent;
 use crate::text::printable::printed;
 

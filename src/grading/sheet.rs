@@ -13,7 +13,7 @@ use super::marker::Marker;
 use super::points::Points;
 use super::questions::{self, GradingQuestion};
 use super::student::{GradeStatus, GradedStudent};
-use super::{Grading, GradingOptions, copies};
+use super::{GradingOptions, copies};
 use crate::lesson::{Lesson, Replayed};
 use crate::sim::scenario::ScenarioError;
 use crate::text::printable::{no_formula, printed, record};
@@ -74,17 +74,6 @@ pub(super) struct GradedColumns {
 }
 
 impl Sheet {
-    /// Grades the codes in a text: a list with a name and a code on each line, or a table.
-    ///
-    /// # Errors
-    /// If the exercise can't be graded, or there is no code in the text.
-    pub fn new(exercise: &Lesson, text: &str) -> Result<Self, ScenarioError> {
-        let mut grading = Grading::new(exercise)?;
-        grading.add("", text.as_bytes(), false)?;
-        grading.prepare(GradingOptions::default())?;
-        grading.finish()
-    }
-
     pub(super) fn of_class(
         exercise: &Lesson,
         class: Class,

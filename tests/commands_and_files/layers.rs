@@ -19,6 +19,16 @@ fn the_modules_of_go_test_import_downwards() {
     }
 }
 
+#[test]
+fn the_modules_of_the_grader_import_downwards() {
+    let order = "options codes lines names number points files table moodle entry list columns \
+                 matching folders class student copies marker questions gradebook sheet watch \
+                 replacing";
+    for prefix in ["super::", "grading::"] {
+        assert_eq!(upward_imports("src/grading", prefix, order), [""; 0]);
+    }
+}
+
 /// Returns each place where a module names one that follows it in `order`.
 fn upward_imports(folder: &str, prefix: &str, order: &str) -> Vec<String> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join(folder);

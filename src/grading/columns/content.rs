@@ -5,9 +5,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Columns, is_name, is_uncased};
+use super::Columns;
 use crate::grading::files::{Document, without_extension};
-use crate::grading::matching::names;
+use crate::grading::names::{self, is_name, is_uncased};
 use crate::grading::number::Number;
 use crate::grading::table::{Row, Table, is_account, is_identifier};
 use crate::grading::{GradingOptions, codes, lines};

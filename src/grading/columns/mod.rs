@@ -4,6 +4,7 @@ mod content;
 mod points;
 
 pub(super) use self::content::Evidence;
+use super::names::is_name;
 
 use std::collections::BTreeSet;
 
@@ -369,23 +370,6 @@ fn name_columns(table: &Table) -> Option<Vec<usize>> {
             .find(is_filled)
     });
     column.map(|column| vec![column])
-}
-
-/// True if a cell has the form of a full name. A Chinese or Korean name has no space.
-pub(super) fn is_name(cell: &str) -> bool {
-    let is_one_word = cell.chars().count() > 1 && cell.chars().all(is_uncased);
-    is_one_word
-        || (2..=5).contains(&cell.split_whitespace().count())
-            && !cell.contains(char::is_numeric)
-            && cell
-                .rsplit(' ')
-                .next()
-                .is_some_and(|last| !last.starts_with(char::is_lowercase))
-}
-
-/// True for a letter of a script that has no capitals.
-fn is_uncased(letter: char) -> bool {
-    letter.is_alphabetic() && !letter.is_lowercase() && !letter.is_uppercase()
 }
 
 /// Returns the column that describes the students best, if no heading names one.

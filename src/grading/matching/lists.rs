@@ -3,9 +3,9 @@
 //! Two rows are one student only if an identifier agrees in full and none differs. Lists that have no kind of identifier
 //! in common, but mostly the same names, are two views of one class: the unique names are then the identifier.
 
-use super::{Matcher, names};
-use crate::grading::columns::is_name;
+use super::Matcher;
 use crate::grading::entry::Entry;
+use crate::grading::names::{self, is_name};
 
 impl Matcher {
     /// Adds another class list, which may have further students, or further details of the same students.

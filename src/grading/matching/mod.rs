@@ -3,17 +3,17 @@
 mod answers;
 mod folders;
 mod lists;
-pub(super) mod names;
 mod roster;
 
 pub use self::answers::ANSWERS_BYTES_MAX;
 pub(super) use self::answers::Answers;
-pub(super) use self::roster::{Caution, Detail, Doubt};
+pub(super) use self::roster::Doubt;
 
 use std::collections::BTreeMap;
 
 use self::roster::Roster;
-use super::entry::{Entry, Origin};
+use super::entry::{Caution, Detail, Entry, Origin};
+use super::names;
 use super::number::Number;
 use super::points::Points;
 

@@ -1,21 +1,8 @@
 //! Details with two readings, of which only one contradicts a match. The submission then counts, and is marked.
 
-use super::{By, Detail, Doubt, Match, Roster, names};
-use crate::grading::entry::{Entry, Origin};
+use super::{By, Doubt, Match, Roster, names};
+use crate::grading::entry::{Caution, Entry, Origin};
 use crate::grading::number::{Number, is_year};
-
-/// The reason why the teacher should check whose submission this is.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::grading) enum Caution {
-    /// A detail differs from the list's, but fits no other student either.
-    Differs(Detail),
-    /// The match depends on whether some digits are a date or a student number.
-    MayBeDate,
-    /// A folder names the student, and the rest of the path may name a stranger.
-    OnlyFolder,
-    /// There is no class list, and only the name agrees with another row.
-    SameName,
-}
 
 impl Roster {
     /// Decides between the two readings of a path whose digits may be a student number or a date.

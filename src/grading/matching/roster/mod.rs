@@ -9,14 +9,12 @@ mod cautions;
 mod hints;
 mod mentions;
 
-pub(in crate::grading) use self::cautions::Caution;
-
 use std::collections::{BTreeMap, BTreeSet};
 
 use self::mentions::Mention;
-use super::names;
-use crate::grading::entry::{Entry, Origin};
+use crate::grading::entry::{Caution, Detail, Entry, Origin};
 use crate::grading::files::without_extension;
+use crate::grading::names;
 use crate::grading::number::{Number, letters};
 
 /// The minimum number of students whose numbers must differ to show that a file has another kind of number.
@@ -48,16 +46,6 @@ pub(in crate::grading) enum Doubt {
     Conflict,
     /// One student fits, except for this detail.
     Differs(Detail),
-}
-
-/// A detail by which a student is known.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::grading) enum Detail {
-    Name,
-    Number,
-    Email,
-    Id,
-    Login,
 }
 
 /// The owners of a submission: one student, or the members of a group.

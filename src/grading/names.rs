@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use crate::grading::lines;
+use super::lines;
 
 /// The maximum number of words in a name.
 const NAME_WORDS_MAX: usize = 8;
@@ -34,8 +34,25 @@ fn composed(text: &str) -> String {
     normalized(text, true).replace('İ', "i")
 }
 
+/// True if a cell has the form of a full name. A Chinese or Korean name has no space.
+pub(super) fn is_name(cell: &str) -> bool {
+    let is_one_word = cell.chars().count() > 1 && cell.chars().all(is_uncased);
+    is_one_word
+        || (2..=5).contains(&cell.split_whitespace().count())
+            && !cell.contains(char::is_numeric)
+            && cell
+                .rsplit(' ')
+                .next()
+                .is_some_and(|last| !last.starts_with(char::is_lowercase))
+}
+
+/// True for a letter of a script that has no capitals.
+pub(super) fn is_uncased(letter: char) -> bool {
+    letter.is_alphabetic() && !letter.is_lowercase() && !letter.is_uppercase()
+}
+
 /// Returns the words of a text, normalised and in lower case.
-pub(in crate::grading) fn words(text: &str) -> Vec<String> {
+pub(super) fn words(text: &str) -> Vec<String> {
     lines::words(&composed(text))
 }
 
