@@ -16,8 +16,8 @@ use super::student::{GradeStatus, GradedStudent};
 use super::{GradingOptions, copies};
 use crate::lesson::{Lesson, Replayed};
 use crate::sim::scenario::ScenarioError;
+use crate::text::decimal_seconds;
 use crate::text::printable::{no_formula, printed, record};
-use crate::text::seconds;
 
 /// The first columns that the table of results adds.
 pub(super) const RESULT_COLUMNS: [&str; 4] = ["solved", "seconds", "actions", "why not"];
@@ -235,14 +235,14 @@ impl Sheet {
             let at = counted()
                 .filter_map(|task| task.at_us)
                 .max()
-                .map(seconds)
+                .map(decimal_seconds)
                 .unwrap_or_default();
             let row = table
                 .zip(student.row)
                 .map(|(table, row)| &table.rows[row].cells[..]);
             let values = [
                 if is_solved { "yes" } else { "no" },
-                at.trim_end_matches(" s"),
+                &at,
                 &number(
                     counted()
                         .filter_map(|task| task.actions)

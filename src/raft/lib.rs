@@ -138,6 +138,8 @@
 
 #![cfg_attr(not(target_family = "wasm"), forbid(unsafe_code))]
 
+#[doc(hidden)]
+pub mod directed;
 mod directory;
 pub mod flaw;
 pub mod kv;

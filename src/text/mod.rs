@@ -16,6 +16,7 @@ mod requests;
 pub use crate::figure::words as figure;
 pub use decisions::decision;
 pub use interventions::action;
+pub(crate) use notices::decimal_seconds;
 #[doc(hidden)]
 pub use notices::violated;
 pub use notices::{event, seconds};

@@ -181,7 +181,12 @@ fn members(membership: &MembershipView) -> [Text; 3] {
 
 /// Formats a virtual time in seconds, to the microsecond.
 pub fn seconds(us: u64) -> String {
-    format!("{}.{:06} s", us / 1_000_000, us % 1_000_000)
+    decimal_seconds(us) + " s"
+}
+
+/// Formats a time like [`seconds`], without the unit.
+pub(crate) fn decimal_seconds(us: u64) -> String {
+    format!("{}.{:06}", us / 1_000_000, us % 1_000_000)
 }
 
 /// Returns the announcement of a violation: its `description`, and then the property that must hold.

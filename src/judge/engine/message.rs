@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 use serde_json::{Deserializer, Value as Json};
 
@@ -28,6 +28,21 @@ pub(super) struct Message {
     pub(super) body: String,
     /// The whole message as one line, without the fields that the judge adds on delivery.
     pub(super) text: String,
+}
+
+/// The body of `init`.
+#[derive(Serialize)]
+pub(super) struct InitBody<'a> {
+    pub(super) msg_id: u64,
+    pub(super) node_id: &'a str,
+    pub(super) node_ids: &'a [String],
+    pub(super) r#type: &'static str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) log_max: Option<u64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) seed: Option<u32>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) disk: Option<Box<RawValue>>,
 }
 
 impl Message {

@@ -59,7 +59,7 @@ use control::Control;
 
 use faults::Faults;
 use ledger::Ledger;
-use message::{Lines, Message, Written};
+use message::{InitBody, Lines, Message, Written};
 use network::Network;
 use node::{Busy, Init, Node, Status};
 use outages::Outages;
@@ -71,7 +71,7 @@ use repairs::Repairs;
 use requirements::Requirements;
 use roles::Roles;
 use scripts::Running;
-use serde_json::json;
+use serde_json::value::RawValue;
 use steps::Staged;
 
 use crate::checks::answers::Repeats;
@@ -407,19 +407,24 @@ impl Judge {
 
     fn start(&mut self, place: usize) {
         let init = self.processes.start(place);
-        let mut body = json!({
-            "type": "init", "msg_id": init, "node_id": self.name(place), "node_ids": self.recorder.run.nodes,
-        }).to_string();
-        if self.settings.stage == Some(Stage::Snapshots) {
-            body.insert_str(body.len() - 1, &format!(r#","log_max":{LOG_MAX}"#));
-        }
+        let mut body = InitBody {
+            msg_id: init,
+            node_id: &self.recorder.run.nodes[place],
+            node_ids: &self.recorder.run.nodes,
+            r#type: "init",
+            log_max: (self.settings.stage == Some(Stage::Snapshots)).then_some(LOG_MAX),
+            seed: None,
+            disk: None,
+        };
         if self.is_lock_step() {
             // Each start has its own random stream, so a restarted node does not draw the same timeouts
             // again.
             let mut rng = Pcg32::fork(self.settings.seed, "judge: start", init);
-            let (seed, disk) = (rng.next_u32(), self.nodes[place].disk.recover(&mut rng));
-            body.insert_str(body.len() - 1, &format!(r#","seed":{seed},"disk":{disk}"#));
+            body.seed = Some(rng.next_u32());
+            let disk = RawValue::from_string(self.nodes[place].disk.recover(&mut rng));
+            body.disk = Some(disk.expect("the disk accepts only JSON"));
         }
+        let body = serde_json::to_string(&body).expect("it is plain data");
         let node = &mut self.nodes[place];
         node.status = Status::Running;
         node.init = Some(Init {

@@ -1,5 +1,6 @@
 //! Performs `sends` and `takes a snapshot`.
 
+use raftarium_raft::{LogIndex, directed};
 use raftarium_sentence::{Text, sentence};
 
 use super::messages::replica_at;
@@ -37,9 +38,8 @@ impl Director<'_> {
             self.narrate(sentence!(reaches_nobody, name));
             return Ok(());
         }
-        // A directed leader takes this setting as the last index to send.
         let protocol = Protocol {
-            window_bytes: u32::try_from(last).unwrap_or(0),
+            window_bytes: directed::window_bytes(LogIndex(last)),
             ..self.world.scenario().protocol
         };
         self.act(Action::SetProtocol {

@@ -8,6 +8,7 @@ use super::keep::end_catch_up_round;
 use super::progress::{InFlight, Progress, ProgressState};
 use super::snapshots::{send_chunk, start_snapshot};
 use super::{Leader, Leads};
+use crate::directed;
 use crate::flaw::{Flaw, Flaws};
 use crate::protocol::core::Core;
 use crate::protocol::decisions::{CommitDecision, CorrectDecision, Decision, ProposalDecision};
@@ -476,9 +477,8 @@ impl Batch {
         let term = log.term_at(index)?;
         let mut entries_max = settings.entries_max;
         if core.uses(Variant::Directed) {
-            // Actions are frozen, so a story passes the last index to send in the window, which probes don't use.
             let sent = usize::try_from(index.0).unwrap_or(usize::MAX);
-            entries_max = settings.window_bytes.saturating_sub(sent); // variant
+            entries_max = directed::last_index(settings).saturating_sub(sent); // variant
         }
         let entries = if carries && entries_max > 0 {
             log.batch_from(index.next(), entries_max, settings.bytes_max)
