@@ -1,4 +1,4 @@
-//! Lists the test files and stories that ship, and gives the sentences of `src/text` to the modules that print them.
+//! Lists the shipped test files and the details of the scenarios' lessons, and gives the sentences of `src/text` to the modules that print them.
 
 use raftarium_sentence::generate;
 

@@ -196,7 +196,7 @@ pub(crate) fn signs(text: &str) -> Result<Vec<&'static str>, ScenarioError> {
     from_json_of_size(text, Document::JSON_BYTES_MAX).map(|Signs(names)| names)
 }
 
-/// Extracts the recording from a document that contains one. A lesson's steps become the recording's story.
+/// Extracts the recording from a document that contains one. A lesson's steps become the recording's narration.
 fn embedded_recording(text: &str) -> Result<Ruled<Recording>, ScenarioError> {
     if lesson::is_exercise(text) {
         return Lesson::read(text).map(|lesson| lesson.recording_with_rules());

@@ -21,26 +21,26 @@ pub(super) struct Options {
 
 pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliError> {
     for flaw in Flaw::all() {
-        let (name, story) = (flaw.name(), flaw.story());
+        let (name, effect) = (flaw.name(), flaw.story());
         let (source, caught_by) = (flaw.source(), flaw.caught_by());
         if options.json {
             let value = serde_json::json!({
-                "name": name, "story": story, "source": source, "caught_by": caught_by,
+                "name": name, "story": effect, "source": source, "caught_by": caught_by,
             });
             write_json(&value, out)?;
         } else {
             let caught_by = caught_by.join(", ");
             writeln!(
                 out,
-                "{name}\n    {story}\n    from {source}; caught by {caught_by}\n"
+                "{name}\n    {effect}\n    from {source}; caught by {caught_by}\n"
             )?;
         }
     }
     for rule in variants().filter(|_| options.rules) {
-        let (name, story, source) = (rule.name(), rule.story(), rule.source());
+        let (name, effect, source) = (rule.name(), rule.story(), rule.source());
         if options.json {
             let value = serde_json::json!({
-                "name": name, "story": story, "source": source, "is_bug": rule.is_bug(),
+                "name": name, "story": effect, "source": source, "is_bug": rule.is_bug(),
             });
             write_json(&value, out)?;
         } else {
@@ -51,7 +51,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
             };
             writeln!(
                 out,
-                "{name}\n    {story}\n    from {source}; a variant that is {kind}\n"
+                "{name}\n    {effect}\n    from {source}; a variant that is {kind}\n"
             )?;
         }
     }

@@ -6,7 +6,7 @@ use crate::sim::scenario::{Ruled, Story};
 use crate::sim::{SeekRequest, SeekTo, ShownMoment, Timeline};
 
 /// Returns a link to a code's run for the task with this position. The link opens paused at the beginning of the
-/// task, and its story has the student's name and the task's text.
+/// task, and its narration has the student's name and the task's text.
 pub(super) fn link(
     exercise: &Lesson,
     code: &str,

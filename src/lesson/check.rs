@@ -20,7 +20,7 @@ impl Lesson {
         }
         let scenario = self.recording().scenario;
         scenario.validate().map_err(|error| {
-            // The steps were validated as the scenario's story, so correct the error's path.
+            // The steps were validated as the scenario's narration, so correct the error's path.
             match error.path.strip_prefix("story") {
                 Some(rest) => ScenarioError {
                     path: format!("steps{rest}"),

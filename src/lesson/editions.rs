@@ -20,8 +20,8 @@ const READY: [&str; 8] = [
     "Two of five",
 ];
 
-/// The only built-in scenario with both editions whose story has tasks.
-const STORY: &str = "agreement";
+/// The only built-in scenario with both editions whose lesson has tasks.
+const SCENARIO: &str = "agreement";
 
 /// True if the scenario is the exercise's cluster, in any of the exercise's editions.
 pub(super) fn is_world_of(exercise: &Lesson, scenario: &Scenario) -> bool {
@@ -35,6 +35,7 @@ pub(super) fn is_world_of(exercise: &Lesson, scenario: &Scenario) -> bool {
 }
 
 fn has_both_editions(exercise: &Lesson) -> bool {
-    let is_story = |file: Shipped| Lesson::of_story(&file).steps == exercise.steps;
-    READY.contains(&exercise.title.as_str()) || Shipped::by_name(STORY).is_some_and(is_story)
+    let is_its_lesson = |file: Shipped| Lesson::of_story(&file).steps == exercise.steps;
+    READY.contains(&exercise.title.as_str())
+        || Shipped::by_name(SCENARIO).is_some_and(is_its_lesson)
 }

@@ -85,7 +85,7 @@ impl Lesson {
         json: impl FnOnce(&Self, &str) -> String,
     ) -> Result<String, ScenarioError> {
         let mut recording = line(&self.recording);
-        // The lesson's steps replace the scenario's story.
+        // The lesson's steps replace the scenario's narration.
         recording.scenario = link::without_words(&recording.scenario);
         let run = run_link(recording, &self.rules)?.ok_or_else(|| {
             let reason = "the exercise's recording has too many actions for a link: hand out its file instead";
@@ -147,7 +147,7 @@ pub fn hand_in(exercise: &Lesson, recording: &Recording) -> Result<String, Scena
     })
 }
 
-/// True if the scenarios differ at most in title, story and seed.
+/// True if the scenarios differ at most in title, narration and seed.
 pub(super) fn is_same_world(one: &Scenario, other: &Scenario) -> bool {
     let world = |scenario: &Scenario| Scenario {
         title: String::new(),

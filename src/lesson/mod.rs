@@ -1,6 +1,6 @@
 //! Lessons: a run, a step-by-step explanation of it, and tasks for the learner.
 //!
-//! A lesson is a hand-written file. Every shipped scenario is a lesson too, whose steps come from its story.
+//! A lesson is a hand-written file. Every shipped scenario is a lesson too, whose steps come from its narration.
 //!
 //! ```
 //! use raftarium::lesson::Lesson;
@@ -84,7 +84,7 @@ pub struct Lesson {
     pub rules: Rules,
 }
 
-/// A step of a lesson. It is triggered in the same way as a step of a [story](StoryStep).
+/// A step of a lesson. It is triggered in the same way as a step of a [narration](StoryStep).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 #[non_exhaustive]
@@ -283,7 +283,7 @@ impl Lesson {
     /// The maximum size of a lesson's JSON, in bytes.
     pub const JSON_BYTES_MAX: usize = Scenario::JSON_BYTES_MAX;
 
-    /// Returns the run with the steps as its scenario's story, so that code that follows a story also follows
+    /// Returns the run with the steps as its scenario's narration, so that code that follows a narration also follows
     /// the lesson.
     /// If the lesson has [rules](Self::rules), the result can't be replayed: use [`Self::recording_with_rules`].
     pub fn recording(&self) -> Recording {

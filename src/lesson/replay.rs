@@ -295,10 +295,10 @@ impl Start {
                 break;
             }
         }
-        let story = timeline.world().story();
+        let moments = timeline.world().story();
         Ok(Self {
             seed,
-            steps_us: story.iter().map(|moment| moment.at_us).collect(),
+            steps_us: moments.iter().map(|moment| moment.at_us).collect(),
             scripted,
         })
     }

@@ -1,7 +1,7 @@
-//! Turns the stories of the shipped scenarios into lessons.
+//! Turns the narrations of the shipped scenarios into lessons.
 //!
-//! `stories/NAME.json` adds details to the steps of a story. It is a list with one object per step, which has
-//! the fields of a [step](Step) except those that the story already has. `tests/worlds/lessons` checks that
+//! `stories/NAME.json` adds details to the steps of a narration. It is a list with one object per step, which has
+//! the fields of a [step](Step) except those that the narration already has. `tests/worlds/lessons` checks that
 //! each step's text is true.
 
 use super::{Lesson, Step, is_exercise};
@@ -10,7 +10,7 @@ use crate::sim::Recording;
 use crate::sim::scenario::{Rules, ScenarioError, Shipped, from_json_of_size};
 
 /// The files of the folder `stories`.
-static STORIES: &[(&str, &str)] = {
+static DETAILS: &[(&str, &str)] = {
     const fn file(name: &'static str, json: &'static str) -> (&'static str, &'static str) {
         (name, json)
     }
@@ -34,17 +34,17 @@ impl Lesson {
         }
     }
 
-    /// Returns the story of a shipped scenario as a lesson.
+    /// Returns the narration of a shipped scenario as a lesson.
     ///
     /// # Panics
-    /// Never: a test converts every shipped story.
+    /// Never: a test converts every shipped narration.
     pub fn of_story(file: &Shipped) -> Self {
-        let more = STORIES.iter().find(|(name, _)| *name == file.name);
+        let more = DETAILS.iter().find(|(name, _)| *name == file.name);
         Self::of_story_with(file, more.map_or("[]", |(_, json)| json))
-            .unwrap_or_else(|error| panic!("the story of {}: {error}", file.name))
+            .unwrap_or_else(|error| panic!("the lesson of {}: {error}", file.name))
     }
 
-    /// Returns the story of a shipped scenario as a lesson, with the details in `more`. That is a JSON list
+    /// Returns the narration of a shipped scenario as a lesson, with the details in `more`. That is a JSON list
     /// of objects such as `{ "title": "…", "so": {…}, "show": ["logs"], "may": ["crash"] }`, either one for
     /// each step or none.
     ///
@@ -54,26 +54,25 @@ impl Lesson {
     pub fn of_story_with(file: &Shipped, more: &str) -> Result<Self, ScenarioError> {
         let mut steps: Vec<Step> = from_json_of_size(more, Self::JSON_BYTES_MAX)?;
         let scenario = file.scenario();
-        let story = scenario.story.steps();
+        let narration = scenario.story.steps();
         if steps.is_empty() {
-            steps.resize(story.len(), Step::default());
+            steps.resize(narration.len(), Step::default());
         }
-        if steps.len() != story.len() {
+        if steps.len() != narration.len() {
             let reason = format!(
                 "the story has {} steps, but this list has {}",
-                story.len(),
+                narration.len(),
                 steps.len()
             );
             return Err(ScenarioError::new("", reason));
         }
-        for (number, (step, story_step)) in steps.iter_mut().zip(story).enumerate() {
+        for (number, (step, narrated)) in steps.iter_mut().zip(narration).enumerate() {
             if !step.say.is_empty() || (step.at_us, step.on, step.replica) != (None, None, None) {
                 let reason = "a step's text and timing belong in the scenario's story";
                 return Err(ScenarioError::new(format!("[{number}]"), reason));
             }
-            step.say.clone_from(&story_step.say);
-            (step.at_us, step.on, step.replica) =
-                (story_step.at_us, story_step.on, story_step.replica);
+            step.say.clone_from(&narrated.say);
+            (step.at_us, step.on, step.replica) = (narrated.at_us, narrated.on, narrated.replica);
         }
         let lesson = Self {
             title: scenario.title.clone(),

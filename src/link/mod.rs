@@ -29,7 +29,7 @@
 //! behaves as it did originally: see [`Recording`].
 //!
 //! Anything that a link does not store may change between versions: the look of the page, the wording of
-//! texts, and the story of a shipped scenario.
+//! texts, and the narration of a shipped scenario.
 //!
 //! # How links are kept short
 //!
@@ -246,8 +246,8 @@ impl Shared {
     }
 }
 
-/// Returns the scenario with its story replaced by that of the base scenario that a link refers to. A link
-/// stores only differences from that base, so the story then takes no space.
+/// Returns the scenario with its narration replaced by that of the base scenario that a link refers to. A link
+/// stores only differences from that base, so the narration then takes no space.
 pub(crate) fn without_words(scenario: &Scenario) -> Scenario {
     Scenario {
         story: Origin::of(scenario).scenario().story.clone(),

@@ -51,7 +51,7 @@ fn line<T: Wire + Serialize + DeserializeOwned + std::fmt::Debug>(json: &str) ->
     hexadecimal(&bytes)
 }
 
-/// Returns the digest that identifies a shipped scenario. It excludes the title and the story, which may be
+/// Returns the digest that identifies a shipped scenario. It excludes the title and the narration, which may be
 /// reworded at any time.
 fn digest(mut scenario: Scenario) -> u32 {
     scenario.title.clear();

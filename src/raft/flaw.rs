@@ -17,12 +17,12 @@ struct Known {
     flaw: Flaw,
     name: &'static str,
     title: Template,
-    story: Template,
+    effect: Template,
     source: &'static str,
     caught_by: &'static [&'static str],
 }
 
-/// Defines the [`Flaw`] enum, and the [`Known`] description of each flaw. The title and the story are keys of
+/// Defines the [`Flaw`] enum, and the [`Known`] description of each flaw. The title and the effect are keys of
 /// `text/en/bugs.json`.
 macro_rules! flaws {
     ($(
@@ -51,7 +51,7 @@ macro_rules! flaws {
                 flaw: Flaw::$flaw,
                 name: $name,
                 title: template!($title),
-                story: template!($effect),
+                effect: template!($effect),
                 source: $source,
                 caught_by: &[$($property),*],
             },
@@ -344,7 +344,7 @@ impl Flaw {
 
     /// Returns a description of the broken rule and its consequences.
     pub fn story(self) -> &'static str {
-        self.known().story.as_str()
+        self.known().effect.as_str()
     }
 
     /// Returns the source for the flaw: the section that states the rule, or a report of the bug.
@@ -364,10 +364,10 @@ impl Flaw {
         self.known().title.into()
     }
 
-    /// Returns the [story](Self::story) for translation.
+    /// Returns the [effect](Self::story) for translation.
     #[doc(hidden)]
-    pub fn story_text(self) -> Text {
-        self.known().story.into()
+    pub fn effect_text(self) -> Text {
+        self.known().effect.into()
     }
 
     fn bit(self) -> u64 {

@@ -155,7 +155,7 @@ pub use server::fetch::CandidateFetch;
 pub use stranded::StrandedFollower;
 pub use view::{lease, trace as notice};
 #[doc(hidden)]
-pub use world::story_event;
+pub use world::narration_event;
 pub use world::{Due, Refused, World};
 
 /// The former name of [`ShownMoment`].

@@ -1,6 +1,6 @@
 //! Golden tests. The scripts in `golden/raft/*` drive a few bare replicas, and those in `golden/world/*`
 //! drive a whole world. The expected output follows each block. The scripts are meant to be read: each opens
-//! with its story and the part of the paper that it covers.
+//! with its description and the part of the paper that it covers.
 //!
 //! The actual output is compared with the script. After an intended change, regenerate the scripts and review
 //! the diff:

@@ -12,7 +12,7 @@ fn a_task_is_met_by_its_solution() {
     let majority = json(include_str!("../worlds/lessons/majority.json"));
     let lesson = JsValue::from(read_lesson(&majority).unwrap());
     let steps = field(&lesson, "steps.length").as_f64().unwrap();
-    // The lesson's recording has the steps as its story.
+    // The lesson's recording has the steps as its narration.
     assert_eq!(
         field(&lesson, "recording.scenario.story.length").as_f64(),
         Some(steps)
@@ -47,7 +47,7 @@ fn a_task_is_met_by_its_solution() {
 }
 
 #[wasm_bindgen_test]
-fn a_story_is_a_lesson_and_comes_back_as_it_went() {
+fn a_scenario_is_a_lesson_and_comes_back_as_it_went() {
     let lesson = JsValue::from(read_lesson(&"leader-crash".into()).unwrap());
     assert_eq!(text(&lesson, "steps.0.title"), "No leader");
     let again = JsValue::from(read_lesson(&lesson).unwrap());

@@ -152,7 +152,7 @@ pub fn shrink_with_rules(
     };
     let FailingRun { plan, mut case } = search.best.expect("the first one failed");
     case.recording.scenario.title = format!("Breaks {}", search.property);
-    case.recording.scenario.story = story(&case).into();
+    case.recording.scenario.story = narration(&case).into();
     let value = Shrunk {
         case,
         is_scenario: plan.is_plain(),
@@ -165,7 +165,7 @@ pub fn shrink_with_rules(
     })
 }
 
-fn story(case: &Case) -> String {
+fn narration(case: &Case) -> String {
     let failure = case.failure.as_ref().expect("it failed");
     let Failure {
         property,

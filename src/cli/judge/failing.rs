@@ -146,7 +146,7 @@ impl Failing {
         )
     }
 
-    /// Prints the failure of a named test, with its story, and with its rule if that broke.
+    /// Prints the failure of a named test, with its steps, and with its rule if that broke.
     fn print_test(&self, name: &str, lines: usize, text: &mut Text) {
         let last_line = text.height() + lines;
         text.line("");

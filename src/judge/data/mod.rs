@@ -13,7 +13,7 @@
 //! | [`evidence`], `costs` | what a passing run has exercised, and at which price |
 //!
 //! Scripts are data so that three layers can use them without importing each other: the stages write them, the engine
-//! executes them, and the wording tells them as a story. A run is data so that the importers can produce one too.
+//! executes them, and the wording puts them into sentences. A run is data so that the importers can produce one too.
 
 pub(crate) mod audience;
 pub(crate) mod command;

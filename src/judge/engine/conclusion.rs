@@ -8,7 +8,7 @@ use crate::data::test::{Status, Test, TestResult};
 
 /// The course of a test's run.
 #[derive(Debug, Default)]
-pub(crate) struct Story {
+pub(crate) struct TestSteps {
     /// The steps so far, each with the time at which it began.
     pub(crate) begun: Vec<(u64, Step)>,
     /// The step that waited in vain for its situation.
@@ -17,7 +17,7 @@ pub(crate) struct Story {
     pub(crate) is_unmet: bool,
 }
 
-/// A step that can be told in a story.
+/// A step that can be put into words.
 pub(crate) trait Narrated {
     /// Returns the sentence for a step, without its full stop, or `None` if the step is not worth telling.
     fn told(self, run: &Run) -> Option<String>;
@@ -49,13 +49,13 @@ impl Test {
         }
     }
 
-    /// Adds the result to the test's finished run, and tells the story in the steps of its failure.
+    /// Adds the result to the test's finished run, and lists the test's steps in its failure.
     pub(crate) fn conclude(
         &self,
         run: &mut Run,
-        Story {
+        TestSteps {
             mut begun, missed, ..
-        }: Story,
+        }: TestSteps,
     ) {
         let Some(mut failure) = run.failure.take() else {
             let reason = missed
@@ -91,7 +91,7 @@ impl Test {
             .filter(|&(at_us, _)| at_us <= failure.at_us);
         let told =
             earlier.filter_map(|(at_us, step)| Some(run::Step::new(at_us, None, step.told(run)?)));
-        // The steps of a failure in the lab point to its RPCs, which the story does not.
+        // The steps of a failure in the lab point to its RPCs, which the test's steps do not.
         let first_kept = if self.is_of_lab() {
             0
         } else {

@@ -288,7 +288,7 @@ impl Judge {
             failure.is_at_start = matches!(self.phases.current, Phase::Starting | Phase::Waking);
         }
         // A named test knows why its own expectation matters.
-        let needs_diagnosis = !self.staged.story.is_unmet;
+        let needs_diagnosis = !self.staged.test_steps.is_unmet;
         if needs_diagnosis {
             crate::checks::inferred::read_since(&mut run, self.staged.failed_since_us);
         }
@@ -321,7 +321,7 @@ impl Judge {
         }
         review(&mut run);
         if let Some(test) = self.settings.test {
-            test.conclude(&mut run, self.staged.story);
+            test.conclude(&mut run, self.staged.test_steps);
         }
         diagnosis::keep_supported(&mut run);
         run

@@ -2,7 +2,7 @@
 //! the one judge.
 //!
 //! A stage is judged in two rounds. Its [`named`] tests each make the situation of one [`Rule`], so that a mistake fails
-//! at once and with a short story. Random runs follow, for the mistakes that no test foresees. Both go by reported
+//! at once and in a few steps. Random runs follow, for the mistakes that no test foresees. Both go by reported
 //! states and by answers, so the learner is free to design the messages.
 //!
 //! A correct design may avoid a test's situation, for example with pre-votes. The test is then not reached, which fails

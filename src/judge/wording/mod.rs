@@ -21,7 +21,7 @@ mod json;
 mod lab;
 mod progress;
 mod rules;
-mod story;
+mod steps;
 mod symptom;
 #[cfg(test)]
 mod tests;

@@ -224,7 +224,7 @@ impl Script {
         let is_kept = |it: &TimedAction| it.at_us <= for_us && is_repeatable(it, replicas);
         scenario.actions.retain(is_kept);
         cues.retain(|cue| is_kept(&cue.timed));
-        // Remove the story, because its text is true only for the original seed.
+        // Remove the narration, because its text is true only for the original seed.
         scenario.story = Story::default();
         if scenario.workload.operations_per_second == 0 {
             scenario.workload.operations_per_second = CLIENTS.operations_per_second;

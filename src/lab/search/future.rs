@@ -8,7 +8,7 @@ use crate::sim::notice::{Stuck, TraceEvent};
 use crate::sim::property::NO_STALE_READ;
 use crate::sim::scenario::StoryEvent;
 use crate::sim::view::LinkView;
-use crate::sim::{Recorder, World, story_event};
+use crate::sim::{Recorder, World, narration_event};
 
 /// The maximum number of events in a future. A very busy world ends early, which leaves time for other
 /// futures.
@@ -181,7 +181,7 @@ impl<'a> Future<'a> {
     fn hear(&mut self, awaited: Option<StoryEvent>) -> bool {
         let mut came = false;
         for notice in self.world.take_notices() {
-            if let Some(event) = story_event(&notice.what) {
+            if let Some(event) = narration_event(&notice.what) {
                 came |= awaited == Some(event);
                 if !self.seen.contains(&event) {
                     self.seen.push(event);

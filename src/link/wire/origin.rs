@@ -81,17 +81,17 @@ impl Origin {
         Some(origin)
     }
 
-    /// True if the scenario differs from this origin at most in its story.
+    /// True if the scenario differs from this origin at most in its narration.
     fn is_world_of(&self, scenario: &Scenario) -> bool {
-        let with_story = Scenario {
+        let with_narration = Scenario {
             story: scenario.story.clone(),
             ..self.scenario.clone()
         };
-        with_story == *scenario
+        with_narration == *scenario
     }
 
     /// Chooses the base scenario for a link: the shipped scenario with the same title, or else the default
-    /// scenario. An older edition is used if `scenario` differs from it at most in its story, and otherwise
+    /// scenario. An older edition is used if `scenario` differs from it at most in its narration, and otherwise
     /// the newest edition that agrees with `scenario` on whether candidates catch up.
     pub(in crate::link) fn of(scenario: &Scenario) -> Self {
         /// The names and titles of the shipped scenarios, cached so that not every file is parsed for every

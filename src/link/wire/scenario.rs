@@ -33,10 +33,10 @@ record!(Scenario, "a field of the scenario" {
     22: client_links,
 });
 
-/// The marker for a story of steps. No UTF-8 text begins with this byte.
+/// The marker for a narration of steps. No UTF-8 text begins with this byte.
 const STEPS: u8 = 0xff;
 
-/// A story is encoded either as plain text, which is the original format, or as a marker and a list of steps.
+/// A narration is encoded either as plain text, which is the original format, or as a marker and a list of steps.
 impl Wire for Story {
     const FORM: Form = Form::Bytes;
 

@@ -9,7 +9,7 @@ use crate::scenario::action::{Action, Target};
 use crate::server::Server;
 use crate::view::trace::TraceEvent;
 use crate::view::{RoleKind, Status};
-use crate::world::{World, is_about, story_event};
+use crate::world::{World, is_about, narration_event};
 
 /// The state kept between events for a condition and its nested conditions.
 #[derive(Clone, Debug, Default)]
@@ -238,7 +238,7 @@ fn is_meant(goal: &Goal, what: &TraceEvent) -> bool {
         }
         _ => (None, None),
     };
-    goal.event == story_event(what)
+    goal.event == narration_event(what)
         && about(goal, |id| is_about(what, id))
         && goal.client.is_none_or(|it| client == Some(it))
         && goal

@@ -26,13 +26,13 @@ pub mod concern;
 mod defaults;
 mod error;
 mod limits;
+mod narration;
 mod parse;
 pub mod ratio;
 mod reader;
 mod rules;
 mod settings;
 mod shipped;
-mod story;
 
 use raftarium_raft::ReplicaId;
 use raftarium_raft::flaw::Flaw;
@@ -43,6 +43,7 @@ use self::action::Action;
 pub use self::error::{Place, ScenarioError};
 pub(crate) use self::limits::clocks_together;
 pub use self::limits::{validate_action, validate_operation};
+pub use self::narration::{Story, StoryEvent, StoryStep};
 #[doc(hidden)]
 pub use self::parse::from_json_with_rules;
 pub(crate) use self::parse::read_field;
@@ -55,7 +56,6 @@ pub use self::settings::{
     ReadMode, ReplicationMode, SnapshotSettings, StoreSettings, Timers, Timing, Workload,
 };
 pub use self::shipped::{Shipped, demonstrations, shipped};
-pub use self::story::{Story, StoryEvent, StoryStep};
 
 /// A description of a simulated cluster: its replicas, the behaviour of its network and disks, its workload,
 /// and its timed actions.

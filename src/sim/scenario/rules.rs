@@ -229,7 +229,7 @@ impl RuleName {
 
     /// Returns a description of the change and its consequences.
     pub fn story(self) -> String {
-        self.story_text().english()
+        self.description_text().english()
     }
 
     /// Returns the [title](Self::title) for translation.
@@ -241,11 +241,11 @@ impl RuleName {
         }
     }
 
-    /// Returns the [story](Self::story) for translation.
+    /// Returns the [description](Self::story) for translation.
     #[doc(hidden)]
-    pub fn story_text(self) -> Text {
+    pub fn description_text(self) -> Text {
         match self {
-            Self::Flaw(flaw) => flaw.story_text(),
+            Self::Flaw(flaw) => flaw.effect_text(),
             Self::Variant(variant) => variant.title_text().then(variant.effect_text()),
         }
     }
@@ -263,7 +263,7 @@ impl RuleName {
     #[doc(hidden)]
     pub fn effect_text(self) -> Text {
         match self {
-            Self::Flaw(flaw) => flaw.story_text(),
+            Self::Flaw(flaw) => flaw.effect_text(),
             Self::Variant(variant) => variant.effect_text(),
         }
     }

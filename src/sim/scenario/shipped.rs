@@ -102,7 +102,7 @@ mod tests {
     }
 
     #[test]
-    fn every_shipped_scenario_is_valid_and_has_a_story() {
+    fn every_shipped_scenario_is_valid_and_has_a_narration() {
         for file in all() {
             let scenario = file.scenario();
             assert!(!scenario.title.is_empty(), "{}", file.name);

@@ -42,7 +42,7 @@ pub struct TermRun {
     pub term: Term,
 }
 
-/// The moment at which a step of a scenario's story (its narration) was reached.
+/// The moment at which a step of a scenario's narration was reached.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
 pub struct StoryMoment {

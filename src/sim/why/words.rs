@@ -39,13 +39,13 @@ pub(super) fn listed(ids: &[ReplicaId], join: Join) -> Text {
 }
 
 /// Names and describes a rule that is broken on purpose.
-pub(super) fn on_purpose(rule: &dyn ToText, source: &str, story: Text) -> Text {
-    sentence!(on_purpose, rule = rule.to_text(), source = cited(source)).then(story)
+pub(super) fn on_purpose(rule: &dyn ToText, source: &str, effect: Text) -> Text {
+    sentence!(on_purpose, rule = rule.to_text(), source = cited(source)).then(effect)
 }
 
 /// Describes a deliberately broken rule, and what the correct rule would have decided.
 pub(super) fn broken(flaw: Flaw, correct: CorrectDecision) -> Text {
-    let rule = on_purpose(&flaw.name(), flaw.source(), flaw.story_text());
+    let rule = on_purpose(&flaw.name(), flaw.source(), flaw.effect_text());
     let decision = match correct {
         CorrectDecision::Commit(CommitDecision::OlderTerm {
             index,

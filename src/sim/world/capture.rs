@@ -127,10 +127,10 @@ impl World {
         }
     }
 
-    /// Returns the moment at which each step of the scenario's story was reached, for the steps reached so
+    /// Returns the moment at which each step of the scenario's narration was reached, for the steps reached so
     /// far.
     pub fn story(&self) -> Vec<StoryMoment> {
-        self.observers.story.moments(self.events, self.now_us)
+        self.observers.narration.moments(self.events, self.now_us)
     }
 
     /// Returns the entries that any replica has applied, in order. This includes compacted entries, as far

@@ -144,9 +144,9 @@ fn fields_that_nobody_reads_are_passed_over_with_a_remark() {
             assert!(table.contains(said), "{said}: {table}");
         }
     }
-    // On the page, the remarks appear as the scenario's story.
-    let story = watched(&text).story.to_string();
-    assert!(story.contains("comment is ignored"), "{story}");
+    // On the page, the remarks appear as the scenario's narration.
+    let narration = watched(&text).story.to_string();
+    assert!(narration.contains("comment is ignored"), "{narration}");
     // Only the first 20 remarks are listed.
     let many: Vec<String> = (0..1_000).map(|it| format!("\"x{it}\": 0, ")).collect();
     let many = many.concat();

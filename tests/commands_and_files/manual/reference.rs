@@ -24,7 +24,7 @@ const SOURCES: &[&str] = &[
     "src/sim/scenario/action.rs",
     "src/sim/scenario/mod.rs",
     "src/sim/scenario/settings.rs",
-    "src/sim/scenario/story.rs",
+    "src/sim/scenario/narration.rs",
 ];
 
 /// The file that defines the groups of actions, whose table has no type.

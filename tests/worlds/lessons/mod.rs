@@ -71,7 +71,7 @@ fn files(folder: &str) -> Vec<(PathBuf, String)> {
 /// One of the lessons, or the exam.
 pub(crate) struct Chapter {
     pub(crate) name: String,
-    /// The parts that end with a task, each with its position. The other parts are stories.
+    /// The parts that end with a task, each with its position. The other parts are scenarios.
     pub(crate) lessons: Vec<(usize, Lesson)>,
 }
 
@@ -86,8 +86,8 @@ pub(crate) fn course() -> Vec<Chapter> {
         }
         let mut lessons = Vec::new();
         for (number, part) in (0..).zip(read["parts"].as_array().expect("it has parts")) {
-            if let Some(story) = part.as_str() {
-                assert!(Shipped::by_name(story).is_some(), "{name}: {story}");
+            if let Some(scenario) = part.as_str() {
+                assert!(Shipped::by_name(scenario).is_some(), "{name}: {scenario}");
                 continue;
             }
             let lesson = Lesson::from_json(&part.to_string());
@@ -153,7 +153,7 @@ fn the_course_is_whole() {
 }
 
 #[test]
-fn what_the_stories_say_is_so() {
+fn what_the_narrations_say_is_so() {
     let mut faults = Faults::default();
     for (path, text) in files("stories") {
         let stem = path.file_stem().expect("it has one").to_string_lossy();
@@ -321,7 +321,7 @@ fn every_scenario_that_ships_is_a_lesson() {
 const MAJORITY: &str = include_str!("majority.json");
 
 #[test]
-fn a_lesson_is_opened_as_its_run_with_its_steps_as_the_story() {
+fn a_lesson_is_opened_as_its_run_with_its_steps_as_the_narration() {
     let read = Document::read(MAJORITY).expect("it holds a recording");
     assert!(matches!(read, Document::Recording(_)));
     let lesson = Lesson::from_json(MAJORITY).expect("it is valid");
@@ -331,7 +331,7 @@ fn a_lesson_is_opened_as_its_run_with_its_steps_as_the_story() {
 }
 
 #[test]
-fn a_lesson_is_followed_as_a_story() {
+fn a_lesson_is_followed_as_a_narration() {
     let lesson = Lesson::read(MAJORITY).expect("it is valid");
     let mut timeline = Timeline::follow(lesson.recording()).expect("it can be followed");
     let step = SeekRequest::to(SeekTo::StoryStep(0));
@@ -400,7 +400,7 @@ fn a_fault_is_told_with_its_place() {
     let said = Lesson::from_json(faulty).expect_err("nobody is there");
     assert_eq!(said.path, "recording.scenario.replicas");
 
-    let story = Shipped::by_name("first-election").expect("it ships");
+    let file = Shipped::by_name("first-election").expect("it ships");
     for (more, fault) in [
         ("[{}]", "the story has 5 steps, but this list has 1"),
         (
@@ -412,7 +412,7 @@ fn a_fault_is_told_with_its_place() {
             "steps[3].so.leader: there is no replica 9",
         ),
     ] {
-        let said = Lesson::of_story_with(&story, more)
+        let said = Lesson::of_story_with(&file, more)
             .expect_err(more)
             .to_string();
         assert!(said.starts_with(fault), "{more}: {said}");

@@ -9,7 +9,7 @@ mod claims;
 mod entries;
 mod flaws;
 mod reports;
-mod stories;
+mod shipped;
 mod translation;
 mod truth;
 

@@ -1,6 +1,6 @@
 //! `raftarium judge --stage`: one campaign for each stage, until a stage fails.
 //!
-//! A stage's named tests come first, and its random runs are skipped if one fails, since the test's short story is the
+//! A stage's named tests come first, and its random runs are skipped if one fails, since the test's few steps are the
 //! better explanation. `ladder` prints the results of all stages, and `gradescope` turns them into points.
 
 mod checklist;

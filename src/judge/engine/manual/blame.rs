@@ -93,11 +93,11 @@ pub(super) struct Awaited {
 
 impl Judge {
     pub(super) fn awaited(&self) -> Awaited {
-        let story = &self.staged.story;
-        let (begun_us, step) = story.begun.last().copied().unzip();
+        let test_steps = &self.staged.test_steps;
+        let (begun_us, step) = test_steps.begun.last().copied().unzip();
         Awaited {
             since_us: self.staged.failed_since_us.or(begun_us),
-            unmet: step.filter(|_| story.is_unmet),
+            unmet: step.filter(|_| test_steps.is_unmet),
         }
     }
 }

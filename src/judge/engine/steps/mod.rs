@@ -26,7 +26,7 @@ use std::collections::VecDeque;
 use raftarium_raft::rng::Pcg32;
 pub(super) use stage_scripts::scripts_of;
 
-use super::conclusion::Story;
+use super::conclusion::TestSteps;
 use super::faults::{BRIDGE, index};
 use super::resends::Attempts;
 use super::scripts::{Running, Script};
@@ -67,7 +67,7 @@ pub(super) struct Staged {
     pub(super) failed_since_us: Option<u64>,
     has_checked_reports: bool,
     /// The course of a named test.
-    pub(super) story: Story,
+    pub(super) test_steps: TestSteps,
 }
 
 /// A script that is running.

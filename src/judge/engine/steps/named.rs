@@ -93,7 +93,7 @@ impl Judge {
 }
 
 impl Steps {
-    /// Starts or continues any step of a named test, and records it in the story. Returns true if it is complete.
+    /// Starts or continues any step of a named test, and records it. Returns true if it is complete.
     pub(super) fn take_in_test(&mut self, judge: &mut Judge, test: &Test, step: Step) -> bool {
         if self.is_new {
             let baseline = |node: usize| Baseline {
@@ -105,7 +105,7 @@ impl Steps {
                 before: (0..judge.nodes.len()).map(baseline).collect(),
                 ..Progress::default()
             };
-            judge.staged.story.begun.push((judge.now_us, step));
+            judge.staged.test_steps.begun.push((judge.now_us, step));
         }
         let is_complete = self.take(judge, step);
         let (passed_us, wait_us) = (judge.now_us - self.since_us, judge.settings.wait_us);
@@ -126,7 +126,7 @@ impl Steps {
                 judge.check_reports(true);
                 let failure = test.unmet(step, &judge.recorder.run, passed_us);
                 judge.recorder.fail(None, judge.now_us, failure);
-                judge.staged.story.is_unmet = true;
+                judge.staged.test_steps.is_unmet = true;
                 false
             }
             Step::TimeOut(..) | Step::WriteUntilSnapshot(_) | Step::LagUntilSnapshot(..) => {
@@ -137,7 +137,7 @@ impl Steps {
             _ => judge.control.stops_clocks && passed_us >= wait_us * 9 / 10,
         };
         if is_missed && !judge.is_over() {
-            judge.staged.story.missed = Some(step);
+            judge.staged.test_steps.missed = Some(step);
             judge.enter(Phase::Over);
         }
         is_complete

@@ -2,14 +2,14 @@
 
 use raftarium_sentence::sentence;
 
-use super::culprit::Story;
+use super::culprit::RpcSteps;
 use crate::mit::calls::Call;
 use crate::mit::replies::Meaning;
 use crate::mit::{Watch, When};
 
 impl Watch {
     /// Blames the reply that gave an entry from an earlier term its majority (Figure 8).
-    pub(super) fn older_term_commit(&self, when: When, index: i64, term: i64) -> Option<Story> {
+    pub(super) fn older_term_commit(&self, when: When, index: i64, term: i64) -> Option<RpcSteps> {
         let leader = When {
             node: self.votes.leader_of(term)?,
             ..when
@@ -35,14 +35,14 @@ impl Watch {
         );
         let step = self.reply_step(call, &event).filter(|_| last.term < term)?;
         Some(
-            Story::of(step)
+            RpcSteps::of(step)
                 .after(self.acceptance_step(call))
                 .about(index),
         )
     }
 
     /// Explains why an index was applied that no majority has.
-    pub(super) fn early_commit(&self, when: When, index: i64) -> Option<Story> {
+    pub(super) fn early_commit(&self, when: When, index: i64) -> Option<RpcSteps> {
         let is_own = |call: &&Call| call.caller == when.node && call.out.sent_us <= when.at_us;
         let led = self
             .calls
@@ -64,7 +64,7 @@ impl Watch {
             commit if commit < index => {
                 let (caller, receiver) = self.parties(call);
                 let event = sentence!(beyond_commit, caller, receiver, commit, index);
-                Some(Story::of(self.request_step(call, &event)?).about(index))
+                Some(RpcSteps::of(self.request_step(call, &event)?).about(index))
             }
             _ => self.miscounted_reply(
                 When {
@@ -78,7 +78,7 @@ impl Watch {
     }
 
     /// Blames a reply that the leader of `term` may have taken for a copy of the entry at `index`.
-    fn miscounted_reply(&self, leader: When, index: i64, term: i64) -> Option<Story> {
+    fn miscounted_reply(&self, leader: When, index: i64, term: i64) -> Option<RpcSteps> {
         let since_us = self.votes.campaign_us(leader.in_term(term))?;
         let mut replies = self.returned_to(leader);
         replies.retain(|call| call.append().is_some() && call.returned_us() >= Some(since_us));
@@ -112,14 +112,14 @@ impl Watch {
             .acceptance_step(call)
             .filter(|_| call.says(Meaning::Yes));
         Some(
-            Story::of(self.reply_step(call, &event)?)
+            RpcSteps::of(self.reply_step(call, &event)?)
                 .after(accepted)
                 .about(index),
         )
     }
 
     /// Explains why a peer has applied another entry at this index than the others.
-    pub(super) fn wrong_entry(&self, when: When, index: i64) -> Option<Story> {
+    pub(super) fn wrong_entry(&self, when: When, index: i64) -> Option<RpcSteps> {
         let own_term = self.applies.conflicting_term?;
         let mut calls = self.handled_by(when);
         calls.retain(|call| call.append().is_some_and(|append| append.term > own_term));
@@ -160,6 +160,6 @@ impl Watch {
                 own_term
             )
         };
-        Some(Story::of(self.request_step(call, &event)?).about(index))
+        Some(RpcSteps::of(self.request_step(call, &event)?).about(index))
     }
 }

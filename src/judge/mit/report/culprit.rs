@@ -10,7 +10,7 @@ use crate::mit::rpc::Request;
 use crate::mit::{Watch, When};
 
 /// The RPCs behind a failure.
-pub(super) struct Story {
+pub(super) struct RpcSteps {
     pub(super) culprit: Step,
     /// The earlier RPCs without which the guilty one would be harmless.
     pub(super) before: Vec<Step>,
@@ -20,7 +20,7 @@ pub(super) struct Story {
     cut: Option<i64>,
 }
 
-impl Story {
+impl RpcSteps {
     pub(super) fn of(culprit: Step) -> Self {
         Self {
             culprit,
@@ -42,7 +42,7 @@ impl Story {
         }
     }
 
-    /// Marks the entry that the story is about.
+    /// Marks the entry that the guilty RPC is about.
     pub(super) fn about(mut self, index: i64) -> Self {
         self.culprit.index = u64::try_from(index).ok();
         self
@@ -57,8 +57,8 @@ impl Watch {
             .position(|name| Some(name) == failure.node.as_ref());
         let at_us = failure.at_us;
         let when = node.map(|node| When { node, at_us });
-        let story = match failure.symptom.as_deref() {
-            Some(Symptom::Lab { .. }) => when.and_then(|when| self.story(when, failure)),
+        let steps = match failure.symptom.as_deref() {
+            Some(Symptom::Lab { .. }) => when.and_then(|when| self.guilty_rpcs(when, failure)),
             _ if failure.is_outage() && self.stuck.is_none() => {
                 self.endless_rejection(at_us, None).inspect(|_| {
                     // This clue counts the replies of all followers together, and so points elsewhere.
@@ -69,12 +69,12 @@ impl Watch {
             }
             _ => None,
         };
-        let Some(Story {
+        let Some(RpcSteps {
             mut culprit,
             mut before,
             causes,
             cut,
-        }) = story
+        }) = steps
         else {
             return;
         };
@@ -102,7 +102,7 @@ impl Watch {
         failure.steps.extend(last);
     }
 
-    fn story(&self, when: When, failure: &Failure) -> Option<Story> {
+    fn guilty_rpcs(&self, when: When, failure: &Failure) -> Option<RpcSteps> {
         let Symptom::Lab {
             breach,
             did,
@@ -148,7 +148,7 @@ impl Watch {
     }
 
     /// Explains why a peer no longer has the entry at `index`. `log_end` is where its log is known to end now.
-    fn lost_entry(&self, when: When, index: i64, log_end: Option<i64>) -> Option<Story> {
+    fn lost_entry(&self, when: When, index: i64, log_end: Option<i64>) -> Option<RpcSteps> {
         let mut accepted = self.handled_by(when);
         accepted.retain(|call| !call.says(Meaning::No) && call.end().is_some());
         let last = accepted.iter().rposition(|call| call.end() >= Some(index));
@@ -181,10 +181,10 @@ impl Watch {
                 end = stored?.end()?,
                 restart = Seconds(restart_us)
             );
-            return Some(Story {
+            return Some(RpcSteps {
                 // A rejection shows only that this entry is gone.
                 cut: log_end.is_none().then_some(index - 1),
-                ..Story::of(self.request_step(stored?, &event)?).about(index)
+                ..RpcSteps::of(self.request_step(stored?, &event)?).about(index)
             });
         }
         let (cut, end) = (cut?, cut?.end()?);
@@ -207,17 +207,17 @@ impl Watch {
             None => sentence!(short_snapshot, caller, receiver, sent, end, had),
         };
         let stored = stored.and_then(|call| self.acceptance_step(call));
-        let story = Story::of(self.request_step(cut, &event)?)
+        let steps = RpcSteps::of(self.request_step(cut, &event)?)
             .after(stored)
             .about(end + 1);
-        Some(Story {
+        Some(RpcSteps {
             cut: Some(end),
-            ..story.because(Cause::LogCut)
+            ..steps.because(Cause::LogCut)
         })
     }
 
     /// Blames the last change of a peer's log, if that was an `InstallSnapshot` and the log now ends with an earlier term.
-    fn misread_snapshot(&self, when: When, index: i64, own_term: i64) -> Option<Story> {
+    fn misread_snapshot(&self, when: When, index: i64, own_term: i64) -> Option<RpcSteps> {
         let changes_log = |call: &&Call| {
             !call.says(Meaning::No)
                 && call.end().is_some()
@@ -244,11 +244,11 @@ impl Watch {
         let (caller, receiver) = self.parties(call);
         let event = sentence!(snapshot_end, caller, receiver, end, term);
         let step = self.request_step(call, &event)?;
-        Some(Story::of(step).about(end).because(cause))
+        Some(RpcSteps::of(step).about(end).because(cause))
     }
 
     /// Explains why the leader of a term lacked the committed entry at `index`.
-    pub(super) fn incomplete_leader(&self, when: When, term: i64, index: i64) -> Option<Story> {
+    pub(super) fn incomplete_leader(&self, when: When, term: i64, index: i64) -> Option<RpcSteps> {
         let node = self.votes.leader_of(term)?;
         let is_campaign =
             |call: &Call| call.caller == node && call.vote().is_some_and(|vote| vote.term == term);
@@ -262,22 +262,22 @@ impl Watch {
             index,
             Some(log_end),
         );
-        if let Some(story) = lost.filter(|story| story.cut.is_some()) {
+        if let Some(steps) = lost.filter(|steps| steps.cut.is_some()) {
             // The campaign has already shown the shorter log.
-            return Some(Story { cut: None, ..story });
+            return Some(RpcSteps { cut: None, ..steps });
         }
-        let mut story = self.vote_for_older_log(when, is_campaign)?;
+        let mut steps = self.vote_for_older_log(when, is_campaign)?;
         // A voter that has lost the entry in a restart grants the vote even if it compares logs correctly.
-        let held_us = self.applies.started_us(index).unwrap_or(0)..=story.culprit.at_us;
-        let mut restarts = self.boots_us[story.culprit.lane?].iter().skip(1);
+        let held_us = self.applies.started_us(index).unwrap_or(0)..=steps.culprit.at_us;
+        let mut restarts = self.boots_us[steps.culprit.lane?].iter().skip(1);
         if restarts.any(|us| held_us.contains(us)) {
-            story.causes = vec![Cause::LogUnsaved, Cause::VotesForOlderLog];
+            steps.causes = vec![Cause::LogUnsaved, Cause::VotesForOlderLog];
         }
-        Some(story)
+        Some(steps)
     }
 
     /// Blames the last `InstallSnapshot` that a peer has received, if it had no bytes.
-    fn empty_snapshot(&self, when: When, index: Option<i64>) -> Option<Story> {
+    fn empty_snapshot(&self, when: When, index: Option<i64>) -> Option<RpcSteps> {
         let (call, snapshot) =
             self.handled_by(when)
                 .into_iter()
@@ -298,7 +298,7 @@ impl Watch {
             Some(at) => sentence!(empty_snapshot_after_restart, caller, receiver, end, at),
             None => sentence!(empty_snapshot, caller, receiver, end),
         };
-        Some(Story::of(self.request_step(call, &event)?))
+        Some(RpcSteps::of(self.request_step(call, &event)?))
     }
 
     /// Returns the calls that have reached a peer by this time, in the order in which it handled them.

@@ -2,7 +2,7 @@
 
 use raftarium_sentence::sentence;
 
-use super::culprit::Story;
+use super::culprit::RpcSteps;
 use crate::data::failure::{Cause, Seconds};
 use crate::data::run::Step;
 use crate::mit::calls::Call;
@@ -11,7 +11,7 @@ use crate::mit::{Watch, When};
 
 impl Watch {
     /// Explains how a peer came to lead a term that it has not won.
-    pub(super) fn false_election(&self, when: When, term: i64) -> Option<Story> {
+    pub(super) fn false_election(&self, when: When, term: i64) -> Option<RpcSteps> {
         let is_campaign = |call: &&Call| {
             call.caller == when.node && call.vote().is_some_and(|vote| vote.term == term)
         };
@@ -19,7 +19,7 @@ impl Watch {
         let news = self.news_of_term(when, term);
         let since_us = campaign
             .map(|call| call.out.sent_us)
-            .or(news.as_ref().map(|story| story.culprit.at_us))?;
+            .or(news.as_ref().map(|steps| steps.culprit.at_us))?;
         let mut replies = self.returned_to(when);
         replies.retain(|call| call.vote().is_some());
         // A reply may wait for the lock while the next election begins, so the last one always counts.
@@ -41,21 +41,21 @@ impl Watch {
             } else {
                 sentence!(last_vote, caller, receiver, needed)
             };
-            return Some(Story::of(self.reply_step(last, &event)?));
+            return Some(RpcSteps::of(self.reply_step(last, &event)?));
         };
         let asked = granted_term(stale)?;
         let (caller, receiver) = self.parties(stale);
         let event = sentence!(stale_vote, caller, receiver, asked, term);
-        let story = Story::of(self.reply_step(stale, &event)?);
+        let steps = RpcSteps::of(self.reply_step(stale, &event)?);
         Some(
-            story
+            steps
                 .after(self.vote_step(stale, asked))
                 .because(Cause::VotesMiscounted),
         )
     }
 
     /// Blames the first request or reply that told a peer of this term.
-    fn news_of_term(&self, when: When, term: i64) -> Option<Story> {
+    fn news_of_term(&self, when: When, term: i64) -> Option<RpcSteps> {
         let request = self
             .handled_by(when)
             .into_iter()
@@ -90,11 +90,11 @@ impl Watch {
             .flatten()
             .filter(|step| term > 0 && step.at_us <= passed_us)
             .min_by_key(|step| step.at_us)
-            .map(Story::of)
+            .map(RpcSteps::of)
     }
 
     /// Blames a vote that a peer has granted in a term in which it had voted for another peer, or for itself.
-    pub(super) fn second_vote(&self, when: When, term: i64) -> Option<Story> {
+    pub(super) fn second_vote(&self, when: When, term: i64) -> Option<RpcSteps> {
         let mut granted = self.handled_by(when);
         granted.retain(|call| granted_term(call) == Some(term) && call.caller != when.node);
         let last = granted.last()?;
@@ -119,7 +119,7 @@ impl Watch {
         let first = first.and_then(|call| self.vote_step(call, term));
         let cause = restart.map_or(Cause::VotesTwice, |_| Cause::VoteUnsaved);
         Some(
-            Story::of(self.request_step(last, &event)?)
+            RpcSteps::of(self.request_step(last, &event)?)
                 .after(first)
                 .because(cause),
         )
@@ -135,7 +135,7 @@ impl Watch {
         &self,
         when: When,
         fits: impl Fn(&Call) -> bool,
-    ) -> Option<Story> {
+    ) -> Option<RpcSteps> {
         let calls = self.calls.history.iter().rev();
         let mut granted = calls.filter(|call| {
             granted_term(call).is_some() && call.handled_us() <= Some(when.at_us) && fits(call)
@@ -155,7 +155,7 @@ impl Watch {
             let step = self
                 .request_step(call, &event)
                 .filter(|_| (theirs.term, theirs.index) < (own.term, own.index))?;
-            Some(Story::of(step).about(own.index))
+            Some(RpcSteps::of(step).about(own.index))
         })
     }
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use raftarium_sentence::sentence;
 
-use super::culprit::Story;
+use super::culprit::RpcSteps;
 use crate::data::failure::Cause;
 use crate::mit::Watch;
 use crate::mit::calls::Call;
@@ -16,7 +16,11 @@ const ROUNDS_MIN: usize = 10;
 
 impl Watch {
     /// Blames the rejection that the latest leader has heard most often before a deadline, from `follower` or from any.
-    pub(super) fn endless_rejection(&self, at_us: u64, follower: Option<usize>) -> Option<Story> {
+    pub(super) fn endless_rejection(
+        &self,
+        at_us: u64,
+        follower: Option<usize>,
+    ) -> Option<RpcSteps> {
         let since_us = at_us.saturating_sub(self.wait_us);
         let is_recent = |call: &&Call| {
             call.returned_us()
@@ -60,13 +64,13 @@ impl Watch {
             previous,
             repeats = calls.len() - 1
         );
-        let story = Story::of(self.reply_step(calls[0], &event)?).about(previous);
+        let steps = RpcSteps::of(self.reply_step(calls[0], &event)?).about(previous);
         // A leader that answers the rejections with snapshots has done its part.
         let snapshots = self.calls.history.iter().filter(is_recent).filter(|call| {
             matches!(call.request, Request::Snapshot(_))
                 && (call.caller, call.receiver) == (calls[0].caller, calls[0].receiver)
         });
-        Some(story.because(if snapshots.count() >= ROUNDS_MIN / 2 {
+        Some(steps.because(if snapshots.count() >= ROUNDS_MIN / 2 {
             Cause::SnapshotIgnored
         } else if self.applies.may_be_compacted(previous.max(1)) {
             Cause::SnapshotNotSent

@@ -39,7 +39,7 @@ pub enum SeekTo {
     /// The moment right after the most recent event of this kind, not counting the event that is displayed
     /// now.
     Previous(MarkKind),
-    /// The moment right after the scenario's story reaches this step, counted from 0. The search only goes
+    /// The moment right after the scenario's narration reaches this step, counted from 0. The search only goes
     /// forward: if the step has already been reached, the displayed moment stays the same.
     StoryStep(u32),
     /// The furthest moment that the branch has ever reached.
@@ -97,7 +97,7 @@ pub(super) enum Aim {
     At(Target),
     Forward(Forward),
     Backward(Box<Backward>),
-    Story {
+    Narration {
         step: usize,
         until_us: u64,
     },

@@ -51,8 +51,13 @@ impl Timeline {
         }
     }
 
-    /// Runs forward until the story reaches the given step.
-    pub(super) fn search_story(&mut self, step: usize, until_us: u64, budget: &mut u64) -> Found {
+    /// Runs forward until the narration reaches the given step.
+    pub(super) fn search_narration(
+        &mut self,
+        step: usize,
+        until_us: u64,
+        budget: &mut u64,
+    ) -> Found {
         loop {
             if let Some(came) = self.world().story().get(step) {
                 return Found::At(came.events);

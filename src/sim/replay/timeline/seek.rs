@@ -21,9 +21,9 @@ use crate::replay::tree::{Branch, BranchId};
 /// A forward search gives up this many microseconds after the furthest moment that the branch has reached.
 const SEARCH_BEYOND_US: u64 = 600_000_000;
 
-/// A search for a story step gives up this many microseconds of virtual time after the moment at which the
+/// A search for a narration step gives up this many microseconds of virtual time after the moment at which the
 /// seek began.
-const STORY_BEYOND_US: u64 = 60_000_000;
+const NARRATION_BEYOND_US: u64 = 60_000_000;
 
 /// The progress of a seek.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -32,7 +32,7 @@ pub struct SeekProgress {
     /// True if the seek has finished. The target may already be displayed shortly before then, but without
     /// the notices that precede it.
     pub done: bool,
-    /// False if a search (for the next or previous match, or for a story step) has found nothing. The
+    /// False if a search (for the next or previous match, or for a narration step) has found nothing. The
     /// timeline then returns to the moment at which the seek began.
     pub found: bool,
     /// The displayed moment.
@@ -145,9 +145,9 @@ impl Timeline {
                 until: after,
                 last: None,
             })),
-            SeekTo::StoryStep(step) => Aim::Story {
+            SeekTo::StoryStep(step) => Aim::Narration {
                 step: usize::try_from(step).unwrap_or(usize::MAX),
-                until_us: origin.moment.at_us + STORY_BEYOND_US,
+                until_us: origin.moment.at_us + NARRATION_BEYOND_US,
             },
             _ => target.map_or(Aim::Reached, Aim::At),
         };
@@ -196,7 +196,7 @@ impl Timeline {
             Aim::Forward(it) if it.until == u64::MAX => self.events_until(it.until_us),
             Aim::Forward(it) => it.until.saturating_sub(now.events).max(1),
             Aim::Backward(it) => it.until.saturating_sub(it.from) + 1,
-            Aim::Story { until_us, .. } => self.events_until(*until_us),
+            Aim::Narration { until_us, .. } => self.events_until(*until_us),
             Aim::Recall(it) => it.until.saturating_sub(it.world.world.events()).max(1),
         };
         SeekProgress {
@@ -249,7 +249,7 @@ impl Timeline {
             Aim::Recall(recall) => return self.recall(recall, budget).then_some(Aim::Reached),
             Aim::Forward(search) => self.search_forward(search, budget),
             Aim::Backward(search) => self.search_backward(search, budget),
-            Aim::Story { step, until_us } => self.search_story(*step, *until_us, budget),
+            Aim::Narration { step, until_us } => self.search_narration(*step, *until_us, budget),
         };
         match found {
             // A backward search replays separate worlds, so the displayed world has not moved yet.

@@ -15,8 +15,8 @@ use raftarium_raft::{
 use raftarium_sentence::Text;
 
 use super::lease::Leases;
+use super::narration::NarrationProgress;
 use super::servers::Servers;
-use super::story::StoryProgress;
 use crate::causality::Tracer;
 use crate::checkers::{Checkers, ReadId, StaleRead};
 use crate::client::{ClientFact, Request};
@@ -61,7 +61,7 @@ pub(crate) struct Observers {
     broken_reported: usize,
     /// The replicas whose disks have lost durable data.
     pub(super) forgetful: Vec<ReplicaId>,
-    pub(super) story: StoryProgress,
+    pub(super) narration: NarrationProgress,
     /// The goals that are being tracked, if any. They are not part of the world's state.
     pub(crate) pursuit: Option<Box<Pursuit>>,
     /// The rules that are, or once were, deliberately broken in this world.
@@ -89,7 +89,7 @@ impl Observers {
             violation: None,
             broken_reported: 0,
             forgetful: Vec::new(),
-            story: StoryProgress::new(&scenario.story),
+            narration: NarrationProgress::new(&scenario.story),
             pursuit: None,
             flaws: rules.added_to(scenario.flaw.into(), None),
             second_vote: None,
@@ -118,7 +118,7 @@ impl Observers {
             event: self.event,
             what,
         };
-        self.story.on_notice(&notice);
+        self.narration.on_notice(&notice);
         self.notices.push_back(notice);
     }
 
@@ -136,7 +136,7 @@ impl Observers {
     pub(super) fn begin(&mut self, event: u64, now_us: u64, action: &Action) {
         self.event = event;
         self.now_us = now_us;
-        self.story.on_event(event, now_us);
+        self.narration.on_event(event, now_us);
         self.digest.add(event);
         self.digest.add(now_us);
         self.digest.add_action(action);

@@ -50,7 +50,7 @@ mod with_node {
 
     #[test]
     #[ignore = "needs Node.js"]
-    fn a_failed_test_has_its_rule_story_and_report_and_earlier_stages_keep_their_points() {
+    fn a_failed_test_has_its_rule_steps_and_report_and_earlier_stages_keep_their_points() {
         let folder = starter("javascript", "old-vote");
         let solution = fs::read_to_string(folder.join(SOLUTIONS).join("elections.js")).unwrap();
         fs::write(

@@ -1,4 +1,4 @@
-//! Tests that every shipped scenario, run with the seed in its file, shows what its story describes.
+//! Tests that every shipped scenario, run with the seed in its file, shows what its narration describes.
 
 mod basics;
 mod beyond;

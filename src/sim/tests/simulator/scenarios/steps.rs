@@ -1,4 +1,4 @@
-//! Tests that the steps of each story occur in order when the scenario runs with the seed in its file.
+//! Tests that the steps of each narration occur in order when the scenario runs with the seed in its file.
 
 use raftarium_raft::{LogIndex, ReplicaId};
 use raftarium_sim::notice::TraceEvent;
@@ -8,11 +8,11 @@ use raftarium_sim::{Recording, World};
 
 use super::show::{SECOND, Show};
 
-/// The time by which every story has reached its last step.
+/// The time by which every narration has reached its last step.
 const END: u64 = 10 * SECOND;
 
 #[test]
-fn every_story_has_steps_and_all_of_them_are_reached() {
+fn every_narration_has_steps_and_all_of_them_are_reached() {
     for file in shipped().iter().chain(demonstrations()) {
         let name = file.name;
         let scenario = file.scenario();

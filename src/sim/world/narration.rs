@@ -1,4 +1,4 @@
-//! Tracks the progress of a scenario's story. It only observes, and does not affect the run.
+//! Tracks the progress of a scenario's narration. It only observes, and does not affect the run.
 
 use std::sync::Arc;
 
@@ -8,17 +8,17 @@ use crate::scenario::{Story, StoryEvent, StoryStep};
 use crate::view::trace::{Notice, TraceEvent};
 use crate::view::{Endpoint, StoryMoment};
 
-/// The steps of a story, and the moments at which they were reached, in order.
+/// The steps of a narration, and the moments at which they were reached, in order.
 #[derive(Clone, Debug)]
-pub(crate) struct StoryProgress {
+pub(crate) struct NarrationProgress {
     steps: Arc<[StoryStep]>,
     came: Vec<StoryMoment>,
 }
 
-impl StoryProgress {
-    pub(super) fn new(story: &Story) -> Self {
+impl NarrationProgress {
+    pub(super) fn new(narration: &Story) -> Self {
         Self {
-            steps: story.steps().into(),
+            steps: narration.steps().into(),
             came: Vec::new(),
         }
     }
@@ -28,7 +28,7 @@ impl StoryProgress {
         self.pass_time(event.saturating_sub(1), now_us);
     }
 
-    /// Advances the story if the notice is the event that the next step waits for.
+    /// Advances the narration if the notice is the event that the next step waits for.
     pub(super) fn on_notice(&mut self, notice: &Notice) {
         if self.came.len() == self.steps.len() {
             return;
@@ -36,7 +36,7 @@ impl StoryProgress {
         self.on_event(notice.event, notice.at_us);
         if let Some(next) = self.steps.get(self.came.len())
             && next.on.is_some()
-            && next.on == story_event(&notice.what)
+            && next.on == narration_event(&notice.what)
             && next.replica.is_none_or(|id| is_about(&notice.what, id))
             && next.at_us.is_none_or(|at_us| at_us <= notice.at_us)
         {
@@ -68,8 +68,8 @@ impl StoryProgress {
     }
 }
 
-/// Returns the kind of a trace event, or `None` if a story step cannot wait for that kind.
-pub fn story_event(what: &TraceEvent) -> Option<StoryEvent> {
+/// Returns the kind of a trace event, or `None` if a narration step cannot wait for that kind.
+pub fn narration_event(what: &TraceEvent) -> Option<StoryEvent> {
     Some(match what {
         TraceEvent::ElectionStarted { .. } => StoryEvent::ElectionStarted,
         TraceEvent::LeaderElected { .. } => StoryEvent::LeaderElected,

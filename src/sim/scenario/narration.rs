@@ -6,7 +6,7 @@ use raftarium_raft::ReplicaId;
 use serde::de::{self, Deserialize, Deserializer, SeqAccess, Visitor};
 use serde::{Deserialize as Read, Serialize};
 
-use super::limits::{NUMBER_MAX, STORY_BYTES_MAX, Valid, replica, size, within};
+use super::limits::{NARRATION_BYTES_MAX, NUMBER_MAX, Valid, replica, size, within};
 
 /// The narration that tells the viewer of a scenario what to watch for. In a file it is a text, or a list of
 /// [steps](StoryStep).
@@ -20,7 +20,7 @@ pub enum Story {
     Steps(Vec<StoryStep>),
 }
 
-/// A step of a story. It appears right after the previous step, unless it has to wait for the time `at_us` or
+/// A step of a narration. It appears right after the previous step, unless it has to wait for the time `at_us` or
 /// for the event `on`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Read)]
 #[serde(deny_unknown_fields)]
@@ -40,7 +40,7 @@ pub struct StoryStep {
     pub replica: Option<ReplicaId>,
 }
 
-/// An event that can trigger a step of a story. Each is a kind of [trace
+/// An event that can trigger a step of a narration. Each is a kind of [trace
 /// event](crate::view::trace::TraceEvent).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Read)]
 #[serde(rename_all = "snake_case")]
@@ -94,7 +94,7 @@ pub enum StoryEvent {
 const STEPS_MAX: usize = 64;
 
 impl Story {
-    /// True if the story has no text and no steps.
+    /// True if the narration has no text and no steps.
     pub fn is_empty(&self) -> bool {
         match self {
             Self::Text(text) => text.is_empty(),
@@ -102,7 +102,7 @@ impl Story {
         }
     }
 
-    /// Returns the story's steps, or an empty slice if the story is a single text.
+    /// Returns the narration's steps, or an empty slice if the narration is a single text.
     pub fn steps(&self) -> &[StoryStep] {
         match self {
             Self::Text(_) => &[],
@@ -112,7 +112,7 @@ impl Story {
 
     pub(super) fn validate(&self, replicas: u16) -> Valid {
         match self {
-            Self::Text(text) => size("story", text.len(), 0..=STORY_BYTES_MAX, "bytes"),
+            Self::Text(text) => size("story", text.len(), 0..=NARRATION_BYTES_MAX, "bytes"),
             Self::Steps(steps) => validate_steps(steps, replicas).map_err(|e| e.within("story")),
         }
     }
@@ -121,7 +121,7 @@ impl Story {
 fn validate_steps(steps: &[StoryStep], replicas: u16) -> Valid {
     size("", steps.len(), 1..=STEPS_MAX, "steps")?;
     let bytes = steps.iter().map(|step| step.say.len()).sum();
-    size("", bytes, 1..=STORY_BYTES_MAX, "bytes")?;
+    size("", bytes, 1..=NARRATION_BYTES_MAX, "bytes")?;
     let mut least_us = 0;
     for (number, step) in steps.iter().enumerate() {
         let faulty = |e: super::ScenarioError| e.within(format_args!("[{number}]"));
@@ -148,7 +148,7 @@ impl From<String> for Story {
     }
 }
 
-/// Formats the whole story as one text, with a paragraph for each step.
+/// Formats the whole narration as one text, with a paragraph for each step.
 impl fmt::Display for Story {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -202,16 +202,19 @@ mod tests {
     use super::*;
     use crate::scenario::Scenario;
 
-    fn story(json: &str) -> Result<Story, String> {
+    fn narration(json: &str) -> Result<Story, String> {
         let scenario = Scenario::from_json(&format!(r#"{{"story": {json}}}"#));
         scenario.map(|it| it.story).map_err(|it| it.to_string())
     }
 
     #[test]
-    fn a_story_is_a_text_or_a_list_of_steps() {
-        assert_eq!(story(r#""All of it.""#), Ok("All of it.".to_owned().into()));
+    fn a_narration_is_a_text_or_a_list_of_steps() {
+        assert_eq!(
+            narration(r#""All of it.""#),
+            Ok("All of it.".to_owned().into())
+        );
         let steps = r#"[{"say":"Nobody leads."},{"say":"R2 does.","on":"leader_elected","replica":2},{"say":"It crashes.","at_us":1000000}]"#;
-        let read = story(steps).expect("it is valid");
+        let read = narration(steps).expect("it is valid");
         assert_eq!(read.steps().len(), 3);
         assert_eq!(read.steps()[1].on, Some(StoryEvent::LeaderElected));
         assert_eq!(serde_json::to_string(&read).expect("it is data"), steps);
@@ -241,12 +244,12 @@ mod tests {
                 "story[0].on: unknown name `rain`",
             ),
         ] {
-            let message = story(json).expect_err("it is faulty");
+            let message = narration(json).expect_err("it is faulty");
             assert!(message.starts_with(fault), "{message}");
         }
         let many = format!("[{}]", [r#"{"say": "a"}"#; STEPS_MAX + 1].join(","));
         assert!(
-            story(&many)
+            narration(&many)
                 .expect_err("they are too many")
                 .contains("at most 64 steps")
         );

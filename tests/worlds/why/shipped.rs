@@ -1,9 +1,9 @@
-//! Pins the question that each shipped scenario's story raises, the one or two clicks that ask it, and the
+//! Pins the question that each shipped scenario's narration raises, the one or two clicks that ask it, and the
 //! answer. `questions.json` has them all. The page's own test makes the clicks.
 //! After an intended change to an answer:
 //!
 //! ```text
-//! UPDATE_PINS=1 cargo test --test worlds why::stories
+//! UPDATE_PINS=1 cargo test --test worlds why::shipped
 //! ```
 
 use serde::{Deserialize, Serialize};
@@ -96,7 +96,7 @@ impl Says {
 }
 
 #[test]
-fn questions_of_all_stories_are_answered_by_two_clicks() {
+fn questions_of_the_scenarios_are_answered_by_two_clicks() {
     let text = std::fs::read_to_string(QUESTIONS).expect("it is there");
     let pinned: Vec<Raised> = serde_json::from_str(&text).expect("it is valid");
     let all: Vec<&Shipped> = shipped().iter().chain(demonstrations()).collect();
