@@ -28,6 +28,7 @@ pub(super) fn quick() -> Commands {
     let tests = [
         cargo_with("test --locked --lib --test golden --test runs"),
         cargo_with("test --locked --test worlds --test simulator -- digests:: scenarios::"),
+        cargo_with("test --locked --test authoring stories::"),
     ];
     let first = format()?.into_iter().chain(lint_page()?);
     Ok(first.chain(tests).collect())

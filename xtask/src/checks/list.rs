@@ -14,7 +14,7 @@ pub(super) const FOR_PINNED_RUST: &[&str] =
 pub(super) const CHECKS: &[Check] = &[
     Check {
         name: "quick",
-        about: "soon after a change: format, Biome, unit tests, stories, digests",
+        about: "soon after a change: format, Biome, unit tests, scenarios, stories, digests",
         tier: Tier::Named,
         lane: Lane::Compiler,
         needs: &[&NODE, &NPM],
