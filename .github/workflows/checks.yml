@@ -22,6 +22,8 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 22
+          cache: npm
+          cache-dependency-path: www/package-lock.json
       - uses: actions/setup-python@v6
         with:
           python-version: "3.12"
@@ -39,6 +41,11 @@ jobs:
       - uses: dtolnay/rust-toolchain@v1
         with:
           toolchain: ${{ env.RUST_VERSION }}
+      # Keeps the compiled dependencies, and the tools that xtask builds.
+      - uses: Swatinem/rust-cache@v2
+        with:
+          cache-directories: ~/.cargo/raftarium-tools
+          key: ${{ hashFiles('xtask/src/setup.rs') }}
       # The runner has Chrome, Firefox and their drivers; Ubuntu's packages would shadow them.
       - name: Install WebKit's driver, whose package has another name from Ubuntu 26.04 on
         run: |
@@ -61,9 +68,16 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 22
+          cache: npm
+          cache-dependency-path: www/package-lock.json
       - uses: dtolnay/rust-toolchain@v1
         with:
           toolchain: ${{ matrix.rust || env.RUST_VERSION }}
+      # Keeps the compiled dependencies, and the tools that xtask builds.
+      - uses: Swatinem/rust-cache@v2
+        with:
+          cache-directories: ~/.cargo/raftarium-tools
+          key: ${{ hashFiles('xtask/src/setup.rs') }}
       - name: Use the driver that matches the runner's Chrome
         run: echo "CHROMEDRIVER=$CHROMEWEBDRIVER/${{ matrix.driver }}" >> "$GITHUB_ENV"
         shell: bash
