@@ -1,5 +1,5 @@
 //! The project's commands: `cargo xtask serve`, `build`, `package`, `docs`, `pictures`, `viewer`, `promises`,
-//! `score`, `translations` and `test`.
+//! `scenarios`, `score`, `translations` and `test`.
 //!
 //! Each command installs what it lacks, or names the programs that only root can install. Anything already
 //! installed is left alone.
@@ -13,6 +13,7 @@ mod package;
 mod process;
 mod programs;
 mod promises;
+mod scenarios;
 mod score;
 mod setup;
 mod toolchain;
@@ -63,6 +64,8 @@ enum Command {
     Viewer,
     /// Pin new public items, flags and npm exports in tests/promises; no pin is changed or removed
     Promises,
+    /// Test the built-in scenarios, and pin the new ones; no pin is changed or removed
+    Scenarios,
     /// Score the judge on the bugs of real Rafts, and print the manual's table
     Score(score::Options),
     /// List the sentences that a translation lacks, or has wrong or outdated
@@ -150,6 +153,7 @@ fn run(command: Option<Command>) -> Outcome {
         Some(Command::Pictures) => docs::pictures(),
         Some(Command::Viewer) => process::run(&mut build::viewer(&[])?),
         Some(Command::Promises) => promises::add(),
+        Some(Command::Scenarios) => scenarios::add(),
         Some(Command::Score(options)) => score::run(&options),
         Some(Command::Translations { code, update }) => build::translations(code, update),
         Some(Command::Test { names }) => checks::run(&names),
