@@ -176,10 +176,18 @@ impl Options {
             remarks.push("The nodes' logs and all messages are in the report.".into());
         }
         if self.consistency_models.is_some() || self.no_ssh {
-            remarks.push("Options for other workloads or for remote machines have no effect. The answers are checked for linearizability.".into());
+            remarks.push(
+                "Options for other workloads or for remote machines have no effect. The answers \
+                 are checked for linearizability."
+                    .into(),
+            );
         }
         if self.nemesis.is_empty() {
-            remarks.push("Without --nemesis no replica is cut off. `raftarium judge -- PROGRAM` injects faults by default, and finds more.".into());
+            remarks.push(
+                "Without --nemesis no replica is cut off. `raftarium judge -- PROGRAM` injects \
+                 faults by default, and finds more."
+                    .into(),
+            );
         }
         Translation { arguments, remarks }
     }
@@ -192,7 +200,8 @@ impl Options {
         if wanted_ms > think_ms {
             let rate = clients / MEAN_REST;
             remarks.push(format!(
-                "A client pauses for at most a second, so there are about {rate:.0} requests per second, not {}.",
+                "A client pauses for at most a second, so there are about {rate:.0} requests per \
+                 second, not {}.",
                 self.rate
             ));
         }
@@ -227,7 +236,8 @@ fn only_lin_kv(name: &str) -> Result<String, &'static str> {
 
 fn no_availability(_: &str) -> Result<String, &'static str> {
     Err(
-        "the judge does not count the share of successful requests; `raftarium judge --require failover` checks that a majority keeps serving",
+        "the judge does not count the share of successful requests; `raftarium judge --require \
+         failover` checks that a majority keeps serving",
     )
 }
 
@@ -288,12 +298,16 @@ mod tests {
                 "--nodes 5 --time 60 --seeds 1 --clients 5 --think 1000 --faults none -- x/node",
             ),
             (
-                "-w lin-kv --bin x/node --time-limit 10 --node-count=3 --concurrency 4n --rate 100 --latency 20 --nemesis partition --nemesis-interval 0.5 --test-count 10",
-                "--nodes 3 --first-node 0 --time 10 --seeds 10 --clients 12 --think 229 --faults partition,stale-leader,figure-8 --latency 20 --interval 0.5 -- x/node",
+                "-w lin-kv --bin x/node --time-limit 10 --node-count=3 --concurrency 4n --rate \
+                 100 --latency 20 --nemesis partition --nemesis-interval 0.5 --test-count 10",
+                "--nodes 3 --first-node 0 --time 10 --seeds 10 --clients 12 --think 229 --faults \
+                 partition,stale-leader,figure-8 --latency 20 --interval 0.5 -- x/node",
             ),
             (
-                "--bin python3 a.py --rate 1 --concurrency 20n --rate 640 --log-stderr --log-net-send --key-count 2 --topology grid -- --fast",
-                "--nodes 5 --time 60 --seeds 1 --clients 64 --think 190 --faults none --report raftarium-report.html -- python3 a.py --fast",
+                "--bin python3 a.py --rate 1 --concurrency 20n --rate 640 --log-stderr \
+                 --log-net-send --key-count 2 --topology grid -- --fast",
+                "--nodes 5 --time 60 --seeds 1 --clients 64 --think 190 --faults none --report \
+                 raftarium-report.html -- python3 a.py --fast",
             ),
         ] {
             assert_eq!(translated(line).as_deref(), Ok(judge));

@@ -85,9 +85,14 @@ fn fit(logs: &mut Draft, history: &mut Draft) -> Result<i64, &'static str> {
         return Ok(0);
     }
     let shift_us = time::zone_shift(asked, logged).ok_or(APART)?;
-    logs.note(match shift_us.unsigned_abs() % time::DAY_US / (60 * time::SECOND_US) {
-        0 => "The logs and the history are put together by the time of day.".into(),
-        minutes => format!("The times of the logs and the history differ by {minutes} minutes. That is taken for a time zone: make sure that both are of the same run."),
-    });
+    logs.note(
+        match shift_us.unsigned_abs() % time::DAY_US / (60 * time::SECOND_US) {
+            0 => "The logs and the history are put together by the time of day.".into(),
+            minutes => format!(
+                "The times of the logs and the history differ by {minutes} minutes. That is taken \
+                 for a time zone: make sure that both are of the same run."
+            ),
+        },
+    );
     Ok(shift_us)
 }

@@ -55,17 +55,36 @@ impl Draft {
             && (self.run.operations.first()).is_some_and(|it| it.key.is_empty());
         if !needs_none && elections(&self.run).next().is_none() {
             match self.form {
-                Form::History => self.note("A history has no messages and no leaders. The logs of its replicas show more, and so does the complete folder of a Maelstrom run."),
-                Form::Porcupine => self.note("The page names no leader. To see leaders, add calls such as tester.Annotate(\"Server 1\", \"became leader in term 2\", \"\")."),
-                Form::Trace | Form::EtcdTrace | Form::StateReports => self.note("No replica becomes leader in these files."),
+                Form::History => self.note(
+                    "A history has no messages and no leaders. The logs of its replicas show \
+                     more, and so does the complete folder of a Maelstrom run.",
+                ),
+                Form::Porcupine => self.note(
+                    "The page names no leader. To see leaders, add calls such as \
+                     tester.Annotate(\"Server 1\", \"became leader in term 2\", \"\").",
+                ),
+                Form::Trace | Form::EtcdTrace | Form::StateReports => {
+                    self.note("No replica becomes leader in these files.");
+                }
                 Form::EtcdLog | Form::HashicorpLog => self.caveat("No leader was recognised."),
-                _ => self.caveat("No leader was recognised, so the lines are shown as text. To see leaders for certain, let each server print a line such as {\"raft\":{\"id\":\"S1\",\"term\":2,\"role\":\"leader\"}} whenever its role or term changes."),
+                _ => self.caveat(
+                    "No leader was recognised, so the lines are shown as text. To see leaders for \
+                     certain, let each server print a line such as \
+                     {\"raft\":{\"id\":\"S1\",\"term\":2,\"role\":\"leader\"}} whenever its role \
+                     or term changes.",
+                ),
             }
         }
         if self.run.operations.is_empty() {
             match self.form {
-                Form::EtcdTrace => self.note("A trace has no clients, so only the members' answers to each other are judged. Give the clients' history with it to have theirs judged too."),
-                Form::EtcdLog | Form::HashicorpLog | Form::StateReports | Form::Lines => self.note("No answers are read from log lines. Give the clients' history with them to have those judged."),
+                Form::EtcdTrace => self.note(
+                    "A trace has no clients, so only the members' answers to each other are \
+                     judged. Give the clients' history with it to have theirs judged too.",
+                ),
+                Form::EtcdLog | Form::HashicorpLog | Form::StateReports | Form::Lines => self.note(
+                    "No answers are read from log lines. Give the clients' history with them to \
+                     have those judged.",
+                ),
                 _ => {}
             }
         }
@@ -203,7 +222,10 @@ impl Draft {
                 && !self.run.undecided
                 && it.history.successful_writes() == 0
             {
-                self.caveat("No write succeeded, as far as the clients know, so the answers say little about the service.");
+                self.caveat(
+                    "No write succeeded, as far as the clients know, so the answers say little \
+                     about the service.",
+                );
             }
         }
         // A member's wrong answer is reported in preference to the second leader that it causes.
@@ -264,7 +286,10 @@ impl Draft {
                     let count = some.len();
                     keep(some, |it| it.sent_us <= focus);
                     let [from, to] = [0, KEPT_MAX - 1].map(|it| run.time(some[it].sent_us));
-                    run.notes.push(format!("Of {count} messages {name}, only the {KEPT_MAX} nearest to the {until} are kept: from {from} to {to}."));
+                    run.notes.push(format!(
+                        "Of {count} messages {name}, only the {KEPT_MAX} nearest to the {until} \
+                         are kept: from {from} to {to}."
+                    ));
                 }
                 run.messages.append(some);
             }

@@ -24,24 +24,46 @@ pub(super) fn of(run: &Run, runner: &Runner) -> Vec<String> {
     let mut lines = ending(run, runner);
     if let (Some(Stop::Stuck), Some(line)) = (report.stop, &report.library) {
         lines.push(format!("It is in a library, at {}.", paths.shortened(line)));
-        lines.push("The clock stands still while a library computes, so no timeout can end that. Use `go test`.".into());
+        lines.push(
+            "The clock stands still while a library computes, so no timeout can end that. Use `go \
+             test`."
+                .into(),
+        );
     }
     lines.extend(goroutines(report, paths));
     lines.extend(sharing::exit(report));
     match run.excuse() {
         Some(Distortion::BusyLoop) => lines.extend(report.busy_loops.iter().map(|line| {
             let line = paths.shortened(line);
-            format!("Slowing down the loop at {line} may have caused this. Make that loop sleep or end.")
+            format!(
+                "Slowing down the loop at {line} may have caused this. Make that loop sleep or \
+                 end."
+            )
         })),
-        Some(Distortion::ProcessorTime) => lines.push("The test had read its processor time, which does not fit the virtual clock. Use `go test`.".into()),
-        Some(Distortion::MissingFile(path)) => lines.push(format!("The test looked for {path}, which is not copied into a run's folder. Move it into testdata.")),
-        Some(Distortion::SlowMachine) => lines.push(format!("The virtual machine was {} times slower than usual. That can explain a missed deadline, but not a wrong value.", run.slowdown)),
+        Some(Distortion::ProcessorTime) => lines.push(
+            "The test had read its processor time, which does not fit the virtual clock. Use `go \
+             test`."
+                .into(),
+        ),
+        Some(Distortion::MissingFile(path)) => lines.push(format!(
+            "The test looked for {path}, which is not copied into a run's folder. Move it into \
+             testdata."
+        )),
+        Some(Distortion::SlowMachine) => lines.push(format!(
+            "The virtual machine was {} times slower than usual. That can explain a missed \
+             deadline, but not a wrong value.",
+            run.slowdown
+        )),
         Some(Distortion::SharedVariable) => lines.push(sharing::excuse(&report.variables.shared)),
         None => {}
     }
     lines.extend((!run.races.is_empty()).then_some(races));
     if run.has_lost_files {
-        lines.push("The files that the test wrote were removed. Repeating the run with `--seed` keeps them.".into());
+        lines.push(
+            "The files that the test wrote were removed. Repeating the run with `--seed` keeps \
+             them."
+                .into(),
+        );
     }
     lines
 }
@@ -67,12 +89,14 @@ fn ending(run: &Run, runner: &Runner) -> Vec<String> {
         }
         Some(Stop::Processor) => {
             format!(
-                "The run used {} s of processor time (`--processor-limit`) for {elapsed} of virtual time.",
+                "The run used {} s of processor time (`--processor-limit`) for {elapsed} of \
+                 virtual time.",
                 runner.machine.processor_seconds
             )
         }
         Some(Stop::RealTime) => format!(
-            "The run did not end in {} s of real time (`--real-limit`). It waits in a system call, or the machine is too busy.",
+            "The run did not end in {} s of real time (`--real-limit`). It waits in a system \
+             call, or the machine is too busy.",
             runner.real_limit.as_secs()
         ),
         Some(Stop::Memory) => "The run keeps more than 1 GiB of memory.".into(),

@@ -24,7 +24,9 @@ const ENTRIES_MAX: usize = 20_000;
 const TOOLS_FOLDERS: [&str; 4] = [".git", "__pycache__", "node_modules", "target"];
 const PROBE_US: u64 = 1_000_000;
 
-const ADVICE: &str = "A replica should keep its state in the folder that the variable RAFTARIUM_FOLDER names: that folder is empty at the start of each run, and survives a kill";
+const ADVICE: &str = "A replica should keep its state in the folder that the variable \
+                      RAFTARIUM_FOLDER names: that folder is empty at the start of each run, and \
+                      survives a kill";
 
 /// Watches the working directory during a campaign.
 pub(super) struct SharedFiles {
@@ -155,7 +157,8 @@ impl SharedFiles {
             others => format!("{first} and {others} other files"),
         };
         let outcome = if system::HAS_LINKS {
-            "Files there outlive a run and reach the next one, so the judge started again, and gave each run a working directory of its own"
+            "Files there outlive a run and reach the next one, so the judge started again, and \
+             gave each run a working directory of its own"
         } else {
             "Files there outlive a run and reach the next one"
         };

@@ -50,7 +50,9 @@ pub(super) fn keep_one(log: &mut Log, draft: &mut Draft) {
     };
     let other_names: Vec<String> = others.iter().map(|group| name(group)).collect();
     draft.note(format!(
-        "The lines were divided into groups, which may be Raft groups or runs. Only one with the most recognised elections is shown: {}. Left out: {}. To see another group, give only its lines.",
+        "The lines were divided into groups, which may be Raft groups or runs. Only one with the \
+         most recognised elections is shown: {}. Left out: {}. To see another group, give only \
+         its lines.",
         name(shown),
         listed(&other_names.iter().map(String::as_str).collect::<Vec<_>>())
     ));
@@ -167,7 +169,8 @@ fn winner(statement: &Statement) -> Option<&String> {
 /// A term that is won twice only gets a note if the second winner has started since the first win, or if it
 /// is another member and has a unique id.
 pub(super) fn check_is_one(log: &Log, draft: &mut Draft) -> Result<(), ImportError> {
-    const CAUSE: &str = "So the log seems to mix several Raft groups or runs, which could not be separated; give the lines of one group";
+    const CAUSE: &str = "So the log seems to mix several Raft groups or runs, which could not be \
+                         separated; give the lines of one group";
     // For each member: its term, and when it last started.
     let mut members: BTreeMap<&String, (u64, Option<u64>)> = BTreeMap::new();
     let mut wins = BTreeMap::new();
@@ -186,7 +189,8 @@ pub(super) fn check_is_one(log: &Log, draft: &mut Draft) -> Result<(), ImportErr
         };
         if term < *latest_term {
             let fall = format!(
-                "{author} goes from term {latest_term} back to term {term}, and no restart was recognised"
+                "{author} goes from term {latest_term} back to term {term}, and no restart was \
+                 recognised"
             );
             return Err(log.error(line, &format!("{fall}. {CAUSE}")));
         }
@@ -200,10 +204,14 @@ pub(super) fn check_is_one(log: &Log, draft: &mut Draft) -> Result<(), ImportErr
         let twice = format!("term {term} is won twice, by {first} and then by {author}");
         if *started_us > Some(first_us) {
             draft.note(format!(
-                "After a start, {twice}. The log may have several runs, or members may have lost their data."
+                "After a start, {twice}. The log may have several runs, or members may have lost \
+                 their data."
             ));
         } else if first != author && is_unique(author) {
-            draft.note(format!("In this log, {twice}. If all lines come from one run of one cluster, that breaks Election Safety."));
+            draft.note(format!(
+                "In this log, {twice}. If all lines come from one run of one cluster, that breaks \
+                 Election Safety."
+            ));
         } else {
             return Err(log.error(line, &format!("{twice}. {CAUSE}")));
         }

@@ -208,7 +208,9 @@ fn member_names(log: &Log, parts: &[Part]) -> Result<Vec<String>, ImportError> {
     parts.iter().map(&mut name).collect()
 }
 
-const UNNAMED: &str = "the lines of several members are mixed, and don't name their member; give one file for each member, or keep the prefixes of `docker compose logs` or `kubectl logs --prefix`";
+const UNNAMED: &str = "the lines of several members are mixed, and don't name their member; give \
+                       one file for each member, or keep the prefixes of `docker compose logs` or \
+                       `kubectl logs --prefix`";
 
 /// Finds the starts of members: “initial configuration” followed by “entering follower state”. The first line
 /// alone is also written when a program only looks up the configuration.

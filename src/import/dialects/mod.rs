@@ -228,11 +228,20 @@ fn add_states(log: &Log, draft: &mut Draft) {
 
 fn add_notes(log: &Log, draft: &mut Draft) {
     draft.note(match draft.form {
-        Form::HashicorpLog => "No messages are read from these lines, so none counts as lost. A role is shown from the first line that was recognised to state it.",
-        _ => "Only the messages of elections are read, and none counts as lost. A role is shown from the first line that was recognised to state it.",
+        Form::HashicorpLog => {
+            "No messages are read from these lines, so none counts as lost. A role is shown from \
+             the first line that was recognised to state it."
+        }
+        _ => {
+            "Only the messages of elections are read, and none counts as lost. A role is shown \
+             from the first line that was recognised to state it."
+        }
     });
     if draft.run.clock == Clock::Real && log.statements().all(|it| it.line.has_whole_second) {
-        draft.note("The times of Raft's lines were read as whole seconds, so each may be up to a second early.");
+        draft.note(
+            "The times of Raft's lines were read as whole seconds, so each may be up to a second \
+             early.",
+        );
     }
 }
 

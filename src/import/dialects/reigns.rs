@@ -431,6 +431,10 @@ fn end_reign(draft: &mut Draft, node: usize, end_us: Option<u64>) {
         draft.change(node, end_us, |state| {
             (state.role, state.guessed) = (Role::Unknown, true);
         });
-        draft.note("Where a leader falls silent or starts anew, or its own log is missing, the end of its reign is an estimate: its last line, or the beginning of the election that follows.");
+        draft.note(
+            "Where a leader falls silent or starts anew, or its own log is missing, the end of \
+             its reign is an estimate: its last line, or the beginning of the election that \
+             follows.",
+        );
     }
 }

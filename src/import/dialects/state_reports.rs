@@ -179,7 +179,8 @@ pub(super) fn keep_one_run(log: &mut Log, draft: &mut Draft) {
     }
     log.lines.drain(..beginnings[beginnings.len() - 1]);
     draft.note(format!(
-        "Most replicas go back to lower terms together: either the log has several runs, or the replicas don't save their term. Only the last of {} parts is shown and judged.",
+        "Most replicas go back to lower terms together: either the log has several runs, or the \
+         replicas don't save their term. Only the last of {} parts is shown and judged.",
         beginnings.len()
     ));
 }
@@ -258,12 +259,17 @@ pub(crate) fn judge(draft: &mut Draft) -> Result<(), ImportError> {
         Some(failure) if failure.kind == failure::Kind::Form => return refuse(failure.what),
         Some(failure) if reporting.len() == 1 && !is_named && draft.form == Form::StateReports => {
             return refuse(format!(
-                "read as the log of one replica, it breaks a rule: {}. But its lines may come from several replicas; add \"id\" to each, or give one file for each replica",
+                "read as the log of one replica, it breaks a rule: {}. But its lines may come \
+                 from several replicas; add \"id\" to each, or give one file for each replica",
                 failure.what
             ));
         }
         Some(failure) if draft.form == Form::StateReports && !draft.is_exact => {
-            draft.run.note(&format!("A rule seems broken: {}. But servers of an earlier test may have written some of these lines; run this test alone.", failure.what));
+            draft.run.note(&format!(
+                "A rule seems broken: {}. But servers of an earlier test may have written some of \
+                 these lines; run this test alone.",
+                failure.what
+            ));
             None
         }
         other => other,
@@ -271,7 +277,8 @@ pub(crate) fn judge(draft: &mut Draft) -> Result<(), ImportError> {
     recorder.settle(u64::MAX);
     if let Some(failure) = recorder.run.failure.take().filter(|_| broken.is_none()) {
         draft.note(format!(
-            "If these replicas are the whole cluster and their logs are complete, a rule is broken: {}.",
+            "If these replicas are the whole cluster and their logs are complete, a rule is \
+             broken: {}.",
             failure.what
         ));
     }

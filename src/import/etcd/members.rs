@@ -92,7 +92,10 @@ impl<'a> Members<'a> {
         for (node, last_us) in self.last_us {
             if stopped.contains(&node) {
                 down(draft, node, last_us, OPEN);
-                draft.note("A member that falls silent for good, while others keep calling it, is shown as down since its last event. A learner that is cut off looks the same.");
+                draft.note(
+                    "A member that falls silent for good, while others keep calling it, is shown \
+                     as down since its last event. A learner that is cut off looks the same.",
+                );
             } else if draft.state(node).role == Role::Leader
                 && let Some(&next_us) = elected.range(last_us + 1..).next()
             {
@@ -101,10 +104,16 @@ impl<'a> Members<'a> {
                 // reign ends at the next election.
                 if draft.run.messages.is_empty() {
                     draft.steps_down(node, next_us);
-                    draft.note("A leader that is not heard of again is shown to lead until the next election.");
+                    draft.note(
+                        "A leader that is not heard of again is shown to lead until the next \
+                         election.",
+                    );
                 } else {
                     draft.steps_down(node, last_us);
-                    draft.note("A leader whose events end before the next election is shown to lead until its last event.");
+                    draft.note(
+                        "A leader whose events end before the next election is shown to lead \
+                         until its last event.",
+                    );
                 }
             }
         }

@@ -230,7 +230,10 @@ impl<'a> Trace<'a> {
         // of them.
         if !is_starting && event.term <= 1 && event.term < self.draft.state(node).term {
             self.draft.is_exact = false;
-            self.draft.note("A member begins again from its first term: it has lost its disk, or these are several runs. So the trace is not checked against Raft's rules.");
+            self.draft.note(
+                "A member begins again from its first term: it has lost its disk, or these are \
+                 several runs. So the trace is not checked against Raft's rules.",
+            );
         }
         let message = event.fields.raw("msg").filter(|it| it.starts_with('{'));
         let message = message.zip(end_of(event.name));
@@ -279,9 +282,15 @@ impl<'a> Trace<'a> {
                 it.lost = fault_index.loss(it.from, it.to, it.sent_us).or(it.lost);
             }
         } else {
-            draft.note("The files have no times, so only the order within each is right, and not the order between members. A loss shows only if a later message arrived.");
+            draft.note(
+                "The files have no times, so only the order within each is right, and not the \
+                 order between members. A loss shows only if a later message arrived.",
+            );
         }
-        draft.note("A message counts as lost if it was sent, and its receiver's file goes on without its arrival. The trace does not record partitions.");
+        draft.note(
+            "A message counts as lost if it was sent, and its receiver's file goes on without its \
+             arrival. The trace does not record partitions.",
+        );
         draft
     }
 

@@ -146,9 +146,16 @@ impl Clients {
             return;
         };
         if names.len() < self.0.len() || calls.iter().any(|it| !names.contains_key(&it.worker)) {
-            return draft.note(format!("Clients are named by their first process in the history. Messages have other names for them, such as {name} for {worker}."));
+            return draft.note(format!(
+                "Clients are named by their first process in the history. Messages have other \
+                 names for them, such as {name} for {worker}."
+            ));
         }
-        draft.note(format!("Clients are named as in the messages. The history knows them as processes: {name} begins as process {}.", worker.trim_start_matches('p')));
+        draft.note(format!(
+            "Clients are named as in the messages. The history knows them as processes: {name} \
+             begins as process {}.",
+            worker.trim_start_matches('p')
+        ));
         for call in calls {
             call.worker = names[&call.worker].clone();
         }

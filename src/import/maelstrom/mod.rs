@@ -223,7 +223,10 @@ fn account(draft: &mut Draft, texts: &[Text], log: &str) -> Account {
     }
     if !journal.is_intact() {
         account.is_complete = false;
-        draft.note("A part of net-journal is missing or damaged, as after a run that was interrupted. More messages may have been lost than it shows.");
+        draft.note(
+            "A part of net-journal is missing or damaged, as after a run that was interrupted. \
+             More messages may have been lost than it shows.",
+        );
         account.heard = journal.heard;
     }
     account.sightings = journal.sightings;
@@ -240,14 +243,20 @@ fn account(draft: &mut Draft, texts: &[Text], log: &str) -> Account {
             ends_early: picture.body.contains("not shown"),
             ..Account::default()
         };
-        draft.note("Without net-journal, the times of messages are estimates, and a lost one shows only if its sender logged it: messages.svg has the order of those that arrived.");
+        draft.note(
+            "Without net-journal, the times of messages are estimates, and a lost one shows only \
+             if its sender logged it: messages.svg has the order of those that arrived.",
+        );
         if account.ends_early {
             draft.note("messages.svg ends before the run does.");
         }
     } else if account.sightings.is_empty() {
         account.has_times = false;
         if draft.form == Form::Maelstrom {
-            draft.note("Without net-journal and messages.svg, only the messages that the nodes logged are known.");
+            draft.note(
+                "Without net-journal and messages.svg, only the messages that the nodes logged \
+                 are known.",
+            );
         }
     }
     account.sightings.sort_by_key(|it| it.at);

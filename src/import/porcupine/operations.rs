@@ -15,7 +15,9 @@ use crate::draft::{Answers, Draft};
 use crate::prose;
 use crate::text::{between, short};
 
-pub(super) const CHECK_OLD: &str = "Did a deposed leader answer, or a follower that lags? Send reads through the log, and answer a write only when it is committed. After a restart, a snapshot or the move of a shard, all that was committed must still be there. Raft paper, §8";
+pub(super) const CHECK_OLD: &str = "Did a deposed leader answer, or a follower that lags? Send reads through the log, and answer \
+     a write only when it is committed. After a restart, a snapshot or the move of a shard, all \
+     that was committed must still be there. Raft paper, §8";
 
 /// A contradiction among the operations of a partition.
 pub(super) struct Finding {
@@ -62,7 +64,10 @@ pub(super) fn read(draft: &mut Draft, page: &Content) {
         return;
     }
     if items.iter().any(|it| it.description == "<invalid>") {
-        draft.note("The course's model writes “<invalid>” for an append that returns the old value. The page lacks their values, so the answers can't be judged again.");
+        draft.note(
+            "The course's model writes “<invalid>” for an append that returns the old value. The \
+             page lacks their values, so the answers can't be judged again.",
+        );
     }
     if is_unproven && page.says("test passed") {
         draft.run.undecided = true;
@@ -70,7 +75,10 @@ pub(super) fn read(draft: &mut Draft, page: &Content) {
             .note("Porcupine did not finish its search, and the tester let the test pass.");
     }
     if is_unproven && !page.says("test failed") {
-        draft.note("The page looks the same if Porcupine only ran out of time. The test's output shows which it was.");
+        draft.note(
+            "The page looks the same if Porcupine only ran out of time. The test's output shows \
+             which it was.",
+        );
     }
     let failure = draft.report(page.times.at_us(at), &finding.title, &finding.what);
     failure.kind = failure::Kind::Linearizability;

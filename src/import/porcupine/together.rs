@@ -100,7 +100,8 @@ fn fit(page: Span, output: &Output) -> Option<Fit> {
         shift_us: start_us.cast_signed() - page.from_us.cast_signed(),
         doubt_us,
         note: format!(
-            "The page and the lines are put together at the start of the test. They may be up to {} ms out of step.",
+            "The page and the lines are put together at the start of the test. They may be up to \
+             {} ms out of step.",
             doubt_us.div_ceil(1000)
         ),
     })
@@ -184,7 +185,10 @@ fn between_elections(draft: &mut Draft, page: &mut Content, mut output: Output) 
         }
         draft.run.faults = stated;
     }
-    draft.note("The page shares no clock with the lines. Its faults, checks and leaders did occur, in this order, but their times are guesses between the elections in the lines.");
+    draft.note(
+        "The page shares no clock with the lines. Its faults, checks and leaders did occur, in \
+         this order, but their times are guesses between the elections in the lines.",
+    );
 }
 
 /// Places the complete page after the last line. Operations have exact times, which can't be stretched to fit
@@ -220,7 +224,11 @@ fn after_the_lines(draft: &mut Draft, page: &mut Content, mut output: Output) {
     prose::roles_and_messages(draft, output.said);
     draft.run.faults.extend(stated);
     operations::read(draft, page);
-    draft.note("The clocks of the page and the lines can't be matched, so the page's operations and faults are shown after the last line. If both are of one run, log.SetFlags(log.Ltime | log.Lmicroseconds) helps.");
+    draft.note(
+        "The clocks of the page and the lines can't be matched, so the page's operations and \
+         faults are shown after the last line. If both are of one run, log.SetFlags(log.Ltime | \
+         log.Lmicroseconds) helps.",
+    );
 }
 
 /// Adds the leaders and crashes from Porcupine's page to `said`, the events read from the log lines. If the

@@ -11,11 +11,20 @@ use super::Item;
 use super::call::Call;
 use super::operations::{CHECK_OLD, Finding};
 
-const CHECK_RESENT: &str = "A clerk that has sent a put more than once, to any server or group, must return ErrMaybe in place of ErrVersion: an earlier copy may have been applied";
-const CHECK_TWICE: &str = "A put that is sent again must find that its version is gone. Compare the version when the entry is applied, and apply each entry once, also after a restart or a snapshot. Raft paper, §8";
-const CHECK_LOG: &str = "Compare the version when the entry is applied, and answer only then. Is the entry at that index still the one that was submitted? Do snapshots and moved shards keep all values and versions? Raft paper, §5.3 and §8";
-const CHECK_GAVE_UP: &str = "A clerk must keep trying until a server has applied its request. It may return ErrMaybe only after a put that it sent again was answered with ErrVersion";
-const CHECK_NO_KEY: &str = "The tester only names versions that it has seen, so the key existed. Was it lost in a restart, in a snapshot, or while its shard moved?";
+const CHECK_RESENT: &str = "A clerk that has sent a put more than once, to any server or group, \
+                            must return ErrMaybe in place of ErrVersion: an earlier copy may have \
+                            been applied";
+const CHECK_TWICE: &str = "A put that is sent again must find that its version is gone. Compare \
+                           the version when the entry is applied, and apply each entry once, also \
+                           after a restart or a snapshot. Raft paper, §8";
+const CHECK_LOG: &str = "Compare the version when the entry is applied, and answer only then. Is \
+                         the entry at that index still the one that was submitted? Do snapshots \
+                         and moved shards keep all values and versions? Raft paper, §5.3 and §8";
+const CHECK_GAVE_UP: &str = "A clerk must keep trying until a server has applied its request. It \
+                             may return ErrMaybe only after a put that it sent again was answered \
+                             with ErrVersion";
+const CHECK_NO_KEY: &str = "The tester only names versions that it has seen, so the key existed. \
+                            Was it lost in a restart, in a snapshot, or while its shard moved?";
 
 /// Returns the earliest contradiction among the operations of one key.
 pub(super) fn contradiction(items: &[Item], calls: &[Call]) -> Option<Finding> {
@@ -305,7 +314,8 @@ impl<'a> Key<'a> {
         }
         let places = before.into_iter().chain(after).chain([at]).collect();
         Some(if call.status == "ErrMaybe" {
-            let why = "but the key had that version both before and after it, so the put should have taken effect";
+            let why = "but the key had that version both before and after it, so the put should \
+                       have taken effect";
             self.finding("A put was given up or lost", places, why, CHECK_GAVE_UP)
         } else {
             let why = "though the key had that version all the while";

@@ -36,12 +36,14 @@ pub(crate) fn read(texts: &[Text]) -> Reading {
     if let Some(first) = test.lines.first().filter(|_| test.is_part) {
         let first = short(first.trim());
         draft.note(format!(
-            "Only the part of the file that was taken for one test is shown. It begins with “{first}”."
+            "Only the part of the file that was taken for one test is shown. It begins with \
+             “{first}”."
         ));
     }
     if let Some(page) = test.page.map(short) {
         draft.note(format!(
-            "The log names the page {page}. Give that page too, to see its faults and the clients' answers."
+            "The log names the page {page}. Give that page too, to see its faults and the \
+             clients' answers."
         ));
     }
     let mut times: Vec<Vec<u64>> = logs.iter().map(|log| log.times(&mut draft)).collect();
@@ -61,11 +63,18 @@ pub(crate) fn read(texts: &[Text]) -> Reading {
     }
     said.retain(|_| has_one_clock && is_one_run);
     if !is_one_run {
-        draft.note("The files were not seen to overlap in their times of day, so they may be of several runs. Each has a lane, but nothing is guessed from its wording.");
+        draft.note(
+            "The files were not seen to overlap in their times of day, so they may be of several \
+             runs. Each has a lane, but nothing is guessed from its wording.",
+        );
     } else if logs.len() > 1 {
         draft.note("Each file is taken for the log of one server, and all for one run.");
     } else if !draft.lanes.is_empty() {
-        draft.note("Lanes are guesses: a line is put on a lane if it seems to begin with that server's name or number. Another server or the test may have written it, and the cluster may have other servers.");
+        draft.note(
+            "Lanes are guesses: a line is put on a lane if it seems to begin with that server's \
+             name or number. Another server or the test may have written it, and the cluster may \
+             have other servers.",
+        );
     }
     roles_and_messages(&mut draft, said);
     if test.is_later {

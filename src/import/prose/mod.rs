@@ -233,13 +233,20 @@ pub(super) fn roles_and_messages(draft: &mut Draft, mut said: Vec<Said>) {
         draft.remove_guessed_faults();
     }
     if is_contradictory {
-        draft.note("The guesses from the wording are left out, because the terms of the guessed leaders repeat or fall. The lines may be misread, be of several tests or clusters, or show a bug.");
+        draft.note(
+            "The guesses from the wording are left out, because the terms of the guessed leaders \
+             repeat or fall. The lines may be misread, be of several tests or clusters, or show a \
+             bug.",
+        );
         said.retain(|line| !line.is_worded);
         reigns = reigns::find(draft, &said);
     }
     reigns::add(draft, &said, &reigns);
     losses::add(draft, &said, &reigns);
     if reigns.iter().any(|reign| reign.stated_us.is_none()) || !draft.run.messages.is_empty() {
-        draft.note("Guesses are read from the wording of the lines. A leader may have led for longer, and others may have led too. More messages may have been lost.");
+        draft.note(
+            "Guesses are read from the wording of the lines. A leader may have led for longer, \
+             and others may have led too. More messages may have been lost.",
+        );
     }
 }

@@ -154,7 +154,11 @@ pub(super) fn times(
 ) -> Vec<u64> {
     clocked(draft, stamps, events, took_us).unwrap_or_else(|| {
         if stamps.iter().any(Option::is_some) {
-            draft.note("No single clock was recognised, so only the order of the lines is shown. For times, begin every line of one run with the time of day, or with a number and its unit, as in 702ms.");
+            draft.note(
+                "No single clock was recognised, so only the order of the lines is shown. For \
+                 times, begin every line of one run with the time of day, or with a number and \
+                 its unit, as in 702ms.",
+            );
         }
         draft.run.clock = Clock::Order;
         time::in_order(stamps.len())
@@ -198,7 +202,8 @@ fn clocked(
     }
     if let Some(unit) = unit {
         draft.note(format!(
-            "The numbers that begin the lines are taken for {unit}. That is a guess from the length of the test."
+            "The numbers that begin the lines are taken for {unit}. That is a guess from the \
+             length of the test."
         ));
     }
     if is_wall && draft.zone_us.is_none() {

@@ -254,19 +254,23 @@ mod tests {
     fn each_language_has_its_error_found() {
         for (text, error, lines, is_uncaught) in [
             (
-                "Exception in thread Thread-1 (read):\nTraceback (most recent call last):\n  File \"a.py\", line 3, in read\nINFO:root:heartbeat\nLeader: n1\n    {}[\"acked\"]\nKeyError: 'acked'",
+                "Exception in thread Thread-1 (read):\nTraceback (most recent call last):\n  File \
+                 \"a.py\", line 3, in read\nINFO:root:heartbeat\nLeader: n1\n    \
+                 {}[\"acked\"]\nKeyError: 'acked'",
                 "KeyError: 'acked'",
                 4,
                 true,
             ),
             (
-                "ERROR:root:oops\nTraceback (most recent call last):\n  File \"a.py\", line 3, in read\nqueue.Empty",
+                "ERROR:root:oops\nTraceback (most recent call last):\n  File \"a.py\", line 3, in \
+                 read\nqueue.Empty",
                 "queue.Empty",
                 3,
                 false,
             ),
             (
-                "Exception in thread \"reader\" java.lang.NullPointerException\n\tat Node.handle(Node.java:7)\n\tat Node.run(Node.java:3)",
+                "Exception in thread \"reader\" java.lang.NullPointerException\n\tat \
+                 Node.handle(Node.java:7)\n\tat Node.run(Node.java:3)",
                 "Exception in thread \"reader\" java.lang.NullPointerException",
                 3,
                 true,
@@ -278,7 +282,8 @@ mod tests {
                 false,
             ),
             (
-                "recovered: index out of range [3]\ngoroutine 7 [running]:\nmain.apply(0x1)\n\t/main.go:7 +0x1d",
+                "recovered: index out of range [3]\ngoroutine 7 \
+                 [running]:\nmain.apply(0x1)\n\t/main.go:7 +0x1d",
                 "recovered: index out of range [3]",
                 4,
                 false,
@@ -290,7 +295,9 @@ mod tests {
                 false,
             ),
             (
-                "#<Thread:0x1 a.rb:2 run> terminated with exception (report_on_exception is true):\na.rb:3:in `apply': undefined method `[]' for nil (NoMethodError)\n\tfrom a.rb:2:in `block'",
+                "#<Thread:0x1 a.rb:2 run> terminated with exception (report_on_exception is \
+                 true):\na.rb:3:in `apply': undefined method `[]' for nil (NoMethodError)\n\tfrom \
+                 a.rb:2:in `block'",
                 "a.rb:3:in `apply': undefined method `[]' for nil (NoMethodError)",
                 2,
                 true,

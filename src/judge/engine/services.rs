@@ -5,7 +5,8 @@ use std::collections::BTreeMap;
 use serde_json::{Value as Json, json};
 
 pub(super) const NAMES: [&str; 4] = ["lin-kv", "seq-kv", "lww-kv", "lin-tso"];
-pub(super) const NOTE: &str = "The replicas use Maelstrom's services. Here these never fail and never give an old value, though seq-kv and lww-kv may do so there.";
+pub(super) const NOTE: &str = "The replicas use Maelstrom's services. Here these never fail and \
+                               never give an old value, though seq-kv and lww-kv may do so there.";
 const BYTES_MAX: usize = 64 << 20;
 
 /// The state of all services.

@@ -19,7 +19,8 @@ const NO_VOTE_REQUEST: &str =
     "no RPC asked for a vote, as far as the judge can tell. Name that RPC `RequestVote`";
 const NO_LATE_SNAPSHOT: &str = "no InstallSnapshot was seen to arrive after later entries";
 const NO_SNAPSHOT_IN_PAUSE: &str = "no InstallSnapshot was seen to arrive while the service paused";
-const NO_COMMAND: &str = "no applied command was seen in an AppendEntries. Keep the command in a field of its entry, as Start got it";
+const NO_COMMAND: &str = "no applied command was seen in an AppendEntries. Keep the command in a \
+                          field of its entry, as Start got it";
 
 /// The counts of what was checked in one or more runs of MIT's lab.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -97,9 +98,11 @@ impl Tally {
             rows.push(self.snapshots_row());
         }
         let unchecked = if stage == Stage::Elections {
-            "a reign that ends between two calls of GetState may be missed, and votedFor is seen only in replies"
+            "a reign that ends between two calls of GetState may be missed, and votedFor is seen \
+             only in replies"
         } else {
-            "Log Matching, Leader Append-Only, nextIndex and matchIndex are checked only by their effects; a reign that ends between two calls of GetState may be missed"
+            "Log Matching, Leader Append-Only, nextIndex and matchIndex are checked only by their \
+             effects; a reign that ends between two calls of GetState may be missed"
         };
         rows.push(row(Topic::InnerState, Status::NotTested, unchecked.into()));
         let measurements = findings
@@ -173,7 +176,8 @@ impl Tally {
 
     fn snapshots_row(&self) -> Finding {
         let facts = format!(
-            "{} caught up by a snapshot; at most {} bytes of Raft state through index {} (the lab allows {STATE_BYTES_MAX})",
+            "{} caught up by a snapshot; at most {} bytes of Raft state through index {} (the lab \
+             allows {STATE_BYTES_MAX})",
             counted(self.installs, "peer"),
             self.state_bytes,
             self.measured_index

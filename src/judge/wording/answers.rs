@@ -87,29 +87,52 @@ impl fmt::Display for Row<'_> {
     }
 }
 
-#[rustfmt::skip]
 impl fmt::Display for Contradiction {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::NoOrder => write!(out, "and there is no order of these requests in which all their answers are correct"),
-            Self::Confirmed(by) => write!(out, "though {} had confirmed that value at {}, and nothing newer was written", by.node, by.at),
+            Self::NoOrder => write!(
+                out,
+                "and there is no order of these requests in which all their answers are correct"
+            ),
+            Self::Confirmed(by) => write!(
+                out,
+                "though {} had confirmed that value at {}, and nothing newer was written",
+                by.node, by.at
+            ),
             Self::NeverWritten(value) => write!(out, "though no client ever wrote {value:#} there"),
-            Self::NotRecentlyWritten(value) => write!(out, "though no recent operation wrote {value:#} there"),
-            Self::WrittenLater(value) => write!(out, "before any client had asked to write {value:#}"),
-            Self::SwappedTwice(by) => write!(out, "though {} had let {} replace the same value at {}", by.node, by.client, by.at),
-            Self::Refused(value) => write!(out, "though the client that wanted to write {value:#} had been refused"),
-            Self::AppendedTwice(text) => write!(out, "which has {text:#} more than once, though only one request wrote it"),
+            Self::NotRecentlyWritten(value) => {
+                write!(out, "though no recent operation wrote {value:#} there")
+            }
+            Self::WrittenLater(value) => {
+                write!(out, "before any client had asked to write {value:#}")
+            }
+            Self::SwappedTwice(by) => write!(
+                out,
+                "though {} had let {} replace the same value at {}",
+                by.node, by.client, by.at
+            ),
+            Self::Refused(value) => write!(
+                out,
+                "though the client that wanted to write {value:#} had been refused"
+            ),
+            Self::AppendedTwice(text) => write!(
+                out,
+                "which has {text:#} more than once, though only one request wrote it"
+            ),
             Self::Old(newer) => write!(out, "though {}", newer.english()),
         }
     }
 }
 
-#[rustfmt::skip]
 impl Contradiction {
     pub(super) fn title(&self) -> String {
         match self {
-            Self::NoOrder | Self::Confirmed(_) | Self::NeverWritten(_) | Self::NotRecentlyWritten(_)
-            | Self::WrittenLater(_) | Self::SwappedTwice(_) => "gave an impossible answer".into(),
+            Self::NoOrder
+            | Self::Confirmed(_)
+            | Self::NeverWritten(_)
+            | Self::NotRecentlyWritten(_)
+            | Self::WrittenLater(_)
+            | Self::SwappedTwice(_) => "gave an impossible answer".into(),
             Self::Refused(_) => "showed a write that was refused".into(),
             Self::AppendedTwice(_) => "applied a request twice".into(),
             Self::Old(_) => "gave an old answer".into(),
@@ -117,20 +140,26 @@ impl Contradiction {
     }
 }
 
-#[rustfmt::skip]
 impl fmt::Display for Anomaly {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Unordered => write!(out, "Two answers contradict each other"),
-            Self::Duplicated { node } => write!(out, "{node} applied a forwarded request that the judge had doubled"),
-            Self::ForwardedTwice { node } => write!(out, "{node} applied a request that was forwarded twice"),
+            Self::Duplicated { node } => write!(
+                out,
+                "{node} applied a forwarded request that the judge had doubled"
+            ),
+            Self::ForwardedTwice { node } => {
+                write!(out, "{node} applied a request that was forwarded twice")
+            }
             Self::Resent => write!(out, "A request seems to have been applied twice"),
-            Self::Lost { loss, is_acknowledged } => write!(out, "{}", lost(*loss, *is_acknowledged)),
+            Self::Lost {
+                loss,
+                is_acknowledged,
+            } => write!(out, "{}", lost(*loss, *is_acknowledged)),
         }
     }
 }
 
-#[rustfmt::skip]
 impl fmt::Display for Loss {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

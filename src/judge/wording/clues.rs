@@ -26,7 +26,8 @@ pub(super) fn sentence(clue: &Clue, audience: Audience) -> String {
                 _ => "",
             };
             format!(
-                "{node} was killed at {}, and has saved nothing{place}. Raft is not safe if a replica forgets its state.",
+                "{node} was killed at {}, and has saved nothing{place}. Raft is not safe if a \
+                 replica forgets its state.",
                 seconds(*at_us)
             )
         }
@@ -52,7 +53,8 @@ impl fmt::Display for Load {
         let facts = [
             (self.waiting_us > 0 || self.late_us == 0).then(|| {
                 format!(
-                    "a replica waited {waiting} for a processor, and all together ran for {running}"
+                    "a replica waited {waiting} for a processor, and all together ran for \
+                     {running}"
                 )
             }),
             (self.late_us > 0)
@@ -71,21 +73,57 @@ impl fmt::Display for Load {
 impl fmt::Display for Undecided<'_> {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         let reason = match self.doubt {
-            Doubt::SlowRepair => "the leader was still stepping back through a follower's log, or sending it entries, when the time ran out. Let it retry at once after a rejection, or skip a whole term at a time (Raft paper, §5.3)".into(),
-            Doubt::LateAnswers => "writes were acknowledged only after their clients had given up. Try --threads 1, fewer --clients, or a greater --stretch".into(),
-            Doubt::Overload(load) => format!("the machine was too busy to judge timing ({load}). Try again when it is idle, or with --threads 1"),
-            Doubt::Crowded(load) => format!("other work kept the machine too busy to judge timing ({load})"),
-            Doubt::Stuck { node, line } => format!("{node} was stuck{}, so virtual time could not go on. Look for an endless loop, or a wait for a lock", optional(" at ", line.as_ref())),
-            Doubt::SharedFiles => "the replicas keep files in the working directory, and the runs could not be kept apart".into(),
-            Doubt::UnreadableSnapshot => "a peer restarted from a snapshot that it had saved in a form of its own, so the judge's service could not be restored. Send that snapshot on applyCh after a restart, or save its bytes unchanged".into(),
+            Doubt::SlowRepair => "the leader was still stepping back through a follower's log, or \
+                                  sending it entries, when the time ran out. Let it retry at once \
+                                  after a rejection, or skip a whole term at a time (Raft paper, \
+                                  §5.3)"
+                .into(),
+            Doubt::LateAnswers => "writes were acknowledged only after their clients had given \
+                                   up. Try --threads 1, fewer --clients, or a greater --stretch"
+                .into(),
+            Doubt::Overload(load) => format!(
+                "the machine was too busy to judge timing ({load}). Try again when it is idle, or \
+                 with --threads 1"
+            ),
+            Doubt::Crowded(load) => {
+                format!("other work kept the machine too busy to judge timing ({load})")
+            }
+            Doubt::Stuck { node, line } => format!(
+                "{node} was stuck{}, so virtual time could not go on. Look for an endless loop, \
+                 or a wait for a lock",
+                optional(" at ", line.as_ref())
+            ),
+            Doubt::SharedFiles => "the replicas keep files in the working directory, and the runs \
+                                   could not be kept apart"
+                .into(),
+            Doubt::UnreadableSnapshot => "a peer restarted from a snapshot that it had saved in a \
+                                          form of its own, so the judge's service could not be \
+                                          restored. Send that snapshot on applyCh after a \
+                                          restart, or save its bytes unchanged"
+                .into(),
             Doubt::Unusable(reason) => reason.clone(),
             Doubt::VirtualTime { limit, line } => {
-                let at = line.as_ref().map(|line| format!(" at {line}")).unwrap_or_default();
+                let at = line
+                    .as_ref()
+                    .map(|line| format!(" at {line}"))
+                    .unwrap_or_default();
                 match limit {
-                    Limit::BusyLoop => format!("the loop{at} spins without waiting, so virtual time had to slow it down. Check that it ends, and let it sleep or wait; or use --real-time"),
-                    Limit::Processor => format!("a peer computed for seconds{at}, which virtual time can't judge. Look for an endless loop there, or use --real-time"),
-                    Limit::Memory => format!("a peer kept more than 1 GiB{at}, which is the limit in virtual time. Look for goroutines that pile up, or use --real-time"),
-                    Limit::Outside => format!("a peer waited for a socket, a pipe or a process{at}, which virtual time can't do. Use --real-time"),
+                    Limit::BusyLoop => format!(
+                        "the loop{at} spins without waiting, so virtual time had to slow it down. \
+                         Check that it ends, and let it sleep or wait; or use --real-time"
+                    ),
+                    Limit::Processor => format!(
+                        "a peer computed for seconds{at}, which virtual time can't judge. Look \
+                         for an endless loop there, or use --real-time"
+                    ),
+                    Limit::Memory => format!(
+                        "a peer kept more than 1 GiB{at}, which is the limit in virtual time. \
+                         Look for goroutines that pile up, or use --real-time"
+                    ),
+                    Limit::Outside => format!(
+                        "a peer waited for a socket, a pipe or a process{at}, which virtual time \
+                         can't do. Use --real-time"
+                    ),
                 }
             }
         };

@@ -139,23 +139,40 @@ pub(super) fn unmet(
 }
 
 /// Says what is wrong with a forbidden state. The test has made the situation, so its cause shows which one that is.
-#[rustfmt::skip]
 fn forbidden(condition: Condition, cause: Cause, nodes: &[String]) -> (String, String) {
     let state = state(condition, nodes);
     let (node, did, though) = match (condition, cause) {
-        (Condition::HasVoteFor(voter, _), Cause::OldMessageAccepted) =>
-            (voter, "voted for a candidate of an earlier term", "the request came from a term that it had already left"),
-        (Condition::HasVoteFor(voter, _), Cause::VoteKept) =>
-            (voter, "kept its vote in a new term", "it gave that vote in an earlier term"),
-        (Condition::SteppedDown(node), Cause::OldMessageAccepted) =>
-            (node, "stepped down after an old message", "the late message came from an earlier term than its own"),
-        (Condition::Leads(node), Cause::RestartsAsLeader) =>
-            (node, "leads after a restart", "it has started no election since its restart"),
-        (Condition::Leads(node), _) =>
-            (node, "leads without having won", "no majority has voted for it as a candidate of this term"),
+        (Condition::HasVoteFor(voter, _), Cause::OldMessageAccepted) => (
+            voter,
+            "voted for a candidate of an earlier term",
+            "the request came from a term that it had already left",
+        ),
+        (Condition::HasVoteFor(voter, _), Cause::VoteKept) => (
+            voter,
+            "kept its vote in a new term",
+            "it gave that vote in an earlier term",
+        ),
+        (Condition::SteppedDown(node), Cause::OldMessageAccepted) => (
+            node,
+            "stepped down after an old message",
+            "the late message came from an earlier term than its own",
+        ),
+        (Condition::Leads(node), Cause::RestartsAsLeader) => (
+            node,
+            "leads after a restart",
+            "it has started no election since its restart",
+        ),
+        (Condition::Leads(node), _) => (
+            node,
+            "leads without having won",
+            "no majority has voted for it as a candidate of this term",
+        ),
         _ => return (state.clone(), format!("after these steps {state}")),
     };
-    (format!("{} {did}", nodes[node]), format!("{state}, though {though}"))
+    (
+        format!("{} {did}", nodes[node]),
+        format!("{state}, though {though}"),
+    )
 }
 
 fn asked(request: Request) -> String {

@@ -8,39 +8,100 @@ use super::steps;
 use super::values::optional;
 use crate::data::failure::{Criterion, Mismatch, Symptom, Titled};
 
-#[rustfmt::skip]
 impl fmt::Display for Symptom {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::BrokenRule { node, did, at, though, .. } => write!(out, "{node} {did} at {at}, though {though}"),
-            Self::Lab { node, did, earlier, .. } => write!(out, "{node} {did}{}", optional(", though ", earlier.as_ref())),
+            Self::BrokenRule {
+                node,
+                did,
+                at,
+                though,
+                ..
+            } => write!(out, "{node} {did} at {at}, though {though}"),
+            Self::Lab {
+                node, did, earlier, ..
+            } => write!(
+                out,
+                "{node} {did}{}",
+                optional(", though ", earlier.as_ref())
+            ),
             Self::Replica { node, problem } => write!(out, "{node} {problem}"),
             Self::Stall(stall) => write!(out, "{stall}"),
-            Self::Unmet { step, cause, nodes, waited } => write!(out, "{}", steps::unmet(*step, *cause, &nodes.0, *waited).1),
-            Self::WrongAnswer { exchange, contradiction, after, .. } => write!(out, "{exchange}, {contradiction}{}", optional("; ", after.as_ref().map(Text::english))),
+            Self::Unmet {
+                step,
+                cause,
+                nodes,
+                waited,
+            } => write!(out, "{}", steps::unmet(*step, *cause, &nodes.0, *waited).1),
+            Self::WrongAnswer {
+                exchange,
+                contradiction,
+                after,
+                ..
+            } => write!(
+                out,
+                "{exchange}, {contradiction}{}",
+                optional("; ", after.as_ref().map(Text::english))
+            ),
             Self::MissedCriterion { figures, .. } => write!(out, "{figures}"),
-            Self::WrongGet { node, client, key, value, at, last, acknowledged, fault, .. } => write!(out, "Client {client} got {value} for key {key} from {node} at {at}, though {last} was the last value to be acknowledged, at {acknowledged}{}", optional("; ", fault.as_ref().map(|(absent, at)| format!("{absent} at {at}")))),
+            Self::WrongGet {
+                node,
+                client,
+                key,
+                value,
+                at,
+                last,
+                acknowledged,
+                fault,
+                ..
+            } => write!(
+                out,
+                "Client {client} got {value} for key {key} from {node} at {at}, though {last} was \
+                 the last value to be acknowledged, at {acknowledged}{}",
+                optional(
+                    "; ",
+                    fault
+                        .as_ref()
+                        .map(|(absent, at)| format!("{absent} at {at}"))
+                )
+            ),
         }
     }
 }
 
-#[rustfmt::skip]
 impl Titled for Symptom {
     fn title(&self) -> String {
         match self {
-            Self::BrokenRule { node, breach, .. } | Self::Lab { node, breach, .. } => format!("{node} {breach}"),
+            Self::BrokenRule { node, breach, .. } | Self::Lab { node, breach, .. } => {
+                format!("{node} {breach}")
+            }
             Self::Replica { node, problem } => format!("{node} {}", problem.title()),
             Self::Stall(stall) => stall.title(),
-            Self::Unmet { step, cause, nodes, waited } => steps::unmet(*step, *cause, &nodes.0, *waited).0,
-            Self::WrongAnswer { anomaly: Some(anomaly), .. } => anomaly.to_string(),
-            Self::WrongAnswer { exchange, contradiction, .. } => format!("{} {}", exchange.parties.node.0.as_deref().unwrap_or("The store"), contradiction.title()),
+            Self::Unmet {
+                step,
+                cause,
+                nodes,
+                waited,
+            } => steps::unmet(*step, *cause, &nodes.0, *waited).0,
+            Self::WrongAnswer {
+                anomaly: Some(anomaly),
+                ..
+            } => anomaly.to_string(),
+            Self::WrongAnswer {
+                exchange,
+                contradiction,
+                ..
+            } => format!(
+                "{} {}",
+                exchange.parties.node.0.as_deref().unwrap_or("The store"),
+                contradiction.title()
+            ),
             Self::MissedCriterion { criterion, .. } => criterion.to_string(),
             Self::WrongGet { node, mismatch, .. } => format!("{node} {mismatch}"),
         }
     }
 }
 
-#[rustfmt::skip]
 impl fmt::Display for Criterion {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
@@ -52,7 +113,6 @@ impl fmt::Display for Criterion {
     }
 }
 
-#[rustfmt::skip]
 impl fmt::Display for Mismatch {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

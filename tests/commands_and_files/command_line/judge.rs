@@ -199,7 +199,9 @@ for line in sys.stdin:
     #[test]
     #[ignore = "needs Python"]
     fn two_kinds_of_failure_are_explained_once_each_within_forty_lines() {
-        let crashes = "    if asked['type'] == 'init':\n        crashes = asked['seed'] % 2\n    assert not (crashes and len(held) > 1), 'full'\n    print('handling', line, file=sys.stderr)\n    body =";
+        let crashes = "    if asked['type'] == 'init':\n        crashes = asked['seed'] % 2\n    \
+                       assert not (crashes and len(held) > 1), 'full'\n    print('handling', \
+                       line, file=sys.stderr)\n    body =";
         let script = file("two_kinds.py", &OLD_VALUES.replace("    body =", crashes));
         let judged = judge(
             &["--lock-step", "--nodes", "1"],
@@ -359,7 +361,8 @@ time.sleep(100)
         #[test]
         #[ignore = "needs Python and real time"]
         fn a_node_whose_standard_error_is_full_and_does_not_block_is_heard() {
-            let flood = "import os, subprocess; subprocess.Popen(['sh', '-c', 'while :; do yes $(seq 300); done'], stdout=2)";
+            let flood = "import os, subprocess; subprocess.Popen(['sh', '-c', 'while :; do yes \
+                         $(seq 300); done'], stdout=2)";
             let script =
                 OLD_VALUES.replace("    print(", "    os.set_blocking(2, False)\n    print(");
             let options = "--seed 1 --time 1 --wait 30 --nodes 1 --stretch 1";
@@ -369,7 +372,8 @@ time.sleep(100)
                 said.contains("n1 had acknowledged the newer value"),
                 "{said}"
             );
-            let again = "raftarium judge --seed 1 --stretch 1 --nodes 1 --time 1 --wait 30 --faults delay,loss,partition,pause,kill -- python3 -c '";
+            let again = "raftarium judge --seed 1 --stretch 1 --nodes 1 --time 1 --wait 30 \
+                         --faults delay,loss,partition,pause,kill -- python3 -c '";
             assert!(said.contains(again), "{said}");
         }
     }

@@ -14,7 +14,9 @@ use raftarium::sim::{Timeline, Tracing};
 use serde_json::{Value, json};
 
 /// Text that is special in some export format, ends a line, or reverses the writing direction.
-const HOSTILE: &str = "style=color:#fff; classDef a:b#c; </svg><script>\"'&amp;\\ ]]> \n\r\u{2028};#%%{init}%% $$ <br/>\u{202e}\u{fffe}\u{7f} \\* ==== R1 {\"R1\":9} 🦀 >> end";
+const HOSTILE: &str = "style=color:#fff; classDef a:b#c; </svg><script>\"'&amp;\\ ]]> \
+                       \n\r\u{2028};#%%{init}%% $$ <br/>\u{202e}\u{fffe}\u{7f} \\* ==== R1 \
+                       {\"R1\":9} 🦀 >> end";
 
 /// A traced stretch of a run, with the run's title and seed.
 struct Traced {

@@ -21,7 +21,8 @@ const PREFIX: &str = "raftarium_";
 /// The difference between a tester and the one that we know.
 #[derive(Debug, thiserror::Error)]
 #[error(
-    "the tester starts its servers as processes, but differs from MIT's tester of 2026: {0}; restore the lab's files, or use `go test` or `raftarium judge --protocol mit`"
+    "the tester starts its servers as processes, but differs from MIT's tester of 2026: {0}; \
+     restore the lab's files, or use `go test` or `raftarium judge --protocol mit`"
 )]
 pub(super) struct UnknownTesterError(String);
 

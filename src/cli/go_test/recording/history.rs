@@ -194,7 +194,12 @@ mod tests {
 
     /// Returns the calls that contradict each other, among operations that follow one another.
     fn found(operations: &[(Json, Json)]) -> Vec<String> {
-        let logged = (0..).zip(operations).map(|(time, (input, output))| json!({ "ClientId": 0, "Input": input, "Output": output, "Call": 2 * time, "Return": 2 * time + 1 }));
+        let logged = (0..).zip(operations).map(|(time, (input, output))| {
+            json!({
+                "ClientId": 0, "Input": input, "Output": output,
+                "Call": 2 * time, "Return": 2 * time + 1,
+            })
+        });
         let all: Vec<Logged> = serde_json::from_value(logged.collect()).unwrap();
         contradiction(&all)
             .iter()

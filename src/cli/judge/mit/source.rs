@@ -103,7 +103,9 @@ mod tests {
     fn imports_are_found_in_every_form_and_never_in_comments_or_code() {
         let source = Source {
             path: PathBuf::new(),
-            text: "// \"no\" func\npackage raft /* type \"no\" */\nimport \"sync\"\nimport (\n\t// \"labgob\"\n\trpc \"../labrpc\"; . `fmt`\n)\nvar text = \"no\"\n".into(),
+            text: "// \"no\" func\npackage raft /* type \"no\" */\nimport \"sync\"\nimport \
+                   (\n\t// \"labgob\"\n\trpc \"../labrpc\"; . `fmt`\n)\nvar text = \"no\"\n"
+                .into(),
         };
         assert_eq!(source.package(), "raft");
         let imports: Vec<&str> = source.imports().collect();

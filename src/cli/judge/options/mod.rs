@@ -31,7 +31,13 @@ const WORLD: &str = "The runs";
 #[expect(clippy::struct_excessive_bools, reason = "they are switches")]
 pub(in crate::cli) struct Options {
     /// Judge one stage of building a Raft, or several in turn until one fails.
-    #[arg(long = "stage", value_name = "STAGES", value_delimiter = ',', ignore_case = true, value_parser = stage::parser(), conflicts_with_all = ["strict", "require"])]
+    #[arg(
+        long = "stage",
+        value_name = "STAGES",
+        value_delimiter = ',',
+        ignore_case = true
+    )]
+    #[arg(value_parser = stage::parser(), conflicts_with_all = ["strict", "require"])]
     pub(super) stages: Vec<Choice>,
     /// Run one named test of a stage, in lock-step, and no random runs.
     #[arg(long, value_name = "NAME", value_parser = stage::test, conflicts_with_all = ["strict", "require", "seed", "seeds", "shrink", "gradescope"])]
@@ -174,7 +180,8 @@ impl Options {
             }
             Protocol::Mit => lab::all().find(|test| test.name == name).ok_or_else(|| {
                 format!(
-                    "{name} is not among the tests of MIT's lab; --stage 3A lists those of one part"
+                    "{name} is not among the tests of MIT's lab; --stage 3A lists those of one \
+                     part"
                 )
             }),
             Protocol::Course => Err("this protocol has no named tests".into()),
@@ -359,7 +366,8 @@ impl Options {
             return stage::check(stage, &settings, &self.usual(settings.seed, 1));
         }
         if settings.required.failover && settings.nodes < 3 {
-            let cause = "failover needs at least 3 replicas; use --require durability for a smaller cluster";
+            let cause = "failover needs at least 3 replicas; use --require durability for a \
+                         smaller cluster";
             return Err(CliError::option("--nodes", cause));
         }
         Ok(())

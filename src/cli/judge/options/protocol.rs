@@ -10,7 +10,8 @@ pub(in crate::cli::judge) struct TestFiles {
     /// The protocol that the program speaks.
     #[arg(long, default_value = "maelstrom")]
     pub(in crate::cli::judge) protocol: Protocol,
-    /// The test files, for --protocol course: files, folders, or `all` for the folder `configs`. Each file is run once, with its own seed or 1, unless seeds are given. For --protocol mit: the folder of the lab.
+    /// The test files, for --protocol course: files, folders, or `all` for the folder `configs`. Each file is
+    /// run once, with its own seed or 1, unless seeds are given. For --protocol mit: the folder of the lab.
     #[arg(required_if_eq_any([("protocol", "course"), ("protocol", "mit")]))]
     pub(in crate::cli::judge) files: Vec<PathBuf>,
 }

@@ -31,7 +31,12 @@ pub(super) fn annotated(time: fn(u64) -> u64) -> String {
         ("$ Checker", 1000, 2900, "agreement of 7 failed", "#FFCDD2"),
         ("$ Test Info", 3000, 3000, "test failed", ""),
     ];
-    let all = all.map(|(tag, start, end, text, colour)| json!({"Tag": tag, "Start": time(start), "End": time(end), "Description": text, "BackgroundColor": colour}));
+    let all = all.map(|(tag, start, end, text, colour)| {
+        json!({
+            "Tag": tag, "Start": time(start), "End": time(end),
+            "Description": text, "BackgroundColor": colour,
+        })
+    });
     let empty = json!({"Tag": "$ Failure", "Start": 0, "End": time(1)});
     page(&json!({"Partitions": [], "Annotations": ([&all[..], &[empty]].concat())}))
 }
@@ -404,7 +409,8 @@ fn a_put_that_took_effect_twice_is_blamed_and_not_the_one_that_it_thwarted() {
     ];
     assert_eq!(
         failure(&read(Form::Porcupine, &operations(&descriptions, 1))),
-        "C0's put on key k at version 0 returned OK, but was applied again: C2 read its value as version 2"
+        "C0's put on key k at version 0 returned OK, but was applied again: C2 read its value as \
+         version 2"
     );
 }
 

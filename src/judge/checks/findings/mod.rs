@@ -13,8 +13,12 @@ use crate::{counted, listed, seconds};
 
 const REQUIRE_FAILOVER: &str = "--require failover tests it.";
 const REQUIRE_DURABILITY: &str = "With --require durability, every run kills all replicas at once.";
-const REPORT_STATE: &str = "Print {\"raft\":{\"term\":1,\"role\":\"leader\",\"vote\":\"n1\",\"commit\":0,\"log\":[1]}} on standard error at each change.";
-const CHECK_QUORUM: &str = "The paper's Raft has such outages, so they fail no run. With CheckQuorum, a leader that hears no majority steps down. With PreVote, a replica that can't win does not depose the leader. Raft thesis, §6.2 and §9.6";
+const REPORT_STATE: &str = "Print {\"raft\":{\"term\":1,\"role\":\"leader\",\"vote\":\"n1\",\"\
+                            commit\":0,\"log\":[1]}} on standard error at each change.";
+const CHECK_QUORUM: &str = "The paper's Raft has such outages, so they fail no run. With \
+                            CheckQuorum, a leader that hears no majority steps down. With \
+                            PreVote, a replica that can't win does not depose the leader. Raft \
+                            thesis, §6.2 and §9.6";
 const SAVE_STATE: &str =
     "Save the state in the folder that RAFTARIUM_FOLDER names, or use --require durability.";
 
@@ -112,7 +116,8 @@ impl Evidence {
             count => format!(", and {} ended before it did", counted(count, "fault")),
         };
         let facts = format!(
-            "a majority served {} while a minority was cut off, paused or killed{unserved}; {leaders}; longest outage {}",
+            "a majority served {} while a minority was cut off, paused or killed{unserved}; \
+             {leaders}; longest outage {}",
             counted(self.served, "time"),
             seconds(self.outage_us)
         );

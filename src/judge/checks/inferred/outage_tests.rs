@@ -33,7 +33,8 @@ fn a_majority_of_votes_without_a_leader_is_shown_step_by_step() {
         failure.hints(),
         [
             "No replica ever led, as far as the messages show.",
-            "n1 asked for votes in term 1 and got 1 reply within 2 ms, then started another election. With its own vote it had 2 of 3, a majority. Are votes counted?",
+            "n1 asked for votes in term 1 and got 1 reply within 2 ms, then started another \
+             election. With its own vote it had 2 of 3, a majority. Are votes counted?",
             "4 of 4 elections ended in this way.",
         ]
     );
