@@ -14,6 +14,8 @@ use crate::data::run::Step;
 const SLACK_US: u64 = 20_000;
 /// An election that follows a shorter silence is the fault of the rival's timer, and not of the leader's heartbeats.
 const SILENCE_US_MIN: u64 = 20_000;
+/// The factor by which two random election timeouts of one program may differ. The paper's differ by at most 2 (§5.2).
+const TIMEOUT_RATIO_MAX: u64 = 4;
 
 /// Describes a replica that remained the leader but acknowledged no write.
 pub(super) fn stalled(outage: &Outage, reign: &Reign) -> Diagnosis {
@@ -149,7 +151,15 @@ pub(super) fn deposed(outage: &Outage, reigns: &[Reign]) -> Diagnosis {
         diagnosis.causes = vec![Cause::RareHeartbeats];
         Clue::Fact(sentence!(silent_before_election, led, silence, rival))
     } else if request.from == reign.node {
-        Clue::Fact(sentence!(deposed_itself, led, after))
+        // A timer that keeps running would end every reign, also those before the outage.
+        let all = outage.reigns().into_iter();
+        let longest_us = all.map(|it| it.until_us.saturating_sub(it.from_us)).max();
+        if let Some(us) = longest_us.filter(|&us| us > TIMEOUT_RATIO_MAX * after.0) {
+            diagnosis.causes.clear();
+            Clue::Fact(sentence!(gave_up, led, after, longest = Length(us)))
+        } else {
+            Clue::Fact(sentence!(deposed_itself, led, after))
+        }
     } else {
         Clue::Fact(sentence!(heartbeat_ignored, led, silence, rival))
     };

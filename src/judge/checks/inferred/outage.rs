@@ -254,7 +254,7 @@ impl<'a> Outage<'a> {
     }
 
     /// Returns all reigns of the run, each ending no later than the outage.
-    fn reigns(&self) -> Vec<Reign> {
+    pub(super) fn reigns(&self) -> Vec<Reign> {
         // Some programs report their logs but not their roles.
         let guessed = (!self.is_reported).then(|| Run {
             states: super::states(self.run),

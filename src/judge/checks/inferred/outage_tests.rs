@@ -1,6 +1,6 @@
 use super::read;
 use super::tests::run;
-use crate::data::failure::Kind;
+use crate::data::failure::{Cause, Kind};
 use crate::data::run::{Failure, FaultKind, Role, Run, State, Step};
 
 /// Returns a run that failed at 5 s for serving nothing. It has the messages `once`, and then the messages
@@ -113,6 +113,23 @@ fn deposed_leaders_are_distinguished() {
             hints.starts_with("Leaders are deposed at once") && hints.contains(hint),
             "{hints}"
         );
+    }
+}
+
+#[test]
+fn a_leaders_timer_is_blamed_only_if_no_leader_lasted_much_longer() {
+    let round = "@000 n1 n2 request_vote term: @0\n@005 n1 n2 append term: @0\n\
+                 @090 n1 n2 append term: @0\n@100 n1 n2 request_vote term: @1";
+    let long_reign = "5 n1 n2 append term: 1\n990 n1 n2 append term: 1";
+    for (before, hint, causes) in [
+        ("", "timer keep running?", &[Cause::TimerNotRestarted][..]),
+        (long_reign, "lasted for 995 ms. It may give up", &[]),
+    ] {
+        let mut run = silent(before, round);
+        read(&mut run);
+        let failure = run.failure.unwrap();
+        assert!(failure.hints()[1].contains(hint), "{:?}", failure.hints());
+        assert_eq!(failure.causes, causes);
     }
 }
 
