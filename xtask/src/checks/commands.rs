@@ -38,6 +38,7 @@ pub(super) fn quick() -> Commands {
 
 pub(super) fn format() -> Commands {
     setup::component("rustfmt", "fmt")?;
+    super::long_lines::check(&root().join("src"))?;
     Ok(vec![cargo_with("fmt --all --check")])
 }
 

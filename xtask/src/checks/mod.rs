@@ -2,6 +2,7 @@
 
 mod commands;
 mod list;
+mod long_lines;
 pub(crate) mod single;
 mod wine;
 
