@@ -41,7 +41,11 @@ pub fn svg(stretch: &Stretch<'_>, dark: bool) -> String {
         lane.map(|lane| TOP + LANE * lane as u64 + LANE / 2)
     };
     let mut out = format!(
-        "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {WIDTH} {height}\" width=\"{WIDTH}\" height=\"{height}\" font-family=\"system-ui, sans-serif\" font-size=\"12\" role=\"img\">\n<title>{}</title>\n<rect width=\"{WIDTH}\" height=\"{height}\" fill=\"{ground}\"/>\n<text x=\"{LEFT}\" y=\"20\" fill=\"{ink}\" font-weight=\"600\">{}, seed {}, {} to {}{}</text>\n",
+        "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {WIDTH} {height}\" width=\"{WIDTH}\" height=\"{height}\" \
+         font-family=\"system-ui, sans-serif\" font-size=\"12\" role=\"img\">\n\
+         <title>{}</title>\n\
+         <rect width=\"{WIDTH}\" height=\"{height}\" fill=\"{ground}\"/>\n\
+         <text x=\"{LEFT}\" y=\"20\" fill=\"{ink}\" font-weight=\"600\">{}, seed {}, {} to {}{}</text>\n",
         escaped(stretch.title),
         escaped(stretch.title),
         stretch.seed,
@@ -70,7 +74,8 @@ pub fn svg(stretch: &Stretch<'_>, dark: bool) -> String {
         let colour = colour_of(stay.term);
         add(if stay.dead {
             format!(
-                "<g><rect x=\"{from}\" y=\"{}\" width=\"{width}\" height=\"10\" fill=\"{ground}\"/><line x1=\"{from}\" y1=\"{at}\" x2=\"{to}\" y2=\"{at}\" stroke=\"{danger}\" stroke-dasharray=\"3 5\"/></g>",
+                "<g><rect x=\"{from}\" y=\"{}\" width=\"{width}\" height=\"10\" fill=\"{ground}\"/>\
+                 <line x1=\"{from}\" y1=\"{at}\" x2=\"{to}\" y2=\"{at}\" stroke=\"{danger}\" stroke-dasharray=\"3 5\"/></g>",
                 at - 5
             )
         } else {
@@ -230,7 +235,8 @@ fn mark(
     let Some(lane) = y(happening.place) else {
         if happening.place == Place::Outside {
             add(format!(
-                "<g><title>{title}</title><line x1=\"{at}\" y1=\"{TOP}\" x2=\"{at}\" y2=\"{}\" stroke=\"{}\" stroke-dasharray=\"1 4\"/><text x=\"{at}\" y=\"{}\" fill=\"{}\" font-size=\"10\">{title}</text></g>",
+                "<g><title>{title}</title><line x1=\"{at}\" y1=\"{TOP}\" x2=\"{at}\" y2=\"{}\" stroke=\"{}\" stroke-dasharray=\"1 4\"/>\
+                 <text x=\"{at}\" y=\"{}\" fill=\"{}\" font-size=\"10\">{title}</text></g>",
                 height - 30,
                 colours.ink,
                 TOP - 4,

@@ -30,7 +30,8 @@ struct Solution {
 ///
 /// # Errors
 /// If the result can't be passed to JavaScript.
-#[wasm_bindgen(js_name = readFigure, unchecked_return_type = "{ table: FigureTable; doubts: Text[]; error?: undefined } | { table?: undefined; doubts?: undefined; error: FigureError }")]
+#[wasm_bindgen(js_name = readFigure, unchecked_return_type = "{ table: FigureTable; doubts: Text[]; error?: undefined } \
+                             | { table?: undefined; doubts?: undefined; error: FigureError }")]
 pub fn read_figure(text: &str) -> Result<JsValue, JsValue> {
     let parsed = match text.parse() {
         Ok(Reading { table, doubts }) => Parsed::Table {
