@@ -456,13 +456,14 @@ impl Watch {
     )]
     fn though(&self, mut failure: Box<Failure>, when: When, done: LabAct) -> Box<Failure> {
         let name = &self.names[when.node];
+        let event = sentence!(seen, node = name, done);
         if let Some(Symptom::Lab {
             node, breach, did, ..
         }) = failure.symptom.as_deref().cloned()
         {
             let earlier = Some(Earlier {
                 other: (*name != node).then(|| name.clone()),
-                done: done.clone(),
+                done,
                 at: Seconds(when.at_us),
             });
             failure.set_symptom(Symptom::Lab {
@@ -472,7 +473,6 @@ impl Watch {
                 earlier,
             });
         }
-        let event = sentence!(seen, node = name, done);
         failure
             .steps
             .insert(0, Step::of(when.at_us, Some(when.node), &event));

@@ -189,7 +189,7 @@ impl<'a> Oversight<'a> {
                 Delivery::Unknown => {}
                 Delivery::Never => hints.push(sentence!(not_delivered, node, value)),
                 Delivery::At(at_us) => {
-                    hints.push(sentence!(delivered, node, value, at = run.at(at_us)))
+                    hints.push(sentence!(delivered, node, value, at = run.at(at_us)));
                 }
             }
         }

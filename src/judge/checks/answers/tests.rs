@@ -3,7 +3,7 @@
 use raftarium_history::{Answer, Completion, History, Operation, Value};
 
 use super::{Moment, judge};
-use crate::data::failure::{Cause, Clue};
+use crate::data::failure::Cause;
 use crate::data::run::{Failure, FaultKind, Message, Role, Run, State};
 
 const CLIENT: usize = 3;

@@ -478,13 +478,13 @@ impl Checker {
     /// `done` at 0.500 s”.
     fn contradicts(&self, rule: &Rule, when: When, did: Act, earlier: When, done: Act) -> Verdict {
         let other = &self.names[earlier.node];
+        let event = sentence!(reported, node = other, done);
         let though = Objection::Earlier(Earlier {
             other: (earlier.node != when.node).then(|| other.clone()),
-            done: done.clone(),
+            done,
             at: Seconds(earlier.at_us),
         });
         self.broken(rule, when, did, though).map_err(|mut failure| {
-            let event = sentence!(reported, node = other, done);
             failure
                 .steps
                 .insert(0, Step::of(earlier.at_us, Some(earlier.node), &event));

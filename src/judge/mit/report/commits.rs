@@ -33,7 +33,7 @@ impl Watch {
             entry_term = last.term,
             term
         );
-        let step = self.reply_step(call, &event).filter(|_| last.term < term)?;
+        let step = call.reply_step(&event).filter(|_| last.term < term)?;
         Some(
             RpcSteps::of(step)
                 .after(self.acceptance_step(call))
@@ -64,7 +64,7 @@ impl Watch {
             commit if commit < index => {
                 let (caller, receiver) = self.parties(call);
                 let event = sentence!(beyond_commit, caller, receiver, commit, index);
-                Some(RpcSteps::of(self.request_step(call, &event)?).about(index))
+                Some(RpcSteps::of(call.request_step(&event)?).about(index))
             }
             _ => self.miscounted_reply(
                 When {
@@ -112,7 +112,7 @@ impl Watch {
             .acceptance_step(call)
             .filter(|_| call.says(Meaning::Yes));
         Some(
-            RpcSteps::of(self.reply_step(call, &event)?)
+            RpcSteps::of(call.reply_step(&event)?)
                 .after(accepted)
                 .about(index),
         )
@@ -160,6 +160,6 @@ impl Watch {
                 own_term
             )
         };
-        Some(RpcSteps::of(self.request_step(call, &event)?).about(index))
+        Some(RpcSteps::of(call.request_step(&event)?).about(index))
     }
 }

@@ -184,7 +184,7 @@ impl Watch {
             return Some(RpcSteps {
                 // A rejection shows only that this entry is gone.
                 cut: log_end.is_none().then_some(index - 1),
-                ..RpcSteps::of(self.request_step(stored?, &event)?).about(index)
+                ..RpcSteps::of(stored?.request_step(&event)?).about(index)
             });
         }
         let (cut, end) = (cut?, cut?.end()?);
@@ -207,7 +207,7 @@ impl Watch {
             None => sentence!(short_snapshot, caller, receiver, sent, end, had),
         };
         let stored = stored.and_then(|call| self.acceptance_step(call));
-        let steps = RpcSteps::of(self.request_step(cut, &event)?)
+        let steps = RpcSteps::of(cut.request_step(&event)?)
             .after(stored)
             .about(end + 1);
         Some(RpcSteps {
@@ -243,7 +243,7 @@ impl Watch {
         };
         let (caller, receiver) = self.parties(call);
         let event = sentence!(snapshot_end, caller, receiver, end, term);
-        let step = self.request_step(call, &event)?;
+        let step = call.request_step(&event)?;
         Some(RpcSteps::of(step).about(end).because(cause))
     }
 
@@ -298,7 +298,7 @@ impl Watch {
             Some(at) => sentence!(empty_snapshot_after_restart, caller, receiver, end, at),
             None => sentence!(empty_snapshot, caller, receiver, end),
         };
-        Some(RpcSteps::of(self.request_step(call, &event)?))
+        Some(RpcSteps::of(call.request_step(&event)?))
     }
 
     /// Returns the calls that have reached a peer by this time, in the order in which it handled them.
@@ -327,33 +327,35 @@ impl Watch {
         calls
     }
 
-    /// Returns the step in which a request is handled.
-    pub(super) fn request_step(&self, call: &Call, event: &Text) -> Option<Step> {
-        let step = Step::of(call.handled_us()?, Some(call.receiver), event);
-        Some(Step {
-            message: Some(call.out.message?),
-            ..step
-        })
-    }
-
-    /// Returns the step in which a reply arrives.
-    pub(super) fn reply_step(&self, call: &Call, event: &Text) -> Option<Step> {
-        let step = Step::of(call.returned_us()?, Some(call.caller), event);
-        Some(Step {
-            message: Some(call.reply.as_ref()?.back.message?),
-            ..step
-        })
-    }
-
     pub(super) fn acceptance_step(&self, call: &Call) -> Option<Step> {
         let append = call.append()?;
         let (caller, receiver) = self.parties(call);
         let (term, end) = (append.term, append.end);
-        self.request_step(call, &sentence!(accepted, caller, receiver, term, end))
+        call.request_step(&sentence!(accepted, caller, receiver, term, end))
     }
 
     /// Returns the names of an RPC's caller and receiver.
     pub(super) fn parties(&self, call: &Call) -> (&str, &str) {
         (&self.names[call.caller], &self.names[call.receiver])
+    }
+}
+
+impl Call {
+    /// Returns the step in which a request is handled.
+    pub(super) fn request_step(&self, event: &Text) -> Option<Step> {
+        let step = Step::of(self.handled_us()?, Some(self.receiver), event);
+        Some(Step {
+            message: Some(self.out.message?),
+            ..step
+        })
+    }
+
+    /// Returns the step in which a reply arrives.
+    pub(super) fn reply_step(&self, event: &Text) -> Option<Step> {
+        let step = Step::of(self.returned_us()?, Some(self.caller), event);
+        Some(Step {
+            message: Some(self.reply.as_ref()?.back.message?),
+            ..step
+        })
     }
 }

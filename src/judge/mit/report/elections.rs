@@ -41,12 +41,12 @@ impl Watch {
             } else {
                 sentence!(last_vote, caller, receiver, needed)
             };
-            return Some(RpcSteps::of(self.reply_step(last, &event)?));
+            return Some(RpcSteps::of(last.reply_step(&event)?));
         };
         let asked = granted_term(stale)?;
         let (caller, receiver) = self.parties(stale);
         let event = sentence!(stale_vote, caller, receiver, asked, term);
-        let steps = RpcSteps::of(self.reply_step(stale, &event)?);
+        let steps = RpcSteps::of(stale.reply_step(&event)?);
         Some(
             steps
                 .after(self.vote_step(stale, asked))
@@ -68,14 +68,11 @@ impl Watch {
         let steps = [
             request.and_then(|call| {
                 let (caller, receiver) = self.parties(call);
-                self.request_step(
-                    call,
-                    &sentence!(new_term_in_request, caller, receiver, term),
-                )
+                call.request_step(&sentence!(new_term_in_request, caller, receiver, term))
             }),
             reply.and_then(|call| {
                 let (caller, receiver) = self.parties(call);
-                self.reply_step(call, &sentence!(new_term_in_reply, caller, receiver, term))
+                call.reply_step(&sentence!(new_term_in_reply, caller, receiver, term))
             }),
         ];
         // Every peer starts in term 0, and a term below its own is no news either.
@@ -119,7 +116,7 @@ impl Watch {
         let first = first.and_then(|call| self.vote_step(call, term));
         let cause = restart.map_or(Cause::VotesTwice, |_| Cause::VoteUnsaved);
         Some(
-            RpcSteps::of(self.request_step(last, &event)?)
+            RpcSteps::of(last.request_step(&event)?)
                 .after(first)
                 .because(cause),
         )
@@ -127,7 +124,7 @@ impl Watch {
 
     fn vote_step(&self, call: &Call, term: i64) -> Option<Step> {
         let (caller, receiver) = self.parties(call);
-        self.request_step(call, &sentence!(granted, caller, receiver, term))
+        call.request_step(&sentence!(granted, caller, receiver, term))
     }
 
     /// Blames the last vote that fits, among those for a log that is less up to date than the voter's.
@@ -152,8 +149,8 @@ impl Watch {
                 own_index = own.index,
                 own_term = own.term
             );
-            let step = self
-                .request_step(call, &event)
+            let step = call
+                .request_step(&event)
                 .filter(|_| (theirs.term, theirs.index) < (own.term, own.index))?;
             Some(RpcSteps::of(step).about(own.index))
         })

@@ -64,7 +64,7 @@ impl Watch {
             previous,
             repeats = calls.len() - 1
         );
-        let steps = RpcSteps::of(self.reply_step(calls[0], &event)?).about(previous);
+        let steps = RpcSteps::of(calls[0].reply_step(&event)?).about(previous);
         // A leader that answers the rejections with snapshots has done its part.
         let snapshots = self.calls.history.iter().filter(is_recent).filter(|call| {
             matches!(call.request, Request::Snapshot(_))

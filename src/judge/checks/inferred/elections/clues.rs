@@ -88,7 +88,7 @@ impl Elections<'_> {
                 let result = match (election.reached.len(), election.replies.len()) {
                     (0, _) => sentence!(asked_only_itself, request),
                     (count, 0) => sentence!(election_unanswered, request, count),
-                    (count, replied) => sentence!(election_few_replies, request, count, replied),
+                    (count, few) => sentence!(election_few_replies, request, count, replied = few),
                 };
                 (result, Cause::VoteUnanswered)
             }
