@@ -100,9 +100,7 @@ fn what(happening: &Happening) -> String {
         } => "heartbeat due".into(),
         What::TimedOut { .. } => "timer".into(),
         What::Decided(decision) => match happening.replica() {
-            // Correct "1 ticks", because the sentences about decisions use only plurals. They contain no text
-            // from the user that this could alter.
-            Some(id) => text::decision(id, decision).replace(" 1 ticks", " 1 tick"),
+            Some(id) => text::decision(id, decision),
             None => name(decision).into(),
         },
         What::Became { role, term, .. } => format!("{role} in term {term}"),

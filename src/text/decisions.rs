@@ -72,7 +72,7 @@ pub(super) fn keep(follower: ReplicaId, decision: KeepDecision) -> Text {
             sentence!(keep_caught_up, follower, to)
         }
         KeepDecision::Silent { ticks } => {
-            sentence!(keep_silent, follower, ticks)
+            sentence!(keep_silent, follower, count = ticks)
         }
         KeepDecision::TooLarge { bytes, bytes_max } => {
             sentence!(keep_too_large, follower, bytes, bytes_max)
@@ -116,7 +116,7 @@ fn vote(
                     candidate,
                     voter = id,
                     leader,
-                    elapsed,
+                    count = elapsed,
                     keeps_for
                 )
             } else {
@@ -125,7 +125,7 @@ fn vote(
                     candidate,
                     voter = id,
                     leader,
-                    elapsed,
+                    count = elapsed,
                     keeps_for
                 )
             }
@@ -134,9 +134,14 @@ fn vote(
             leader: None,
             elapsed,
             ..
-        } => sentence!(vote_some_leader_alive, candidate, voter = id, elapsed),
+        } => sentence!(
+            vote_some_leader_alive,
+            candidate,
+            voter = id,
+            count = elapsed
+        ),
         VoteDecision::Promised { ticks_left } => {
-            sentence!(vote_promised, candidate, voter = id, ticks_left)
+            sentence!(vote_promised, candidate, voter = id, count = ticks_left)
         }
     }
 }
@@ -173,10 +178,10 @@ fn election(decision: ElectionDecision) -> Text {
         ElectionDecision::Start { term } => sentence!(election_start, term),
         ElectionDecision::StartPreVote { term } => sentence!(election_pre_vote, term),
         ElectionDecision::Waiting { elapsed, timeout } => {
-            sentence!(election_waiting, elapsed, timeout)
+            sentence!(election_waiting, elapsed, count = timeout)
         }
         ElectionDecision::Promised { ticks_left } => {
-            sentence!(election_promised, ticks_left)
+            sentence!(election_promised, count = ticks_left)
         }
         ElectionDecision::Leading => sentence!(election_leading),
         ElectionDecision::NotAVoter => sentence!(election_no_vote),
@@ -188,7 +193,7 @@ fn election(decision: ElectionDecision) -> Text {
 fn read(decision: ReadDecision) -> Text {
     match decision {
         ReadDecision::Lease { index, ticks_left } => {
-            sentence!(read_lease, index, ticks_left)
+            sentence!(read_lease, index, count = ticks_left)
         }
         ReadDecision::Round {
             round,
