@@ -61,6 +61,8 @@ pub mod lesson;
 pub mod link;
 #[doc(hidden)]
 pub mod story;
+#[doc(hidden)]
+pub mod svg;
 pub mod text;
 #[cfg(all(target_family = "wasm", not(feature = "light-modules")))]
 pub mod wasm;

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 
 use clap::Args;
 use raftarium::entrance::InputKind;
-use raftarium::story::{self, Bugs, StoryPerformance, TEXT_BYTES_MAX};
+use raftarium::story::{self, Bugs, Painter, PictureOptions, StoryPerformance, TEXT_BYTES_MAX};
 use raftarium_sentence::Text;
 use serde_json::{Value, json};
 
@@ -48,7 +48,9 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
         let fragment = story::link(&text).map_err(|error| CliError::file(file, error))?;
         link::print(options.page.as_deref(), &fragment, out)?;
     } else if options.svg.is_some() {
-        let picture = story::svg(&performance, &Text::english);
+        let picture = Painter::new(&performance, &PictureOptions::default(), &Text::english)
+            .file()
+            .map_err(|error| CliError::file(file, error.english()))?;
         match output {
             Some(output) => output.write(&picture)?,
             None => out.write_all(picture.as_bytes())?,

@@ -18,7 +18,7 @@ mod history;
 mod lines;
 mod mermaid;
 mod shiviz;
-pub(crate) mod svg;
+mod svg;
 mod tla;
 mod words;
 

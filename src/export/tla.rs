@@ -13,6 +13,7 @@ use super::words::name;
 use super::{Stretch, words};
 use crate::sim::causality::{Happening, MessageSummary, Place, What};
 use crate::sim::view::{Endpoint, MessageKind, RoleKind};
+use crate::text::printable::one_line;
 
 /// Exports a part of a run as a TLA+ module that lists the replicas' steps.
 pub fn tla(stretch: &Stretch<'_>) -> String {
@@ -20,7 +21,7 @@ pub fn tla(stretch: &Stretch<'_>) -> String {
     let names: Vec<String> = servers.iter().map(|it| format!("\"{}\"", it.id)).collect();
     let mut module = format!(
         "---- MODULE RaftariumTrace ----\n\\* {}, seed {}, from {} to {} us{}\nEXTENDS Integers, Sequences\n\nServer == {{{}}}\n\nTrace == <<\n",
-        words::one_line(stretch.title),
+        one_line(stretch.title),
         stretch.seed,
         stretch.from_us,
         stretch.end_us(),

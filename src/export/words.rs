@@ -8,6 +8,7 @@ use serde::Serialize;
 use crate::sim::causality::{Happening, MessageSummary, Outcome, Place, What};
 use crate::sim::view::RoleKind;
 use crate::text;
+use crate::text::printable::one_line;
 
 /// The name of an enum's variant, as serde writes it.
 pub(super) fn name(value: &impl Serialize) -> &'static str {
@@ -55,26 +56,6 @@ pub(super) fn label(happening: &Happening) -> String {
         Some((end, _)) => format!("{}…", &label[..end]),
         None => label,
     }
-}
-
-/// Replaces the characters that would break the line or change the text direction.
-pub(super) fn one_line(text: &str) -> String {
-    let mut line = String::with_capacity(text.len());
-    for it in text.chars() {
-        match it {
-            '\u{2028}' | '\u{2029}' => line.push(' '),
-            '\u{61c}'
-            | '\u{200e}'
-            | '\u{200f}'
-            | '\u{202a}'..='\u{202e}'
-            | '\u{2066}'..='\u{2069}' => {
-                write!(line, "⟨U+{:04X}⟩", u32::from(it)).expect("it is a string");
-            }
-            _ if it.is_control() => line.push(' '),
-            _ => line.push(it),
-        }
-    }
-    line
 }
 
 fn what(happening: &Happening) -> String {

@@ -36,7 +36,7 @@ mod obstacle;
 mod parse;
 mod past;
 mod run;
-pub(crate) mod svg;
+mod svg;
 mod table;
 pub mod words;
 

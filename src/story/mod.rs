@@ -6,26 +6,26 @@
 //! | `tokens`, `grammar`, `script` | read a line's words, its statement, and the whole text |
 //! | `tables` | writes the history and the futures of a table of logs as stories |
 //! | `director` | performs statements as ordinary actions on a world, which the checkers watch |
-//! | `performance` | the result, as data for a player |
-//! | `svg` | a panel for each step |
+//! | `performance` | the result, as data |
+//! | `painter` | draws a performance as SVG, for the page, for paper and for files |
 
 // The submodules use the macro that this defines.
 include!(concat!(env!("OUT_DIR"), "/narration.rs"));
 
 mod director;
 mod grammar;
+mod painter;
 mod performance;
 mod script;
-mod svg;
 mod tables;
 mod tokens;
 
+pub use painter::{Painter, PictureOptions, ScreenPictures, ScreenStep, StoryView};
 pub use performance::{
     MessageFate, PerformedEvent, PerformedStep, ReplicaChange, StoryEntry, StoryError,
     StoryMessage, StoryPerformance, StoryRule,
 };
 pub use script::{TEXT_BYTES_MAX, is_story};
-pub use svg::{panels, svg};
 pub use tables::{WrittenLine, lines_of_table, of_table};
 
 use raftarium_sentence::{Text, sentence};

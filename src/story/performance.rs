@@ -1,4 +1,4 @@
-//! The result of performing a story, as plain data that a player can show without a simulator.
+//! The result of performing a story, as plain data for the painter. The page gets only the sentences.
 //!
 //! Replicas count from 1, in the order of their names. At the end of a message, 0 is the client.
 
@@ -23,6 +23,7 @@ pub struct StoryPerformance {
     /// The doubts about the opening table, as sentences.
     pub doubts: Vec<Text>,
     /// All replicas before the first step.
+    #[serde(skip)]
     pub opening: Vec<ReplicaChange>,
     /// The steps. There is at least one, unless the text is not understood or its table cannot occur.
     pub steps: Vec<PerformedStep>,
@@ -71,16 +72,23 @@ pub struct PerformedEvent {
     /// The sentences that describe it. A routine reply has none.
     pub sentences: Vec<Text>,
     /// The messages that travel.
+    #[serde(skip)]
     pub messages: Vec<StoryMessage>,
     /// The replicas that differ afterwards.
+    #[serde(skip)]
     pub changes: Vec<ReplicaChange>,
-    /// The harm that the event does. It stays in the picture until another replaces it.
+    /// A few words for a replica's lifeline, about something that its change does not show.
+    #[serde(skip)]
+    pub remarks: Vec<(u16, Text)>,
+    /// A few words about the requests that wait afterwards.
+    #[serde(skip)]
+    pub waiting: Text,
+    /// The harm that the event does.
     pub harm: Option<HarmReport>,
 }
 
 /// A message on its way.
-#[derive(Clone, Debug, Serialize)]
-#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+#[derive(Clone, Debug)]
 pub struct StoryMessage {
     /// The ID. A delayed message has the same ID when it arrives.
     pub id: u64,
@@ -92,18 +100,24 @@ pub struct StoryMessage {
     pub kind: MessageKind,
     /// The sender's term, or 0 for a message of a client or to one.
     pub term: u64,
-    /// A short label. It is empty for a heartbeat.
+    /// The name of its RPC. An answer to a client has the command that it answers.
+    pub title: Text,
+    /// Its contents in a few words.
     pub label: Text,
-    /// The `prevLogIndex` that the message asks about or rejects.
-    pub prev_log_index: Option<u64>,
+    /// Its fields, by the names of the paper's Figure 2.
+    pub fields: Vec<(&'static str, String)>,
+    /// The ID of its reply.
+    pub reply: Option<u64>,
+    /// The reason why its receiver refuses it, in a few words.
+    pub refusal: Option<Text>,
+    /// True if an earlier event has delayed it.
+    pub is_late: bool,
     /// The end of its journey in this event.
     pub fate: MessageFate,
 }
 
 /// The end of a message's journey.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "snake_case")]
-#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum MessageFate {
     /// The message arrives.
     #[default]
@@ -115,8 +129,7 @@ pub enum MessageFate {
 }
 
 /// The new state of a replica. Only the log is given as a difference, so that long stories stay small.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReplicaChange {
     /// The replica.
     pub id: u16,
@@ -124,8 +137,6 @@ pub struct ReplicaChange {
     pub role: Option<RoleKind>,
     /// Its term.
     pub term: u64,
-    /// The candidate that it voted for, until it hears from a leader.
-    pub voted_for: Option<u16>,
     /// The number of a candidate's votes.
     pub votes: Option<usize>,
     /// The lowest replica on its side of a split network. All replicas have 1 if the network is not split.
@@ -145,13 +156,12 @@ pub struct ReplicaChange {
 }
 
 /// An entry of a log.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StoryEntry {
     /// The entry's term.
     pub term: u64,
     /// Its command in short, such as `x=1`.
-    pub command: String,
+    pub command: Text,
 }
 
 /// The line at which a story stops.
@@ -182,6 +192,11 @@ impl StoryError {
 }
 
 impl ReplicaChange {
+    /// Returns the number of entries in the log.
+    pub(super) fn length(&self) -> usize {
+        self.kept + self.appended.len()
+    }
+
     /// Applies the change to a state whose `appended` is the whole log.
     pub(super) fn apply_to(&self, state: &mut Self) {
         let mut log = std::mem::take(&mut state.appended);
@@ -195,7 +210,25 @@ impl ReplicaChange {
     }
 }
 
+impl StoryRule {
+    pub(super) fn note(&self) -> Text {
+        match (self.is_bug, self.applies) {
+            (true, true) => sentence!(bug, text = self.text),
+            (true, false) => sentence!(bug_off, text = self.text),
+            (false, _) => sentence!(rule, text = self.text),
+        }
+    }
+}
+
 impl PerformedStep {
+    /// Returns the last harm of the step.
+    pub(super) fn harm(&self) -> Option<&HarmReport> {
+        self.events
+            .iter()
+            .rev()
+            .find_map(|event| event.harm.as_ref())
+    }
+
     pub(super) fn apply_to(&self, replicas: &mut [ReplicaChange]) {
         for change in self.events.iter().flat_map(|event| &event.changes) {
             change.apply_to(&mut replicas[usize::from(change.id) - 1]);
@@ -206,14 +239,9 @@ impl PerformedStep {
 impl StoryPerformance {
     /// Returns a sentence for each rule, and the doubts.
     pub fn notes(&self) -> Vec<Text> {
-        let note = |rule: &StoryRule| match (rule.is_bug, rule.applies) {
-            (true, true) => sentence!(bug, text = rule.text),
-            (true, false) => sentence!(bug_off, text = rule.text),
-            (false, _) => sentence!(rule, text = rule.text),
-        };
         self.rules
             .iter()
-            .map(note)
+            .map(StoryRule::note)
             .chain(self.doubts.clone())
             .collect()
     }

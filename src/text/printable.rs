@@ -25,6 +25,26 @@ pub(crate) fn printed(text: &str) -> String {
     text.replace(|character| !is_printed(character), " ")
 }
 
+/// Replaces the characters that would break the line or change the text direction.
+pub(crate) fn one_line(text: &str) -> String {
+    let mut line = String::with_capacity(text.len());
+    for it in text.chars() {
+        match it {
+            '\u{2028}' | '\u{2029}' => line.push(' '),
+            '\u{61c}'
+            | '\u{200e}'
+            | '\u{200f}'
+            | '\u{202a}'..='\u{202e}'
+            | '\u{2066}'..='\u{2069}' => {
+                write!(line, "⟨U+{:04X}⟩", u32::from(it)).expect("it is a string");
+            }
+            _ if it.is_control() => line.push(' '),
+            _ => line.push(it),
+        }
+    }
+    line
+}
+
 /// Appends the values to `text` as one line of CSV.
 pub(crate) fn record(values: &[String], text: &mut String) {
     let quoted = values.iter().map(|value| {

@@ -72,7 +72,7 @@ impl Director<'_> {
             state: State::Waiting,
         })?;
         self.narrate(sentence);
-        self.deliver_request(self.requests.len() - 1, &message)
+        self.deliver_request(self.requests.len() - 1, &message, sentence!(label_request))
     }
 
     pub(super) fn append(
@@ -88,6 +88,10 @@ impl Director<'_> {
                 name = self.name(leader),
                 entries = entries(last + 1, last + count)
             ));
+            self.remark(
+                leader,
+                sentence!(label_appends, entries = entries(last + 1, last + count)),
+            );
         }
         for index in last + 1..=last + count {
             let label = command.unwrap_or_default().to_owned();
@@ -138,12 +142,12 @@ impl Director<'_> {
             if let [message] = self.act(Action::Return { client })?[..]
                 && replica_at(message.to) == at
             {
-                return self.deliver_request(number, &message);
+                return self.deliver_request(number, &message, sentence!(label_retry));
             }
         }
     }
 
-    /// Lets the replies to clients travel, as an event of their own.
+    /// Lets the replies to clients travel, each as an event of its own.
     pub(super) fn answer_clients(&mut self) -> Outcome {
         for message in take(&mut self.waiting.answers) {
             let (Endpoint::Client(client), Some(detail)) =
@@ -182,7 +186,7 @@ impl Director<'_> {
                     self.turned_away(&self.requests[number]),
                 ),
             };
-            self.show(&message, label, fate);
+            self.show_as(&message, command.to_text(), label, fate);
             self.narrate(sentence);
             self.requests[number].state = State::Failed;
             // A redirect is only shown, because the simulator's client would follow it.
@@ -194,6 +198,7 @@ impl Director<'_> {
                     message: message.id,
                 })?;
             }
+            self.end_event();
         }
         self.end_event();
         Ok(())
@@ -217,6 +222,19 @@ impl Director<'_> {
         self.requests
             .iter()
             .any(|request| request.at == id && request.state == State::Waiting && request.is_read())
+    }
+
+    /// Names the request that waits, or counts them.
+    pub(super) fn waiting_label(&self) -> Text {
+        let mut waiting = self
+            .requests
+            .iter()
+            .filter(|request| request.state == State::Waiting);
+        match (waiting.next(), waiting.count()) {
+            (None, _) => Text::default(),
+            (Some(request), 0) => sentence!(label_waits, command = request.label),
+            (Some(_), others) => sentence!(label_requests_wait, count = others + 1),
+        }
     }
 
     pub(super) fn waiting_requests(&self) -> Vec<Text> {
@@ -286,14 +304,15 @@ impl Director<'_> {
         })?[0])
     }
 
-    fn deliver_request(&mut self, number: usize, message: &MessageView) -> Outcome {
+    fn deliver_request(&mut self, number: usize, message: &MessageView, title: Text) -> Outcome {
         let at = replica_at(message.to);
         let (index, sentences) = (
             self.running(at)?.log().last_index().0 + 1,
             self.event.sentences.len(),
         );
-        self.show(
+        self.show_as(
             message,
+            title,
             self.requests[number].label.to_text(),
             MessageFate::Arrives,
         );

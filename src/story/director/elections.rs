@@ -74,6 +74,7 @@ impl Director<'_> {
         let voters = self.receivers(candidate, voters, delivery.request)?;
         if voters.is_empty() {
             self.narrate(sentence!(reaches_nobody, name = self.name(candidate)));
+            self.remark(candidate, sentence!(label_reaches_nobody));
             return Ok(Vec::new());
         }
         let mut copies = Vec::new();
@@ -177,7 +178,7 @@ impl Director<'_> {
             || theirs.index.0 == 0
             || replica.flaws().has_variant(Variant::LongestLogWins);
         let (name, other) = (self.name(id), self.name(candidate));
-        let sentence = match decide_vote_by(
+        let (reason, sentence) = match decide_vote_by(
             replica.flaws(),
             &voter,
             candidate,
@@ -185,27 +186,30 @@ impl Director<'_> {
             theirs,
             VotePurpose::Election,
         ) {
-            VoteDecision::OlderTerm { current } => {
-                sentence!(refuses_older_term, name, term = current.0)
-            }
-            VoteDecision::AlreadyVoted { candidate } if candidate == id => {
-                sentence!(refuses_as_candidate, name, term = term.0)
-            }
-            VoteDecision::AlreadyVoted { candidate } => sentence!(
-                refuses_second_vote,
-                name,
-                other = self.name(candidate),
-                term = term.0
+            VoteDecision::OlderTerm { current: term } => (
+                sentence!(reason_later_term, term),
+                sentence!(refuses_older_term, name, term),
             ),
-            _ if by_length => sentence!(refuses_shorter_log, name, other),
-            _ => sentence!(
-                refuses_older_log,
-                name,
-                other,
-                term = ours.term.0,
-                other_term = theirs.term.0
+            VoteDecision::AlreadyVoted { candidate } => {
+                let other = self.name(candidate);
+                let sentence = if candidate == id {
+                    sentence!(refuses_as_candidate, name, term)
+                } else {
+                    sentence!(refuses_second_vote, name, other, term)
+                };
+                (sentence!(reason_voted, name = other), sentence)
+            }
+            _ if by_length => (
+                sentence!(reason_longer_log),
+                sentence!(refuses_shorter_log, name, other),
             ),
+            _ => {
+                let (term, other_term) = (ours.term, theirs.term);
+                let sentence = sentence!(refuses_older_log, name, other, term, other_term);
+                (sentence!(reason_newer_log), sentence)
+            }
         };
+        self.last_shown().refusal = Some(reason);
         self.narrate(sentence);
     }
 

@@ -6,10 +6,13 @@ use raftarium_sentence::{Text, sentence};
 
 use super::{Director, Outcome};
 use crate::raft::{Body, ReplicaId};
-use crate::sim::action::Action;
+use crate::sim::action::{Action, MessageId};
 use crate::sim::view::{BodyView, Endpoint, MessageKind, MessageView};
+use crate::story::MessageFate;
 use crate::story::grammar::{Delivery, Group};
-use crate::story::{MessageFate, StoryMessage};
+
+/// The simulated network loses messages when twice as many are in flight.
+const DELAYED_MAX: usize = 50_000;
 
 /// The messages that a line may still use.
 #[derive(Default)]
@@ -21,9 +24,37 @@ pub(super) struct Waiting {
     delayed: Vec<MessageView>,
     /// The replies to the delayed messages that have arrived.
     late_replies: Vec<MessageView>,
+    /// The messages that may be in flight, in order. It omits the delayed ones, so that they slow down no later line.
+    undelayed: Vec<MessageId>,
+}
+
+impl Waiting {
+    /// Lets no later line use the messages of the opening table's history, which delays none.
+    pub(super) fn release_all(&mut self) {
+        self.vote_requests.clear();
+        self.answers.clear();
+    }
 }
 
 impl Director<'_> {
+    /// Returns the messages for replicas that were sent since the last call, and keeps those for clients.
+    pub(super) fn take_new_messages(&mut self) -> Vec<MessageView> {
+        // The network numbers its messages consecutively.
+        let counters = self.world.counters();
+        let newest = counters.replica_messages + counters.client_messages;
+        let ids = (self.newest_message.0 + 1..=newest).map(MessageId);
+        self.newest_message = MessageId(newest);
+        let mut sent = Vec::new();
+        for detail in ids.filter_map(|id| self.world.message_detail(id)) {
+            self.waiting.undelayed.push(detail.view.id);
+            match detail.view.to {
+                Endpoint::Replica(_) => sent.push(detail.view),
+                Endpoint::Client(_) => self.waiting.answers.push(detail.view),
+            }
+        }
+        sent
+    }
+
     /// Returns the receivers of a line. `all` means those that the sender can reach.
     pub(super) fn receivers(
         &self,
@@ -58,14 +89,13 @@ impl Director<'_> {
     }
 
     pub(super) fn deliver_delayed(&mut self, at: &[ReplicaId]) -> Outcome {
-        let mut messages = self.waiting.delayed.clone();
-        messages.retain(|message| at.is_empty() || at.contains(&replica_at(message.to)));
+        let is_meant =
+            |message: &mut MessageView| at.is_empty() || at.contains(&replica_at(message.to));
+        let messages: Vec<_> = self.waiting.delayed.extract_if(.., is_meant).collect();
         if messages.is_empty() {
             return Err(sentence!(nothing_delayed));
         }
-        let replies = self.deliver_late(&messages)?;
-        self.waiting.late_replies.extend(replies);
-        Ok(())
+        self.deliver_late(&messages)
     }
 
     pub(super) fn deliver_replies(&mut self) -> Outcome {
@@ -73,55 +103,29 @@ impl Director<'_> {
         replies.extend(
             self.waiting
                 .delayed
-                .iter()
-                .filter(|message| !is_request(message)),
+                .extract_if(.., |message| !is_request(message)),
         );
         if replies.is_empty() {
             return Err(sentence!(no_reply_waits));
         }
-        self.deliver_late(&replies).map(drop)
+        self.deliver_late(&replies)
     }
 
     /// Drops the messages that no later line can use.
     pub(super) fn drop_unused(&mut self) -> Outcome {
-        let Waiting {
-            vote_requests,
-            answers,
-            delayed,
-            late_replies,
-        } = &self.waiting;
-        let kept = [vote_requests, answers, delayed, late_replies]
-            .into_iter()
-            .flatten();
-        let mut kept: Vec<u64> = kept.map(|message| message.id.0).collect();
-        kept.sort_unstable();
-        let unused: Vec<MessageView> = self
-            .world
-            .messages()
-            .filter(|message| kept.binary_search(&message.id.0).is_err())
-            .collect();
-        unused
-            .iter()
-            .try_for_each(|unused| self.act(Action::Drop { message: unused.id }).map(drop))
-    }
-
-    /// Adds a message to the picture.
-    pub(super) fn show(&mut self, message: &MessageView, label: Text, fate: MessageFate) {
-        let prev_log_index = match self.body(message) {
-            Some(Body::AppendEntries { prev_log, .. }) => Some(prev_log.index.0),
-            Some(Body::AppendRejected { prev_log_index, .. }) => Some(prev_log_index.0),
-            _ => None,
-        };
-        self.event.messages.push(StoryMessage {
-            id: message.id.0,
-            from: replica_at(message.from).0,
-            to: replica_at(message.to).0,
-            kind: message.kind,
-            term: message.term.0,
-            label,
-            prev_log_index,
-            fate,
-        });
+        for id in take(&mut self.waiting.undelayed) {
+            let mut usable = self
+                .waiting
+                .vote_requests
+                .iter()
+                .chain(&self.waiting.answers);
+            if usable.any(|message| message.id == id) {
+                self.waiting.undelayed.push(id);
+            } else if self.world.message_detail(id).is_some() {
+                self.act(Action::Drop { message: id })?;
+            }
+        }
+        Ok(())
     }
 
     pub(super) fn body(&self, message: &MessageView) -> Option<Body> {
@@ -143,28 +147,44 @@ impl Director<'_> {
         Ok(())
     }
 
-    fn deliver_late(&mut self, messages: &[MessageView]) -> Outcome<Vec<MessageView>> {
-        let mut replies = Vec::new();
-        for message in messages {
-            let (from, to) = (replica_at(message.from), replica_at(message.to));
-            self.reaches(from, to)?;
-            self.waiting.delayed.retain(|other| other.id != message.id);
-            self.narrate(sentence!(
-                arrives_late,
-                name = self.name(from),
-                other = self.name(to),
-                term = message.term.0
-            ));
-            replies.extend(self.travel(&[*message], MessageFate::Arrives)?);
+    /// Delivers delayed messages. Those of one broadcast arrive together, and all replies are delayed in turn.
+    fn deliver_late(&mut self, messages: &[MessageView]) -> Outcome {
+        let are_together = |one: &MessageView, next: &MessageView| {
+            (one.from, one.kind, one.term) == (next.from, next.kind, next.term)
+                && replica_at(one.to) < replica_at(next.to)
+        };
+        for broadcast in messages.chunk_by(are_together) {
+            let mut replies = Vec::new();
+            for message in broadcast {
+                let (from, to) = (replica_at(message.from), replica_at(message.to));
+                self.reaches(from, to)?;
+                let (name, other) = (self.name(from), self.name(to));
+                self.narrate(sentence!(arrives_late, name, other, term = message.term));
+                self.show(message, MessageFate::Arrives).is_late = true;
+                replies.extend(self.deliver(message)?);
+            }
+            self.end_event();
+            for reply in replies {
+                self.show(&reply, MessageFate::Delayed);
+                self.keep_in_flight(&reply);
+                self.waiting.late_replies.push(reply);
+            }
+            self.end_event();
         }
-        Ok(replies)
+        Ok(())
+    }
+
+    fn keep_in_flight(&mut self, message: &MessageView) {
+        if let Ok(place) = self.waiting.undelayed.binary_search(&message.id) {
+            self.waiting.undelayed.remove(place);
+        }
     }
 
     /// Gives messages between replicas their fate, and returns the replies.
     fn travel(&mut self, messages: &[MessageView], fate: MessageFate) -> Outcome<Vec<MessageView>> {
         let mut replies = Vec::new();
         for message in messages {
-            self.show(message, self.label(message), fate);
+            self.show(message, fate);
             let (name, other) = (
                 self.name(replica_at(message.from)),
                 self.name(replica_at(message.to)),
@@ -175,12 +195,16 @@ impl Director<'_> {
                     self.narrate(sentence!(reply_lost, name, other));
                 }
                 MessageFate::Lost => self.narrate(sentence!(message_lost, name, other)),
+                MessageFate::Delayed if self.waiting.delayed.len() >= DELAYED_MAX => {
+                    return Err(sentence!(too_many_delayed, count = DELAYED_MAX));
+                }
                 MessageFate::Delayed => {
                     self.narrate(if is_request(message) {
                         sentence!(message_delayed, name, other)
                     } else {
                         sentence!(reply_delayed, name, other)
                     });
+                    self.keep_in_flight(message);
                     self.waiting.delayed.push(*message);
                 }
             }
@@ -196,6 +220,7 @@ impl Director<'_> {
             message: message.id,
         })?;
         let reply = sent.into_iter().find(|sent| !is_request(sent));
+        self.last_shown().reply = reply.map(|reply| reply.id.0);
         let is_ignored = if is_request(message) {
             reply.is_none()
         } else {
@@ -207,6 +232,7 @@ impl Director<'_> {
             }
             (Some(request), Some(reply)) => self.describe_rejection(&request, reply),
             _ if is_ignored && self.world.violation().is_none() => {
+                self.remark(to, sentence!(label_ignored));
                 self.narrate(sentence!(
                     ignores,
                     name = self.name(to),
@@ -234,27 +260,6 @@ impl Director<'_> {
             ));
         }
         Ok(reply)
-    }
-
-    fn label(&self, message: &MessageView) -> Text {
-        match message.kind {
-            MessageKind::RequestVote => sentence!(label_vote),
-            MessageKind::VoteGranted => sentence!(label_yes),
-            MessageKind::AppendAccepted => sentence!(label_ok),
-            MessageKind::VoteDenied | MessageKind::AppendRejected => sentence!(label_no),
-            MessageKind::InstallSnapshot => sentence!(label_snapshot),
-            _ => match self
-                .world
-                .message_detail(message.id)
-                .as_ref()
-                .map(|detail| &detail.entries[..])
-            {
-                None | Some([]) => Text::default(),
-                Some([entry]) if !self.command_of(entry).is_empty() => self.command_of(entry),
-                Some([entry]) => sentence!(label_entry, index = entry.index.0),
-                Some(entries) => sentence!(label_entries, count = entries.len()),
-            },
-        }
     }
 }
 

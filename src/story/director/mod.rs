@@ -12,6 +12,7 @@ mod clients;
 mod elections;
 mod faults;
 mod harm;
+mod labels;
 mod messages;
 mod picture;
 mod replication;
@@ -29,7 +30,7 @@ use crate::sim::Recorder;
 use crate::sim::action::{Action, MessageId};
 #[cfg(doc)]
 use crate::sim::scenario::Rules;
-use crate::sim::view::{Endpoint, MessageView};
+use crate::sim::view::MessageView;
 
 /// A bound on the work. A story of 200 lines takes a few thousand events.
 const EVENTS_MAX: u64 = 500_000;
@@ -170,26 +171,22 @@ impl Director<'_> {
             return Err(sentence!(too_long, count = EVENTS_MAX));
         }
         let repeat = self.world.newest_repeat();
-        let may_send = !matches!(action, Action::Drop { .. });
         self.world.apply(action).map_err(|refused| refused.text())?;
         for notice in self.world.take_notices() {
             self.describe_notice(&notice.what);
         }
         if self.world.newest_repeat() > repeat && self.performance.broken.is_empty() {
             self.narrate(sentence!(skips_repeat, index = self.world.newest_repeat()));
-        }
-        let mut sent = Vec::new();
-        if may_send {
-            let seen = self.newest_message;
-            for message in self.world.messages().filter(|message| message.id > seen) {
-                self.newest_message = self.newest_message.max(message.id);
-                match message.to {
-                    Endpoint::Replica(_) => sent.push(message),
-                    Endpoint::Client(_) => self.waiting.answers.push(message),
-                }
+            let index = self.world.newest_repeat();
+            if let Some(id) = self.all().find(|&id| self.commit_index(id) >= index.0) {
+                self.remark(id, sentence!(label_skips_repeat));
             }
         }
-        Ok(sent)
+        Ok(self.take_new_messages())
+    }
+
+    fn remark(&mut self, id: ReplicaId, words: Text) {
+        self.event.remarks.push((id.0, words));
     }
 
     fn narrate(&mut self, sentence: Text) {
@@ -204,6 +201,7 @@ impl Director<'_> {
         }
         event.changes = self.changes();
         if !(event.sentences.is_empty() && event.messages.is_empty() && event.changes.is_empty()) {
+            event.waiting = self.waiting_label();
             self.step.events.push(event);
         }
     }

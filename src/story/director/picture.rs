@@ -73,28 +73,21 @@ impl Director<'_> {
 
     fn change(&mut self, id: ReplicaId) -> ReplicaChange {
         let (kept, appended) = self.log_change(id);
-        let undecided = self
-            .world
-            .running_replica(id)
-            .filter(|replica| replica.leader().is_none());
-        let pairs = self.world.store(id, usize::MAX).unwrap_or_default();
+        let pairs = self.world.store(id, KEYS_SHOWN).unwrap_or_default();
+        let detail = self.world.replica_detail(id, 0);
         ReplicaChange {
             id: id.0,
             role: self.role(id),
             term: self.term(id),
-            voted_for: undecided
-                .and_then(Replica::voted_for)
-                .map(|candidate| candidate.0),
             votes: self.votes_of(id),
             side: self.side(id).0,
             kept,
             appended,
             commit: self.commit_index(id),
             snapshot: self.world.disk_of(id).log.base().index.0,
-            keys: pairs.len(),
+            keys: detail.map_or(0, |detail| detail.view.keys as usize),
             store: pairs
                 .into_iter()
-                .take(KEYS_SHOWN)
                 .map(|pair| (pair.key, pair.value))
                 .collect(),
         }
@@ -117,8 +110,7 @@ impl Director<'_> {
                 let entry = self.world.entry(id, LogIndex(place as u64 + 1)).ok()??;
                 Some(StoryEntry {
                     term: entry.term.0,
-                    // The page recognises a no-op by its English name, and translates it when it draws the cell.
-                    command: self.command_of(&entry).english(),
+                    command: self.command_of(&entry),
                 })
             })
         };

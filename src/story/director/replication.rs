@@ -36,6 +36,7 @@ impl Director<'_> {
         let followers = self.receivers(leader, named, delivery.request)?;
         if followers.is_empty() {
             self.narrate(sentence!(reaches_nobody, name));
+            self.remark(leader, sentence!(label_reaches_nobody));
             return Ok(());
         }
         let protocol = Protocol {
@@ -103,28 +104,30 @@ impl Director<'_> {
 
     pub(super) fn describe_rejection(&mut self, request: &Body, reply: &MessageView) {
         let name = self.name(replica_at(reply.from));
-        let sentence = match (request, self.body(reply)) {
-            (_, Some(Body::AppendStale)) => {
-                sentence!(rejects_older_term, name, term = reply.term.0)
-            }
+        let (reason, sentence) = match (request, self.body(reply)) {
+            (_, Some(Body::AppendStale)) => (
+                sentence!(reason_later_term, term = reply.term),
+                sentence!(rejects_older_term, name, term = reply.term),
+            ),
             (
                 Body::AppendEntries { prev_log, .. },
                 Some(Body::AppendRejected { conflict_term, .. }),
             ) => {
-                let index = prev_log.index.0;
+                let (index, other_term) = (prev_log.index, prev_log.term);
                 match conflict_term {
-                    Some(term) => sentence!(
-                        rejects_conflict,
-                        name,
-                        index,
-                        term = term.0,
-                        other_term = prev_log.term.0
+                    Some(term) => (
+                        sentence!(reason_conflict, index),
+                        sentence!(rejects_conflict, name, index, term, other_term),
                     ),
-                    None => sentence!(rejects_gap, name, index),
+                    None => (
+                        sentence!(reason_gap, index),
+                        sentence!(rejects_gap, name, index),
+                    ),
                 }
             }
             _ => return,
         };
+        self.last_shown().refusal = Some(reason);
         self.narrate(sentence);
     }
 
@@ -196,7 +199,10 @@ impl Director<'_> {
                     Some(own),
                 );
             }
-            None => self.narrate(sentence!(older_term, name, index, term)),
+            None => {
+                self.narrate(sentence!(older_term, name, index, term));
+                self.remark(id, sentence!(label_older_term));
+            }
         }
         Ok(())
     }

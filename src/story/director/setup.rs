@@ -110,7 +110,7 @@ impl<'a> Director<'a> {
 
     fn open(&mut self, history: &[Line], flaws: &[Flaw]) -> Outcome {
         history.iter().try_for_each(|line| self.perform(line))?;
-        self.waiting = Waiting::default();
+        self.waiting.release_all();
         self.world.advance(Rules::STORY_US);
         self.is_opening = false;
         flaws

@@ -4,7 +4,7 @@ use js_sys::{Error, Function, Reflect};
 use raftarium::entrance::InputKind;
 use raftarium::figure::{Table, words};
 use raftarium::link::LinkError;
-use raftarium::story::{self, Bugs};
+use raftarium::story::{self, Bugs, Painter, PictureOptions};
 use raftarium_sentence::Text;
 use serde_wasm_bindgen::to_value;
 use wasm_bindgen::prelude::*;
@@ -42,26 +42,67 @@ pub fn perform_story(text: &str, is_mended: bool) -> Result<JsValue, JsError> {
     Ok(to_value(&story::perform(text, bugs(is_mended)))?)
 }
 
-/// Returns a picture of each step in SVG, without its caption.
+/// Returns the markup with which the page plays a story.
+///
+/// # Errors
+/// If the options are malformed.
+#[wasm_bindgen(js_name = storyOnScreen, unchecked_return_type = "ScreenPictures")]
+pub fn story_on_screen(
+    text: &str,
+    is_mended: bool,
+    #[wasm_bindgen(unchecked_param_type = "PictureOptions")] options: JsValue,
+    #[wasm_bindgen(unchecked_param_type = "(text: Text) => string")] translate: &Function,
+) -> Result<JsValue, JsError> {
+    let pictures = painted(text, is_mended, options, translate, |painter| {
+        Ok(painter.screen())
+    })?;
+    Ok(to_value(&pictures)?)
+}
+
+/// Returns an SVG picture of each step with its caption, and one of the legend.
+///
+/// # Errors
+/// If the options are malformed, or the pictures would be too large.
 #[wasm_bindgen(js_name = storyPanels)]
 pub fn story_panels(
     text: &str,
     is_mended: bool,
+    #[wasm_bindgen(unchecked_param_type = "PictureOptions")] options: JsValue,
     #[wasm_bindgen(unchecked_param_type = "(text: Text) => string")] translate: &Function,
-) -> Vec<String> {
-    let story = story::perform(text, bugs(is_mended));
-    story::panels(&story, &|text| translated(translate, text))
+) -> Result<Vec<String>, JsError> {
+    painted(text, is_mended, options, translate, |painter| {
+        painter.panels()
+    })
 }
 
-/// Returns an SVG file with all steps and their captions.
+/// Returns those pictures as one SVG file.
+///
+/// # Errors
+/// If the options are malformed, or the file would be too large.
 #[wasm_bindgen(js_name = storySvg)]
 pub fn story_svg(
     text: &str,
     is_mended: bool,
+    #[wasm_bindgen(unchecked_param_type = "PictureOptions")] options: JsValue,
     #[wasm_bindgen(unchecked_param_type = "(text: Text) => string")] translate: &Function,
-) -> String {
+) -> Result<String, JsError> {
+    painted(text, is_mended, options, translate, |painter| {
+        painter.file()
+    })
+}
+
+fn painted<T>(
+    text: &str,
+    is_mended: bool,
+    options: JsValue,
+    translate: &Function,
+    draw: fn(Painter) -> Result<T, Text>,
+) -> Result<T, JsError> {
+    let options: PictureOptions = serde_wasm_bindgen::from_value(options)?;
     let story = story::perform(text, bugs(is_mended));
-    story::svg(&story, &|text| translated(translate, text))
+    let translate = |text: &Text| translated(translate, text);
+    draw(Painter::new(&story, &options, &translate))
+        .map_err(|reason| JsError::new(&translate(&reason)))
 }
 
 /// Returns a recording, as JSON, that opens as a live cluster after this many steps.

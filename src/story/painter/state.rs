@@ -1,0 +1,381 @@
+//! Measures and draws the roles, logs and stores.
+
+use raftarium_sentence::{Text, sentence};
+
+use super::columns::Moment;
+use super::rows::Row;
+use super::{Arrangement, LINE, MARGIN, Painter, ROW, marks};
+use crate::sim::property::harm::HarmReport;
+use crate::sim::view::RoleKind;
+use crate::story::{ReplicaChange, StoryEntry};
+use crate::svg::log::{CELL_GAP, CELL_HEIGHT, CELL_PADDING, CellStyle, LogPainter, TERM_FONT};
+use crate::svg::typeset::Font;
+use crate::svg::{Svg, fitting, times};
+
+const GAP: i32 = 6;
+/// Beside the lifelines, a longer log shows at least this many columns.
+const CELLS_ENOUGH: usize = 12;
+const CELL_WIDTH_MAX: i32 = 120;
+const STORE_WIDTH_MAX: i32 = 150;
+const STORE_PADDING: i32 = 10;
+const PAIR_SEPARATOR: &str = ", ";
+
+/// The widths of the parts of a row. A story without entries has no cells, and one without values no store.
+#[derive(Clone, Copy, Default)]
+pub(super) struct StateLayout {
+    role_width: i32,
+    pub(super) cells: usize,
+    cell_width: i32,
+    /// The width below which a term or an index would not fit into its column.
+    cell_width_min: i32,
+    store_width: i32,
+    /// True if a log loses entries. A replaced one needs room under its successor.
+    has_deletions: bool,
+}
+
+impl StateLayout {
+    /// Returns the layout that shows every state of the story.
+    pub(super) fn needed(painter: &Painter) -> Self {
+        let story = painter.story;
+        let width = |text: &Text| Font::SMALL.width(&painter.words(text));
+        let (mut layout, mut term, mut last) = (Self::default(), 0, 0);
+        let (mut lengths, mut roles) = (vec![0; story.names.len()], Vec::new());
+        let events = story.steps.iter().flat_map(|step| &step.events);
+        for change in story
+            .opening
+            .iter()
+            .chain(events.flat_map(|event| &event.changes))
+        {
+            let length = &mut lengths[usize::from(change.id) - 1];
+            layout.has_deletions |= change.kept < *length;
+            *length = change.length();
+            (term, last) = (term.max(change.term), last.max(*length));
+            for entry in &change.appended {
+                layout.cell_width = layout
+                    .cell_width
+                    .max(Font::SMALL.width(&painter.command(entry)));
+            }
+            if layout.store_width < STORE_WIDTH_MAX {
+                let lines = store_lines(change, change.store.len());
+                layout.store_width = lines
+                    .iter()
+                    .map(|line| Font::SMALL.width(line))
+                    .fold(layout.store_width, i32::max);
+            }
+            let role = role_label(change);
+            if !roles.contains(&role) {
+                roles.push(role);
+            }
+        }
+        let role_widths = roles
+            .iter()
+            .map(|(label, font)| font.width(&painter.words(label)));
+        layout.role_width =
+            role_widths.fold(width(&sentence!(label_term, term)), i32::max) + 2 * GAP;
+        layout.cells = (last + 1).saturating_sub(story.first_index.max(1));
+        layout.cell_width_min = (TERM_FONT.width(&term.to_string()) + CELL_PADDING)
+            .max(Font::SMALL.width(&last.to_string()) + 2);
+        let least = if layout.cell_width > 0 {
+            CELL_HEIGHT + 2
+        } else {
+            18
+        };
+        layout.cell_width_min = layout.cell_width_min.max(least);
+        layout.cell_width = (layout.cell_width + CELL_PADDING)
+            .clamp(26, CELL_WIDTH_MAX)
+            .max(layout.cell_width_min);
+        if layout.store_width > 0 {
+            let contents = layout.store_width.max(width(&sentence!(label_store)));
+            layout.store_width = STORE_WIDTH_MAX.min(contents + STORE_PADDING);
+        }
+        layout
+    }
+
+    /// Returns a layout for this much room. It shortens long texts first, and then omits entries.
+    pub(super) fn within(mut self, room: i32) -> Self {
+        if self.width() > room {
+            self.store_width = self.store_width.min((room / 4).max(44));
+            let for_cells = room - Self { cells: 0, ..self }.width();
+            // A bare term loses nothing in a narrow cell, but a command is shortened only to show a few entries.
+            let wanted = if self.cell_width < CELL_HEIGHT {
+                self.cells
+            } else {
+                self.cells.min(4)
+            };
+            let each = for_cells / times(wanted.max(1), 1) - CELL_GAP;
+            self.cell_width = each.clamp(self.cell_width_min, self.cell_width);
+            self.cells = self
+                .cells
+                .min(fitting(for_cells, self.cell_width + CELL_GAP).max(1));
+        }
+        self
+    }
+
+    pub(super) fn shows_enough_of(&self, needed: &Self) -> bool {
+        let keeps_commands =
+            self.cell_width == needed.cell_width || needed.cell_width < CELL_HEIGHT;
+        keeps_commands
+            && self.store_width == needed.store_width
+            && self.cells >= needed.cells.min(CELLS_ENOUGH)
+    }
+
+    /// Returns the width, with the margin after it.
+    pub(super) fn width(&self) -> i32 {
+        let store = if self.store_width > 0 {
+            GAP + self.store_width
+        } else {
+            0
+        };
+        self.role_width + times(self.cells, self.cell_width + CELL_GAP) + store + MARGIN
+    }
+}
+
+impl Painter<'_> {
+    /// Returns the size of the block of roles, logs and stores. Unless it is beside the lifelines, it has the names too.
+    pub(super) fn state_size(&self) -> (i32, i32) {
+        let height = match self.arrangement {
+            Arrangement::Beside => self.lifelines_height(),
+            Arrangement::Below | Arrangement::Alone => self.row_top(self.story.names.len()) + 2,
+        };
+        (self.state_left() + self.state.width(), height)
+    }
+
+    /// Draws the parts of the block that stay the same during a step.
+    pub(super) fn state_headings(&self, places: &[Option<usize>]) -> Svg {
+        let (mut svg, logs, y) = (Svg::default(), self.logs(), self.row_top(0) - 6);
+        for (column, place) in places.iter().enumerate() {
+            logs.label(
+                &mut svg,
+                column,
+                y,
+                &place.map_or("…".into(), |place| (place + 1).to_string()),
+            );
+        }
+        if self.state.store_width > 0 {
+            let title =
+                Font::SMALL.fit(&self.words(&sentence!(label_store)), self.state.store_width);
+            svg.text(
+                self.store_left() + self.state.store_width / 2,
+                y,
+                Font::SMALL,
+                &title,
+            )
+            .centred()
+            .fill(&self.colours.muted);
+        }
+        if self.arrangement != Arrangement::Beside {
+            for (row, name) in self.story.names.iter().enumerate() {
+                self.name(&mut svg, name, self.row_top(row) + CELL_HEIGHT / 2);
+            }
+        }
+        svg
+    }
+
+    /// Draws the requests that wait and, if no lifelines show them, the walls of a split.
+    pub(super) fn state_surroundings(&self, moment: &Moment) -> Svg {
+        let (mut svg, left) = (Svg::default(), self.state_left() + GAP);
+        if let Some(waiting) = moment.waiting {
+            let words = Font::SMALL
+                .bold()
+                .fit(&self.words(waiting), self.state.width() - GAP - 2);
+            svg.text(left, self.row_top(0) - 20, Font::SMALL.bold(), &words)
+                .fill(&self.colours.muted);
+        }
+        for (row, pair) in moment.replicas.windows(2).enumerate() {
+            if self.arrangement == Arrangement::Alone && pair[0].side != pair[1].side {
+                marks::wall(
+                    &mut svg,
+                    self.colours,
+                    [MARGIN, self.state_size().0 - MARGIN],
+                    self.row_top(row + 1) - 3,
+                );
+            }
+        }
+        svg
+    }
+
+    pub(super) fn state_row(&self, row: &Row, places: &[Option<usize>]) -> Svg {
+        let (mut svg, state, colours) = (Svg::default(), &row.state, self.colours);
+        let (left, top) = (
+            self.state_left() + GAP,
+            self.row_top(usize::from(state.id) - 1),
+        );
+        let (role, font) = role_label(state);
+        svg.text(left, top + 12, font, &self.words(&role))
+            .fill(if state.role.is_some() {
+                &colours.ink
+            } else {
+                &colours.danger
+            });
+        let term = self.words(&sentence!(label_term, term = state.term));
+        svg.text(left, top + 12 + LINE, Font::SMALL, &term)
+            .fill(&colours.muted);
+        let mut next = self.story.first_index - 1;
+        for (column, place) in places.iter().enumerate() {
+            match *place {
+                Some(place) => {
+                    self.cell(&mut svg, row, place, column);
+                    next = place + 1;
+                }
+                None if next < state.length() => self.logs().label(&mut svg, column, top + 18, "…"),
+                None => {}
+            }
+        }
+        if state.keys > 0 {
+            self.store(&mut svg, state, top);
+        }
+        svg
+    }
+
+    /// Frames the entry that a harm concerns, or else the roles of its replicas.
+    pub(super) fn state_harm(&self, harm: &HarmReport, places: &[Option<usize>]) -> Svg {
+        let mut svg = Svg::default();
+        let column = places
+            .iter()
+            .position(|place| place.is_some_and(|place| Some(place as u64 + 1) == harm.index));
+        let role = LogPainter {
+            left: self.state_left() + 3,
+            cell_width: self.state.role_width - 8,
+            ..self.logs()
+        };
+        for &id in &harm.replicas {
+            let painter = if column.is_some() { self.logs() } else { role };
+            painter.alarm(
+                &mut svg,
+                column.unwrap_or(0),
+                self.row_top(usize::from(id) - 1),
+            );
+        }
+        svg
+    }
+
+    fn state_left(&self) -> i32 {
+        if self.arrangement == Arrangement::Beside {
+            0
+        } else {
+            self.names_width
+        }
+    }
+
+    fn store_left(&self) -> i32 {
+        self.logs().left_of(self.state.cells) + GAP
+    }
+
+    fn row_top(&self, row: usize) -> i32 {
+        if self.arrangement == Arrangement::Beside {
+            return self.y_of(1) - CELL_HEIGHT / 2 + times(row, ROW);
+        }
+        let headings =
+            usize::from(self.has_client) + usize::from(self.has_client || self.state.cells > 0);
+        GAP + times(headings, LINE)
+            + times(
+                row,
+                if self.state.has_deletions {
+                    ROW
+                } else {
+                    CELL_HEIGHT + GAP
+                },
+            )
+    }
+
+    fn logs(&self) -> LogPainter<'_> {
+        LogPainter {
+            colours: self.colours,
+            left: self.state_left() + self.state.role_width,
+            cell_width: self.state.cell_width,
+        }
+    }
+
+    fn command(&self, entry: &StoryEntry) -> String {
+        if self.story.has_commands {
+            self.words(&entry.command)
+        } else {
+            String::new()
+        }
+    }
+
+    fn cell(&self, svg: &mut Svg, row: &Row, place: usize, column: usize) {
+        let (logs, state) = (self.logs(), &row.state);
+        let (left, top) = (
+            logs.left_of(column),
+            self.row_top(usize::from(state.id) - 1),
+        );
+        let deleted = row.deleted_at(place);
+        let (entry, style) = match (state.appended.get(place), deleted) {
+            (Some(entry), _) if (place as u64) < state.snapshot => (entry, CellStyle::Snapshot),
+            (Some(entry), _) if (place as u64) < state.commit => (entry, CellStyle::Solid),
+            (Some(entry), _) => (entry, CellStyle::Dashed),
+            (None, Some(entry)) => (entry, CellStyle::StruckOut),
+            (None, None) => return,
+        };
+        logs.entry(svg, column, top, (entry.term, &self.command(entry)), style);
+        if style == CellStyle::StruckOut {
+            return;
+        }
+        if place >= row.first_new {
+            marks::dot(svg, self.colours, left + logs.cell_width - 3, top + 3);
+        }
+        // A replaced entry hangs under its successor, where only one of its two lines fits.
+        if let Some(old) = deleted {
+            let command = Some(self.command(old)).filter(|command| !command.is_empty());
+            let words = Font::SMALL.fit(
+                &command.unwrap_or_else(|| old.term.to_string()),
+                logs.cell_width,
+            );
+            let (y, danger) = (top + CELL_HEIGHT + 10, &self.colours.danger);
+            svg.text(left + logs.cell_width / 2, y, Font::SMALL, &words)
+                .centred()
+                .fill(danger);
+            svg.line((left + 2, y), (left + logs.cell_width - 2, y - 7))
+                .stroke(danger, 1);
+        }
+    }
+
+    fn store(&self, svg: &mut Svg, state: &ReplicaChange, top: i32) {
+        let (left, width, colours) = (self.store_left(), self.state.store_width, self.colours);
+        let room = width - STORE_PADDING;
+        svg.rect(left, top, width, CELL_HEIGHT)
+            .set("rx", 5)
+            .fill(&colours.ground)
+            .stroke(&colours.line, 1);
+        let mut choices = (2..=state.store.len())
+            .rev()
+            .map(|pairs| store_lines(state, pairs));
+        let lines = choices.find(|lines| lines.iter().all(|line| Font::SMALL.width(line) <= room));
+        let lines =
+            lines.unwrap_or_else(|| store_lines(state, if state.keys == 2 { 2 } else { 1 }));
+        let first = top + if lines.len() == 1 { 19 } else { 12 };
+        for (line, y) in lines.iter().zip([first, first + LINE]) {
+            svg.text(
+                left + width / 2,
+                y,
+                Font::SMALL,
+                &Font::SMALL.fit(line, room),
+            )
+            .centred()
+            .fill(&colours.ink);
+        }
+    }
+}
+
+pub(super) fn role_label(state: &ReplicaChange) -> (Text, Font) {
+    match state.role {
+        None => (sentence!(label_crashed), Font::SMALL),
+        Some(RoleKind::Follower) => (sentence!(label_follower), Font::SMALL),
+        Some(RoleKind::PreCandidate | RoleKind::Candidate) => {
+            (sentence!(label_candidate), Font::SMALL)
+        }
+        Some(RoleKind::Leader) => (sentence!(label_leader), Font::SMALL.bold()),
+    }
+}
+
+/// Writes this many pairs of a store in one or two lines, and counts the others.
+pub(super) fn store_lines(state: &ReplicaChange, pairs: usize) -> Vec<String> {
+    let shown = state.store.iter().take(pairs);
+    let mut items: Vec<String> = shown.map(|(key, value)| format!("{key}={value}")).collect();
+    items.extend((state.keys > pairs).then(|| format!("+{}", state.keys - pairs)));
+    items
+        .chunks(items.len().div_ceil(2).max(1))
+        .map(|line| line.join(PAIR_SEPARATOR))
+        .collect()
+}

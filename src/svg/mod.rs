@@ -1,0 +1,203 @@
+//! Writes SVG for stories, tables of logs and the exported space-time diagram. This is not a stable interface.
+//!
+//! The markup has no style sheets, IDs, markers or clipping. So librsvg and Inkscape draw it as browsers do, any number
+//! of pictures can share a page, and a strict content security policy allows it.
+
+mod colours;
+pub(crate) mod log;
+pub(crate) mod typeset;
+
+use std::fmt::{Display, Write as _};
+
+pub use colours::{Colours, TermColours};
+
+use crate::text::printable::one_line;
+use typeset::Font;
+
+/// A sequence of elements. All text and all values of attributes are escaped.
+#[derive(Default)]
+pub(crate) struct Svg(String);
+
+impl Svg {
+    /// Begins an element, which ends when the result is dropped.
+    pub(crate) fn element(&mut self, name: &'static str) -> Element<'_> {
+        self.0.extend(["<", name]);
+        Element {
+            markup: &mut self.0,
+            name,
+            content: Self::default(),
+        }
+    }
+
+    /// Begins the outermost element of a file.
+    pub(crate) fn root(&mut self, width: impl Display, height: impl Display) -> Element<'_> {
+        self.element("svg")
+            .set("xmlns", "http://www.w3.org/2000/svg")
+            .set("viewBox", format_args!("0 0 {width} {height}"))
+            .set("width", width)
+            .set("height", height)
+            .set("font-family", typeset::FAMILY)
+            .set("font-size", Font::SMALL.size)
+            .set("role", "img")
+    }
+
+    pub(crate) fn group(&mut self, content: Self) -> Element<'_> {
+        self.element("g").containing(content)
+    }
+
+    pub(crate) fn rect<N: Display>(&mut self, x: N, y: N, width: N, height: N) -> Element<'_> {
+        let corner = self.element("rect").set("x", x).set("y", y);
+        corner.set("width", width).set("height", height)
+    }
+
+    pub(crate) fn circle<N: Display>(&mut self, x: N, y: N, radius: N) -> Element<'_> {
+        let centre = self.element("circle").set("cx", x).set("cy", y);
+        centre.set("r", radius)
+    }
+
+    pub(crate) fn line<N: Display>(&mut self, from: (N, N), to: (N, N)) -> Element<'_> {
+        let start = self.element("line").set("x1", from.0).set("y1", from.1);
+        start.set("x2", to.0).set("y2", to.1)
+    }
+
+    /// Draws a filled path.
+    pub(crate) fn shape(&mut self, path: impl Display, colour: &str) -> Element<'_> {
+        self.element("path").set("d", path).fill(colour)
+    }
+
+    /// Draws the line of a path.
+    pub(crate) fn path(
+        &mut self,
+        path: impl Display,
+        colour: &str,
+        width: impl Display,
+    ) -> Element<'_> {
+        self.shape(path, "none").stroke(colour, width)
+    }
+
+    /// Writes one line of text, whose baseline is `y`.
+    pub(crate) fn text<N: Display>(&mut self, x: N, y: N, font: Font, words: &str) -> Element<'_> {
+        let mut content = Self::default();
+        content.characters(words);
+        let start = self.element("text").set("x", x).set("y", y);
+        start
+            .set_if(font.size != Font::SMALL.size, "font-size", font.size)
+            .set_if(font.is_bold, "font-weight", 700)
+            .containing(content)
+    }
+
+    pub(crate) fn characters(&mut self, words: &str) {
+        self.0 += &escaped(words);
+    }
+
+    pub(crate) fn append(&mut self, other: Self) {
+        if self.0.is_empty() {
+            *self = other;
+        } else {
+            self.0 += &other.0;
+        }
+    }
+
+    pub(crate) fn into_markup(self) -> String {
+        self.0
+    }
+
+    pub(crate) fn into_file(self) -> String {
+        self.0 + "\n"
+    }
+}
+
+/// An element that is being written.
+pub(crate) struct Element<'a> {
+    markup: &'a mut String,
+    name: &'static str,
+    content: Svg,
+}
+
+impl Element<'_> {
+    pub(crate) fn set(mut self, name: &str, value: impl Display) -> Self {
+        self.attribute(name, &value);
+        self
+    }
+
+    pub(crate) fn set_if(self, condition: bool, name: &str, value: impl Display) -> Self {
+        if condition {
+            self.set(name, value)
+        } else {
+            self
+        }
+    }
+
+    pub(crate) fn fill(self, colour: &str) -> Self {
+        self.set("fill", colour)
+    }
+
+    pub(crate) fn stroke(self, colour: &str, width: impl Display) -> Self {
+        self.set("stroke", colour).set("stroke-width", width)
+    }
+
+    /// Gives the line a pattern such as `4 3`. An empty pattern leaves it solid.
+    pub(crate) fn dashed(self, pattern: &str) -> Self {
+        self.set_if(!pattern.is_empty(), "stroke-dasharray", pattern)
+    }
+
+    pub(crate) fn centred(self) -> Self {
+        self.set("text-anchor", "middle")
+    }
+
+    pub(crate) fn at(self, x: i32, y: i32) -> Self {
+        self.set("transform", format_args!("translate({x} {y})"))
+    }
+
+    /// Adds the text of a tooltip, which is also the name for screen readers.
+    pub(crate) fn titled(mut self, title: &str) -> Self {
+        self.content.element("title").content.characters(title);
+        self
+    }
+
+    pub(crate) fn containing(mut self, content: Svg) -> Self {
+        self.content.append(content);
+        self
+    }
+
+    fn attribute(&mut self, name: &str, value: &dyn Display) {
+        let value = escaped(&value.to_string());
+        write!(self.markup, " {name}=\"{value}\"").expect("it is a string");
+    }
+}
+
+impl Drop for Element<'_> {
+    fn drop(&mut self) {
+        match self.content.0.as_str() {
+            "" => self.markup.push_str("/>"),
+            content => self.markup.extend([">", content, "</", self.name, ">"]),
+        }
+    }
+}
+
+/// Returns the room that this many items of this length take.
+pub(crate) fn times(count: usize, length: i32) -> i32 {
+    i32::try_from(count).map_or(i32::MAX, |count| count.saturating_mul(length))
+}
+
+/// Returns the number of items of this length that fit into the room.
+pub(crate) fn fitting(room: i32, length: i32) -> usize {
+    usize::try_from(room / length).unwrap_or(0)
+}
+
+/// Escapes a text for XML content or a double-quoted attribute.
+fn escaped(text: &str) -> String {
+    let mut markup = String::with_capacity(text.len());
+    for character in one_line(text).chars() {
+        match character {
+            '&' => markup += "&amp;",
+            '<' => markup += "&lt;",
+            '>' => markup += "&gt;",
+            '"' => markup += "&quot;",
+            // XML does not allow these two code points.
+            '\u{fffe}' | '\u{ffff}' => {}
+            _ => markup.push(character),
+        }
+    }
+    markup
+}

@@ -1,0 +1,131 @@
+//! Measures, shortens and wraps text without a font.
+//!
+//! The viewer chooses the font, so the widths are those of the widest usual one, `DejaVu Sans`, rounded up.
+
+use std::ops::Range;
+
+pub(crate) const FAMILY: &str = "system-ui, sans-serif";
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Font {
+    pub(crate) size: i32,
+    pub(crate) is_bold: bool,
+}
+
+impl Font {
+    /// The smallest text of any picture, which is 8.25 pt.
+    pub(crate) const SMALL: Self = Self::of(11);
+
+    pub(crate) const fn of(size: i32) -> Self {
+        Self {
+            size,
+            is_bold: false,
+        }
+    }
+
+    pub(crate) const fn bold(self) -> Self {
+        Self {
+            is_bold: true,
+            ..self
+        }
+    }
+
+    /// Returns the width of a character in hundredths of a pixel.
+    pub(crate) fn advance(self, character: char) -> i32 {
+        let (regular, bold) = match character {
+            'i' | 'j' | 'l' | '\'' => (28, 35),
+            ' ' | 'I' | 'J' | '.' | ',' | ':' | ';' | '|' | '/' | '\\' => (34, 40),
+            'f' | 'r' | 't' | '(' | ')' | '[' | ']' | '-' | '!' => (41, 49),
+            'c' | 's' | 'z' | '?' | '"' | '_' | '*' => (55, 60),
+            'm' | 'W' | '%' | '@' => (100, 111),
+            'w' | 'M' => (87, 100),
+            '=' | '+' | '<' | '>' | '#' | '~' | '^' | '&' => (84, 87),
+            'D' | 'G' | 'H' | 'N' | 'O' | 'Q' | 'U' => (79, 85),
+            'A'..='Z' => (70, 78),
+            '\0'..='\u{7f}' => (64, 71),
+            '\u{80}'..='\u{1fff}' => (85, 95),
+            '\u{2000}'..='\u{ffff}' => (100, 104),
+            _ => (130, 130),
+        };
+        self.size * if self.is_bold { bold } else { regular }
+    }
+
+    pub(crate) fn width(self, text: &str) -> i32 {
+        let advances = text.chars().map(|character| self.advance(character));
+        advances.fold(99, i32::saturating_add) / 100
+    }
+
+    /// Shortens a text that is too wide. The middle goes, because names and commands often differ only at their ends.
+    pub(crate) fn fit(self, text: &str, width: i32) -> String {
+        if self.width(text) <= width {
+            return text.into();
+        }
+        let mut room = width * 100 - self.advance('…');
+        let (mut start, mut end) = (Vec::new(), Vec::new());
+        let mut characters = text.chars();
+        loop {
+            let (side, next) = if start.len() > end.len() {
+                (&mut end, characters.next_back())
+            } else {
+                (&mut start, characters.next())
+            };
+            let Some(next) = next.filter(|&next| self.advance(next) <= room) else {
+                return start.iter().chain(&['…']).chain(end.iter().rev()).collect();
+            };
+            room -= self.advance(next);
+            side.push(next);
+        }
+    }
+
+    pub(crate) fn wrap(self, text: &str, width: i32) -> Vec<String> {
+        let characters: Vec<char> = text.chars().collect();
+        let lines = line_ranges(&characters, &|at| self.advance(characters[at]), width);
+        lines
+            .into_iter()
+            .map(|line| characters[line].iter().collect())
+            .collect()
+    }
+
+    /// Wraps a text into at most two lines, and shortens the second one if necessary.
+    pub(crate) fn two_lines(self, text: &str, width: i32) -> Vec<String> {
+        let mut lines = self.wrap(text, width);
+        if lines.len() > 2 {
+            lines.truncate(1);
+            lines.push(self.fit(text.trim_start()[lines[0].len()..].trim(), width));
+        }
+        lines
+    }
+}
+
+/// Breaks characters into lines. `advance` returns the width of the character at a position, as [`Font::advance`] does.
+pub(crate) fn line_ranges(
+    text: &[char],
+    advance: &dyn Fn(usize) -> i32,
+    width: i32,
+) -> Vec<Range<usize>> {
+    let (mut lines, mut end) = (Vec::new(), 0);
+    while let Some(start) = (end..text.len()).find(|&at| !text[at].is_whitespace()) {
+        let mut room = width * 100 - advance(start);
+        let overflow = (start + 1..text.len()).find(|&at| {
+            room -= advance(at);
+            room < 0
+        });
+        end = overflow.map_or(text.len(), |overflow| {
+            // A word that is longer than a line breaks anywhere.
+            let last_break = (start + 1..=overflow).rfind(|&at| may_break(text[at - 1], text[at]));
+            last_break.unwrap_or(overflow)
+        });
+        lines.push(start..end);
+    }
+    lines
+}
+
+/// True if a line may end between two characters: before a space, or within Chinese and Japanese, where punctuation
+/// stays with its text. This is a small part of UAX #14, because every reader would download a library's tables.
+fn may_break(before: char, after: char) -> bool {
+    let is_unspaced = |sign| matches!(sign, '\u{2e80}'..='\u{9fff}' | '！'..='～');
+    let is_between_signs = (is_unspaced(before) || is_unspaced(after))
+        && !"（【《「『“‘([".contains(before)
+        && !"，。、：；！？）】》」』”’…,.:;!?)]".contains(after);
+    before != ' ' && (after == ' ' || is_between_signs)
+}
