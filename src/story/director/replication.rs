@@ -188,21 +188,12 @@ impl Director<'_> {
             .log()
             .entries_from(index)
             .find(|entry| entry.term == current);
-        match own
-            .map(|entry| entry.index.0)
-            .filter(|&own| self.copies(id, own) >= self.majority())
-        {
-            Some(own) => {
-                self.note_stall(
-                    sentence!(harm_not_committed, name, index = own),
-                    id,
-                    Some(own),
-                );
-            }
-            None => {
-                self.narrate(sentence!(older_term, name, index, term));
-                self.remark(id, sentence!(label_older_term));
-            }
+        let own = own.map(|entry| entry.index.0);
+        if let Some(index) = own.filter(|&own| self.copies(id, own) >= self.majority()) {
+            self.note_stall(sentence!(harm_not_committed, name, index), id, Some(index));
+        } else {
+            self.narrate(sentence!(older_term, name, index, term));
+            self.remark(id, sentence!(label_older_term));
         }
         Ok(())
     }

@@ -127,10 +127,10 @@ impl<'a> Moment<'a> {
     /// Lists the sides of the network, if it is split.
     pub(super) fn sides(&self, names: &[String]) -> Option<Text> {
         let members = |first: &&ReplicaChange| {
-            let named = self.replicas.iter().zip(names);
+            let pairs = self.replicas.iter().zip(names);
             Text::list(
                 Join::Items,
-                named
+                pairs
                     .filter(|(other, _)| other.side == first.id)
                     .map(|(_, name)| name),
             )
@@ -298,7 +298,7 @@ fn change_notes(before: &ReplicaChange, after: &ReplicaChange) -> Vec<Note> {
         (Some(Leader), Some(Follower)) => note(sentence!(label_steps_down), Tone::Plain),
         (Some(Follower | Candidate), Some(Leader)) => note(sentence!(label_elected), Tone::Success),
         (_, Some(Candidate)) if after.term > before.term => {
-            note(sentence!(label_timeout), Tone::Plain)
+            note(sentence!(label_timeout), Tone::Plain);
         }
         _ => {
             if let Some(count) = after.votes.filter(|_| after.votes > before.votes) {

@@ -75,12 +75,12 @@ impl StateLayout {
         layout.cells = (last + 1).saturating_sub(story.first_index.max(1));
         layout.cell_width_min = (TERM_FONT.width(&term.to_string()) + CELL_PADDING)
             .max(Font::SMALL.width(&last.to_string()) + 2);
-        let least = if layout.cell_width > 0 {
+        let narrowest = if layout.cell_width > 0 {
             CELL_HEIGHT + 2
         } else {
             18
         };
-        layout.cell_width_min = layout.cell_width_min.max(least);
+        layout.cell_width_min = layout.cell_width_min.max(narrowest);
         layout.cell_width = (layout.cell_width + CELL_PADDING)
             .clamp(26, CELL_WIDTH_MAX)
             .max(layout.cell_width_min);

@@ -50,7 +50,7 @@ pub fn perform_story(text: &str, is_mended: bool) -> Result<JsValue, JsError> {
 pub fn story_on_screen(
     text: &str,
     is_mended: bool,
-    #[wasm_bindgen(unchecked_param_type = "PictureOptions")] options: JsValue,
+    #[wasm_bindgen(unchecked_param_type = "PictureOptions")] options: &JsValue,
     #[wasm_bindgen(unchecked_param_type = "(text: Text) => string")] translate: &Function,
 ) -> Result<JsValue, JsError> {
     let pictures = painted(text, is_mended, options, translate, |painter| {
@@ -67,7 +67,7 @@ pub fn story_on_screen(
 pub fn story_panels(
     text: &str,
     is_mended: bool,
-    #[wasm_bindgen(unchecked_param_type = "PictureOptions")] options: JsValue,
+    #[wasm_bindgen(unchecked_param_type = "PictureOptions")] options: &JsValue,
     #[wasm_bindgen(unchecked_param_type = "(text: Text) => string")] translate: &Function,
 ) -> Result<Vec<String>, JsError> {
     painted(text, is_mended, options, translate, |painter| {
@@ -83,7 +83,7 @@ pub fn story_panels(
 pub fn story_svg(
     text: &str,
     is_mended: bool,
-    #[wasm_bindgen(unchecked_param_type = "PictureOptions")] options: JsValue,
+    #[wasm_bindgen(unchecked_param_type = "PictureOptions")] options: &JsValue,
     #[wasm_bindgen(unchecked_param_type = "(text: Text) => string")] translate: &Function,
 ) -> Result<String, JsError> {
     painted(text, is_mended, options, translate, |painter| {
@@ -94,11 +94,11 @@ pub fn story_svg(
 fn painted<T>(
     text: &str,
     is_mended: bool,
-    options: JsValue,
+    options: &JsValue,
     translate: &Function,
     draw: fn(Painter) -> Result<T, Text>,
 ) -> Result<T, JsError> {
-    let options: PictureOptions = serde_wasm_bindgen::from_value(options)?;
+    let options: PictureOptions = take(options)?;
     let story = story::perform(text, bugs(is_mended));
     let translate = |text: &Text| translated(translate, text);
     draw(Painter::new(&story, &options, &translate))

@@ -1,5 +1,6 @@
 //! Tests stories: their language, the cluster's performance, and the shipped examples.
 
+mod picture;
 mod random;
 
 use std::fs;
@@ -52,7 +53,7 @@ fn every_example_plays_to_its_end_and_can_be_drawn() {
             story.doubts.is_empty() && perform(&text, Bugs::Off).broken.is_empty(),
             "{text}"
         );
-        roxmltree::Document::parse(&story::svg(&story, &Text::english)).unwrap();
+        picture::check(&text, &story);
     }
 }
 
@@ -142,7 +143,7 @@ fn a_bug_shows_the_harm_that_the_author_means() {
             HarmKind::NoMajority,
         ),
         (
-            example("retry").replace("S2 stores x=2", "bug: applies-retries"),
+            example("retry").replace("S2 stores x=b", "bug: applies-retries"),
             "exactly-once",
             HarmKind::AppliedTwice,
         ),
@@ -280,7 +281,7 @@ fn spelling_makes_no_difference_and_names_stay_text() {
         "\u{feff}REPLICAS： 甲, \"New York\" and <b>&\r\n\r\n甲 WINS With “New York”.\r\nPut x = 1 AT 甲 # one\r\n甲->'New York', and <b>&\r\n> </text> & it's",
     );
     assert_eq!(story.logs(), [[1]; 3]);
-    let picture = story::svg(&story, &Text::english);
+    let picture = picture::file(&story, 760);
     let picture = roxmltree::Document::parse(&picture).unwrap();
     for text in ["<b>&", "New York", "1. </text> & it's"] {
         assert!(
@@ -314,31 +315,6 @@ fn a_story_can_be_typed_with_an_input_method() {
 }
 
 #[test]
-fn a_chinese_caption_fills_its_lines_and_keeps_its_punctuation_and_words() {
-    for length in 10..24 {
-        let caption = "字".repeat(length) + "，领导者（甲）降低nextIndex。";
-        let picture = story::svg(
-            &played(&format!("replicas: A; > {caption}")),
-            &Text::english,
-        );
-        let picture = roxmltree::Document::parse(&picture).unwrap();
-        let texts = picture
-            .root_element()
-            .children()
-            .filter(|node| node.has_tag_name("text"));
-        let lines: Vec<&str> = texts.filter_map(|node| node.text()).collect();
-        assert_eq!(lines.concat(), format!("1. {caption}"));
-        assert!(
-            lines.len() > 1 && lines[0].starts_with("1. 字"),
-            "{lines:?}"
-        );
-        for part in ["字，", "（甲）", "nextIndex。"] {
-            assert!(lines.iter().any(|line| line.contains(part)), "{lines:?}");
-        }
-    }
-}
-
-#[test]
 fn a_repair_names_each_rejection_and_a_request_says_why_it_waits() {
     let said = sentences(&played(&example("backs-up-by-one"))).join(" ");
     for index in [4, 3, 2] {
@@ -353,7 +329,7 @@ fn a_repair_names_each_rejection_and_a_request_says_why_it_waits() {
             .iter()
             .map(Text::english)
             .collect::<Vec<_>>(),
-        ["x=1 waits: S1 knows of 2 of the 3 copies that it needs."]
+        ["x=a waits: S1 knows of 2 of the 3 copies that it needs."]
     );
 }
 
@@ -376,18 +352,9 @@ fn a_redirect_a_deposed_leader_and_a_skipped_repeat_are_described() {
             "replicas: A B; A wins; A -> B; put x=1 at B".into(),
             "that A leads",
         ),
-        (example("cut-off-leader"), "the fate of x=1"),
+        (example("cut-off-leader"), "the fate of x=a"),
         (example("retry"), "Entry 3 repeats an earlier request"),
     ] {
         assert!(sentences(&played(&text)).concat().contains(part), "{text}");
-    }
-}
-
-#[test]
-fn a_picture_translates_its_labels_but_not_the_authors_text() {
-    let story = played("no-op: yes\nreplicas: a b c\na wins\nput x=1 at a\n> My caption");
-    let picture = story::svg(&story, &|text| text.english().to_uppercase());
-    for label in [">TERM 1<", ">NO-OP<", ">x=1<", "My caption"] {
-        assert!(picture.contains(label), "{label} is not in {picture}");
     }
 }

@@ -3,8 +3,7 @@
 use raftarium::flaw::Flaw;
 use raftarium::raft::variant::Variant;
 use raftarium::rng::Pcg32;
-use raftarium::story::{Bugs, StoryPerformance, perform, svg, take_over};
-use raftarium_sentence::Text;
+use raftarium::story::{Bugs, StoryPerformance, perform, take_over};
 
 use crate::seeds::seeds;
 use crate::tables::model::{below, pick};
@@ -97,7 +96,12 @@ fn random_stories_with_any_bug_can_be_drawn() {
             pick(rng, &["", "", " at A"])
         );
         let (text, story) = grow(rng, &bug, 40);
-        roxmltree::Document::parse(&svg(&story, &Text::english)).expect(&text);
+        // Unoptimised, the complete check takes a second.
+        if seed % 4 == 0 {
+            super::picture::check(&text, &story);
+        } else {
+            assert!(super::picture::file(&story, 760).contains("</svg>"));
+        }
     }
 }
 

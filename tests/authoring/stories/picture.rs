@@ -1,0 +1,410 @@
+//! Tests the painter. `www/tests` measures its texts again, with real fonts.
+
+use raftarium::story::{Bugs, Painter, PictureOptions, StoryPerformance, StoryView, perform};
+use raftarium_sentence::Text;
+use roxmltree::{Document, Node};
+
+use super::{events, example, played};
+
+fn options(width: i32) -> PictureOptions {
+    PictureOptions {
+        width,
+        ..PictureOptions::default()
+    }
+}
+
+fn drawn(story: &StoryPerformance, options: &PictureOptions) -> Result<String, String> {
+    Painter::new(story, options, &Text::english)
+        .file()
+        .map_err(|reason| reason.english())
+}
+
+pub(super) fn file(story: &StoryPerformance, width: i32) -> String {
+    drawn(story, &options(width)).unwrap()
+}
+
+fn is_in(node: Node, class: &str) -> bool {
+    node.ancestors()
+        .any(|it| it.attribute("class") == Some(class))
+}
+
+fn content(node: Node) -> String {
+    node.descendants()
+        .filter(Node::is_text)
+        .filter_map(|it| it.text())
+        .collect()
+}
+
+/// Returns the texts of each panel, each between bars, without the dimmed ones.
+fn panel_texts(svg: &str) -> Vec<String> {
+    let document = Document::parse(svg).unwrap();
+    let texts = |panel: Node| {
+        let own = panel
+            .descendants()
+            .filter(|it| it.has_tag_name("text") && !is_in(*it, "earlier"));
+        format!("|{}|", own.map(content).collect::<Vec<_>>().join("|"))
+    };
+    document
+        .root_element()
+        .children()
+        .filter(|it| is_in(*it, "panel"))
+        .map(texts)
+        .collect()
+}
+
+fn panels(text: &str) -> Vec<String> {
+    panel_texts(&file(&played(text), 760))
+}
+
+fn message_ids(markup: &str) -> Vec<u64> {
+    let document = Document::parse(markup).unwrap();
+    let own = document.descendants().filter(|it| !is_in(*it, "earlier"));
+    let mut ids: Vec<u64> = own
+        .filter_map(|it| it.attribute("data-message")?.parse().ok())
+        .collect();
+    ids.sort_unstable();
+    ids
+}
+
+/// Returns the left, top, right and bottom of a text. The widths are our own, for an ordinary font.
+fn bounds(text: Node) -> [f64; 4] {
+    let number = |name| {
+        text.ancestors()
+            .find_map(|it| it.attribute(name))
+            .unwrap()
+            .parse::<f64>()
+            .unwrap()
+    };
+    let (mut x, mut y, size) = (number("x"), number("y"), number("font-size"));
+    assert!(size * 0.75 >= 7.0, "a text is under 7 pt");
+    for transform in text.ancestors().filter_map(|it| it.attribute("transform")) {
+        let (dx, dy) = transform["translate(".len()..transform.len() - 1]
+            .split_once(' ')
+            .unwrap();
+        (x, y) = (
+            x + dx.parse::<f64>().unwrap(),
+            y + dy.parse::<f64>().unwrap(),
+        );
+    }
+    let em = |character| match character {
+        _ if "ijltfrIJ .,:;|/()[]'!-".contains(character) => 0.28,
+        '\u{2e80}'.. => 1.0,
+        _ => 0.55,
+    };
+    let width = size * content(text).chars().map(em).sum::<f64>();
+    let left = if text.has_attribute("text-anchor") {
+        x - width / 2.0
+    } else {
+        x
+    };
+    [left, y - 0.85 * size, left + width, y + 0.22 * size]
+}
+
+fn assert_legible(svg: &str, context: &str) {
+    let document = Document::parse(svg).expect(context);
+    let size = |name| {
+        document
+            .root_element()
+            .attribute(name)
+            .unwrap()
+            .parse::<f64>()
+            .unwrap()
+    };
+    let texts = document
+        .descendants()
+        .filter(|it| it.has_tag_name("text") && it.has_children());
+    let boxes: Vec<_> = texts.map(|text| (bounds(text), content(text))).collect();
+    for (at, ([left, top, right, bottom], words)) in boxes.iter().enumerate() {
+        let is_inside =
+            *left >= 0.0 && *top >= 0.0 && *right <= size("width") && *bottom <= size("height");
+        assert!(is_inside, "“{words}” is clipped in {context}");
+        for (other, other_words) in &boxes[..at] {
+            let is_apart =
+                other[2] <= *left || *right <= other[0] || other[3] <= *top || *bottom <= other[1];
+            assert!(is_apart, "“{words}” overlaps “{other_words}” in {context}");
+        }
+    }
+}
+
+/// Checks that each message is drawn once, and that no text overlaps another or is clipped.
+pub(super) fn check(text: &str, story: &StoryPerformance) {
+    let mut sent: Vec<u64> = events(story)
+        .flat_map(|event| &event.messages)
+        .map(|message| message.id)
+        .collect();
+    sent.sort_unstable();
+    for width in [360, 760] {
+        let (options, context) = (options(width), format!("{width} px of\n{text}"));
+        let painter = Painter::new(story, &options, &Text::english);
+        let on_screen: String = painter
+            .screen()
+            .steps
+            .into_iter()
+            .map(|step| step.picture)
+            .collect();
+        let panels = painter.panels().unwrap();
+        for markup in [on_screen, panels.concat()] {
+            assert_eq!(
+                message_ids(&format!("<all>{markup}</all>")),
+                sent,
+                "{context}"
+            );
+        }
+        for panel in panels {
+            assert_legible(&panel, &context);
+        }
+    }
+}
+
+#[test]
+fn each_panel_says_what_happened() {
+    for (lines, expected) in [
+        ("A wins", "RequestVote|term 1; timeout; elected"),
+        ("A wins; >; A sends to all", "AppendEntries|heartbeat"),
+        ("A wins; >; A sends to B, lost", "lost"),
+        (
+            "A wins; >; A sends to B, reply lost",
+            "reply|accepted; lost",
+        ),
+        (
+            "A wins; A sends to B, delayed; >; the delayed message arrives",
+            "from A,|term 1",
+        ),
+        ("A times out; C times out; A asks C", "voted for C"),
+        ("A wins; put x=7 at A", "x=7 waits; Client"),
+        (
+            "A wins; put x=7 at A; put y=8 at A; A -> B",
+            "commit 2; OK; store; x=7|y=8",
+        ),
+        (
+            "A wins; A appends 2 entries; A -> B; >; B wins; B -> C, once",
+            "no entry 2; steps down",
+        ),
+        ("A reboots", "crash; restart"),
+        ("split B", "A, C | B"),
+        (
+            "A wins; put x=7 at A; A -> B; A takes a snapshot; >; A -> C",
+            "InstallSnapshot",
+        ),
+    ] {
+        let panels = panels(&format!("replicas: A B C; {lines}; > End"));
+        let last = &panels[panels.len() - 2];
+        for words in expected.split("; ") {
+            assert!(
+                last.contains(&format!("|{words}|")),
+                "{lines}: no {words} in {last}"
+            );
+        }
+    }
+}
+
+#[test]
+fn an_election_has_no_client_logs_or_stores_and_the_legend_only_its_marks() {
+    let panels = panels("replicas: A B; A wins; > Done");
+    assert!(
+        panels[0].ends_with("|elected|leader|term 1|follower|term 1|1. Done|"),
+        "{panels:?}"
+    );
+    assert!(panels[0].starts_with("|A|B|"));
+    assert_eq!(panels[1], "|leader|candidate|1|term|replies yes|");
+}
+
+#[test]
+fn figure_8_gives_equal_reasons_once_and_strikes_out_for_one_step() {
+    let panels = panels(&(example("figure-8-with-the-bug") + "> Later"));
+    assert_eq!(panels[4].matches("differs").count(), 1);
+    assert_eq!(
+        [4, 5].map(|step| panels[step].matches("|x=d|").count()),
+        [1, 0]
+    );
+    assert!(
+        panels[..6]
+            .iter()
+            .all(|panel| panel.starts_with("|Broken on purpose"))
+    );
+}
+
+#[test]
+fn an_exchange_has_the_fields_of_figure_2() {
+    let story = played("replicas: A B C; A wins; put x=7 at A; A -> all, once; > End");
+    let screen = Painter::new(&story, &options(760), &Text::english).screen();
+    for fields in [
+        "A → B, C: RequestVote(term=1, candidateId=A, lastLogIndex=0, lastLogTerm=0)",
+        "B, C → A: reply(term=1, voteGranted=true)",
+        "AppendEntries(term=1, leaderId=A, prevLogIndex=0, prevLogTerm=0, entries=[1(x=7)], leaderCommit=0)",
+    ] {
+        assert!(screen.steps[0].picture.contains(fields), "{fields}");
+    }
+    assert_eq!(screen.steps[0].columns, 5);
+}
+
+#[test]
+fn an_author_chooses_the_steps_and_the_view() {
+    let story = played(&example("figure-8"));
+    let chosen = |range, view| {
+        drawn(
+            &story,
+            &PictureOptions {
+                range: Some(range),
+                view,
+                ..options(460)
+            },
+        )
+    };
+    let logs = panel_texts(&chosen((2, 3), StoryView::Logs).unwrap());
+    assert!(
+        logs.len() == 3 && logs[0].contains("|2. S1 leads") && !logs[0].contains("RequestVote")
+    );
+    let one = panel_texts(&chosen((1, 1), StoryView::Lifelines).unwrap());
+    assert!(
+        one.len() == 2
+            && one[0].contains("|continued below|")
+            && one[0].ends_with("|Everybody has entry 1.|")
+    );
+    assert_eq!(
+        chosen((6, 9), StoryView::Logs).unwrap_err(),
+        "The story has only 5 steps."
+    );
+}
+
+#[test]
+fn a_caption_formats_code_and_emphasis_and_nothing_else() {
+    for (caption, html) in [
+        (
+            "`a<b *c*` **d** _e_",
+            "<code>a&lt;b *c*</code> <strong>d</strong> <em>e</em>",
+        ),
+        ("这是**重点**。", "这是<strong>重点</strong>。"),
+        (
+            "**a `b`**",
+            "<strong>a </strong><strong><code>b</code></strong>",
+        ),
+        (
+            "2*f + 2*g, a_b_c, a * b * c, `x",
+            "2*f + 2*g, a_b_c, a * b * c, `x",
+        ),
+        (r"\*a\* <img src=x> [a](b)", "*a* &lt;img src=x&gt; [a](b)"),
+    ] {
+        let story = played(&format!("replicas: A; > {caption}"));
+        assert_eq!(
+            Painter::new(&story, &options(760), &Text::english)
+                .screen()
+                .steps[0]
+                .caption,
+            html
+        );
+    }
+}
+
+#[test]
+fn a_chinese_caption_fills_its_lines_and_keeps_its_punctuation_and_words() {
+    for length in 10..24 {
+        let caption = "字".repeat(length) + "，领导者（甲）降低nextIndex。";
+        let lines =
+            panel_texts(&file(&played(&format!("replicas: A; > {caption}")), 280)).remove(0);
+        assert!(lines.replace('|', "").ends_with(&caption) && !lines.contains(&caption));
+        for part in ["|1. 字", "字，", "（甲）", "nextIndex。"] {
+            assert!(lines.contains(part), "{lines}");
+        }
+    }
+}
+
+#[test]
+fn a_picture_translates_its_labels_but_not_the_authors_text() {
+    let story =
+        played("no-op: yes; replicas: a b c; a wins; a appends no-op; put x=1 at a; > My caption");
+    let picture = Painter::new(&story, &options(760), &|text| text.english().to_uppercase())
+        .file()
+        .unwrap();
+    for label in [">TERM 1<", ">NO-OP<", ">no-op<", ">x=1<", "My caption"] {
+        assert!(picture.contains(label), "{label} is not in {picture}");
+    }
+}
+
+#[test]
+fn long_names_values_and_logs_stay_legible() {
+    for long in [
+        "W".repeat(63),
+        "长".repeat(20),
+        "replica-in-the-east-".into(),
+    ] {
+        let text = "replicas: @1 @2 @3; @1 wins term 120; put @=@ at @1; put y=@ at @1; put z=@ at @1; @1 -> all; \
+            get y at @1; @1 -> @2; @1 appends 110 entries; @1 -> all, delayed; split @2; heal; @2 times out; @3 times out; \
+            @2 asks all; the delayed message arrives; the reply arrives; @3 wins; put x=1 at @3; @3 -> all"
+            .replace('@', &long);
+        let story = played(&text);
+        check(&text, &story);
+        for view in [StoryView::Logs, StoryView::Lifelines] {
+            for panel in Painter::new(
+                &story,
+                &PictureOptions {
+                    view,
+                    ..options(280)
+                },
+                &Text::english,
+            )
+            .panels()
+            .unwrap()
+            {
+                assert_legible(&panel, &text);
+            }
+        }
+    }
+}
+
+#[test]
+fn a_long_log_shows_the_places_that_change() {
+    let panels =
+        panels("replicas: A B C; A wins; A appends 90 entries; >; A sends entry 40 to B; > End");
+    for indexes in ["|1|2|", "|39|40|41|", "|…|", "|89|90|"] {
+        assert!(panels[1].contains(indexes), "{}", panels[1]);
+    }
+}
+
+#[test]
+fn a_picture_grows_linearly_then_shows_only_logs_and_is_refused_at_last() {
+    let bytes = |puts| {
+        file(
+            &played(&format!(
+                "replicas: A B; A wins{}",
+                "; put x=1 at A; A -> B".repeat(puts)
+            )),
+            760,
+        )
+        .len()
+    };
+    let (small, large) = (bytes(40), bytes(160));
+    assert!(large < small * 9 / 2, "{small} and {large} bytes");
+
+    let start = "replicas: A B C D E F G H I J K L M N O\nA wins\n";
+    let busy = file(
+        &played(&format!("{start}{}> End", "B reboots\n".repeat(400))),
+        760,
+    );
+    assert!(busy.contains(">leader<") && !busy.contains("RequestVote"));
+
+    let long = perform(
+        &format!("{start}A appends 40 entries\n{}", ">\n".repeat(5_000)),
+        Bugs::On,
+    );
+    assert!(
+        drawn(&long, &options(760))
+            .unwrap_err()
+            .contains("Choose a range")
+    );
+    let range = Some((4_999, 5_000));
+    assert_eq!(
+        panel_texts(
+            &drawn(
+                &long,
+                &PictureOptions {
+                    range,
+                    ..options(760)
+                }
+            )
+            .unwrap()
+        )
+        .len(),
+        3
+    );
+}
