@@ -119,6 +119,7 @@ impl<'a> Timeline<'a> {
                 tone: Tone::Plain,
             }));
         }
+        notes.dedup_by(|one, other| one.text == other.text);
         notes
     }
 }
@@ -217,7 +218,9 @@ impl Column<'_> {
             .find(own_end)
             .filter(|_| !self.has_one_label())
         {
-            note(message.label.clone(), Tone::Plain);
+            let has_heading = message.title == self.messages[0].title;
+            let (label, title) = (&message.label, &message.title);
+            note(if has_heading { label } else { title }.clone(), Tone::Plain);
         }
         let is_noted_here =
             |message: &&StoryMessage| message.to == id || (message.from, message.to) == (id, 0);
