@@ -13,6 +13,7 @@ use serde::Serialize;
 
 use super::input::Input;
 use super::output::Output;
+use super::picture::Appearance;
 use super::{CliError, Exit, link, write_json};
 
 #[derive(Args)]
@@ -28,6 +29,8 @@ pub(super) struct Options {
     /// Leave the answers out of the picture, as for an exam.
     #[arg(long, requires = "svg", conflicts_with_all = ["json", "link"])]
     no_answers: bool,
+    #[command(flatten)]
+    appearance: Appearance,
     /// Print a link that opens a live cluster with these logs.
     #[arg(long, group = "format")]
     link: bool,
@@ -62,11 +65,13 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
         .map_err(|error| input.error(error))?;
     let answers = &table.answers(STEPS_MAX);
     let sentences = &sentences(table, answers);
-    if options.link {
-        // The standard output holds only the link.
+    if options.link || options.svg.is_some() {
+        // Doubts are for the author, and the output is for readers.
         for doubt in doubts {
             writeln!(io::stderr(), "{}", words::doubt(doubt).english())?;
         }
+    }
+    if options.link {
         if answers.occurs != Some(true) {
             return Err(CliError::file(
                 file,
@@ -76,7 +81,11 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
         let fragment = fragment(table).map_err(|error| CliError::file(file, error))?;
         link::print(options.page.as_deref(), &fragment, out)?;
     } else if options.svg.is_some() {
-        let picture = figure::svg(table, doubts, (!options.no_answers).then_some(answers));
+        let (choices, language) = options.appearance.options(&text, &[])?;
+        let (answers, translate) = ((!options.no_answers).then_some(answers), |text: &_| {
+            language.words(text)
+        });
+        let picture = figure::svg(table, answers, &choices.colours, language.code, &translate);
         match output {
             Some(output) => output.write(&picture)?,
             None => out.write_all(picture.as_bytes())?,

@@ -29,6 +29,7 @@ mod maelstrom;
 mod new;
 mod notices;
 mod output;
+mod picture;
 #[cfg(test)]
 mod promises;
 mod replay;

@@ -6,12 +6,13 @@ use std::path::PathBuf;
 
 use clap::Args;
 use raftarium::entrance::InputKind;
-use raftarium::story::{self, Bugs, Painter, PictureOptions, StoryPerformance, TEXT_BYTES_MAX};
+use raftarium::story::{self, Bugs, Painter, StoryPerformance, TEXT_BYTES_MAX};
 use raftarium_sentence::Text;
 use serde_json::{Value, json};
 
 use super::input::Input;
 use super::output::Output;
+use super::picture::{Appearance, checked};
 use super::{CliError, Exit, link, write_json};
 
 #[derive(Args)]
@@ -24,6 +25,17 @@ pub(super) struct Options {
     /// Draw the steps as SVG, into this file or to the standard output.
     #[arg(long, group = "format", value_name = "OUT", num_args = 0..=1, default_missing_value = "-")]
     svg: Option<PathBuf>,
+    /// Draw only one step, such as 2, or some, such as 2-4.
+    #[arg(long, value_name = "STEPS", value_parser = checked("range"), requires = "svg", conflicts_with_all = ["json", "link"])]
+    range: Option<String>,
+    /// The picture's width in pixels, or with a unit, such as 345pt or 16cm [default: 760].
+    #[arg(long, value_parser = checked("width"), requires = "svg", conflicts_with_all = ["json", "link"])]
+    width: Option<String>,
+    /// Draw the messages too, or only compact panels of logs [default: lifelines].
+    #[arg(long, value_parser = ["lifelines", "logs"], requires = "svg", conflicts_with_all = ["json", "link"])]
+    view: Option<String>,
+    #[command(flatten)]
+    appearance: Appearance,
     /// Print a link that opens the story in the page's editor, or in a frame.
     #[arg(long, group = "format")]
     link: bool,
@@ -44,11 +56,22 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     if let Some(error) = performance.error.clone().filter(|error| error.is_syntax) {
         return Err(input.error(error));
     }
+    if options.link || options.svg.is_some() {
+        for doubt in &performance.doubts {
+            writeln!(io::stderr(), "{}", doubt.english())?;
+        }
+    }
     if options.link {
         let fragment = story::link(&text).map_err(|error| CliError::file(file, error))?;
         link::print(options.page.as_deref(), &fragment, out)?;
     } else if options.svg.is_some() {
-        let picture = Painter::new(&performance, &PictureOptions::default(), &Text::english)
+        let flags = [
+            ("range", &options.range),
+            ("width", &options.width),
+            ("view", &options.view),
+        ];
+        let (choices, language) = options.appearance.options(&text, &flags)?;
+        let picture = Painter::new(&performance, &choices, &|text| language.words(text))
             .file()
             .map_err(|error| CliError::file(file, error.english()))?;
         match output {

@@ -1,15 +1,14 @@
-//! Draws a table as a self-contained SVG file, in the page's light colours.
+//! Draws a table as a self-contained SVG file.
 
 use super::answers::{Answers, Fate};
 use super::labels::{fate_label, highest_term};
-use super::parse::Doubt;
 use super::table::{Entry, Row, Table};
 use super::words;
 use crate::svg::log::{
     CELL_HEIGHT, CELL_PADDING, CellStyle, LogPainter, SWATCH, TERM_FONT, swatch,
 };
 use crate::svg::typeset::Font;
-use crate::svg::{Colours, Svg, times};
+use crate::svg::{Colours, Svg, Translate, times};
 
 const MARGIN: i32 = 20;
 /// The top of the first row, below the indexes.
@@ -24,9 +23,14 @@ const PROSE: Font = Font::of(12);
 /// The least width of a picture with sentences.
 const ANSWERS_WIDTH: i32 = 560;
 
-/// Draws the table and the doubts about its text, with its answers if they are given.
-pub fn svg(table: &Table, doubts: &[Doubt], answers: Option<&Answers>) -> String {
-    let colours = &Colours::of(false);
+/// Draws the table, with its answers if they are given. `language` is the code of the language that `translate` writes.
+pub fn svg(
+    table: &Table,
+    answers: Option<&Answers>,
+    colours: &Colours,
+    language: &str,
+    translate: Translate,
+) -> String {
     let (logs, columns) = log_painter(table, colours);
     let mut svg = Svg::default();
     for column in 0..columns {
@@ -42,20 +46,17 @@ pub fn svg(table: &Table, doubts: &[Doubt], answers: Option<&Answers>) -> String
         let top = TOP + times(number, ROW);
         let fates = answers.map_or(&[][..], |answers| &answers.fates[number]);
         draw_row(&mut svg, &logs, row, top, fates);
-        let note = words::row_note(table, answers, number);
+        let note = translate(&words::row_note(table, answers, number));
         svg.text(notes_x, top + BASELINE, PROSE, &note)
             .fill(&colours.muted);
         width = width.max(notes_x + PROSE.width(&note) + MARGIN);
     }
     // The answers follow below the rows, and wrap at the table's width.
     let mut y = TOP + times(table.rows.len(), ROW);
-    let mut sentences: Vec<String> = table.term.map(highest_term).into_iter().collect();
+    let mut sentences: Vec<String> = table.term.map(highest_term).iter().map(translate).collect();
     width = width.max(PROSE.width(&sentences.concat()) + 2 * MARGIN);
-    sentences.extend(doubts.iter().map(|doubt| words::doubt(doubt).english()));
-    if answers.is_some() || !doubts.is_empty() {
-        width = width.max(ANSWERS_WIDTH);
-    }
     if let Some(answers) = answers {
+        width = width.max(ANSWERS_WIDTH);
         for cell in &answers.marked {
             logs.alarm(
                 &mut svg,
@@ -65,16 +66,10 @@ pub fn svg(table: &Table, doubts: &[Doubt], answers: Option<&Answers>) -> String
         }
         // Logs that cannot occur have no fates to explain.
         if answers.safe_through.is_some() {
-            legend(&mut svg, colours, y);
+            legend(&mut svg, colours, y, translate);
             y += LINE;
         }
-        let said = words::sentences(table, answers);
-        sentences.extend([
-            said.occurs,
-            said.winners,
-            said.fates.join(" "),
-            said.assumptions.join(" "),
-        ]);
+        sentences.extend(words::paragraphs(table, answers).iter().map(translate));
     }
     for line in sentences
         .iter()
@@ -89,6 +84,7 @@ pub fn svg(table: &Table, doubts: &[Doubt], answers: Option<&Answers>) -> String
         .set("rx", 12)
         .fill(&colours.panel);
     file.root(width, y + MARGIN)
+        .in_language(language)
         .titled(&table.to_string().trim_end().replace('\n', "; "))
         .containing(panel)
         .containing(svg);
@@ -139,7 +135,7 @@ fn draw_row(svg: &mut Svg, logs: &LogPainter, row: &Row, top: i32, fates: &[Fate
     }
 }
 
-fn legend(svg: &mut Svg, colours: &Colours, top: i32) {
+fn legend(svg: &mut Svg, colours: &Colours, top: i32, translate: Translate) {
     let mut x = MARGIN;
     for fate in [
         Fate::Safe,
@@ -147,7 +143,7 @@ fn legend(svg: &mut Svg, colours: &Colours, top: i32) {
         Fate::NeverCommitted,
         Fate::Undecided,
     ] {
-        let label = fate_label(fate);
+        let label = translate(&fate_label(fate));
         swatch(svg, colours, x, top, style_of(fate));
         svg.text(x + LINE, top + SWATCH - 3, Font::SMALL, &label)
             .fill(&colours.muted);

@@ -85,7 +85,7 @@ pub fn sentences(table: &Table, answers: &Answers) -> Sentences {
         occurs: texts.occurs.english(),
         winners: texts.winners.english(),
         ballots: texts.ballots.iter().map(Text::english).collect(),
-        fates: fates(table, answers),
+        fates: fates(table, answers).iter().map(Text::english).collect(),
         assumptions: texts.assumptions.iter().map(Text::english).collect(),
     }
 }
@@ -127,20 +127,28 @@ pub(super) fn title(omits_no_ops: bool) -> Text {
     }
 }
 
+/// Returns the paragraphs below a picture.
+pub(super) fn paragraphs(table: &Table, answers: &Answers) -> [Text; 4] {
+    let texts = texts(table, answers);
+    let [fates, assumptions] =
+        [fates(table, answers), texts.assumptions].map(|it| Text::list(Join::Sentences, it));
+    [texts.occurs, texts.winners, fates, assumptions]
+}
+
 /// Returns the short note beside a row of a picture.
-pub(super) fn row_note(table: &Table, answers: Option<&Answers>, row: usize) -> String {
-    let mut notes = Vec::from_iter(table.rows[row].leader.then(|| labels::LEADER.to_owned()));
+pub(super) fn row_note(table: &Table, answers: Option<&Answers>, row: usize) -> Text {
+    let mut notes = Vec::from_iter(table.rows[row].leader.then(|| Text::from(labels::LEADER)));
     if table.rows[row].crashed {
         notes.push(labels::CRASHED.into());
     } else if let Some(ballot) = answers.map(|it| &it.ballots[row]) {
         let voters = names(table, &ballot.voters);
         notes.push(match ballot.wins {
-            Some(true) => sentence!(note_wins, voters).english(),
-            Some(false) => sentence!(note_loses, voters).english(),
+            Some(true) => sentence!(note_wins, voters),
+            Some(false) => sentence!(note_loses, voters),
             None => labels::fate_label(Fate::Undecided),
         });
     }
-    notes.join(", ")
+    Text::list(Join::Phrases, notes)
 }
 
 pub(crate) fn occurs(table: &Table, answers: &Answers) -> Text {
@@ -265,21 +273,21 @@ fn ballot(table: &Table, row: usize, ballot: &Ballot) -> Text {
     }
 }
 
-fn fates(table: &Table, answers: &Answers) -> Vec<String> {
+fn fates(table: &Table, answers: &Answers) -> Vec<Text> {
     if answers.safe_through.is_none() {
         return Vec::new();
     }
     let list = |fate| entries_with(table, answers, fate);
     let sentences = [
         Some(list(Fate::Safe).map_or_else(
-            || Text::Plain(labels::NONE_SAFE.into()),
+            || labels::NONE_SAFE.into(),
             |entries| sentence!(safe, entries),
         )),
         list(Fate::MayBeLost).map(|entries| sentence!(may_be_lost, entries)),
         list(Fate::NeverCommitted).map(|entries| sentence!(never_committed, entries)),
         list(Fate::Undecided).map(|entries| sentence!(fate_undecided, entries)),
     ];
-    sentences.iter().flatten().map(Text::english).collect()
+    sentences.into_iter().flatten().collect()
 }
 
 /// Lists the entries that have a fate. Rows with the same range of indexes are named together.

@@ -123,17 +123,18 @@ impl Template {
         self.part(0).unwrap_or_default().split_terminator(' ')
     }
 
-    #[cfg(feature = "serde")]
-    fn key(self) -> &'static str {
+    /// Returns the subject and the key, such as `why.votes`.
+    pub fn key(self) -> &'static str {
         self.part(1).unwrap_or_default()
     }
 
-    fn value<'a>(self, values: &'a [Text], name: &str) -> Option<&'a Text> {
+    /// Returns the value for a placeholder.
+    pub fn value<'a>(self, values: &'a [Text], name: &str) -> Option<&'a Text> {
         values.get(self.names().position(|other| other == name)?)
     }
 
     /// Returns the English form for these values, with its placeholders.
-    fn english(self, values: &[Text]) -> &'static str {
+    pub fn english(self, values: &[Text]) -> &'static str {
         let is_one =
             matches!(self.value(values, "count"), Some(Text::Plain(count)) if count == "1");
         let singular = self.part(3).filter(|_| is_one);

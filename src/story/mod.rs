@@ -4,6 +4,7 @@
 //! | module | job |
 //! |---|---|
 //! | `tokens`, `grammar`, `script` | read a line's words, its statement, and the whole text |
+//! | `attributes` | reads the picture's options in the first line |
 //! | `tables` | writes the history and the futures of a table of logs as stories |
 //! | `director` | performs statements as ordinary actions on a world, which the checkers watch |
 //! | `performance` | the result, as data |
@@ -12,6 +13,7 @@
 // The submodules use the macro that this defines.
 include!(concat!(env!("OUT_DIR"), "/narration.rs"));
 
+mod attributes;
 mod director;
 mod grammar;
 mod painter;
@@ -20,6 +22,7 @@ mod script;
 mod tables;
 mod tokens;
 
+pub use attributes::attributes;
 pub use painter::{Painter, PictureOptions, ScreenPictures, ScreenStep, StoryView};
 pub use performance::{
     MessageFate, PerformedEvent, PerformedStep, ReplicaChange, StoryEntry, StoryError,

@@ -9,10 +9,15 @@ pub(crate) mod typeset;
 
 use std::fmt::{Display, Write as _};
 
+use raftarium_sentence::Text;
+
 pub use colours::{Colours, TermColours};
 
 use crate::text::printable::one_line;
 use typeset::Font;
+
+/// Puts a text into the reader's language, as [`Text::english`] does for English.
+pub type Translate<'a> = &'a dyn Fn(&Text) -> String;
 
 /// A sequence of elements. All text and all values of attributes are escaped.
 #[derive(Default)]
@@ -147,6 +152,13 @@ impl Element<'_> {
 
     pub(crate) fn at(self, x: i32, y: i32) -> Self {
         self.set("transform", format_args!("translate({x} {y})"))
+    }
+
+    /// Names the language, without which a viewer may draw Chinese with Japanese glyphs.
+    pub(crate) fn in_language(self, code: &str) -> Self {
+        self.set("xml:lang", code)
+            .set("lang", code)
+            .set("direction", "ltr")
     }
 
     /// Adds the text of a tooltip, which is also the name for screen readers.

@@ -11,6 +11,9 @@ mod interventions;
 mod notices;
 pub(crate) mod printable;
 mod requests;
+#[cfg(feature = "cli")]
+#[doc(hidden)]
+pub mod translation;
 
 #[doc(hidden)]
 pub use crate::figure::words as figure;

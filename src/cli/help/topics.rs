@@ -312,6 +312,10 @@ const TOPICS: &[Topic] = &[
                 purpose: "Draw a panel for each step",
                 command: "raftarium story story.txt --svg story.svg",
             },
+            Example {
+                purpose: "Draw one step at the width of a LaTeX article",
+                command: "raftarium story story.txt --svg step.svg --range 1 --width 345pt",
+            },
         ],
         details: &[
             "A story begins with `replicas: A B C`, or with a table of logs. Each further line is an event, such as \

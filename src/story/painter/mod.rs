@@ -33,7 +33,7 @@ pub use screen::{ScreenPictures, ScreenStep};
 
 use super::StoryPerformance;
 use crate::svg::typeset::Font;
-use crate::svg::{Colours, Svg, times};
+use crate::svg::{Colours, Svg, Translate, times};
 use columns::Timeline;
 use lifelines::{LEAD, Lettering};
 use state::StateLayout;
@@ -51,9 +51,6 @@ const NAME: Font = Font::of(13).bold();
 const LIFELINES_WIDTH_MIN: i32 = 280;
 /// The greatest product of columns and replicas in one picture. A larger picture shows only the logs.
 const CROSSINGS_MAX: usize = 10_000;
-
-/// Puts a text into the reader's language, as [`Text::english`] does for English.
-type Translate<'a> = &'a dyn Fn(&Text) -> String;
 
 /// The place of the roles, logs and stores.
 #[derive(Clone, Copy, PartialEq, Eq)]

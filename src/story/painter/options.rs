@@ -17,7 +17,7 @@ pub struct PictureOptions {
     pub view: StoryView,
     /// The colours.
     pub colours: Colours,
-    /// The code of the texts' language. Without it, a viewer may draw Chinese with Japanese glyphs.
+    /// The code of the texts' language.
     pub language: String,
 }
 

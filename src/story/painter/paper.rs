@@ -41,7 +41,7 @@ impl Painter<'_> {
                 .at(x, top);
             (x, bottom) = (x + panel.width + GAP, bottom.max(top + panel.height));
         }
-        let title = self.words(&sentence!(title));
+        let title = self.words(&sentence!(picture_title));
         Ok(self.standalone(Panel {
             content,
             width: self.width,
@@ -64,11 +64,9 @@ impl Painter<'_> {
     }
 
     fn standalone(&self, panel: Panel) -> String {
-        let (mut file, language) = (Svg::default(), &self.options.language);
+        let mut file = Svg::default();
         file.root(panel.width, panel.height)
-            .set("xml:lang", language)
-            .set("lang", language)
-            .set("direction", "ltr")
+            .in_language(&self.options.language)
             .titled(&panel.title)
             .containing(panel.content);
         file.into_file()

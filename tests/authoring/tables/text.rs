@@ -3,6 +3,8 @@
 use raftarium::figure::words::sentences;
 use raftarium::figure::{STEPS_MAX, Table, svg};
 use raftarium::rng::Pcg32;
+use raftarium::svg::Colours;
+use raftarium_sentence::Text;
 
 use super::model::pick;
 use super::table;
@@ -103,7 +105,13 @@ fn names_stay_text() {
     ] {
         let read = table(&format!("{name}: 1(<i>)"));
         assert_eq!(table(&read.to_string()), read);
-        let picture = svg(&read, &[], Some(&read.answers(STEPS_MAX)));
+        let picture = svg(
+            &read,
+            Some(&read.answers(STEPS_MAX)),
+            &Colours::of(false),
+            "en",
+            &Text::english,
+        );
         let document = roxmltree::Document::parse(&picture).unwrap();
         for text in [name, "<i>"] {
             assert!(

@@ -40,7 +40,7 @@ fn a_doubt_is_in_every_output() {
         |flags: &[&str]| raftarium(&[&["figure", table.to_str().unwrap()], flags].concat());
     let report: Value = stdout(&figure(&["--json"])).parse().unwrap();
     assert_eq!(report["doubts"][0]["kind"], "one_term");
-    for flags in [&[][..], &["--json"], &["--svg", "--no-answers"]] {
+    for flags in [&[][..], &["--json"]] {
         assert!(stdout(&figure(flags)).contains("111 is read as one term"));
     }
 }

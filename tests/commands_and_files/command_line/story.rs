@@ -42,3 +42,63 @@ fn a_story_gives_sentences_a_picture_and_a_link() {
     assert!(printed(&["--svg"]).contains(">1. Elected.</text>"));
     assert_eq!(raftarium::story::open(&printed(&["--link"])).unwrap(), text);
 }
+
+#[test]
+fn a_picture_follows_its_first_line_unless_a_flag_differs() {
+    let text = "# lang=zh-CN theme=dark range=2 width=345pt\nbug: longest-log-wins\nreplicas: A B 丙\nA wins\nA -> all";
+    let story = file("options.story", text);
+    let run = |flags: &str| {
+        let start = ["story", story.to_str().unwrap(), "--svg", "-"];
+        raftarium(
+            &start
+                .into_iter()
+                .chain(flags.split_whitespace())
+                .collect::<Vec<_>>(),
+        )
+    };
+    let (written, flagged) = (
+        run(""),
+        run("--lang en --theme light --range 1-2 --width 16cm --view logs"),
+    );
+    for part in [
+        r#"width="460""#,
+        r#"lang="zh-Hans""#,
+        "#171e27",
+        ">心跳<",
+        "B 和丙",
+    ] {
+        assert!(
+            stdout(&written).contains(part) && !stdout(&flagged).contains(part),
+            "{part}"
+        );
+    }
+    for part in [r#"width="605""#, ">1. A times out", "A voter"] {
+        assert!(
+            stdout(&flagged).contains(part) && !stdout(&written).contains(part),
+            "{part}"
+        );
+    }
+    for (flags, cause) in [
+        ("--range 3", "only 2 steps"),
+        ("--range 2-1", "such as 2-4"),
+        ("--width 5", "280 to 4000"),
+        ("--lang xx", "zh-Hans"),
+    ] {
+        let output = run(flags);
+        assert_eq!(output.status.code(), Some(2));
+        assert!(stderr(&output).contains(cause), "{flags}");
+    }
+}
+
+#[test]
+fn doubts_and_bad_options_go_to_the_terminal_and_not_into_a_picture() {
+    let table = file("doubtful.story", "# theme=pink\nLeader: 1 1\nB: 1\nC: 1");
+    for command in ["story", "figure"] {
+        let output = raftarium(&[command, table.to_str().unwrap(), "--svg"]);
+        assert_eq!(output.status.code(), Some(0));
+        assert!(
+            stderr(&output).contains("Line 2") && stderr(&output).contains("write light or dark")
+        );
+        assert!(stdout(&output).contains(">Leader<") && !stdout(&output).contains("Line 2"));
+    }
+}
