@@ -34,7 +34,7 @@ fn a_table_gives_answers_a_picture_and_a_link() {
 }
 
 #[test]
-fn a_doubt_is_in_every_output() {
+fn a_doubt_is_in_the_text_and_the_json() {
     let table = file("run-together.txt", "a: 111");
     let figure =
         |flags: &[&str]| raftarium(&[&["figure", table.to_str().unwrap()], flags].concat());
