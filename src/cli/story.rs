@@ -34,6 +34,9 @@ pub(super) struct Options {
     /// Draw the messages too, or only compact panels of logs [default: lifelines].
     #[arg(long, value_parser = ["lifelines", "logs"], requires = "svg", conflicts_with_all = ["json", "link"])]
     view: Option<String>,
+    /// End the picture with its first question, and hide the answer.
+    #[arg(long, requires = "svg", conflicts_with_all = ["json", "link"])]
+    no_answers: bool,
     #[command(flatten)]
     appearance: Appearance,
     /// Print a link that opens the story in the page's editor, or in a frame.
@@ -70,7 +73,8 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
             ("width", &options.width),
             ("view", &options.view),
         ];
-        let (choices, language) = options.appearance.options(&text, &flags)?;
+        let (mut choices, language) = options.appearance.options(&text, &flags)?;
+        choices.answers = !options.no_answers;
         let picture = Painter::new(&performance, &choices, &|text| language.words(text))
             .file()
             .map_err(|error| CliError::file(file, error.english()))?;
@@ -94,7 +98,11 @@ fn report(performance: &StoryPerformance) -> Value {
         .error
         .as_ref()
         .map(|error| json!({ "line": error.line, "message": error.message }));
+    let questions = performance.steps.iter().flat_map(|step| &step.questions);
+    let questions = questions
+        .map(|it| json!({ "claim": it.claim, "answer": it.answer, "reason": it.reason.english() }));
     json!({
+        "questions": questions.collect::<Vec<_>>(),
         "logs": logs,
         "first_index": performance.first_index.max(1),
         "broken": performance.broken,
@@ -123,6 +131,14 @@ fn print(performance: &StoryPerformance, out: &mut impl Write) -> io::Result<()>
         }
         for sentence in &step.waiting {
             writeln!(out, "  {}", sentence.english())?;
+        }
+        for question in &step.questions {
+            writeln!(
+                out,
+                "  ? {}\n  {}",
+                question.claim,
+                question.explanation().english()
+            )?;
         }
         writeln!(out)?;
     }

@@ -16,6 +16,7 @@ pub(super) type Group = Vec<ReplicaId>;
 
 pub(super) enum Statement {
     Caption(String),
+    Question(super::question::Question),
     TimeOut {
         replicas: Group,
         term: Option<u64>,

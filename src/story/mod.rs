@@ -3,7 +3,7 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `tokens`, `grammar`, `script` | read a line's words, its statement, and the whole text |
+//! | `tokens`, `grammar`, `question`, `script` | read a line's words, its statement, and the whole text |
 //! | `attributes` | reads the picture's options in the first line |
 //! | `tables` | writes the history and the futures of a table of logs as stories |
 //! | `director` | performs statements as ordinary actions on a world, which the checkers watch |
@@ -18,15 +18,18 @@ mod director;
 mod grammar;
 mod painter;
 mod performance;
+mod question;
 mod script;
 mod tables;
 mod tokens;
 
 pub use attributes::attributes;
-pub use painter::{Painter, PictureOptions, ScreenPictures, ScreenStep, StoryView};
+pub use painter::{
+    Painter, PictureOptions, ScreenPictures, ScreenQuestion, ScreenStep, StoryView, UnansweredStep,
+};
 pub use performance::{
     MessageFate, PerformedEvent, PerformedStep, ReplicaChange, StoryEntry, StoryError,
-    StoryMessage, StoryPerformance, StoryRule,
+    StoryMessage, StoryPerformance, StoryQuestion, StoryRule,
 };
 pub use script::{TEXT_BYTES_MAX, is_story};
 pub use tables::{WrittenLine, lines_of_table, of_table};

@@ -61,6 +61,35 @@ pub struct PerformedStep {
     pub events: Vec<PerformedEvent>,
     /// A sentence for each request that still waits at the end of the step, with the reason.
     pub waiting: Vec<Text>,
+    /// The questions about the end of the step.
+    #[serde(skip)]
+    pub questions: Vec<StoryQuestion>,
+}
+
+/// A claim that the reader is to judge.
+#[derive(Clone, Debug)]
+pub struct StoryQuestion {
+    /// The claim as it is written.
+    pub claim: String,
+    /// The author's own question, which the reader sees in place of the claim.
+    pub wording: Option<String>,
+    /// True if the claim holds.
+    pub answer: bool,
+    /// The fact that decides it.
+    pub reason: Text,
+    /// True if it concerns a commit, a store or a read. The messages and the logs then don't give it away.
+    pub is_about_commits: bool,
+}
+
+impl StoryQuestion {
+    /// Returns “Yes” or “No”, with the reason.
+    pub fn explanation(&self) -> Text {
+        if self.answer {
+            sentence!(answer_yes, reason = self.reason)
+        } else {
+            sentence!(answer_no, reason = self.reason)
+        }
+    }
 }
 
 /// One movement of the picture: messages travel together, and then replicas change.

@@ -4,6 +4,7 @@ use raftarium_sentence::{Text, sentence};
 
 use super::grammar::{Delivery, Group, Statement, has_verb, replica, statement};
 use super::performance::StoryError;
+use super::question::{self, Question};
 use super::tokens::{Token, caption, in_half_width, is_comment, tokens};
 use crate::figure::{Reading, Row, Table, words};
 use crate::sim::scenario::RuleName;
@@ -191,7 +192,10 @@ impl Script {
             None => {
                 let (statement, delivery) = match caption(line) {
                     Some(text) => (Statement::Caption(text), Delivery::default()),
-                    None => statement(line, &self.names)?,
+                    None => match Question::read(line, &self.names) {
+                        Some(question) => (Statement::Question(question?), Delivery::default()),
+                        None => statement(line, &self.names)?,
+                    },
                 };
                 self.lines.push(Line {
                     number,
@@ -245,6 +249,7 @@ pub(super) fn setting(line: &str) -> Option<(Setting, &str)> {
 
 /// True if the line has a verb, and that verb is neither in the name of a log nor in one of its commands.
 fn is_event(line: &str) -> bool {
+    let line = question::parts(line).map_or(line, |(claim, _)| claim);
     let line = line.split_once(" # ").map_or(line, |(before, _)| before);
     let (start, log) = line.split_once(COLONS).unwrap_or((line, "none"));
     let is_log = log

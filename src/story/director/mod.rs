@@ -15,6 +15,7 @@ mod harm;
 mod labels;
 mod messages;
 mod picture;
+mod questions;
 mod replication;
 mod setup;
 
@@ -81,7 +82,7 @@ impl Director<'_> {
                 break;
             }
             match &line.statement {
-                Statement::Caption(text) => self.end_step(Some(text.clone())),
+                Statement::Caption(text) => self.caption(text),
                 _ if !has_captions && !self.step.events.is_empty() => self.end_step(None),
                 _ => {}
             }
@@ -97,6 +98,7 @@ impl Director<'_> {
         self.event.line = line.number;
         match &line.statement {
             Statement::Caption(_) => return Ok(()),
+            Statement::Question(question) => return self.ask_reader(question),
             Statement::Claim(claim) => {
                 return self
                     .check(claim)
@@ -119,7 +121,7 @@ impl Director<'_> {
     fn dispatch(&mut self, line: &Line) -> Outcome {
         let delivery = line.delivery;
         match &line.statement {
-            Statement::Caption(_) | Statement::Claim(_) => Ok(()),
+            Statement::Caption(_) | Statement::Question(_) | Statement::Claim(_) => Ok(()),
             Statement::TimeOut { replicas, term } => self
                 .or_running(replicas)
                 .into_iter()
@@ -217,6 +219,7 @@ impl Director<'_> {
             first_line,
             last_line: self.step.last_line.max(first_line),
             waiting: self.waiting_requests(),
+            questions: Vec::new(),
             events: take(&mut self.step.events),
         };
         self.performance.steps.push(step);

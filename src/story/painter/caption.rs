@@ -2,9 +2,10 @@
 //!
 //! A Markdown library would be larger than the painter, and every reader would download it.
 
-use raftarium_sentence::{Join, Text};
+use raftarium_sentence::{Join, Text, sentence};
 
 use super::Painter;
+use crate::story::StoryQuestion;
 use crate::svg::Svg;
 use crate::svg::typeset::{Font, line_ranges};
 
@@ -42,6 +43,22 @@ impl Painter<'_> {
             );
         }
         caption
+    }
+
+    /// Returns the author's wording of a question, or else its claim.
+    pub(super) fn prompt(&self, question: &StoryQuestion) -> Caption {
+        let (mut prompt, plain) = (Caption::default(), Style::default());
+        let strong = Style {
+            is_strong: true,
+            ..plain
+        };
+        if let Some(text) = &question.wording {
+            prompt.read(&text.chars().collect::<Vec<_>>(), plain);
+        } else {
+            prompt.push(self.words(&sentence!(question)).chars().chain([' ']), plain);
+            prompt.push(question.claim.chars(), strong);
+        }
+        prompt
     }
 }
 

@@ -300,6 +300,12 @@ fn change_notes(before: &ReplicaChange, after: &ReplicaChange) -> Vec<Note> {
         (None, Some(_)) => note(sentence!(label_restart), Tone::Plain),
         (Some(Leader), Some(Follower)) => note(sentence!(label_steps_down), Tone::Plain),
         (Some(Follower | Candidate), Some(Leader)) => note(sentence!(label_elected), Tone::Success),
+        (_, Some(Candidate)) if after.term > before.term + 1 => {
+            note(
+                sentence!(label_timeouts, count = after.term - before.term),
+                Tone::Plain,
+            );
+        }
         (_, Some(Candidate)) if after.term > before.term => {
             note(sentence!(label_timeout), Tone::Plain);
         }

@@ -143,7 +143,7 @@ impl Painter<'_> {
                 sentence!(legend_committed),
             ),
             cell(
-                any(&|it| it.length() as u64 > it.commit.max(hidden)),
+                !self.hides_commits && any(&|it| it.length() as u64 > it.commit.max(hidden)),
                 CellStyle::Dashed,
                 sentence!(legend_uncommitted),
             ),
@@ -151,6 +151,11 @@ impl Painter<'_> {
                 any(&|it| it.snapshot > hidden),
                 CellStyle::Snapshot,
                 sentence!(legend_snapshot),
+            ),
+            cell(
+                self.hides_commits,
+                CellStyle::Pale,
+                sentence!(legend_hidden),
             ),
             (adds, Sample::NewEntry, sentence!(legend_new)),
             cell(deletes, CellStyle::StruckOut, sentence!(legend_deleted)),

@@ -13,7 +13,7 @@ pub(super) const LEAD: i32 = 24;
 const SENT: i32 = 7;
 const RECEIVED: i32 = 33;
 /// A single note that is wider than this takes both sides of its lifeline.
-const NOTE_WIDTH: i32 = 72;
+const NOTE_WIDTH: i32 = 96;
 const COLUMN_WIDTH_MAX: i32 = 252;
 const PILL_WIDTH_MAX: i32 = 130;
 const HARM_WIDTH: i32 = 22;
@@ -175,9 +175,16 @@ impl Painter<'_> {
             .iter()
             .map(|note| (self.words(&note.text), note.tone))
             .collect();
-        if let [(words, tone)] = &lines[..] {
-            let mut wrappings = (NOTE_WIDTH..room)
+        if let [(words, tone)] = &lines[..]
+            && font_of(*tone).width(words) > NOTE_WIDTH.min(room)
+        {
+            let mut wrappings = (NOTE_WIDTH / 2..room)
                 .step_by(6)
+                .filter(|&width| {
+                    words
+                        .split(' ')
+                        .all(|word| font_of(*tone).width(word) <= width)
+                })
                 .map(|width| font_of(*tone).wrap(words, width));
             let wrapped = wrappings.find(|lines| lines.len() <= 2);
             let wrapped = wrapped.unwrap_or_else(|| font_of(*tone).two_lines(words, room));

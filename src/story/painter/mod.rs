@@ -8,6 +8,7 @@
 //! | `rows` | follows the replicas through the steps, and chooses the indexes that a long log shows |
 //! | `state` | measures and draws roles, logs and stores |
 //! | `caption`, `legend` | the texts around a picture |
+//! | `unanswered` | hides the answers to a step's questions |
 //! | `paper` | arranges these parts for files and print, where a long step wraps |
 //! | `screen` | arranges them for the page, where a long step scrolls and plays |
 //!
@@ -23,13 +24,14 @@ mod paper;
 mod rows;
 mod screen;
 mod state;
+mod unanswered;
 
 use std::ops::Range;
 
 use raftarium_sentence::{Text, sentence};
 
 pub use options::{PictureOptions, StoryView};
-pub use screen::{ScreenPictures, ScreenStep};
+pub use screen::{ScreenPictures, ScreenQuestion, ScreenStep, UnansweredStep};
 
 use super::StoryPerformance;
 use crate::svg::typeset::Font;
@@ -74,6 +76,8 @@ pub struct Painter<'a> {
     names_width: i32,
     arrangement: Arrangement,
     state: StateLayout,
+    /// True while a question keeps the commits secret.
+    hides_commits: bool,
 }
 
 impl<'a> Painter<'a> {
@@ -112,6 +116,7 @@ impl<'a> Painter<'a> {
             names_width: MARGIN + name_width.min(width / 5).min(130) + 6,
             arrangement: Arrangement::Alone,
             state: StateLayout::default(),
+            hides_commits: false,
         };
         let longest = painter
             .timeline
@@ -138,6 +143,13 @@ impl<'a> Painter<'a> {
         };
     }
 
+    fn has_questions(&self) -> bool {
+        self.story
+            .steps
+            .iter()
+            .any(|step| !step.questions.is_empty())
+    }
+
     fn words(&self, text: &Text) -> String {
         match text {
             Text::Plain(text) => text.clone(),
@@ -149,7 +161,15 @@ impl<'a> Painter<'a> {
     fn chosen_steps(&self) -> Range<usize> {
         let count = self.story.steps.len();
         let (first, last) = self.options.range.unwrap_or((1, count));
-        first.saturating_sub(1).min(last).min(count)..last.min(count)
+        let chosen = first.saturating_sub(1).min(last).min(count)..last.min(count);
+        // A later step would give the answer away.
+        let stops =
+            |&step: &usize| !self.options.answers && !self.story.steps[step].questions.is_empty();
+        chosen.start
+            ..chosen
+                .clone()
+                .find(stops)
+                .map_or(chosen.end, |step| step + 1)
     }
 
     /// Returns the room for lifelines that end at the margin.

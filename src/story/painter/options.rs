@@ -15,6 +15,8 @@ pub struct PictureOptions {
     pub range: Option<(usize, usize)>,
     /// The kind of picture.
     pub view: StoryView,
+    /// False for a file that ends with its first question, and hides the answer.
+    pub answers: bool,
     /// The colours.
     pub colours: Colours,
     /// The code of the texts' language.
@@ -45,6 +47,7 @@ impl Default for PictureOptions {
             width: 760,
             range: None,
             view: StoryView::Lifelines,
+            answers: true,
             colours: Colours::of(false),
             language: "en".into(),
         }

@@ -1,6 +1,8 @@
 //! Arranges a story for files and print. Each step is a panel with its own background, rules and caption, so it stays
 //! true and legible when it is cut out.
 
+use std::ops::Range;
+
 use raftarium_sentence::{Text, sentence};
 
 use super::lifelines::{LEAD, Lettering};
@@ -87,18 +89,38 @@ impl Painter<'_> {
         if steps.len() > most {
             return Err(sentence!(picture_too_large, most));
         }
-        let mut panels = Vec::new();
-        self.each_step(&mut |position, rows| panels.push(self.panel(position, rows)));
-        panels.extend(self.closing_panel());
+        // A step that is drawn alone needs no number.
+        let has_numbers = steps.len() > 1 || self.options.range.is_none();
+        let mut panels = self.step_panels(has_numbers, self.panel_width());
+        let is_open =
+            |&step: &usize| !self.options.answers && !self.story.steps[step].questions.is_empty();
+        if let Some(position) = steps.clone().find(is_open) {
+            panels.pop();
+            self.unanswered(position, |painter| {
+                panels.extend(painter.step_panels(has_numbers, self.panel_width()));
+                panels.extend(painter.closing_panel(steps));
+            });
+        } else {
+            panels.extend(self.closing_panel(steps));
+        }
         Ok(panels)
     }
 
-    fn panel(&self, position: usize, rows: &mut [Row]) -> Panel {
-        let (step, colours, width) = (
-            &self.story.steps[position],
-            self.colours,
-            self.panel_width(),
-        );
+    fn step_panels(&self, has_numbers: bool, width: i32) -> Vec<Panel> {
+        let mut panels = Vec::new();
+        self.each_step(&mut |position, rows| {
+            let number = if has_numbers {
+                format!("{}. ", position + 1)
+            } else {
+                String::new()
+            };
+            panels.push(self.panel(position, rows, &number, width));
+        });
+        panels
+    }
+
+    fn panel(&self, position: usize, rows: &mut [Row], number: &str, width: i32) -> Panel {
+        let (step, colours) = (&self.story.steps[position], self.colours);
         let (mut svg, mut y) = (Svg::default(), 4);
         for rule in &self.story.rules {
             let colour = if rule.is_bug && rule.applies {
@@ -130,16 +152,7 @@ impl Painter<'_> {
             svg.group(state).at(0, y);
             y += state_height;
         }
-        // A step that is drawn alone needs no number.
-        let is_alone = self.chosen_steps().len() == 1 && self.options.range.is_some();
-        let caption = self.caption(
-            position,
-            &if is_alone {
-                String::new()
-            } else {
-                format!("{}. ", position + 1)
-            },
-        );
+        let caption = self.caption(position, number);
         caption.draw(&mut svg, MARGIN, &mut y, width - 2 * MARGIN, &colours.ink);
         y += 4;
         for text in step
@@ -149,6 +162,25 @@ impl Painter<'_> {
             .chain(self.scattered_sides(position))
         {
             self.remark(&mut svg, &mut y, width, &colours.danger, &text);
+        }
+        for question in &step.questions {
+            self.prompt(question).draw(
+                &mut svg,
+                MARGIN,
+                &mut y,
+                width - 2 * MARGIN,
+                &colours.accent,
+            );
+            y += 4;
+            if self.options.answers {
+                self.remark(
+                    &mut svg,
+                    &mut y,
+                    width,
+                    &colours.ink,
+                    &question.explanation(),
+                );
+            }
         }
         self.on_background(svg, width, y + GAP, caption.plain())
     }
@@ -229,12 +261,12 @@ impl Painter<'_> {
         let mut svg = Svg::default();
         svg.group(content)
             .set("class", "earlier")
-            .set("opacity", "0.38");
+            .set("opacity", "0.45");
         (svg, x)
     }
 
-    fn closing_panel(&self) -> Option<Panel> {
-        let (legend, height) = self.legend(self.chosen_steps(), true);
+    fn closing_panel(&self, steps: Range<usize>) -> Option<Panel> {
+        let (legend, height) = self.legend(steps, true);
         let (mut svg, mut y) = (Svg::default(), height + 4);
         svg.group(legend).set("class", "legend").at(0, 4);
         if let Some(error) = &self.story.error {

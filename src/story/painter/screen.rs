@@ -46,35 +46,107 @@ pub struct ScreenStep {
     pub columns: usize,
     /// The roles, logs and stores at the end, as plain text for screen readers. It is empty outside the chosen range.
     pub description: String,
+    /// The questions about the end of the step.
+    pub questions: Vec<ScreenQuestion>,
+    /// The parts to show instead, until all those questions are answered. It is absent outside the chosen range.
+    pub unanswered: Option<UnansweredStep>,
+}
+
+/// A question as markup for a page.
+#[derive(Debug, Serialize)]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub struct ScreenQuestion {
+    /// The question, as HTML.
+    pub prompt: String,
+    /// True for “yes”.
+    pub answer: bool,
+    /// The answer with its reason, as plain text.
+    pub explanation: String,
+}
+
+/// The parts of a [`ScreenStep`], without anything that gives away an answer.
+#[derive(Debug, Serialize)]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub struct UnansweredStep {
+    /// The step. Its picture has the same size as the complete one.
+    pub step: Box<ScreenStep>,
+    /// The legend, as HTML.
+    pub legend: String,
+    /// The sentences of each event that has some.
+    pub narration: Vec<String>,
 }
 
 impl Painter<'_> {
     /// Returns the markup for a page.
     pub fn screen(&self) -> ScreenPictures {
-        let undrawn = |position: usize| {
-            let harm = self.story.steps[position]
-                .harm()
-                .map(|harm| harm.text.clone());
-            let warnings = harm.into_iter().chain(self.scattered_sides(position));
-            ScreenStep {
-                caption: self.caption(position, "").html(),
-                warning: self.words(&Text::list(Join::Sentences, warnings)),
-                picture: String::new(),
-                columns: self.playing_columns(position),
-                description: String::new(),
-            }
-        };
-        let mut steps: Vec<_> = (0..self.story.steps.len()).map(undrawn).collect();
+        let mut steps: Vec<_> = (0..self.story.steps.len())
+            .map(|position| self.undrawn(position))
+            .collect();
         self.each_step(&mut |position, rows| {
-            steps[position].picture = self.picture(position, rows).into_markup();
-            let described = rows.iter().map(|row| self.described(row));
-            steps[position].description = self.words(&Text::list(Join::Sentences, described));
+            let step = &mut steps[position];
+            self.draw_step(step, position, rows);
+            if !step.questions.is_empty() {
+                step.unanswered =
+                    Some(self.unanswered(position, |painter| painter.unanswered_step(position)));
+            }
         });
-        let (legend, height) = self.legend(0..steps.len(), false);
         ScreenPictures {
             steps,
-            legend: inline("legend", (self.width, height), legend).into_markup(),
+            legend: self.inline_legend(),
         }
+    }
+
+    fn undrawn(&self, position: usize) -> ScreenStep {
+        let step = &self.story.steps[position];
+        let warnings = step
+            .harm()
+            .map(|harm| harm.text.clone())
+            .into_iter()
+            .chain(self.scattered_sides(position));
+        let questions = step.questions.iter().map(|question| ScreenQuestion {
+            prompt: self.prompt(question).html(),
+            answer: question.answer,
+            explanation: self.words(&question.explanation()),
+        });
+        ScreenStep {
+            caption: self.caption(position, "").html(),
+            warning: self.words(&Text::list(Join::Sentences, warnings)),
+            picture: String::new(),
+            columns: self.playing_columns(position),
+            description: String::new(),
+            questions: questions.collect(),
+            unanswered: None,
+        }
+    }
+
+    fn draw_step(&self, step: &mut ScreenStep, position: usize, rows: &mut [Row]) {
+        step.picture = self.picture(position, rows).into_markup();
+        let described = rows.iter().map(|row| self.described(row));
+        step.description = self.words(&Text::list(Join::Sentences, described));
+    }
+
+    fn unanswered_step(&self, position: usize) -> UnansweredStep {
+        let mut step = ScreenStep {
+            questions: Vec::new(),
+            ..self.undrawn(position)
+        };
+        self.each_step(&mut |position, rows| self.draw_step(&mut step, position, rows));
+        let events = self.story.steps[position]
+            .events
+            .iter()
+            .filter(|event| !event.sentences.is_empty());
+        UnansweredStep {
+            step: Box::new(step),
+            legend: self.inline_legend(),
+            narration: events
+                .map(|event| self.words(&Text::list(Join::Sentences, &event.sentences)))
+                .collect(),
+        }
+    }
+
+    fn inline_legend(&self) -> String {
+        let (legend, height) = self.legend(0..self.story.steps.len(), false);
+        inline("legend", (self.width, height), legend).into_markup()
     }
 
     fn playing_columns(&self, position: usize) -> usize {
@@ -241,12 +313,10 @@ impl Painter<'_> {
                 }
             };
             let entries = Text::list(Join::Items, state.appended[skipped..].iter().map(entry));
-            facts.push(sentence!(
-                spoken_log,
-                first = skipped + 1,
-                entries,
-                commit = state.commit
-            ));
+            facts.push(sentence!(spoken_log, first = skipped + 1, entries));
+            facts.extend(
+                (!self.hides_commits).then(|| sentence!(spoken_commit, index = state.commit)),
+            );
         }
         if state.keys > 0 {
             facts.push(sentence!(

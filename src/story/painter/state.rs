@@ -31,6 +31,8 @@ pub(super) struct StateLayout {
     store_width: i32,
     /// True if a log loses entries. A replaced one needs room under its successor.
     has_deletions: bool,
+    /// True if a line above the indexes is needed, for a waiting request or a question.
+    has_remark: bool,
 }
 
 impl StateLayout {
@@ -72,6 +74,7 @@ impl StateLayout {
             .map(|(label, font)| font.width(&painter.words(label)));
         layout.role_width =
             role_widths.fold(width(&sentence!(label_term, term)), i32::max) + 2 * GAP;
+        layout.has_remark = painter.has_client || painter.has_questions();
         layout.cells = (last + 1).saturating_sub(story.first_index.max(1));
         layout.cell_width_min = (TERM_FONT.width(&term.to_string()) + CELL_PADDING)
             .max(Font::SMALL.width(&last.to_string()) + 2);
@@ -84,7 +87,8 @@ impl StateLayout {
         layout.cell_width = (layout.cell_width + CELL_PADDING)
             .clamp(26, CELL_WIDTH_MAX)
             .max(layout.cell_width_min);
-        if layout.store_width > 0 {
+        // Otherwise the lack of stores would answer a question about a commit.
+        if layout.store_width > 0 || painter.has_client && painter.has_questions() {
             let contents = layout.store_width.max(width(&sentence!(label_store)));
             layout.store_width = STORE_WIDTH_MAX.min(contents + STORE_PADDING);
         }
@@ -150,6 +154,19 @@ impl Painter<'_> {
                 y,
                 &place.map_or("…".into(), |place| (place + 1).to_string()),
             );
+        }
+        if !places.is_empty() {
+            let title = Font::SMALL.fit(
+                &self.words(&sentence!(label_index)),
+                self.state.role_width - GAP,
+            );
+            svg.text(
+                logs.left - Font::SMALL.width(&title) - 2,
+                y,
+                Font::SMALL,
+                &title,
+            )
+            .fill(&self.colours.muted);
         }
         if self.state.store_width > 0 {
             let title =
@@ -265,8 +282,11 @@ impl Painter<'_> {
         if self.arrangement == Arrangement::Beside {
             return self.y_of(1) - CELL_HEIGHT / 2 + times(row, ROW);
         }
-        let headings =
-            usize::from(self.has_client) + usize::from(self.has_client || self.state.cells > 0);
+        let headings = if self.state.has_remark {
+            2
+        } else {
+            usize::from(self.state.cells > 0)
+        };
         GAP + times(headings, LINE)
             + times(
                 row,
@@ -303,6 +323,7 @@ impl Painter<'_> {
         let deleted = row.deleted_at(place);
         let (entry, style) = match (state.appended.get(place), deleted) {
             (Some(entry), _) if (place as u64) < state.snapshot => (entry, CellStyle::Snapshot),
+            (Some(entry), _) if self.hides_commits => (entry, CellStyle::Pale),
             (Some(entry), _) if (place as u64) < state.commit => (entry, CellStyle::Solid),
             (Some(entry), _) => (entry, CellStyle::Dashed),
             (None, Some(entry)) => (entry, CellStyle::StruckOut),

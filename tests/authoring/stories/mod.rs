@@ -1,6 +1,7 @@
 //! Tests stories: their language, the cluster's performance, and the shipped examples.
 
 mod picture;
+mod questions;
 mod random;
 
 use std::fs;

@@ -168,7 +168,7 @@ fn each_panel_says_what_happened() {
         ),
         (
             "A wins; A sends to B, delayed; >; the delayed message arrives",
-            "from A,|term 1",
+            "from A, term 1",
         ),
         ("A times out; C times out; A asks C", "voted for C"),
         ("A wins; put x=7 at A", "x=7 waits; Client"),
@@ -206,7 +206,7 @@ fn an_election_has_no_client_logs_or_stores_and_the_legend_only_its_marks() {
         "{panels:?}"
     );
     assert!(panels[0].starts_with("|A|B|"));
-    assert_eq!(panels[1], "|leader|candidate|1|term|replies yes|");
+    assert_eq!(panels[1], "|leader|candidate|1|term|accepts|");
 }
 
 #[test]

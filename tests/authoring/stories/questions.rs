@@ -1,0 +1,107 @@
+//! Tests `? CLAIM`.
+
+use raftarium::story::{Bugs, Painter, PictureOptions, perform};
+use raftarium_sentence::Text;
+
+use super::{picture, played};
+
+/// Returns everything that a reader gets before answering, on a page and in a file.
+fn before_answering(text: &str, bugs: Bugs) -> String {
+    let mut story = perform(&text.replace("; ", "\n"), bugs);
+    assert_eq!(story.error, None, "{text}");
+    story.rules.clear();
+    let options = PictureOptions {
+        answers: false,
+        ..PictureOptions::default()
+    };
+    let painter = Painter::new(&story, &options, &Text::english);
+    let on_screen = painter
+        .screen()
+        .steps
+        .into_iter()
+        .find_map(|step| step.unanswered);
+    format!("{:?}{}", on_screen.unwrap(), painter.file().unwrap())
+}
+
+#[test]
+fn the_question_looks_the_same_whatever_its_answer() {
+    for (bug, lines) in [
+        (
+            "commits-older-term",
+            "A wins; put x=1 at A; A reboots; A wins; >; A -> all; ? entry 1 is committed",
+        ),
+        (
+            "commit-stops-at-older-term",
+            "A wins; put x=1 at A; A reboots; A wins; >; put x=2 at A; A -> all; ? A stores x=2",
+        ),
+        (
+            "reads-without-round",
+            "A wins; put x=1 at A; A -> B; >; get x at A; ? the read waits",
+        ),
+        (
+            "votes-twice",
+            "A times out; C times out; A asks B; >; C asks B; B crashes; ? C leads",
+        ),
+        (
+            "accepts-older-term",
+            "A wins; put x=1 at A; B wins with C; >; A -> C; ? C has 1",
+        ),
+    ] {
+        let text = format!("replicas: A B C; bug: {bug}; {lines}");
+        let answer = |bugs| perform(&text.replace("; ", "\n"), bugs).steps[1].questions[0].answer;
+        assert_ne!(answer(Bugs::On), answer(Bugs::Off), "{text}");
+        assert!(
+            before_answering(&text, Bugs::On) == before_answering(&text, Bugs::Off),
+            "{text}"
+        );
+        picture::check(&text, &played(&text));
+    }
+}
+
+#[test]
+fn a_file_has_the_answer_and_later_steps_only_on_request() {
+    let text = "replicas: A B C; A wins; put x=1 at A; A -> B; ? entry 1 is committed > Is `x` safe?; A crashes; > Later";
+    let (open, answered) = (
+        before_answering(text, Bugs::On),
+        picture::file(&played(text), 760),
+    );
+    assert!(open.contains(" safe?"));
+    for part in [">Yes. ", "commit 1", ">OK<", "Later"] {
+        assert!(answered.contains(part) && !open.contains(part), "{part}");
+    }
+}
+
+#[test]
+fn a_question_shares_the_step_of_a_caption_before_or_after_it() {
+    for lines in [
+        "> Now; ? B leads",
+        "? B leads?; > Now",
+        "？B leads：谁？; > Now",
+        "?B leads # no: A; > Now",
+    ] {
+        let story = played(&format!("replicas: A B C; A wins; {lines}"));
+        let [step] = &story.steps[..] else {
+            panic!("{lines}")
+        };
+        let question = &step.questions[0];
+        assert_eq!(
+            (step.caption.as_deref(), &*question.claim, step.last_line),
+            (Some("Now"), "B leads", 4)
+        );
+        assert_eq!(
+            question.explanation().english(),
+            "No. B is a follower in term 1."
+        );
+    }
+}
+
+#[test]
+fn a_question_needs_a_claim_and_a_replica_may_be_named_like_its_mark() {
+    let error = perform("replicas: A\n? A wins", Bugs::On).error.unwrap();
+    assert!(error.is_syntax && error.message.contains("needs a claim"));
+    assert!(
+        played("replicas: ? B; ? wins; ? leads").steps[0]
+            .questions
+            .is_empty()
+    );
+}
