@@ -74,12 +74,11 @@ for number, wait in enumerate(receives):
     assert wait(0.2) and time.time() - sent < 0.001, number
     assert udp.recv(999) == datagram("echo"), number
 
-# A loop may count its short waits, and may log now and then.
+# A loop may count its short waits, and may log the time in every round.
 began = time.time()
-for number in range(200):
+for _ in range(200):
     select.select([udp], [], [], 0.0005)
-    if number % 50 == 0:
-        clocks()
+    clocks()
 assert 0.1 <= time.time() - began < 0.15
 
 with open("log.txt", "a+") as log:

@@ -35,7 +35,6 @@ class Clock:
 
     def nanoseconds(self, _clock: int = 0) -> int:
         link = self.link
-        link.has_read_clock = True
         if link.now_us != self.read_us:
             self.read_us, self.readings_left = link.now_us, READINGS_MAX
         self.readings_left -= 1

@@ -24,7 +24,7 @@ IDLE_WAITS = 3
 # An idle replica with shorter waits than the first of these talks to the judge only after a random
 # time in this range, or when a datagram arrives. Its clock then catches up, wait by wait.
 IDLE_US_MIN, IDLE_US_MAX = 5_000, 15_000
-# An idle replica with shorter waits than this catches up in one step, unless it may be counting them.
+# The clock advances in steps of this length for a loop that neither waits nor polls its socket.
 BUSY_US = 1_000
 # This many datagrams without a wait take this long. The judge then gets a turn, and can end a flood.
 BURST_MAX = 1_000
@@ -60,10 +60,8 @@ class Link:
         self.outbox: list[bytes] = []
         self.last_read = b""
         self.idle_waits = 0
-        self.has_read_clock = False
-        # The number of waits in a row that had no length or followed a reading of a clock. A single
-        # reading may belong to a print.
-        self.uncounted_waits = 0
+        # The number of waits in a row that had no length.
+        self.empty_waits = 0
         self.is_waiting = False
         atexit.register(self.report_unread)
 
@@ -107,16 +105,15 @@ class Link:
         if seconds is not None:
             length_us = math.ceil(min(seconds * 1e6, NEVER_US))
             until_us = wake_us = self.now_us + length_us
-            is_uncounted = self.has_read_clock or not length_us
-            self.uncounted_waits = self.uncounted_waits + 1 if is_uncounted else 0
+            self.empty_waits = 0 if length_us else self.empty_waits + 1
             if length_us:
                 until_us = wake_us = until_us + 1 + int(self.jitter() * OVERSHOOT_US)
             if self.idle_waits >= IDLE_WAITS and length_us < IDLE_US_MIN and not self.inbox:
                 wake_us += IDLE_US_MIN + int(self.jitter() * (IDLE_US_MAX - IDLE_US_MIN))
-                if length_us < BUSY_US and self.uncounted_waits >= IDLE_WAITS:
+                # Waits that have a length are never skipped, because a replica may count them.
+                if self.empty_waits >= IDLE_WAITS:
                     until_us = wake_us if for_datagram else self.now_us + BUSY_US
         self.idle_waits += 1
-        self.has_read_clock = False
         while True:
             if for_datagram and self.inbox and self.inbox[0][0] <= until_us:
                 self.now_us = max(self.now_us, self.inbox[0][0])
