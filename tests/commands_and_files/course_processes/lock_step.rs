@@ -190,6 +190,19 @@ mod with_python {
 
     #[test]
     #[ignore = "needs Python"]
+    fn an_old_answer_keeps_its_general_id_after_the_specific_one() {
+        for (flaw, causes) in [
+            ("empty-entries", json!(["ValuesNotSent", "OldValue"])),
+            ("no-apply base64", json!(["OldValue"])),
+        ] {
+            let output = flawed(flaw, "--json").output().expect("it can be started");
+            let result: Value = serde_json::from_slice(&output.stdout).expect("it is JSON");
+            assert_eq!(result["failures"][0]["causes"], causes, "{result}");
+        }
+    }
+
+    #[test]
+    #[ignore = "needs Python"]
     fn a_crash_shows_only_its_own_lines_and_the_limit_only_if_it_was_hit() {
         for (code, is_too_long) in [("udp.send(bytes(70000))", true), ("time.sleep(-1)", false)] {
             let parts = [

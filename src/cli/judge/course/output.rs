@@ -5,8 +5,9 @@ use std::io::Write;
 use std::path::Path;
 
 use raftarium::course::{Row, formats};
+use raftarium::judge::failure::{Mismatch, Symptom};
 use raftarium::judge::short;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::Judged;
 use crate::cli::judge::failing::Failing;
@@ -61,11 +62,25 @@ fn print_json(file: &Judged, options: &Options, out: &mut impl Write) -> Result<
         "outcomes": file.line.outcomes,
         "unlucky": row.unlucky,
         "remarks": row.remarks,
-        "failures": file.failures,
+        "failures": file.failures.iter().map(failure_json).collect::<Vec<_>>(),
         "twice": file.twice,
         "report": file.report.as_deref().map(Path::to_string_lossy),
     });
     write_json(&result, out)
+}
+
+/// Returns a failure as JSON. Scripts recognise an old answer by the general id `OldValue`, so that id follows the
+/// specific causes.
+fn failure_json(failing: &Failing) -> Value {
+    let mut failure = json!(failing);
+    if let Some(Symptom::WrongGet { mismatch, .. }) = failing.failure.symptom.as_deref()
+        && *mismatch == Mismatch::Old
+    {
+        let causes = failing.failure.named_causes().iter();
+        let ids = causes.filter_map(|cause| cause.id());
+        failure["causes"] = ids.chain(["OldValue"]).collect();
+    }
+    failure
 }
 
 /// Adds a file's failures, grouped by cause. A cause that an earlier file has `explained` gets only its command.
