@@ -19,6 +19,8 @@ use crate::judge::run::Clock;
 use crate::judge::{Said, short};
 use crate::rng::Pcg32;
 
+/// Each line of the shim begins with ASCII's record separator, because the replica's prints use the same pipe.
+const SHIM_PREFIX: char = '\x1e';
 /// The replicas start at random times up to this one.
 const START_US_MAX: u64 = 20_000;
 /// The range of a datagram's delay.
@@ -157,7 +159,8 @@ impl<N: Nodes> Driver<'_, N> {
         while let Some(said) = self.nodes.hear(node) {
             let has_shim = self.replicas[node].has_shim;
             if let Said::Out(text) = &said
-                && let Ok(written) = serde_json::from_str::<Written>(text)
+                && let Some(json) = text.strip_prefix(SHIM_PREFIX)
+                && let Ok(written) = serde_json::from_str::<Written>(json)
             {
                 line = written.line.as_deref().map(short);
                 if let Some(kind) = written.escape {

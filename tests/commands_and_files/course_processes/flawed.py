@@ -38,6 +38,8 @@ while True:
     if "prints" in flaws:
         print("age", time.time() - born)
         logging.warning("in term %d", term)
+        # This looks like a line of the shim.
+        print('{"done":true}')
     if time.time() >= due and leader == me:
         send("FFFF", "append_entries", term=term, entries=[])
         due = time.time() + 0.2

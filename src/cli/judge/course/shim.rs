@@ -83,6 +83,7 @@ impl Shim {
         let ids = simulator.replicas();
         let mut cluster = Cluster::new(ids)?;
         cluster.needs_output = false;
+        cluster.merges_output = true;
         cluster.variables.extend([
             ("PYTHONPATH", self.python_path()?),
             // The order of a set of strings must repeat.

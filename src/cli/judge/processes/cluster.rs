@@ -59,6 +59,8 @@ pub(in crate::cli::judge) struct Output {
 pub(in crate::cli::judge) struct Cluster {
     /// True if a process that closes its standard output counts as ended.
     pub(in crate::cli::judge) needs_output: bool,
+    /// True if standard error is read as a part of standard output, which is faster.
+    pub(in crate::cli::judge) merges_output: bool,
     /// Further environment variables of the processes.
     pub(in crate::cli::judge) variables: BTreeMap<&'static str, OsString>,
     names: Vec<String>,
@@ -86,6 +88,7 @@ impl Cluster {
         let (sender, heard) = mpsc::sync_channel(16);
         let cluster = Self {
             needs_output: true,
+            merges_output: false,
             variables: BTreeMap::new(),
             names: names.to_vec(),
             folder: make_folder().map_err(|error| {
@@ -157,6 +160,9 @@ impl Cluster {
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
             .stderr(log_writer.try_clone()?);
+        if self.merges_output {
+            command.stdout(log_writer.try_clone()?);
+        }
         if let Some(directory) = &self.directory {
             command.current_dir(directory).env("PWD", directory);
         }
@@ -166,13 +172,12 @@ impl Cluster {
         let (start, sender) = (self.started.len(), self.sender.clone());
         self.started.push(child.id());
         self.open.insert(start, node);
-        let (input, out) = child
-            .stdin
-            .take()
-            .zip(child.stdout.take())
-            .expect("both are piped");
+        let input = child.stdin.take().expect("it is piped");
         let deliver = move |heard| sender.send(PipeEvent { start, heard }).is_ok();
-        pipes::listen(out, log, log_writer, deliver);
+        match child.stdout.take() {
+            Some(out) => pipes::listen(out, log, log_writer, deliver),
+            None => pipes::listen_merged(log, deliver),
+        }
         self.nodes[node] = Some(Process {
             child,
             start,

@@ -27,6 +27,8 @@ const UNREAD_BYTES_MAX: usize = 16 << 20;
 /// The longest time that a line is held back, counted from when it was queued, while the process has not read
 /// the previous line. The line is then written anyway.
 const READ_TIMEOUT: Duration = Duration::from_millis(10);
+/// The number of bytes that an empty pipe always takes without blocking, on Linux.
+const PIPE_BYTES_MIN: usize = 4096;
 
 /// An event on the output pipes of a process.
 pub(super) enum Heard {
@@ -39,7 +41,9 @@ pub(super) enum Heard {
 
 /// The standard input of a process, with a queue of lines to write.
 pub(super) struct Input {
+    pipe: Arc<ChildStdin>,
     lines: mpsc::Sender<QueuedLine>,
+    /// The number of queued bytes that have not been written yet.
     bytes: Arc<AtomicUsize>,
 }
 
@@ -53,30 +57,39 @@ impl Input {
     /// Starts a thread that writes each line once the process has read the previous one, or after
     /// `READ_TIMEOUT`. Some nodes poll for input and then read through a buffer, in which a second line would
     /// be stuck until more input arrives.
-    pub(super) fn new(mut pipe: ChildStdin) -> Self {
+    pub(super) fn new(pipe: ChildStdin) -> Self {
         let (lines, waiting) = mpsc::channel::<QueuedLine>();
-        let bytes = Arc::new(AtomicUsize::new(0));
-        let unread = bytes.clone();
+        let input = Self {
+            pipe: Arc::new(pipe),
+            lines,
+            bytes: Arc::default(),
+        };
+        let (pipe, queued) = (input.pipe.clone(), input.bytes.clone());
         thread::spawn(move || {
             for QueuedLine { line, since } in waiting {
                 while system::has_unread(&pipe) && since.elapsed() < READ_TIMEOUT {
                     thread::sleep(Duration::from_micros(100));
                 }
-                unread.fetch_sub(line.len(), Ordering::Relaxed);
-                if pipe.write_all(line.as_bytes()).is_err() {
+                if pipe.as_ref().write_all(line.as_bytes()).is_err() {
                     return;
                 }
+                queued.fetch_sub(line.len(), Ordering::Release);
             }
         });
-        Self { lines, bytes }
+        input
     }
 
+    /// Writes or queues a line. The line is lost if the process has ended.
     pub(super) fn send(&self, line: &str) {
-        if self.bytes.load(Ordering::Relaxed) < UNREAD_BYTES_MAX {
-            self.bytes.fetch_add(line.len() + 1, Ordering::Relaxed);
-            // The process may have ended.
+        let (line, queued) = (format!("{line}\n"), self.bytes.load(Ordering::Acquire));
+        let fits = cfg!(target_os = "linux") && line.len() <= PIPE_BYTES_MIN;
+        if fits && queued == 0 && !system::has_unread(&self.pipe) {
+            // This write can't block, and waking the thread would slow down every turn in lock-step.
+            let _ = self.pipe.as_ref().write_all(line.as_bytes());
+        } else if queued < UNREAD_BYTES_MAX {
+            self.bytes.fetch_add(line.len(), Ordering::Relaxed);
             let _ = self.lines.send(QueuedLine {
-                line: format!("{line}\n"),
+                line,
                 since: Instant::now(),
             });
         }
@@ -118,6 +131,18 @@ pub(super) fn listen(
         // A kill may have truncated the last line, and a partial state report must not be judged.
         let last = lines.rest().filter(|it| !it.contains("\"raft\""));
         _ = deliver(Heard::Lines(last.map(Said::Log).into_iter().collect())) && deliver(Heard::End);
+    });
+}
+
+/// Does the same as [`listen`] for one pipe that carries both outputs, and so needs no marker.
+pub(super) fn listen_merged(pipe: PipeReader, deliver: impl Fn(Heard) -> bool + Send + 'static) {
+    thread::spawn(move || {
+        let mut lines = Lines::default();
+        read(pipe, |bytes| {
+            deliver(Heard::Lines(lines.add(bytes, Said::Out)))
+        });
+        let last = Heard::Lines(lines.rest().map(Said::Out).into_iter().collect());
+        _ = deliver(last) && deliver(Heard::Closed(None)) && deliver(Heard::End);
     });
 }
 

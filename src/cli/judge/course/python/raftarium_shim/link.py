@@ -30,6 +30,8 @@ BUSY_US = 1_000
 BURST_MAX = 1_000
 BURST_SECONDS = 0.05
 NEVER_US = 2**62
+# Prints use the same pipe. This ends an unfinished print, and marks the next line as the shim's.
+SEPARATOR = b"\n\x1e"
 
 FOLDER = os.path.dirname(__file__)
 
@@ -40,7 +42,7 @@ def is_shim(file: str) -> bool:
 
 class Link:
     def __init__(self) -> None:
-        # The replica keeps neither pipe: it reads nothing, and all its prints go to standard error.
+        # The replica reads nothing, and all its prints go to standard error.
         self.inputs = os.fdopen(os.dup(0), "rb")
         self.outputs = os.dup(1)
         os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
@@ -75,8 +77,7 @@ class Link:
         self.write(json.dumps(line).encode())
 
     def write(self, lines: bytes) -> None:
-        # A shell script may have left an unfinished line in the pipe.
-        rest = b"\n%b\n" % lines
+        rest = b"%b%b\n" % (SEPARATOR, lines)
         while rest:
             rest = rest[write(self.outputs, rest) :]
 
@@ -127,7 +128,7 @@ class Link:
         """Reports `done`, and reads the next input. `json.dumps` and `json.loads` are too slow here."""
         self.is_waiting = True
         self.outbox.append(b'{"done":true,"wake_us":%d}' % wake_us)
-        self.write(b"\n".join(self.outbox))
+        self.write(SEPARATOR.join(self.outbox))
         self.outbox.clear()
         now, datagram = self.read()
         self.judge_us = int(now)
