@@ -6,6 +6,7 @@
 import init, * as core from "../../../pkg/raftarium.js";
 import { CoreError } from "./errors.js";
 import { Instance } from "./instance.js";
+import { payloadOf, tagOf } from "./match.js";
 import { PLAYER_MODULE } from "./modules.js";
 
 /**
@@ -62,8 +63,6 @@ export const courseFiles = () => callCore(core.courseFiles);
 export const defaultChoice = () => callCore(core.defaultChoice);
 export const flawedScenarios = () => callCore(core.flawedScenarios);
 export const freshSeed = () => callCore(core.freshSeed);
-export const harmOf = (violation: core.Violation, firstVote?: number) =>
-  callCore(() => core.harmOf(violation, firstVote));
 export const inputKind = (text: string) => callCore(() => core.inputKind(text));
 export const isDocument = (head: string) => callCore(() => core.isDocument(head));
 export const isLink = (text: string) => callCore(() => core.isLink(text));
@@ -76,6 +75,17 @@ export const ruleTexts = (name: string) => callCore(() => core.ruleTexts(name));
 export const shippedScenarios = () => callCore(core.shippedScenarios);
 export const shippedTitles = () => callCore(core.shippedTitles);
 export const variants = () => callCore(core.variants);
+
+/** Describes a violation. A view adds the field `first_vote` if a second vote has caused it. */
+export function harmOf(violation: core.Violation): core.HarmReport {
+  const { first_vote, ...facts }: { first_vote?: number } = Object(payloadOf(violation));
+  // The core's reader wants exactly the fields of the Rust type, and JSON would drop an undefined one.
+  const fields =
+    "one_vote_a_term" in violation
+      ? { ...facts, second: violation.one_vote_a_term.second ?? null }
+      : facts;
+  return callCore(() => core.harmOf({ [tagOf(violation)]: fields } as core.Violation, first_vote));
+}
 
 /**
  * Prepares a value for a call into the core. Objects are serialised to JSON here, so that the

@@ -2,16 +2,13 @@
 import words from "../../../../../src/text/en/properties.json" with { type: "json" };
 import type { EntryView, View, Violation } from "../../../../pkg/raftarium.js";
 import { harmOf } from "../../wasm/load.js";
-import { payloadOf, tagOf } from "../../wasm/match.js";
+import { tagOf } from "../../wasm/match.js";
 import { datum, replicaNames, sentence } from "../names.js";
 import { say, worded } from "../say.js";
 
 /** Returns a violation as a sentence, with the name of the property if it is a well-known one. */
 export function violationText(violation: Violation): string {
-  const facts = payloadOf(violation);
-  // The core adds this field if the vote is missing from the disk because it is a second vote.
-  const firstVote = "first_vote" in facts ? Number(facts.first_vote) : undefined;
-  const what = sentence(worded(harmOf(violation, firstVote).text));
+  const what = sentence(worded(harmOf(violation).text));
   const named: Partial<Record<string, string>> = words.named;
   const frame = named[tagOf(violation)];
   return frame ? say(frame, { what }) : what;
