@@ -165,7 +165,7 @@ export class RaftHelp extends Part {
   /** Updates the state when the popover closes, since the browser can also close it by itself. */
   #toggling({ newState }: ToggleEvent): void {
     if (newState === "closed") {
-      if (this.matches(":focus-within")) {
+      if (this.#popover?.matches(":focus-within")) {
         this.#opener?.focus();
       }
       this.controller.showHelp(false);
