@@ -97,8 +97,12 @@ impl Director<'_> {
                 Party::Request(client, _) => self.command_by(client).to_text(),
             })
         });
-        // The clause may begin with an author's name, which must keep its case.
-        harm.text = sentence!(harm, what = harm.text);
+        harm.text = match *violation {
+            // The usual clause blames the replica for the commit, though its disk may only have dropped the entry.
+            Violation::CommittedOnQuorum { index, .. } => sentence!(harm_no_majority, index),
+            // The clause may begin with an author's name, which must keep its case.
+            _ => sentence!(harm, what = harm.text),
+        };
         if let Violation::ExactlyOnce { index, .. } = violation {
             let appliers = self.or_those(&[], &|id| self.commit_index(id) >= index.0);
             harm.replicas = appliers.iter().map(|id| id.0).collect();

@@ -52,7 +52,7 @@ function happenings(lab: Laboratory): unknown[] {
   });
 }
 
-test("the story, the journal, the menus and “Why?” of every scenario can be translated", ({
+test("the narration, the journal, the menus and “Why?” of every scenario can be translated", ({
   lab,
 }) =>
   inLanguage(PSEUDO, () => {

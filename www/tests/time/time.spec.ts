@@ -28,15 +28,15 @@ test("steps forth and back to the very same world", { tag: "@journey" }, async (
   expect(await step("Step back")).toBe(before);
 });
 
-test("goes back to a moment of the narration", async ({ page }) => {
+test("goes back to a moment of the list of events", async ({ page }) => {
   const cluster = await openElected(page);
   await showTab(cluster, "Events");
-  const narration = cluster.locator("raft-event-list");
-  const line = narration.getByRole("listitem").filter({ hasText: "starts an election" }).first();
+  const eventList = cluster.locator("raft-event-list");
+  const line = eventList.getByRole("listitem").filter({ hasText: "starts an election" }).first();
   await line.getByRole("button").click();
   await expect.poll(async () => (await view(cluster)).leader).toBe(undefined);
   await expect(
-    narration.getByRole("listitem").filter({ hasText: "is elected leader" }),
+    eventList.getByRole("listitem").filter({ hasText: "is elected leader" }),
   ).toHaveCount(0);
   const candidates = (await view(cluster)).replicas.filter(({ role }) => role === "candidate");
   expect(candidates).toHaveLength(1);
