@@ -5,6 +5,9 @@
 
 use crate::{LogIndex, Settings};
 
+/// The number of lost entries that stands for the whole disk, if a story [wipes](crate::variant::Variant::WipesDisks) any.
+pub const WHOLE_DISK: u32 = 1_000_000;
+
 /// Returns the `window_bytes` with which a directed leader sends its log up to `last_index`.
 pub fn window_bytes(last_index: LogIndex) -> u32 {
     u32::try_from(last_index.0).unwrap_or(0)

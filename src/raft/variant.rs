@@ -125,6 +125,26 @@ variants! {
         effect: commit_stops_at_older_term_effect,
         source: "Raft §5.4.2, Figure 2",
     }
+    SkipsJointConsensus = "skips-joint-consensus" {
+        kind: Bug,
+        title: skips_joint_consensus,
+        effect: skips_joint_consensus_effect,
+        source: "Raft §6",
+    }
+    #[doc(hidden)]
+    StopsTimers = "stops-timers" {
+        kind: Internal,
+        title: stops_timers,
+        effect: stops_timers_effect,
+        source: "Raft Figure 2",
+    }
+    #[doc(hidden)]
+    WipesDisks = "wipes-disks" {
+        kind: Internal,
+        title: wipes_disks,
+        effect: wipes_disks_effect,
+        source: "Raft Figure 2",
+    }
 }
 
 impl Variant {

@@ -202,8 +202,8 @@ impl Checkers {
 
     /// Records that a crashed replica's disk has lost data, possibly its vote. A missing vote is then not
     /// reported as a violation when the replica restarts.
-    pub(super) fn on_loss(&mut self, replica: ReplicaId) {
-        self.never_back.on_loss(replica);
+    pub(super) fn on_loss(&mut self, replica: ReplicaId, term: Term) {
+        self.never_back.on_loss(replica, term);
     }
 
     // --- disks ---

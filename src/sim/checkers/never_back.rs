@@ -56,9 +56,10 @@ impl NeverBack {
         before.disk.rises_to(now, id, Ratchet::DurableTerm)
     }
 
-    /// Records that a crashed replica's disk may have lost its vote.
-    pub(super) fn on_loss(&mut self, replica: ReplicaId) {
-        self.of.get_mut(replica).disk.voted_for = None;
+    /// Records that a crashed replica's disk may have lost its vote, and now holds `term`.
+    pub(super) fn on_loss(&mut self, replica: ReplicaId, term: Term) {
+        let disk = &mut self.of.get_mut(replica).disk;
+        (disk.term, disk.voted_for) = (disk.term.min(term), None);
     }
 
     /// Checks that a step has not lowered the replica's term or commit index, or changed its vote within a

@@ -181,9 +181,10 @@ impl Rules {
         }
     }
 
-    /// Notes in `flaws` whether any replica has a bug, because that can damage the state of all others.
+    /// Notes in `flaws` whether any replica has a bug or may lose its disk. Either can damage the state of all others.
     fn marked(&self, flaws: Flaws) -> Flaws {
-        if self.iter().any(|rule| rule.name.is_bug()) {
+        let wipes = self.has(RuleName::Variant(Variant::WipesDisks), None);
+        if wipes || self.iter().any(|rule| rule.name.is_bug()) {
             flaws.with_flawed_peer()
         } else {
             flaws

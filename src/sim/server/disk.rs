@@ -32,6 +32,8 @@ pub(crate) struct Disk {
 /// The durable data that a faulty disk loses.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum DiskLoss {
+    /// The term, the vote, the log and the snapshot.
+    Everything,
     Vote,
     /// This many entries from the end of the log, but no entry that the snapshot covers.
     Entries(u32),
@@ -73,6 +75,7 @@ impl Disk {
             ..
         } = &mut self.durable;
         match loss {
+            DiskLoss::Everything => self.durable = Durable::default(),
             DiskLoss::Vote => *voted_for = None,
             DiskLoss::Entries(count) => {
                 let covered = snapshot

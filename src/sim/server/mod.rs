@@ -17,8 +17,10 @@ pub(super) mod volatile;
 
 use std::sync::Arc;
 
+use raftarium_raft::directed::WHOLE_DISK;
 use raftarium_raft::flaw::Flaws;
 use raftarium_raft::rng::Pcg32;
+use raftarium_raft::variant::Variant;
 use raftarium_raft::{
     Body, Config, Durable, Input, Lease, Log, LogIndex, Membership, Message, Replica, ReplicaId,
     Replication, Role, Settings, Term,
@@ -172,6 +174,12 @@ impl Server {
             Action::Resume { .. } => self.resume(now_us, out),
             Action::Corrupt { .. } => self.disk.corrupt = true,
             Action::ForgetVote { .. } => self.lose(DiskLoss::Vote, out),
+            Action::LoseEntries {
+                count: WHOLE_DISK, ..
+            } if self.flaws.has_variant(Variant::WipesDisks) => {
+                self.lose(DiskLoss::Everything, out);
+                self.commit_at_crash = LogIndex(0);
+            }
             Action::LoseEntries { count, .. } => self.lose(DiskLoss::Entries(count), out),
             Action::Tick { .. } => {
                 self.clock.jumped_us = Some(now_us);

@@ -7,6 +7,7 @@ use super::{Leader, Leads, Resigns, RoundStart};
 use crate::protocol::core::Core;
 use crate::protocol::decisions::{Decision, QuorumDecision};
 use crate::protocol::effects::Effects;
+use crate::variant::Variant;
 
 /// The maximum number of unanswered heartbeat rounds that are remembered. An answer to an older round would
 /// be too late to be of use.
@@ -20,18 +21,21 @@ impl Leader {
     pub(in crate::protocol) fn tick(&mut self, core: &mut Core, effects: &mut Effects) -> Leads {
         let settings = core.settings();
         let (heartbeat_ticks, retry_ticks) = (settings.heartbeat_ticks, settings.retry_ticks);
+        let passed = u32::from(!core.uses(Variant::StopsTimers)); // variant
 
         // Check the quorum first, because the heartbeats of a leader without a quorum would only delay an
         // election.
-        self.clock += 1;
-        self.quorum_elapsed = self.quorum_elapsed.saturating_add(1);
+        self.clock += u64::from(passed);
+        self.quorum_elapsed = self.quorum_elapsed.saturating_add(passed);
         if self.quorum_elapsed >= settings.election_timeout_ticks_max {
             self.quorum_elapsed = 0;
             if settings.check_quorum {
                 self.check_quorum(core, effects)?;
             }
         }
-        self.tick_transfer(core, effects)?;
+        if passed > 0 {
+            self.tick_transfer(core, effects)?;
+        }
 
         let round_due = core.elapsed >= heartbeat_ticks;
         if round_due {
@@ -48,7 +52,7 @@ impl Leader {
             progress.idle_ticks += 1;
             progress.unheard_ticks = progress.unheard_ticks.saturating_add(1);
             if let Some(round) = &mut progress.catch_up {
-                round.ticks = round.ticks.saturating_add(1);
+                round.ticks = round.ticks.saturating_add(passed);
             }
             let waits = reads_wait && progress.round < self.round
                 || entries_wait && progress.is_unanswered();

@@ -169,6 +169,7 @@ impl Leader {
         let next = match &self.change {
             _ if current.is_joint() => current.left(),
             Some(target) if self.lacking(core, target).next().is_some() => return keeps_leading,
+            Some(target) if core.uses(Variant::SkipsJointConsensus) => target.clone(), // variant
             Some(target) => current.towards(target),
             None => (**current).clone(),
         };
@@ -224,7 +225,9 @@ impl Leader {
         let at_once = core.breaks(Flaw::NewcomersVote); // flaw
         newcomers.filter(move |&id| {
             let caught_up = self.followers.get(id).is_some_and(|progress| {
-                matches!(progress.state, ProgressState::Replicate { .. })
+                // A directed leader goes on probing after the logs have matched.
+                let has_matched = core.uses(Variant::Directed) && progress.match_index.0 > 0; // variant
+                (has_matched || matches!(progress.state, ProgressState::Replicate { .. }))
                     && (progress.match_index >= core.commit_index || progress.catch_up.is_none())
                     && !(core.uses(Variant::CarefulCatchUp) && is_far_behind(core, progress))
             });

@@ -247,7 +247,7 @@ impl Observers {
             // Faults injected into the server.
             Fact::Crashed { .. } => self.checkers.on_crash(server.id()),
             Fact::Lost => {
-                self.checkers.on_loss(server.id());
+                self.checkers.on_loss(server.id(), server.term());
                 if let Err(place) = self.forgetful.binary_search(&server.id()) {
                     self.forgetful.insert(place, server.id());
                 }
