@@ -19,7 +19,7 @@ fn main() {
     let sources = generate::package().join("src");
     for (folder, name) in [
         ("course/shipped", "test_files.rs"),
-        ("lesson/stories", "stories.rs"),
+        ("lesson/scenarios", "scenarios.rs"),
     ] {
         let list = generate::list(&sources.join(folder), |_| String::new());
         generate::write(name, &list);

@@ -14,7 +14,7 @@ static DETAILS: &[(&str, &str)] = {
     const fn file(name: &'static str, json: &'static str) -> (&'static str, &'static str) {
         (name, json)
     }
-    include!(concat!(env!("OUT_DIR"), "/stories.rs"))
+    include!(concat!(env!("OUT_DIR"), "/scenarios.rs"))
 };
 
 impl Lesson {

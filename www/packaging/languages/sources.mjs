@@ -18,7 +18,7 @@ export const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
 /** A package can be published only if it holds its own sentences. */
 const CATALOGUE = ["src/text/en", "src/raft/text/en", "src/sim/text/en"];
 const STAGES = "src/judge/text/en/stages";
-const CONTENT = ["src/lesson/course", "src/sim/scenario/shipped", "src/lesson/stories"];
+const CONTENT = ["src/lesson/course", "src/sim/scenario/shipped", "src/lesson/scenarios"];
 /** The fields of lessons and scenarios that a learner reads. */
 const CONTENT_FIELDS = [
   ...["title", "about", "lines", "section", "thesis", "say", "watch", "watch_task", "regions"],
