@@ -155,7 +155,7 @@ fn the_course_is_whole() {
 #[test]
 fn what_the_narrations_say_is_so() {
     let mut faults = Faults::default();
-    for (path, text) in files("stories") {
+    for (path, text) in files("scenarios") {
         let stem = path.file_stem().expect("it has one").to_string_lossy();
         let name = format!("stories/{stem}.json");
         let Some(file) = Shipped::by_name(&stem) else {
