@@ -5,6 +5,7 @@ use raftarium::entrance::InputKind;
 use raftarium::figure::{Table, words};
 use raftarium::link::LinkError;
 use raftarium::story::{self, Bugs, Painter, PictureOptions};
+use raftarium::svg::Colours;
 use raftarium_sentence::Text;
 use serde_wasm_bindgen::to_value;
 use wasm_bindgen::prelude::*;
@@ -53,7 +54,7 @@ pub fn story_on_screen(
     #[wasm_bindgen(unchecked_param_type = "PictureOptions")] options: &JsValue,
     #[wasm_bindgen(unchecked_param_type = "(text: Text) => string")] translate: &Function,
 ) -> Result<JsValue, JsError> {
-    let pictures = painted(text, is_mended, options, translate, |painter| {
+    let pictures = painted(text, is_mended, &take(options)?, translate, |painter| {
         Ok(painter.screen())
     })?;
     Ok(to_value(&pictures)?)
@@ -69,8 +70,10 @@ pub fn story_panels(
     is_mended: bool,
     #[wasm_bindgen(unchecked_param_type = "PictureOptions")] options: &JsValue,
     #[wasm_bindgen(unchecked_param_type = "(text: Text) => string")] translate: &Function,
+    is_dark: bool,
 ) -> Result<Vec<String>, JsError> {
-    painted(text, is_mended, options, translate, |painter| {
+    let options = on_paper(options, is_dark)?;
+    painted(text, is_mended, &options, translate, |painter| {
         painter.panels()
     })
 }
@@ -85,23 +88,32 @@ pub fn story_svg(
     is_mended: bool,
     #[wasm_bindgen(unchecked_param_type = "PictureOptions")] options: &JsValue,
     #[wasm_bindgen(unchecked_param_type = "(text: Text) => string")] translate: &Function,
+    is_dark: bool,
 ) -> Result<String, JsError> {
-    painted(text, is_mended, options, translate, |painter| {
+    let options = on_paper(options, is_dark)?;
+    painted(text, is_mended, &options, translate, |painter| {
         painter.file()
+    })
+}
+
+/// Paper and files have the colours of the command line, whatever the page has.
+fn on_paper(options: &JsValue, is_dark: bool) -> Result<PictureOptions, JsError> {
+    Ok(PictureOptions {
+        colours: Colours::of(is_dark),
+        ..take(options)?
     })
 }
 
 fn painted<T>(
     text: &str,
     is_mended: bool,
-    options: &JsValue,
+    options: &PictureOptions,
     translate: &Function,
     draw: fn(Painter) -> Result<T, Text>,
 ) -> Result<T, JsError> {
-    let options: PictureOptions = take(options)?;
     let story = story::perform(text, bugs(is_mended));
     let translate = |text: &Text| translated(translate, text);
-    draw(Painter::new(&story, &options, &translate))
+    draw(Painter::new(&story, options, &translate))
         .map_err(|reason| JsError::new(&translate(&reason)))
 }
 
