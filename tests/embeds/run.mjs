@@ -26,7 +26,7 @@ import { showsLessons } from "./lessons.mjs";
 import { checkPromisedExports } from "./promised-exports.mjs";
 import { checkRecipes } from "./recipes.mjs";
 import { serve } from "./serve.mjs";
-import { presents, prints } from "./slides.mjs";
+import { findsLateSteps, presents, prints } from "./slides.mjs";
 import { checkStore, checkStoreInBrowser } from "./store.mjs";
 import { showsTable } from "./tables.mjs";
 
@@ -269,7 +269,10 @@ const SYSTEMS = {
     },
     pages: ["index.html"],
     then: (page, light) => presents(page, !light && join(work, "reveal")),
-    more: (browser, address) => prints(browser, address, join(work, "reveal.pdf")),
+    async more(browser, address) {
+      await prints(browser, address, join(work, "reveal.pdf"));
+      await findsLateSteps(browser, address);
+    },
   },
   vite: {
     fences: { source: "index.html", page: "index.html" },

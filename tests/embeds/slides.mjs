@@ -88,15 +88,39 @@ export async function prints(browser, address, path) {
   const page = await browser.newPage({ reducedMotion: "reduce" });
   await page.goto(`${address}index.html?print-pdf`);
   await page.locator(".pdf-page raft-logs").last().locator("table").waitFor({ state: "attached" });
+  await page.locator("raft-story[range='2']").waitFor({ state: "attached" });
   await page.waitForFunction(() => [...document.querySelectorAll("raft-story")].every(({ steps }) => steps > 0));
   const pdf = await page.pdf({ path, preferCSSPageSize: true, printBackground: true });
   assert.equal(pdf.toString("latin1").match(/\/Type \/Page\b/g).length, await page.locator(".pdf-page").count());
   await page.emulateMedia({ media: "print" });
+  // Each panel has its own background. The last page repeats a step for the author's fragment.
+  const panels = page.locator("raft-story .paper > svg:first-child");
+  await panels.nth(3).waitFor();
+  const captions = ["S1 leads.", "Only S2 hears of x.", "S5 leads without it.", "S5 leads without it."];
+  assert.deepEqual(await panels.locator("> title").allTextContents(), captions);
   for (const figure of await page.locator(`:is(section, pre) > ${FIGURE}`).elementHandles()) {
     await page.waitForFunction((it) => {
       const [own, sheet] = [it, it.closest(".pdf-page")].map((each) => each.getBoundingClientRect());
       return own.height > sheet.height / 3 && own.top >= sheet.top && own.bottom <= sheet.bottom;
     }, figure);
+  }
+  await page.close();
+}
+
+/** The deck starts before a story has its steps. Yet an address opens its step, and the scroll view stops at each. */
+export async function findsLateSteps(browser, address) {
+  const page = await browser.newPage({ reducedMotion: "reduce", viewport: { width: 640, height: 480 } });
+  const reaches = (step) =>
+    page.waitForFunction((step) => {
+      const story = document.querySelector(".present raft-story");
+      return story?.steps === 3 && story.step === step;
+    }, step);
+  await page.goto(`${address}index.html#/1/0/1`);
+  await reaches(3);
+  await page.goto(`${address}index.html?view=scroll#/1`);
+  for (const step of [1, 2, 3]) {
+    await reaches(step);
+    await page.keyboard.press("PageDown");
   }
   await page.close();
 }

@@ -28,7 +28,8 @@ export async function inLanguage<T>(language: Language, body: () => T | Promise<
 }
 
 /** Words that need no translation: digests, the paper's identifiers, such as `nextIndex` and `log[]`, and two names. */
-const SAME_EVERYWHERE = /^([\da-f]{8,}|[a-z]+[A-Z]\w*(\[\])?|\w+\[\]|Raft|Raftarium)$/;
+const SAME_EVERYWHERE =
+  /^([\da-f]{8,}|[a-z]+[A-Z]\w*(\[\])?|\w+\[\]|RequestVote|AppendEntries|InstallSnapshot|Raft|Raftarium)$/;
 
 /** Returns the lines of a text in the pseudo-language that hold a word from outside the catalogue. */
 export function strayEnglish(text: string): string[] {

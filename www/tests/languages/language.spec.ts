@@ -41,13 +41,15 @@ function textsOf(page: Page): Promise<string[]> {
       if (!(node instanceof Element)) {
         return node instanceof Text ? [node.data] : [];
       }
-      if (node.matches("script, style, noscript, textarea, code, [lang=en]")) {
+      if (node.matches("script, style, noscript, textarea, code, desc.fields, [lang=en]")) {
         return [];
       }
       // The children of a table or a story are its source.
       const children = node.matches("raft-logs, raft-story") ? [] : node.childNodes;
+      // The label of an exchange repeats its children, with the fields that the paper names.
+      const attributes = node.matches(".exchange") ? [] : [...node.attributes];
       return [
-        ...[...node.attributes].filter(({ name }) => SPOKEN.test(name)).map(({ value }) => value),
+        ...attributes.filter(({ name }) => SPOKEN.test(name)).map(({ value }) => value),
         ...[...children, ...(node.shadowRoot?.childNodes ?? [])].flatMap(textsIn),
       ];
     };
@@ -211,9 +213,9 @@ test("a table and a story can be translated", { tag: "@all" }, async ({ page }) 
   await page.locator("raft-story").scrollIntoViewIfNeeded();
   await check(page.locator("raft-story").getByRole("button", { name: "⟦" }));
   await page.emulateMedia({ media: "print" });
-  await check(page.locator("raft-story .panel svg"));
+  await check(page.locator("raft-story .paper svg"));
   const file = await page.locator("raft-story").evaluate((story: RaftStory) => story.svg());
-  expect(file).toMatch(/^<svg xml:lang="zh-Hans".*⟦/s);
+  expect(file).toMatch(/^<svg [^>]*xml:lang="zh-Hans".*⟦/s);
   expect(strayEnglish(file.replaceAll(/<[^>]*>|&\w+;/g, "\n"))).toEqual([]);
 });
 

@@ -12,9 +12,11 @@ import { candidateIn, rowNamed } from "../../src/features/authoring/logs/links.j
 import { questionsOf } from "../../src/features/authoring/logs/quiz.js";
 import { sheetOf } from "../../src/features/authoring/logs/scene.js";
 import { clusterOf, storyOf, storyText } from "../../src/features/authoring/logs/to-cluster.js";
+import { screenOf } from "../../src/features/authoring/story/pictures.js";
 import { goOn, inCopy, playedTo } from "../../src/model/core/world/copies.js";
 import { seatedClients } from "../../src/model/describe/simulated.js";
 import type { Scene } from "../../src/picture/scene/scene.js";
+import { THEME } from "../geometry/pictures.js";
 import { inLanguage, PSEUDO, strayEnglish } from "../languages.js";
 import { perform } from "../story/stories.js";
 import { FROM_TEN, given, SEVEN, TRAP } from "./tables.js";
@@ -22,10 +24,25 @@ import { FROM_TEN, given, SEVEN, TRAP } from "./tables.js";
 const termsOf = (scene: Scene | undefined) =>
   scene?.replicas.map(({ log }) => log?.entries?.map(({ term }) => term)) ?? [];
 
-/** Returns the scenes after the first and the last step of a run. */
+/** Returns the rows that a reader gets after the first and the last step of a run, and the names that grant a vote. */
 function play(logs: Given, { request }: Demo) {
-  const { steps } = perform(storyText(storyOf(logs, request)));
-  return { first: steps[0]?.end.scene, last: steps.at(-1)?.end.scene };
+  const text = storyText(storyOf(logs, request));
+  perform(text);
+  const view = "election" in request ? "lifelines" : "logs";
+  const { steps } = screenOf(text, false, { view, width: 280 }, THEME);
+  const rowsAfter = (step: number) =>
+    (steps.at(step)?.description ?? "").split(". ").map((row) => ({
+      role: /: (\w+)/.exec(row)?.[1],
+      terms: [...row.matchAll(/term (\d+)/g)].slice(1).map(([, term]) => Number(term)),
+    }));
+  const grants = steps.flatMap(({ picture }) => [
+    ...picture.matchAll(/>([^<]*) → [^<]*voteGranted=true/g),
+  ]);
+  return {
+    first: rowsAfter(0),
+    last: rowsAfter(-1),
+    voters: grants.flatMap(([, names = ""]) => names.split(", ")),
+  };
 }
 
 test("the laboratory's figures have the paper's answers", () => {
@@ -46,39 +63,35 @@ test("every offered run plays, and shows what its button says", () => {
     );
     for (const demo of new Map(demos.map((demo) => [demo.title, demo])).values()) {
       const { request, title } = demo;
-      const { first, last } = play(logs, demo);
-      const replicas = last?.replicas ?? [];
-      expect(termsOf("history" in request ? last : first), title).toEqual(table);
+      const { first, last, voters } = play(logs, demo);
+      expect(
+        ("history" in request ? last : first).map(({ terms }) => terms),
+        title,
+      ).toEqual(table);
       if ("election" in request) {
         const { row } = request.election;
         expect(logs.answers.ballots[row], title).toMatchObject({
-          wins: replicas[row]?.role === "leader",
-          voters: replicas.flatMap(({ votedFor }, at) =>
-            at === row || votedFor === logs.name(row) ? at : [],
-          ),
+          wins: last[row]?.role === "leader",
+          voters: last.flatMap((_, at) => (at === row || voters.includes(logs.name(at)) ? at : [])),
         });
       } else if ("loss" in request) {
         const column = request.loss.index - logs.table.first_index;
-        const holds = [first, last].map((scene) =>
-          termsOf(scene).some((log) => log?.[column] === logs.entry(request.loss)?.term),
+        const holds = [first, last].map((rows) =>
+          rows.some(({ terms }) => terms[column] === logs.entry(request.loss)?.term),
         );
         expect(holds, title).toEqual([true, false]);
       } else if ("repair" in request) {
-        const running = termsOf(last).filter((_, row) => replicas[row]?.status === "running");
-        expect(new Set(running.map(String)).size, title).toBe(1);
+        const running = last.filter(({ role }) => role !== "crashed");
+        expect(new Set(running.map(({ terms }) => String(terms))).size, title).toBe(1);
       }
     }
   }
 });
 
 test("a vote uses the author's names", () => {
-  const { last } = play(given(SEVEN), vote(given(SEVEN), 1));
-  expect(last?.replicas.slice(0, 4)).toMatchObject([
-    { name: "L", status: "crashed" },
-    { name: "a", role: "leader" },
-    { name: "b", votedFor: "a" },
-    { name: "c", votedFor: undefined },
-  ]);
+  const { last, voters } = play(given(SEVEN), vote(given(SEVEN), 1));
+  expect(last.slice(0, 2)).toMatchObject([{ role: "crashed" }, { role: "leader" }]);
+  expect(voters).toEqual(["b", "e", "f"]);
 });
 
 test("the safe entries are named in a log that holds them all", () => {

@@ -20,10 +20,13 @@ test("a story far below the screen reads, prints, saves and takes the focus, and
   const text = 'replicas: "&lt;b>" c\nc wins\n> One &lt;b>.\nc crashes\n> Two.';
   const story = await notes(page, `<raft-story style="margin-top: 900vh">${text}</raft-story>`);
   const steps = story.getByRole("list", { name: "Steps" });
-  await expect(steps.getByRole("paragraph")).toHaveText(["One <b>.", "Two."]);
-  await expect(story.getByRole("img")).toHaveAccessibleName(/^<b>: Follower.* c: Leader/);
+  await expect(steps.locator(".heading")).toHaveText(["One <b>.", "Two."]);
+  await expect(story.locator(".state")).toHaveAccessibleName(/^<b>: follower.* c: leader/);
   await page.emulateMedia({ media: "print" });
-  await expect(steps.locator("svg:visible")).toContainText(["<b>", "<b>"]);
+  await expect(story.locator("svg:visible")).toContainText(["One <b>.", "Two."]);
+  // The smallest text has 11 px, and 15 cm have 425 pt.
+  const width = Number(await story.locator(".paper svg").first().getAttribute("width"));
+  expect((11 * 425) / width).toBeGreaterThanOrEqual(7);
   await expect(story.getByRole("button")).toHaveCount(0);
   await expect(story.locator("b")).toHaveCount(0);
   await page.emulateMedia({ media: "screen" });
@@ -55,7 +58,18 @@ test("a story keeps its height through its steps, and the reader takes over and 
     return { lines, heights: heights.size };
   });
   expect(seen).toEqual({ lines: [5, 7, 9, 12, 9], heights: 1 });
+  const painted = await page.evaluateHandle(() => {
+    const [texts, { fillText }] = [new Set<string>(), CanvasRenderingContext2D.prototype];
+    CanvasRenderingContext2D.prototype.fillText = function (text, ...place) {
+      texts.add(text);
+      fillText.call(this, text, ...place);
+    };
+    return texts;
+  });
   await button(story, "Take over from here").click();
+  await expect
+    .poll(() => painted.evaluate((texts) => [...texts]))
+    .toEqual(expect.arrayContaining(["R1", "a", "R3", "c"]));
   await expect(story).toContainText("a is R1");
   const cluster = story.locator("raft-cluster");
   await ready(cluster);
@@ -80,9 +94,9 @@ test("a story loads after a retry, its bug switches off, and a mistake names its
   await page.unroute("**/*.wasm");
   await button(story, "Try again").click();
   await expect(story).toContainText("Broken on purpose");
-  await expect(story.getByRole("img")).toContainText("TWO LEADERS");
+  await expect(story.locator(".current .warning")).toContainText("both elected");
   await button(story, "Switch the rule back on").click();
-  await expect(story.getByRole("img")).not.toContainText("TWO LEADERS");
+  await expect(story.locator(".current .warning")).toBeEmpty();
   await story.evaluate((story) => story.replaceChildren("replicas: a b\na dances"));
   await expect(story.getByRole("alert")).toContainText("Line 2: a dances");
   expect(complaints.splice(0).filter((text) => !text.includes("503"))).toEqual([]);
@@ -94,12 +108,72 @@ test("a table's repair keeps each rejection readable, and offers its story", asy
   await page.getByRole("button", { name: "S3", exact: true }).click();
   await page.getByRole("button", { name: "Repair the logs" }).click();
   await button(story, "Next").click();
-  await expect(story.getByRole("img")).toHaveAccessibleName(/^S1: [^;]*; log: 3, 3, 5/);
-  await expect(button(story, /nextIndex/).first()).toBeVisible();
-  await button(story, /prevLogIndex/)
+  await expect(story.locator(".state")).toHaveAccessibleName(/^S1: [^.]*term 3, term 3, term 5;/);
+  await story
+    .getByRole("img", { name: /success=false/ })
     .first()
-    .click();
-  await expect(story.getByRole("img")).toHaveAccessibleName(/^S1: [^;]*; log: 3;/);
+    .hover();
+  await expect(story.locator(".tip")).toContainText(
+    /AppendEntries\(.*prevLogIndex=.*success=false/,
+  );
   await page.getByText("This run as a story").click();
   await expect(page.locator("pre:visible")).toContainText("S3 sends to S1");
+});
+
+test("a step plays in order, pauses and skips, and the arrow keys stay in the story", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  await page.clock.install();
+  const text =
+    "replicas: A B C\n> One.\nA wins\nput x=a at A\nA sends to all\nput y=b at A\n> Two.";
+  const story = await notes(
+    page,
+    `<body dir="rtl" onkeydown="document.title += event.key"><raft-story>${text}</raft-story>`,
+  );
+  await story.locator(".current").click();
+  await page.clock.pauseAt(Date.now() + 3_600_000);
+  await page.keyboard.press("ArrowRight");
+  await page.clock.runFor(1500);
+  await button(story, "Pause").click();
+  await page.clock.runFor(5000);
+  const drawn = story.locator(".exchange[display=inline]");
+  await expect(drawn).toHaveCount(2);
+  await expect(story.locator(".state [display=inline]", { hasText: "x=a" })).toHaveCount(0);
+  await button(story, "Skip to the end of this step").click();
+  await expect(story.locator(".state .row[display=inline]", { hasText: "x=a" })).toHaveCount(3);
+  await expect(drawn.last()).toBeInViewport();
+  await expect(story.locator(".more.before")).toBeVisible();
+  await button(story, "Narration").click();
+  await expect(story.locator(".narration [aria-current]")).toContainText("y=b waits");
+  await drawn.nth(1).focus();
+  await expect(story.locator(".tip")).toContainText("lastLogIndex=0");
+  await page.keyboard.press("ArrowLeft");
+  await page.keyboard.press("ArrowLeft");
+  await expect(story).toHaveJSProperty("step", 1);
+  await expect(page).toHaveTitle("");
+});
+
+test("a block's options apply to the screen and the file, and a story of 2,000 steps plays", async ({
+  page,
+}) => {
+  const story = await notes(
+    page,
+    `<pre class="raft-story"># range=2-3 step=3 width=5in theme=dark view=logs\n${FAULTS}</pre>`,
+  );
+  await expect(story.locator(".current")).toHaveText("Another copy is lost.");
+  await expect(story.locator(".picture.alone")).toHaveCSS("width", "480px");
+  expect(
+    await story.evaluate((story: RaftStory) => [story.next(), story.previous(), story.previous()]),
+  ).toEqual([false, true, false]);
+  const file = await story.evaluate((story: RaftStory) => story.svg());
+  expect(file).toMatch(/^<svg[^>]* width="480".*#171e27.*Its entry is slow/);
+  expect(file).not.toMatch(/A request waits|AppendEntries/);
+  await story.evaluate((story: RaftStory) => {
+    story.text = `replicas: a b\n${"a crashes\na restarts\n".repeat(1000)}`;
+    Object.assign(story, { range: undefined, view: undefined, step: 1999 });
+  });
+  await button(story, "Next").click();
+  await expect(story).toHaveJSProperty("step", 2000);
+  await expect(story.locator(".exchange")).toContainText("restart");
 });

@@ -6,7 +6,7 @@
  * figure with the block. All state is in the page, because slide decks and routers copy their HTML.
  */
 import { css, unsafeCSS } from "lit";
-import { ATTRIBUTES, DISPLACED, writtenIn } from "../../features/authoring/logs/written.js";
+import { attributesIn, DISPLACED, writtenIn } from "../../features/authoring/logs/written.js";
 
 const TAGS = ["raft-story", "raft-logs"];
 
@@ -80,8 +80,7 @@ function figureIn(block: Element, tag: string, text: string): Element {
   }
   const figure = document.createElement(tag);
   figure.setAttribute("data-raft-fence", text);
-  for (const attribute of ATTRIBUTES.exec(text)?.[1]?.match(/[^ ,]+/g) ?? []) {
-    const [name = "", value = ""] = attribute.replaceAll('"', "").split("=");
+  for (const [name, value] of attributesIn(text)) {
     figure.setAttribute(name, value);
   }
   figure.textContent = text;

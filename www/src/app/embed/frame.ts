@@ -39,7 +39,7 @@ const BOOLEANS = ["paused", "instruments", "answers", "editable", "quiz"];
 const ATTRIBUTES = {
   "raft-cluster": CLUSTER_ATTRIBUTES,
   "raft-logs": ["answers", "editable", "quiz", "theme"],
-  "raft-story": ["step", "theme"],
+  "raft-story": ["step", "theme", "range", "width", "view", "lang"],
 };
 const STORY_LINK = /^#story\./i;
 const CALLS = [

@@ -36,6 +36,10 @@ export class Printout implements ReactiveController {
     host.addController(this);
   }
 
+  get isPrinting(): boolean {
+    return this.#isPrinting;
+  }
+
   place() {
     return html`<div class="printout"></div>`;
   }

@@ -517,6 +517,12 @@ export class Controller extends Store {
     this.redraw();
   }
 
+  /** @internal */
+  showAliases(aliases: readonly string[]): void {
+    this.set({ aliases });
+    this.refreshTheme();
+  }
+
   showHelp(topic: State["helpShown"] = "keys"): void {
     this.set({ helpShown: topic });
   }

@@ -76,6 +76,8 @@ export interface EventFilter {
  * declare further optional fields, which the model only carries.
  */
 export interface State extends TimeState {
+  /** The replicas' names in the story that this cluster continues. Only the canvas shows them. @internal */
+  readonly aliases?: readonly string[];
   readonly run: RunningWorld | undefined;
   /** The frame that the panels show. It is updated a few times per second. */
   readonly frame: Frame | undefined;

@@ -42,7 +42,7 @@ export function framePicture(
   { harm, filter, regionNames }: Contents = { harm: harmAt(run, frame.view) },
 ): { scene: Scene; look: Look } {
   const { view } = frame;
-  const { inspected, playing, selected } = state;
+  const { inspected, playing, selected, aliases } = state;
   const isFast = playing && !reducedMotion && !isFollowable(tempo);
   const scene = sceneOf(frame, run.details, {
     parts,
@@ -53,8 +53,13 @@ export function framePicture(
     ...filter,
   });
   const regions = parts?.layout === "regions" ? regionsOf(run, view, regionNames) : undefined;
+  // An exercise looks as it will for students, whose link has no aliases.
+  const replicas =
+    aliases && !filter
+      ? scene.replicas.map((replica) => ({ ...replica, alias: aliases[replica.id - 1] }))
+      : scene.replicas;
   return {
-    scene: { ...scene, regions, harm },
+    scene: { ...scene, replicas, regions, harm },
     look: {
       playing,
       isFast,

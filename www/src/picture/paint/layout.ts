@@ -83,7 +83,7 @@ export interface LogsPlan {
   readonly cellTop: number;
   readonly cellHeight: number;
   /** A row has its name and role above it, its name or its role before it, or only its disc. */
-  readonly label: "above" | "name" | "role" | "none";
+  readonly label: "above" | "name" | "role" | "alias" | "none";
   /** The room before and after the cells. */
   readonly labelWidth: number;
   readonly storeWidth: number;

@@ -58,6 +58,8 @@ export function endOf(endpoint: Endpoint): number {
 export interface Replica {
   readonly id: number;
   readonly name: string;
+  /** The name that a story's author gave the replica. The layout `rows` shows it beside the disc. */
+  readonly alias?: string | undefined;
   readonly status: Status;
   readonly role?: RoleKind | undefined;
   readonly term?: number | undefined;

@@ -4,8 +4,7 @@ const sheet = new CSSStyleSheet();
 // The audience needs no buttons, so the lesser ones appear only for the presenter's mouse or keyboard.
 sheet.replaceSync(`
   @media screen {
-    .sentences { max-height: 48px; }
-    .steps { padding-block-start: 6px; }
+    .captions { padding-block-start: 6px; }
     .controls { padding-block: 0 8px; }
   }
   @media screen and (hover: hover) {

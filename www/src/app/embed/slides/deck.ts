@@ -1,18 +1,20 @@
 /** Prepares the figures in a deck of reveal.js. The light script downloads this folder only for such a page. */
 import { shareKeys } from "./clicker.js";
 import { keepFitted } from "./fit.js";
+import { dividePages } from "./pages.js";
 import { FIGURES } from "./reveal.js";
 import { stepWithDeck } from "./steps.js";
 
 const prepared = new WeakSet<Element>();
 
 export function presentFigures(): void {
+  dividePages();
   for (const figure of document.querySelectorAll<HTMLElement>(FIGURES)) {
     if (!prepared.has(figure)) {
       prepared.add(figure);
       shareKeys(figure);
       keepFitted(figure);
-      // On paper a story shows all its steps, and each fragment would repeat that page.
+      // On paper the steps are pages, which fragments would repeat.
       if (!/print-pdf|view=print/.test(location.search)) {
         whenDeckIsReady(figure, () => stepWithDeck(figure));
       }

@@ -5,13 +5,13 @@
 
 import type { RaftStory } from "../../../features/authoring/story/raft-story.js";
 import type { RaftCluster } from "../../element/raft-cluster.js";
-import { deckShowing } from "./reveal.js";
+import { announceFragments, deckShowing } from "./reveal.js";
 
 type Stepper = Pick<RaftStory, "step" | "steps"> & { next(): void };
 
 export function stepWithDeck(figure: HTMLElement): void {
   if (figure.matches("raft-story")) {
-    figure.addEventListener("raft-step", link(figure, figure as RaftStory));
+    figure.addEventListener("raft-step", link(figure, stepsOf(figure as RaftStory)));
   } else if (figure.matches("raft-cluster")) {
     const cluster = figure as RaftCluster;
     const changed = link(figure, stepsIn(cluster));
@@ -20,6 +20,23 @@ export function stepWithDeck(figure: HTMLElement): void {
     cluster.controller?.observe(observer);
     cluster.addEventListener("raft-ready", () => cluster.controller.observe(observer));
   }
+}
+
+/** Returns the steps in a story's range, counted from 1. */
+function stepsOf(story: RaftStory): Stepper {
+  const skipped = () => (story.player?.range[0] ?? 1) - 1;
+  return {
+    get steps() {
+      return (story.player?.range[1] ?? 0) - skipped();
+    },
+    get step() {
+      return story.step - skipped();
+    },
+    set step(step) {
+      story.step = step + skipped();
+    },
+    next: () => story.next(),
+  };
 }
 
 /** Returns the steps of a cluster's guide. Lessons and exercises wait for answers, so they have no steps here. */
@@ -72,6 +89,9 @@ function link(figure: HTMLElement, stepper: Stepper): () => void {
     if (known.steps !== before.steps) {
       addFragments(figure, holder, known.steps - 1);
       showFragments(holder, isPassed && before.steps === 0 ? known.steps : known.step);
+      if (before.steps === 0) {
+        announceFragments(figure);
+      }
     } else if (known.steps > 1 && known.step !== before.step && known.step !== deckStep()) {
       // If the deck makes the change itself, it also informs the speaker view.
       const first = indexOf(holder.firstElementChild as HTMLElement);

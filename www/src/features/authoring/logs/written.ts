@@ -61,4 +61,14 @@ function ended(text: string): string {
 
 /** A code block's line of attributes. Most generators drop the words after a fence's language, and some reject them. */
 export const ATTRIBUTES =
-  /^\s*#((?:[ ,]*(?:answers|editable|quiz|(?:id|theme|lang)=[^\s,]+(?![^\s,])))+) *\n/;
+  /^\s*#((?:[ ,]*(?:answers|editable|quiz|(?:id|theme|lang|step|range|width|view)=[^\s,]+(?![^\s,])))+) *\r?\n/;
+
+export function attributesIn(text: string): Map<string, string> {
+  const written = ATTRIBUTES.exec(text)?.[1]?.match(/[^ ,]+/g) ?? [];
+  return new Map(
+    written.map((attribute) => {
+      const [name = "", value = ""] = attribute.replaceAll('"', "").split("=");
+      return [name, value];
+    }),
+  );
+}

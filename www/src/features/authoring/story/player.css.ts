@@ -2,10 +2,18 @@
 import { css } from "lit";
 
 export const playerStyle = css`
-  .figure {
+  :host {
+    --_backdrop: var(--raft-ground, var(--_panel));
+    container-type: inline-size;
+    margin-inline: auto;
+  }
+  .story {
     position: relative;
     border-radius: 1rem;
-    background: var(--raft-ground, var(--_panel));
+  }
+  .figure {
+    border-radius: inherit;
+    background: var(--_backdrop);
   }
   .good {
     color: var(--_success);
@@ -13,11 +21,11 @@ export const playerStyle = css`
   .bad {
     color: var(--_danger);
   }
-  .bar, .steps, .controls, .remark {
-    margin-inline: var(--_inset, 1.25rem);
+  .bar, .captions, .controls, .remark {
+    margin-inline: 0.75rem;
     padding-block: 0.75rem;
   }
-  .steps, * + .remark {
+  .captions, * + .remark {
     border-block-start: 1px solid var(--_line);
   }
   .bar, .controls, .numbers, .tools {
@@ -39,55 +47,64 @@ export const playerStyle = css`
   .bar button {
     min-width: 11.5rem;
   }
-  .picture, .sentences {
-    position: relative;
+  .live .bar .muted {
+    display: block;
   }
-  .picture svg {
-    position: absolute;
-    width: 100%;
-    height: 100%;
+  .drawing {
+    padding-block: 0.75rem 0.375rem;
+    /* The picture is at least 17.5 em wide, and is scaled down in less room. */
+    font-size: min(1rem, 100cqw / 17.5);
   }
-  .steps {
+  .legend {
+    display: block;
+    max-width: 100%;
+  }
+  .captions {
     display: grid;
     padding-block-end: 0;
   }
+  .captions > div {
+    grid-area: 1 / 1;
+  }
+  .captions > :not(.current), .early .warning {
+    visibility: hidden;
+  }
   .caption {
-    margin-block-end: 0.25rem;
-    font-size: 1.1875rem;
-    font-weight: 700;
-    line-height: 1.3;
+    font-size: 1.125rem;
+    font-weight: 500;
+    line-height: 1.35;
   }
-  .sentences button, .sentences button:hover:enabled {
-    display: block;
-    width: 100%;
-    min-height: 0;
-    padding: 0;
-    border: 0;
-    outline-offset: -2px;
-    background: none;
-    text-align: start;
-    user-select: text;
-    -webkit-user-select: text;
+  .caption.narrated {
+    font-size: 0.9375rem;
+    font-weight: 400;
   }
-  .sentences button:is(:hover, [aria-current="true"]) {
-    color: var(--_ink);
+  code {
+    padding-inline: 0.2em;
+    border-radius: 0.25em;
+    background: var(--_tint);
+    font: 0.9em var(--_mono);
   }
-  .note {
-    margin-block-start: 0.25rem;
-    color: var(--_muted);
-    font-style: italic;
-  }
-  .note:lang(zh) {
-    font-style: normal;
-  }
-  .note.bad {
-    color: var(--_danger);
-    font-style: normal;
+  .warning, .heading {
     font-weight: 600;
+  }
+  .narration {
+    position: relative;
+    max-height: 20rem;
+    padding: 0.25rem 0.75rem 0.25rem 3rem;
+    overflow-y: auto;
+    border-radius: inherit;
+    background: var(--_backdrop);
+    color: var(--_muted);
+    list-style: decimal;
+  }
+  .narration li {
+    padding-block: 0.375rem;
+  }
+  .narration [aria-current], .tools button[aria-expanded="true"] {
+    color: var(--_ink);
   }
   .controls {
     justify-content: end;
-    padding-block-end: 1rem;
   }
   .controls > button {
     gap: 0.25rem;
@@ -131,7 +148,7 @@ export const playerStyle = css`
   }
   .tools {
     gap: 0;
-    padding: 0.125rem 0.625rem 0;
+    padding: 0.125rem;
     color: var(--_muted);
     font-size: 0.75rem;
   }
@@ -145,10 +162,6 @@ export const playerStyle = css`
     font-size: inherit;
   }
   @container (width < 30rem) {
-    .figure {
-      --_inset: 0.75rem;
-      --_lines: 6;
-    }
     .caption {
       font-size: 1rem;
     }
@@ -160,83 +173,35 @@ export const playerStyle = css`
       width: 100%;
     }
   }
-  @media screen {
-    .on-paper, .panel {
+  @media (prefers-reduced-motion: reduce) {
+    .controls > .quiet {
       display: none;
     }
-    .steps > li {
-      grid-area: 1 / 1;
+  }
+  @media (forced-colors: active) {
+    :host {
+      --_backdrop: Canvas;
+      --_accent: Highlight;
     }
-    .steps > li:not([aria-current]), .later {
-      clip-path: inset(50%);
-      opacity: 0;
-    }
-    .sentences {
-      max-height: calc(var(--_lines, 4) * 1.5rem);
-      overflow: hidden;
-      color: var(--_muted);
-      line-height: 1.5rem;
-      counter-reset: sentence;
-      scrollbar-gutter: stable;
-      scrollbar-width: thin;
-    }
-    /* The numbers show that earlier sentences have scrolled away. */
-    .sentences li:not(:only-child) {
-      display: flex;
-      counter-increment: sentence;
-    }
-    .sentences li:not(:only-child)::before {
-      flex: 0 0 1.5rem;
-      font-size: 0.6875rem;
-      content: counter(sentence);
-    }
-    .sentences:has(+ .note) {
-      max-height: calc((var(--_lines, 4) - 2) * 1.5rem);
-    }
-    [aria-current] > .sentences {
-      overflow-y: auto;
+  }
+  @media screen {
+    .paper {
+      display: none;
     }
   }
   @media print {
-    .figure {
-      --_inset: 0;
-      background: none;
-      color: var(--_ink);
-      color-scheme: light;
-    }
-    .picture, .controls, .tools, .live, .bar button, .caption + .sentences {
+    .story:has(+ .paper), .controls, button, .live {
       display: none;
     }
-    .steps {
-      display: block;
-      border: 0;
-      counter-reset: step;
+    .paper {
+      line-height: 0;
+      text-align: center;
     }
-    .steps > li {
-      display: inline-block;
-      min-width: 9rem;
-      max-width: 100%;
-      margin: 0 0.75rem 1rem 0;
-      font-size: 0.75rem;
-      vertical-align: top;
-      counter-increment: step;
-      break-inside: avoid;
-    }
-    .panel svg {
-      display: block;
+    .paper svg {
       max-width: 100%;
       height: auto;
-    }
-    .panel::before {
-      font-weight: 700;
-      content: counter(step);
-    }
-    /* The texts wrap at the width of their picture. */
-    .panel ~ * {
-      contain: inline-size;
-    }
-    .caption {
-      font: inherit;
+      margin-block-end: 6px;
+      vertical-align: top;
     }
   }
 `;

@@ -1,36 +1,49 @@
 /** The inside of `<raft-story>`: its picture, its steps and its controls. */
 
-import { html, LitElement, nothing } from "lit";
+import { html, LitElement, nothing, unsafeCSS } from "lit";
 import { live } from "lit/directives/live.js";
+import { unsafeHTML } from "lit/directives/unsafe-html.js";
 import logs from "../../../../../src/text/en/logs.json" with { type: "json" };
 import words from "../../../../../src/text/en/story-player.json" with { type: "json" };
 import { performStory, type StoryPerformance, takeOverStory } from "../../../../pkg/raftarium.js";
 import { inLanguageOf } from "../../../base/languages/languages.js";
-import { listed, replicaName } from "../../../base/text/names.js";
-import { joined, say, worded } from "../../../base/text/say.js";
+import { say, worded } from "../../../base/text/say.js";
 import { space } from "../../../base/text/spacing.js";
 import { errorText } from "../../../base/wasm/errors.js";
 import { enterCore, loadCore } from "../../../base/wasm/load.js";
 import { definePart } from "../../../cluster/ui/define.js";
 import { download } from "../../../cluster/ui/files/download.js";
-import { backIcon, nextIcon, restartIcon } from "../../../cluster/ui/icons.js";
+import {
+  backIcon,
+  nextIcon,
+  pauseIcon,
+  playIcon,
+  restartIcon,
+  stepIcon,
+} from "../../../cluster/ui/icons.js";
 import { keepArrowKeys } from "../../../cluster/ui/keys.js";
 import { Printout } from "../../../cluster/ui/printout.js";
 import { shared } from "../../../cluster/ui/styles/shared.css.js";
-import { Ticker } from "../../../cluster/ui/ticker.js";
+import type { Controller } from "../../../model/core/controller.js";
 import { OWN_REM } from "../../../picture/canvas/pixels.js";
 import { themeAt } from "../../../picture/canvas/still.js";
-import { panelsOf, svgFileOf } from "./panels.js";
-import { pictureOf, REM } from "./picture.js";
+import { optionsOf, WIDTH } from "./options.js";
+import { panelsOf, screenOf, svgFileOf } from "./pictures.js";
 import { playerStyle } from "./player.css.js";
 import type { RaftStepDetail } from "./raft-story.js";
-import { eventMs, frameOf, type Step, stepsOf } from "./scenes.js";
-import { paragraph, spoken, stepList } from "./step-list.js";
+import { captions, narration, paragraph, type Step, spoken } from "./step-list.js";
+import { stepperStyle } from "./stepper.css.js";
+import { Stepper, stepByArrows } from "./stepper.js";
+import { changedRules, continuation } from "./take-over.js";
 
-/** A hidden element is laid out for the usual width, and a very narrow one is scaled down. */
-const WIDTH = { usual: 700, least: 280 };
+/** The number of the picture's units in the element's own `rem`. */
+const REM = 16;
+/** A hidden element is laid out for this width. */
+const USUAL_WIDTH = 700;
+/** The core draws this many steps before and after the current one. */
+const NEARBY_STEPS = 10;
 /** The room of a step's number, and of the other controls in its row. Without that room, the steps have a slider. */
-const NUMBERS = { each: 40, others: 280 };
+const NUMBERS = { each: 40, others: 330 };
 
 export async function definePlayer(): Promise<void> {
   await loadCore();
@@ -38,45 +51,50 @@ export async function definePlayer(): Promise<void> {
 }
 
 export class StoryPlayer extends LitElement {
-  static override styles = [shared, playerStyle];
+  static override styles = [shared, unsafeCSS(stepperStyle), playerStyle];
 
+  readonly languagePart = "all";
   #text: string | undefined;
   /** True while the reader has switched the broken rules back on. */
   #isMended = false;
   #story: StoryPerformance | undefined;
-  #steps: readonly Step[] = [];
+  #options = optionsOf("", 0);
+  /** The steps in the author's range, until they must be drawn again. Only those near the current one have a picture. */
+  #drawn: readonly Step[] = [];
+  #legend = "";
   /** The step that was last chosen. It outlasts a text that has fewer steps for a while. */
-  #wanted = 1;
-  /** The number of the step's events that have played. */
-  #position = 0;
+  #wanted: number | undefined;
+  #showsNarration = false;
   /** The recording of the live cluster, while the reader has taken over. */
   #recording: string | undefined;
   /** True while that cluster shows an exercise as students will see it. */
   #isTrying = false;
   #panels: readonly string[] = [];
   #status = "";
-  #width = WIDTH.usual;
-  #picture: ReturnType<typeof pictureOf> | undefined;
+  #width = USUAL_WIDTH;
   #scrolledTo: HTMLElement | null = null;
-  readonly #ticker = new Ticker();
+  readonly #stepper = new Stepper(() => this.requestUpdate());
+  readonly #forcedColours = matchMedia("(forced-colors: active)");
   // Rendering changes the height, which an observer reports as an error within the same frame.
   readonly #sizes = new ResizeObserver(() => requestAnimationFrame(() => this.#measure()));
-
-  constructor() {
-    super();
-    new Printout(this, () => {
-      this.#drawPanels();
-      this.performUpdate();
-      return undefined;
-    });
-  }
+  readonly #printout: Printout = new Printout(this, () => {
+    this.#drawPanels();
+    this.performUpdate();
+    return undefined;
+  });
 
   get step(): number {
-    return Math.min(this.#wanted, this.steps);
+    const [first, last] = this.range;
+    return Math.min(Math.max(first, this.#wanted ?? this.#options.step ?? 1), last);
   }
 
   get steps(): number {
-    return this.#steps.length;
+    return this.#story?.steps.length ?? 0;
+  }
+
+  /** The first and the last step that the reader can reach. */
+  get range(): readonly [number, number] {
+    return this.#options.range ?? [1, this.steps];
   }
 
   read(text: string): void {
@@ -94,7 +112,7 @@ export class StoryPlayer extends LitElement {
   show(step: number): void {
     const before = this.step;
     this.#wanted = step;
-    this.#seek();
+    this.#rest();
     if (this.step !== before) {
       this.#announce();
     }
@@ -103,23 +121,13 @@ export class StoryPlayer extends LitElement {
   /** Plays a step from its beginning, unless the reader prefers reduced motion. */
   play(number: number): void {
     this.show(number);
-    const step = this.#current;
-    if (step && !matchMedia("(prefers-reduced-motion: reduce)").matches) {
-      this.#position = 0;
-      this.#ticker.start((ms) => {
-        this.#position += ms / eventMs(step);
-        if (this.#position >= step.events.length) {
-          this.#seek();
-        }
-        this.requestUpdate();
-      });
-    }
+    this.#stepper.play();
   }
 
   /** Plays the next step, or shows the previous one. Returns false if there is none. */
   move(by: 1 | -1): boolean {
     const step = this.step + by;
-    const exists = step >= 1 && step <= this.steps;
+    const exists = step >= this.range[0] && step <= this.range[1];
     if (exists) {
       this[by > 0 ? "play" : "show"](step);
     }
@@ -127,61 +135,95 @@ export class StoryPlayer extends LitElement {
   }
 
   svg(): string {
-    return this.#callCore(svgFileOf) ?? "";
+    return this.#callCore((text, isMended) => svgFileOf(text, isMended, this.#options)) ?? "";
   }
 
-  refreshTheme(): void {
-    this.#picture = undefined;
-    this.#scrolledTo = null;
-    this.requestUpdate();
+  /** Downloads the SVG file, and returns a sentence about the result. */
+  save(): string {
+    const svg = this.svg();
+    return svg ? download(`${this.#tag?.id || "story"}.svg`, "image/svg+xml", svg) : this.#status;
+  }
+
+  /** Follows a change of the tag's attributes or colours. */
+  readOptions(): void {
+    if (this.#story) {
+      const before = String(this.range);
+      this.#applyOptions();
+      if (String(this.range) !== before) {
+        this.#rest();
+        this.#announce();
+      }
+    }
   }
 
   languageChanged(): void {
-    this.#makeScenes();
+    this.#redraw();
   }
 
   override focus(): void {
-    this.#find(".primary")?.focus({ preventScroll: true });
+    (this.#find(".primary") ?? this.#find(".story"))?.focus({ preventScroll: true });
   }
 
   override connectedCallback(): void {
     super.connectedCallback();
     this.#sizes.observe(this);
+    this.#forcedColours.addEventListener("change", this.#redraw);
     this.#measure();
   }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     this.#sizes.disconnect();
-    if (this.#ticker.isRunning) {
-      this.#seek();
+    this.#forcedColours.removeEventListener("change", this.#redraw);
+    this.#stepper.finish();
+  }
+
+  override willUpdate(): void {
+    if (this.steps > 0 && !this.#current?.drawn.picture) {
+      this.#draw();
     }
   }
 
-  /** Keeps the current sentence in view. `scrollIntoView` would also move the page. */
   override updated(): void {
-    const told = this.#find(".sentences [aria-current=true]");
-    const list = told?.closest("ol");
-    if (told && list && told !== this.#scrolledTo && list.clientHeight > 0) {
-      const least = told.offsetTop + told.offsetHeight - list.clientHeight;
-      list.scrollTop = Math.min(told.offsetTop, Math.max(least, list.scrollTop));
+    this.#stepper.attach(this.#find(".picture"));
+    const state = this.#find(".state");
+    state?.setAttribute("role", "img");
+    state?.setAttribute("aria-label", this.#current?.drawn.description ?? "");
+    // `scrollIntoView` would also move the page.
+    const told = this.#find(".narration [aria-current]");
+    if (told !== this.#scrolledTo) {
+      told?.parentElement?.scrollTo(0, told.offsetTop);
       this.#scrolledTo = told;
     }
   }
 
   override render() {
     const [story, step] = [this.#story, this.#current];
-    return html`${story && this.#recording ? this.#cluster(story) : nothing}
-      <div class="figure ${this.#recording ? "on-paper" : ""}" role="group" aria-label=${words.story}>
-        ${story && this.#rules(story)} ${story && step && this.#stage(story, step)}
-        ${story?.doubts.map((doubt) => html`<p class="remark muted">${worded(doubt)}</p>`)}
-        ${this.#error()}
+    const press = (event: KeyboardEvent) => stepByArrows(event, (by) => this.move(by));
+    const save = () => {
+      this.#status = this.save();
+    };
+    const toggle = () => {
+      this.#showsNarration = !this.#showsNarration;
+      this.requestUpdate();
+    };
+    // Safari does not focus a clicked button, but the nearest element around it that has a `tabindex`.
+    return html`${story && this.#recording ? this.#cluster(story, this.#recording) : nothing}
+      <div class="story" tabindex="-1" role="group" aria-label=${words.story} ?hidden=${this.#recording} @keydown=${press}>
+        <div class="figure">
+          ${story && this.#rules(story)} ${step && this.#stage(step)}
+          ${story?.doubts.map((doubt) => html`<p class="remark muted">${worded(doubt)}</p>`)}
+          ${this.#error()}
+        </div>
+        <div class="tools">
+          <p role="status">${this.#status || (step ? words.real : "")}</p>
+          <button class="quiet" ?hidden=${!step} aria-expanded=${this.#showsNarration} @click=${toggle}>${words.narration}</button>
+          <button class="quiet take-over" ?hidden=${!step} @click=${() => this.#takeOver(true)}>${words.take_over}</button>
+          <button class="quiet" ?hidden=${!step} @click=${save}>${logs.save}</button>
+        </div>
+        ${step && narration(this.#drawn, step, this.#showsNarration)}
       </div>
-      <div class="tools">
-        <p role="status">${this.#status || (step ? words.real : "")}</p>
-        <button class="quiet take-over" ?hidden=${!step || this.#recording} @click=${() => this.#takeOver(true)}>${words.take_over}</button>
-        <button class="quiet" ?hidden=${!step || this.#recording} @click=${this.#save}>${logs.save}</button>
-      </div>`;
+      ${this.#panels.length > 0 ? html`<div class="paper">${unsafeHTML(this.#panels.join(""))}</div>` : nothing}`;
   }
 
   #rules({ rules }: StoryPerformance) {
@@ -196,37 +238,51 @@ export class StoryPlayer extends LitElement {
       ${variants ? html`<div class="bar"><p><strong>${words.variant}</strong>${space()}${variants}</p></div>` : nothing}`;
   }
 
-  #stage(story: StoryPerformance, step: Step) {
-    const frame = frameOf(step, this.#position);
-    const place = { step, told: frame.told, done: Math.floor(this.#position), seek: this.#seek };
-    this.#picture ??= pictureOf(story, themeAt(this), this.#width);
+  #stage(step: Step) {
+    const [first, last] = this.range;
     // A button with `disabled` would lose the focus at either end.
-    return html`${this.#picture(frame, this.#ticker.isRunning)}
-      ${stepList(this.#steps, place, this.#panels)}
+    const moves = html`<button aria-disabled=${this.step === first} @click=${() => this.move(-1)}>${backIcon}${words.back}</button>
+      <button class="primary" aria-disabled=${this.step === last} @click=${() => this.move(1)}>${words.next}${nextIcon}</button>`;
+    return html`<div class="drawing">${unsafeHTML(step.drawn.picture)}<div aria-hidden="true">${unsafeHTML(this.#legend)}</div></div>
+      ${captions(this.#drawn, step, this.#stepper.motion === "ended")}
       <div class="controls">
-        <div class="numbers">${this.#numbers()}</div>
-        <button class="quiet" title=${words.again} aria-label=${words.again} @click=${() => this.play(this.step)}>${restartIcon}</button>
-        <button aria-disabled=${this.step === 1} @click=${() => this.move(-1)}>${backIcon}${words.back}</button>
-        <button class="primary" aria-disabled=${this.step === this.steps} @click=${() => this.move(1)}>${words.next}${nextIcon}</button>
-        <p class="unseen" aria-live="polite">${say(words.step_spoken, { step: this.step, steps: this.steps, text: spoken(step) })}</p>
+        ${first < last ? html`<div class="numbers">${this.#numbers()}</div>` : nothing}
+        ${this.#drawn.some(({ drawn }) => drawn.columns > 0) ? this.#transport() : nothing}
+        ${first < last ? moves : nothing}
+        <p class="unseen" aria-live="polite">${say(words.step_spoken, { step: this.step, steps: this.steps, text: spoken(step.performed) })}</p>
       </div>`;
+  }
+
+  #transport() {
+    const stepper = this.#stepper;
+    const { label, icon } = {
+      playing: { label: words.pause, icon: pauseIcon },
+      paused: { label: words.resume, icon: playIcon },
+      ended: { label: words.again, icon: restartIcon },
+    }[stepper.motion];
+    const toggle = () => (stepper.motion === "playing" ? stepper.pause() : stepper.play());
+    return html`<button class="quiet" title=${label} aria-label=${label} @click=${toggle}>${icon}</button>
+      <button class="quiet" title=${words.skip} aria-label=${words.skip} aria-disabled=${stepper.motion === "ended"}
+        @click=${() => stepper.finish()}>${stepIcon}</button>`;
   }
 
   #numbers() {
     const { step, steps } = this;
-    if (steps * NUMBERS.each + NUMBERS.others > this.#width) {
+    const [first, last] = this.range;
+    if (this.#drawn.length * NUMBERS.each + NUMBERS.others > this.#width) {
       const slide = ({ target }: Event) => this.show((target as HTMLInputElement).valueAsNumber);
-      return html`<input type="range" min="1" max=${steps} aria-label=${words.steps} .value=${live(String(step))} @input=${slide} @keydown=${keepArrowKeys} />
-        <span aria-hidden="true">${step} / ${steps}</span>`;
+      return html`<input type="range" min=${first} max=${last} aria-label=${words.steps} .value=${live(String(step))}
+          @input=${slide} @keydown=${keepArrowKeys} />
+        <span aria-hidden="true">${step} / ${last}</span>`;
     }
     // Tab skips the numbers, because Back and Next reach every step.
-    return this.#steps.map(
-      (
-        { caption },
-        at,
-      ) => html`<button class=${at < step ? "past" : nothing} tabindex="-1" title=${caption ?? nothing}
-        aria-label=${say(words.step, { step: at + 1, steps })} aria-pressed=${at + 1 === step} @click=${() => this.show(at + 1)}
-      >${at + 1}</button>`,
+    return this.#drawn.map(
+      ({
+        number,
+        performed,
+      }) => html`<button class=${number <= step ? "past" : nothing} tabindex="-1" title=${performed.caption ?? nothing}
+        aria-label=${say(words.step, { step: number, steps })} aria-pressed=${number === step} @click=${() => this.show(number)}
+      >${number}</button>`,
     );
   }
 
@@ -245,12 +301,9 @@ export class StoryPlayer extends LitElement {
     </div>`;
   }
 
-  /** A live cluster numbers its replicas, so a sentence maps the names. */
-  #cluster({ names }: StoryPerformance) {
-    const pairs = names.flatMap((name, row) => {
-      const replica = replicaName(row + 1);
-      return name === replica ? [] : say(logs.renamed, { name, replica });
-    });
+  #cluster({ names }: StoryPerformance, recording: string) {
+    const name = ({ target }: Event) =>
+      (target as { controller?: Controller }).controller?.showAliases(names);
     // The cluster's shortcuts must not reach a page or a laboratory around it.
     const keep = (event: KeyboardEvent) => event.key.length === 1 && event.stopPropagation();
     const learn = (event: Event) => {
@@ -260,11 +313,11 @@ export class StoryPlayer extends LitElement {
     const isTrying = this.#isTrying;
     return html`<div class="live" @keydown=${keep}>
       <div class="bar">
-        <p>${joined("sentences", [say(words.live, { step: this.step }), pairs.length > 0 && say(words.names, { names: listed(pairs) })])}</p>
+        <p>${continuation(this.step, names)} <span class="muted">${changedRules(recording)}</span></p>
         <button @click=${() => (isTrying ? this.#tryExercise(false) : this.#takeOver(false))}>${backIcon}${isTrying ? words.stop_trying : words.leave}</button>
       </div>
       <raft-cluster paused level="steps" layout=${isTrying ? nothing : "rows"} parts=${isTrying ? "guide" : "ring logs stores form"}
-        .scenario=${this.#recording} @raft-learn=${learn}></raft-cluster>
+        .scenario=${recording} @raft-ready=${name} @raft-learn=${learn}></raft-cluster>
     </div>`;
   }
 
@@ -275,48 +328,84 @@ export class StoryPlayer extends LitElement {
   }
 
   get #current(): Step | undefined {
-    return this.#steps[this.step - 1];
+    return this.#drawn[this.step - this.range[0]];
   }
 
   #perform(isMended: boolean): void {
     this.#isMended = isMended;
     this.#story = this.#callCore(performStory);
-    this.#makeScenes();
-    this.#seek();
+    this.#applyOptions();
+    this.#rest();
     this.#announce();
   }
 
-  #makeScenes(): void {
-    this.#steps = inLanguageOf(this, () => (this.#story ? stepsOf(this.#story) : []));
-    this.#picture = undefined;
-    this.#panels = [];
-    // Some PDF tools switch the medium before they load the page.
-    if (matchMedia("print").matches) {
-      this.#drawPanels();
+  #applyOptions(): void {
+    const known = this.#options.warnings;
+    this.#options = optionsOf(this.#text ?? "", this.steps, this.#tag);
+    const { warnings, theme = "", width, lang } = this.#options;
+    for (const warning of warnings.filter((warning) => !known.includes(warning))) {
+      console.warn(warning);
     }
+    this.style.colorScheme = theme;
+    this.style.maxWidth = width ? `${width}px` : "";
+    if (lang) {
+      this.lang = lang;
+    } else {
+      this.removeAttribute("lang");
+    }
+    this.#measure();
+    this.#redraw();
   }
 
-  /** Stops after this many events of the current step, or at its end. */
-  readonly #seek = (position = this.#current?.events.length ?? 0): void => {
-    this.#ticker.stop();
-    this.#position = position;
-    this.#recording = undefined;
+  readonly #redraw = (): void => {
+    this.#drawn = [];
+    this.#panels = [];
     this.requestUpdate();
+    // Some PDF tools switch the medium before they load the page.
+    if (this.#story && (this.#printout.isPrinting || matchMedia("print").matches)) {
+      this.#drawPanels();
+    }
   };
 
+  #draw(): void {
+    const [first, last] = this.range;
+    const range: [number, number] = [
+      Math.max(first, this.step - NEARBY_STEPS),
+      Math.min(last, this.step + NEARBY_STEPS),
+    ];
+    const options = { ...this.#options, range, width: this.#width };
+    const screen = this.#callCore((text, isMended) =>
+      screenOf(text, isMended, options, themeAt(this)),
+    );
+    const steps = screen?.steps.flatMap((drawn, at) => {
+      const performed = this.#story?.steps[at];
+      return performed ? { number: at + 1, performed, drawn } : [];
+    });
+    this.#drawn = steps?.slice(first - 1, last) ?? [];
+    this.#legend = screen?.legend ?? "";
+  }
+
+  /** Shows the end of the current step. */
+  #rest(): void {
+    this.#stepper.finish();
+    this.#recording = undefined;
+    this.requestUpdate();
+  }
+
   #announce(): void {
+    const step = this.#story?.steps[this.step - 1];
     const detail: RaftStepDetail = {
       step: this.step,
       steps: this.steps,
-      firstLine: this.#current?.first_line ?? 0,
-      lastLine: this.#current?.last_line ?? 0,
+      firstLine: step?.first_line ?? 0,
+      lastLine: step?.last_line ?? 0,
       error: this.#story?.error,
     };
     this.#tag?.dispatchEvent(new CustomEvent("raft-step", { detail, bubbles: true }));
   }
 
   async #takeOver(isLive: boolean): Promise<void> {
-    this.#seek();
+    this.#rest();
     if (isLive) {
       this.#isTrying = false;
       this.#recording = this.#callCore((text, isMended) =>
@@ -328,15 +417,10 @@ export class StoryPlayer extends LitElement {
     this.#find(isLive ? ".live button" : ".take-over")?.focus();
   }
 
-  #save(): void {
-    const svg = this.svg();
-    if (svg) {
-      this.#status = download(`${this.#tag?.id || "story"}.svg`, "image/svg+xml", svg);
-    }
-  }
-
   #drawPanels(): void {
-    this.#panels = this.#callCore(panelsOf) ?? [];
+    // A figure in a narrow column has no more room on paper.
+    const options = { ...this.#options, width: this.clientWidth || this.#options.width };
+    this.#panels = this.#callCore((text, isMended) => panelsOf(text, isMended, options)) ?? [];
   }
 
   /** Calls the core with the story. If that fails, the status says why. */
@@ -353,10 +437,10 @@ export class StoryPlayer extends LitElement {
 
   #measure(): void {
     const rem = Number.parseFloat(getComputedStyle(this).getPropertyValue(OWN_REM)) || REM;
-    const width = Math.max(WIDTH.least, Math.round((REM * this.clientWidth) / rem));
+    const width = Math.max(WIDTH.least, Math.floor((REM * this.clientWidth) / rem));
     if (this.clientWidth > 0 && width !== this.#width) {
       this.#width = width;
-      this.refreshTheme();
+      this.#redraw();
     }
   }
 

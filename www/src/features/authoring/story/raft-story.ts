@@ -70,18 +70,27 @@ export class RaftStory extends anyDocument(LitElement) {
     text: { attribute: false, noAccessor: true },
     step: { type: Number, noAccessor: true },
     theme: { reflect: true },
+    range: { reflect: true },
+    width: { reflect: true },
+    view: { reflect: true },
   };
   /** @internal */
   static override styles = [reset, shared, ownSize, palette, style].map(inOwnRem);
 
   declare theme: "light" | "dark" | undefined;
+  /** The steps that are shown, such as `2` or `2-4`. */
+  declare range: string | undefined;
+  /** The width of the file, and the greatest width on screen and on paper, such as `600` or `12cm`. */
+  declare width: string | undefined;
+  /** With `logs`, the picture has no messages. */
+  declare view: "lifelines" | "logs" | undefined;
   /** @internal */
   readonly languagePart = "all";
   /** @internal */
   player: StoryPlayer | undefined;
 
   #text: string | undefined;
-  #firstStep = 1;
+  #firstStep: number | undefined;
   /** The reason why the player could not be downloaded. */
   #failure: string | undefined;
   #becomeReady = () => {};
@@ -126,7 +135,7 @@ export class RaftStory extends anyDocument(LitElement) {
 
   /** The current step, from 1. Setting it shows the end of that step at once. */
   get step(): number {
-    return this.player?.step ?? this.#firstStep;
+    return this.player?.step ?? this.#firstStep ?? 1;
   }
 
   set step(step: number) {
@@ -151,6 +160,10 @@ export class RaftStory extends anyDocument(LitElement) {
 
   /** Returns an SVG file with a panel for each step, or an empty text until the story is ready. */
   svg(): string {
+    // An option that has just been set is not an attribute yet.
+    if (this.player) {
+      this.performUpdate();
+    }
     return this.player?.svg() ?? "";
   }
 
@@ -169,9 +182,9 @@ export class RaftStory extends anyDocument(LitElement) {
     this.#texts.disconnect();
   }
 
-  /** @internal The colours follow the attribute, which is reflected only after rendering. */
+  /** @internal The player reads the attributes, which are reflected only after rendering. */
   override updated(): void {
-    this.player?.refreshTheme();
+    this.player?.readOptions();
   }
 
   /** @internal */
@@ -192,12 +205,18 @@ export class RaftStory extends anyDocument(LitElement) {
     const hasFocus = this.matches(":focus-within");
     if (!this.player) {
       this.player = document.createElement("raft-story-player") as StoryPlayer;
-      this.player.show(this.#firstStep);
+      if (this.#firstStep) {
+        this.player.show(this.#firstStep);
+      }
       // The player's first event must find it in the page.
       this.requestUpdate();
       this.performUpdate();
     }
     this.player.read(this.text);
+    // The text's first line may name another language.
+    if (this.player.lang) {
+      await loadLanguage(this.player, this.languagePart);
+    }
     await this.player.updateComplete;
     if (hasFocus) {
       this.player.focus();

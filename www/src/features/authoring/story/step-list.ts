@@ -1,39 +1,45 @@
-/**
- * Renders a story's steps as one list, which screen readers read and printers print. On screen the items lie on top of
- * one another and only the current one shows, so the list keeps the height of the longest.
- */
+/** Renders the words of a story's steps. The core has escaped the author's text in each caption. */
 
 import { html, nothing } from "lit";
 import { guard } from "lit/directives/guard.js";
 import { unsafeHTML } from "lit/directives/unsafe-html.js";
 import words from "../../../../../src/text/en/story-player.json" with { type: "json" };
-import type { Text } from "../../../../pkg/raftarium.js";
+import type { PerformedStep, ScreenStep, Text } from "../../../../pkg/raftarium.js";
 import { joined, worded } from "../../../base/text/say.js";
-import { hasModifier, itemAfter } from "../../../cluster/ui/keys.js";
-import type { Step } from "./scenes.js";
 
-/** The reader's place in the current step. */
-interface Place {
-  readonly step: Step;
-  /** See `Frame.told`. */
-  readonly told: number;
-  /** The number of events that have happened. */
-  readonly done: number;
-  seek(position: number): void;
+export interface Step {
+  /** The number in the whole story, from 1. */
+  readonly number: number;
+  readonly performed: PerformedStep;
+  readonly drawn: ScreenStep;
 }
 
-/** `panels` are the core's pictures for paper, in which it has escaped the author's texts. */
-export function stepList(steps: readonly Step[], place: Place, panels: readonly string[]) {
-  return html`<ol class="steps" aria-label=${words.steps}>
-    ${steps.map((step, at) => {
-      const own = step === place.step ? place : undefined;
-      return guard([step, own?.told, own?.done, panels], () => item(step, own, panels[at]));
-    })}
-  </ol>`;
+/** The captions lie on top of one another and only the current one shows, so they keep the height of the longest. */
+export function captions(steps: readonly Step[], current: Step, hasEnded: boolean) {
+  const item = (step: Step) => html`<div class=${step === current ? "current" : nothing}>
+    <p class="caption ${step.performed.caption ? "" : "narrated"}" dir="auto">${unsafeHTML(step.drawn.caption)}</p>
+    <p class="warning bad">${step.drawn.warning}</p>
+  </div>`;
+  return html`<div class="captions ${hasEnded ? "" : "early"}">${each(steps, current, item)}</div>`;
+}
+
+/** Lists all sentences. Screen readers find the list even while it is closed. */
+export function narration(steps: readonly Step[], current: Step, isOpen: boolean) {
+  const item = ({ number, performed, drawn }: Step) => {
+    const told = performed.events.flatMap(({ sentences, harm }) => [
+      ...sentences,
+      ...(harm ? [harm.text] : []),
+    ]);
+    return html`<li value=${number} aria-current=${number === current.number ? "step" : nothing}>
+      ${performed.caption ? html`<p class="heading" dir="auto">${unsafeHTML(drawn.caption)}</p>` : nothing}
+      <p>${paragraph([...told, ...performed.waiting])}</p>
+    </li>`;
+  };
+  return html`<ol class=${isOpen ? "narration" : "unseen"} tabindex=${isOpen ? 0 : nothing} aria-label=${words.steps}>${each(steps, current, item)}</ol>`;
 }
 
 /** Returns the text that a screen reader says when a step is shown. */
-export function spoken({ caption, events, waiting }: Step): string {
+export function spoken({ caption, events, waiting }: PerformedStep): string {
   const told = caption ? [caption] : events.flatMap(({ sentences }) => sentences);
   return paragraph([...told, ...events.flatMap(({ harm }) => harm?.text ?? []), ...waiting]);
 }
@@ -42,35 +48,6 @@ export function paragraph(sentences: readonly Text[]): string {
   return joined("sentences", sentences.map(worded));
 }
 
-function item({ caption, events, waiting }: Step, place: Place | undefined, panel = "") {
-  const done = place?.done ?? events.length;
-  const harmAt = events.findLastIndex(({ harm }) => harm);
-  const harm = events[harmAt]?.harm;
-  const lines = events.map(({ sentences }, at) => {
-    const [text, isTold] = [paragraph(sentences), at === place?.told];
-    const line = place
-      ? html`<button aria-current=${isTold} tabindex=${isTold ? 0 : -1} @click=${() => place.seek(at + 1)}>${text}</button>`
-      : text;
-    return text ? html`<li>${line}</li>` : nothing;
-  });
-  return html`<li aria-current=${place ? "step" : nothing}>
-    <div class="panel">${unsafeHTML(panel)}</div>
-    ${caption ? html`<p class="caption" dir="auto">${caption}</p>` : nothing}
-    <ol class="sentences" @keydown=${move}>${lines}</ol>
-    ${harm ? html`<p class="note bad ${done > harmAt ? "" : "later"}">${worded(harm.text)}</p>` : nothing}
-    ${waiting.length > 0 ? html`<p class="note ${done < events.length ? "later" : ""}">${paragraph(waiting)}</p>` : nothing}
-  </li>`;
-}
-
-/** The sentences are one stop for the Tab key, and the arrow keys move among them. */
-function move(event: KeyboardEvent): void {
-  const buttons = [...(event.currentTarget as Element).querySelectorAll("button")];
-  const here = buttons.indexOf(event.target as HTMLButtonElement);
-  const next = itemAfter(event.key, buttons, here, "column");
-  if (next && !hasModifier(event)) {
-    event.preventDefault();
-    event.stopPropagation();
-    next.focus();
-    next.click();
-  }
+function each(steps: readonly Step[], current: Step, item: (step: Step) => unknown) {
+  return steps.map((step) => guard([step, step === current], () => item(step)));
 }

@@ -10,6 +10,8 @@ export interface Needs {
   readonly hasAxis?: boolean;
   /** True if a harm's evidence is drawn beside two replicas. */
   readonly hasEvidence?: boolean;
+  /** The number of characters in the longest alias that differs from its name. */
+  readonly aliasLength?: number;
 }
 
 export function needsOf(scene: Scene): Needs {
@@ -18,6 +20,10 @@ export function needsOf(scene: Scene): Needs {
     regions,
     order: orderByReach(scene),
     hasBoard: Boolean(majorities ?? readTimes?.length),
+    aliasLength: Math.max(
+      0,
+      ...scene.replicas.map(({ name, alias = name }) => (alias === name ? 0 : alias.length)),
+    ),
     hasAxis: leases !== undefined,
     hasEvidence: harm?.against !== undefined && harm.against.replica !== harm.wrong?.replica,
   };

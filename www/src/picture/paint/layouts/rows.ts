@@ -63,6 +63,8 @@ const AXIS_RADIUS = 30;
 const GUTTER_MAX = 170;
 /** From this width on, the role and the term stand between a disc and its log. */
 const ROLE = { from: 900, width: 104 };
+/** The room for each character of an alias and after it, and the greatest share of a row that it takes. */
+const ALIAS = { character: 13, gap: 8, share: 0.22 };
 const CHIP = { least: 40, most: 60, width: 112 };
 /** The gutter of a phone whose chips touch, and the room at its left for the sign between them. */
 const CROWDED = { gutter: 0.27, chipInset: 16, rowBelow: CHIP.least + 6 };
@@ -81,7 +83,7 @@ export function planRows(
   size: Size,
   count: number,
   { style = DEFAULT_STYLE, stores, requests }: StageParts,
-  { order, hasBoard, hasAxis, hasEvidence }: Needs,
+  { order, hasBoard, hasAxis, hasEvidence, aliasLength = 0 }: Needs,
 ): Layout {
   const { width, height } = size;
   const { band, margin, top } = planBand(size, style);
@@ -125,6 +127,12 @@ export function planRows(
     cellHeight,
     label: hasRoles ? "role" : "none",
     labelWidth: hasRoles ? ROLE.width : 0,
+    ...(aliasLength > 0 && {
+      label: "alias",
+      labelWidth: Math.round(
+        Math.min(ALIAS.character * aliasLength + ALIAS.gap, ALIAS.share * area.w),
+      ),
+    }),
     storeWidth: 0,
     footer: { x: footerX, y: y + area.h, w: x + area.w - footerX, h: FOOTER },
   };

@@ -17,8 +17,8 @@ type RowLabel = ReturnType<typeof rowLabel>;
 
 /** Returns the part of a replica that its label shows. */
 export function rowLabel(replica: Replica) {
-  const { name, status, role, term, standing } = replica;
-  return { name, status, role, term, standing, notes: notesOf(replica) };
+  const { name, alias, status, role, term, standing } = replica;
+  return { name, alias, status, role, term, standing, notes: notesOf(replica) };
 }
 
 /** Returns the word for a replica's status or role. It is empty if the role is unknown. */
@@ -54,6 +54,9 @@ export function drawRowLabel(
   ];
   if (plan.label === "name") {
     drawName(brush, { ...strip, x: box.x, w: plan.labelWidth }, label);
+  } else if (plan.label === "alias") {
+    const alias = brush.font("left", 700, 13).fittedEnds(label.alias ?? "", plan.labelWidth - GAP);
+    brush.text(alias, box.x + 2, strip.y + strip.h / 2, isCrashed ? muted : ink);
   } else if (plan.label === "role") {
     const y = strip.y + strip.h / 2;
     const term = label.term === undefined ? "" : say(words.term, { term: label.term });

@@ -18,7 +18,6 @@ import { enterCore } from "../../../../base/wasm/load.js";
 import { savePicture } from "../../../../cluster/controls/save-picture.js";
 import { copyText } from "../../../../cluster/ui/clipboard.js";
 import { definePart } from "../../../../cluster/ui/define.js";
-import { download } from "../../../../cluster/ui/files/download.js";
 import { shared } from "../../../../cluster/ui/styles/shared.css.js";
 import type { Controller } from "../../../../model/core/controller.js";
 import type { Given } from "../../logs/given.js";
@@ -26,7 +25,6 @@ import { filePicture } from "../../logs/picture.js";
 import { RaftLogs } from "../../logs/raft-logs.js";
 import { clusterOf } from "../../logs/to-cluster.js";
 import { ATTRIBUTES } from "../../logs/written.js";
-import { svgFileOf } from "../panels.js";
 import { type RaftStepDetail, RaftStory } from "../raft-story.js";
 import { editorStyle } from "./editor.css.js";
 import { type Reading, read } from "./reading.js";
@@ -265,11 +263,12 @@ export class RaftEditor extends LitElement {
   }
 
   async #save(): Promise<void> {
-    const { text, table } = this.reading;
-    const svg = () => svgFileOf(this.#shown(text), false);
+    const { table } = this.reading;
+    const story = this.renderRoot.querySelector("raft-story");
+    await story?.ready;
     this.status = table
       ? await savePicture(filePicture(table, true), "logs-answers", "SVG")
-      : download("story.svg", "image/svg+xml", enterCore(svg));
+      : (story?.player?.save() ?? "");
   }
 
   async #copy(): Promise<void> {
