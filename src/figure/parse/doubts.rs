@@ -87,19 +87,37 @@ impl Reader {
         }
     }
 
-    pub(super) fn doubt_rows(&mut self, rows: &[Row]) {
-        let longest = rows
-            .iter()
-            .map(|row| row.entries().count())
-            .max()
-            .unwrap_or(0);
+    /// Doubts logs that all count up from 1. `is_plain` says that no notation has marked the numbers as terms.
+    pub(super) fn doubt_indexes(&mut self, rows: &[Row], is_plain: bool) {
+        let longest = longest(rows);
         let counts = |row: &Row| {
             row.entries()
                 .all(|(column, entry)| entry.term as usize == column + 1)
         };
-        if longest > 3 && self.term.is_none() && !self.has_columns && rows.iter().all(counts) {
+        // `1 2 3` is a common log, but `[1][2][3]` and `1:a 2:b 3:c` are common ways to number entries.
+        let is_numbered = is_plain
+            && self
+                .doubts
+                .iter()
+                .all(|doubt| doubt.kind != DoubtKind::TermAndCommand)
+            && self
+                .drafts
+                .iter()
+                .any(|draft| draft.log.matches(['[', ':']).count() > 2);
+        let is_settled = self
+            .term
+            .is_some_and(|term| !is_numbered || term as usize >= longest);
+        if (longest > 3 || longest == 3 && is_numbered)
+            && !is_settled
+            && !self.has_columns
+            && rows.iter().all(counts)
+        {
             self.doubt(self.drafts[0].line, DoubtKind::NoIndexes, "");
         }
+    }
+
+    pub(super) fn doubt_rows(&mut self, rows: &[Row]) {
+        let longest = longest(rows);
         let known = || rows.iter().filter(|row| row.log.is_some());
         let has_kin = |row: &Row| {
             rows.iter()
@@ -171,6 +189,13 @@ impl Reader {
             }
         }
     }
+}
+
+fn longest(rows: &[Row]) -> usize {
+    rows.iter()
+        .map(|row| row.entries().count())
+        .max()
+        .unwrap_or(0)
 }
 
 /// True if bars, brackets or wide spaces divide a log, as they divide cases, or a replica's term from its entries.

@@ -130,6 +130,29 @@ impl Reader {
     }
 }
 
+/// Splits a log in square brackets from any text after them that is neither entries nor marks.
+pub(super) fn split_tail(log: &str) -> (&str, &str) {
+    let (entries, tail) = log.split_at(log.rfind(']').map_or(log.len(), |at| at + 1));
+    let mut row = Row {
+        name: String::new(),
+        log: None,
+        crashed: false,
+        leader: false,
+    };
+    // A colon or a bar may belong to the next row, and dots stand for entries.
+    let is_remark = log.starts_with('[')
+        && tail.starts_with([' ', '\t', ','])
+        && !has_any(tail, ":|[…")
+        && !tail.contains("..")
+        && !words(tail).next().is_some_and(begins_entry)
+        && Reader::default().cells(tail, &mut row).is_err();
+    if is_remark {
+        (entries, tail)
+    } else {
+        (log, "")
+    }
+}
+
 /// True if the text begins like the pair of index and term `(3, 2)`.
 fn begins_pair(text: &str) -> bool {
     text.strip_prefix('(')

@@ -211,6 +211,7 @@ impl Reader {
         let is_plain = reader.rows().is_ok();
         reader.rewrite_tuples(is_plain)?;
         let mut rows = reader.rows()?;
+        reader.doubt_indexes(&rows, is_plain);
         reader.apply_notes(&mut rows);
         reader.doubt_rows(&rows);
         Ok(Reading {
@@ -281,7 +282,8 @@ impl Reader {
             return Err(sentence!(too_many_replicas, most = REPLICAS_MAX));
         }
         let [before, log, after] = names::split_remarks(line.rest);
-        for remark in [before, after] {
+        let (log, tail) = line::split_tail(log);
+        for remark in [before, tail, after] {
             if words(remark).next().is_some() && !note.add(remark) {
                 self.doubt(number, DoubtKind::Remark, remark);
             }

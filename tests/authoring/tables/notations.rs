@@ -63,6 +63,13 @@ fn a_second_reading_is_shown() {
         ("pos: 0 1 / a: 1 1", Kind::FromZero, "a: 1 1"),
         ("|Nr|E1|E2| / |-| / |1|1|2|", Kind::NotTransposed, "1: 1 2"),
         ("a: 1 2 3 4", Kind::NoIndexes, "a: 1 2 3 4"),
+        ("a: [1][2][3][4] (term 2)", Kind::NoIndexes, "a: 1 2 3 4"),
+        ("a: [1:x] [2:y] [3:z]", Kind::NoIndexes, "a: 1(x) 2(y) 3(z)"),
+        (
+            "a: [1,1,2] ✓ fine / b: [1,1] - short",
+            Kind::Remark,
+            "a: 1 1 2",
+        ),
         ("Leader's: 1", Kind::OnlyName, "\"Leader's\": 1"),
         ("a: 111 / b: 12", Kind::OneTerm, "a: 111"),
         ("a: 1:5 2:7 3:9", Kind::TermAndCommand, "a: 1(5) 2(7) 3(9)"),
