@@ -10,9 +10,10 @@ use clap::{ArgGroup, Args};
 use raftarium::adversary::{Case, End};
 use raftarium::document::Document;
 use raftarium::kv::Answer;
-use raftarium::raft::{NUMBER_MAX, ReplicaId, Term};
+use raftarium::raft::{Membership, NUMBER_MAX, ReplicaId, Term};
 use raftarium::sim::action::Action;
 use raftarium::sim::notice::TraceEvent;
+use raftarium::sim::view::RoleKind;
 use raftarium::sim::{CandidateFetch, Recording, Timeline, World};
 use raftarium::text::seconds;
 use raftarium_input::plain::counted;
@@ -95,10 +96,14 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     };
     let mut warned = BTreeSet::new();
     let mut fetches = Fetches::new();
+    let mut change = None;
     while is_due(&timeline) {
         let due = timeline.step().map_err(|error| chosen.error(error))?;
-        print_notices(&mut timeline, options, out)?;
+        print_notices(&mut timeline, &mut change, options, out)?;
         note_fetches(timeline.world(), &mut fetches, options, out)?;
+        if !options.json {
+            note_lost_change(timeline.world(), &mut change, out)?;
+        }
         // Finding stranded followers scans all messages in flight, which would be too slow after every event.
         if !options.json && due.is_some_and(|due| matches!(due.action, Action::Tick { .. })) {
             let world = timeline.world();
@@ -195,16 +200,28 @@ pub(super) fn microseconds(text: &str) -> Result<u64, String> {
 /// Prints the notices of the latest event.
 fn print_notices(
     timeline: &mut Timeline,
+    change: &mut Option<WaitingChange>,
     options: &Options,
     out: &mut impl Write,
 ) -> Result<(), CliError> {
     let mut notices = timeline.take_notices();
     notices.retain(|notice| !(options.quiet && is_ordinary_request(&notice.what)));
+    // The world reports a change of role first, but a removed leader steps down because of its commit (§6).
+    if notices
+        .iter()
+        .any(|notice| matches!(notice.what, TraceEvent::MembershipCommitted { .. }))
+    {
+        notices.sort_by_key(|notice| matches!(notice.what, TraceEvent::SteppedDown { .. }));
+    }
     if !options.json {
         // The world reports an action after its effects, but a reader expects the cause first.
         notices.sort_by_key(|notice| !matches!(notice.what, TraceEvent::Done { .. }));
     }
     for notice in &notices {
+        if let TraceEvent::MembershipAsked { replica, .. } = notice.what {
+            *change =
+                waiting_change(timeline.world(), replica).map(|target| (replica, target.clone()));
+        }
         let explained = Explained::new(notice, timeline.world());
         if options.json {
             write_json(&explained, out)?;
@@ -213,6 +230,37 @@ fn print_notices(
         }
     }
     Ok(())
+}
+
+/// A leader, and the membership for which it waits until the new voters have caught up.
+type WaitingChange = (ReplicaId, Membership);
+
+fn waiting_change(world: &World, leader: ReplicaId) -> Option<&Membership> {
+    let (replica, _) = world.memory_of(leader)?;
+    replica.leadership()?.change.as_ref()
+}
+
+/// Prints that a change has ended with its leader, which alone knew that the learners were to become voters.
+fn note_lost_change(
+    world: &World,
+    change: &mut Option<WaitingChange>,
+    out: &mut impl Write,
+) -> Result<(), CliError> {
+    let Some((leader, target)) =
+        change.take_if(|(leader, _)| waiting_change(world, *leader).is_none())
+    else {
+        return Ok(());
+    };
+    if world
+        .memory_of(leader)
+        .is_some_and(|(replica, _)| replica.membership().voters == target.voters)
+    {
+        return Ok(());
+    }
+    let line = format!(
+        "{leader} no longer leads, so its new members get no vote: the change must be repeated"
+    );
+    print_line(world.now_us(), &line, out)
 }
 
 /// Each candidate's first fetch in each term. A long log takes many fetches.
@@ -271,13 +319,23 @@ fn summarize(world: &World, out: &mut impl Write) -> Result<(), CliError> {
             let all = [&members.voters, &members.outgoing, &members.learners];
             all.iter().all(|ids| !ids.contains(&replica.id))
         });
+        let is_learner = replica.role == RoleKind::Follower
+            && leader
+                .unwrap_or(replica)
+                .membership
+                .learners
+                .contains(&replica.id);
         let is_stranded = stranded.iter().any(|it| it.replica == replica.id);
         writeln!(
             out,
             "{} {}, {}, term {}, last index {}, committed {}, {}{}{}",
             replica.id,
             replica.status,
-            replica.role,
+            if is_learner {
+                "learner".to_owned()
+            } else {
+                replica.role.to_string()
+            },
             replica.term,
             replica.log.last_index,
             replica.commit_index,

@@ -102,3 +102,35 @@ fn a_candidate_that_catches_up_is_said_to_depart_from_the_paper() {
         "{said}"
     );
 }
+
+/// Returns what `run` prints when R1 leads, and these actions follow.
+fn run_led(name: &str, actions: &str) -> String {
+    let first = r#"{"at_us": 1000, "do": {"time_out": {"replica": 1}}}"#;
+    let scenario = format!(r#"{{"replicas": 3, "spares": 1, "actions": [{first}, {actions}]}}"#);
+    let scenario = file(name, scenario.as_str());
+    stdout(&raftarium(&["run", text(&scenario), "--until", "2"])).to_owned()
+}
+
+#[test]
+fn a_removed_leader_commits_before_it_steps_down() {
+    let said = run_led(
+        "removed-leader.json",
+        r#"{"at_us": 200000, "do": {"change_membership": {"voters": [2, 3]}}}"#,
+    );
+    let place = |words| said.find(words).expect(&said);
+    assert!(place("R1 commits the configuration") < place("R1 steps down"));
+    assert!(!said.contains("must be repeated"), "{said}");
+}
+
+#[test]
+fn a_change_that_ends_with_its_leader_leaves_a_learner() {
+    let said = run_led(
+        "lost-change.json",
+        r#"{"at_us": 100000, "do": {"crash": {"replica": 4}}},
+           {"at_us": 200000, "do": {"change_membership": {"voters": [1, 2, 3, 4]}}},
+           {"at_us": 400000, "do": {"crash": {"replica": 1}}},
+           {"at_us": 500000, "do": {"restart": {"replica": 4}}}"#,
+    );
+    assert!(said.contains("the change must be repeated"), "{said}");
+    assert!(said.contains("R4 running, learner"), "{said}");
+}
