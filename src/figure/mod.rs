@@ -46,6 +46,7 @@ pub use live::omits_no_ops;
 pub use obstacle::{FigureCell, Obstacle};
 pub(crate) use parse::half_width;
 pub use parse::{Doubt, DoubtKind, Reading, TEXT_BYTES_MAX, TableError};
+pub(crate) use run::RUN_FIRST_INDEX_MAX;
 pub use run::{RunError, RunRequest};
 pub use svg::svg;
 pub use table::{Entry, Row, Table};

@@ -9,7 +9,7 @@ use super::past::{self, History};
 use super::table::Table;
 
 /// The greatest first index for a run, which has to write all earlier entries too.
-const FIRST_INDEX_MAX: usize = 500;
+pub(crate) const RUN_FIRST_INDEX_MAX: usize = 500;
 
 /// The subject of a run. Every run begins with the history of the logs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
@@ -58,7 +58,7 @@ impl Table {
             .obstacle
             .map_or(RunError::Undecided, |_| RunError::Impossible);
         let History { mut moves, term } = past.history.ok_or(error)?;
-        if self.first_index > FIRST_INDEX_MAX {
+        if self.first_index > RUN_FIRST_INDEX_MAX {
             return Err(RunError::TooLong);
         }
         send_early(&mut moves, &self.logs());

@@ -2,7 +2,7 @@
 
 use raftarium_sentence::{Join, Text, sentence};
 
-use super::performance::MessageFate;
+use super::performance::{MessageFate, Seat};
 use super::tokens::{Token, excerpt, tokens};
 use crate::kv::Operation;
 use crate::raft::ReplicaId;
@@ -20,6 +20,7 @@ pub(super) enum Statement {
     TimeOut {
         replicas: Group,
         term: Option<u64>,
+        count: u64,
     },
     Ask {
         candidate: ReplicaId,
@@ -49,6 +50,7 @@ pub(super) enum Statement {
         leader: ReplicaId,
         followers: Group,
         through: Option<u64>,
+        payload: Payload,
     },
     DelayedArrives {
         at: Group,
@@ -59,7 +61,47 @@ pub(super) enum Statement {
     Reboot(Group),
     Snapshot(Group),
     Split(Vec<Group>),
+    Links {
+        from: Group,
+        to: Group,
+        both_ways: bool,
+        cuts: bool,
+    },
+    Change(Change),
+    StepDown(ReplicaId),
+    HandOver {
+        leader: ReplicaId,
+        successor: ReplicaId,
+    },
+    Lose {
+        replicas: Group,
+        loss: Loss,
+        restarts: bool,
+    },
     Claim(Claim),
+}
+
+/// The contents that a line expects a leader to send. Raft alone decides them.
+#[derive(Clone, Copy)]
+pub(super) enum Payload {
+    Any,
+    Heartbeat,
+    Snapshot,
+}
+
+/// A change of the membership.
+pub(super) struct Change {
+    pub(super) leader: ReplicaId,
+    /// The new seats. A later group overrides an earlier one.
+    pub(super) seats: Vec<(Group, Seat)>,
+}
+
+/// The data that a disk loses.
+#[derive(Clone, Copy)]
+pub(super) enum Loss {
+    Everything,
+    Vote,
+    Entries(u64),
 }
 
 pub(super) enum Claim {
@@ -83,6 +125,27 @@ pub(super) enum Claim {
     },
     ReadReturns(Option<String>),
     ReadWaits,
+    ReadRefused,
+    Voted {
+        voters: Group,
+        candidate: Option<ReplicaId>,
+        term: Option<u64>,
+        holds: bool,
+    },
+    /// A claim about the configurations of some replicas, or else about that of the cluster.
+    Configuration {
+        at: Option<Group>,
+        test: ConfigurationTest,
+        holds: bool,
+    },
+    ChangeRefused(Change),
+}
+
+pub(super) enum ConfigurationTest {
+    Members(Group),
+    Voters(Group),
+    Seats(Group, Seat),
+    Joint,
 }
 
 /// The words at the end of a line, such as `reply lost`.
@@ -123,6 +186,25 @@ const VERBS: [(&str, &[&str]); 16] = [
     ),
 ];
 
+/// The verbs that came later. A table's row may have one as its name, so they count only if it is no row.
+const LATER_VERBS: [(&str, &[&str]); 6] = [
+    (
+        "adds/removes/replaces/promotes/demotes/changes/cannot",
+        &["A adds D", "A removes C", "A adds D E and removes B"],
+    ),
+    ("cut/isolate", &["cut A - B", "cut A -> B"]),
+    (
+        "steps/hands/transfers",
+        &["A steps down", "A hands over to B"],
+    ),
+    ("disk/disks/wipe/wiped/lose", &["A loses its disk"]),
+    ("voted", &["B has voted for A"]),
+    (
+        "members/member/voters/voter/learner",
+        &["the members are A B", "B is a learner", "C is not a member"],
+    ),
+];
+
 /// A pattern, and the function that makes a statement from its matches.
 type Form = (&'static str, Constructor);
 type Constructor = fn(Matches) -> Statement;
@@ -134,6 +216,7 @@ const FORMS: &[Form] = &[
         Statement::TimeOut {
             replicas: found.group(0),
             term: found.number(),
+            count: 1,
         }
     }),
     ("@ asks @@", |found| Statement::Ask {
@@ -159,11 +242,7 @@ const FORMS: &[Form] = &[
             operation: (!found.words.is_empty()).then(|| found.operation()),
         }
     }),
-    ("@ sends [entry #] to @@", |found| Statement::Send {
-        leader: found.replica(),
-        followers: found.group(1),
-        through: found.number(),
-    }),
+    ("@ sends [entry #] to @@", |found| found.send(Payload::Any)),
     (
         "[the] delayed message/messages arrives/arrive [at @@]",
         |found| Statement::DelayedArrives { at: found.group(0) },
@@ -237,19 +316,152 @@ const FORMS: &[Form] = &[
     ("[the] read/get waits", |_| {
         Statement::Claim(Claim::ReadWaits)
     }),
+    // New patterns go last, so that a replica with the name of a new word keeps its lines.
+    ("@@ times/time out # times/time", |found| {
+        Statement::TimeOut {
+            replicas: found.group(0),
+            term: None,
+            count: found.numbers[0],
+        }
+    }),
+    ("@ sends [a] heartbeat/heartbeats to @@", |found| {
+        found.send(Payload::Heartbeat)
+    }),
+    ("@ sends [its] log/entries to @@", |found| {
+        found.send(Payload::Any)
+    }),
+    ("@ sends [its/a] snapshot to @@", |found| {
+        found.send(Payload::Snapshot)
+    }),
+    ("@ asks @@ for [a] vote/votes/pre-vote/pre-votes", |found| {
+        Statement::Ask {
+            candidate: found.replica(),
+            voters: found.group(1),
+        }
+    }),
+    ("@ becomes [the] leader [in/of term #] [with @@]", |found| {
+        found.election(true)
+    }),
+    ("@ adds/promotes @@ [removes @@]", |found| {
+        Statement::Change(found.change(&[Seat::Voter, Seat::Outside]))
+    }),
+    ("@ removes @@ [adds @@]", |found| {
+        Statement::Change(found.change(&[Seat::Outside, Seat::Voter]))
+    }),
+    ("@ replaces @@ with/by @@", |found| {
+        Statement::Change(found.change(&[Seat::Outside, Seat::Voter]))
+    }),
+    ("@ adds @@ as [a] learner/learners", |found| {
+        Statement::Change(found.change(&[Seat::Learner]))
+    }),
+    ("@ demotes @@", |found| {
+        Statement::Change(found.change(&[Seat::Learner]))
+    }),
+    ("@ removes itself", |mut found| {
+        found.groups.push(found.group(0));
+        Statement::Change(found.change(&[Seat::Outside]))
+    }),
+    ("@ changes [the] members/membership to @@", |mut found| {
+        found.groups.insert(1, Group::new());
+        Statement::Change(found.change(&[Seat::Outside, Seat::Voter]))
+    }),
+    ("cut @@ -/from @@", |found| found.links(true, true)),
+    ("cut @@ -> @@", |found| found.links(false, true)),
+    ("isolate @", |found| found.links(true, true)),
+    ("heal @@ - @@", |found| found.links(true, false)),
+    ("heal @@ -> @@", |found| found.links(false, false)),
+    ("@ steps down", |found| Statement::StepDown(found.replica())),
+    ("@ hands over to @", |found| found.hand_over()),
+    ("@ transfers [the/its] leadership to @", |found| {
+        found.hand_over()
+    }),
+    ("@@ loses/lose its/their disk/disks", |found| {
+        found.lose(Loss::Everything, false)
+    }),
+    ("wipe @@", |found| found.lose(Loss::Everything, false)),
+    ("@@ is/are wiped", |found| {
+        found.lose(Loss::Everything, false)
+    }),
+    (
+        "@@ restarts/restart with [an/a] empty/wiped disk/disks",
+        |found| found.lose(Loss::Everything, true),
+    ),
+    ("@@ loses/lose its/their vote/votes", |found| {
+        found.lose(Loss::Vote, false)
+    }),
+    ("@@ loses/lose # entries/entry", |found| {
+        found.lose(Loss::Entries(found.numbers[0]), false)
+    }),
+    ("[the] members [at @@] are/is @@", |mut found| {
+        let test = ConfigurationTest::Members(found.groups.pop().unwrap_or_default());
+        found.configuration(test)
+    }),
+    ("[the] voters [at @@] are/is @@", |mut found| {
+        let test = ConfigurationTest::Voters(found.groups.pop().unwrap_or_default());
+        found.configuration(test)
+    }),
+    ("[the] configuration [at @@] is [not] joint", |found| {
+        found.configuration(ConfigurationTest::Joint)
+    }),
+    (
+        "@@ is/are [still] [not] [a] voter/voters [at @@]",
+        |found| found.seats(Seat::Voter),
+    ),
+    (
+        "@@ is/are [still] [not] [a] learner/learners [at @@]",
+        |found| found.seats(Seat::Learner),
+    ),
+    (
+        "@@ is/are [still] [not] [a] member/members [at @@]",
+        |mut found| {
+            found.is_negated ^= true;
+            found.seats(Seat::Outside)
+        },
+    ),
+    ("@@ is/are no longer [a] member/members [at @@]", |found| {
+        found.seats(Seat::Outside)
+    }),
+    ("@ cannot add/promote @@", |found| {
+        Statement::Claim(Claim::ChangeRefused(found.change(&[Seat::Voter])))
+    }),
+    ("@ cannot remove @@", |found| {
+        Statement::Claim(Claim::ChangeRefused(found.change(&[Seat::Outside])))
+    }),
+    (
+        "@@ is/are [a] pre-candidate/pre-candidates [in term #]",
+        |found| found.role(RoleKind::PreCandidate),
+    ),
+    ("@@ is/are not [a/the] leader/leaders", |found| {
+        Statement::Claim(Claim::NotLeading(found.group(0)))
+    }),
+    ("@@ has/have [not] voted [for @] [in term #]", |found| {
+        Statement::Claim(Claim::Voted {
+            voters: found.group(0),
+            candidate: found.group(1).pop(),
+            term: found.number(),
+            holds: !found.is_negated,
+        })
+    }),
+    ("[the] read/get is refused", |_| {
+        Statement::Claim(Claim::ReadRefused)
+    }),
 ];
 
+pub(super) fn patterns() -> impl Iterator<Item = &'static str> {
+    FORMS.iter().map(|(pattern, _)| *pattern)
+}
+
 /// True if the words have a verb of the language.
-pub(super) fn has_verb(words: &[Token]) -> bool {
-    example_for(words).is_some()
+pub(super) fn has_verb(words: &[Token], with_later: bool) -> bool {
+    let mut verbs = VERBS
+        .iter()
+        .chain(LATER_VERBS.iter().filter(|_| with_later));
+    verbs.any(|(verbs, _)| words.iter().any(|word| word.is(verbs)))
 }
 
 /// True if a name would be mistaken for a word of the language.
 pub(super) fn is_keyword(name: &str) -> bool {
-    let patterns = FORMS
-        .iter()
-        .map(|(pattern, _)| *pattern)
-        .chain(["all and everybody lost once split"]);
+    let patterns = patterns().chain(["all and everybody lost once split"]);
     let mut words = patterns.flat_map(|pattern| pattern.split([' ', '/', '[', ']']));
     // The article is never in a place where a name could be.
     name.len() > 1 && words.any(|word| word.eq_ignore_ascii_case(name))
@@ -278,6 +490,9 @@ pub(super) fn statement(line: &str, names: &[String]) -> Result<(Statement, Deli
         let statement = make(found.checked()?);
         return match statement {
             Statement::Ask { .. } | Statement::Send { .. } => Ok((statement, delivery)),
+            Statement::HandOver { .. } if delivery.request != MessageFate::Arrives => {
+                Ok((statement, delivery))
+            }
             Statement::Request { .. } | Statement::Retry { .. }
                 if delivery.request == MessageFate::Arrives
                     && delivery.reply == MessageFate::Lost =>
@@ -287,13 +502,34 @@ pub(super) fn statement(line: &str, names: &[String]) -> Result<(Statement, Deli
             _ => Err(sentence!(syntax_delivery)),
         };
     }
+    if let Some((found, make)) = matcher.find(&with_plain_links(line, names)?) {
+        return Ok((make(found.checked()?), Delivery::default()));
+    }
     // The line is wrong. If it would be right with other names, a name is the likely mistake.
     matcher.accepts_strangers = true;
     if let Some(stranger) = matcher.find(rest).and_then(|(found, _)| found.stranger) {
-        return Err(no_such_replica(&stranger, names));
+        let mistake = no_such_replica(&stranger, names);
+        let may_join = words.iter().any(|word| word.is("adds/replaces/changes"));
+        return Err(if may_join {
+            mistake.then(sentence!(syntax_spares))
+        } else {
+            mistake
+        });
     }
     let example = example_for(&words).unwrap_or_else(|| sentence!(syntax_examples));
-    Err(sentence!(syntax_unknown, line = excerpt(line), example))
+    Err(sentence!(syntax_unknown, line = excerpt(line), example).then(sentence!(syntax_no_timers)))
+}
+
+/// Returns the words of a line, with `A - B` in place of `A-B`, `A – B` and `A <-> B`.
+fn with_plain_links(line: &str, names: &[String]) -> Result<Vec<Token>, Text> {
+    let mut line = line.trim_end_matches(['.', '。']).to_owned();
+    for sign in ["<->", "↔", "–", "—", "--"] {
+        line = line.replace(sign, " - ");
+    }
+    for name in names {
+        line = line.replace(&format!(" {name}-"), &format!(" {name} - "));
+    }
+    tokens(&line)
 }
 
 /// Returns the replica that a word names.
@@ -323,8 +559,9 @@ fn no_such_replica(name: &str, names: &[String]) -> Text {
 }
 
 fn example_for(words: &[Token]) -> Option<Text> {
-    let (verbs, examples) = VERBS
+    let (verbs, examples) = LATER_VERBS
         .iter()
+        .chain(&VERBS)
         .find(|(verbs, _)| words.iter().any(|word| word.is(verbs)))?;
     let example = Text::list(Join::Or, examples.iter().map(|line| format!("`{line}`")));
     Some(match *verbs {
@@ -389,6 +626,8 @@ struct Matches {
     words: Vec<String>,
     /// The first word that is in the place of a name, but is none.
     stranger: Option<String>,
+    /// True if the pattern has matched the word `not`.
+    is_negated: bool,
 }
 
 impl Matches {
@@ -426,6 +665,60 @@ impl Matches {
             term: self.number(),
             wins,
         }
+    }
+
+    fn send(&self, payload: Payload) -> Statement {
+        Statement::Send {
+            leader: self.replica(),
+            followers: self.group(1),
+            through: self.number(),
+            payload,
+        }
+    }
+
+    fn change(&self, seats: &[Seat]) -> Change {
+        let groups = self.groups[1..].iter().cloned();
+        Change {
+            leader: self.replica(),
+            seats: groups.zip(seats.iter().copied()).collect(),
+        }
+    }
+
+    fn links(&self, both_ways: bool, cuts: bool) -> Statement {
+        Statement::Links {
+            from: self.group(0),
+            to: self.group(1),
+            both_ways,
+            cuts,
+        }
+    }
+
+    fn hand_over(&self) -> Statement {
+        Statement::HandOver {
+            leader: self.replica(),
+            successor: self.groups[1][0],
+        }
+    }
+
+    fn lose(&self, loss: Loss, restarts: bool) -> Statement {
+        Statement::Lose {
+            replicas: self.group(0),
+            loss,
+            restarts,
+        }
+    }
+
+    fn seats(mut self, seat: Seat) -> Statement {
+        let test = ConfigurationTest::Seats(self.groups.remove(0), seat);
+        self.configuration(test)
+    }
+
+    fn configuration(mut self, test: ConfigurationTest) -> Statement {
+        Statement::Claim(Claim::Configuration {
+            at: self.groups.pop(),
+            test,
+            holds: !self.is_negated,
+        })
     }
 
     fn request(&self) -> Statement {
@@ -514,6 +807,14 @@ impl Matcher<'_> {
                 found.words.insert(0, first.text.clone());
                 Some(found)
             }
+            // The tokens spell an arrow as two words.
+            "->" if first.is("sends") && rest.first()?.is("to") => {
+                self.matches(pattern, &rest[1..])
+            }
+            "not" if first.is(item) => Some(Matches {
+                is_negated: true,
+                ..self.matches(pattern, rest)?
+            }),
             _ => first.is(item).then(|| self.matches(pattern, rest))?,
         }
     }

@@ -3,8 +3,9 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `tokens`, `grammar`, `question`, `script` | read a line's words, its statement, and the whole text |
+//! | `lines`, `tokens`, `grammar`, `question`, `script` | find the lines, and read a line's words, its statement, and the whole text |
 //! | `attributes` | reads the picture's options in the first line |
+//! | `typing` | completes a line, and finds the word that a typing error stands for |
 //! | `tables` | writes the history and the futures of a table of logs as stories |
 //! | `director` | performs statements as ordinary actions on a world, which the checkers watch |
 //! | `performance` | the result, as data |
@@ -16,23 +17,26 @@ include!(concat!(env!("OUT_DIR"), "/narration.rs"));
 mod attributes;
 mod director;
 mod grammar;
+mod lines;
 mod painter;
 mod performance;
 mod question;
 mod script;
 mod tables;
 mod tokens;
+mod typing;
 
 pub use attributes::attributes;
 pub use painter::{
     Painter, PictureOptions, ScreenPictures, ScreenQuestion, ScreenStep, StoryView, UnansweredStep,
 };
 pub use performance::{
-    MessageFate, PerformedEvent, PerformedStep, ReplicaChange, StoryEntry, StoryError,
+    MessageFate, PerformedEvent, PerformedStep, ReplicaChange, Seat, StoryEntry, StoryError,
     StoryMessage, StoryPerformance, StoryQuestion, StoryRule,
 };
 pub use script::{TEXT_BYTES_MAX, is_story};
 pub use tables::{WrittenLine, lines_of_table, of_table};
+pub use typing::completions;
 
 use raftarium_sentence::{Text, sentence};
 
@@ -45,6 +49,8 @@ use script::Script;
 
 /// The prefix of a link's fragment. The version of the language follows it.
 const LINK_PREFIX: &str = "story.";
+/// The number of rules whose effect is checked. Each costs another performance.
+const RULES_TRIED_MAX: usize = 4;
 
 /// Says whether a story's `bug:` lines apply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,12 +63,33 @@ pub enum Bugs {
 
 /// Performs a story as far as it can happen.
 pub fn perform(text: &str, bugs: Bugs) -> StoryPerformance {
-    let performed =
-        Script::read(text).and_then(|script| Ok(Director::new(&script, bugs)?.play(usize::MAX)));
+    let performed = Script::read(text).and_then(|mut script| {
+        let mut performance = Director::new(&script, bugs)?.play(usize::MAX);
+        if bugs == Bugs::On {
+            doubt_idle_rules(&mut script, &mut performance);
+        }
+        Ok(performance)
+    });
     performed.unwrap_or_else(|error| StoryPerformance {
         error: Some(error),
         ..StoryPerformance::default()
     })
+}
+
+/// Adds a doubt for each changed rule without which the story is the same.
+fn doubt_idle_rules(script: &mut Script, performance: &mut StoryPerformance) {
+    for place in 0..script.rules.len().min(RULES_TRIED_MAX) {
+        let rule = script.rules.remove(place);
+        if Director::new(script, Bugs::On)
+            .is_ok_and(|mut director| director.play(usize::MAX).is_like(performance))
+        {
+            let message = sentence!(doubt_idle_rule, name = rule.name.name());
+            performance
+                .doubts
+                .push(sentence!(error, line = rule.line, message));
+        }
+        script.rules.insert(place, rule);
+    }
 }
 
 /// Returns a recording that opens as an ordinary cluster after this many steps.

@@ -2,9 +2,12 @@
 //!
 //! Replicas count from 1, in the order of their names. At the end of a message, 0 is the client.
 
+use std::sync::Arc;
+
 use raftarium_sentence::{Text, sentence};
 use serde::Serialize;
 
+use crate::raft::{Membership, ReplicaId};
 use crate::sim::property::harm::HarmReport;
 use crate::sim::view::{MessageKind, RoleKind};
 
@@ -20,7 +23,7 @@ pub struct StoryPerformance {
     pub has_commands: bool,
     /// The changed rules that the text names, even if its bugs are switched off.
     pub rules: Vec<StoryRule>,
-    /// The doubts about the opening table, as sentences.
+    /// The doubts about lines that may not mean what they say, as sentences.
     pub doubts: Vec<Text>,
     /// All replicas before the first step.
     #[serde(skip)]
@@ -170,6 +173,10 @@ pub struct ReplicaChange {
     pub votes: Option<usize>,
     /// The lowest replica on its side of a split network. All replicas have 1 if the network is not split.
     pub side: u16,
+    /// The replicas that its messages don't reach, because the link is cut.
+    pub cut_to: Vec<u16>,
+    /// The latest configuration in its log. A story without spares and changes shows none.
+    pub configuration: Option<Arc<Membership>>,
     /// The number of entries at the start of its log that stay, from index 1.
     pub kept: usize,
     /// The entries after those. Entries that a snapshot covers are listed too.
@@ -182,6 +189,29 @@ pub struct ReplicaChange {
     pub store: Vec<(String, String)>,
     /// The number of all keys.
     pub keys: usize,
+}
+
+/// A replica's place in a configuration.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Seat {
+    /// It counts for majorities, in either half of a joint configuration.
+    Voter,
+    /// It gets the log, but has no vote.
+    Learner,
+    /// It is not a member.
+    Outside,
+}
+
+impl Seat {
+    pub(super) fn of(id: ReplicaId, configuration: &Membership) -> Self {
+        if configuration.votes(id) {
+            Self::Voter
+        } else if configuration.contains(id) {
+            Self::Learner
+        } else {
+            Self::Outside
+        }
+    }
 }
 
 /// An entry of a log.
@@ -221,6 +251,13 @@ impl StoryError {
 }
 
 impl ReplicaChange {
+    /// Returns the replica's seat, as far as it knows.
+    pub(super) fn seat(&self) -> Seat {
+        self.configuration
+            .as_ref()
+            .map_or(Seat::Voter, |own| Seat::of(ReplicaId(self.id), own))
+    }
+
     /// Returns the number of entries in the log.
     pub(super) fn length(&self) -> usize {
         self.kept + self.appended.len()
@@ -266,6 +303,15 @@ impl PerformedStep {
 }
 
 impl StoryPerformance {
+    /// True if the same happens in both performances.
+    pub(super) fn is_like(&self, other: &Self) -> bool {
+        let [own, others] = [self, other].map(|story| {
+            let events = story.steps.iter().flat_map(|step| &step.events);
+            events.map(|event| (&event.sentences, &event.changes))
+        });
+        self.broken == other.broken && self.error == other.error && own.eq(others)
+    }
+
     /// Returns a sentence for each rule, and the doubts.
     pub fn notes(&self) -> Vec<Text> {
         self.rules

@@ -3,10 +3,13 @@
 use raftarium_sentence::{Text, sentence};
 
 use super::grammar::{Delivery, Group, Statement, has_verb, replica, statement};
+use super::lines::{lines, normalised, without_marker};
 use super::performance::StoryError;
 use super::question::{self, Question};
-use super::tokens::{Token, caption, in_half_width, is_comment, tokens};
+use super::tokens::{Token, caption, in_half_width, quote, tokens};
+use super::typing::{nearest_rule, nearest_setting, nearest_word, suggesting};
 use crate::figure::{Reading, Row, Table, words};
+use crate::flaw::Flaw;
 use crate::sim::scenario::RuleName;
 
 /// The greatest length of a story's text.
@@ -17,16 +20,26 @@ const COLONS: [char; 2] = [':', '：'];
 
 #[derive(Default)]
 pub(super) struct Script {
+    /// The names of the first members, and then those of the spares.
     pub(super) names: Vec<String>,
+    pub(super) spares: usize,
     pub(super) table: Option<Table>,
     /// The number of the table's first line.
     pub(super) table_line: usize,
     pub(super) doubts: Vec<Text>,
     pub(super) first_index: usize,
-    /// Each changed rule, with the replicas that have it.
-    pub(super) rules: Vec<(RuleName, Group)>,
+    pub(super) rules: Vec<Rule>,
     pub(super) has_no_ops: bool,
+    pub(super) has_pre_vote: bool,
+    pub(super) checks_quorum: bool,
     pub(super) lines: Vec<Line>,
+}
+
+/// A changed rule.
+pub(super) struct Rule {
+    pub(super) name: RuleName,
+    pub(super) holders: Group,
+    pub(super) line: usize,
 }
 
 pub(super) struct Line {
@@ -40,6 +53,38 @@ pub(super) enum Setting {
     Replicas,
     Rule,
     NoOp,
+    Spares,
+    PreVote,
+    CheckQuorum,
+}
+
+/// A way to read a text. Links carry stories, so one that has a literal reading keeps it.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Manner {
+    /// `spares: 1 1` is a log, and `C.` is a name.
+    Literal,
+    /// Lines may be items of a list, and the later settings and verbs name no logs.
+    Liberal,
+}
+
+impl Manner {
+    fn line(self, line: &str) -> &str {
+        match self {
+            Self::Literal => line,
+            Self::Liberal => without_marker(line),
+        }
+    }
+
+    fn setting(self, line: &str) -> Option<(Setting, &str)> {
+        let (setting, value) = setting(line)?;
+        match (self, setting) {
+            (Self::Literal, Setting::Spares | Setting::PreVote | Setting::CheckQuorum) => None,
+            (Self::Liberal, _) if !value.contains(". ") => {
+                Some((setting, value.trim_end_matches(['.', '。'])))
+            }
+            _ => Some((setting, value)),
+        }
+    }
 }
 
 /// True if the text is more than a table of logs.
@@ -47,14 +92,18 @@ pub fn is_story(text: &str) -> bool {
     let text = normalised(text);
     let narrow = in_half_width(&text);
     // Full-width signs in a table's commands may look like an event once they are replaced.
-    has_story_lines(&text) || has_story_lines(&narrow) && Script::read(&narrow).is_ok()
+    has_story_lines(&text, Manner::Literal)
+        || has_story_lines(&narrow, Manner::Literal) && Script::read(&narrow).is_ok()
+        || has_story_lines(&narrow, Manner::Liberal)
+            && text.parse::<Table>().is_err()
+            && Script::read(&text).is_ok()
 }
 
-fn has_story_lines(text: &str) -> bool {
+fn has_story_lines(text: &str, manner: Manner) -> bool {
     // All lines of a table that is quoted in Markdown look like captions.
     let has_captions = lines(text).any(|(_, line)| caption(line).is_some());
     let mut others = lines(text).filter(|(_, line)| caption(line).is_none());
-    others.any(|(_, line)| has_captions || setting(line).is_some() || is_event(line))
+    others.any(|(_, line)| has_captions || manner.setting(line).is_some() || is_event(line, manner))
 }
 
 impl Script {
@@ -68,20 +117,40 @@ impl Script {
             )));
         }
         // A name or a value may hold full-width signs, so they are replaced only in a text that has no other reading.
-        Self::read_exactly(&text).or_else(|_| Self::read_exactly(&in_half_width(&text)))
+        let narrow = in_half_width(&text);
+        let read = |manner| {
+            Self::read_exactly(&text, manner).or_else(|_| Self::read_exactly(&narrow, manner))
+        };
+        read(Manner::Literal).or_else(|_| read(Manner::Liberal))
     }
 
-    fn read_exactly(text: &str) -> Result<Self, StoryError> {
+    /// True if any line passes the test.
+    pub(super) fn has(&self, test: fn(&Statement) -> bool) -> bool {
+        self.lines.iter().any(|line| test(&line.statement))
+    }
+
+    fn doubt(&mut self, line: usize, message: &Text) {
+        self.doubts.push(sentence!(error, line, message));
+    }
+
+    fn read_exactly(text: &str, manner: Manner) -> Result<Self, StoryError> {
         // The names come first, because all other lines need them.
         let mut script = Self {
             first_index: 1,
             ..Self::default()
         };
-        let (mut table, mut others) = (Vec::new(), Vec::new());
+        let (mut table, mut spares, mut others) = (Vec::new(), Vec::new(), Vec::new());
         let (mut has_begun, mut has_colons) = (false, false);
         for (number, line) in lines(text) {
-            match setting(line) {
-                Some((Setting::Replicas, names)) => script.read_names(names).map_err(at(number))?,
+            let line = manner.line(line);
+            match manner.setting(line) {
+                Some((Setting::Replicas, _)) if !script.names.is_empty() => {
+                    return Err(at(number)(sentence!(syntax_names_again)));
+                }
+                Some((Setting::Replicas, names)) => {
+                    script.read_names(number, names).map_err(at(number))?;
+                }
+                Some((Setting::Spares, names)) => spares.push((number, names)),
                 Some(_) => others.push((number, line)),
                 None if caption(line).is_some() => others.push((number, line)),
                 None => {
@@ -91,38 +160,70 @@ impl Script {
                             .split_whitespace()
                             .skip(1)
                             .any(|word| word.starts_with(char::is_alphabetic));
-                    has_begun |=
-                        is_event(line) || !is_row && (has_colons || !script.names.is_empty());
+                    has_begun |= is_event(line, manner)
+                        || !is_row && (has_colons || !script.names.is_empty());
                     has_colons |= line.contains(COLONS);
                     if has_begun { &mut others } else { &mut table }.push((number, line));
                 }
             }
         }
-        script.read_table(&table)?;
+        script.read_table(&table).map_err(|error| {
+            let setting = table.iter().find_map(|(_, line)| nearest_setting(line));
+            at(error.line)(suggesting(setting, error.text))
+        })?;
         if script.names.is_empty() {
             return Err(at(1)(sentence!(syntax_no_names)));
         }
-        for (number, line) in others {
-            script.read_line(number, line).map_err(at(number))?;
+        let members = script.names.len();
+        for (number, names) in spares {
+            script.read_names(number, names).map_err(at(number))?;
         }
+        script.spares = script.names.len() - members;
+        for (number, line) in others {
+            script.read_line(number, line, manner).map_err(|mistake| {
+                let line = question::parts(line).map_or(line, |(claim, _)| claim);
+                at(number)(suggesting(nearest_word(line, &script.names), mistake))
+            })?;
+        }
+        // This bug omits the no-op, so the cluster without it has one.
+        script.has_no_ops |= script
+            .rules
+            .iter()
+            .any(|rule| rule.name == RuleName::Flaw(Flaw::NoEntryAtStart));
         Ok(script)
     }
 
-    fn read_names(&mut self, text: &str) -> Result<(), Text> {
-        let words = tokens(text)?;
-        if !self.names.is_empty() {
-            return Err(sentence!(syntax_names_again));
-        }
-        if !(1..=REPLICAS_MAX).contains(&words.len()) {
+    fn read_names(&mut self, line: usize, text: &str) -> Result<(), Text> {
+        let (words, earlier) = (tokens(text)?, self.names.len());
+        if words.is_empty() || earlier + words.len() > REPLICAS_MAX {
             return Err(sentence!(syntax_replicas, most = REPLICAS_MAX));
         }
         if let [word] = &words[..]
             && !word.is_quoted
             && word.text.parse::<usize>().is_ok()
+            && self
+                .names
+                .first()
+                .is_none_or(|name| name.parse::<usize>().is_err())
         {
             return Err(sentence!(syntax_count_for_names));
         }
+        let shape = |word: &Token| {
+            [char::is_alphabetic, char::is_numeric].map(|kind| word.text.starts_with(kind))
+        };
+        if let Some(odd) = words
+            .iter()
+            .find(|word| !word.is_quoted && shape(word) != shape(&words[0]))
+        {
+            self.doubt(
+                line,
+                &sentence!(doubt_name, name = odd.text, count = words.len()),
+            );
+        }
         for Token { text, .. } in words {
+            if self.names[..earlier].contains(&text) {
+                return Err(sentence!(syntax_spare_is_member, text));
+            }
             if self.names.contains(&text) {
                 return Err(sentence!(syntax_name_twice, text));
             }
@@ -140,7 +241,7 @@ impl Script {
             && let Some(index) = first_line.to_ascii_lowercase().strip_prefix("first index:")
             && let Ok(index @ 1..=1_000) = index.trim().parse()
         {
-            self.first_index = index;
+            (self.first_index, self.table_line) = (index, first);
             return Ok(());
         }
         // Empty lines keep the numbers in errors and doubts those of the story.
@@ -149,16 +250,28 @@ impl Script {
             text.resize(number - 1, "");
             text.push(line);
         }
-        let Reading { mut table, doubts } =
-            text.join("\n").parse::<Reading>().map_err(|error| {
-                at(error.line.max(first))(sentence!(syntax_neither, reason = error.text))
-            })?;
+        let text = text.join("\n");
+        // A line such as `term: 4` needs no log, if the replicas have names.
+        let reading = text
+            .parse::<Reading>()
+            .or_else(|error| match self.names.first() {
+                Some(name) => format!("{text}\n{}: empty", quote(name))
+                    .parse()
+                    .map_err(|_| error),
+                None => Err(error),
+            });
+        let Reading { mut table, doubts } = reading.map_err(|error| {
+            let mistake = sentence!(syntax_neither, reason = error.text);
+            at(error.line.max(first))(mistake.then(sentence!(syntax_no_timers)))
+        })?;
         if let Some(row) = table
             .rows
             .iter()
             .find(|row| !self.names.is_empty() && !self.names.contains(&row.name))
         {
-            return Err(at(first)(sentence!(syntax_unnamed_log, name = row.name)));
+            return Err(at(first)(
+                sentence!(syntax_unnamed_log, name = row.name).then(sentence!(syntax_no_timers)),
+            ));
         }
         if !self.names.is_empty() {
             let row_of = |name: &String| {
@@ -173,7 +286,7 @@ impl Script {
             table.rows = self.names.iter().map(row_of).collect();
         }
         self.names = table.rows.iter().map(|row| row.name.clone()).collect();
-        self.doubts = doubts.iter().map(words::doubt).collect();
+        self.doubts.extend(doubts.iter().map(words::doubt));
         let unknown = table.rows.iter().filter(|row| row.log.is_none());
         self.doubts
             .extend(unknown.map(|row| sentence!(unknown_log, name = row.name)));
@@ -182,13 +295,24 @@ impl Script {
         Ok(())
     }
 
-    fn read_line(&mut self, number: usize, line: &str) -> Result<(), Text> {
-        match setting(line) {
-            Some((Setting::NoOp, value)) => match &tokens(value)?[..] {
-                [word] if word.is("yes/no") => self.has_no_ops = word.is("yes"),
-                _ => return Err(sentence!(syntax_no_op)),
-            },
-            Some((_, value)) => self.read_rules(&tokens(value)?)?,
+    fn read_line(&mut self, number: usize, line: &str, manner: Manner) -> Result<(), Text> {
+        match manner.setting(line) {
+            Some((Setting::Rule, value)) => self.read_rules(number, &tokens(value)?)?,
+            Some((setting, value)) => {
+                let (name, switch) = match setting {
+                    Setting::PreVote => ("pre-vote", &mut self.has_pre_vote),
+                    Setting::CheckQuorum => ("check-quorum", &mut self.checks_quorum),
+                    _ => ("no-op", &mut self.has_no_ops),
+                };
+                *switch = match &tokens(value)?[..] {
+                    [word] if word.is("yes/on/true") => true,
+                    [word] if word.is("no/off/false") => false,
+                    _ => return Err(sentence!(syntax_switch, name)),
+                };
+                if self.has(|statement| !matches!(statement, Statement::Caption(_))) {
+                    self.doubt(number, &sentence!(doubt_late_setting));
+                }
+            }
             None => {
                 let (statement, delivery) = match caption(line) {
                     Some(text) => (Statement::Caption(text), Delivery::default()),
@@ -207,7 +331,7 @@ impl Script {
         Ok(())
     }
 
-    fn read_rules(&mut self, words: &[Token]) -> Result<(), Text> {
+    fn read_rules(&mut self, line: usize, words: &[Token]) -> Result<(), Text> {
         let (rules, holders) = words.split_at(
             words
                 .iter()
@@ -225,11 +349,17 @@ impl Script {
         for Token { text, .. } in rules {
             let rule = RuleName::by_name(&text.to_ascii_lowercase())
                 .filter(|rule| !matches!(rule, RuleName::Variant(variant) if !variant.is_offered()))
-                .ok_or_else(|| sentence!(syntax_unknown_rule, text))?;
-            if self.rules.iter().any(|(known, _)| *known == rule) {
+                .ok_or_else(|| {
+                    suggesting(nearest_rule(text), sentence!(syntax_unknown_rule, text))
+                })?;
+            if self.rules.iter().any(|known| known.name == rule) {
                 return Err(sentence!(syntax_rule_twice, text));
             }
-            self.rules.push((rule, holders.clone()));
+            self.rules.push(Rule {
+                name: rule,
+                holders: holders.clone(),
+                line,
+            });
         }
         Ok(())
     }
@@ -242,13 +372,16 @@ pub(super) fn setting(line: &str) -> Option<(Setting, &str)> {
         "replicas" | "servers" => Setting::Replicas,
         "bug" | "bugs" | "rule" | "rules" => Setting::Rule,
         "no-op" | "no-ops" | "noop" => Setting::NoOp,
+        "spares" | "spare" => Setting::Spares,
+        "pre-vote" | "prevote" | "pre_vote" | "pre vote" => Setting::PreVote,
+        "check-quorum" | "checkquorum" | "check_quorum" | "check quorum" => Setting::CheckQuorum,
         _ => return None,
     };
     Some((setting, value))
 }
 
 /// True if the line has a verb, and that verb is neither in the name of a log nor in one of its commands.
-fn is_event(line: &str) -> bool {
+fn is_event(line: &str, manner: Manner) -> bool {
     let line = question::parts(line).map_or(line, |(claim, _)| claim);
     let line = line.split_once(" # ").map_or(line, |(before, _)| before);
     let (start, log) = line.split_once(COLONS).unwrap_or((line, "none"));
@@ -256,32 +389,16 @@ fn is_event(line: &str) -> bool {
         .trim()
         .starts_with(|next: char| next.is_ascii_digit() || next == '?')
         || log.trim().starts_with("empty");
-    let has_verb =
-        |text: &str| tokens(text.trim_end_matches(['.', '。'])).is_ok_and(|words| has_verb(&words));
+    let has_verb = |text: &str| {
+        tokens(text.trim_end_matches(['.', '。']))
+            .is_ok_and(|words| has_verb(&words, manner == Manner::Liberal))
+    };
     // A colon without a space after it is part of a name, such as `host:80`.
     if log.starts_with(' ') && tokens(start).is_ok() {
         !is_log && has_verb(start)
     } else {
         !line.starts_with('|') && has_verb(line)
     }
-}
-
-fn normalised(text: &str) -> String {
-    text.replace("\r\n", "\n")
-        .replace('\r', "\n")
-        .replace(['\u{feff}', '\u{200b}'], "")
-}
-
-/// Iterates over the lines with their numbers, without comments and the fence or tag around a pasted story.
-fn lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
-    let is_wrapping = |line: &str| {
-        ["```", "~~~", "<raft-", "</raft-", "<pre>", "</pre>"]
-            .iter()
-            .any(|start| line.starts_with(start))
-    };
-    (1..)
-        .zip(text.lines().map(str::trim))
-        .filter(move |(_, line)| !line.is_empty() && !is_comment(line) && !is_wrapping(line))
 }
 
 fn at(line: usize) -> impl Fn(Text) -> StoryError {

@@ -1,6 +1,8 @@
 //! Helps an author who is typing: completes a line, and finds the word that a typing error stands for.
 //! Both take their words from the grammar's patterns.
 
+use raftarium_sentence::{Text, sentence};
+
 use super::grammar::{Statement, patterns, statement};
 use super::script::Script;
 use super::tokens::{Token, quote, tokens};
@@ -8,7 +10,14 @@ use crate::flaw::Flaw;
 use crate::raft::variant::Variant;
 
 /// The lines that the grammar reads without a pattern.
-const OTHER_PATTERNS: [&str; 6] = ["split @@ [| @@]", "replicas: $", "spares: $", "bug:/rule: ! [at @@]", "no-op:/check-quorum: yes/no", "pre-vote: yes/no"];
+const OTHER_PATTERNS: [&str; 6] = [
+    "split @@ [| @@]",
+    "replicas: $",
+    "spares: $",
+    "bug:/rule: ! [at @@]",
+    "no-op:/check-quorum: yes/no",
+    "pre-vote: yes/no",
+];
 const ENDINGS: [&str; 5] = ["once", "lost", "delayed", "reply lost", "reply delayed"];
 /// A longer line gets no help, because each of its words is tried in turn.
 const WORDS_MAX: usize = 40;
@@ -21,42 +30,87 @@ pub fn completions(text: &str) -> Vec<String> {
     let is_question = body.len() < line.trim_start().len();
     let partial = body.rsplit([' ', ',']).next().unwrap_or_default();
     let typed = &body[..body.len() - partial.len()];
-    let Some(words) = tokens(typed).ok().filter(|words| words.len() < WORDS_MAX && !body.contains("# ")) else {
+    let Some(words) = tokens(typed)
+        .ok()
+        .filter(|words| words.len() < WORDS_MAX && !body.contains("# "))
+    else {
         return Vec::new();
     };
     let mut phrases = Vec::new();
     for pattern in patterns().chain(OTHER_PATTERNS) {
-        let is_claim = || matches!(statement(&sample(pattern), &["A".into()]), Ok((Statement::Claim(_), _)));
+        let is_claim = || {
+            matches!(
+                statement(&sample(pattern), &["A".into()]),
+                Ok((Statement::Claim(_), _))
+            )
+        };
         if !is_question || is_claim() {
-            Completer { names, partial, phrases: &mut phrases }.follow(pattern, &words);
+            Completer {
+                names,
+                partial,
+                phrases: &mut phrases,
+            }
+            .follow(pattern, &words);
         }
     }
-    let takes = |ending: &&str| ending.starts_with(partial) && statement(&format!("{typed}{ending}"), names).is_ok_and(|(_, delivery)| delivery.once);
+    let takes = |ending: &&str| {
+        ending.starts_with(partial)
+            && statement(&format!("{typed}{ending}"), names)
+                .is_ok_and(|(_, delivery)| delivery.once)
+    };
     phrases.extend(ENDINGS.into_iter().filter(takes).map(String::from));
     let mut lines = Vec::new();
     for phrase in phrases {
         let longer = format!("{}{phrase}", &line[..line.len() - partial.len()]);
-        if longer.trim_end() != line && lines.iter().all(|known: &String| known.trim_end() != longer.trim_end()) {
+        if longer.trim_end() != line
+            && lines
+                .iter()
+                .all(|known: &String| known.trim_end() != longer.trim_end())
+        {
             lines.push(longer);
         }
     }
     lines
 }
 
+/// Begins the description of a mistake with the word that may be meant.
+pub(super) fn suggesting(word: Option<String>, mistake: Text) -> Text {
+    match word {
+        Some(word) => sentence!(syntax_nearest, word).then(mistake),
+        None => mistake,
+    }
+}
+
 /// Returns the keyword or name that makes a line understood, if it replaces a similar word.
 pub(super) fn nearest_word(line: &str, names: &[String]) -> Option<String> {
-    let keywords = patterns().chain(OTHER_PATTERNS).chain(ENDINGS).flat_map(|pattern| pattern.split([' ', '/', '[', ']']));
-    let known: Vec<&str> = keywords.chain(["all"]).chain(names.iter().map(String::as_str)).collect();
+    let keywords = patterns()
+        .chain(OTHER_PATTERNS)
+        .chain(ENDINGS)
+        .flat_map(|pattern| pattern.split([' ', '/', '[', ']']));
+    let known: Vec<&str> = keywords
+        .chain(["all"])
+        .chain(names.iter().map(String::as_str))
+        .collect();
     let words: Vec<&str> = line.split([' ', ',']).take(WORDS_MAX).collect();
-    (0..words.len()).filter(|&at| !known.contains(&words[at])).find_map(|at| {
-        let mends = |word: &str| statement(&[&words[..at], &[word], &words[at + 1..]].concat().join(" "), names).is_ok();
-        nearest(words[at], &known, &mends)
-    })
+    (0..words.len())
+        .filter(|&at| !known.contains(&words[at]))
+        .find_map(|at| {
+            let mends = |word: &str| {
+                statement(
+                    &[&words[..at], &[word], &words[at + 1..]].concat().join(" "),
+                    names,
+                )
+                .is_ok()
+            };
+            nearest(words[at], &known, &mends)
+        })
 }
 
 /// Returns the setting, such as `replicas:`, with which a line nearly begins.
 pub(super) fn nearest_setting(line: &str) -> Option<String> {
-    let words = OTHER_PATTERNS.iter().flat_map(|pattern| pattern.split([' ', '/']));
+    let words = OTHER_PATTERNS
+        .iter()
+        .flat_map(|pattern| pattern.split([' ', '/']));
     let settings: Vec<&str> = words.filter_map(|word| word.strip_suffix(':')).collect();
     nearest(line.split_once(':')?.0.trim(), &settings, &|_| true)
 }
@@ -70,13 +124,21 @@ pub(super) fn nearest_rule(name: &str) -> Option<String> {
 fn nearest(typed: &str, known: &[&str], fits: &dyn Fn(&str) -> bool) -> Option<String> {
     let typed = typed.to_ascii_lowercase();
     (1..=(typed.chars().count() / 3).min(2)).find_map(|slips| {
-        let is_near = |word: &str| word.len().abs_diff(typed.len()) <= slips && strsim::osa_distance(&typed, &word.to_ascii_lowercase()) == slips;
-        known.iter().find(|word| is_near(word) && fits(word)).map(ToString::to_string)
+        let is_near = |word: &str| {
+            word.len().abs_diff(typed.len()) <= slips
+                && strsim::osa_distance(&typed, &word.to_ascii_lowercase()) == slips
+        };
+        known
+            .iter()
+            .find(|word| is_near(word) && fits(word))
+            .map(ToString::to_string)
     })
 }
 
 fn rule_names() -> Vec<&'static str> {
-    let variants = Variant::all().filter(|variant| variant.is_offered()).map(Variant::name);
+    let variants = Variant::all()
+        .filter(|variant| variant.is_offered())
+        .map(Variant::name);
     Flaw::all().map(Flaw::name).chain(variants).collect()
 }
 
@@ -92,7 +154,9 @@ fn names_in(text: &str) -> Vec<String> {
 /// Iterates over the items of a pattern that are not optional, with the first of each item's words.
 fn required(pattern: &str) -> impl Iterator<Item = &str> {
     let outside = pattern.split(']').filter_map(|part| part.split('[').next());
-    outside.flat_map(str::split_whitespace).filter_map(|item| item.split('/').next())
+    outside
+        .flat_map(str::split_whitespace)
+        .filter_map(|item| item.split('/').next())
 }
 
 fn is_placeholder(item: &str) -> bool {
@@ -128,7 +192,10 @@ impl Completer<'_> {
         let Some((first, rest)) = words.split_first() else {
             return self.offer(item, after);
         };
-        let is_name = self.names.iter().any(|name| name.eq_ignore_ascii_case(&first.text));
+        let is_name = self
+            .names
+            .iter()
+            .any(|name| name.eq_ignore_ascii_case(&first.text));
         match item {
             "@@" if is_name => {
                 self.follow(after, rest);
@@ -150,23 +217,39 @@ impl Completer<'_> {
 
     fn offer(&mut self, item: &str, after: &str) {
         let partial = self.partial.trim_start_matches('"').to_ascii_lowercase();
-        let fits = |word: &&str| !word.is_empty() && word.to_ascii_lowercase().starts_with(&partial);
-        let space = if required(after).next().is_some() { " " } else { "" };
+        let fits =
+            |word: &&str| !word.is_empty() && word.to_ascii_lowercase().starts_with(&partial);
+        let space = if required(after).next().is_some() {
+            " "
+        } else {
+            ""
+        };
         let written = |name: &str| match tokens(name).as_deref() {
             Ok([word]) if word.text == name => format!("{name}{space}"),
             _ => quote(name) + space,
         };
         match item {
             "@" | "@@" => {
-                let names = self.names.iter().map(String::as_str).chain((item == "@@").then_some("all"));
+                let names = self
+                    .names
+                    .iter()
+                    .map(String::as_str)
+                    .chain((item == "@@").then_some("all"));
                 self.phrases.extend(names.filter(fits).map(written));
             }
-            "!" => self.phrases.extend(rule_names().into_iter().filter(fits).map(written)),
+            "!" => self
+                .phrases
+                .extend(rule_names().into_iter().filter(fits).map(written)),
             _ if is_placeholder(item) => {}
             _ => self.phrases.extend(item.split('/').find(fits).map(|word| {
                 let words = required(after).take_while(|item| !is_placeholder(item));
                 let end = required(after).any(is_placeholder).then_some("");
-                [word].into_iter().chain(words).chain(end).collect::<Vec<_>>().join(" ")
+                [word]
+                    .into_iter()
+                    .chain(words)
+                    .chain(end)
+                    .collect::<Vec<_>>()
+                    .join(" ")
             })),
         }
     }

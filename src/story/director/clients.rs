@@ -9,11 +9,12 @@ use super::{Director, Outcome};
 use crate::figure::assignment;
 use crate::figure::labels::entries;
 use crate::kv::{Answer, ClientId, Operation};
-use crate::raft::{Replica, ReplicaId};
+use crate::raft::ReplicaId;
 use crate::sim::action::Action;
 use crate::sim::scenario::ReadMode;
 use crate::sim::view::{BodyView, ClientBodyView, Endpoint, EntryView, MessageView};
 use crate::story::MessageFate;
+use crate::story::grammar::Claim;
 
 /// The earlier clients stay free for a reader who takes over.
 const FIRST_CLIENT: usize = 4;
@@ -40,6 +41,8 @@ enum State {
     Waiting,
     /// No answer will come, unless the client retries.
     Failed,
+    /// The replica has turned the request away, with this sentence.
+    Refused(Text),
     Answered(Answer),
 }
 
@@ -82,6 +85,13 @@ impl Director<'_> {
         command: Option<&str>,
     ) -> Outcome {
         let last = self.leading(leader)?.log().last_index().0;
+        if let Some(to) = self.successor(leader) {
+            return Err(sentence!(
+                is_handing_over,
+                name = self.name(leader),
+                other = self.name(to)
+            ));
+        }
         if count > 0 {
             self.narrate(sentence!(
                 appends,
@@ -120,8 +130,10 @@ impl Director<'_> {
     ) -> Outcome {
         self.running(at)?;
         let is_meant = |request: &Request| {
-            matches!(request.state, State::Waiting | State::Failed)
-                && operation.is_none_or(|wanted| *wanted == request.operation)
+            matches!(
+                request.state,
+                State::Waiting | State::Failed | State::Refused(_)
+            ) && operation.is_none_or(|wanted| *wanted == request.operation)
         };
         let number = self
             .requests
@@ -182,13 +194,21 @@ impl Director<'_> {
                 ),
                 Some(_) => (sentence!(label_ok), sentence!(answers_saved, name, command)),
                 None => (
-                    sentence!(label_not_leader),
+                    if self.leads(*at) {
+                        sentence!(label_refused)
+                    } else {
+                        sentence!(label_not_leader)
+                    },
                     self.turned_away(&self.requests[number]),
                 ),
             };
             self.show_as(&message, command.to_text(), label, fate);
-            self.narrate(sentence);
-            self.requests[number].state = State::Failed;
+            self.narrate(sentence.clone());
+            self.requests[number].state = if answer.is_some() {
+                State::Failed
+            } else {
+                State::Refused(sentence)
+            };
             // A redirect is only shown, because the simulator's client would follow it.
             if fate == MessageFate::Lost {
                 self.narrate(sentence!(answer_lost));
@@ -252,32 +272,63 @@ impl Director<'_> {
             .collect()
     }
 
-    /// Checks that the latest read has this answer or, for `None`, that it waits. The error describes the read.
-    pub(super) fn check_read(&self, expected: Option<Answer>) -> Outcome {
-        let read = self
-            .requests
-            .iter()
-            .rfind(|request| request.is_read())
-            .ok_or_else(|| sentence!(no_read))?;
+    /// Checks a claim about the latest read, and describes that read.
+    pub(super) fn check_read(&self, claim: &Claim) -> (bool, Text) {
+        let Some(read) = self.latest_read() else {
+            return (false, sentence!(no_read));
+        };
         let (name, command) = (self.name(read.at), &read.label);
-        let expected = expected.map_or(State::Waiting, State::Answered);
         match &read.state {
-            state if *state == expected => Ok(()),
-            State::Answered(Answer::Value { value: Some(value) }) => {
-                Err(sentence!(answers_value, name, command, value))
-            }
-            State::Answered(_) => Err(sentence!(answers_nothing, name, command)),
-            State::Waiting => Err(self.why_waiting(read)),
-            State::Failed | State::Unseen => Err(sentence!(gets_no_answer, command)),
+            State::Answered(Answer::Value { value }) => (
+                matches!(claim, Claim::ReadReturns(claimed) if claimed == value),
+                match value {
+                    Some(value) => sentence!(answers_value, name, command, value),
+                    None => sentence!(answers_nothing, name, command),
+                },
+            ),
+            State::Waiting => (matches!(claim, Claim::ReadWaits), self.why_waiting(read)),
+            State::Refused(reason) => (matches!(claim, Claim::ReadRefused), reason.clone()),
+            _ => (false, sentence!(gets_no_answer, command)),
         }
     }
 
-    /// Returns an entry's command as the author wrote it.
+    fn latest_read(&self) -> Option<&Request> {
+        self.requests.iter().rfind(|request| request.is_read())
+    }
+
+    /// Returns a key of another request that differs from the latest read's only in its letter case.
+    pub(super) fn misspelt_key(&self) -> Option<&str> {
+        let read = self.latest_read()?.operation.key();
+        let shown = self
+            .requests
+            .iter()
+            .filter(|request| request.state != State::Unseen);
+        shown
+            .map(|request| request.operation.key())
+            .find(|key| *key != read && key.eq_ignore_ascii_case(read))
+    }
+
+    pub(super) fn was_requested(&self, operation: &Operation) -> bool {
+        self.requests
+            .iter()
+            .any(|request| request.operation == *operation)
+    }
+
+    pub(super) fn has_put_before(&self, index: u64) -> bool {
+        self.requests
+            .iter()
+            .any(|request| request.state != State::Unseen && (1..index).contains(&request.index))
+    }
+
+    /// Returns an entry's command as the author wrote it, or the label of its configuration.
     pub(super) fn command_of(&self, entry: &EntryView) -> Text {
-        entry.command.as_ref().map_or_else(
-            || sentence!(label_no_op),
-            |command| self.command_by(command.client).to_text(),
-        )
+        if let Some(command) = &entry.command {
+            return self.command_by(command.client).to_text();
+        }
+        let known = self.configuration_labels.iter().rfind(|(at, _)| {
+            entry.membership.is_some() && (at.term, at.index) == (entry.term, entry.index)
+        });
+        known.map_or_else(|| sentence!(label_no_op), |(_, label)| label.clone())
     }
 
     pub(super) fn command_by(&self, client: ClientId) -> &str {
@@ -329,7 +380,7 @@ impl Director<'_> {
             self.event.sentences.insert(sentences, sentence);
         } else if !self.leads(at) {
             self.requests[number].index = 0;
-        } else if !self.requests[number].is_read() {
+        } else if !self.requests[number].is_read() && self.successor(at).is_none() {
             self.narrate(sentence!(already_appended, name = self.name(at)));
         }
         Ok(())
@@ -337,7 +388,10 @@ impl Director<'_> {
 
     fn turned_away(&self, request: &Request) -> Text {
         let (name, command) = (self.name(request.at), &request.label);
-        match self.running(request.at).ok().and_then(Replica::leader) {
+        if let Some(to) = self.successor(request.at) {
+            return sentence!(is_handing_over, name, other = self.name(to));
+        }
+        match self.trusted_leader(request.at) {
             _ if request.index > 0 => sentence!(no_longer_leads, name, command),
             Some(leader) => sentence!(redirects, name, command, other = self.name(leader)),
             None => sentence!(turns_away, name, command),
@@ -351,7 +405,7 @@ impl Director<'_> {
             index,
             ..
         } = request;
-        let (name, majority) = (self.name(*at), self.majority());
+        let name = self.name(*at);
         if request.is_read() {
             return if self.has_own_commit(*at) {
                 sentence!(waits_for_round, command, name)
@@ -359,12 +413,12 @@ impl Director<'_> {
                 sentence!(waits_for_own_commit, command, name)
             };
         }
-        match self.copies(*at, *index) {
-            count if count < majority => {
-                sentence!(waits_for_copies, command, name, count, majority)
-            }
-            _ => sentence!(waits_for_commit, command, name),
+        let tally = self.copies(*at, *index);
+        if tally.is_enough() {
+            return sentence!(waits_for_commit, command, name);
         }
+        let (count, majority) = (tally.count, tally.majority);
+        tally.explained(sentence!(waits_for_copies, command, name, count, majority))
     }
 }
 

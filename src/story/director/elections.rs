@@ -4,33 +4,39 @@ use raftarium_sentence::{Join, Text, sentence};
 
 use super::messages::replica_at;
 use super::{Director, Outcome};
-use crate::raft::rules::{Voter, decide_vote_by};
-use crate::raft::variant::Variant;
-use crate::raft::{Position, ReplicaId, Role, VoteDecision, VotePurpose};
+use crate::raft::{Candidate, ReplicaId, Role};
 use crate::sim::action::Action;
-use crate::sim::property::harm::{HarmKind, HarmReport};
-use crate::sim::view::{MessageKind, MessageView};
+use crate::sim::scenario::Protocol;
+use crate::sim::view::{MessageKind, MessageView, RoleKind};
 use crate::story::MessageFate;
 use crate::story::grammar::Delivery;
 
-/// A replica's latest vote. The director remembers it, because a replica with a bug may not.
-pub(super) struct Vote {
-    voter: ReplicaId,
-    term: u64,
-    candidate: ReplicaId,
-}
-
 impl Director<'_> {
-    /// Lets a replica time out once, or until it reaches `term`.
-    pub(super) fn time_out(&mut self, id: ReplicaId, term: Option<u64>) -> Outcome {
+    /// Lets a replica time out `count` times, or until it reaches `term`.
+    pub(super) fn time_out(&mut self, id: ReplicaId, term: Option<u64>, count: u64) -> Outcome {
         let own = self.running(id)?.term().0;
-        let (name, term) = (self.name(id), term.unwrap_or(own + 1));
+        let is_jump = term.is_some_and(|term| term > own + 1);
+        let (name, term) = (self.name(id), term.unwrap_or(own + count));
         if self.leads(id) {
             return Err(sentence!(still_leads, name, term = own));
         }
         if term <= own {
             return Err(sentence!(term_passed, name, term = own));
         }
+        if !self.protocol().pre_vote {
+            return self.campaign_until(id, term);
+        }
+        if is_jump {
+            return Err(sentence!(pre_vote_keeps_term, name));
+        }
+        self.narrate(sentence!(starts_pre_vote, name, count, term = own));
+        self.remark(id, sentence!(label_timeout));
+        // Further timeouts change nothing.
+        self.expire_timer(id)
+    }
+
+    fn campaign_until(&mut self, id: ReplicaId, term: u64) -> Outcome {
+        let (name, own) = (self.name(id), self.term(id));
         self.narrate(if term == own + 1 {
             sentence!(times_out, name, term)
         } else {
@@ -44,23 +50,47 @@ impl Director<'_> {
                 self.act(Action::Restart { replica })?;
                 self.event.sentences.truncate(sentences);
             }
+            self.expire_timer(id)?;
+        }
+        Ok(())
+    }
+
+    fn expire_timer(&mut self, id: ReplicaId) -> Outcome {
+        self.waiting
+            .vote_requests
+            .retain(|request| replica_at(request.from) != id);
+        self.drop_unused()?;
+        let before = self.term(id);
+        let sent = self.act(Action::TimeOut { replica: id.into() })?;
+        if self.term(id) > before {
+            self.note_vote(id, self.term(id), id);
+        } else if self.role(id) == Some(RoleKind::Follower) {
+            self.event.sentences.pop();
+            return Err(
+                sentence!(cannot_campaign, name = self.name(id)).then(self.configuration_fact(id))
+            );
+        }
+        self.keep_vote_requests(id, &sent);
+        Ok(())
+    }
+
+    /// Keeps the requests among a replica's new messages, in place of its earlier ones. Returns true if there are any.
+    pub(super) fn keep_vote_requests(&mut self, id: ReplicaId, sent: &[MessageView]) -> bool {
+        let asks = |message: &&MessageView| {
+            matches!(
+                message.kind,
+                MessageKind::RequestVote | MessageKind::RequestPreVote
+            )
+        };
+        let mut requests = sent.iter().filter(asks).peekable();
+        let has_requests = requests.peek().is_some();
+        if has_requests {
             self.waiting
                 .vote_requests
                 .retain(|request| replica_at(request.from) != id);
-            self.drop_unused()?;
-            let requests = self.act(Action::TimeOut { replica })?;
-            self.waiting.vote_requests.extend(
-                requests
-                    .iter()
-                    .filter(|request| request.kind == MessageKind::RequestVote),
-            );
+            self.waiting.vote_requests.extend(requests);
         }
-        self.note_vote(Vote {
-            voter: id,
-            term,
-            candidate: id,
-        });
-        Ok(())
+        has_requests
     }
 
     /// Delivers a candidate's requests and their answers. Returns the sentences about the voters.
@@ -71,7 +101,7 @@ impl Director<'_> {
         delivery: Delivery,
     ) -> Outcome<Vec<Text>> {
         self.running(candidate)?;
-        let voters = self.receivers(candidate, voters, delivery.request)?;
+        let voters = self.receivers(candidate, voters, delivery.request, true)?;
         if voters.is_empty() {
             self.narrate(sentence!(reaches_nobody, name = self.name(candidate)));
             self.remark(candidate, sentence!(label_reaches_nobody));
@@ -86,13 +116,22 @@ impl Director<'_> {
                 message: request.id,
             })?);
         }
-        self.narrate(sentence!(
-            asks,
-            name = self.name(candidate),
-            names = self.names(&voters)
-        ));
+        if delivery.request == MessageFate::Arrives {
+            self.end_trust(&copies)?;
+        }
+        let (name, names) = (self.name(candidate), self.names(&voters));
+        let is_pre_vote = copies
+            .iter()
+            .any(|copy| copy.kind == MessageKind::RequestPreVote);
+        self.narrate(if is_pre_vote {
+            sentence!(asks_pre_vote, name, names)
+        } else {
+            sentence!(asks, name, names)
+        });
         let sentences = self.exchange(&copies, delivery)?;
-        self.event.sentences.extend(self.tally(candidate));
+        if is_pre_vote == self.is_pre_candidate(candidate) {
+            self.event.sentences.extend(self.vote_count(candidate));
+        }
         Ok(sentences)
     }
 
@@ -105,7 +144,7 @@ impl Director<'_> {
         wins: bool,
     ) -> Outcome {
         let own = self.running(candidate)?.term().0;
-        let voters = self.receivers(candidate, named, MessageFate::Arrives)?;
+        let voters = self.receivers(candidate, named, MessageFate::Arrives, true)?;
         // An election that has begun continues, unless it is to be won and a voter has used its term for another.
         let is_open = self.votes_of(candidate).is_some()
             && voters
@@ -116,23 +155,40 @@ impl Director<'_> {
             self.term(voter) < own
                 || self.term(voter) == own && vote.is_none_or(|other| other == candidate)
         };
-        if !is_open || !term.map_or(!wins || voters.iter().all(is_free), |term| term == own) {
-            let highest = voters
-                .iter()
-                .map(|&voter| self.term(voter))
-                .fold(own, u64::max);
-            self.time_out(candidate, term.or(Some(highest + 1)))?;
+        let highest = voters
+            .iter()
+            .map(|&voter| self.term(voter))
+            .fold(own, u64::max);
+        let (open_term, can_win) = if self.is_pre_candidate(candidate) {
+            (own + 1, highest == own)
+        } else {
+            (own, voters.iter().all(is_free))
+        };
+        if !is_open || !term.map_or(!wins || can_win, |term| term == open_term) {
+            let has_pre_vote = self.protocol().pre_vote;
+            let term = term.unwrap_or(1 + if has_pre_vote && !wins { own } else { highest });
+            if has_pre_vote && wins && term > own + 1 && !self.leads(candidate) {
+                self.skip_terms(candidate, term - 1)?;
+            }
+            self.time_out(candidate, Some(term), 1)?;
             self.end_event();
         }
-        let mut reasons = if self.script.names.len() > 1 {
-            self.ask(candidate, named, Delivery::default())?
-        } else {
-            Vec::new()
-        };
+        let (mut reasons, began_with_pre_vote) = (Vec::new(), self.is_pre_candidate(candidate));
+        if self
+            .configuration(candidate)
+            .all_voters()
+            .any(|id| id != candidate)
+        {
+            reasons = self.ask(candidate, named, Delivery::default())?;
+        }
+        if began_with_pre_vote && self.role(candidate) == Some(RoleKind::Candidate) {
+            self.end_event();
+            reasons = self.ask(candidate, named, Delivery::default())?;
+        }
         let name = self.name(candidate);
         match (wins, self.leads(candidate)) {
             (true, false) => {
-                reasons.extend(self.tally(candidate));
+                reasons.extend(self.vote_count(candidate));
                 Err(sentence!(
                     cannot_win,
                     name,
@@ -140,94 +196,76 @@ impl Director<'_> {
                 ))
             }
             (false, true) => Err(sentence!(does_not_lose, name)),
-            _ => Ok(()),
-        }
-    }
-
-    /// Describes a refusal or a second vote.
-    pub(super) fn describe_vote(
-        &mut self,
-        request: &MessageView,
-        theirs: Position,
-        reply: &MessageView,
-    ) {
-        let (candidate, id, term) = (
-            replica_at(request.from),
-            replica_at(request.to),
-            request.term,
-        );
-        if reply.kind == MessageKind::VoteGranted {
-            return self.note_vote(Vote {
-                voter: id,
-                term: term.0,
-                candidate,
-            });
-        }
-        let Ok(replica) = self.running(id) else {
-            return;
-        };
-        // A refusal changes nothing that the rule looks at, so the rule gives the same reason again.
-        let ours = replica.log().last();
-        let voter = Voter {
-            term: replica.term(),
-            voted_for: replica.voted_for(),
-            last_log: ours,
-            flaw: None,
-        };
-        let by_length = ours.term == theirs.term
-            || theirs.index.0 == 0
-            || replica.flaws().has_variant(Variant::LongestLogWins);
-        let (name, other) = (self.name(id), self.name(candidate));
-        let (reason, sentence) = match decide_vote_by(
-            replica.flaws(),
-            &voter,
-            candidate,
-            term,
-            theirs,
-            VotePurpose::Election,
-        ) {
-            VoteDecision::OlderTerm { current: term } => (
-                sentence!(reason_later_term, term),
-                sentence!(refuses_older_term, name, term),
-            ),
-            VoteDecision::AlreadyVoted { candidate } => {
-                let other = self.name(candidate);
-                let sentence = if candidate == id {
-                    sentence!(refuses_as_candidate, name, term)
-                } else {
-                    sentence!(refuses_second_vote, name, other, term)
+            (true, true) => {
+                let term = self.term(candidate);
+                let helps = |id| {
+                    self.votes_by(id, term).any(|other| other == candidate)
+                        && self.reaches(id, candidate).is_ok()
                 };
-                (sentence!(reason_voted, name = other), sentence)
+                let others = self.or_those(&[], &|id| {
+                    named.contains(&id) && id != candidate && !helps(id)
+                });
+                if !others.is_empty() {
+                    let reasons = Text::list(Join::Sentences, reasons);
+                    self.doubt(&sentence!(
+                        doubt_refuser,
+                        name,
+                        names = self.names(&others),
+                        reasons
+                    ));
+                }
+                Ok(())
             }
-            _ if by_length => (
-                sentence!(reason_longer_log),
-                sentence!(refuses_shorter_log, name, other),
-            ),
-            _ => {
-                let (term, other_term) = (ours.term, theirs.term);
-                let sentence = sentence!(refuses_older_log, name, other, term, other_term);
-                (sentence!(reason_newer_log), sentence)
-            }
-        };
-        self.last_shown().refusal = Some(reason);
-        self.narrate(sentence);
+            (false, false) => Ok(()),
+        }
     }
 
-    /// Returns the number of a replica's votes, if it is a candidate.
+    /// Takes a replica through elections without a result. It must win the next pre-vote, so theirs are left out.
+    fn skip_terms(&mut self, id: ReplicaId, term: u64) -> Outcome {
+        let (replica, protocol) = (Some(id), self.protocol());
+        self.act(Action::SetProtocol {
+            replica,
+            protocol: Protocol {
+                pre_vote: false,
+                ..protocol
+            },
+        })?;
+        self.campaign_until(id, term)?;
+        self.act(Action::SetProtocol { replica, protocol })?;
+        if self.leads(id) {
+            self.crash(&[id])?;
+            self.restart(&[id])?;
+        }
+        self.end_event();
+        Ok(())
+    }
+
+    /// Returns the number of a replica's votes, if it is a candidate or a pre-candidate.
     pub(super) fn votes_of(&self, id: ReplicaId) -> Option<usize> {
+        Some(self.candidacy(id)?.votes.len())
+    }
+
+    /// Returns a sentence about a candidate's votes.
+    pub(super) fn vote_count(&self, id: ReplicaId) -> Option<Text> {
+        let votes = &self.candidacy(id)?.votes;
+        let tally = self.tally(id, &|voter| votes.contains(&voter));
+        let (name, count, majority) = (self.name(id), tally.count, tally.majority);
+        Some(tally.explained(if self.is_pre_candidate(id) {
+            sentence!(pre_vote_tally, name, count, majority)
+        } else {
+            sentence!(tally, name, count, majority)
+        }))
+    }
+
+    fn candidacy(&self, id: ReplicaId) -> Option<&Candidate> {
         match self.world.running_replica(id)?.role() {
-            Role::Candidate(candidate) => Some(candidate.votes.len()),
+            Role::PreCandidate(candidate) | Role::Candidate(candidate) => Some(candidate),
             _ => None,
         }
     }
 
-    fn tally(&self, candidate: ReplicaId) -> Option<Text> {
-        Some(sentence!(
-            tally,
-            name = self.name(candidate),
-            count = self.votes_of(candidate)?,
-            majority = self.majority()
-        ))
+    fn is_pre_candidate(&self, id: ReplicaId) -> bool {
+        self.role(id) == Some(RoleKind::PreCandidate)
     }
 
     fn vote_request(&self, candidate: ReplicaId, voter: ReplicaId) -> Option<MessageView> {
@@ -235,28 +273,5 @@ impl Director<'_> {
         requests.find(|request| {
             replica_at(request.from) == candidate && replica_at(request.to) == voter
         })
-    }
-
-    fn note_vote(&mut self, vote: Vote) {
-        let conflicts = |first: &&Vote| {
-            first.voter == vote.voter
-                && first.term == vote.term
-                && first.candidate != vote.candidate
-        };
-        if let Some(first) = self.votes.iter().find(conflicts) {
-            let (first, second) = (self.name(first.candidate), self.name(vote.candidate));
-            let text = sentence!(
-                votes_twice,
-                name = self.name(vote.voter),
-                term = vote.term,
-                first,
-                second
-            );
-            self.narrate(text.clone());
-            let harm = HarmReport::new(HarmKind::TwoVotes, text, &[vote.voter], None);
-            self.note_harm(harm);
-        }
-        self.votes.retain(|earlier| earlier.voter != vote.voter);
-        self.votes.push(vote);
     }
 }

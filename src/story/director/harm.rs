@@ -11,8 +11,40 @@ use crate::sim::violation::Violation;
 use crate::story::StoryPerformance;
 
 impl Director<'_> {
-    pub(super) fn describe_notice(&mut self, notice: &TraceEvent) {
+    pub(super) fn describe_notices(&mut self) {
+        self.refusal = None;
+        let notices = self.world.take_notices();
+        // The world reports a commit last, but a next configuration and a removed leader's end follow from it.
+        let commit = notices.iter().find_map(|notice| match notice.what {
+            TraceEvent::Committed { commit_index, .. } => Some(commit_index),
+            _ => None,
+        });
+        let follows = |what: &TraceEvent| {
+            commit.is_some_and(|index| match what {
+                TraceEvent::MembershipAppended { membership, .. } => membership.index > index,
+                other => matches!(other, TraceEvent::SteppedDown { .. }),
+            })
+        };
+        for is_late in [false, true] {
+            for notice in notices
+                .iter()
+                .filter(|notice| follows(&notice.what) == is_late)
+            {
+                self.describe_notice(&notice.what);
+            }
+        }
+    }
+
+    fn describe_notice(&mut self, notice: &TraceEvent) {
         let sentence = match *notice {
+            TraceEvent::MembershipAppended {
+                replica,
+                ref membership,
+            } => return self.describe_configuration(replica, membership.index),
+            TraceEvent::MessageRefused { refusal, .. } => {
+                self.refusal = Some(refusal);
+                return;
+            }
             TraceEvent::LeaderElected { replica, term } => {
                 sentence!(is_elected, name = self.name(replica), term = term.0)
             }

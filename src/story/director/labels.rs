@@ -25,6 +25,11 @@ impl Director<'_> {
                 "RequestVote".to_text(),
                 sentence!(label_term, term = message.term),
             ),
+            MessageKind::RequestPreVote => (
+                "PreVote".to_text(),
+                sentence!(label_term, term = message.term.0 + 1),
+            ),
+            MessageKind::TimeoutNow => ("TimeoutNow".to_text(), sentence!(label_handover)),
             MessageKind::Heartbeat | MessageKind::AppendEntries => {
                 ("AppendEntries".to_text(), self.entries_label(&carried))
             }
@@ -32,7 +37,7 @@ impl Director<'_> {
                 ("InstallSnapshot".to_text(), sentence!(label_snapshot))
             }
             MessageKind::VoteGranted => (sentence!(label_reply), sentence!(label_granted)),
-            MessageKind::VoteDenied | MessageKind::AppendRejected => {
+            MessageKind::VoteDenied | MessageKind::PreVoteDenied | MessageKind::AppendRejected => {
                 (sentence!(label_reply), sentence!(label_refused))
             }
             _ => (sentence!(label_reply), sentence!(label_accepted)),
@@ -95,16 +100,12 @@ impl Director<'_> {
                 ("lastLogIndex", last_log.index.to_string()),
                 ("lastLogTerm", last_log.term.to_string()),
             ],
-            Some(Body::AppendEntries {
-                prev_log,
-                leader_commit,
-                ..
-            }) => vec![
+            Some(Body::AppendEntries { prev_log, .. }) => vec![
                 ("leaderId", sender),
                 ("prevLogIndex", prev_log.index.to_string()),
                 ("prevLogTerm", prev_log.term.to_string()),
                 ("entries", self.listed(carried)),
-                ("leaderCommit", leader_commit.to_string()),
+                ("leaderCommit", self.leader_commit(message).to_string()),
             ],
             Some(Body::InstallSnapshot { last, .. }) => vec![
                 ("leaderId", sender),

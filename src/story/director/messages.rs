@@ -5,7 +5,7 @@ use std::mem::take;
 use raftarium_sentence::{Text, sentence};
 
 use super::{Director, Outcome};
-use crate::raft::{Body, ReplicaId};
+use crate::raft::{Body, Refusal, ReplicaId};
 use crate::sim::action::{Action, MessageId};
 use crate::sim::view::{BodyView, Endpoint, MessageKind, MessageView};
 use crate::story::MessageFate;
@@ -21,6 +21,12 @@ pub(super) struct Waiting {
     pub(super) vote_requests: Vec<MessageView>,
     /// The replies to clients that the present line has caused.
     pub(super) answers: Vec<MessageView>,
+    /// The leaders that a line has told to hand over, with their terms. A removed leader would do so unasked.
+    pub(super) handovers: Vec<(ReplicaId, u64)>,
+    /// Their messages that start the successor's election.
+    pub(super) timeouts_now: Vec<MessageView>,
+    /// The sender's commit index for each `AppendEntries`, in order.
+    pub(super) leader_commits: Vec<(MessageId, u64)>,
     delayed: Vec<MessageView>,
     /// The replies to the delayed messages that have arrived.
     late_replies: Vec<MessageView>,
@@ -47,6 +53,12 @@ impl Director<'_> {
         let mut sent = Vec::new();
         for detail in ids.filter_map(|id| self.world.message_detail(id)) {
             self.waiting.undelayed.push(detail.view.id);
+            let sender = (replica_at(detail.view.from), detail.view.term.0);
+            if detail.view.kind == MessageKind::TimeoutNow
+                && self.waiting.handovers.contains(&sender)
+            {
+                self.waiting.timeouts_now.push(detail.view);
+            }
             match detail.view.to {
                 Endpoint::Replica(_) => sent.push(detail.view),
                 Endpoint::Client(_) => self.waiting.answers.push(detail.view),
@@ -55,17 +67,28 @@ impl Director<'_> {
         sent
     }
 
-    /// Returns the receivers of a line. `all` means those that the sender can reach.
+    /// Returns the receivers of a line. `all` means the members, or the voters, that the sender can reach.
     pub(super) fn receivers(
         &self,
         from: ReplicaId,
         named: &[ReplicaId],
         fate: MessageFate,
+        only_voters: bool,
     ) -> Outcome<Group> {
+        let configuration = self.configuration(from);
+        let is_known = |to| configuration.votes(to) || !only_voters && configuration.contains(to);
         let mut receivers = self.or_those(named, &|to| {
-            fate == MessageFate::Delayed || self.reaches(from, to).is_ok()
+            is_known(to) && (fate == MessageFate::Delayed || self.reaches(from, to).is_ok())
         });
         receivers.retain(|&to| to != from);
+        if let Some(&to) = receivers.iter().find(|&&to| !is_known(to)) {
+            let (name, other) = (self.name(from), self.name(to));
+            return Err(if only_voters {
+                sentence!(no_voter_there, name, other)
+            } else {
+                sentence!(no_member_there, name, other)
+            });
+        }
         if fate == MessageFate::Arrives {
             receivers
                 .iter()
@@ -81,10 +104,22 @@ impl Director<'_> {
         delivery: Delivery,
     ) -> Outcome<Vec<Text>> {
         let earlier = self.event.sentences.len();
-        let replies = self.travel(requests, delivery.request)?;
-        let sentences = self.event.sentences[earlier..].to_vec();
+        let mut replies = self.travel(requests, delivery.request)?;
+        let mut sentences = self.event.sentences[earlier..].to_vec();
         self.end_event();
+        let is_cut = |reply: &mut MessageView| {
+            delivery.reply == MessageFate::Arrives
+                && self
+                    .cuts
+                    .contains(&(replica_at(reply.from), replica_at(reply.to)))
+        };
+        let lost: Vec<_> = replies.extract_if(.., is_cut).collect();
         self.travel(&replies, delivery.reply)?;
+        if !lost.is_empty() {
+            self.end_event();
+            self.travel(&lost, MessageFate::Lost)?;
+            sentences.extend_from_slice(&self.event.sentences);
+        }
         Ok(sentences)
     }
 
@@ -118,7 +153,8 @@ impl Director<'_> {
                 .waiting
                 .vote_requests
                 .iter()
-                .chain(&self.waiting.answers);
+                .chain(&self.waiting.answers)
+                .chain(&self.waiting.timeouts_now);
             if usable.any(|message| message.id == id) {
                 self.waiting.undelayed.push(id);
             } else if self.world.message_detail(id).is_some() {
@@ -135,8 +171,15 @@ impl Director<'_> {
         }
     }
 
-    fn reaches(&self, from: ReplicaId, to: ReplicaId) -> Outcome {
+    pub(super) fn reaches(&self, from: ReplicaId, to: ReplicaId) -> Outcome {
         self.running(to)?;
+        if self.cuts.contains(&(from, to)) {
+            return Err(sentence!(
+                is_cut,
+                name = self.name(from),
+                other = self.name(to)
+            ));
+        }
         if self.side(from) != self.side(to) {
             return Err(sentence!(
                 is_split,
@@ -154,6 +197,7 @@ impl Director<'_> {
                 && replica_at(one.to) < replica_at(next.to)
         };
         for broadcast in messages.chunk_by(are_together) {
+            self.end_trust(broadcast)?;
             let mut replies = Vec::new();
             for message in broadcast {
                 let (from, to) = (replica_at(message.from), replica_at(message.to));
@@ -219,16 +263,30 @@ impl Director<'_> {
         let sent = self.act(Action::Deliver {
             message: message.id,
         })?;
+        let starts_election = self.keep_vote_requests(to, &sent);
+        if starts_election {
+            self.narrate(sentence!(
+                starts_election,
+                name = self.name(to),
+                term = self.term(to)
+            ));
+            self.note_vote(to, self.term(to), to);
+        }
         let reply = sent.into_iter().find(|sent| !is_request(sent));
         self.last_shown().reply = reply.map(|reply| reply.id.0);
         let is_ignored = if is_request(message) {
             reply.is_none()
+                && !starts_election
+                && !(message.kind == MessageKind::TimeoutNow && self.leads(to))
         } else {
             self.term(to) < message.term.0
         };
         match (body, &reply) {
-            (Some(Body::RequestVote { last_log, .. }), Some(reply)) => {
-                self.describe_vote(message, last_log, reply);
+            _ if let Some(refusal) = self.refusal => self.describe_guard(from, to, refusal),
+            (Some(Body::RequestVote { .. }), _)
+                if let Some(decision) = self.vote_decision(message) =>
+            {
+                self.describe_vote(message, decision, reply.is_some());
             }
             (Some(request), Some(reply)) => self.describe_rejection(&request, reply),
             _ if is_ignored && self.world.violation().is_none() => {
@@ -261,6 +319,20 @@ impl Director<'_> {
         }
         Ok(reply)
     }
+
+    /// Explains why a replica drops a message that no correct cluster sends.
+    fn describe_guard(&mut self, from: ReplicaId, to: ReplicaId, refusal: Refusal) {
+        let reason = match refusal {
+            Refusal::SecondLeader { known } => {
+                sentence!(guard_second_leader, name = self.name(known))
+            }
+            other => other.text(),
+        };
+        let sentence = sentence!(guard, name = self.name(to), other = self.name(from), reason);
+        self.doubt(&sentence);
+        self.narrate(sentence);
+        self.remark(to, sentence!(label_guard));
+    }
 }
 
 /// Returns the replica at an end of a message, or replica 0 for a client.
@@ -272,9 +344,11 @@ pub(super) fn replica_at(end: Endpoint) -> ReplicaId {
 }
 
 fn is_request(message: &MessageView) -> bool {
-    use MessageKind::{AppendEntries, Heartbeat, InstallSnapshot, RequestVote};
+    use MessageKind::{
+        AppendEntries, Heartbeat, InstallSnapshot, RequestPreVote, RequestVote, TimeoutNow,
+    };
     matches!(
         message.kind,
-        RequestVote | Heartbeat | AppendEntries | InstallSnapshot
+        RequestPreVote | TimeoutNow | RequestVote | Heartbeat | AppendEntries | InstallSnapshot
     )
 }

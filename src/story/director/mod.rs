@@ -9,24 +9,30 @@
 
 mod claims;
 mod clients;
+mod doubts;
 mod elections;
 mod faults;
 mod harm;
 mod labels;
+mod leadership;
+mod membership;
 mod messages;
 mod picture;
 mod questions;
 mod replication;
 mod setup;
+mod votes;
 
 use std::mem::take;
 
 use raftarium_sentence::{Join, Text, sentence};
 
 use super::grammar::{Group, Statement};
-use super::performance::{PerformedEvent, PerformedStep, StoryError, StoryPerformance};
+use super::performance::{
+    MessageFate, PerformedEvent, PerformedStep, StoryError, StoryPerformance,
+};
 use super::script::{Line, Script};
-use crate::raft::{Replica, ReplicaId};
+use crate::raft::{Position, Refusal, Replica, ReplicaId};
 use crate::sim::Recorder;
 use crate::sim::action::{Action, MessageId};
 #[cfg(doc)]
@@ -46,9 +52,17 @@ pub(super) struct Director<'a> {
     newest_message: MessageId,
     waiting: messages::Waiting,
     requests: Vec<clients::Request>,
-    votes: Vec<elections::Vote>,
+    votes: Vec<votes::Votes>,
     /// The sides of a split network. Replicas that are in none of them form one more.
     sides: Vec<Group>,
+    /// The cut links, each from a sender to a receiver.
+    cuts: Vec<(ReplicaId, ReplicaId)>,
+    /// The label of each entry that holds a configuration.
+    configuration_labels: Vec<(Position, Text)>,
+    /// The reason why the latest action's message was dropped as impossible.
+    refusal: Option<Refusal>,
+    /// False during a whole election in one line, whose result says enough.
+    narrates_votes: bool,
     picture: picture::Picture,
     /// True while the director reaches the opening table.
     is_opening: bool,
@@ -90,6 +104,7 @@ impl Director<'_> {
         if !self.step.events.is_empty() || self.performance.steps.is_empty() {
             self.end_step(None);
         }
+        self.doubt_hidden_entries();
         harm::keep_the_gravest(&mut self.performance);
         take(&mut self.performance)
     }
@@ -100,14 +115,21 @@ impl Director<'_> {
             Statement::Caption(_) => return Ok(()),
             Statement::Question(question) => return self.ask_reader(question),
             Statement::Claim(claim) => {
-                return self
-                    .check(claim)
-                    .map_err(|fact| sentence!(false_claim, fact));
+                self.doubt_claim(claim);
+                let (holds, fact) = self.check(claim);
+                return if holds {
+                    Ok(())
+                } else {
+                    Err(sentence!(false_claim, fact))
+                };
             }
             _ if self.world.violation().is_some() => return Err(sentence!(cluster_stopped)),
             _ => {}
         }
-        let outcome = self.dispatch(line);
+        self.narrates_votes = !matches!(line.statement, Statement::Elect { .. });
+        let outcome = self
+            .dispatch(line)
+            .and_then(|()| self.send_timeout_now(MessageFate::Arrives));
         self.end_event();
         let tidied = self.answer_clients().and_then(|()| self.drop_unused());
         // Some harm stops the world in the middle of a line. That line has happened.
@@ -122,10 +144,16 @@ impl Director<'_> {
         let delivery = line.delivery;
         match &line.statement {
             Statement::Caption(_) | Statement::Question(_) | Statement::Claim(_) => Ok(()),
-            Statement::TimeOut { replicas, term } => self
-                .or_running(replicas)
+            Statement::TimeOut {
+                replicas,
+                term,
+                count,
+            } => self
+                .or_those(replicas, &|id| {
+                    self.running(id).is_ok() && self.configuration(id).votes(id)
+                })
                 .into_iter()
-                .try_for_each(|id| self.time_out(id, *term)),
+                .try_for_each(|id| self.time_out(id, *term, *count)),
             Statement::Ask { candidate, voters } => {
                 self.ask(*candidate, voters, delivery).map(drop)
             }
@@ -148,7 +176,12 @@ impl Director<'_> {
                 leader,
                 followers,
                 through,
-            } => self.send(*leader, followers, *through, delivery),
+                payload,
+            } => {
+                self.send(*leader, followers, *through, delivery)?;
+                self.doubt_payload(*payload);
+                Ok(())
+            }
             Statement::DelayedArrives { at } => self.deliver_delayed(at),
             Statement::ReplyArrives => self.deliver_replies(),
             Statement::Crash(replicas) => self.crash(replicas),
@@ -164,6 +197,22 @@ impl Director<'_> {
                 .into_iter()
                 .try_for_each(|id| self.take_snapshot(id)),
             Statement::Split(sides) => self.split(sides),
+            Statement::Links {
+                from,
+                to,
+                both_ways,
+                cuts,
+            } => self.change_links(from, to, *both_ways, *cuts),
+            Statement::Change(change) => self.change_membership(change),
+            Statement::StepDown(leader) => self.step_down(*leader),
+            Statement::HandOver { leader, successor } => {
+                self.hand_over(*leader, *successor, delivery.request)
+            }
+            Statement::Lose {
+                replicas,
+                loss,
+                restarts,
+            } => self.lose(replicas, *loss, *restarts),
         }
     }
 
@@ -174,9 +223,7 @@ impl Director<'_> {
         }
         let repeat = self.world.newest_repeat();
         self.world.apply(action).map_err(|refused| refused.text())?;
-        for notice in self.world.take_notices() {
-            self.describe_notice(&notice.what);
-        }
+        self.describe_notices();
         if self.world.newest_repeat() > repeat && self.performance.broken.is_empty() {
             self.narrate(sentence!(skips_repeat, index = self.world.newest_repeat()));
             let index = self.world.newest_repeat();
@@ -235,10 +282,6 @@ impl Director<'_> {
 
     fn all(&self) -> impl Iterator<Item = ReplicaId> + use<> {
         self.world.scenario().all_replicas()
-    }
-
-    fn majority(&self) -> usize {
-        self.script.names.len() / 2 + 1
     }
 
     fn running(&self, id: ReplicaId) -> Outcome<&Replica> {

@@ -3,6 +3,8 @@
 use super::Director;
 use crate::raft::{LogIndex, Position, Replica, ReplicaId, Role};
 use crate::sim::view::RoleKind;
+use crate::story::grammar::Statement;
+use crate::story::script::Script;
 use crate::story::{ReplicaChange, StoryEntry};
 
 /// The number of a store's keys that a picture may show.
@@ -11,6 +13,9 @@ const KEYS_SHOWN: usize = 8;
 /// The state that the events so far have shown.
 #[derive(Default)]
 pub(super) struct Picture {
+    pub(super) has_configurations: bool,
+    /// The greatest length that a log has had.
+    pub(super) longest: usize,
     /// Each replica, with its whole log.
     replicas: Vec<ReplicaChange>,
     /// The entries that each snapshot has replaced. A follower that installs the snapshot never sees them.
@@ -18,6 +23,14 @@ pub(super) struct Picture {
 }
 
 impl Picture {
+    pub(super) fn new(script: &Script) -> Self {
+        Self {
+            has_configurations: script.spares > 0
+                || script.has(|it| matches!(it, Statement::Change(_))),
+            ..Self::default()
+        }
+    }
+
     pub(super) fn log(&self, id: ReplicaId) -> &[StoryEntry] {
         self.replicas
             .get(usize::from(id.0) - 1)
@@ -39,6 +52,7 @@ impl Director<'_> {
         let mut changes = Vec::new();
         for (row, id) in self.all().enumerate() {
             let change = self.change(id);
+            self.picture.longest = self.picture.longest.max(change.length());
             let Some(shown) = self.picture.replicas.get_mut(row) else {
                 self.picture.replicas.push(change.clone());
                 changes.push(change);
@@ -59,7 +73,8 @@ impl Director<'_> {
     pub(super) fn role(&self, id: ReplicaId) -> Option<RoleKind> {
         Some(match self.world.running_replica(id)?.role() {
             Role::Follower(_) => RoleKind::Follower,
-            Role::PreCandidate(_) | Role::Candidate(_) => RoleKind::Candidate,
+            Role::PreCandidate(_) => RoleKind::PreCandidate,
+            Role::Candidate(_) => RoleKind::Candidate,
             Role::Leader(_) => RoleKind::Leader,
         })
     }
@@ -81,6 +96,15 @@ impl Director<'_> {
             term: self.term(id),
             votes: self.votes_of(id),
             side: self.side(id).0,
+            cut_to: self
+                .all()
+                .filter(|&to| self.cuts.contains(&(id, to)))
+                .map(|to| to.0)
+                .collect(),
+            configuration: self
+                .picture
+                .has_configurations
+                .then(|| self.configuration(id)),
             kept,
             appended,
             commit: self.commit_index(id),

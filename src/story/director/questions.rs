@@ -21,6 +21,7 @@ impl Director<'_> {
         if !self.step.events.is_empty() || steps.is_empty() {
             self.end_step(None);
         }
+        self.doubt_claim(&question.claim);
         let (answer, reason) = self.check(&question.claim);
         let step = self.performance.steps.last_mut().expect("a step has ended");
         step.last_line = self.step.last_line;
@@ -58,5 +59,6 @@ fn is_about_commits(claim: &Claim) -> bool {
             | Claim::Stores(..)
             | Claim::ReadReturns(_)
             | Claim::ReadWaits
+            | Claim::ReadRefused
     )
 }

@@ -3,10 +3,11 @@
 use raftarium_raft::{LogIndex, directed};
 use raftarium_sentence::{Text, sentence};
 
+use super::membership::Tally;
 use super::messages::replica_at;
 use super::{Director, Outcome};
 use crate::figure::labels::entries;
-use crate::raft::{Body, CommitDecision, Progress, Replica, ReplicaId};
+use crate::raft::{Body, CommitDecision, Progress, ProgressState, Replica, ReplicaId};
 use crate::sim::action::Action;
 use crate::sim::scenario::Protocol;
 use crate::sim::view::MessageView;
@@ -33,7 +34,7 @@ impl Director<'_> {
             _ if named == [leader] => return Err(sentence!(sends_to_itself, name)),
             _ => {}
         }
-        let followers = self.receivers(leader, named, delivery.request)?;
+        let followers = self.receivers(leader, named, delivery.request, false)?;
         if followers.is_empty() {
             self.narrate(sentence!(reaches_nobody, name));
             self.remark(leader, sentence!(label_reaches_nobody));
@@ -41,7 +42,7 @@ impl Director<'_> {
         }
         let protocol = Protocol {
             window_bytes: directed::window_bytes(LogIndex(last)),
-            ..self.world.scenario().protocol
+            ..self.protocol()
         };
         self.act(Action::SetProtocol {
             replica: Some(leader),
@@ -50,18 +51,7 @@ impl Director<'_> {
 
         let (mut behind, could_read) = (followers.clone(), self.has_own_commit(leader));
         while !behind.is_empty() {
-            let before: Vec<_> = behind
-                .iter()
-                .map(|&id| (id, self.indexes(leader, id)))
-                .collect();
-            self.send_once(leader, &behind, delivery)?;
-            // Another message is of use only if the last one has taught the leader something.
-            behind.retain(|&id| {
-                let now = self.indexes(leader, id);
-                !delivery.once
-                    && !before.contains(&(id, now))
-                    && now.is_some_and(|(matched, _)| matched < last)
-            });
+            behind = self.send_round(leader, behind, last, delivery)?;
         }
         self.describe_older_term(leader)?;
         // A read that has waited for the leader's first commit needs a round that begins after it.
@@ -71,6 +61,14 @@ impl Director<'_> {
             && self.has_waiting_read(leader)
         {
             self.send_once(leader, &followers, delivery)?;
+        }
+
+        // A change of the membership appends its next entry by itself.
+        let has_grown = self
+            .leading(leader)
+            .is_ok_and(|it| it.log().last_index().0 > last);
+        if has_grown && named.is_empty() && through.is_none() && !delivery.once {
+            return self.send(leader, named, None, delivery);
         }
 
         // Followers learn of a commit only from a later message. An author expects `to all` to fill their stores.
@@ -89,6 +87,45 @@ impl Director<'_> {
             }
         }
         Ok(())
+    }
+
+    /// Sends one message to each follower, and returns those for which another is of use.
+    fn send_round(
+        &mut self,
+        leader: ReplicaId,
+        followers: Group,
+        last: u64,
+        delivery: Delivery,
+    ) -> Outcome<Group> {
+        let before: Vec<_> = followers
+            .iter()
+            .map(|&id| (self.indexes(leader, id), self.needs_snapshot(leader, id)))
+            .collect();
+        self.send_once(leader, &followers, delivery)?;
+        let mut behind = Group::new();
+        for (id, (indexes, needed_snapshot)) in followers.into_iter().zip(before) {
+            let now = self.indexes(leader, id);
+            if delivery.once || now.is_none_or(|(matched, _)| matched >= last) {
+                continue;
+            }
+            let begins_snapshot = !needed_snapshot
+                && self.needs_snapshot(leader, id)
+                && self.commit_index(id) < self.world.disk_of(leader).log.base().index.0;
+            // A snapshot may begin at the same indexes. Linked stories stop there, and must keep their logs.
+            let is_later_story =
+                self.picture.has_configurations || !self.world.forgetful().is_empty();
+            if now != indexes || begins_snapshot && is_later_story {
+                behind.push(id);
+            } else if begins_snapshot {
+                self.doubt(&sentence!(doubt_snapshot_waits, name = self.name(id)));
+            }
+        }
+        Ok(behind)
+    }
+
+    fn needs_snapshot(&self, leader: ReplicaId, follower: ReplicaId) -> bool {
+        self.progress(leader, follower)
+            .is_some_and(|progress| matches!(progress.state, ProgressState::Snapshot { .. }))
     }
 
     pub(super) fn take_snapshot(&mut self, id: ReplicaId) -> Outcome {
@@ -129,6 +166,18 @@ impl Director<'_> {
         };
         self.last_shown().refusal = Some(reason);
         self.narrate(sentence);
+        let (follower, leader) = (replica_at(reply.from), replica_at(reply.to));
+        if let Some((index, _)) = self.indexes(leader, follower)
+            && index > self.world.disk_of(follower).log.last_index().0
+            && reply.term.0 == self.term(leader)
+        {
+            self.narrate(sentence!(
+                stranded,
+                name = self.name(leader),
+                other = self.name(follower),
+                index
+            ));
+        }
     }
 
     pub(super) fn leading(&self, id: ReplicaId) -> Outcome<&Replica> {
@@ -152,13 +201,23 @@ impl Director<'_> {
         Some(self.progress(leader, follower)?.next_index.0)
     }
 
-    /// Returns the number of replicas that a leader knows to have an entry, including itself.
-    pub(super) fn copies(&self, leader: ReplicaId, index: u64) -> usize {
-        let holds = |&id: &ReplicaId| {
-            self.indexes(leader, id)
-                .is_some_and(|(matched, _)| matched >= index)
-        };
-        1 + self.all().filter(holds).count()
+    /// Counts the voters that a leader knows to have an entry.
+    pub(super) fn copies(&self, leader: ReplicaId, index: u64) -> Tally {
+        self.tally(leader, &|id| {
+            id == leader
+                || self
+                    .indexes(leader, id)
+                    .is_some_and(|(matched, _)| matched >= index)
+        })
+    }
+
+    /// Returns `leaderCommit` as Figure 2 has it. Our leaders already limit it to the message's last entry, as the
+    /// follower would.
+    pub(super) fn leader_commit(&self, message: &MessageView) -> u64 {
+        let commits = &self.waiting.leader_commits;
+        commits
+            .binary_search_by_key(&message.id, |&(id, _)| id)
+            .map_or(0, |place| commits[place].1)
     }
 
     /// True if the replica leads, and has committed an entry of its term.
@@ -189,7 +248,7 @@ impl Director<'_> {
             .entries_from(index)
             .find(|entry| entry.term == current);
         let own = own.map(|entry| entry.index.0);
-        if let Some(index) = own.filter(|&own| self.copies(id, own) >= self.majority()) {
+        if let Some(index) = own.filter(|&own| self.copies(id, own).is_enough()) {
             self.note_stall(sentence!(harm_not_committed, name, index), id, Some(index));
         } else {
             self.narrate(sentence!(older_term, name, index, term));
@@ -212,6 +271,9 @@ impl Director<'_> {
         // Followers that get the same contents share a sentence.
         let mut groups: Vec<(Text, Group)> = Vec::new();
         for message in &messages {
+            self.waiting
+                .leader_commits
+                .push((message.id, self.commit_index(leader)));
             let (contents, to) = (self.contents(message), replica_at(message.to));
             match groups.iter_mut().find(|(known, _)| *known == contents) {
                 Some((_, group)) => group.push(to),
@@ -238,7 +300,7 @@ impl Director<'_> {
             Some(Body::AppendEntries { leader_commit, .. })
                 if leader_commit.0 > self.commit_index(replica_at(message.to)) =>
             {
-                sentence!(heartbeat_with_commit, index = leader_commit.0)
+                sentence!(heartbeat_with_commit, index = self.leader_commit(message))
             }
             Some(Body::InstallSnapshot { .. }) => sentence!(its_snapshot),
             _ => sentence!(heartbeat),

@@ -6,7 +6,7 @@ use super::clients::{REQUESTS_MAX, client_of};
 use super::messages::Waiting;
 use super::picture::Picture;
 use super::{Director, Outcome};
-use crate::figure::{RunRequest, STEPS_MAX, Table, words};
+use crate::figure::{RUN_FIRST_INDEX_MAX, RunRequest, STEPS_MAX, Table, words};
 use crate::flaw::Flaw;
 use crate::raft::variant::Variant;
 use crate::sim::action::{Action, MessageId};
@@ -16,7 +16,7 @@ use crate::sim::scenario::{
 };
 use crate::sim::{FORMAT, Moment, Recorder, Recording, ShownMoment, World};
 use crate::story::grammar::Statement;
-use crate::story::script::{Line, Script};
+use crate::story::script::{Line, Rule, Script};
 use crate::story::{
     Bugs, PerformedEvent, PerformedStep, StoryError, StoryPerformance, StoryRule, of_table,
 };
@@ -52,9 +52,13 @@ impl<'a> Director<'a> {
             newest_message: MessageId(0),
             waiting: Waiting::default(),
             requests: Vec::new(),
-            votes: Vec::new(),
+            votes: vec![Vec::new(); script.names.len()],
             sides: Vec::new(),
-            picture: Picture::default(),
+            cuts: Vec::new(),
+            configuration_labels: Vec::new(),
+            refusal: None,
+            narrates_votes: true,
+            picture: Picture::new(script),
             is_opening: true,
             event: PerformedEvent::default(),
             step: PerformedStep::default(),
@@ -67,7 +71,8 @@ impl<'a> Director<'a> {
             has_commands: statements().any(|statement| {
                 matches!(
                     statement,
-                    Statement::Request { .. }
+                    Statement::Change(_)
+                        | Statement::Request { .. }
                         | Statement::Append {
                             command: Some(_),
                             ..
@@ -108,31 +113,54 @@ impl<'a> Director<'a> {
         recording
     }
 
+    /// Returns the settings of the protocol. The opening table is reached without the script's.
+    pub(super) fn protocol(&self) -> Protocol {
+        let plain = self.world.scenario().protocol;
+        if self.is_opening {
+            plain
+        } else {
+            with_settings(plain, self.script)
+        }
+    }
+
     fn open(&mut self, history: &[Line], flaws: &[Flaw]) -> Outcome {
         history.iter().try_for_each(|line| self.perform(line))?;
         self.waiting.release_all();
         self.world.advance(Rules::STORY_US);
         self.is_opening = false;
+        let protocol = self.protocol();
+        if protocol != self.world.scenario().protocol {
+            self.act(Action::SetProtocol {
+                replica: None,
+                protocol,
+            })?;
+        }
         flaws
             .iter()
             .try_for_each(|&flaw| self.act(Action::BreakRule { flaw }).map(drop))
     }
 
     fn described_rules(&self, bugs: Bugs) -> Vec<StoryRule> {
-        let described = self.script.rules.iter().map(|(rule, holders)| {
-            let title = rule.title_text();
-            let text = if holders.is_empty() {
-                title
-            } else {
-                sentence!(rule_at, title, names = self.names(holders))
-            };
-            StoryRule {
-                name: rule.name().into(),
-                is_bug: rule.is_bug(),
-                applies: bugs == Bugs::On || !rule.is_bug(),
-                text,
-            }
-        });
+        let described = self.script.rules.iter().map(
+            |Rule {
+                 name: rule,
+                 holders,
+                 ..
+             }| {
+                let title = rule.title_text();
+                let text = if holders.is_empty() {
+                    title
+                } else {
+                    sentence!(rule_at, title, names = self.names(holders))
+                };
+                StoryRule {
+                    name: rule.name().into(),
+                    is_bug: rule.is_bug(),
+                    applies: bugs == Bugs::On || !rule.is_bug(),
+                    text,
+                }
+            },
+        );
         described.collect()
     }
 }
@@ -142,7 +170,7 @@ fn history(table: &Table) -> Outcome<Vec<Line>> {
     let text = of_table(table, RunRequest::History {}).map_err(|_| {
         let answers = table.answers(STEPS_MAX);
         if answers.occurs == Some(true) {
-            sentence!(table_too_long)
+            sentence!(table_too_long, most = RUN_FIRST_INDEX_MAX)
         } else {
             words::occurs(table, &answers)
         }
@@ -154,18 +182,28 @@ fn history(table: &Table) -> Outcome<Vec<Line>> {
 /// takes over can switch them off.
 fn rules(script: &Script, bugs: Bugs) -> (Rules, Vec<Flaw>) {
     let mut rules = Rules::default().with(RuleName::Variant(Variant::Directed), None);
-    let is_about_no_ops = script
-        .rules
-        .iter()
-        .any(|(rule, _)| *rule == RuleName::Flaw(Flaw::NoEntryAtStart));
-    if !script.has_no_ops && !is_about_no_ops {
-        rules = rules.with(RuleName::Variant(Variant::OmitsNoOp), None);
+    let has_timers = script.has_pre_vote
+        || script.checks_quorum
+        || script.has(|it| matches!(it, Statement::Change(_) | Statement::HandOver { .. }));
+    let loses_data = script.has(|it| matches!(it, Statement::Lose { .. }));
+    for (is_needed, variant) in [
+        (!script.has_no_ops, Variant::OmitsNoOp),
+        (has_timers, Variant::StopsTimers),
+        (loses_data, Variant::WipesDisks),
+    ] {
+        if is_needed {
+            rules = rules.with(RuleName::Variant(variant), None);
+        }
     }
     let mut flaws = Vec::new();
-    for (rule, holders) in script
+    for Rule {
+        name: rule,
+        holders,
+        ..
+    } in script
         .rules
         .iter()
-        .filter(|(rule, _)| bugs == Bugs::On || !rule.is_bug())
+        .filter(|rule| bugs == Bugs::On || !rule.name.is_bug())
     {
         match (*rule, &holders[..]) {
             (RuleName::Flaw(flaw), []) => flaws.push(flaw),
@@ -178,6 +216,14 @@ fn rules(script: &Script, bugs: Bugs) -> (Rules, Vec<Flaw>) {
         }
     }
     (rules, flaws)
+}
+
+fn with_settings(protocol: Protocol, script: &Script) -> Protocol {
+    Protocol {
+        pre_vote: script.has_pre_vote,
+        check_quorum: script.checks_quorum,
+        ..protocol
+    }
 }
 
 fn scenario(script: &Script, clients: u16, bugs: Bugs) -> Scenario {
@@ -193,7 +239,7 @@ fn scenario(script: &Script, clients: u16, bugs: Bugs) -> Scenario {
         },
         Action::SetProtocol {
             replica: None,
-            protocol: usual.protocol,
+            protocol: with_settings(usual.protocol, script),
         },
         Action::SetSnapshots {
             snapshots: usual.snapshots,
@@ -202,10 +248,13 @@ fn scenario(script: &Script, clients: u16, bugs: Bugs) -> Scenario {
             workload: usual.workload,
         },
     ];
-    let has_bugs = bugs == Bugs::On && script.rules.iter().any(|(rule, _)| rule.is_bug());
+    let has_bugs = bugs == Bugs::On && script.rules.iter().any(|rule| rule.name.is_bug())
+        || script.has(|it| matches!(it, Statement::Lose { .. }));
+    let count = |count| u16::try_from(count).expect("a story has few replicas");
     let mut scenario = Scenario {
         title: text!(title).into(),
-        replicas: u16::try_from(script.names.len()).expect("a story has few replicas"),
+        replicas: count(script.names.len() - script.spares),
+        spares: count(script.spares),
         // A bug often breaks a property long before it does the harm that the author means to show.
         stopped_by: has_bugs.then(Vec::new),
         candidates_catch_up: false,

@@ -7,6 +7,7 @@ use std::ops::Range;
 
 use raftarium_sentence::{Join, Text, sentence};
 
+use super::links::listed;
 use crate::sim::view::RoleKind;
 use crate::story::{MessageFate, PerformedEvent, ReplicaChange, StoryMessage, StoryPerformance};
 
@@ -96,7 +97,14 @@ impl<'a> Timeline<'a> {
             ];
         }
         match after.sides(names) {
-            sides if sides == self.moments[position].sides(names) => Default::default(),
+            sides if sides == self.moments[position].sides(names) => match self
+                .changed_links(position)
+                .map(|links| listed(&links, names))
+            {
+                [Some(links), _] => [sentence!(label_cut), links],
+                [_, Some(links)] => [sentence!(label_heals), links],
+                _ => Default::default(),
+            },
             Some(sides) if after.has_scattered_sides() => [sentence!(label_split), sides],
             Some(_) => [sentence!(label_network), sentence!(label_splits)],
             None => [sentence!(label_network), sentence!(label_heals)],
@@ -110,7 +118,7 @@ impl<'a> Timeline<'a> {
         let mut before = self.moments[position].replicas[row];
         for event in column.events {
             if let Some(after) = event.changes.iter().find(|change| change.id == id) {
-                notes.extend(change_notes(before, after));
+                notes.extend(change_notes(before, after, event.messages.is_empty()));
                 before = after;
             }
             let remarks = event.remarks.iter().filter(|(at, _)| *at == id);
@@ -282,7 +290,8 @@ fn column_length(events: &[PerformedEvent], moment: &Moment) -> usize {
             .chain(event.remarks.iter().map(|&(id, _)| id))
             .collect();
         let keeps_side = |change: &ReplicaChange| {
-            change.side == moment.replicas[usize::from(change.id) - 1].side
+            let before = moment.replicas[usize::from(change.id) - 1];
+            change.side == before.side && change.cut_to == before.cut_to
         };
         let is_apart = ids.iter().all(|id| !used.contains(id));
         used.extend(ids);
@@ -291,24 +300,34 @@ fn column_length(events: &[PerformedEvent], moment: &Moment) -> usize {
     events.iter().take_while(is_independent).count().max(1)
 }
 
-fn change_notes(before: &ReplicaChange, after: &ReplicaChange) -> Vec<Note> {
-    use RoleKind::{Candidate, Follower, Leader};
+fn change_notes(before: &ReplicaChange, after: &ReplicaChange, is_unprompted: bool) -> Vec<Note> {
+    use RoleKind::{Candidate, Follower, Leader, PreCandidate};
     let mut notes = Vec::new();
     let mut note = |text, tone| notes.push(Note { text, tone });
     match (before.role, after.role) {
         (Some(_), None) => note(sentence!(label_crash), Tone::Fault),
         (None, Some(_)) => note(sentence!(label_restart), Tone::Plain),
         (Some(Leader), Some(Follower)) => note(sentence!(label_steps_down), Tone::Plain),
-        (Some(Follower | Candidate), Some(Leader)) => note(sentence!(label_elected), Tone::Success),
-        (_, Some(Candidate)) if after.term > before.term + 1 => {
+        (Some(Follower | PreCandidate | Candidate), Some(Leader)) => {
+            note(sentence!(label_elected), Tone::Success);
+        }
+        (_, Some(Candidate)) if is_unprompted && after.term > before.term + 1 => {
             note(
                 sentence!(label_timeouts, count = after.term - before.term),
                 Tone::Plain,
             );
         }
         (_, Some(Candidate)) if after.term > before.term => {
-            note(sentence!(label_timeout), Tone::Plain);
+            note(
+                if is_unprompted {
+                    sentence!(label_timeout)
+                } else {
+                    sentence!(label_candidate)
+                },
+                Tone::Plain,
+            );
         }
+        (_, Some(PreCandidate)) => {}
         _ => {
             if let Some(count) = after.votes.filter(|_| after.votes > before.votes) {
                 note(sentence!(label_votes, count), Tone::Plain);
@@ -324,15 +343,21 @@ fn change_notes(before: &ReplicaChange, after: &ReplicaChange) -> Vec<Note> {
         };
         note(sentence!(label_deletes, indexes), Tone::Fault);
     }
-    if after.snapshot != before.snapshot {
+    if after.snapshot != before.snapshot && after.snapshot > 0 {
         note(
             sentence!(label_snapshot_through, index = after.snapshot),
             Tone::Plain,
         );
     }
-    // A follower only learns of a commit, which its log shows.
-    if after.commit > before.commit && [before.role, after.role] == [Some(Leader); 2] {
-        note(sentence!(label_commit, index = after.commit), Tone::Success);
+    // A follower only learns of a commit, which its log shows. A removed leader commits, and then steps down.
+    if after.commit > before.commit && before.role == Some(Leader) && after.term == before.term {
+        notes.insert(
+            0,
+            Note {
+                text: sentence!(label_commit, index = after.commit),
+                tone: Tone::Success,
+            },
+        );
     }
     notes
 }

@@ -6,8 +6,9 @@ use raftarium_sentence::{Text, sentence};
 
 use super::marks::{self, DELAY_DASHES};
 use super::{Arrangement, MARGIN, Painter};
+use crate::raft::Membership;
 use crate::sim::view::RoleKind;
-use crate::story::{MessageFate, ReplicaChange, StoryMessage};
+use crate::story::{MessageFate, ReplicaChange, Seat, StoryMessage};
 use crate::svg::log::{CellStyle, swatch};
 use crate::svg::typeset::Font;
 use crate::svg::{Colours, Svg};
@@ -17,9 +18,14 @@ const SAMPLE: i32 = 18;
 
 #[derive(Clone, Copy)]
 enum Sample {
-    Lifeline(Option<RoleKind>),
+    Lifeline(Option<RoleKind>, Seat),
+    Cut,
+    /// A sign in the text of a configuration.
+    Sign(&'static str),
     Term,
-    Verdict { is_refused: bool },
+    Verdict {
+        is_refused: bool,
+    },
     Loss,
     Delay,
     Wall,
@@ -68,7 +74,14 @@ impl Painter<'_> {
         let role = |role, text| {
             (
                 replicas().any(|it| it.role == role),
-                Sample::Lifeline(role),
+                Sample::Lifeline(role, Seat::Voter),
+                text,
+            )
+        };
+        let seat = |seat, text| {
+            (
+                replicas().any(|it| it.seat() == seat),
+                Sample::Lifeline(Some(RoleKind::Follower), seat),
                 text,
             )
         };
@@ -86,7 +99,15 @@ impl Painter<'_> {
         vec![
             role(Some(RoleKind::Leader), sentence!(label_leader)),
             role(Some(RoleKind::Candidate), sentence!(label_candidate)),
+            role(Some(RoleKind::PreCandidate), sentence!(label_pre_candidate)),
+            seat(Seat::Learner, sentence!(label_learner)),
+            seat(Seat::Outside, sentence!(label_outside)),
             role(None, sentence!(label_crashed)),
+            (
+                replicas().any(|it| !it.cut_to.is_empty()),
+                Sample::Cut,
+                sentence!(label_cut),
+            ),
             (
                 replicas().any(|it| it.term > 0),
                 Sample::Term,
@@ -134,6 +155,16 @@ impl Painter<'_> {
                 deletes |= change.kept < before.replicas[usize::from(change.id) - 1].length();
             }
         }
+        // An earlier configuration stays in the logs.
+        let so_far = &timeline.moments[..=steps[steps.len() - 1].end];
+        let first = so_far[0].replicas[0].configuration.as_deref();
+        let configured = |test: &dyn Fn(&Membership) -> bool| {
+            first.is_some()
+                && so_far
+                    .iter()
+                    .flat_map(|it| &it.replicas)
+                    .any(|it| it.configuration.as_deref().is_some_and(test))
+        };
         let cell = |is_used, style, text| (is_used, Sample::Cell(style), text);
         vec![
             (is_split, Sample::Wall, sentence!(label_split)),
@@ -157,6 +188,21 @@ impl Painter<'_> {
                 CellStyle::Pale,
                 sentence!(legend_hidden),
             ),
+            (
+                configured(&|it| Some(it) != first),
+                Sample::Sign("+−"),
+                sentence!(legend_change),
+            ),
+            (
+                configured(&|it| !it.learners.is_empty()),
+                Sample::Sign("( )"),
+                sentence!(label_learner),
+            ),
+            (
+                configured(&Membership::is_joint),
+                Sample::Sign("&"),
+                sentence!(legend_joint),
+            ),
             (adds, Sample::NewEntry, sentence!(legend_new)),
             cell(deletes, CellStyle::StruckOut, sentence!(legend_deleted)),
         ]
@@ -167,7 +213,13 @@ impl Sample {
     fn draw(self, svg: &mut Svg, colours: &Colours, left: i32, y: i32) {
         let (span, middle) = ([left, left + SAMPLE], left + SAMPLE / 2);
         match self {
-            Self::Lifeline(role) => marks::lifeline(svg, colours, span, y, role, 1),
+            Self::Lifeline(role, seat) => marks::lifeline(svg, colours, span, y, (role, seat, 1)),
+            Self::Cut => marks::cut(svg, colours, middle, y),
+            Self::Sign(sign) => {
+                svg.text(middle, y + 4, Font::SMALL, sign)
+                    .centred()
+                    .fill(&colours.ink);
+            }
             Self::Term => marks::term(svg, colours, left + 2, y, 1),
             Self::Verdict { is_refused } => marks::verdict(svg, colours, middle, y, is_refused),
             Self::Loss => marks::loss(svg, colours, middle, y),

@@ -3,7 +3,8 @@
 use super::columns::{Column, Moment, Note, Tone, track};
 use super::marks::{self, DELAY_DASHES, DISC};
 use super::{LINE, Painter, ROW};
-use crate::story::{MessageFate, StoryMessage};
+use crate::sim::view::RoleKind;
+use crate::story::{MessageFate, ReplicaChange, Seat, StoryMessage};
 use crate::svg::typeset::Font;
 use crate::svg::{Svg, times};
 
@@ -45,6 +46,7 @@ impl Painter<'_> {
             .heading(position, names)
             .map(|line| BOLD.fit(&self.words(&line), room.min(170)));
         let mut width = 2 + Font::SMALL.width(&heading[0]).max(BOLD.width(&heading[1]));
+        width = width.max(self.cuts_width(position));
         let (turn, beside) = if column.client_message().is_some() {
             width = width.max(BOLD.width(&pill) + 14);
             (width / 2 + 1, width / 2 + 9)
@@ -113,8 +115,7 @@ impl Painter<'_> {
                 self.colours,
                 span,
                 self.y_of(replica.id),
-                replica.role,
-                replica.term,
+                look(replica),
             );
         }
         svg
@@ -141,6 +142,7 @@ impl Painter<'_> {
                 svg.text(2, 2 * LINE, BOLD, label).fill(&colours.ink);
             }
             self.exchange(&mut svg, column);
+            self.cuts(&mut svg, *position);
         }
         for (id, (left, lines)) in (1..).zip(&lettering.notes) {
             let y = self.y_of(id);
@@ -238,20 +240,16 @@ impl Painter<'_> {
         }
         self.tracks(&mut svg, after, [if delays { turn } else { 0 }, width]);
         for (old, new) in before.replicas.iter().zip(&after.replicas) {
-            let (y, changes) = (
-                self.y_of(new.id),
-                (old.role, old.term) != (new.role, new.term),
-            );
+            let (y, changes) = (self.y_of(new.id), look(old) != look(new));
             if changes {
-                marks::lifeline(&mut svg, colours, [0, turn], y, old.role, old.term);
+                marks::lifeline(&mut svg, colours, [0, turn], y, look(old));
             }
             marks::lifeline(
                 &mut svg,
                 colours,
                 [if changes { turn } else { 0 }, width],
                 y,
-                new.role,
-                new.term,
+                look(new),
             );
             if old.role.is_some() != new.role.is_some() {
                 let colour = if new.role.is_none() {
@@ -416,6 +414,11 @@ impl Painter<'_> {
             .fill(colour);
         svg
     }
+}
+
+/// Returns all that a lifeline shows of its replica.
+fn look(replica: &ReplicaChange) -> (Option<RoleKind>, Seat, u64) {
+    (replica.role, replica.seat(), replica.term)
 }
 
 fn font_of(tone: Tone) -> Font {

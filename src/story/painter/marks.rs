@@ -1,6 +1,7 @@
 //! The small shapes that both the picture and its legend draw.
 
 use crate::sim::view::RoleKind;
+use crate::story::Seat;
 use crate::svg::typeset::Font;
 use crate::svg::{Colours, Svg};
 
@@ -14,18 +15,24 @@ pub(super) fn lifeline(
     colours: &Colours,
     [from, to]: [i32; 2],
     y: i32,
-    role: Option<RoleKind>,
-    term: u64,
+    (role, seat, term): (Option<RoleKind>, Seat, u64),
 ) {
-    let colour = if term == 0 || role.is_none() {
-        &colours.muted
-    } else {
-        &colours.term(term).edge
-    };
+    let colour =
+        if term == 0 || role.is_none() || (role, seat) == (Some(RoleKind::Follower), Seat::Outside)
+        {
+            &colours.muted
+        } else {
+            &colours.term(term).edge
+        };
     let (width, dashes) = match role {
         None => (1, "1 5"),
-        Some(RoleKind::Follower) => (2, ""),
-        Some(RoleKind::PreCandidate | RoleKind::Candidate) => (4, "4 2"),
+        Some(RoleKind::Follower) => match seat {
+            Seat::Voter => (2, ""),
+            Seat::Learner => (2, "4 2"),
+            Seat::Outside => (1, "3 3"),
+        },
+        Some(RoleKind::PreCandidate) => (5, "1 2"),
+        Some(RoleKind::Candidate) => (4, "4 2"),
         Some(RoleKind::Leader) => (8, ""),
     };
     svg.path(format_args!("M{from} {y}H{to}"), colour, width)
@@ -77,6 +84,15 @@ pub(super) fn loss(svg: &mut Svg, colours: &Colours, x: i32, y: i32) {
     svg.shape(
         format_args!("M{x} {y}m3 -8l-8 9h4l-2 7l8 -9h-4z"),
         &colours.danger,
+    );
+}
+
+/// Draws the cross on a cut link.
+pub(super) fn cut(svg: &mut Svg, colours: &Colours, x: i32, y: i32) {
+    svg.path(
+        format_args!("M{x} {y}m-4 -4l8 8m0 -8l-8 8"),
+        &colours.danger,
+        2,
     );
 }
 

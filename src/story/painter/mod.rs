@@ -4,7 +4,7 @@
 //! |---|---|
 //! | `options` | the author's choices |
 //! | `columns` | groups the events into columns, and finds their labels |
-//! | `lifelines`, `marks` | measure and draw columns |
+//! | `lifelines`, `links`, `marks` | measure and draw columns |
 //! | `rows` | follows the replicas through the steps, and chooses the indexes that a long log shows |
 //! | `state` | measures and draws roles, logs and stores |
 //! | `caption`, `legend` | the texts around a picture |
@@ -18,6 +18,7 @@ mod caption;
 mod columns;
 mod legend;
 mod lifelines;
+mod links;
 mod marks;
 mod options;
 mod paper;
@@ -135,11 +136,11 @@ impl<'a> Painter<'a> {
         let beside = needed.within(room - LIFELINES_WIDTH_MIN);
         let is_too_large = columns * self.story.names.len() > CROSSINGS_MAX;
         (self.arrangement, self.state) = if is_too_large || self.options.view == StoryView::Logs {
-            (Arrangement::Alone, needed.within(room))
+            (Arrangement::Alone, needed.stacked().within(room))
         } else if beside.shows_enough_of(&needed) && beside.width() <= room - LIFELINES_WIDTH_MIN {
             (Arrangement::Beside, beside)
         } else {
-            (Arrangement::Below, needed.within(room))
+            (Arrangement::Below, needed.stacked().within(room))
         };
     }
 

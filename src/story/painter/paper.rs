@@ -6,6 +6,7 @@ use std::ops::Range;
 use raftarium_sentence::{Text, sentence};
 
 use super::lifelines::{LEAD, Lettering};
+use super::links::listed;
 use super::rows::{self, Row};
 use super::{Arrangement, MARGIN, Painter, width_of};
 use crate::svg::typeset::Font;
@@ -185,13 +186,16 @@ impl Painter<'_> {
         self.on_background(svg, width, y + GAP, caption.plain())
     }
 
-    /// Names the sides of a split at the end of a step, if its walls cannot show them.
+    /// Names the sides of a split at the end of a step, if its walls cannot show them, and the cut links.
     pub(super) fn scattered_sides(&self, position: usize) -> Option<Text> {
         let moment = &self.timeline.moments[self.timeline.steps[position].end];
         let sides = moment
             .sides(&self.story.names)
-            .filter(|_| moment.has_scattered_sides())?;
-        Some(sentence!(sides_now, sides))
+            .filter(|_| moment.has_scattered_sides())
+            .map(|sides| sentence!(sides_now, sides));
+        let links = listed(&moment.cut_links(None), &self.story.names)
+            .map(|links| sentence!(cuts_now, links));
+        sides.into_iter().chain(links).reduce(Text::then)
     }
 
     /// Returns the width of a step's panel. Compact ones share a row evenly.

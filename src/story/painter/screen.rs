@@ -303,6 +303,7 @@ impl Painter<'_> {
             role_label(state),
         );
         let mut facts = vec![role, sentence!(label_term, term = state.term)];
+        facts.extend(self.voters(state));
         let skipped = (self.story.first_index - 1).max(state.length().saturating_sub(SPOKEN_MAX));
         if state.length() > skipped {
             let entry = |StoryEntry { term, command }: &StoryEntry| {

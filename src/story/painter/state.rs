@@ -7,7 +7,7 @@ use super::rows::Row;
 use super::{Arrangement, LINE, MARGIN, Painter, ROW, marks};
 use crate::sim::property::harm::HarmReport;
 use crate::sim::view::RoleKind;
-use crate::story::{ReplicaChange, StoryEntry};
+use crate::story::{ReplicaChange, Seat, StoryEntry};
 use crate::svg::log::{CELL_GAP, CELL_HEIGHT, CELL_PADDING, CellStyle, LogPainter, TERM_FONT};
 use crate::svg::typeset::Font;
 use crate::svg::{Svg, fitting, times};
@@ -24,6 +24,10 @@ const PAIR_SEPARATOR: &str = ", ";
 #[derive(Clone, Copy, Default)]
 pub(super) struct StateLayout {
     role_width: i32,
+    /// The width of the configurations in a column of their own, beside the lifelines.
+    voters_width: i32,
+    /// Their width in a line under each row, in the other arrangements.
+    voters_line_width: i32,
     pub(super) cells: usize,
     cell_width: i32,
     /// The width below which a term or an index would not fit into its column.
@@ -64,6 +68,18 @@ impl StateLayout {
                     .map(|line| Font::SMALL.width(line))
                     .fold(layout.store_width, i32::max);
             }
+            for line in painter.voter_lines(change) {
+                layout.voters_width = layout.voters_width.max(
+                    Font::SMALL
+                        .width(&line)
+                        .max(width(&sentence!(label_voters)))
+                        + 2 * GAP,
+                );
+            }
+            if let Some(line) = painter.voters(change) {
+                layout.voters_line_width =
+                    layout.voters_line_width.max(width(&line) + GAP + MARGIN);
+            }
             let role = role_label(change);
             if !roles.contains(&role) {
                 roles.push(role);
@@ -93,6 +109,14 @@ impl StateLayout {
             layout.store_width = STORE_WIDTH_MAX.min(contents + STORE_PADDING);
         }
         layout
+    }
+
+    /// Returns the layout without the column of configurations.
+    pub(super) fn stacked(self) -> Self {
+        Self {
+            voters_width: 0,
+            ..self
+        }
     }
 
     /// Returns a layout for this much room. It shortens long texts first, and then omits entries.
@@ -130,7 +154,11 @@ impl StateLayout {
         } else {
             0
         };
-        self.role_width + times(self.cells, self.cell_width + CELL_GAP) + store + MARGIN
+        self.role_width
+            + self.voters_width
+            + times(self.cells, self.cell_width + CELL_GAP)
+            + store
+            + MARGIN
     }
 }
 
@@ -141,7 +169,14 @@ impl Painter<'_> {
             Arrangement::Beside => self.lifelines_height(),
             Arrangement::Below | Arrangement::Alone => self.row_top(self.story.names.len()) + 2,
         };
-        (self.state_left() + self.state.width(), height)
+        let line = if self.has_voter_lines() {
+            self.state
+                .voters_line_width
+                .min(self.width - self.state_left())
+        } else {
+            0
+        };
+        (self.state_left() + self.state.width().max(line), height)
     }
 
     /// Draws the parts of the block that stay the same during a step.
@@ -155,7 +190,15 @@ impl Painter<'_> {
                 &place.map_or("…".into(), |place| (place + 1).to_string()),
             );
         }
-        if !places.is_empty() {
+        if self.state.voters_width > 0 {
+            svg.text(
+                self.state.role_width,
+                y,
+                Font::SMALL,
+                &self.words(&sentence!(label_voters)),
+            )
+            .fill(&self.colours.muted);
+        } else if !places.is_empty() {
             let title = Font::SMALL.fit(
                 &self.words(&sentence!(label_index)),
                 self.state.role_width - GAP,
@@ -227,6 +270,7 @@ impl Painter<'_> {
         let term = self.words(&sentence!(label_term, term = state.term));
         svg.text(left, top + 12 + LINE, Font::SMALL, &term)
             .fill(&colours.muted);
+        self.configuration(&mut svg, state, top);
         let mut next = self.story.first_index - 1;
         for (column, place) in places.iter().enumerate() {
             match *place {
@@ -266,6 +310,68 @@ impl Painter<'_> {
         svg
     }
 
+    /// Names a replica's configuration in one line, if the story shows configurations.
+    pub(super) fn voters(&self, state: &ReplicaChange) -> Option<Text> {
+        state.configuration.as_ref()?;
+        Some(sentence!(
+            label_voters_are,
+            names = self.voter_lines(state).join(" ")
+        ))
+    }
+
+    /// Writes a replica's configuration in one or two lines, as in `A B C & A B D (E)`.
+    fn voter_lines(&self, state: &ReplicaChange) -> Vec<String> {
+        let mut lines: Vec<String> = Vec::new();
+        let Some(own) = &state.configuration else {
+            return lines;
+        };
+        let and = if own.is_joint() { "& " } else { "" };
+        for (ids, before, after) in [
+            (&own.outgoing, "", ""),
+            (&own.voters, and, ""),
+            (&own.learners, "(", ")"),
+        ] {
+            let names: Vec<&str> = ids
+                .iter()
+                .map(|id| &*self.story.names[usize::from(id.0) - 1])
+                .collect();
+            let part = [before, &names.join(" "), after].concat();
+            match lines.get_mut(1) {
+                _ if names.is_empty() => {}
+                Some(second) => second.extend([" ", &part]),
+                None => lines.push(part),
+            }
+        }
+        lines
+    }
+
+    fn has_voter_lines(&self) -> bool {
+        self.state.voters_line_width > 0 && self.arrangement != Arrangement::Beside
+    }
+
+    fn configuration(&self, svg: &mut Svg, state: &ReplicaChange, top: i32) {
+        if self.arrangement == Arrangement::Beside {
+            for (line, y) in self
+                .voter_lines(state)
+                .iter()
+                .zip([top + 12, top + 12 + LINE])
+            {
+                svg.text(self.state.role_width, y, Font::SMALL, line)
+                    .fill(&self.colours.ink);
+            }
+        } else if let Some(line) = self.voters(state) {
+            let left = self.state_left() + GAP;
+            let words = Font::SMALL.fit(&self.words(&line), self.width - left - MARGIN);
+            svg.text(
+                left,
+                self.row_top(state.id.into()) - 12,
+                Font::SMALL,
+                &words,
+            )
+            .fill(&self.colours.muted);
+        }
+    }
+
     fn state_left(&self) -> i32 {
         if self.arrangement == Arrangement::Beside {
             0
@@ -287,7 +393,9 @@ impl Painter<'_> {
         } else {
             usize::from(self.state.cells > 0)
         };
+        let voters = if self.has_voter_lines() { LINE + 7 } else { 0 };
         GAP + times(headings, LINE)
+            + times(row, voters)
             + times(
                 row,
                 if self.state.has_deletions {
@@ -301,7 +409,7 @@ impl Painter<'_> {
     fn logs(&self) -> LogPainter<'_> {
         LogPainter {
             colours: self.colours,
-            left: self.state_left() + self.state.role_width,
+            left: self.state_left() + self.state.role_width + self.state.voters_width,
             cell_width: self.state.cell_width,
         }
     }
@@ -382,10 +490,16 @@ impl Painter<'_> {
 pub(super) fn role_label(state: &ReplicaChange) -> (Text, Font) {
     match state.role {
         None => (sentence!(label_crashed), Font::SMALL),
-        Some(RoleKind::Follower) => (sentence!(label_follower), Font::SMALL),
-        Some(RoleKind::PreCandidate | RoleKind::Candidate) => {
-            (sentence!(label_candidate), Font::SMALL)
-        }
+        Some(RoleKind::Follower) => (
+            match state.seat() {
+                Seat::Voter => sentence!(label_follower),
+                Seat::Learner => sentence!(label_learner),
+                Seat::Outside => sentence!(label_outside),
+            },
+            Font::SMALL,
+        ),
+        Some(RoleKind::PreCandidate) => (sentence!(label_pre_candidate), Font::SMALL),
+        Some(RoleKind::Candidate) => (sentence!(label_candidate), Font::SMALL),
         Some(RoleKind::Leader) => (sentence!(label_leader), Font::SMALL.bold()),
     }
 }

@@ -136,6 +136,7 @@ fn apply_faults(replica: &mut ReplicaChange, change: &ReplicaChange) {
     replica.kept = replica.length();
     replica.appended.clear();
     replica.side = change.side;
+    replica.cut_to.clone_from(&change.cut_to);
     if replica.role.is_some() != change.role.is_some() {
         replica.role = change.role;
     }

@@ -117,6 +117,12 @@ fn painted<T>(
         .map_err(|reason| JsError::new(&translate(&reason)))
 }
 
+/// Returns the ways to continue the last line of a story. Each is that line with one more name or phrase.
+#[wasm_bindgen(js_name = storyCompletions)]
+pub fn story_completions(text: &str) -> Vec<String> {
+    story::completions(text)
+}
+
 /// Returns a recording, as JSON, that opens as a live cluster after this many steps.
 ///
 /// # Errors

@@ -1,8 +1,11 @@
 //! Tests stories: their language, the cluster's performance, and the shipped examples.
 
+mod meaning;
+mod members;
 mod picture;
 mod questions;
 mod random;
+mod typing;
 
 use std::fs;
 
@@ -35,6 +38,15 @@ fn played(text: &str) -> StoryPerformance {
     let story = perform(&text.replace("; ", "\n"), Bugs::On);
     assert_eq!(story.error, None, "{text}");
     story
+}
+
+/// Returns the error of a story that must stop at its last line.
+fn refused(text: &str) -> String {
+    let error = perform(&text.replace("; ", "\n"), Bugs::On)
+        .error
+        .expect(text);
+    assert_eq!(error.line, text.split("; ").count(), "{text}: {error}");
+    error.message
 }
 
 fn sentences(story: &StoryPerformance) -> Vec<String> {
@@ -126,6 +138,16 @@ fn a_bug_shows_the_harm_that_the_author_means() {
             example("late-message"),
             "committed-on-quorum",
             HarmKind::NoMajority,
+        ),
+        (
+            example("skips-joint-consensus"),
+            "election-safety",
+            HarmKind::TwoLeaders,
+        ),
+        (
+            example("single-server-bug"),
+            "leader-completeness",
+            HarmKind::CommittedLost,
         ),
         (example("stale-read"), "no-stale-read", HarmKind::StaleRead),
         (

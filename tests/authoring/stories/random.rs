@@ -14,15 +14,23 @@ const LINES: &str = "@ times out; @ asks @ @~; @ wins; @ wins with @ @; put x=# 
     all restart; @ reboots; L takes a snapshot; @ takes a snapshot; split @; heal; the delayed message arrives; \
     the reply arrives; the client retries at L";
 
+const MEMBER_LINES: &str = "; L adds @; L adds X; L adds Y as a learner; L adds X Y and removes @; L removes @; L removes @ @; \
+    @ removes @; L -> all; L -> all; L -> all~; cut @ - @; cut @ -> @; heal @ - @; L steps down; L hands over to @~; @ wins; \
+    @ loses; @ asks all~; @ times out # times";
+const DISK_LINES: &str =
+    "; @ restarts with an empty disk; @ loses its disk; @ loses its vote; @ loses # entries";
+
 /// Adds random lines to a beginning, and keeps those that can happen.
-fn grow(rng: &mut Pcg32, beginning: &str, tries: usize) -> (String, StoryPerformance) {
+fn grow(rng: &mut Pcg32, beginning: &str, more: &str, tries: usize) -> (String, StoryPerformance) {
     let names = &["A", "B", "C", "D", "E"][..pick(rng, &[1, 2, 3, 3, 3, 4, 5])];
     let mut text = format!(
         "{beginning}\nreplicas: {}\nno-op: {}\nA wins",
         names.join(" "),
         pick(rng, &["yes", "no"])
     );
-    let (forms, mut leader): (Vec<&str>, _) = (LINES.split("; ").collect(), "A".to_owned());
+    let spares: &[&str] = if more.is_empty() { &[] } else { &["X", "Y"] };
+    let (names, lines) = (&[names, spares].concat(), [LINES, more].concat());
+    let (forms, mut leader): (Vec<&str>, _) = (lines.split("; ").collect(), "A".to_owned());
     for _ in 0..tries {
         let form = pick(rng, &forms);
         let fill = |sign| match sign {
@@ -63,7 +71,7 @@ fn random_stories_break_nothing_and_show_the_logs_of_their_recording() {
     for seed in seeds(0..12) {
         let rng = &mut Pcg32::new(seed, 0);
         let rule = pick(rng, &["", "rule: backs-up-by-one"]);
-        let (text, story) = grow(rng, rule, 60);
+        let (text, story) = grow(rng, rule, "", 60);
         assert!(story.broken.is_empty() && story.steps.len() > 10, "{text}");
         let mut world = super::replayed(&take_over(&text, Bugs::On, usize::MAX).unwrap());
         for (id, shown) in world.scenario().all_replicas().zip(story.logs()) {
@@ -95,12 +103,42 @@ fn random_stories_with_any_bug_can_be_drawn() {
             bugs[usize::try_from(seed).unwrap() % bugs.len()],
             pick(rng, &["", "", " at A"])
         );
-        let (text, story) = grow(rng, &bug, 40);
+        let (text, story) = grow(rng, &bug, "", 40);
         // Unoptimised, the complete check takes a second.
         if seed % 4 == 0 {
             super::picture::check(&text, &story);
         } else {
             assert!(super::picture::file(&story, 760).contains("</svg>"));
+        }
+    }
+}
+
+#[test]
+fn random_changes_break_nothing_without_a_bug_or_a_lost_disk() {
+    let bugs: Vec<&str> = Flaw::all()
+        .map(Flaw::name)
+        .chain(["skips-joint-consensus"])
+        .collect();
+    for seed in seeds(0..8) {
+        let rng = &mut Pcg32::new(seed, 2);
+        let [pre_vote, check] = [(); 2].map(|()| pick(rng, &["yes", "no"]));
+        let (bug, disks) = match seed % 4 {
+            0 => (format!("bug: {}", pick(rng, &bugs)), ""),
+            1 => (String::new(), DISK_LINES),
+            _ => (String::new(), ""),
+        };
+        let beginning = format!("spares: X Y\npre-vote: {pre_vote}\ncheck-quorum: {check}\n{bug}");
+        let (text, story) = grow(rng, &beginning, &[MEMBER_LINES, disks].concat(), 70);
+        let mut world = super::replayed(&take_over(&text, Bugs::On, usize::MAX).unwrap());
+        world.run_until(500_000);
+        if bug.is_empty() && disks.is_empty() {
+            assert!(
+                story.broken.is_empty() && world.violation().is_none(),
+                "{text}"
+            );
+        }
+        if seed % 3 == 0 {
+            super::picture::check(&text, &story);
         }
     }
 }

@@ -11,7 +11,10 @@ fn a_line_continues_with_names_and_the_phrases_of_the_grammar() {
         ("S1 han", &["S1 hands over to "]),
         ("S1 adds b", &["S1 adds Berlin"]),
         ("S1 sings\nput x=1 at n", &["put x=1 at \"New York\""]),
-        ("S1 -> S2, re", &["S1 -> S2, reply lost", "S1 -> S2, reply delayed"]),
+        (
+            "S1 -> S2, re",
+            &["S1 -> S2, reply lost", "S1 -> S2, reply delayed"],
+        ),
         ("? S1 l", &["? S1 leads"]),
         ("bug: longest", &["bug: longest-log-wins"]),
         ("pre", &["pre-vote: yes"]),
@@ -36,7 +39,9 @@ fn a_typing_error_names_the_nearest_word_that_fits() {
         ("S1 explodes", None),
     ] {
         let message = check_syntax(&format!("{START}{line}")).unwrap_err().message;
-        let suggested = message.split_once("Did you mean “").and_then(|(_, rest)| rest.split('”').next());
+        let suggested = message
+            .split_once("Did you mean “")
+            .and_then(|(_, rest)| rest.split('”').next());
         assert_eq!(suggested, word, "{message}");
     }
 }

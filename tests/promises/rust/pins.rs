@@ -3487,6 +3487,7 @@ fn raft__variant__Variant() {
     let _ = Variant::AcceptsOlderTerm; // AcceptsOlderTerm
     let _ = Variant::IgnoresHigherTerm; // IgnoresHigherTerm
     let _ = Variant::CommitStopsAtOlderTerm; // CommitStopsAtOlderTerm
+    let _ = Variant::SkipsJointConsensus; // SkipsJointConsensus
     { fn pin() -> impl Iterator<Item = Variant> { Variant::all() } } // fn all
     { fn pin() -> impl Iterator<Item = Variant> { Variant::fixes() } } // fn fixes
     let _: fn(&str) -> Option<Variant> = Variant::by_name; // fn by_name

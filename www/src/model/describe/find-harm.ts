@@ -344,7 +344,7 @@ class Search {
     }
     const facts = payloadOf(violation);
     return {
-      kind,
+      kind: "broken",
       wrong:
         "replica" in facts && "index" in facts
           ? at(facts.replica, words.wrong_at, facts.index)

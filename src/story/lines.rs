@@ -1,0 +1,57 @@
+//! Finds a story's lines in pasted text.
+
+use super::tokens::is_comment;
+
+pub(super) fn normalised(text: &str) -> String {
+    text.replace("\r\n", "\n")
+        .replace('\r', "\n")
+        .replace(['\u{feff}', '\u{200b}'], "")
+}
+
+/// Iterates over the lines with their numbers, without comments and the fence or tags around a pasted story.
+pub(super) fn lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
+    (1..)
+        .zip(text.lines().map(unwrapped))
+        .filter(|(_, line)| !line.is_empty() && !is_comment(line))
+}
+
+/// Returns a line without the bullet or number of a list, such as `-`, `3.` or `(c)`.
+pub(super) fn without_marker(line: &str) -> &str {
+    let Some((marker, rest)) = line.split_once(char::is_whitespace) else {
+        return line;
+    };
+    let is_count = |count: &str| {
+        count.len() == 1
+            || count
+                .chars()
+                .all(|sign| sign.is_ascii_digit() || sign == '.')
+    };
+    let count = marker.trim_start_matches('(').strip_suffix(['.', ')']);
+    if ["-", "*", "+", "•", "–"].contains(&marker) || count.is_some_and(is_count) {
+        rest.trim_start()
+    } else {
+        line
+    }
+}
+
+fn unwrapped(line: &str) -> &str {
+    let mut line = line.trim();
+    let begins = |starts: &[&str]| starts.iter().any(|start| line.starts_with(start));
+    if begins(&["```", "~~~", "</raft-", "</pre>"]) {
+        return "";
+    }
+    if begins(&["<raft-", "<pre>", "<pre "]) {
+        while line.starts_with('<') {
+            let mut is_quoted = false;
+            let tag = line.split_once(|sign| {
+                is_quoted ^= sign == '"';
+                sign == '>' && !is_quoted
+            });
+            line = tag.map_or("", |(_, rest)| rest.trim_start());
+        }
+    }
+    for tag in ["</raft-story>", "</code></pre>", "</pre>"] {
+        line = line.strip_suffix(tag).unwrap_or(line).trim_end();
+    }
+    line
+}
