@@ -18,7 +18,7 @@ export async function showsFences(page) {
   await story.evaluate((element) => (element.step = 2));
   await page.locator("#fenced").scrollIntoViewIfNeeded();
   await page.locator("#fenced").getByText("a and b can win the next election.").waitFor();
-  await story.getByText('Only S2 has <b>x</b> & {{ "its" }} _value_.').filter({ visible: true }).first().waitFor();
+  await story.getByText('Only S2 has <b>x</b> & {{ "its" }} value.').filter({ visible: true }).first().waitFor();
   const figures = await page
     .locator("[data-raft-fence]")
     .evaluateAll((all) => all.map((figure) => ({ tag: figure.localName, text: figure.textContent.trimEnd() })));

@@ -9,6 +9,6 @@ export async function showsTable(page) {
   await table.scrollIntoViewIfNeeded();
   await table.getByText("S2 and S3 can win the next election.").waitFor({ state: "attached" });
   if (!page.url().includes(".elect.")) await page.getByRole("link", { name: "Let S1 try" }).click();
-  await table.getByRole("img", { name: /^S1: Candidate, term 9, 1 vote.* S3: Follower, term 9; log: 5, 8;/ }).waitFor();
+  await table.getByRole("img", { name: /^S1: candidate; term 9;.* S3: follower; term 9; log from index 1: term 5, term 8;/ }).waitFor();
   assert.deepEqual(await page.locator("raft-logs").getByRole("alert").allTextContents(), []);
 }

@@ -76,7 +76,7 @@ test("a link plays an election, and the laboratory opens with the logs", {
   await expect(table.getByRole("rowheader")).toHaveCount(7);
   await page.getByRole("link").click();
   await expect(button(table, "Next")).toBeFocused();
-  await expect(table.getByRole("img")).toHaveAccessibleName(/f: Candidate, term \d+, 1 vote/);
+  await expect(table.locator(".state")).toHaveAccessibleName(/f: candidate/);
   await button(table, "Back to the table").click();
   await expect(page.getByRole("link")).toBeFocused();
   await button(table, "Open in the laboratory").click();

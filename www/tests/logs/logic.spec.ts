@@ -18,7 +18,6 @@ import { seatedClients } from "../../src/model/describe/simulated.js";
 import type { Scene } from "../../src/picture/scene/scene.js";
 import { THEME } from "../geometry/pictures.js";
 import { inLanguage, PSEUDO, strayEnglish } from "../languages.js";
-import { perform } from "../story/stories.js";
 import { FROM_TEN, given, SEVEN, TRAP } from "./tables.js";
 
 const termsOf = (scene: Scene | undefined) =>
@@ -27,9 +26,10 @@ const termsOf = (scene: Scene | undefined) =>
 /** Returns the rows that a reader gets after the first and the last step of a run, and the names that grant a vote. */
 function play(logs: Given, { request }: Demo) {
   const text = storyText(storyOf(logs, request));
-  perform(text);
   const view = "election" in request ? "lifelines" : "logs";
   const { steps } = screenOf(text, false, { view, width: 280 }, THEME);
+  // A story that stops early never reaches its last caption.
+  expect(steps.at(-1)?.caption).toBe(text.match(/(?<=^> ).*/gm)?.at(-1) ?? "");
   const rowsAfter = (step: number) =>
     (steps.at(step)?.description ?? "").split(". ").map((row) => ({
       role: /: (\w+)/.exec(row)?.[1],

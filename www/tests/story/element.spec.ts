@@ -108,7 +108,7 @@ test("a table's repair keeps each rejection readable, and offers its story", asy
   await page.getByRole("button", { name: "S3", exact: true }).click();
   await page.getByRole("button", { name: "Repair the logs" }).click();
   await button(story, "Next").click();
-  await expect(story.locator(".state")).toHaveAccessibleName(/^S1: [^.]*term 3, term 3, term 5;/);
+  await expect(story.locator(".state")).toHaveAccessibleName(/^S1: [^.]*term 3, term 3, term 5/);
   await story
     .getByRole("img", { name: /success=false/ })
     .first()

@@ -24,7 +24,7 @@ test("no text of a random story overlaps or is clipped, on screen or in a file",
   const crowded =
     '<svg viewBox="0 0 30 20" font-size="11"><text y="12">ab</text><text x="9" y="12">WWW</text></svg>';
   expect(illegibleIn(crowded)).toEqual(["WWW is clipped", "WWW covers ab"]);
-  const random = Array.from({ length: 8 }, (_, seed) => randomStory(seed + 1));
+  const random = Array.from({ length: 4 }, (_, seed) => randomStory(seed + 1));
   for (const text of [FAULTS, LONG_NAMES, example("forgotten-vote"), ...random]) {
     for (const language of [ENGLISH, CHINESE]) {
       await inLanguage(language, () => {

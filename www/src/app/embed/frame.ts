@@ -9,6 +9,7 @@ import words from "../../../../src/text/en/frame.json" with { type: "json" };
 import { CODES, DEFAULT_CODE, FILES } from "../../base/languages/language-files.js";
 import { inLanguageOf, watchLanguage } from "../../base/languages/languages.js";
 import { matching, runLanguageFile } from "../../base/languages/translations.js";
+import { attributesIn } from "../../features/authoring/logs/written.js";
 import type { RaftStory } from "../../features/authoring/story/raft-story.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
 
@@ -152,6 +153,10 @@ function create<Tag extends keyof typeof ATTRIBUTES>(tag: Tag, text = "") {
   element.textContent = text;
   if (tag === "raft-logs") {
     element.id = "logs";
+  }
+  const language = attributesIn(text).get("lang");
+  if (language && !wanted.has("lang")) {
+    setLanguage(language);
   }
   for (const name of ATTRIBUTES[tag]) {
     const value = wanted.get(name);

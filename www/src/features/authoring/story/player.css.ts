@@ -181,7 +181,12 @@ export const playerStyle = css`
   @media (forced-colors: active) {
     :host {
       --_backdrop: Canvas;
+    }
+    .picture {
       --_accent: Highlight;
+    }
+    .numbers button[aria-pressed="true"] {
+      outline: 2px solid Highlight;
     }
   }
   @media screen {

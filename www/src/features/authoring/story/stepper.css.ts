@@ -15,6 +15,9 @@ export const stepperStyle = `
   .picture:not(.beside) .state {
     grid-column: 1 / -1;
   }
+  .picture.below {
+    grid-template-columns: auto minmax(0, 1fr) 0.625em;
+  }
   .picture.beside .state {
     align-self: end;
   }
@@ -43,7 +46,7 @@ export const stepperStyle = `
   .picture .more::after {
     position: absolute;
     top: 0.5em;
-    left: -1em;
+    left: -1.6em;
     padding: 0.15em 0.6em;
     border: 1px solid;
     border-radius: 1em;
