@@ -151,7 +151,8 @@ test("each figure of a page has its own language, and a table downloads only its
   }
   await expect(following.locator("raft-logs")).toHaveCSS("-webkit-locale", /zh/);
   await expect(english.getByText("⟦")).toHaveText([]);
-  await expect(following.getByText(/\b(the|term|leader)\b/)).toHaveText([]);
+  // Fields, such as `term=1`, keep the names that the paper gives them.
+  await expect(following.getByText(/\b(the|term|leader)\b(?!=)/)).toHaveText([]);
   expect(await following.locator("raft-logs").ariaSnapshot()).toBe(withOwnPart);
   expect(downloads).toEqual(["table", "all"]);
 
