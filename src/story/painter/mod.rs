@@ -52,6 +52,7 @@ const LINE: i32 = 14;
 const NAME: Font = Font::of(13).bold();
 /// If the logs leave the lifelines less room than this, they go below them.
 const LIFELINES_WIDTH_MIN: i32 = 280;
+const ELECTIONS_WIDTH_MIN: i32 = 200;
 /// The greatest product of columns and replicas in one picture. A larger picture shows only the logs.
 const CROSSINGS_MAX: usize = 10_000;
 
@@ -133,11 +134,17 @@ impl<'a> Painter<'a> {
     fn arrange(&mut self, columns: usize) {
         let needed = StateLayout::needed(self);
         let room = self.width - self.names_width;
-        let beside = needed.within(room - LIFELINES_WIDTH_MIN);
+        // Roles alone are not worth a block of their own.
+        let least = if needed.cells == 0 {
+            ELECTIONS_WIDTH_MIN
+        } else {
+            LIFELINES_WIDTH_MIN
+        };
+        let beside = needed.within(room - least);
         let is_too_large = columns * self.story.names.len() > CROSSINGS_MAX;
         (self.arrangement, self.state) = if is_too_large || self.options.view == StoryView::Logs {
             (Arrangement::Alone, needed.stacked().within(room))
-        } else if beside.shows_enough_of(&needed) && beside.width() <= room - LIFELINES_WIDTH_MIN {
+        } else if beside.shows_enough_of(&needed) && beside.width() <= room - least {
             (Arrangement::Beside, beside)
         } else {
             (Arrangement::Below, needed.stacked().within(room))

@@ -304,6 +304,10 @@ impl Painter<'_> {
         );
         let mut facts = vec![role, sentence!(label_term, term = state.term)];
         facts.extend(self.voters(state));
+        facts.extend(state.votes.map(|count| sentence!(label_votes, count)));
+        facts.extend(
+            (state.snapshot > 0).then(|| sentence!(label_snapshot_through, index = state.snapshot)),
+        );
         let skipped = (self.story.first_index - 1).max(state.length().saturating_sub(SPOKEN_MAX));
         if state.length() > skipped {
             let entry = |StoryEntry { term, command }: &StoryEntry| {

@@ -47,6 +47,7 @@ impl Painter<'_> {
 /// Keeps the messages and the logs, from which the reader can work out the commits, the stores and the clients' results.
 fn hide_commits(story: &mut StoryPerformance) {
     story.opening.iter_mut().for_each(forget_commits);
+    let mut latest = story.opening.clone();
     for step in &mut story.steps {
         // After its first exchange, a line sends accepted heartbeats only to announce a commit or to confirm a read.
         let (mut line, mut hidden_replies) = (0, Vec::new());
@@ -74,7 +75,13 @@ fn hide_commits(story: &mut StoryPerformance) {
             let is_first = std::mem::replace(&mut line, event.line) != event.line;
             let is_cause = is_first || event.messages.iter().any(|message| message.reply.is_some());
             keep_only_the_cause(event, is_cause);
-            event.changes.iter_mut().for_each(forget_commits);
+            event.changes.retain_mut(|change| {
+                forget_commits(change);
+                let mut before =
+                    std::mem::replace(&mut latest[usize::from(change.id) - 1], change.clone());
+                keep_log(&mut before);
+                before != *change
+            });
         }
     }
 }
@@ -131,10 +138,15 @@ fn hide_outcome(events: &mut Vec<PerformedEvent>, mut shown: Vec<ReplicaChange>)
     }
 }
 
-/// Takes from a change only the crash, the restart and the network.
-fn apply_faults(replica: &mut ReplicaChange, change: &ReplicaChange) {
+/// Turns a change into the one that follows it if nothing happens.
+fn keep_log(replica: &mut ReplicaChange) {
     replica.kept = replica.length();
     replica.appended.clear();
+}
+
+/// Takes from a change only the crash, the restart and the network.
+fn apply_faults(replica: &mut ReplicaChange, change: &ReplicaChange) {
+    keep_log(replica);
     replica.side = change.side;
     replica.cut_to.clone_from(&change.cut_to);
     if replica.role.is_some() != change.role.is_some() {
