@@ -1,0 +1,239 @@
+//! Matches a line's words against the patterns, and makes statements from the matches.
+
+use raftarium_sentence::{Text, sentence};
+
+use super::forms::{Constructor, FORMS};
+use super::{
+    Change, Claim, ConfigurationTest, Group, Loss, Payload, Statement, find_name, is_keyword,
+};
+use crate::kv::Operation;
+use crate::raft::ReplicaId;
+use crate::sim::view::RoleKind;
+use crate::story::Seat;
+use crate::story::tokens::Token;
+
+/// The greatest term, index or count.
+const NUMBER_MAX: u64 = 9_999;
+
+/// The words that match the placeholders of a pattern, in order.
+#[derive(Default)]
+pub(super) struct Matches {
+    pub(super) groups: Vec<Group>,
+    pub(super) numbers: Vec<u64>,
+    pub(super) words: Vec<String>,
+    /// The first word that is in the place of a name, but is none.
+    pub(super) stranger: Option<String>,
+    /// True if the pattern has matched the word `not`.
+    pub(super) is_negated: bool,
+}
+
+impl Matches {
+    pub(super) fn checked(self) -> Result<Self, Text> {
+        if self.numbers.iter().any(|&number| number > NUMBER_MAX) {
+            return Err(sentence!(syntax_number, most = NUMBER_MAX));
+        }
+        Ok(self)
+    }
+
+    pub(super) fn replica(&self) -> ReplicaId {
+        self.groups[0][0]
+    }
+
+    pub(super) fn group(&self, place: usize) -> Group {
+        self.groups.get(place).cloned().unwrap_or_default()
+    }
+
+    pub(super) fn number(&self) -> Option<u64> {
+        self.numbers.first().copied()
+    }
+
+    pub(super) fn operation(&self) -> Operation {
+        let key = self.words[0].clone();
+        match self.words.get(1).cloned() {
+            Some(value) => Operation::Put { key, value },
+            None => Operation::Get { key },
+        }
+    }
+
+    pub(super) fn election(&self, wins: bool) -> Statement {
+        Statement::Elect {
+            candidate: self.replica(),
+            voters: self.group(1),
+            term: self.number(),
+            wins,
+        }
+    }
+
+    pub(super) fn send(&self, payload: Payload) -> Statement {
+        Statement::Send {
+            leader: self.replica(),
+            followers: self.group(1),
+            through: self.number(),
+            payload,
+        }
+    }
+
+    pub(super) fn change(&self, seats: &[Seat]) -> Change {
+        let groups = self.groups[1..].iter().cloned();
+        Change {
+            leader: self.replica(),
+            seats: groups.zip(seats.iter().copied()).collect(),
+        }
+    }
+
+    pub(super) fn links(&self, both_ways: bool, cuts: bool) -> Statement {
+        Statement::Links {
+            from: self.group(0),
+            to: self.group(1),
+            both_ways,
+            cuts,
+        }
+    }
+
+    pub(super) fn hand_over(&self) -> Statement {
+        Statement::HandOver {
+            leader: self.replica(),
+            successor: self.groups[1][0],
+        }
+    }
+
+    pub(super) fn lose(&self, loss: Loss, restarts: bool) -> Statement {
+        Statement::Lose {
+            replicas: self.group(0),
+            loss,
+            restarts,
+        }
+    }
+
+    pub(super) fn seats(mut self, seat: Seat) -> Statement {
+        let test = ConfigurationTest::Seats(self.groups.remove(0), seat);
+        self.configuration(test)
+    }
+
+    pub(super) fn configuration(mut self, test: ConfigurationTest) -> Statement {
+        Statement::Claim(Claim::Configuration {
+            at: self.groups.pop(),
+            test,
+            holds: !self.is_negated,
+        })
+    }
+
+    pub(super) fn request(&self) -> Statement {
+        Statement::Request {
+            at: self.replica(),
+            operation: self.operation(),
+        }
+    }
+
+    pub(super) fn append(&self) -> Statement {
+        let command = (!self.words.is_empty()).then(|| self.words.join("="));
+        Statement::Append {
+            leader: self.replica(),
+            count: self.number().unwrap_or(1),
+            command,
+        }
+    }
+
+    pub(super) fn role(&self, role: RoleKind) -> Statement {
+        Statement::Claim(Claim::Role {
+            replicas: self.group(0),
+            role,
+            term: self.number(),
+        })
+    }
+
+    pub(super) fn committed(&self, holds: bool) -> Statement {
+        Statement::Claim(match self.number() {
+            Some(index) => Claim::EntryCommitted {
+                index,
+                at: self.groups.first().cloned(),
+                holds,
+            },
+            None => Claim::PutCommitted {
+                operation: self.operation(),
+                holds,
+            },
+        })
+    }
+}
+
+pub(super) struct Matcher<'a> {
+    pub(super) names: &'a [String],
+    /// True if any word but a keyword passes for a name.
+    pub(super) accepts_strangers: bool,
+}
+
+impl Matcher<'_> {
+    pub(super) fn find(&self, words: &[Token]) -> Option<(Matches, Constructor)> {
+        FORMS
+            .iter()
+            .find_map(|&(pattern, make)| Some((self.matches(pattern, words)?, make)))
+    }
+
+    /// Matches the rest of the pattern first, so each placeholder puts its words before the later ones.
+    fn matches(&self, pattern: &str, words: &[Token]) -> Option<Matches> {
+        let pattern = pattern.trim_start_matches([' ', ']']);
+        if let Some(inside) = pattern.strip_prefix('[') {
+            return self
+                .matches(inside, words)
+                .or_else(|| self.matches(inside.split_once(']')?.1, words));
+        }
+        let (item, pattern) = pattern.split_at(pattern.find([' ', ']']).unwrap_or(pattern.len()));
+        let Some((first, rest)) = words.split_first() else {
+            return item.is_empty().then(Matches::default);
+        };
+        match item {
+            "@@" if first.is("all/everybody/everyone")
+                && find_name(first, self.names).is_none() =>
+            {
+                let mut found = self.matches(pattern, rest)?;
+                found.groups.insert(0, Group::new());
+                Some(found)
+            }
+            "@" => self.names_then(1, pattern, words),
+            "@@" => self.names_then(2 * self.names.len(), pattern, words),
+            "#" | "##" if !first.is_quoted => {
+                let count = if item == "#" { 1 } else { words.len() };
+                let number = |word: &Token| word.text.trim_matches(['[', ']']).parse().ok();
+                let numbers: Vec<u64> = words[..count].iter().map(number).collect::<Option<_>>()?;
+                let found = self.matches(pattern, &words[count..])?;
+                Some(Matches { numbers, ..found })
+            }
+            "$" if !first.is("=") => {
+                let mut found = self.matches(pattern, rest)?;
+                found.words.insert(0, first.text.clone());
+                Some(found)
+            }
+            // The tokens spell an arrow as two words.
+            "->" if first.is("sends") && rest.first()?.is("to") => {
+                self.matches(pattern, &rest[1..])
+            }
+            "not" if first.is(item) => Some(Matches {
+                is_negated: true,
+                ..self.matches(pattern, rest)?
+            }),
+            _ => first.is(item).then(|| self.matches(pattern, rest))?,
+        }
+    }
+
+    /// Matches up to `count_max` names, and then the pattern.
+    fn names_then(&self, count_max: usize, pattern: &str, words: &[Token]) -> Option<Matches> {
+        let (mut group, mut stranger) = (Group::new(), None);
+        for (count, word) in (1..=count_max).zip(words) {
+            match find_name(word, self.names) {
+                Some(id) if group.contains(&id) => {}
+                Some(id) => group.push(id),
+                None if self.accepts_strangers && !is_keyword(&word.text) => {
+                    stranger = stranger.or(Some(&word.text));
+                }
+                None => return None,
+            }
+            if let Some(mut found) = self.matches(pattern, &words[count..]) {
+                found.groups.insert(0, group);
+                found.stranger = stranger.cloned().or(found.stranger);
+                return Some(found);
+            }
+        }
+        None
+    }
+}
