@@ -74,6 +74,15 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
             ("view", &options.view),
         ];
         let (mut choices, language) = options.appearance.options(&text, &flags)?;
+        let steps = performance.steps.len();
+        if options.range.is_none()
+            && let Some((first, _)) = choices.range.take_if(|(first, _)| *first > steps)
+        {
+            writeln!(
+                io::stderr(),
+                "warning: the first line's range is ignored: there is no step {first}"
+            )?;
+        }
         choices.answers = !options.no_answers;
         let picture = Painter::new(&performance, &choices, &|text| language.words(text))
             .file()

@@ -65,7 +65,7 @@ impl PictureOptions {
 }
 
 fn range(text: &str) -> Option<(usize, usize)> {
-    let (first, last) = text.split_once(['-', '–']).unwrap_or((text, text));
+    let (first, last) = text.split_once('-').unwrap_or((text, text));
     let (first, last) = (first.parse().ok()?, last.parse().ok()?);
     (1..=last).contains(&first).then_some((first, last))
 }

@@ -31,8 +31,8 @@ pub use painter::{
     Painter, PictureOptions, ScreenPictures, ScreenQuestion, ScreenStep, StoryView, UnansweredStep,
 };
 pub use performance::{
-    MessageFate, PerformedEvent, PerformedStep, ReplicaChange, Seat, StoryEntry, StoryError,
-    StoryMessage, StoryPerformance, StoryQuestion, StoryRule,
+    MessageFate, PerformedEvent, PerformedStep, QuestionSubject, ReplicaChange, Seat, StoryEntry,
+    StoryError, StoryMessage, StoryPerformance, StoryQuestion, StoryRule,
 };
 pub use script::{TEXT_BYTES_MAX, is_story};
 pub use tables::{WrittenLine, lines_of_table, of_table};

@@ -80,8 +80,19 @@ pub struct StoryQuestion {
     pub answer: bool,
     /// The fact that decides it.
     pub reason: Text,
-    /// True if it concerns a commit, a store or a read. The messages and the logs then don't give it away.
-    pub is_about_commits: bool,
+    /// Its subject, which decides what the picture hides.
+    pub subject: QuestionSubject,
+}
+
+/// The kind of fact that a question asks for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum QuestionSubject {
+    /// A commit by any leader.
+    Commit,
+    /// A replica's knowledge of a commit, its store, or a read.
+    Knowledge,
+    /// A role, a term, a vote, a log or a configuration.
+    State,
 }
 
 impl StoryQuestion {

@@ -3,10 +3,13 @@
 use raftarium_sentence::{Text, sentence};
 
 use super::grammar::{Claim, Statement, statement};
+use super::tokens::{is_comment, tokens};
 use crate::text::printable::printed;
 
 const MARKS: [char; 2] = ['?', '？'];
 const SEPARATORS: [&str; 6] = [" >", "＞", ": ", "：", "? ", "？"];
+/// The number of such signs that are tried. Each try reads the line again.
+const SIGNS_MAX: usize = 20;
 
 pub(super) struct Question {
     pub(super) claim: Claim,
@@ -18,25 +21,27 @@ pub(super) struct Question {
 /// Returns the claim and the wording of a line that begins with a question mark.
 pub(super) fn parts(line: &str) -> Option<(&str, &str)> {
     let rest = line.strip_prefix(MARKS)?;
-    let splits = SEPARATORS
-        .iter()
-        .filter_map(|separator| rest.split_once(separator));
-    let (claim, wording) = splits
-        .min_by_key(|(claim, _)| claim.len())
-        .unwrap_or((rest, ""));
-    // A comment may hold the answer.
-    let comments = [" # ", " //"]
-        .into_iter()
-        .filter_map(|start| claim.find(start));
-    let (claim, wording) = comments
-        .min()
-        .map_or((claim, wording), |at| (&claim[..at], ""));
-    let wording = wording
-        .split(" # ")
-        .next()
-        .unwrap_or_default()
-        .trim_start_matches([' ', '>']);
-    Some((claim.trim().trim_end_matches(MARKS), wording.trim()))
+    // A comment may hold the answer. A sign within quotation marks is neither a comment nor a separator.
+    let is_outside = |at: usize| tokens(&rest[..at]).is_ok();
+    let separators = rest.char_indices().filter_map(|(at, _)| {
+        let separator = SEPARATORS.iter().find(|it| rest[at..].starts_with(**it))?;
+        Some((at, at + separator.len()))
+    });
+    let separator = separators.take(SIGNS_MAX).find(|&(at, _)| is_outside(at));
+    let (end, start) = separator.unwrap_or((rest.len(), rest.len()));
+    let comments = rest
+        .match_indices(char::is_whitespace)
+        .filter(|&(at, space)| is_comment(&rest[at + space.len()..]));
+    let comment = comments
+        .take(SIGNS_MAX)
+        .map(|(at, _)| at)
+        .find(|&at| at >= end || is_outside(at));
+    let comment = comment.unwrap_or(rest.len());
+    let wording = rest[start.min(comment)..comment].trim_start_matches([' ', '>']);
+    Some((
+        rest[..end.min(comment)].trim().trim_end_matches(MARKS),
+        wording.trim(),
+    ))
 }
 
 impl Question {

@@ -1,5 +1,7 @@
 //! Tests the two languages that authors write in their notes: stories and tables of logs.
 
+#[path = "../support/pins.rs"]
+mod pins;
 #[path = "../../src/raft/tests/support/seeds.rs"]
 mod seeds;
 mod stories;

@@ -210,6 +210,7 @@ impl Director<'_> {
             (index <= self.commit_index(id)) == holds,
             self.with_lag(
                 id,
+                index,
                 sentence!(
                     commit_index,
                     name = self.name(id),
@@ -219,10 +220,9 @@ impl Director<'_> {
         )
     }
 
-    /// Adds to a fact that a replica does not know of the latest commit, if so.
-    fn with_lag(&self, id: ReplicaId, fact: Text) -> Text {
-        let index = self.last_committed();
-        if self.commit_index(id) < index {
+    /// Adds to a fact that a replica does not know of the commit of an entry, if so.
+    fn with_lag(&self, id: ReplicaId, index: u64, fact: Text) -> Text {
+        if self.commit_index(id) < index && index <= self.last_committed() {
             fact.then(sentence!(commit_unknown, name = self.name(id), index))
         } else {
             fact
@@ -294,6 +294,6 @@ impl Director<'_> {
             ),
             None => (false, sentence!(stores_nothing, name, key, index)),
         };
-        (holds, self.with_lag(id, fact))
+        (holds, self.with_lag(id, self.last_committed(), fact))
     }
 }

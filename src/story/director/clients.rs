@@ -8,6 +8,7 @@ use super::messages::replica_at;
 use super::{Director, Outcome};
 use crate::figure::assignment;
 use crate::figure::labels::entries;
+use crate::flaw::Flaw;
 use crate::kv::{Answer, ClientId, Operation};
 use crate::raft::ReplicaId;
 use crate::sim::action::Action;
@@ -407,7 +408,10 @@ impl Director<'_> {
         } = request;
         let name = self.name(*at);
         if request.is_read() {
-            return if self.has_own_commit(*at) {
+            let is_hasty = self
+                .running(*at)
+                .is_ok_and(|leader| leader.flaws().has(Flaw::ReadsTooEarly));
+            return if is_hasty || self.has_own_commit(*at) {
                 sentence!(waits_for_round, command, name)
             } else {
                 sentence!(waits_for_own_commit, command, name)

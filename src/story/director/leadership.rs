@@ -83,6 +83,10 @@ impl Director<'_> {
             self.send(leader, &[successor], None, Delivery::default())?;
         }
         if self.waiting.timeouts_now.is_empty() && self.leads(leader) {
+            if fate != MessageFate::Arrives {
+                let (name, other) = (self.name(leader), self.name(successor));
+                return Err(sentence!(handover_has_no_fate, name, other));
+            }
             self.narrate(waits);
         }
         self.send_timeout_now(fate)

@@ -260,6 +260,7 @@ impl Director<'_> {
     fn deliver(&mut self, message: &MessageView) -> Outcome<Option<MessageView>> {
         let (from, to) = (replica_at(message.from), replica_at(message.to));
         let (body, next_index) = (self.body(message), self.next_index(to, from));
+        let base = self.world.disk_of(to).log.base();
         let sent = self.act(Action::Deliver {
             message: message.id,
         })?;
@@ -287,6 +288,13 @@ impl Director<'_> {
                 if let Some(decision) = self.vote_decision(message) =>
             {
                 self.describe_vote(message, decision, reply.is_some());
+            }
+            (Some(Body::InstallSnapshot { .. }), Some(reply))
+                if reply.kind != MessageKind::AppendRejected
+                    && self.world.disk_of(to).log.base() == base =>
+            {
+                self.narrate(sentence!(needs_no_snapshot, name = self.name(to)));
+                self.remark(to, sentence!(label_not_installed));
             }
             (Some(request), Some(reply)) => self.describe_rejection(&request, reply),
             _ if is_ignored && self.world.violation().is_none() => {

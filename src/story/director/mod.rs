@@ -76,9 +76,12 @@ impl Director<'_> {
     /// Performs the script, but at most `steps_max` steps of it.
     pub(super) fn play(&mut self, steps_max: usize) -> StoryPerformance {
         let Script { lines, table, .. } = self.script;
-        let has_captions = lines
-            .iter()
-            .any(|line| matches!(line.statement, Statement::Caption(_)));
+        let has_captions = lines.iter().any(|line| {
+            matches!(
+                line.statement,
+                Statement::Caption(_) | Statement::Question(_)
+            )
+        });
         if !has_captions && table.is_some() {
             self.step.last_line = lines
                 .first()

@@ -3,9 +3,9 @@
 use raftarium_sentence::sentence;
 
 use super::{Director, Outcome};
-use crate::story::StoryQuestion;
 use crate::story::grammar::Claim;
 use crate::story::question::Question;
+use crate::story::{QuestionSubject, StoryQuestion};
 
 /// The painter copies the story for each step with questions.
 const QUESTIONS_MAX: usize = 100;
@@ -30,7 +30,7 @@ impl Director<'_> {
             wording: question.wording.clone(),
             answer,
             reason,
-            is_about_commits: is_about_commits(&question.claim),
+            subject: subject_of(&question.claim),
         });
         Ok(())
     }
@@ -51,14 +51,16 @@ impl Director<'_> {
     }
 }
 
-fn is_about_commits(claim: &Claim) -> bool {
-    matches!(
-        claim,
+fn subject_of(claim: &Claim) -> QuestionSubject {
+    match claim {
+        Claim::EntryCommitted { at: None, .. } | Claim::PutCommitted { .. } => {
+            QuestionSubject::Commit
+        }
         Claim::EntryCommitted { .. }
-            | Claim::PutCommitted { .. }
-            | Claim::Stores(..)
-            | Claim::ReadReturns(_)
-            | Claim::ReadWaits
-            | Claim::ReadRefused
-    )
+        | Claim::Stores(..)
+        | Claim::ReadReturns(_)
+        | Claim::ReadWaits
+        | Claim::ReadRefused => QuestionSubject::Knowledge,
+        _ => QuestionSubject::State,
+    }
 }

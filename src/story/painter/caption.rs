@@ -32,7 +32,7 @@ impl Painter<'_> {
         caption.push(prefix.chars(), Style::default());
         if let Some(text) = &step.caption {
             caption.read(&text.chars().collect::<Vec<_>>(), Style::default());
-        } else {
+        } else if step.questions.is_empty() {
             let line = step.events.last().map(|event| event.line);
             let events = step.events.iter().filter(|event| Some(event.line) == line);
             // The picture shows the rest.

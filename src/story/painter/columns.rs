@@ -171,7 +171,8 @@ impl<'a> Moment<'a> {
             if message.fate == MessageFate::Delayed {
                 self.delayed[track(message)] += 1;
             } else if message.is_late {
-                self.delayed[track(message)] -= 1;
+                // A question may have hidden the event that delayed it.
+                self.delayed[track(message)] = self.delayed[track(message)].saturating_sub(1);
             }
         }
         self.waiting = Some(&event.waiting).filter(|label| !label.is_empty());

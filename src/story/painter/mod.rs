@@ -80,6 +80,8 @@ pub struct Painter<'a> {
     state: StateLayout,
     /// True while a question keeps the commits secret.
     hides_commits: bool,
+    /// The sentence about the lines of the last step whose results a question keeps secret.
+    pending: Option<&'a Text>,
 }
 
 impl<'a> Painter<'a> {
@@ -119,6 +121,7 @@ impl<'a> Painter<'a> {
             arrangement: Arrangement::Alone,
             state: StateLayout::default(),
             hides_commits: false,
+            pending: None,
         };
         let longest = painter
             .timeline

@@ -92,19 +92,19 @@ impl Painter<'_> {
         }
         // A step that is drawn alone needs no number.
         let has_numbers = steps.len() > 1 || self.options.range.is_none();
-        let mut panels = self.step_panels(has_numbers, self.panel_width());
-        let is_open =
-            |&step: &usize| !self.options.answers && !self.story.steps[step].questions.is_empty();
-        if let Some(position) = steps.clone().find(is_open) {
-            panels.pop();
-            self.unanswered(position, |painter| {
-                panels.extend(painter.step_panels(has_numbers, self.panel_width()));
-                panels.extend(painter.closing_panel(steps));
-            });
+        let draw = |painter: &Painter| {
+            let mut panels = painter.step_panels(has_numbers, self.panel_width());
+            panels.extend(painter.closing_panel(steps.clone()));
+            panels
+        };
+        let asks = self.story.steps[steps.clone()]
+            .iter()
+            .any(|step| !step.questions.is_empty());
+        Ok(if asks && !self.options.answers {
+            self.unanswered(steps.clone(), draw)
         } else {
-            panels.extend(self.closing_panel(steps));
-        }
-        Ok(panels)
+            draw(self)
+        })
     }
 
     fn step_panels(&self, has_numbers: bool, width: i32) -> Vec<Panel> {
@@ -163,6 +163,9 @@ impl Painter<'_> {
             .chain(self.scattered_sides(position))
         {
             self.remark(&mut svg, &mut y, width, &colours.danger, &text);
+        }
+        if let Some(text) = self.pending.filter(|_| !step.questions.is_empty()) {
+            self.remark(&mut svg, &mut y, width, &colours.muted, text);
         }
         for question in &step.questions {
             self.prompt(question).draw(

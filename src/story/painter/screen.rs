@@ -86,8 +86,9 @@ impl Painter<'_> {
             let step = &mut steps[position];
             self.draw_step(step, position, rows);
             if !step.questions.is_empty() {
-                step.unanswered =
-                    Some(self.unanswered(position, |painter| painter.unanswered_step(position)));
+                step.unanswered = Some(self.unanswered(position..position + 1, |painter| {
+                    painter.unanswered_step(position)
+                }));
             }
         });
         ScreenPictures {
@@ -102,7 +103,8 @@ impl Painter<'_> {
             .harm()
             .map(|harm| harm.text.clone())
             .into_iter()
-            .chain(self.scattered_sides(position));
+            .chain(self.scattered_sides(position))
+            .chain(self.pending.cloned());
         let questions = step.questions.iter().map(|question| ScreenQuestion {
             prompt: self.prompt(question).html(),
             answer: question.answer,

@@ -35,8 +35,6 @@ pub(super) struct StateLayout {
     store_width: i32,
     /// True if a log loses entries. A replaced one needs room under its successor.
     has_deletions: bool,
-    /// True if a line above the indexes is needed, for a waiting request or a question.
-    has_remark: bool,
 }
 
 impl StateLayout {
@@ -90,7 +88,6 @@ impl StateLayout {
             .map(|(label, font)| font.width(&painter.words(label)));
         layout.role_width =
             role_widths.fold(width(&sentence!(label_term, term)), i32::max) + 2 * GAP;
-        layout.has_remark = painter.has_client || painter.has_questions();
         layout.cells = (last + 1).saturating_sub(story.first_index.max(1));
         layout.cell_width_min = (TERM_FONT.width(&term.to_string()) + CELL_PADDING)
             .max(Font::SMALL.width(&last.to_string()) + 2);
@@ -388,7 +385,7 @@ impl Painter<'_> {
         if self.arrangement == Arrangement::Beside {
             return self.y_of(1) - CELL_HEIGHT / 2 + times(row, ROW);
         }
-        let headings = if self.state.has_remark {
+        let headings = if self.has_client {
             2
         } else {
             usize::from(self.state.cells > 0)

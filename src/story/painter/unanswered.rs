@@ -2,35 +2,44 @@
 //!
 //! The result depends only on the kinds of the questions, and never on their answers.
 
-use raftarium_sentence::{Text, ToText, sentence};
+use std::ops::Range;
+
+use raftarium_sentence::{Join, Text, ToText, sentence};
 
 use super::columns::Timeline;
 use super::{Painter, PictureOptions};
 use crate::sim::view::MessageKind;
-use crate::story::{MessageFate, PerformedEvent, ReplicaChange, StoryPerformance};
+use crate::story::{MessageFate, PerformedEvent, QuestionSubject, ReplicaChange, StoryPerformance};
 
 impl Painter<'_> {
-    /// Calls `draw` with a painter of one step, as a reader sees it before answering. The measures stay the same.
-    pub(super) fn unanswered<T>(&self, position: usize, draw: impl FnOnce(&Painter) -> T) -> T {
-        let questions = &self.story.steps[position].questions;
-        let hides_commits = questions.iter().any(|question| question.is_about_commits);
+    /// Calls `draw` with a painter of some steps, before the questions of the last are answered. The measures stay the same.
+    pub(super) fn unanswered<T>(&self, steps: Range<usize>, draw: impl FnOnce(&Painter) -> T) -> T {
+        let position = steps.end - 1;
+        let asks = |subject| {
+            self.story.steps[position]
+                .questions
+                .iter()
+                .any(|it| it.subject == subject)
+        };
+        let hides_commits = asks(QuestionSubject::Commit) || asks(QuestionSubject::Knowledge);
+        let mut pending = None;
         let mut story = self.story.clone();
         story.steps.truncate(position + 1);
         story.error = None;
         if hides_commits {
-            hide_commits(&mut story);
+            hide_commits(&mut story, asks(QuestionSubject::Knowledge));
         }
-        if !questions.iter().all(|question| question.is_about_commits) {
+        if asks(QuestionSubject::State) {
             let before = &self.timeline.moments[self.timeline.steps[position].start];
             let mut replicas: Vec<_> = before.replicas.iter().copied().cloned().collect();
             replicas
                 .iter_mut()
                 .filter(|_| hides_commits)
                 .for_each(forget_commits);
-            hide_outcome(&mut story.steps[position].events, replicas);
+            pending = hide_outcome(&mut story.steps[position].events, replicas);
         }
         let options = PictureOptions {
-            range: Some((position + 1, position + 1)),
+            range: Some((steps.start + 1, steps.end)),
             answers: false,
             ..self.options.clone()
         };
@@ -39,13 +48,14 @@ impl Painter<'_> {
             options: &options,
             timeline: Timeline::of(&story),
             hides_commits,
+            pending: pending.as_ref(),
             ..*self
         })
     }
 }
 
 /// Keeps the messages and the logs, from which the reader can work out the commits, the stores and the clients' results.
-fn hide_commits(story: &mut StoryPerformance) {
+fn hide_commits(story: &mut StoryPerformance, keeps_heartbeats: bool) {
     story.opening.iter_mut().for_each(forget_commits);
     let mut latest = story.opening.clone();
     for step in &mut story.steps {
@@ -57,6 +67,7 @@ fn hide_commits(story: &mut StoryPerformance) {
                 return true;
             };
             let announces = !is_first
+                && !keeps_heartbeats
                 && messages.iter().all(|it| {
                     it.kind == MessageKind::Heartbeat && it.refusal.is_none() && !it.is_late
                 });
@@ -91,51 +102,93 @@ fn forget_commits(replica: &mut ReplicaChange) {
     replica.store.clear();
 }
 
-/// Stops the step at its last line with messages between replicas, or else at its last line, so that the reader predicts
-/// the result. From there on, each line shows only what it sets in motion.
-fn hide_outcome(events: &mut Vec<PerformedEvent>, mut shown: Vec<ReplicaChange>) {
-    let has_exchange =
-        |event: &&PerformedEvent| event.messages.iter().any(|it| it.from != 0 && it.to != 0);
-    let Some(last) = events.iter().rfind(has_exchange).or(events.last()) else {
-        return;
+/// Stops the step before its last round of messages, or else before its last line, so that the reader predicts the
+/// result. From there on, each line shows only what it sets in motion. Returns a sentence that says so.
+fn hide_outcome(events: &mut Vec<PerformedEvent>, mut shown: Vec<ReplicaChange>) -> Option<Text> {
+    let last_line = events.last()?.line;
+    let stop = match events.iter().rev().find_map(round_of) {
+        Some(last) => events
+            .iter()
+            .position(|event| round_of(event) == Some(last)),
+        None => events.iter().position(|event| event.line == last_line),
     };
-    let line = last.line;
-    let in_line = || (0..events.len()).filter(|&at| events[at].line == line);
-    let stop = in_line()
-        .find(|&at| !events[at].messages.is_empty())
-        .or(in_line().next())
-        .unwrap_or(0);
-    let rest = events.split_off(stop);
+    let rest = events.split_off(stop?);
     for change in events.iter().flat_map(|event| &event.changes) {
         shown[usize::from(change.id) - 1] = change.clone();
     }
-    let mut line = 0;
+    let (mut line, mut exchanges, mut sentences) = (0, 0, Vec::new());
     for mut event in rest {
-        let is_first = std::mem::replace(&mut line, event.line) != event.line;
-        if !is_first && !event.messages.is_empty() {
-            continue;
+        if std::mem::replace(&mut line, event.line) != event.line {
+            exchanges = 0;
         }
-        keep_only_the_cause(&mut event, is_first);
-        event.waiting = sentence!(label_before_question);
-        let mut unknown = Vec::new();
+        // A reply that arrives is a result. One that the author loses or delays is not.
+        if exchanges > 0 {
+            event
+                .messages
+                .retain(|it| exchanges == 1 && it.fate != MessageFate::Arrives && it.to != 0);
+            event.changes.clear();
+            exchanges += 1;
+            if event.messages.is_empty() {
+                continue;
+            }
+        }
+        exchanges += usize::from(!event.messages.is_empty());
+        keep_only_the_cause(&mut event, true);
         for message in &mut event.messages {
             (message.reply, message.refusal) = (None, None);
-            unknown.extend((message.fate == MessageFate::Arrives).then_some(message.to));
+            if is_reply(message.kind) {
+                message.label = "?".to_text();
+            }
+            event.remarks.extend(
+                (message.fate == MessageFate::Arrives).then(|| (message.to, "?".to_text())),
+            );
         }
+        // Even an empty change would show that a message has an effect.
+        event.changes.retain(|_| event.messages.is_empty());
         for change in &mut event.changes {
-            unknown.push(change.id);
             let replica = &mut shown[usize::from(change.id) - 1];
             apply_faults(replica, change);
             *change = replica.clone();
         }
-        // A mark at each replica that changes would show whether a message has an effect.
-        unknown
-            .retain(|&id| event.messages.is_empty() || event.messages.iter().any(|it| it.to == id));
-        event.remarks = unknown.into_iter().map(|id| (id, "?".to_text())).collect();
-        if !(event.messages.is_empty() && event.changes.is_empty()) {
-            events.push(event);
-        }
+        sentences.extend(event.sentences.first().cloned());
+        events.push(event);
     }
+    Some(sentence!(
+        shown_before,
+        sentences = Text::list(Join::Sentences, sentences)
+    ))
+}
+
+/// Returns the term of an event's messages between replicas, and whether they belong to an election.
+fn round_of(event: &PerformedEvent) -> Option<(u64, bool)> {
+    use MessageKind::{
+        PreVoteDenied, PreVoteGranted, RequestPreVote, RequestVote, VoteDenied, VoteGranted,
+    };
+    let first = event.messages.first()?;
+    // A refusal may have a later term than its request.
+    let opens = first.from != 0 && first.to != 0 && (first.is_late || !is_reply(first.kind));
+    let is_election = matches!(
+        first.kind,
+        RequestVote | RequestPreVote | VoteGranted | VoteDenied | PreVoteGranted | PreVoteDenied
+    );
+    opens.then_some((first.term, is_election))
+}
+
+fn is_reply(kind: MessageKind) -> bool {
+    use MessageKind::{
+        AppendAccepted, AppendRejected, PreVoteDenied, PreVoteGranted, SnapshotReceived,
+        VoteDenied, VoteGranted,
+    };
+    matches!(
+        kind,
+        VoteGranted
+            | VoteDenied
+            | PreVoteGranted
+            | PreVoteDenied
+            | AppendAccepted
+            | AppendRejected
+            | SnapshotReceived
+    )
 }
 
 /// Turns a change into the one that follows it if nothing happens.
@@ -157,7 +210,10 @@ fn apply_faults(replica: &mut ReplicaChange, change: &ReplicaChange) {
 /// Removes the texts about an event's results. If the event is a cause, its first sentence says what is done.
 fn keep_only_the_cause(event: &mut PerformedEvent, is_cause: bool) {
     event.sentences.truncate(is_cause.into());
-    event.remarks.clear();
+    // Without messages, a remark names what the line does.
+    event
+        .remarks
+        .retain(|_| is_cause && event.messages.is_empty());
     (event.harm, event.waiting) = (None, Text::default());
     for message in &mut event.messages {
         message.fields.clear();

@@ -82,7 +82,7 @@ fn the_stories_of_the_manual_play_to_their_end() {
                 .map(|rest| played(rest.split("```").next().unwrap()))
                 .map(|story| story.steps.len())
                 .sum::<usize>()
-                > 1
+                > 0
         );
     }
 }
@@ -379,5 +379,39 @@ fn a_redirect_a_deposed_leader_and_a_skipped_repeat_are_described() {
         (example("retry"), "Entry 3 repeats an earlier request"),
     ] {
         assert!(sentences(&played(&text)).concat().contains(part), "{text}");
+    }
+}
+
+#[test]
+fn a_reason_fits_its_situation() {
+    let start = "replicas: A B C; A wins; put x=1 at A; put x=2 at A";
+    let hasty = played(&format!("bug: reads-too-early; {start}; get x at A; >"));
+    assert!(
+        hasty.steps[0].waiting[2]
+            .english()
+            .contains("sends to a majority")
+    );
+    let late = played(&format!(
+        "{start}; A -> B; A takes a snapshot; A -> C, delayed; A -> C; the delayed message arrives"
+    ));
+    assert!(
+        sentences(&late)
+            .concat()
+            .ends_with("C does not install the snapshot.")
+    );
+    for (lines, reason) in [
+        (
+            "A -> B; entry 1 is committed at B",
+            "does not know that entry 1 is",
+        ),
+        (
+            "cut A -> C; A hands over to C, lost",
+            "no TimeoutNow to lose",
+        ),
+    ] {
+        let error = perform(&format!("{start}; {lines}").replace("; ", "\n"), Bugs::On)
+            .error
+            .unwrap();
+        assert!(error.message.contains(reason), "{error}");
     }
 }

@@ -32,7 +32,7 @@ fn the_question_looks_the_same_whatever_its_answer() {
         ),
         (
             "commit-stops-at-older-term",
-            "A wins; put x=1 at A; A reboots; A wins; >; put x=2 at A; A -> all; ? A stores x=2",
+            "A wins; put x=1 at A; A reboots; A wins; >; put x=2 at A; A -> all; ? x=2 is committed",
         ),
         (
             "reads-without-round",
@@ -59,6 +59,39 @@ fn the_question_looks_the_same_whatever_its_answer() {
 }
 
 #[test]
+fn a_question_shows_what_decides_it_but_not_the_result() {
+    let seen = |lines: &str| before_answering(&format!("replicas: A B C; {lines}"), Bugs::On);
+    for (lines, one, other) in [
+        ("A wins; put x=7 at A; A -> @; ? B stores x=7", "all", "B C"),
+        ("A times out; A asks B@; ? A leads", "", ", reply lost"),
+        (
+            "A wins; A appends; A -> all; A removes @; ? C is a member",
+            "B",
+            "C",
+        ),
+    ] {
+        let [one, other] = [one, other].map(|words| seen(&lines.replace('@', words)));
+        assert!(
+            one.rsplit("<svg").next() != other.rsplit("<svg").next(),
+            "{lines}"
+        );
+    }
+    for (lines, result) in [
+        ("A times out; A asks B; A asks C; ? A leads", "elected"),
+        (
+            "A wins; put x=7 at A; A -> B; >; A crashes; ? entry 1 is committed",
+            "commit 1",
+        ),
+        (
+            "A wins; put \"a: b\"=7 at A; ? \"a: b\"=7 is committed > Is it? // never",
+            "never",
+        ),
+    ] {
+        assert!(!seen(lines).contains(result), "{lines}");
+    }
+}
+
+#[test]
 fn a_file_has_the_answer_and_later_steps_only_on_request() {
     let text = "replicas: A B C; A wins; put x=1 at A; A -> B; ? entry 1 is committed > Is `x` safe?; A crashes; > Later";
     let (open, answered) = (
@@ -78,6 +111,7 @@ fn a_question_shares_the_step_of_a_caption_before_or_after_it() {
         "? B leads?; > Now",
         "？B leads：谁？; > Now",
         "?B leads # no: A; > Now",
+        "? B leads\t#no; > Now",
     ] {
         let story = played(&format!("replicas: A B C; A wins; {lines}"));
         let [step] = &story.steps[..] else {
