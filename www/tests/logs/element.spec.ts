@@ -40,9 +40,28 @@ test("the shared tag keeps names as text", async ({ page }) => {
   await expect(table.getByRole("row", { name: "<b>&amp; 1, x<y, safe" })).toHaveCount(1);
 });
 
-test("a doubt is shown, and an excerpt gets its missing replica", async ({ page }) => {
-  const table = await notes(page, "<raft-logs answers>old: 1 2 2\nleader: 1 3 3</raft-logs>");
+test("a doubt is for the console and for a reader who types", async ({ page }) => {
+  const warnings: string[] = [];
+  page.on(
+    "console",
+    (message) => message.text().startsWith("<raft-") && warnings.push(message.text()),
+  );
+  const table = await notes(page, "<raft-logs editable>old: 1 2 2\nleader: 1 3 3</raft-logs>");
+  const [file] = await Promise.all([
+    page.waitForEvent("download"),
+    button(table, "Save as SVG").click(),
+  ]);
+  expect(readFileSync(await file.path(), "utf8")).not.toContain("Line 2");
+  await expect(table.getByRole("note")).toHaveCount(0);
+  await table.getByLabel("Term of entry 3 of old").fill("4");
   await expect(table.getByRole("note")).toContainText("Line 2: “leader”");
+  await page.emulateMedia({ media: "print" });
+  await expect(table.getByRole("note")).toHaveCount(0);
+  expect(warnings).toEqual([expect.stringContaining("Line 2: “leader”")]);
+});
+
+test("an excerpt gets its missing replica", async ({ page }) => {
+  const table = await notes(page, "<raft-logs answers>old: 1 2 2\nnew: 1 3 3</raft-logs>");
   await button(table, "Add the missing replicas").click();
   await expect(table.getByRole("rowheader")).toHaveCount(3);
   await expect(table).toContainText("These logs can occur");

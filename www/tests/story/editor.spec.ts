@@ -38,7 +38,6 @@ test("the editor marks the step and the mistake, and keeps the draft @journey", 
   page,
 }) => {
   await page.goto("./");
-  await page.getByRole("link", { name: "For teachers" }).click();
   await page.getByRole("link", { name: "Write a story" }).click();
   await expect(page.locator("[label=Stories] option")).toHaveCount(readdirSync(EXAMPLES).length);
   await field(page).fill(`${STORY}\nB wins`);
@@ -83,6 +82,69 @@ test("on a dark phone, the editor changes a table and opens it in the laboratory
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
   await press(page, "Open in the laboratory");
   await expect(page).toHaveURL(/#run\./);
+});
+
+test("the editor keeps its picture during a line, and completes the line only when asked", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 740 });
+  await page.goto("./#story");
+  await expect(page.getByRole("link", { name: "Write a story" })).toBeInViewport({ ratio: 1 });
+  await field(page).fill(`${STORY}\n`);
+  await expect(page.locator(".result .current")).toContainText("down");
+  const { keyboard } = page;
+  const list = page.getByRole("listbox", { name: "Suggestions" });
+  await keyboard.type("B rest");
+  await expect(page.locator(".result[inert] .picture")).toBeVisible();
+  expect(await violations(page)).toEqual([]);
+  await keyboard.press("ArrowDown");
+  await keyboard.press("Enter");
+  await expect(field(page)).toHaveValue(/\nB restarts ?$/);
+  await keyboard.type("\nA sends to ");
+  await list.getByRole("option", { name: "C", exact: true }).click();
+  await expect(field(page)).toHaveValue(/\nA sends to C ?$/);
+  await expect(page.locator(".result:not([inert])")).toBeVisible();
+  await keyboard.type("\nC cr\n? C ");
+  await expect(field(page)).toHaveValue(/\nC cr\n\? C $/);
+  await expect(page.locator(".lines .asks")).toHaveText("? C");
+  await expect(list).toBeVisible();
+  await field(page).dispatchEvent("keydown", { key: "ArrowDown", isComposing: true });
+  await expect(list.getByRole("option", { selected: true })).toHaveCount(0);
+  await keyboard.press("Tab");
+  await expect(field(page)).not.toBeFocused();
+  await expect(list).toBeHidden();
+});
+
+test("the editor shows a doubt once, and saves or copies a PNG that fits a canvas", async ({
+  page,
+}) => {
+  const warnings: string[] = [];
+  page.on(
+    "console",
+    (message) => message.text().startsWith("<raft-") && warnings.push(message.text()),
+  );
+  await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+  await page.goto("./#story");
+  await field(page).fill("Leader: 1\nB: 1\nB crashes");
+  await expect(page.getByText("Line 1: “Leader”")).toHaveCount(1);
+  const [file] = await Promise.all([page.waitForEvent("download"), press(page, "PNG file")]);
+  // The width follows the signature and the first chunk's length and name.
+  expect(readFileSync(await file.path()).readUInt32BE(16)).toBe(1520);
+  await press(page, "Copy as PNG");
+  await expect(page.getByText("The picture is on the clipboard.")).toBeVisible();
+  expect(await page.evaluate(async () => (await navigator.clipboard.read())[0]?.types)).toEqual([
+    "image/png",
+  ]);
+  // The driver loads the core, which makes the link.
+  new Driver();
+  await page.evaluate(
+    (link) => location.assign(`#${link}`),
+    storyLink(`replicas: a b c d e\n${"a crashes\na restarts\n".repeat(100)}`),
+  );
+  await expect(page.locator("raft-story")).toHaveJSProperty("steps", 200);
+  await press(page, "PNG file");
+  await expect(page.getByText("cannot make a PNG of this size")).toBeVisible();
+  expect(warnings).toEqual([expect.stringContaining("Line 1: “Leader”")]);
 });
 
 test("a frame shows the story in its query or its link", async ({ page }) => {

@@ -1,18 +1,11 @@
 /** `<raft-story>` in a page with the light script. */
 import { readFileSync } from "node:fs";
-import type { Page } from "@playwright/test";
 import type { RaftStory } from "../../src/features/authoring/story/raft-story.js";
 import { violations } from "../access/axe.js";
 import { button } from "../arrangement/embed.js";
 import { expect, ready, test, view } from "../cluster.js";
+import { notes } from "./notes.js";
 import { example, FAULTS } from "./stories.js";
-
-async function notes(page: Page, content: string) {
-  const body = `<!doctype html><meta charset="utf-8"><link rel="icon" href="data:,"><script type="module" src="raftarium.mjs"></script>${content}`;
-  await page.route("**/notes.html", (route) => route.fulfill({ contentType: "text/html", body }));
-  await page.goto("notes.html");
-  return page.locator("raft-story");
-}
 
 test("a story far below the screen reads, prints, saves and takes the focus, and its markup stays text", async ({
   page,

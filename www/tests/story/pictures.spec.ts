@@ -63,12 +63,14 @@ test("the first line gives the options, and a bad value is ignored with a warnin
     view: "logs",
     theme: "dark",
     step: 3,
+    answers: false,
     warnings: [],
   });
   for (const bad of "range=0 range=4-2 range=6 width=279 width=50in width=50% view=ring theme=red step=x".split(
     " ",
   )) {
     expect(optionsOf(`# ${bad}\n`, 5)).toEqual({
+      answers: false,
       warnings: [expect.stringContaining(bad.replace("=", '="'))],
     });
   }

@@ -40,7 +40,7 @@ const BOOLEANS = ["paused", "instruments", "answers", "editable", "quiz"];
 const ATTRIBUTES = {
   "raft-cluster": CLUSTER_ATTRIBUTES,
   "raft-logs": ["answers", "editable", "quiz", "theme"],
-  "raft-story": ["step", "theme", "range", "width", "view", "lang"],
+  "raft-story": ["step", "theme", "range", "width", "view", "lang", "answers"],
 };
 const STORY_LINK = /^#story\./i;
 const CALLS = [

@@ -8,7 +8,7 @@ import { SketchBrush } from "./sketch-brush.js";
 import { svgElement, svgText } from "./svg.js";
 
 /** The pixels of a PNG for each unit of the drawing. Two are sharp on a slide. */
-const PNG_SCALE = 2;
+export const PNG_SCALE = 2;
 
 /** A picture that can be painted with any brush. Use it at once, because `paint` may read a running world. */
 export interface Still {

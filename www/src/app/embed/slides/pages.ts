@@ -35,7 +35,9 @@ async function divide(page: Element): Promise<void> {
 
 /** The deck repeats a slide for each of the author's fragments. A story plays after those above it, and before the others. */
 function stepsOn(page: Element, story: RaftStory) {
-  const [first, last] = story.player?.range ?? [1, 1];
+  const [first, end] = story.player?.range ?? [1, 1];
+  // A later page would give the answer away.
+  const last = story.player?.openStep ?? end;
   const has = (selector: string, side: number) =>
     [...page.querySelectorAll(selector)].some(
       (other) => story.compareDocumentPosition(other) & side,

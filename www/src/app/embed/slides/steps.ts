@@ -22,18 +22,24 @@ export function stepWithDeck(figure: HTMLElement): void {
   }
 }
 
-/** Returns the steps in a story's range, counted from 1. */
+/** Returns the steps in a story's range, counted from 1. The answers to a step's questions count as one more. */
 function stepsOf(story: RaftStory): Stepper {
-  const skipped = () => (story.player?.range[0] ?? 1) - 1;
+  const stops = () => story.player?.stops ?? [];
   return {
     get steps() {
-      return (story.player?.range[1] ?? 0) - skipped();
+      return stops().length;
     },
     get step() {
-      return story.step - skipped();
+      const isOpen = story.player?.openStep === story.step;
+      return (
+        stops().findIndex((stop) => stop.step === story.step && stop.isOpen === isOpen) + 1 || 1
+      );
     },
     set step(step) {
-      story.step = step + skipped();
+      const stop = stops()[step - 1];
+      if (stop) {
+        story.player?.stopAt(stop);
+      }
     },
     next: () => story.next(),
   };

@@ -42,10 +42,10 @@ export function paperPicture(given: Given, hasAnswers: boolean): Still {
   return stillOf(sheet, planOf(sheet, theme, PAPER_WIDTH), theme, PAPER_WIDTH);
 }
 
-export function filePicture(given: Given, hasAnswers: boolean, doubts = given.doubts): Still {
+export function filePicture(given: Given, hasAnswers: boolean): Still {
   const sheet = {
     ...sheetOf(given, hasAnswers),
-    sentences: (hasAnswers ? [...doubts, given.sentences.occurs] : doubts).map(worded),
+    sentences: hasAnswers ? [worded(given.sentences.occurs)] : [],
   };
   const theme = defaultTheme("light");
   const plan = planOf(sheet, theme, FILE_WIDTH_MAX);

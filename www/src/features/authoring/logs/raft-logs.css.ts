@@ -261,7 +261,7 @@ export const logsStyle = css`
     .finding {
       min-height: 0;
     }
-    .printout:not(:empty) + .picture, .demos, .options .primary, .run, .status, .tools, input {
+    .printout:not(:empty) + .picture, .demos, .doubt, .options .primary, .run, .status, .tools, input {
       display: none;
     }
   }

@@ -58,7 +58,7 @@ export class Run {
         <p><strong id="run">${this.#demo.title}</strong> ${this.#choosesLogs ? html`<br />${words.chosen_logs}` : nothing}</p>
         <div class="demos"><button @click=${leave}>${backIcon}${words.back}</button></div>
       </div>
-      <raft-story .theme=${this.#host.theme} .text=${this.#text}></raft-story>
+      <raft-story .isGenerated=${true} .theme=${this.#host.theme} .text=${this.#text}></raft-story>
       <details class="small">
         <summary>${player.source}</summary>
         <pre class="mono">${this.#text}</pre>

@@ -18,6 +18,7 @@ import { styled } from "../../../cluster/ui/styled.js";
 import type { Theme } from "../../../picture/canvas/palette.js";
 import { fontScale } from "../../../picture/canvas/pixels.js";
 import { asSvgElement, themeAt } from "../../../picture/canvas/still.js";
+import { reportDoubts } from "../doubts.js";
 import { STORY_PLAYER } from "../story/raft-story.js";
 import { findingRow, type Guesses, NO_GUESSES, quizRows } from "./answers.js";
 import { type Choice, type Demo, findingsOf, firstChoice, vote } from "./findings.js";
@@ -123,12 +124,16 @@ export class TableView implements ReactiveController {
     if (!given) {
       return unread(this.#host, mistake ? errorText(mistake) : undefined);
     }
+    // A reader who types becomes an author. The site's editor lists the doubts itself.
+    const isEdited =
+      isOn(this.#host.editable) && !this.#host.onEdit && given.text !== written?.text;
+    const doubts = isEdited ? written?.doubts : [];
     const room = this.#asks && !this.#isNeeded ? expectedHeight(this.#host) : "0";
     return html`${run?.render(() => this.#set({ run: undefined }))}
       <div class="figure" ${styled({ "min-height": room })}>
         ${this.#printout.place()} ${this.#picture(given)}
         <div class="below">
-          ${written?.doubts.map((doubt) => html`<p class="doubt" role="note">${worded(doubt)}</p>`)}
+          ${doubts?.map((doubt) => html`<p class="doubt" role="note">${worded(doubt)}</p>`)}
           ${this.#answers(given)}
           <p class="status" role="status">${status?.() ?? nothing}${offersRetry ? retryButton() : nothing}</p>
         </div>
@@ -193,7 +198,7 @@ export class TableView implements ReactiveController {
       html`<button class="quiet" aria-label=${about ?? nothing} @click=${use}>${label}</button>`;
     const save = async (hasAnswers: boolean) => {
       const name = `${this.#host.id || "logs"}${hasAnswers ? "-answers" : ""}`;
-      const said = await savePicture(filePicture(given, hasAnswers, written?.doubts), name, "SVG");
+      const said = await savePicture(filePicture(given, hasAnswers), name, "SVG");
       this.#set({ status: () => said });
     };
     const opens = !this.#host.onEdit && reveals && given.answers.occurs;
@@ -246,6 +251,7 @@ export class TableView implements ReactiveController {
   #read(): void {
     try {
       const written = new Given(writtenIn(this.#host));
+      reportDoubts(this.#host, written.doubts);
       // A generator's scripts may decorate the text without changing the table.
       if (![this.#state.written?.text, this.#state.given?.text].includes(written.text)) {
         this.#show(written);

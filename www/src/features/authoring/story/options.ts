@@ -31,6 +31,7 @@ export function optionsOf(text: string, steps: number, tag?: Element) {
     ),
     theme: oneOf("theme", "light", "dark"),
     view: oneOf("view", "lifelines", "logs"),
+    answers: tag?.hasAttribute("answers") || written.has("answers"),
     /** The tag's own language is inherited. */
     lang: tag?.hasAttribute("lang") ? undefined : written.get("lang"),
     warnings,

@@ -21,9 +21,22 @@ export function screenOf(text: string, isMended: boolean, options: Options, them
   return storyOnScreen(
     text,
     isMended,
-    { ...forCore(options), colours: coloursOf(theme) },
+    // The screen gets both versions of a step with questions.
+    { ...forCore(options), answers: true, colours: coloursOf(theme) },
     translate,
   );
+}
+
+/** Returns the legend of the lines before this one. The whole legend would show what happens later. */
+export function legendBefore(
+  line: number,
+  text: string,
+  isMended: boolean,
+  options: Options,
+  theme: Theme,
+): string {
+  const earlier = text.split("\n", line - 1).join("\n");
+  return screenOf(earlier, isMended, { ...options, range: [1, 1] }, theme).legend;
 }
 
 export function panelsOf(text: string, isMended: boolean, options: Options): string[] {
@@ -41,11 +54,12 @@ export function svgFileOf(text: string, isMended: boolean, options: Options): st
   return storySvg(text, isMended, forCore(options), translate, options.theme === "dark");
 }
 
-function forCore({ range, width, view = "lifelines" }: Options): PictureOptions {
+function forCore({ range, width, view = "lifelines", answers = true }: Options): PictureOptions {
   return {
     ...(range && { range }),
     ...(width && { width }),
     view,
+    answers,
     language: currentLanguage().code,
   };
 }

@@ -59,11 +59,11 @@ export const playerStyle = css`
     display: block;
     max-width: 100%;
   }
-  .captions {
+  .captions, .legends {
     display: grid;
     padding-block-end: 0;
   }
-  .captions > div {
+  .captions > div, .legends > div {
     grid-area: 1 / 1;
   }
   .captions > :not(.current), .early .warning {
@@ -77,6 +77,28 @@ export const playerStyle = css`
   .caption.narrated {
     font-size: 0.9375rem;
     font-weight: 400;
+  }
+  .question, .choices {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 0.25rem 0.5rem;
+  }
+  .question {
+    margin-block-start: 0.5rem;
+    padding-inline-start: 0.75rem;
+    border-inline-start: 3px solid var(--_accent);
+  }
+  .prompt {
+    width: 100%;
+    font-size: 1rem;
+  }
+  .choices button {
+    min-width: 4rem;
+  }
+  .choices [aria-pressed="true"] {
+    border: 2px solid var(--_accent);
+    background: var(--_tint);
   }
   code {
     padding-inline: 0.2em;

@@ -27,13 +27,18 @@ import { shared } from "../../../cluster/ui/styles/shared.css.js";
 import type { Controller } from "../../../model/core/controller.js";
 import { OWN_REM } from "../../../picture/canvas/pixels.js";
 import { themeAt } from "../../../picture/canvas/still.js";
+import { reportDoubts } from "../doubts.js";
+import { type Guess, Guesses, type Stop, stopsOf } from "./guesses.js";
+import { PROSE } from "./lines.js";
 import { optionsOf, WIDTH } from "./options.js";
-import { panelsOf, screenOf, svgFileOf } from "./pictures.js";
+import { legendBefore, panelsOf, screenOf, svgFileOf } from "./pictures.js";
 import { playerStyle } from "./player.css.js";
-import type { RaftStepDetail } from "./raft-story.js";
-import { captions, narration, paragraph, type Step, spoken } from "./step-list.js";
+import { questions, reserveRoom, spokenQuestions } from "./questions.js";
+import type { RaftStepDetail, RaftStory } from "./raft-story.js";
+import { captions, narration, paragraph, spoken } from "./step-list.js";
 import { stepperStyle } from "./stepper.css.js";
 import { Stepper, stepByArrows } from "./stepper.js";
+import { knownSteps, type Step, stepsOf } from "./steps.js";
 import { changedRules, continuation } from "./take-over.js";
 
 /** The number of the picture's units in the element's own `rem`. */
@@ -61,7 +66,10 @@ export class StoryPlayer extends LitElement {
   #options = optionsOf("", 0);
   /** The steps in the author's range, until they must be drawn again. Only those near the current one have a picture. */
   #drawn: readonly Step[] = [];
-  #legend = "";
+  #isDrawn = false;
+  readonly #guesses = new Guesses();
+  /** The steps for which room has been reserved. */
+  #reserved: readonly Step[] | undefined;
   /** The step that was last chosen. It outlasts a text that has fewer steps for a while. */
   #wanted: number | undefined;
   #showsNarration = false;
@@ -97,18 +105,38 @@ export class StoryPlayer extends LitElement {
     return this.#options.range ?? [1, this.steps];
   }
 
+  /** The first step that waits for the reader's guess. */
+  get openStep(): number | undefined {
+    return this.#open?.number;
+  }
+
+  get stops(): Stop[] {
+    return stopsOf(this.#all, !this.#options.answers);
+  }
+
   read(text: string): void {
     if (text !== this.#text) {
       // A change of language rewrites the title and the captions, and must not undo what the reader did.
-      const [before, after] = [this.#text, text].map((it) => it?.replaceAll(/^([#>]) .+/gm, "$1"));
+      const [before, after] = [this.#text, text].map((it) => it?.replaceAll(PROSE, "$1"));
       const recording = this.#recording;
       this.#text = text;
+      if (before !== after) {
+        this.#guesses.askAgainFrom(1);
+      }
       this.#perform(before === after && this.#isMended);
       this.#recording = before === after ? recording : undefined;
     }
   }
 
-  /** Shows the end of a step. */
+  /** Shows a step before or after its answers. */
+  stopAt({ step, isOpen }: Stop): void {
+    this.#guesses[isOpen ? "askAgainFrom" : "skipThrough"](step);
+    this.#wanted = step;
+    this.#rest();
+    this.#announce();
+  }
+
+  /** Shows the end of a step, and skips the questions before it. */
   show(step: number): void {
     const before = this.step;
     this.#wanted = step;
@@ -124,8 +152,11 @@ export class StoryPlayer extends LitElement {
     this.#stepper.play();
   }
 
-  /** Plays the next step, or shows the previous one. Returns false if there is none. */
+  /** Reveals open answers, plays the next step, or shows the previous one. Returns false if there is none. */
   move(by: 1 | -1): boolean {
+    if (by > 0 && this.#skipQuestions()) {
+      return true;
+    }
     const step = this.step + by;
     const exists = step >= this.range[0] && step <= this.range[1];
     if (exists) {
@@ -134,22 +165,24 @@ export class StoryPlayer extends LitElement {
     return exists;
   }
 
-  svg(): string {
-    return this.#callCore((text, isMended) => svgFileOf(text, isMended, this.#options)) ?? "";
+  svg(answers = !this.#open): string {
+    const options = { ...this.#options, answers };
+    return this.#callCore((text, isMended) => svgFileOf(text, isMended, options)) ?? "";
   }
 
   /** Downloads the SVG file, and returns a sentence about the result. */
-  save(): string {
-    const svg = this.svg();
+  save(answers?: boolean): string {
+    const svg = this.svg(answers);
     return svg ? download(`${this.#tag?.id || "story"}.svg`, "image/svg+xml", svg) : this.#status;
   }
 
   /** Follows a change of the tag's attributes or colours. */
   readOptions(): void {
     if (this.#story) {
-      const before = String(this.range);
+      const reach = () => String([this.range, this.#options.answers]);
+      const before = reach();
       this.#applyOptions();
-      if (String(this.range) !== before) {
+      if (reach() !== before) {
         this.#rest();
         this.#announce();
       }
@@ -179,12 +212,32 @@ export class StoryPlayer extends LitElement {
   }
 
   override willUpdate(): void {
-    if (this.steps > 0 && !this.#current?.drawn.picture) {
+    if (this.steps > 0 && !this.#drawn[this.step - this.range[0]]?.drawn.picture) {
       this.#draw();
+    }
+    const open = this.#open;
+    if (open && open.number > this.step) {
+      open.earlierLegend ??= this.#callCore((text, isMended) =>
+        legendBefore(
+          open.performed.first_line,
+          text,
+          isMended,
+          { ...this.#options, width: this.#width },
+          themeAt(this),
+        ),
+      );
+    }
+    // The focused choice is about to disappear.
+    if (open?.number !== this.step && this.#find(".choices :focus")) {
+      this.focus();
     }
   }
 
   override updated(): void {
+    if (this.#reserved !== this.#drawn && !this.#recording) {
+      this.#reserved = this.#drawn;
+      reserveRoom(this.renderRoot, this.#drawn);
+    }
     this.#stepper.attach(this.#find(".picture"));
     const state = this.#find(".state");
     state?.setAttribute("role", "img");
@@ -200,8 +253,8 @@ export class StoryPlayer extends LitElement {
   override render() {
     const [story, step] = [this.#story, this.#current];
     const press = (event: KeyboardEvent) => stepByArrows(event, (by) => this.move(by));
-    const save = () => {
-      this.#status = this.save();
+    const save = (answers?: boolean) => {
+      this.#status = this.save(answers);
     };
     const toggle = () => {
       this.#showsNarration = !this.#showsNarration;
@@ -212,16 +265,16 @@ export class StoryPlayer extends LitElement {
       <div class="story" tabindex="-1" role="group" aria-label=${words.story} ?hidden=${this.#recording} @keydown=${press}>
         <div class="figure">
           ${story && this.#rules(story)} ${step && this.#stage(step)}
-          ${story?.doubts.map((doubt) => html`<p class="remark muted">${worded(doubt)}</p>`)}
           ${this.#error()}
         </div>
         <div class="tools">
           <p role="status">${this.#status || (step ? words.real : "")}</p>
           <button class="quiet" ?hidden=${!step} aria-expanded=${this.#showsNarration} @click=${toggle}>${words.narration}</button>
           <button class="quiet take-over" ?hidden=${!step} @click=${() => this.#takeOver(true)}>${words.take_over}</button>
-          <button class="quiet" ?hidden=${!step} @click=${save}>${logs.save}</button>
+          <button class="quiet" ?hidden=${!step} @click=${() => save()}>${logs.save}</button>
+          ${this.#firstAsking ? html`<button class="quiet" aria-label=${logs.save_bare_about} @click=${() => save(false)}>${logs.save_bare}</button>` : nothing}
         </div>
-        ${step && narration(this.#drawn, step, this.#showsNarration)}
+        ${step && narration(this.#known, step, this.#showsNarration)}
       </div>
       ${this.#panels.length > 0 ? html`<div class="paper">${unsafeHTML(this.#panels.join(""))}</div>` : nothing}`;
   }
@@ -234,22 +287,24 @@ export class StoryPlayer extends LitElement {
     const label = isMended
       ? html`<strong class="good">${words.mended}</strong> <s>${bugs}</s>`
       : html`<strong class="bad">${words.broken}</strong>${space()}${bugs}`;
-    return html`${bugs ? html`<div class="bar"><p>${label}</p><button @click=${() => this.#perform(!isMended)}>${isMended ? words.break : words.mend}</button></div>` : nothing}
+    return html`${bugs ? html`<div class="bar"><p>${label}</p><button @click=${() => this.#switchRules()}>${isMended ? words.break : words.mend}</button></div>` : nothing}
       ${variants ? html`<div class="bar"><p><strong>${words.variant}</strong>${space()}${variants}</p></div>` : nothing}`;
   }
 
   #stage(step: Step) {
     const [first, last] = this.range;
+    const legend = this.#open && !step.isOpen ? this.#open.earlierLegend : step.legend;
+    const guessed = (question: number) => this.#guesses.at(step.number, question);
     // A button with `disabled` would lose the focus at either end.
     const moves = html`<button aria-disabled=${this.step === first} @click=${() => this.move(-1)}>${backIcon}${words.back}</button>
-      <button class="primary" aria-disabled=${this.step === last} @click=${() => this.move(1)}>${words.next}${nextIcon}</button>`;
-    return html`<div class="drawing">${unsafeHTML(step.drawn.picture)}<div aria-hidden="true">${unsafeHTML(this.#legend)}</div></div>
-      ${captions(this.#drawn, step, this.#stepper.motion === "ended")}
+      <button class="primary" aria-disabled=${this.step === last && !step.isOpen} @click=${() => this.move(1)}>${words.next}${nextIcon}</button>`;
+    return html`<div class="drawing">${unsafeHTML(step.drawn.picture)}<div class="legends" aria-hidden="true">${unsafeHTML(legend)}</div></div>
+      ${captions(this.#known, step, this.#stepper.motion === "ended", questions(step, guessed, this.#guess))}
       <div class="controls">
         ${first < last ? html`<div class="numbers">${this.#numbers()}</div>` : nothing}
         ${this.#drawn.some(({ drawn }) => drawn.columns > 0) ? this.#transport() : nothing}
         ${first < last ? moves : nothing}
-        <p class="unseen" aria-live="polite">${say(words.step_spoken, { step: this.step, steps: this.steps, text: spoken(step.performed) })}</p>
+        <p class="unseen" aria-live="polite">${say(words.step_spoken, { step: this.step, steps: this.steps, text: spoken(step.performed) })}${spokenQuestions(step, guessed)}</p>
       </div>`;
   }
 
@@ -275,12 +330,13 @@ export class StoryPlayer extends LitElement {
           @input=${slide} @keydown=${keepArrowKeys} />
         <span aria-hidden="true">${step} / ${last}</span>`;
     }
+    const known = this.#known;
     // Tab skips the numbers, because Back and Next reach every step.
     return this.#drawn.map(
-      ({
-        number,
-        performed,
-      }) => html`<button class=${number <= step ? "past" : nothing} tabindex="-1" title=${performed.caption ?? nothing}
+      (
+        { number },
+        at,
+      ) => html`<button class=${number <= step ? "past" : nothing} tabindex="-1" title=${known[at]?.performed.caption ?? nothing}
         aria-label=${say(words.step, { step: number, steps })} aria-pressed=${number === step} @click=${() => this.show(number)}
       >${number}</button>`,
     );
@@ -289,7 +345,8 @@ export class StoryPlayer extends LitElement {
   /** The error shows at every step, so that an author cannot miss it. With the rule back on, it is no mistake. */
   #error() {
     const error = this.#story?.error;
-    if (!error) {
+    // The reason may give an answer away.
+    if (!error || this.#open) {
       return nothing;
     }
     return html`<div class="remark" role="alert">
@@ -327,13 +384,63 @@ export class StoryPlayer extends LitElement {
     this.#find(".live button")?.focus();
   }
 
+  /** The steps in the range. Their questions arrive with the pictures. */
+  get #all(): readonly Step[] {
+    if (this.steps > 0 && !this.#isDrawn) {
+      this.#draw();
+    }
+    return this.#drawn;
+  }
+
+  get #open(): Step | undefined {
+    return this.#options.answers ? undefined : this.#guesses.firstOpen(this.#all);
+  }
+
+  get #firstAsking(): Step | undefined {
+    return this.#all.find((step) => step.questions.length > 0);
+  }
+
+  get #known(): readonly Step[] {
+    return knownSteps(this.#all, this.#open);
+  }
+
   get #current(): Step | undefined {
-    return this.#drawn[this.step - this.range[0]];
+    return this.#known[this.step - this.range[0]];
+  }
+
+  readonly #guess = (question: number, guess: Guess): void => {
+    this.#guesses.give(this.step, question, guess);
+    this.#rest();
+    if (this.openStep !== this.step) {
+      this.#announce();
+    }
+  };
+
+  /** Reveals the current step's answers. Returns false if none was hidden. */
+  #skipQuestions(): boolean {
+    const isOpen = this.openStep === this.step;
+    if (isOpen) {
+      this.stopAt({ step: this.step, isOpen: false });
+    }
+    return isOpen;
+  }
+
+  /** Other rules may have other answers, so the reader returns to the first question. */
+  #switchRules(): void {
+    const asking = this.#firstAsking;
+    if (asking && !this.#options.answers) {
+      this.#wanted = Math.min(this.step, asking.number);
+    }
+    this.#guesses.askAgainFrom(1);
+    this.#perform(!this.#isMended);
   }
 
   #perform(isMended: boolean): void {
     this.#isMended = isMended;
     this.#story = this.#callCore(performStory);
+    if (this.#story && this.#tag && !this.#tag.isGenerated && !isMended) {
+      reportDoubts(this.#tag, this.#story.doubts);
+    }
     this.#applyOptions();
     this.#rest();
     this.#announce();
@@ -359,6 +466,7 @@ export class StoryPlayer extends LitElement {
 
   readonly #redraw = (): void => {
     this.#drawn = [];
+    this.#isDrawn = false;
     this.#panels = [];
     this.requestUpdate();
     // Some PDF tools switch the medium before they load the page.
@@ -369,6 +477,7 @@ export class StoryPlayer extends LitElement {
 
   #draw(): void {
     const [first, last] = this.range;
+    this.#isDrawn = true;
     const range: [number, number] = [
       Math.max(first, this.step - NEARBY_STEPS),
       Math.min(last, this.step + NEARBY_STEPS),
@@ -377,16 +486,12 @@ export class StoryPlayer extends LitElement {
     const screen = this.#callCore((text, isMended) =>
       screenOf(text, isMended, options, themeAt(this)),
     );
-    const steps = screen?.steps.flatMap((drawn, at) => {
-      const performed = this.#story?.steps[at];
-      return performed ? { number: at + 1, performed, drawn } : [];
-    });
-    this.#drawn = steps?.slice(first - 1, last) ?? [];
-    this.#legend = screen?.legend ?? "";
+    this.#drawn = screen ? stepsOf(this.#story?.steps ?? [], screen).slice(first - 1, last) : [];
   }
 
   /** Shows the end of the current step. */
   #rest(): void {
+    this.#guesses.skipThrough(this.step - 1);
     this.#stepper.finish();
     this.#recording = undefined;
     this.requestUpdate();
@@ -407,6 +512,7 @@ export class StoryPlayer extends LitElement {
   async #takeOver(isLive: boolean): Promise<void> {
     this.#rest();
     if (isLive) {
+      this.#skipQuestions();
       this.#isTrying = false;
       this.#recording = this.#callCore((text, isMended) =>
         takeOverStory(text, isMended, this.step),
@@ -419,7 +525,8 @@ export class StoryPlayer extends LitElement {
 
   #drawPanels(): void {
     // A figure in a narrow column has no more room on paper.
-    const options = { ...this.#options, width: this.clientWidth || this.#options.width };
+    const width = this.clientWidth || this.#options.width;
+    const options = { ...this.#options, width, answers: !this.#open };
     this.#panels = this.#callCore((text, isMended) => panelsOf(text, isMended, options)) ?? [];
   }
 
@@ -441,11 +548,15 @@ export class StoryPlayer extends LitElement {
     if (this.clientWidth > 0 && width !== this.#width) {
       this.#width = width;
       this.#redraw();
+    } else if (this.#drawn.some((step) => step.questions.length > 0)) {
+      // A hidden figure could not be measured.
+      this.#reserved = undefined;
+      this.requestUpdate();
     }
   }
 
-  get #tag(): Element | undefined {
-    return (this.getRootNode() as Partial<ShadowRoot>).host;
+  get #tag(): RaftStory | undefined {
+    return (this.getRootNode() as Partial<ShadowRoot>).host as RaftStory | undefined;
   }
 
   #find(selector: string) {

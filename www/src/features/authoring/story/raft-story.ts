@@ -15,7 +15,9 @@ import { defineOwnRem, inOwnRem } from "../../../cluster/ui/own-rem.js";
 import { PageScheme } from "../../../cluster/ui/page-scheme.js";
 import { notLoadedText, retryButton } from "../../../cluster/ui/retry.js";
 import { ownSize, palette, reset, shared } from "../../../cluster/ui/styles/shared.css.js";
+import { isOn } from "../logs/unread.js";
 import { writtenIn } from "../logs/written.js";
+import { QUESTION } from "./lines.js";
 import type { StoryPlayer } from "./player.js";
 
 /** The detail of a `raft-step` event. Its numbers are 0 if the story has no steps. */
@@ -53,7 +55,7 @@ const style = css`
     background: var(--raft-ground, var(--_panel));
     font-size: 0.875rem;
   }
-  slot {
+  slot, .opening {
     display: block;
     font-family: var(--_mono);
     white-space: pre-line;
@@ -62,7 +64,7 @@ const style = css`
 
 /**
  * @attr {string} lang - The language, such as `zh-Hans`. The default is that of the nearest element with `lang`.
- * @fires {CustomEvent<RaftStepDetail>} raft-step - The story has been read, or shows another step.
+ * @fires {CustomEvent<RaftStepDetail>} raft-step - The story has been read, shows another step, or reveals answers.
  */
 export class RaftStory extends anyDocument(LitElement) {
   /** @internal */
@@ -73,6 +75,11 @@ export class RaftStory extends anyDocument(LitElement) {
     range: { reflect: true },
     width: { reflect: true },
     view: { reflect: true },
+    answers: {
+      type: Boolean,
+      reflect: true,
+      converter: { toAttribute: (flag: unknown) => (isOn(flag) ? "" : null) },
+    },
   };
   /** @internal */
   static override styles = [reset, shared, ownSize, palette, style].map(inOwnRem);
@@ -84,6 +91,10 @@ export class RaftStory extends anyDocument(LitElement) {
   declare width: string | undefined;
   /** With `logs`, the picture has no messages. */
   declare view: "lifelines" | "logs" | undefined;
+  /** True to show the answers to the story's questions without asking. */
+  declare answers: boolean | undefined;
+  /** @internal True for a table's run, which has no author to read its doubts. */
+  declare isGenerated: boolean | undefined;
   /** @internal */
   readonly languagePart = "all";
   /** @internal */
@@ -99,7 +110,9 @@ export class RaftStory extends anyDocument(LitElement) {
     this.#becomeReady = resolve;
   });
   /** The parser and frameworks add the text after the element has entered the page. */
-  readonly #texts = new MutationObserver(() => this.player?.read(this.text));
+  readonly #texts = new MutationObserver(() =>
+    this.player ? this.player.read(this.text) : this.requestUpdate(),
+  );
   readonly #internals = this.attachInternals();
   readonly #scheme = new PageScheme(this, (scheme) => {
     this.#internals.states.clear();
@@ -148,7 +161,7 @@ export class RaftStory extends anyDocument(LitElement) {
     return this.player?.steps ?? 0;
   }
 
-  /** Plays the next step. Returns false if there is none. */
+  /** Reveals the answers to this step's questions, or else plays the next step. Returns false at the end. */
   next(): boolean {
     return this.player?.move(1) ?? false;
   }
@@ -158,13 +171,16 @@ export class RaftStory extends anyDocument(LitElement) {
     return this.player?.move(-1) ?? false;
   }
 
-  /** Returns an SVG file with a panel for each step, or an empty text until the story is ready. */
-  svg(): string {
+  /**
+   * Returns an SVG file with a panel for each step, or an empty text until the story is ready. Without answers, the
+   * file ends at the first question. By default it has them once the screen shows them all.
+   */
+  svg(options?: { answers?: boolean }): string {
     // An option that has just been set is not an attribute yet.
     if (this.player) {
       this.performUpdate();
     }
-    return this.player?.svg() ?? "";
+    return this.player?.svg(options?.answers) ?? "";
   }
 
   /** @internal */
@@ -191,8 +207,14 @@ export class RaftStory extends anyDocument(LitElement) {
   override render() {
     return (
       this.player ??
-      html`<div class="unread" tabindex="0">${this.#failure ? html`<p role="alert">${this.#failure}</p>${retryButton()}` : nothing}<slot></slot></div>`
+      html`<div class="unread" tabindex="0">${this.#failure ? html`<p role="alert">${this.#failure}</p>${retryButton()}` : nothing}${this.#source()}</div>`
     );
+  }
+
+  /** The text stands in for the player, but only up to its first question. */
+  #source() {
+    const [opening, rest] = writtenIn(this).split(QUESTION);
+    return rest === undefined ? html`<slot></slot>` : html`<p class="opening">${opening}</p>`;
   }
 
   async #download(): Promise<void> {

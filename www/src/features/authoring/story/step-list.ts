@@ -4,23 +4,28 @@ import { html, nothing } from "lit";
 import { guard } from "lit/directives/guard.js";
 import { unsafeHTML } from "lit/directives/unsafe-html.js";
 import words from "../../../../../src/text/en/story-player.json" with { type: "json" };
-import type { PerformedStep, ScreenStep, Text } from "../../../../pkg/raftarium.js";
+import type { PerformedStep, Text } from "../../../../pkg/raftarium.js";
 import { joined, worded } from "../../../base/text/say.js";
-
-export interface Step {
-  /** The number in the whole story, from 1. */
-  readonly number: number;
-  readonly performed: PerformedStep;
-  readonly drawn: ScreenStep;
-}
+import type { Step } from "./steps.js";
 
 /** The captions lie on top of one another and only the current one shows, so they keep the height of the longest. */
-export function captions(steps: readonly Step[], current: Step, hasEnded: boolean) {
-  const item = (step: Step) => html`<div class=${step === current ? "current" : nothing}>
-    <p class="caption ${step.performed.caption ? "" : "narrated"}" dir="auto">${unsafeHTML(step.drawn.caption)}</p>
-    <p class="warning bad">${step.drawn.warning}</p>
+export function captions(
+  steps: readonly Step[],
+  current: Step,
+  hasEnded: boolean,
+  questions: unknown,
+) {
+  const others = () =>
+    steps.filter((step) => step !== current).map((step) => html`<div>${caption(step)}</div>`);
+  return html`<div class="captions ${hasEnded ? "" : "early"}">
+    <div class="current">${caption(current)}${questions}</div>
+    ${guard([current, steps.at(-1)], others)}
   </div>`;
-  return html`<div class="captions ${hasEnded ? "" : "early"}">${each(steps, current, item)}</div>`;
+}
+
+export function caption({ performed, drawn }: Step) {
+  return html`<p class="caption ${performed.caption ? "" : "narrated"}" dir="auto">${unsafeHTML(drawn.caption)}</p>
+    <p class="warning bad">${drawn.warning}</p>`;
 }
 
 /** Lists all sentences. Screen readers find the list even while it is closed. */

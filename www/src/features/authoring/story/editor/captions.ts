@@ -1,9 +1,10 @@
 /** Translates the examples for display. Until it is edited, an example has the same link in every language. */
 import { translated } from "../../../../base/text/say.js";
+import { PROSE } from "../lines.js";
 
-/** Translates the title and the captions of an example. An author's own text stays. */
+/** Translates the title, the captions and the questions of an example. An author's own text stays. */
 export function translatedExample(text: string, examples: readonly string[]): string {
   return examples.includes(text)
-    ? text.replaceAll(/^([#>] )(.+)/gm, (_, sign, english) => sign + translated(english))
+    ? text.replaceAll(PROSE, (_, sign, english) => sign + translated(english))
     : text;
 }

@@ -17,6 +17,9 @@ export const editorStyle = css`
   .result {
     font-size: 1rem;
   }
+  .result[inert] {
+    opacity: 0.45;
+  }
   raft-story, raft-logs {
     margin: 0;
   }
@@ -98,6 +101,50 @@ export const editorStyle = css`
   .caption {
     color: color-mix(in srgb, var(--_success) 80%, var(--_ink));
   }
+  .asks {
+    color: var(--_accent);
+  }
+  .doubt {
+    padding-inline-start: 0.625rem;
+    border-inline-start: 3px solid var(--_accent);
+  }
+  .typing {
+    position: relative;
+  }
+  #completions {
+    position: absolute;
+    z-index: 2;
+    inset-inline-start: 2rem;
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0.25rem;
+    max-height: calc(3.6 * var(--_target));
+    overflow-y: auto;
+    overscroll-behavior: contain;
+    margin: 0.25rem 0.25rem 0 0;
+    padding: 0.25rem;
+    border: 1px solid var(--_edge);
+    border-radius: 8px;
+    background: var(--_surface);
+    box-shadow: 0 0.25rem 1rem #0003;
+  }
+  [role="option"] {
+    display: grid;
+    place-items: center;
+    min-width: var(--_target);
+    min-height: calc(var(--_target) - 0.25rem);
+    padding-inline: 0.5rem;
+    border-radius: 6px;
+    background: var(--_tint);
+    cursor: pointer;
+  }
+  [role="option"]:hover, [aria-selected="true"] {
+    outline: 2px solid var(--_accent);
+  }
+  [aria-selected="true"] {
+    background: var(--_accent);
+    color: var(--_on-accent);
+  }
   .now {
     background: var(--_tint);
   }
@@ -123,7 +170,7 @@ export const editorStyle = css`
       grid-area: 1 / 2 / 3;
     }
     .field {
-      max-height: max(12rem, 100dvh - 24.5rem);
+      max-height: max(12rem, 100dvh - 27rem);
     }
   }
 `;

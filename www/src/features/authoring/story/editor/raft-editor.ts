@@ -12,28 +12,34 @@ import logs from "../../../../../../src/text/en/logs.json" with { type: "json" }
 import { type Recording, storyLink } from "../../../../../pkg/raftarium.js";
 import { inLanguageOf } from "../../../../base/languages/languages.js";
 import { shownError } from "../../../../base/text/failures.js";
-import { say } from "../../../../base/text/say.js";
+import { say, worded } from "../../../../base/text/say.js";
 import { errorText } from "../../../../base/wasm/errors.js";
 import { enterCore } from "../../../../base/wasm/load.js";
-import { savePicture } from "../../../../cluster/controls/save-picture.js";
 import { copyText } from "../../../../cluster/ui/clipboard.js";
 import { definePart } from "../../../../cluster/ui/define.js";
+import { download } from "../../../../cluster/ui/files/download.js";
 import { shared } from "../../../../cluster/ui/styles/shared.css.js";
 import type { Controller } from "../../../../model/core/controller.js";
+import { asSvgText } from "../../../../picture/canvas/still.js";
 import type { Given } from "../../logs/given.js";
 import { filePicture } from "../../logs/picture.js";
 import { RaftLogs } from "../../logs/raft-logs.js";
 import { clusterOf } from "../../logs/to-cluster.js";
 import { ATTRIBUTES } from "../../logs/written.js";
+import { QUESTION } from "../lines.js";
 import { type RaftStepDetail, RaftStory } from "../raft-story.js";
+import { Completions } from "./completions.js";
 import { editorStyle } from "./editor.css.js";
-import { type Reading, read } from "./reading.js";
+import { copyPng, savePng } from "./png.js";
+import { hasPicture, type Reading, read } from "./reading.js";
 import { fencedBlock, storyTag } from "./take-away.js";
 
 /** The figure waits for a pause in typing, because half a word is nearly always a mistake. */
 const PAUSE_MS = 300;
 
 type Form = "block" | "tag" | "link";
+/** Hands a picture to the author, and returns a sentence about the result. */
+type Delivery = (name: string, svg: string) => string | Promise<string>;
 
 export class RaftEditor extends LitElement {
   static override properties = {
@@ -62,6 +68,10 @@ export class RaftEditor extends LitElement {
   /** The text that was typed last, until the figure shows it. */
   #typed: string | undefined;
   #pause: ReturnType<typeof setTimeout> | undefined;
+  /** The last reading with a picture, while the text that is being typed has none. */
+  #stale: Reading | undefined;
+  #savesAnswers = true;
+  readonly #completions = new Completions(this);
 
   static define(): void {
     RaftLogs.define();
@@ -84,21 +94,25 @@ export class RaftEditor extends LitElement {
   override willUpdate(changed: PropertyValues): void {
     if (changed.has("text") && this.text !== this.#typed) {
       this.#read();
+      this.#stale = undefined;
+      this.#completions.close();
       void this.#showLine(1);
     }
   }
 
   override render() {
-    const { mistake, table } = this.reading;
+    const { mistake, table, doubts } = this.reading;
     return html`<div class="sides">
       <div class="source">
         <slot></slot>
         <label for="text">${words.text_field}</label>
-        ${this.#lines()}
+        <div class="typing">${this.#lines()}${this.#completions.render()}</div>
         ${mistake ? html`<button id="mistake" title=${words.to_mistake} @click=${() => this.#select(mistake.line)}>${mistake.message}</button>` : nothing}
+        ${doubts?.map((doubt) => html`<p class="doubt" role="note">${worded(doubt)}</p>`)}
+        ${this.#stale ? html`<p class="unseen" role="alert">${mistake?.message}</p>` : nothing}
         ${table && this.onStart ? html`<button class="primary" @click=${() => this.#start(table)}>${logs.open}</button>` : nothing}
       </div>
-      <div class="result" @raft-ready=${this.#shareBase}>${this.#figure()}</div>
+      <div class="result" ?inert=${this.#stale !== undefined} @raft-ready=${this.#shareBase}>${this.#figure()}</div>
       <div class="take-away">${this.#takeAway()}</div>
     </div>`;
   }
@@ -131,15 +145,20 @@ export class RaftEditor extends LitElement {
           now: firstLine <= at + 1 && at + 1 <= lastLine,
           wrong: at + 1 === mistake?.line,
           caption: /^\s*[>＞》]/.test(line),
+          asks: QUESTION.test(line),
           muted: /^\s*[#＃]/.test(line),
         });
         return html`<div class=${looks}>${line}</div>`;
       });
-    return html`<div class="field mono"><div>
+    return html`<div class="field mono" @scroll=${this.#completions.place}><div>
       <div class="lines" aria-hidden="true">${lines}</div>
       <textarea id="text" spellcheck="false" autocapitalize="off" autocorrect="off"
         aria-invalid=${mistake !== undefined} aria-describedby=${mistake ? "mistake" : nothing}
+        aria-autocomplete="list" aria-controls="completions" aria-activedescendant=${this.#completions.chosenId ?? nothing}
         .value=${live(this.#shown())}
+        @keydown=${this.#completions.press}
+        @pointerdown=${this.#completions.close}
+        @focusout=${this.#completions.close}
         @input=${this.#type}
         @compositionend=${this.#type}
         @blur=${this.#endTyping}
@@ -150,7 +169,7 @@ export class RaftEditor extends LitElement {
   }
 
   #figure() {
-    const { text, tag, table } = this.reading;
+    const { text, tag, table } = this.#stale ?? this.reading;
     if (tag === "raft-story") {
       const mark = ({ detail }: CustomEvent<RaftStepDetail>) => {
         this.marked = detail;
@@ -163,7 +182,6 @@ export class RaftEditor extends LitElement {
   }
 
   #takeAway() {
-    const { table, steps } = this.reading;
     const { value = "", refusal } = this.#wrapped();
     const labels = formLabels();
     const forms = (Object.keys(labels) as Form[]).filter((form) => form !== "link" || this.base);
@@ -173,14 +191,28 @@ export class RaftEditor extends LitElement {
     };
     return html`<div class="row" role="group" aria-label=${words.take_away}>
         ${forms.map((form) => html`<button aria-pressed=${form === this.form} @click=${() => choose(form)}>${labels[form].name}</button>`)}
-        <button ?disabled=${!table && !steps?.length} @click=${this.#save}>${words.svg}</button>
       </div>
       <label for="wrapped">${labels[this.form].about}</label>
       <textarea id="wrapped" class="mono" rows="3" readonly .value=${value}></textarea>
       <div class="row">
         <button class="primary" ?disabled=${value === ""} @click=${this.#copy}>${labels[this.form].copy}</button>
         <p role="status">${refusal ?? this.status}</p>
-      </div>`;
+      </div>
+      ${this.#pictures()}`;
+  }
+
+  #pictures() {
+    const { text, table } = this.reading;
+    const offer = (label: string, deliver: Delivery) =>
+      html`<button ?disabled=${!hasPicture(this.reading)} @click=${() => this.#deliver(deliver)}>${label}</button>`;
+    const choose = ({ target }: Event) => {
+      this.#savesAnswers = (target as HTMLInputElement).checked;
+    };
+    return html`<div class="row">
+      ${offer(words.svg, (name, svg) => download(`${name}.svg`, "image/svg+xml", svg))}
+      ${offer(words.png, savePng)} ${offer(words.copy_png, (_, svg) => copyPng(svg))}
+      <label ?hidden=${!table && !QUESTION.test(text)}><input type="checkbox" checked @change=${choose} />${words.with_answers}</label>
+    </div>`;
   }
 
   /** Returns the text in the chosen form, or the reason why it has no such form. */
@@ -215,6 +247,7 @@ export class RaftEditor extends LitElement {
     if (!(event instanceof InputEvent && event.isComposing)) {
       this.#pause = setTimeout(() => this.#endTyping(), PAUSE_MS);
     }
+    this.#completions.follow(event);
   }
 
   #endTyping(): void {
@@ -226,7 +259,10 @@ export class RaftEditor extends LitElement {
 
   #read(): void {
     this.#typed = undefined;
+    const last = this.#stale ?? this.reading;
     this.reading = inLanguageOf(this, () => read(this.text));
+    const isUnfinished = this.reading.mistake && !hasPicture(this.reading);
+    this.#stale = isUnfinished && last && hasPicture(last) ? last : undefined;
     this.status = "";
   }
 
@@ -262,13 +298,14 @@ export class RaftEditor extends LitElement {
     }
   }
 
-  async #save(): Promise<void> {
+  async #deliver(deliver: Delivery): Promise<void> {
     const { table } = this.reading;
     const story = this.renderRoot.querySelector("raft-story");
     await story?.ready;
-    this.status = table
-      ? await savePicture(filePicture(table, true), "logs-answers", "SVG")
-      : (story?.player?.save() ?? "");
+    const answers = this.#savesAnswers;
+    const svg = table ? asSvgText(filePicture(table, answers)) : story?.svg({ answers });
+    const name = table ? `logs${answers ? "-answers" : ""}` : "story";
+    this.status = svg ? await deliver(name, svg) : words.too_large;
   }
 
   async #copy(): Promise<void> {

@@ -1,7 +1,12 @@
 /** Reads the editor's text as a story or as a table. The core must be loaded. */
 
 import words from "../../../../../../src/text/en/editor.json" with { type: "json" };
-import { isStory, type PerformedStep, performStory } from "../../../../../pkg/raftarium.js";
+import {
+  isStory,
+  type PerformedStep,
+  performStory,
+  type Text,
+} from "../../../../../pkg/raftarium.js";
 import { say, worded } from "../../../../base/text/say.js";
 import { errorText } from "../../../../base/wasm/errors.js";
 import { enterCore } from "../../../../base/wasm/load.js";
@@ -13,6 +18,7 @@ export interface Reading {
   readonly tag?: "raft-story" | "raft-logs";
   readonly steps?: readonly PerformedStep[];
   readonly table?: Given;
+  readonly doubts?: readonly Text[];
   readonly mistake?: { readonly line: number | undefined; readonly message: string } | undefined;
 }
 
@@ -28,18 +34,23 @@ export function read(text: string): Reading {
   }
 }
 
+export function hasPicture({ table, steps }: Reading): boolean {
+  return Boolean(table ?? steps?.length);
+}
+
 function readStory(text: string): Reading {
-  const { steps, error } = enterCore(() => performStory(text, false));
+  const { steps, doubts, error } = enterCore(() => performStory(text, false));
   const mistake = error && {
     line: error.line,
     message: say(words.mistake, { line: error.line, reason: worded(error.text) }),
   };
-  return { text, tag: "raft-story", steps, mistake };
+  return { text, tag: "raft-story", steps, doubts, mistake };
 }
 
 function readTable(text: string): Reading {
   try {
-    return { text, tag: "raft-logs", table: new Given(text) };
+    const table = new Given(text);
+    return { text, tag: "raft-logs", table, doubts: table.doubts };
   } catch (error) {
     const line = error instanceof TableError ? error.line : undefined;
     return { text, tag: "raft-logs", mistake: { line, message: errorText(error) } };
