@@ -7,20 +7,12 @@ import logs from "../../../../../src/text/en/logs.json" with { type: "json" };
 import words from "../../../../../src/text/en/story-player.json" with { type: "json" };
 import { performStory, type StoryPerformance, takeOverStory } from "../../../../pkg/raftarium.js";
 import { inLanguageOf } from "../../../base/languages/languages.js";
-import { say, worded } from "../../../base/text/say.js";
-import { space } from "../../../base/text/spacing.js";
+import { say } from "../../../base/text/say.js";
 import { errorText } from "../../../base/wasm/errors.js";
 import { enterCore, loadCore } from "../../../base/wasm/load.js";
 import { definePart } from "../../../cluster/ui/define.js";
 import { download } from "../../../cluster/ui/files/download.js";
-import {
-  backIcon,
-  nextIcon,
-  pauseIcon,
-  playIcon,
-  restartIcon,
-  stepIcon,
-} from "../../../cluster/ui/icons.js";
+import { backIcon, nextIcon } from "../../../cluster/ui/icons.js";
 import { keepArrowKeys } from "../../../cluster/ui/keys.js";
 import { Printout } from "../../../cluster/ui/printout.js";
 import { shared } from "../../../cluster/ui/styles/shared.css.js";
@@ -33,9 +25,10 @@ import { PROSE } from "./lines.js";
 import { optionsOf, WIDTH } from "./options.js";
 import { legendBefore, panelsOf, screenOf, svgFileOf } from "./pictures.js";
 import { playerStyle } from "./player.css.js";
+import { errorRemark, ruleBars, transport } from "./player-parts.js";
 import { questions, reserveRoom, spokenQuestions } from "./questions.js";
 import type { RaftStepDetail, RaftStory } from "./raft-story.js";
-import { captions, narration, paragraph, spoken } from "./step-list.js";
+import { captions, narration, spoken } from "./step-list.js";
 import { stepperStyle } from "./stepper.css.js";
 import { Stepper, stepByArrows } from "./stepper.js";
 import { knownSteps, type Step, stepsOf } from "./steps.js";
@@ -260,12 +253,14 @@ export class StoryPlayer extends LitElement {
       this.#showsNarration = !this.#showsNarration;
       this.requestUpdate();
     };
+    // The reason for an error may give an answer away.
+    const error = story && !this.#open ? errorRemark(story, this.#text, this.#isMended) : nothing;
     // Safari does not focus a clicked button, but the nearest element around it that has a `tabindex`.
     return html`${story && this.#recording ? this.#cluster(story, this.#recording) : nothing}
       <div class="story" tabindex="-1" role="group" aria-label=${words.story} ?hidden=${this.#recording} @keydown=${press}>
         <div class="figure">
-          ${story && this.#rules(story)} ${step && this.#stage(step)}
-          ${this.#error()}
+          ${story && ruleBars(story, this.#isMended, () => this.#switchRules())} ${step && this.#stage(step)}
+          ${error}
         </div>
         <div class="tools">
           <p role="status">${this.#status || (step ? words.real : "")}</p>
@@ -279,18 +274,6 @@ export class StoryPlayer extends LitElement {
       ${this.#panels.length > 0 ? html`<div class="paper">${unsafeHTML(this.#panels.join(""))}</div>` : nothing}`;
   }
 
-  #rules({ rules }: StoryPerformance) {
-    const isMended = this.#isMended;
-    const [bugs, variants] = [true, false].map((isBug) =>
-      paragraph(rules.flatMap((rule) => (rule.is_bug === isBug ? rule.text : []))),
-    );
-    const label = isMended
-      ? html`<strong class="good">${words.mended}</strong> <s>${bugs}</s>`
-      : html`<strong class="bad">${words.broken}</strong>${space()}${bugs}`;
-    return html`${bugs ? html`<div class="bar"><p>${label}</p><button @click=${() => this.#switchRules()}>${isMended ? words.break : words.mend}</button></div>` : nothing}
-      ${variants ? html`<div class="bar"><p><strong>${words.variant}</strong>${space()}${variants}</p></div>` : nothing}`;
-  }
-
   #stage(step: Step) {
     const [first, last] = this.range;
     const legend = this.#open && !step.isOpen ? this.#open.earlierLegend : step.legend;
@@ -302,23 +285,10 @@ export class StoryPlayer extends LitElement {
       ${captions(this.#known, step, this.#stepper.motion === "ended", questions(step, guessed, this.#guess))}
       <div class="controls">
         ${first < last ? html`<div class="numbers">${this.#numbers()}</div>` : nothing}
-        ${this.#drawn.some(({ drawn }) => drawn.columns > 0) ? this.#transport() : nothing}
+        ${this.#drawn.some(({ drawn }) => drawn.columns > 0) ? transport(this.#stepper) : nothing}
         ${first < last ? moves : nothing}
         <p class="unseen" aria-live="polite">${say(words.step_spoken, { step: this.step, steps: this.steps, text: spoken(step.performed) })}${spokenQuestions(step, guessed)}</p>
       </div>`;
-  }
-
-  #transport() {
-    const stepper = this.#stepper;
-    const { label, icon } = {
-      playing: { label: words.pause, icon: pauseIcon },
-      paused: { label: words.resume, icon: playIcon },
-      ended: { label: words.again, icon: restartIcon },
-    }[stepper.motion];
-    const toggle = () => (stepper.motion === "playing" ? stepper.pause() : stepper.play());
-    return html`<button class="quiet" title=${label} aria-label=${label} @click=${toggle}>${icon}</button>
-      <button class="quiet" title=${words.skip} aria-label=${words.skip} aria-disabled=${stepper.motion === "ended"}
-        @click=${() => stepper.finish()}>${stepIcon}</button>`;
   }
 
   #numbers() {
@@ -340,22 +310,6 @@ export class StoryPlayer extends LitElement {
         aria-label=${say(words.step, { step: number, steps })} aria-pressed=${number === step} @click=${() => this.show(number)}
       >${number}</button>`,
     );
-  }
-
-  /** The error shows at every step, so that an author cannot miss it. With the rule back on, it is no mistake. */
-  #error() {
-    const error = this.#story?.error;
-    // The reason may give an answer away.
-    if (!error || this.#open) {
-      return nothing;
-    }
-    return html`<div class="remark" role="alert">
-      <p>
-        <strong class=${this.#isMended ? "good" : "bad"}>${say(words.line, { line: error.line })}</strong>
-        <span class="mono">${this.#text?.split("\n")[error.line - 1]}</span>
-      </p>
-      <p>${worded(error.text)}${space()}<span class="muted">${this.steps > 0 ? words.stops : nothing}</span></p>
-    </div>`;
   }
 
   #cluster({ names }: StoryPerformance, recording: string) {
