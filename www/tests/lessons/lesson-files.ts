@@ -47,5 +47,5 @@ export function findTask(isWanted: (task: Task) => unknown): CourseTask {
 
 /** Returns the steps of a shipped scenario, without their texts. */
 export function scenarioSteps(name: string): Partial<Step>[] {
-  return read(`stories/${name}.json`);
+  return read(`scenarios/${name}.json`);
 }
