@@ -85,7 +85,7 @@ export const playerStyle = css`
     gap: 0.25rem 0.5rem;
   }
   .question {
-    margin-block-start: 0.5rem;
+    margin-block: 0.5rem 0.375rem;
     padding-inline-start: 0.75rem;
     border-inline-start: 3px solid var(--_accent);
   }

@@ -18,8 +18,8 @@ export function questions(
   give?: (question: number, guess: Guess) => void,
 ) {
   const choices: [Guess, string][] = [
-    [true, logs.answer_yes],
-    [false, logs.answer_no],
+    [true, words.yes],
+    [false, words.no],
     ["skipped", words.skip_question],
   ];
   return step.questions.map((question, at) => {

@@ -23,9 +23,9 @@ export function captions(
   </div>`;
 }
 
-export function caption({ performed, drawn }: Step) {
+export function caption({ performed, drawn, isOpen }: Step) {
   return html`<p class="caption ${performed.caption ? "" : "narrated"}" dir="auto">${unsafeHTML(drawn.caption)}</p>
-    <p class="warning bad">${drawn.warning}</p>`;
+    <p class="warning ${isOpen ? "muted" : "bad"}">${drawn.warning}</p>`;
 }
 
 /** Lists all sentences. Screen readers find the list even while it is closed. */
