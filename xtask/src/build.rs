@@ -273,7 +273,7 @@ fn finish(module: &Module, build: &Build) -> Outcome {
     if build.is_shipped && *module != JUDGE {
         // Functions with similar names have similar code, which compresses better side by side.
         run(node_tool("wasm-opt")
-            .args(["-Os", "--reorder-functions-by-name"])
+            .args(["-Oz", "--reorder-functions-by-name"])
             .arg(&wasm)
             .arg("-o")
             .arg(&wasm))?;
