@@ -7,7 +7,7 @@ use raftarium_sentence::{Text, sentence};
 use super::outage::{Classified, Diagnosis, Outage, Reign};
 use super::rpc::RpcKind;
 use crate::data::failure::{Cause, Clue, Length};
-use crate::data::run::Step;
+use crate::data::run::{FaultKind, Step};
 
 /// The tolerance for comparing times: a state report may be seen this much earlier than a message that the
 /// replica sent at the same moment.
@@ -152,8 +152,11 @@ pub(super) fn deposed(outage: &Outage, reigns: &[Reign]) -> Diagnosis {
         Clue::Fact(sentence!(silent_before_election, led, silence, rival))
     } else if request.from == reign.node {
         // A timer that keeps running would end every reign, also those before the outage.
-        let all = outage.reigns().into_iter();
-        let longest_us = all.map(|it| it.until_us.saturating_sub(it.from_us)).max();
+        let longest_us = outage
+            .reigns()
+            .iter()
+            .map(|it| running_us(outage, it))
+            .max();
         if let Some(us) = longest_us.filter(|&us| us > TIMEOUT_RATIO_MAX * after.0) {
             diagnosis.causes.clear();
             Clue::Fact(sentence!(gave_up, led, after, longest = Length(us)))
@@ -168,6 +171,19 @@ pub(super) fn deposed(outage: &Outage, reigns: &[Reign]) -> Diagnosis {
         .steps
         .push(Step::of(at_us, Some(request.from), &event));
     diagnosis
+}
+
+/// Returns the length of a reign until a pause or a kill, which also stops the leader's timers.
+fn running_us(outage: &Outage, reign: &Reign) -> u64 {
+    let stops = outage.run.faults.iter().filter(|fault| {
+        matches!(fault.kind, FaultKind::Pause | FaultKind::Kill)
+            && fault.nodes.contains(&reign.node)
+            && fault.until_us > reign.from_us
+    });
+    let end_us = stops
+        .map(|fault| fault.from_us)
+        .fold(reign.until_us, u64::min);
+    end_us.saturating_sub(reign.from_us)
 }
 
 fn elected(outage: &Outage, reign: &Reign) -> Step {

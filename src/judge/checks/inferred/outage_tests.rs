@@ -131,6 +131,15 @@ fn a_leaders_timer_is_blamed_only_if_no_leader_lasted_much_longer() {
         assert!(failure.hints()[1].contains(hint), "{:?}", failure.hints());
         assert_eq!(failure.causes, causes);
     }
+    let mut paused = silent(long_reign, round);
+    paused.fault(
+        crate::data::run::FaultKind::Pause,
+        vec![0],
+        50_000..980_000,
+        None,
+    );
+    read(&mut paused);
+    assert_eq!(paused.failure.unwrap().causes, [Cause::TimerNotRestarted]);
 }
 
 #[test]
