@@ -114,6 +114,9 @@ pub struct PerformedEvent {
     pub line: usize,
     /// The sentences that describe it. A routine reply has none.
     pub sentences: Vec<Text>,
+    /// The sentence that a question shows in place of the first, if that one gives a result away.
+    #[serde(skip)]
+    pub cause: Option<Text>,
     /// The messages that travel.
     #[serde(skip)]
     pub messages: Vec<StoryMessage>,

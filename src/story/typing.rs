@@ -207,7 +207,7 @@ impl Completer<'_> {
             "@@" if first.is("all") => self.follow(after, rest),
             "@" if is_name => self.follow(after, rest),
             "#" if first.text.parse::<u64>().is_ok() => self.follow(after, rest),
-            "$" | "!" => self.follow(after, rest),
+            "$" | "!" if !is_name => self.follow(after, rest),
             // The tokens spell an arrow as two words.
             "->" if first.is("sends") && !rest.is_empty() => self.follow(after, &rest[1..]),
             _ if first.is(item) => self.follow(after, rest),

@@ -30,12 +30,14 @@ impl Director<'_> {
             return Err(sentence!(pre_vote_keeps_term, name));
         }
         self.narrate(sentence!(starts_pre_vote, name, count, term = own));
+        self.event.cause = Some(sentence!(cause_timeout, name = self.name(id)));
         self.remark(id, sentence!(label_timeout));
         // Further timeouts change nothing.
         self.expire_timer(id)
     }
 
     fn campaign_until(&mut self, id: ReplicaId, term: u64) -> Outcome {
+        self.event.cause = Some(sentence!(cause_timeout, name = self.name(id)));
         let (name, own) = (self.name(id), self.term(id));
         self.narrate(if term == own + 1 {
             sentence!(times_out, name, term)

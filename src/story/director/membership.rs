@@ -44,6 +44,7 @@ impl Director<'_> {
             ));
         }
         let (voters, learners) = (self.group(&target.voters), self.group(&target.learners));
+        self.event.cause = Some(sentence!(cause_change, name = self.name(leader)));
         self.act_at_leader(leader, Action::ChangeMembership { voters, learners })?;
         let awaited = self.or_those(&[], &|id| self.awaits(leader, id));
         if !awaited.is_empty() {

@@ -280,6 +280,8 @@ impl Director<'_> {
                 None => groups.push((contents, vec![to])),
             }
         }
+        let (name, names) = (self.name(leader), self.names(followers));
+        self.event.cause = Some(sentence!(cause_sends, name, names));
         for (contents, group) in groups {
             self.narrate(sentence!(
                 sends,

@@ -209,6 +209,9 @@ fn apply_faults(replica: &mut ReplicaChange, change: &ReplicaChange) {
 
 /// Removes the texts about an event's results. If the event is a cause, its first sentence says what is done.
 fn keep_only_the_cause(event: &mut PerformedEvent, is_cause: bool) {
+    if let Some(cause) = event.cause.take() {
+        event.sentences = vec![cause];
+    }
     event.sentences.truncate(is_cause.into());
     // Without messages, a remark names what the line does.
     event

@@ -40,7 +40,7 @@ test("the shared tag keeps names as text", async ({ page }) => {
   await expect(table.getByRole("row", { name: "<b>&amp; 1, x<y, safe" })).toHaveCount(1);
 });
 
-test("a doubt is for the console and for a reader who types", async ({ page }) => {
+test("a doubt is only for the console", async ({ page }) => {
   const warnings: string[] = [];
   page.on(
     "console",
@@ -54,8 +54,6 @@ test("a doubt is for the console and for a reader who types", async ({ page }) =
   expect(readFileSync(await file.path(), "utf8")).not.toContain("Line 2");
   await expect(table.getByRole("note")).toHaveCount(0);
   await table.getByLabel("Term of entry 3 of old").fill("4");
-  await expect(table.getByRole("note")).toContainText("Line 2: “leader”");
-  await page.emulateMedia({ media: "print" });
   await expect(table.getByRole("note")).toHaveCount(0);
   expect(warnings).toEqual([expect.stringContaining("Line 2: “leader”")]);
 });

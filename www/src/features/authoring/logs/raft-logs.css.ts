@@ -110,12 +110,6 @@ export const logsStyle = css`
   .below {
     padding-inline: 1.25rem;
   }
-  .doubt {
-    margin-block-end: 0.75rem;
-    padding-inline-start: 0.625rem;
-    border-inline-start: 3px solid var(--_accent);
-    overflow-wrap: anywhere;
-  }
   .finding, .asked {
     display: flex;
     align-items: center;
@@ -261,7 +255,7 @@ export const logsStyle = css`
     .finding {
       min-height: 0;
     }
-    .printout:not(:empty) + .picture, .demos, .doubt, .options .primary, .run, .status, .tools, input {
+    .printout:not(:empty) + .picture, .demos, .options .primary, .run, .status, .tools, input {
       display: none;
     }
   }

@@ -120,20 +120,15 @@ export class TableView implements ReactiveController {
   }
 
   render() {
-    const { given, written, mistake, status, offersRetry, run } = this.#state;
+    const { given, mistake, status, offersRetry, run } = this.#state;
     if (!given) {
       return unread(this.#host, mistake ? errorText(mistake) : undefined);
     }
-    // A reader who types becomes an author. The site's editor lists the doubts itself.
-    const isEdited =
-      isOn(this.#host.editable) && !this.#host.onEdit && given.text !== written?.text;
-    const doubts = isEdited ? written?.doubts : [];
     const room = this.#asks && !this.#isNeeded ? expectedHeight(this.#host) : "0";
     return html`${run?.render(() => this.#set({ run: undefined }))}
       <div class="figure" ${styled({ "min-height": room })}>
         ${this.#printout.place()} ${this.#picture(given)}
         <div class="below">
-          ${doubts?.map((doubt) => html`<p class="doubt" role="note">${worded(doubt)}</p>`)}
           ${this.#answers(given)}
           <p class="status" role="status">${status?.() ?? nothing}${offersRetry ? retryButton() : nothing}</p>
         </div>

@@ -96,7 +96,7 @@ export class RaftEditor extends LitElement {
       this.#read();
       this.#stale = undefined;
       this.#completions.close();
-      void this.#showLine(1);
+      void this.#showStart();
     }
   }
 
@@ -271,6 +271,12 @@ export class RaftEditor extends LitElement {
   }
 
   /** Shows the step that has this line, or else the last one. */
+  /** Another story begins at its first step, with all its questions open. */
+  async #showStart(): Promise<void> {
+    await this.#showLine(1);
+    this.renderRoot.querySelector("raft-story")?.player?.stopAt({ step: 1, isOpen: true });
+  }
+
   async #showLine(line: number): Promise<void> {
     await this.updateComplete;
     const story = this.renderRoot.querySelector("raft-story");
