@@ -213,7 +213,7 @@ fn a_faulty_input_gets_the_error_of_its_own_kind() {
     for (text, error) in [
         (
             "replicas: A B C\nA wisn",
-            "Line 2: “A wisn” is not understood",
+            "Line 2: Did you mean “wins”? “A wisn” is not understood",
         ),
         ("replicas: A B C\nA wins\nB leads", "Line 3: "),
         ("a: 1 1\nb: 1 x\nc: 1", "Line 2: "),

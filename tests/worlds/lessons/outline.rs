@@ -22,6 +22,7 @@ struct Card {
     title: String,
     lines: Vec<String>,
     section: String,
+    thesis: Option<String>,
 }
 
 /// Returns the name and the outline of each lesson file.
@@ -58,6 +59,7 @@ fn a_closing_card_has_a_title_a_section_and_two_to_five_lines() {
             cards += 1;
             assert!(!card.title.is_empty(), "{name}");
             assert!(card.section.contains('§'), "{name}: {}", card.section);
+            assert!(card.thesis.is_none_or(|it| it.contains('§')), "{name}");
             assert!((2..=5).contains(&card.lines.len()), "{name}");
             assert!(card.lines.iter().all(|line| !line.is_empty()), "{name}");
         }
