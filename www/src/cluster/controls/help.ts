@@ -120,9 +120,12 @@ export class RaftHelp extends Part {
   override updated(): void {
     const topic = this.controller.state.helpShown;
     const popover = this.#popover;
+    if (!popover?.isConnected) {
+      return;
+    }
     if (!topic) {
-      popover?.togglePopover(false);
-    } else if (popover?.isConnected && !popover.matches(":popover-open")) {
+      popover.togglePopover(false);
+    } else if (!popover.matches(":popover-open")) {
       this.#opener = focusedIn(this.ownerDocument);
       popover.showPopover();
       // Avoid `autofocus`, because browsers warn about it in a cross-origin frame.
