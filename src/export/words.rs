@@ -41,9 +41,11 @@ pub(super) fn message(message: &MessageSummary) -> String {
 
 /// Returns a vector clock keyed by the names of the places, without its zero components.
 pub(super) fn clock(places: &[Place], known: &[u32]) -> BTreeMap<String, u32> {
-    let all = places.iter().zip(known);
-    let all = all.filter(|(_, known)| **known > 0);
-    all.map(|(&at, &known)| (place(at), known)).collect()
+    let mut clock = BTreeMap::new();
+    for (&at, &count) in places.iter().zip(known).filter(|(_, count)| **count > 0) {
+        clock.insert(place(at), count);
+    }
+    clock
 }
 
 /// The maximum length of a label. Longer labels are cut, because a value may have thousands of characters.

@@ -77,7 +77,7 @@ impl Future {
         let mut rows: Vec<usize> = (0..self.logs.len())
             .filter(|&row| rank(&self.logs[row]) > bar)
             .collect();
-        rows.sort_by_key(|&row| rank(&self.logs[row]));
+        rows.sort_unstable_by_key(|&row| (rank(&self.logs[row]), row));
         rows
     }
 

@@ -10,7 +10,7 @@
 //! the best for each vote, and also that they can be overwritten. It allows more than Raft does, so its failure
 //! proves that the table cannot occur. A success counts only if the moves obey the rules when played forwards.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use super::moves::{Log, Move, Rank, WHOLE_LOG, lead_to, rank};
 use super::obstacle::{self, FigureCell, Obstacle};
@@ -388,7 +388,12 @@ impl<'a> Search<'a> {
                 .iter()
                 .flatten()
                 .map(|log| rank_before(log, term));
-            let newer: BTreeSet<Rank> = ends.filter(|&end| end > candidate).collect();
+            let mut newer = Vec::new();
+            for end in ends {
+                if end > candidate && !newer.contains(&end) {
+                    newer.push(end);
+                }
+            }
             let is_leaf = |&&end: &&Rank| {
                 !newer
                     .iter()

@@ -47,11 +47,11 @@ impl PictureOptions {
         match (name, value) {
             ("range", _) => {
                 self.range =
-                    Some(range(value).ok_or("write a step, such as 2, or steps, such as 2-4")?)
+                    Some(range(value).ok_or("write a step, such as 2, or steps, such as 2-4")?);
             }
             ("width", _) => {
                 self.width = pixels(value)
-                    .ok_or("write 280 to 4000 pixels, or such a length in pt, mm, cm or in")?
+                    .ok_or("write 280 to 4000 pixels, or such a length in pt, mm, cm or in")?;
             }
             ("theme", "light" | "dark") => self.colours = Colours::of(value == "dark"),
             ("theme", _) => return Err("write light or dark"),
