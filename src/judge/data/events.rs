@@ -331,7 +331,7 @@ pub struct Step {
 }
 
 impl Step {
-    /// Returns the step for an event from [`failure`](crate::failure), such as an [`Incident`](crate::failure::Incident).
+    /// Returns the step whose sentence describes an event.
     pub fn of(at_us: u64, lane: Option<usize>, event: &impl ToText) -> Self {
         Self::new(at_us, lane, event.to_text().english())
     }

@@ -211,7 +211,7 @@ export class RaftStory extends anyDocument(LitElement) {
     );
   }
 
-  /** The text stands in for the player, but only up to its first question. */
+  /** The text is shown in place of the player, but only up to its first question. */
   #source() {
     const [opening, rest] = writtenIn(this).split(QUESTION);
     return rest === undefined ? html`<slot></slot>` : html`<p class="opening">${opening}</p>`;
