@@ -11,6 +11,7 @@ const SUBJECTS: &[&str] = &[
     "links",
     "observed",
     "narration",
+    "notes",
     "notices",
     "requests",
 ];
@@ -44,12 +45,13 @@ mod translations {
     use polib::message::MessageView;
 
     /// The subjects whose sentences can occur in the picture of a story or a table.
-    const DRAWN: [&str; 8] = [
+    const DRAWN: [&str; 9] = [
         "bugs",
         "figure",
         "figure-labels",
         "language",
         "narration",
+        "notes",
         "statements",
         "variants",
         "violations",

@@ -1,4 +1,4 @@
-// Measures five first visits: a table with answers, a cluster in a page, a story, a frame and the site.
+// Measures six first visits: built notes, a table with answers, a cluster in a page, a story, a frame and the site.
 //
 //     cargo xtask build && node benches/first-load.mjs
 //
@@ -56,7 +56,7 @@ async function visit({ address }, name, isThrottled = true) {
 }
 
 const browser = await launch();
-const servers = await Promise.all([DIST, options.against].filter(Boolean).map(serveVisits));
+const servers = await Promise.all([DIST, options.against].filter(Boolean).map((site) => serveVisits(site)));
 const rows = [];
 for (const name of Object.keys(VISITS).filter((name) => name !== options.skip)) {
   const builds = servers.map((server) => ({ server, times: [] }));

@@ -60,6 +60,8 @@ pub mod lab;
 pub mod lesson;
 pub mod link;
 #[doc(hidden)]
+pub mod notes;
+#[doc(hidden)]
 pub mod story;
 #[doc(hidden)]
 pub mod svg;

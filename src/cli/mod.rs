@@ -27,6 +27,7 @@ mod linearizable;
 mod link;
 mod maelstrom;
 mod new;
+mod notes;
 mod notices;
 mod output;
 mod picture;
@@ -95,6 +96,8 @@ enum Command {
     Figure(figure::Options),
     /// Check a story with a real cluster, or draw it.
     Story(story::Options),
+    /// Check or draw all stories and tables in course notes.
+    Notes(notes::Options),
     /// Write a part of a simulated run as a diagram, a trace or a history.
     Export(export::Options),
     /// Print a link that opens a scenario or a recording in the page.
@@ -201,6 +204,10 @@ const CLOSED_PIPE_STATUS: u8 = 141;
 
 /// Runs the subcommand that the arguments of the process name.
 pub(crate) fn main() -> ExitCode {
+    let mut out = io::BufWriter::new(io::stdout().lock());
+    if let Some(format) = notes::pandoc::format() {
+        return status(notes::pandoc::run(&format, &mut out), out.flush()).into();
+    }
     let matches = help::command().try_get_matches();
     let command = match matches.and_then(|matches| CommandLine::from_arg_matches(&matches)) {
         Ok(line) => line.command,
@@ -208,7 +215,6 @@ pub(crate) fn main() -> ExitCode {
         // Clap returns the help and the version as errors too.
         Err(text) => return status(Ok(Exit::Clean), text.print()).into(),
     };
-    let mut out = io::BufWriter::new(io::stdout().lock());
     let done = match command {
         Command::Run(options) => run::run(&options, &mut out),
         Command::Scenarios => scenarios::run(&mut out),
@@ -227,6 +233,7 @@ pub(crate) fn main() -> ExitCode {
         Command::Export(options) => export::run(&options, &mut out),
         Command::Figure(options) => figure::run(&options, &mut out),
         Command::Story(options) => story::run(&options, &mut out),
+        Command::Notes(options) => notes::run(&options, &mut out),
         Command::Link(options) => link::run(&options, &mut out),
         Command::Shrink(options) => shrink::run(&options, &mut out),
         Command::Completions(options) => help::completions(&options, &mut out),

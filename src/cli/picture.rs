@@ -54,7 +54,7 @@ pub(super) fn checked(name: &'static str) -> impl Fn(&str) -> Result<String, &'s
     }
 }
 
-fn language(code: &str) -> Result<Language, String> {
+pub(super) fn language(code: &str) -> Result<Language, String> {
     let codes: Vec<&str> = Language::all().map(|language| language.code).collect();
     Language::find(code).ok_or_else(|| format!("the languages are {}", codes.join(", ")))
 }

@@ -17,7 +17,7 @@
 //! | `answers` | the three [`Answers`], as data |
 //! | `run` | the moves for a [`RunRequest`], which [`story`](crate::story) writes down and performs |
 //! | `live` | an ordinary cluster with the table's logs |
-//! | `svg` | a still picture |
+//! | `svg`, `inline` | a still picture, as a file and inside a built page |
 //! | [`words`], `labels` | the sentences for that data |
 //!
 //! Every "can" rests on moves that obey the rules, and every "cannot" on an argument that its module gives.
@@ -29,6 +29,7 @@
 
 mod answers;
 mod future;
+pub(crate) mod inline;
 pub(crate) mod labels;
 mod live;
 pub(crate) mod moves;

@@ -10,18 +10,24 @@ use crate::svg::log::{
 use crate::svg::typeset::Font;
 use crate::svg::{Colours, Svg, Translate, times};
 
-const MARGIN: i32 = 20;
+pub(super) const MARGIN: i32 = 20;
 /// The top of the first row, below the indexes.
-const TOP: i32 = 36;
-const ROW: i32 = 40;
+pub(super) const TOP: i32 = 36;
+pub(super) const ROW: i32 = 40;
 const LINE: i32 = 20;
-const GAP: i32 = 14;
+pub(super) const GAP: i32 = 14;
 /// The distance from the top of a row to the baseline of its texts.
-const BASELINE: i32 = 20;
+pub(super) const BASELINE: i32 = 20;
 const NAME: Font = Font::of(13).bold();
-const PROSE: Font = Font::of(12);
+pub(super) const PROSE: Font = Font::of(12);
 /// The least width of a picture with sentences.
 const ANSWERS_WIDTH: i32 = 560;
+pub(super) const FATES: [Fate; 4] = [
+    Fate::Safe,
+    Fate::MayBeLost,
+    Fate::NeverCommitted,
+    Fate::Undecided,
+];
 
 /// Draws the table, with its answers if they are given. `language` is the code of the language that `translate` writes.
 pub fn svg(
@@ -33,14 +39,7 @@ pub fn svg(
 ) -> String {
     let (logs, columns) = log_painter(table, colours);
     let mut svg = Svg::default();
-    for column in 0..columns {
-        logs.label(
-            &mut svg,
-            column,
-            TOP - 8,
-            &(table.first_index + column).to_string(),
-        );
-    }
+    draw_indexes(&mut svg, &logs, table, columns);
     let (notes_x, mut width) = (logs.left_of(columns) + GAP, 0);
     for (number, row) in table.rows.iter().enumerate() {
         let top = TOP + times(number, ROW);
@@ -92,7 +91,7 @@ pub fn svg(
 }
 
 /// Returns a painter whose cells fit all entries, and the number of columns.
-fn log_painter<'a>(table: &Table, colours: &'a Colours) -> (LogPainter<'a>, usize) {
+pub(super) fn log_painter<'a>(table: &Table, colours: &'a Colours) -> (LogPainter<'a>, usize) {
     let entries = || table.rows.iter().flat_map(Row::entries);
     let columns = entries().map(|(column, _)| column + 1).max().unwrap_or(1);
     let index_width = Font::SMALL.width(&(table.first_index + columns - 1).to_string());
@@ -109,7 +108,18 @@ fn log_painter<'a>(table: &Table, colours: &'a Colours) -> (LogPainter<'a>, usiz
     (painter, columns)
 }
 
-fn draw_row(svg: &mut Svg, logs: &LogPainter, row: &Row, top: i32, fates: &[Fate]) {
+pub(super) fn draw_indexes(svg: &mut Svg, logs: &LogPainter, table: &Table, columns: usize) {
+    for column in 0..columns {
+        logs.label(
+            svg,
+            column,
+            TOP - 8,
+            &(table.first_index + column).to_string(),
+        );
+    }
+}
+
+pub(super) fn draw_row(svg: &mut Svg, logs: &LogPainter, row: &Row, top: i32, fates: &[Fate]) {
     let colours = logs.colours;
     let (fill, ink, dashes) = match (row.crashed, row.leader) {
         (true, _) => (&colours.ground, &colours.muted, "3 2"),
@@ -137,12 +147,7 @@ fn draw_row(svg: &mut Svg, logs: &LogPainter, row: &Row, top: i32, fates: &[Fate
 
 fn legend(svg: &mut Svg, colours: &Colours, top: i32, translate: Translate) {
     let mut x = MARGIN;
-    for fate in [
-        Fate::Safe,
-        Fate::MayBeLost,
-        Fate::NeverCommitted,
-        Fate::Undecided,
-    ] {
+    for fate in FATES {
         let label = translate(&fate_label(fate));
         swatch(svg, colours, x, top, style_of(fate));
         svg.text(x + LINE, top + SWATCH - 3, Font::SMALL, &label)
@@ -151,7 +156,7 @@ fn legend(svg: &mut Svg, colours: &Colours, top: i32, translate: Translate) {
     }
 }
 
-fn style_of(fate: Fate) -> CellStyle {
+pub(super) fn style_of(fate: Fate) -> CellStyle {
     match fate {
         Fate::Safe => CellStyle::Solid,
         Fate::MayBeLost => CellStyle::Dashed,

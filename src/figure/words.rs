@@ -128,7 +128,7 @@ pub(super) fn title(omits_no_ops: bool) -> Text {
 }
 
 /// Returns the paragraphs below a picture.
-pub(super) fn paragraphs(table: &Table, answers: &Answers) -> [Text; 4] {
+pub(crate) fn paragraphs(table: &Table, answers: &Answers) -> [Text; 4] {
     let texts = texts(table, answers);
     let [fates, assumptions] =
         [fates(table, answers), texts.assumptions].map(|it| Text::list(Join::Sentences, it));
@@ -256,7 +256,7 @@ fn winners(table: &Table, answers: &Answers) -> Text {
     }
 }
 
-fn ballot(table: &Table, row: usize, ballot: &Ballot) -> Text {
+pub(crate) fn ballot(table: &Table, row: usize, ballot: &Ballot) -> Text {
     let (name, majority) = (&table.rows[row].name, table.majority());
     let voters = names(table, &ballot.voters);
     let verdict = match ballot.wins {

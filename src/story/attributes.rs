@@ -3,8 +3,10 @@
 use super::{PictureOptions, StoryView};
 use crate::svg::Colours;
 
-/// The attributes that only a page uses.
-const OF_THE_PAGE: [&str; 5] = ["answers", "editable", "quiz", "id", "step"];
+/// The attributes that have no value.
+pub(crate) const ATTRIBUTE_FLAGS: [&str; 4] = ["answers", "editable", "quiz", "stops"];
+/// The other attributes that only a page uses.
+const OF_THE_PAGE: [&str; 2] = ["id", "step"];
 const OF_A_PICTURE: [&str; 5] = ["range", "width", "theme", "view", "lang"];
 /// The CSS pixels in each unit of a width.
 const UNITS: [(&str, f64); 6] = [
@@ -16,8 +18,15 @@ const UNITS: [(&str, f64); 6] = [
     ("", 1.0),
 ];
 
-/// Returns the names and values of the picture's options. A first line that has any other word is only a comment.
+/// Returns the names and values of the picture's options.
 pub fn attributes(text: &str) -> Vec<(&str, &str)> {
+    let mut all = all_attributes(text);
+    all.retain(|(name, _)| OF_A_PICTURE.contains(name));
+    all
+}
+
+/// Returns the names and values of all attributes. A first line that has any other word is only a comment.
+pub(crate) fn all_attributes(text: &str) -> Vec<(&str, &str)> {
     let first = text
         .trim_start_matches('\u{feff}')
         .trim_start()
@@ -30,12 +39,17 @@ pub fn attributes(text: &str) -> Vec<(&str, &str)> {
     let pairs = words
         .filter(|word| !word.is_empty())
         .map(|word| word.split_once('=').unwrap_or((word, "")));
-    let ours = pairs.filter(|(name, _)| !OF_THE_PAGE.contains(name));
-    ours.map(|(name, value)| {
-        (OF_A_PICTURE.contains(&name) && !value.is_empty()).then(|| (name, value.trim_matches('"')))
-    })
-    .collect::<Option<_>>()
-    .unwrap_or_default()
+    pairs
+        .map(|(name, value)| {
+            let is_known = if value.is_empty() {
+                ATTRIBUTE_FLAGS.contains(&name)
+            } else {
+                OF_THE_PAGE.contains(&name) || OF_A_PICTURE.contains(&name)
+            };
+            is_known.then(|| (name, value.trim_matches('"')))
+        })
+        .collect::<Option<_>>()
+        .unwrap_or_default()
 }
 
 impl PictureOptions {

@@ -27,6 +27,7 @@ mod tokens;
 mod typing;
 
 pub use attributes::attributes;
+pub(crate) use attributes::{ATTRIBUTE_FLAGS, all_attributes};
 pub use painter::{
     Painter, PictureOptions, ScreenPictures, ScreenQuestion, ScreenStep, StoryView, UnansweredStep,
 };

@@ -291,7 +291,7 @@ impl ReplicaChange {
 }
 
 impl StoryRule {
-    pub(super) fn note(&self) -> Text {
+    pub(crate) fn note(&self) -> Text {
         match (self.is_bug, self.applies) {
             (true, true) => sentence!(bug, text = self.text),
             (true, false) => sentence!(bug_off, text = self.text),

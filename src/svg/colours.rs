@@ -72,6 +72,27 @@ impl Colours {
         }
     }
 
+    /// Iterates over the colours that differ between light and dark, with their names.
+    pub(crate) fn themed(&mut self) -> impl Iterator<Item = (String, &mut String)> {
+        let named = [
+            ("ground", &mut self.ground),
+            ("panel", &mut self.panel),
+            ("ink", &mut self.ink),
+            ("muted", &mut self.muted),
+            ("line", &mut self.line),
+            ("accent", &mut self.accent),
+            ("danger", &mut self.danger),
+            ("success", &mut self.success),
+        ];
+        let edges = (1..)
+            .zip(&mut self.terms)
+            .map(|(number, term)| (format!("edge{number}"), &mut term.edge));
+        named
+            .into_iter()
+            .map(|(name, colour)| (name.into(), colour))
+            .chain(edges)
+    }
+
     pub(crate) fn term(&self, term: u64) -> &TermColours {
         &self.terms[usize::try_from(term.saturating_sub(1)).unwrap_or(0) % self.terms.len()]
     }

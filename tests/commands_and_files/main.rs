@@ -18,6 +18,7 @@ mod layers;
 mod links;
 mod manual;
 mod mit;
+mod notes;
 mod old_files;
 mod package;
 #[path = "../support/pins.rs"]

@@ -15,7 +15,7 @@ export function checkRecipes(folder) {
     assert.ok(found.length > 0, `${page} has no code under ${heading}`);
     return found;
   };
-  const blocks = [...blocksIn("publishing.md", "Recipes"), ...blocksIn("element.md", "Messages")];
+  const blocks = [...blocksIn("publishing.md", "Recipes"), ...["mdBook", "VitePress, VuePress and Marp"].flatMap((heading) => blocksIn("notes.md", heading)), ...blocksIn("element.md", "Messages")];
   assert.deepEqual(blocks.filter((code) => !sites.some((site) => site.includes(code))), [], "no site has these recipes");
 }
 

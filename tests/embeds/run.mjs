@@ -12,11 +12,12 @@ import { execFile, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { dirname, join, resolve } from "node:path";
+import { delimiter, dirname, join, resolve } from "node:path";
 import process, { argv, env, exit } from "node:process";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { PINNED_FONTS } from "../../www/tests/fonts.mjs";
+import { buildsInMdBook, buildsInPandoc, buildsInVitePress, presentsBuiltStory } from "./built.mjs";
 import { useEverything } from "./everything.mjs";
 import { addFences, keepsFencesAfterNavigation, showsFences, showsOneTab } from "./fences.mjs";
 import { isAFigure } from "./figure.mjs";
@@ -38,6 +39,14 @@ const [shipped, work] = [resolve(shippedAt), resolve(workAt)];
 const venv = join(work, "venv");
 const python = (name) => join(venv, "bin", name);
 const node = (name) => join(work, "node_modules/.bin", name);
+const tools = { work, run, open, putLight, installPackage };
+// mdBook and pandoc start the program by its name.
+env.PATH = dirname(env.RAFTARIUM_PROGRAM) + delimiter + env.PATH;
+
+function pandoc() {
+  const [version = ""] = readdirSync(python("../lib")).filter((name) => name.startsWith("python3"));
+  return join(python("../lib"), version, "site-packages/pypandoc/files/pandoc");
+}
 
 /** Runs a program, and shows its output only if it fails. */
 function run(cwd, program, ...args) {
@@ -116,6 +125,7 @@ const SYSTEMS = {
     },
     root: "book",
     pages: ["figure-8.html"],
+    more: (browser) => buildsInMdBook(browser, tools),
     tables: ["table.html"],
     firefox: true,
   },
@@ -128,9 +138,11 @@ const SYSTEMS = {
       run(join(here, "../.."), "mdbook", "build", "docs", "--dest-dir", join(site, "docs"));
     },
     pages: ["docs/ten-minutes.html"],
-    tables: ["docs/lecture-notes.html"],
     files: ["docs/embedding.html"],
-    more: showsFourMoments,
+    async more(browser, address) {
+      await showsFourMoments(browser, address);
+      await hasBuiltFigures(browser, address);
+    },
   },
   // Moodle and Canvas strip scripts from a page, so only the cluster in a frame remains.
   lms: {
@@ -208,14 +220,12 @@ const SYSTEMS = {
     needs: "python",
     build(site) {
       put(site, "raftarium.js");
-      const found = python("../lib");
-      const [version = ""] = readdirSync(found).filter((name) => name.startsWith("python3"));
-      const pandoc = join(found, version, "site-packages/pypandoc/files/pandoc");
-      run(site, pandoc, "--standalone", "--embed-resources", "lecture.md", "--output", "lecture.html");
+      run(site, pandoc(), "--standalone", "--embed-resources", "lecture.md", "--output", "lecture.html");
       // The script is now embedded in the page.
       rmSync(join(site, "raftarium.js"));
     },
     files: ["lecture.html"],
+    more: (browser, _, site) => buildsInPandoc(browser, tools, site, pandoc()),
   },
   asciidoctor: {
     bothScripts: true,
@@ -258,6 +268,7 @@ const SYSTEMS = {
       const { page } = await open(browser, `${address}group.html`);
       await showsOneTab(page);
       await page.close();
+      await buildsInVitePress(browser, tools);
     },
   },
   reveal: {
@@ -269,9 +280,10 @@ const SYSTEMS = {
     },
     pages: ["index.html"],
     then: (page, light) => presents(page, !light && join(work, "reveal")),
-    async more(browser, address) {
+    async more(browser, address, site) {
       await prints(browser, address, join(work, "reveal.pdf"));
       await findsLateSteps(browser, address);
+      await presentsBuiltStory(browser, tools, site, pathToFileURL(join(shipped, "npm/markdown-it.js")));
     },
   },
   vite: {
@@ -635,6 +647,19 @@ async function showsFourMoments(browser, address) {
   await still.goto(where);
   await still.getByText("R1 was cut off. Its last entries differ").waitFor({ state: "visible" });
   await still.close();
+}
+
+/** The manual's tables need no script until a link asks for a run, and its page for printing has them all. */
+async function hasBuiltFigures(browser, address) {
+  const { page, complaints } = await open(browser, `${address}docs/lecture-notes.html`);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  assert.equal(await page.locator("script[src*=raftarium]").count(), 0);
+  await page.getByRole("link", { name: "Let S1 try" }).click();
+  await showsTable(page);
+  assert.deepEqual(complaints, []);
+  await page.close();
+  const printed = await (await fetch(`${address}docs/print.html`)).text();
+  assert.ok(printed.includes('class="raft-paper"') && !printed.includes('class="language-raft-'));
 }
 
 /**

@@ -78,6 +78,7 @@ copyFileSync(join(folder, "raftarium.js"), join(npm, "standalone.js"));
 await putCoreAndExample(npm);
 await script("src/app/embed/core.inline.ts", "core.inline.js", "es", [wasmInside()], npm);
 await script("src/app/embed/core.node.ts", "core.node.js", "es", [wasmBeside()], npm);
+await script("src/app/notes/markdown-it.ts", "markdown-it.js", "es", [wasmGiven()], npm);
 copyFileSync(join(www, "../examples/replica.mjs"), join(npm, "examples/replica.mjs"));
 copyFileSync(join(www, "packaging/README.md"), join(npm, "README.md"));
 for (const name of ["command-line.mjs", "output-file.mjs"]) {
@@ -126,6 +127,10 @@ writeFileSync(
         "./core": {
           node: { types: types("core.node"), default: "./core.node.js" },
           default: { types: types("core"), development: "./core.inline.js", default: "./core.js" },
+        },
+        "./markdown-it": {
+          types: "./types/src/app/notes/markdown-it.d.ts",
+          default: "./markdown-it.js",
         },
         ...Object.fromEntries(
           languageFiles.map((name) => [name, { types: LANGUAGE_TYPES, default: name }]),

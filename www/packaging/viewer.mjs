@@ -1,5 +1,6 @@
 // `cargo xtask viewer` runs this script. It builds the report viewer as one HTML file that holds no
-// run yet. The file is committed, because the native program embeds it and is built without Node.
+// run yet, and the script and style of built notes. The files are committed, because the native
+// program embeds them and is built without Node.
 //
 //     node packaging/viewer.mjs [--check]
 
@@ -7,12 +8,12 @@ import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { build } from "vite";
+import { notesAssets } from "./notes.mjs";
 import { words } from "./words.mjs";
 
 const here = (/** @type {string} */ path) => fileURLToPath(new URL(path, import.meta.url));
 const read = (/** @type {string} */ path) =>
   readFileSync(here(path), "utf8").replaceAll("\r\n", "\n");
-const FILE = "../../src/cli/judge/viewer.html";
 const OPENING = '<script type="application/json" id="raftarium-run">';
 /** The placeholder that is replaced with the run when a report is written. */
 const NO_RUN = '{"judged_run":0}';
@@ -78,13 +79,13 @@ function page(/** @type {string} */ code) {
     .replace('<script type="module">', (tag) => `<!--\n${notices.join("\n")}\n-->\n${tag}${code}`);
 }
 
-const made = page(await script());
-if (!process.argv.includes("--check")) {
-  writeFileSync(here(FILE), made);
-  console.log(`src/cli/judge/viewer.html  ${Math.round(Buffer.byteLength(made) / 1000)} kB`);
-} else if (read(FILE) !== made) {
-  console.error(
-    "error: src/cli/judge/viewer.html is stale: run `cargo xtask viewer`, and commit it",
-  );
-  process.exitCode = 1;
+const generated = { "src/cli/judge/viewer.html": page(await script()), ...(await notesAssets()) };
+for (const [file, made] of Object.entries(generated)) {
+  if (!process.argv.includes("--check")) {
+    writeFileSync(here(`../../${file}`), made);
+    console.log(`${file}  ${Math.round(Buffer.byteLength(made) / 1000)} kB`);
+  } else if (read(`../../${file}`) !== made) {
+    console.error(`error: ${file} is stale: run \`cargo xtask viewer\`, and commit it`);
+    process.exitCode = 1;
+  }
 }

@@ -1,4 +1,4 @@
-// Checks the compressed sizes of five first visits and of `raftarium.js` against
+// Checks the compressed sizes of six first visits and of `raftarium.js` against
 // `packaging/limits.json`. The argument is the folder of the files for embedding.
 //
 //     cargo xtask test size
@@ -26,7 +26,7 @@ function check(/** @type {string} */ name, /** @type {number} */ size) {
   }
 }
 
-const server = await serveVisits(DIST);
+const server = await serveVisits(DIST, process.argv[2]);
 const browser = await chromium.launch({
   executablePath: process.env.RAFTARIUM_CHROMIUM ?? "",
   args: ["--disable-background-networking", "--disable-gpu"],

@@ -1,8 +1,9 @@
-// Five first visits, whose bytes `size.mjs` checks and whose times `benches/first-load.mjs` measures.
+// Six first visits, whose bytes `size.mjs` checks and whose times `benches/first-load.mjs` measures.
 
 import { existsSync, readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { extname, join } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
 
 /** @type {Record<string, string>} */
@@ -28,6 +29,7 @@ const hasControls = `${cluster}?.snapshot && customElements.get("raft-transport"
 
 /** For each visit, an expression that is true in the page once it is live. */
 export const VISITS = {
+  notes: 'document.querySelector(".raft-figure[data-started] [data-do=next]")',
   table: 'document.querySelector("raft-logs")?.shadowRoot?.querySelector(".finding")',
   cluster: hasControls,
   story: 'document.querySelector("raft-story")?.steps',
@@ -35,16 +37,35 @@ export const VISITS = {
   site: `${cluster}?.snapshot?.view.leader`,
 };
 
+const SHIPPED = fileURLToPath(new URL("../../target/shipped", import.meta.url));
+
+/** Returns Figure 8 and a table as the npm package's plugin builds them. */
+async function builtNotes(/** @type {string} */ shipped) {
+  const plugin = await import(pathToFileURL(join(shipped, "npm/markdown-it.js")).href);
+  const rules = { fence: (/** @type {unknown[]} */ ..._) => "" };
+  plugin.default({ renderer: { rules } }, { script: "raftarium.mjs" });
+  const figure8 = readFileSync(
+    new URL("../../src/story/examples/figure-8.txt", import.meta.url),
+    "utf8",
+  );
+  const tokens = [
+    { type: "fence", info: "raft-story", content: figure8 },
+    { type: "fence", info: "raft-logs", content: `# answers${FIGURE_7}` },
+  ];
+  return tokens.map((_, at) => rules.fence(tokens, at)).join("");
+}
+
 /**
  * Serves a site as gzip, with a page for each visit under the visit's name. `sent` collects the size of each
  * response. A build without `raftarium.mjs` is visited through its single files.
  */
-export async function serveVisits(/** @type {string} */ site) {
+export async function serveVisits(/** @type {string} */ site, shipped = SHIPPED) {
   const isLight = existsSync(join(site, "raftarium.mjs"));
   const script = isLight ? 'type="module" src="raftarium.mjs"' : 'defer src="raftarium.js"';
   const head = `<!doctype html><meta charset="utf-8"><script ${script}></script>`;
   /** @type {Record<string, string | Buffer>} */
   const pages = {
+    "/notes": `<!doctype html><meta charset="utf-8">${await builtNotes(shipped)}`,
     "/table": `${head}<raft-logs answers>${FIGURE_7}</raft-logs>`,
     "/cluster": `${head}<raft-cluster></raft-cluster>`,
     "/story": `${head}<raft-story>replicas: a b c\na wins\nput x=1 at a\na sends to all</raft-story>`,

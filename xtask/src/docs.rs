@@ -43,6 +43,15 @@ pub(crate) fn commands() -> Result<Command, Failure> {
     setup::mdbook()?;
     let mut mdbook = command("mdbook");
     mdbook.args(["build", "docs"]);
+    // The manual's figures are drawn by this checkout's program, and not by an installed one. mdBook splits the
+    // command as a shell does.
+    let program = package::program::build_for_tests()?
+        .to_string_lossy()
+        .replace('\'', r"'\''");
+    mdbook.env(
+        "MDBOOK_PREPROCESSOR__RAFTARIUM__COMMAND",
+        format!("'{program}' notes --mdbook"),
+    );
     Ok(mdbook)
 }
 

@@ -60,7 +60,7 @@ enum Command {
     Docs,
     /// Regenerate the pictures of the README and the manual from the current page
     Pictures,
-    /// Regenerate src/cli/judge/viewer.html, the report viewer that the command line embeds
+    /// Regenerate the report viewer and the stepper of built notes, which the command line embeds
     Viewer,
     /// Pin new public items, flags and npm exports in tests/promises; no pin is changed or removed
     Promises,

@@ -326,6 +326,27 @@ const TOPICS: &[Topic] = &[
         ],
     },
     Topic {
+        name: "notes",
+        examples: &[
+            Example {
+                purpose: "Check every story and table in a file or a folder",
+                command: "raftarium notes lecture.md",
+            },
+            Example {
+                purpose: "Write a copy in which each of them is a picture, as for GitHub",
+                command: "raftarium notes lecture.md --out published",
+            },
+        ],
+        details: &[
+            "Stories and tables are code blocks marked `raft-story` or `raft-logs`, or tags of those names. Begin a \
+             story with the line `# stops` if it is meant to end at a line that cannot happen.",
+            "To draw them inside a build, run `pandoc --filter raftarium`, or add these lines to mdBook's book.toml:",
+            "  [preprocessor.raftarium]\n  command = \"raftarium notes --mdbook\"",
+            "Exit status: 0 if there are at most warnings and doubts; 1 if a line cannot happen or a claim is false; \
+             2 if a block is not understood, or there is none.",
+        ],
+    },
+    Topic {
         name: "export",
         examples: &[
             Example {

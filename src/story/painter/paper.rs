@@ -3,12 +3,13 @@
 
 use std::ops::Range;
 
-use raftarium_sentence::{Text, sentence};
+use raftarium_sentence::{Join, Text, sentence};
 
 use super::lifelines::{LEAD, Lettering};
 use super::links::listed;
 use super::rows::{self, Row};
 use super::{Arrangement, MARGIN, Painter, width_of};
+use crate::story::StoryRule;
 use crate::svg::typeset::Font;
 use crate::svg::{Svg, fitting, times};
 
@@ -64,6 +65,37 @@ impl Painter<'_> {
             .into_iter()
             .map(|panel| self.standalone(panel))
             .collect())
+    }
+
+    /// Returns the words below each chosen step's panel, for readers who can't see it.
+    pub(crate) fn alternative_texts(&self) -> Vec<Text> {
+        let text_of = |position: usize| {
+            let step = &self.story.steps[position];
+            let is_first = position == self.chosen_steps().start;
+            let mut parts: Vec<_> = self
+                .story
+                .rules
+                .iter()
+                .filter(|_| is_first)
+                .map(StoryRule::note)
+                .collect();
+            parts.push(Text::Plain(
+                self.caption(position, &format!("({}) ", position + 1))
+                    .plain(),
+            ));
+            let is_open = !self.options.answers && !step.questions.is_empty();
+            parts.extend(
+                step.harm()
+                    .filter(|_| !is_open)
+                    .map(|harm| harm.text.clone()),
+            );
+            for question in &step.questions {
+                parts.push(Text::Plain(self.prompt(question).plain()));
+                parts.extend((!is_open).then(|| question.explanation()));
+            }
+            Text::list(Join::Sentences, parts)
+        };
+        self.chosen_steps().map(text_of).collect()
     }
 
     fn standalone(&self, panel: Panel) -> String {

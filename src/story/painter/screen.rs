@@ -239,7 +239,7 @@ impl Painter<'_> {
             .set("data-from", count);
         for (row, since) in rows.iter().zip(since) {
             svg.group(self.state_row(row, &places))
-                .set("class", "row")
+                .set("class", "replica")
                 .set("data-from", since);
         }
         if let Some(harm) = step.harm() {

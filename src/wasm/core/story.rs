@@ -17,7 +17,7 @@ fn bugs(is_mended: bool) -> Bugs {
 }
 
 /// Calls the page's function for a text. If that fails, the text stays English.
-fn translated(translate: &Function, text: &Text) -> String {
+pub(crate) fn translated(translate: &Function, text: &Text) -> String {
     to_value(text)
         .ok()
         .and_then(|text| translate.call1(&JsValue::NULL, &text).ok()?.as_string())

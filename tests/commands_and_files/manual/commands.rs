@@ -79,6 +79,7 @@ const FILES: &[(&str, &str)] = &[
         include_str!("../../../examples/replica.py"),
     ),
     ("logs.txt", "S1: 5 6 7\nS2: 5 8\nS3: 5 8\n"),
+    ("lecture.md", include_str!("../../embeds/built/lecture.md")),
     ("story.txt", "replicas: A B C\nA wins\n"),
     (
         "configs/simple-1.json",

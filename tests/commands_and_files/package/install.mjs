@@ -1,6 +1,6 @@
 // Run by `cargo xtask test packages` and by each release job. Installs every package of the native
-// program into an empty folder, without a registry, and has it judge a correct replica and a broken
-// one.
+// program into an empty folder, without a registry, has it judge a correct replica and a broken
+// one, and has it draw a page of notes.
 //
 //     node tests/commands_and_files/package/install.mjs PACKAGES
 
@@ -63,6 +63,10 @@ for (const [ending, install] of Object.entries(INSTALL)) {
     assert(right.clean && right.answered > 0, JSON.stringify(right));
     writeFileSync(join(folder, "ends.py"), "raise SystemExit(3)\n");
     assert.equal(JSON.parse(run(folder, [...judge, "ends.py"], 1)).failures[0].kind, "ended");
+
+    cpSync(new URL("../../embeds/built/lecture.md", import.meta.url), join(folder, "lecture.md"));
+    assert.match(run(folder, [...command, "notes", "lecture.md", "--out", "copy"]), /1 story and 2 tables: 0 errors/);
+    assert.match(readFileSync(join(folder, "copy", "raft-lecture.md-3.svg"), "utf8"), /选举/);
 
     const installed = readdirSync(folder, { recursive: true });
     const licences = installed.find((path) => path.endsWith("THIRD-PARTY-LICENCES.txt"));

@@ -36,6 +36,16 @@ test("each node of the host keeps its position, by which hydration finds it", as
   await expect(page.getByRole("row", { name: /^a 1 2/ })).toHaveCount(3);
 });
 
+test("the blocks of MyST and Marp become figures", async ({ page }) => {
+  await openNotes(
+    page,
+    `<div class="highlight-raft-logs"><div class="highlight"><pre><span></span>${ROWS}</pre></div></div>
+    <marp-pre style="display: block"><code class="language-raft-logs">${ROWS}</code></marp-pre>`,
+  );
+  await expect(page.getByRole("row", { name: /^a 1 2/ })).toHaveCount(2);
+  await expect(page.locator("code:visible, pre:visible")).toHaveCount(0);
+});
+
 test("a block that the host reuses for other code is shown again", async ({ page }) => {
   await openNotes(page, BLOCKS);
   await expect(page.locator("raft-logs")).toHaveCount(3);

@@ -134,7 +134,7 @@ test("a step plays in order, pauses and skips, and the arrow keys stay in the st
   await expect(drawn).toHaveCount(2);
   await expect(story.locator(".state [display=inline]", { hasText: "x=a" })).toHaveCount(0);
   await button(story, "Skip to the end of this step").click();
-  await expect(story.locator(".state .row[display=inline]", { hasText: "x=a" })).toHaveCount(3);
+  await expect(story.locator(".state .replica[display=inline]", { hasText: "x=a" })).toHaveCount(3);
   await expect(drawn.last()).toBeInViewport();
   await expect(story.locator(".more.before")).toBeVisible();
   await button(story, "Narration").click();

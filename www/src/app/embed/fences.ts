@@ -47,11 +47,13 @@ const style = css`
 export function drawFences(): void {
   const stale = new Set(document.querySelectorAll("[data-raft-fence]"));
   for (const tag of TAGS) {
-    const mark = `.language-${tag}, pre.${tag}, code.${tag}`;
+    const mark = `.language-${tag}, .highlight-${tag}, pre.${tag}, code.${tag}`;
     for (const marked of document.querySelectorAll<HTMLElement>(mark)) {
       // The outermost mark also covers the generator's frame and buttons.
-      const block = marked.closest("pre") ?? marked;
-      const code = block.querySelector("pre code") ?? marked.closest("pre");
+      const pre = marked.closest("pre, marp-pre");
+      const block = pre ?? marked;
+      const code =
+        block.querySelector(":is(pre, marp-pre) code") ?? pre ?? block.querySelector("pre");
       // An editor would save the figure as a part of its user's text.
       if (code && !marked.parentElement?.closest(`${mark}, ${TAGS}`) && !marked.isContentEditable) {
         stale.delete(figureIn(block, tag, writtenIn(code)));

@@ -1,18 +1,12 @@
 /** Watches the page for code blocks and slides, which a single-page site may add at any time. */
 import { Lazy } from "../../base/loading/lazy.js";
 import { drawFences } from "./fences.js";
+import { whenHydrated } from "./hydration.js";
 
 const SLIDES = new Lazy(() => import("./slides/deck.js"));
-const HYDRATION_POLL_MS = 50;
-/** The host's own script may never arrive. */
-const HYDRATION_POLLS_MAX = 200;
 
-export function watchPage(polls = 0): void {
-  if (document.readyState === "loading") {
-    document.addEventListener("DOMContentLoaded", () => watchPage(), { once: true });
-  } else if (awaitsHydration() && polls < HYDRATION_POLLS_MAX) {
-    setTimeout(() => watchPage(polls + 1), HYDRATION_POLL_MS);
-  } else {
+export function watchPage(): void {
+  whenHydrated(() => {
     const changes = {
       childList: true,
       characterData: true,
@@ -22,7 +16,7 @@ export function watchPage(polls = 0): void {
     };
     new MutationObserver((records) => records.some(matters) && update()).observe(document, changes);
     update();
-  }
+  });
 }
 
 /** False for most changes of a class, which a host may make at every scroll. */
@@ -54,18 +48,4 @@ function closeTags(): void {
     const nodes = [...(end.parentElement?.childNodes ?? [])];
     end.parentElement?.after(...nodes.slice(nodes.indexOf(end) + 1));
   }
-}
-
-/**
- * True until Docusaurus, VitePress or VuePress has compared the page with its own. An earlier figure does no harm to the
- * page, but the host would log an error and remove it, and it would be drawn again.
- */
-function awaitsHydration(): boolean {
-  const usesVue =
-    "__VP_HASH_MAP__" in window ||
-    document.querySelector("meta[name=generator][content^=VuePress]");
-  const app = usesVue && document.getElementById("app");
-  return app
-    ? !("__vue_app__" in app || "__vue__" in app)
-    : document.documentElement.dataset.hasHydrated === "false";
 }

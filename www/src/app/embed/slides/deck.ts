@@ -2,7 +2,7 @@
 import { shareKeys } from "./clicker.js";
 import { keepFitted } from "./fit.js";
 import { dividePages } from "./pages.js";
-import { FIGURES } from "./reveal.js";
+import { FIGURES, whenDeckIsReady } from "./reveal.js";
 import { stepWithDeck } from "./steps.js";
 
 const prepared = new WeakSet<Element>();
@@ -19,15 +19,5 @@ export function presentFigures(): void {
         whenDeckIsReady(figure, () => stepWithDeck(figure));
       }
     }
-  }
-}
-
-/** Until the deck starts, a framework may still hydrate its slides, and would take our fragments for its own nodes. */
-function whenDeckIsReady(figure: Element, call: () => void): void {
-  const starting = figure.closest(".reveal:not(.ready)");
-  if (starting) {
-    starting.addEventListener("ready", call, { once: true });
-  } else {
-    call();
   }
 }

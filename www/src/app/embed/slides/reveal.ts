@@ -47,3 +47,13 @@ function placeIn(hash: string) {
     ? { slide: `${first || 0}/${second ?? 0}`, fragment: third }
     : { slide: first, fragment: second };
 }
+
+/** Until the deck starts, a framework may still hydrate its slides, and would take our fragments for its own nodes. */
+export function whenDeckIsReady(figure: Element, call: () => void): void {
+  const starting = figure.closest(".reveal:not(.ready)");
+  if (starting) {
+    starting.addEventListener("ready", call, { once: true });
+  } else {
+    call();
+  }
+}

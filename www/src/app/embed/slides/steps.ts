@@ -11,10 +11,10 @@ type Stepper = Pick<RaftStory, "step" | "steps"> & { next(): void };
 
 export function stepWithDeck(figure: HTMLElement): void {
   if (figure.matches("raft-story")) {
-    figure.addEventListener("raft-step", link(figure, stepsOf(figure as RaftStory)));
+    figure.addEventListener("raft-step", linkToFragments(figure, stepsOf(figure as RaftStory)));
   } else if (figure.matches("raft-cluster")) {
     const cluster = figure as RaftCluster;
-    const changed = link(figure, stepsIn(cluster));
+    const changed = linkToFragments(figure, stepsIn(cluster));
     const observer = { stateChanged: () => queueMicrotask(changed) };
     // With the light script, the controller arrives later.
     cluster.controller?.observe(observer);
@@ -69,7 +69,7 @@ function stepsIn(cluster: RaftCluster): Stepper {
 }
 
 /** Keeps a figure and its fragments at the same step. Returns the function to call when the figure has changed. */
-function link(figure: HTMLElement, stepper: Stepper): () => void {
+export function linkToFragments(figure: HTMLElement, stepper: Stepper): () => void {
   const holder = document.createElement("span");
   holder.className = "raft-steps";
   holder.hidden = true;

@@ -61,7 +61,7 @@ function ended(text: string): string {
 
 /** A code block's line of attributes. Most generators drop the words after a fence's language, and some reject them. */
 export const ATTRIBUTES =
-  /^\s*#((?:[ ,]*(?:answers|editable|quiz|(?:id|theme|lang|step|range|width|view)=[^\s,]+(?![^\s,])))+) *\r?\n/;
+  /^\s*#((?:[ ,]*(?:answers|editable|quiz|stops|(?:id|theme|lang|step|range|width|view)=[^\s,]+(?![^\s,])))+) *\r?\n/;
 
 export function attributesIn(text: string): Map<string, string> {
   const written = ATTRIBUTES.exec(text)?.[1]?.match(/[^ ,]+/g) ?? [];

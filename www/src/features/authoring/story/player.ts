@@ -265,7 +265,7 @@ export class StoryPlayer extends LitElement {
         <div class="tools">
           <p role="status">${this.#status || (step ? words.real : "")}</p>
           <button class="quiet" ?hidden=${!step} aria-expanded=${this.#showsNarration} @click=${toggle}>${words.narration}</button>
-          <button class="quiet take-over" ?hidden=${!step} @click=${() => this.#takeOver(true)}>${words.take_over}</button>
+          <button class="quiet take-over" ?hidden=${!step} @click=${() => this.takeOver(true)}>${words.take_over}</button>
           <button class="quiet" ?hidden=${!step} @click=${() => save()}>${logs.save}</button>
           ${this.#firstAsking ? html`<button class="quiet" aria-label=${logs.save_bare_about} @click=${() => save(false)}>${logs.save_bare}</button>` : nothing}
         </div>
@@ -325,7 +325,7 @@ export class StoryPlayer extends LitElement {
     return html`<div class="live" @keydown=${keep}>
       <div class="bar">
         <p>${continuation(this.step, names)} <span class="muted">${changedRules(recording)}</span></p>
-        <button @click=${() => (isTrying ? this.#tryExercise(false) : this.#takeOver(false))}>${backIcon}${isTrying ? words.stop_trying : words.leave}</button>
+        <button @click=${() => (isTrying ? this.#tryExercise(false) : this.takeOver(false))}>${backIcon}${isTrying ? words.stop_trying : words.leave}</button>
       </div>
       <raft-cluster paused level="steps" layout=${isTrying ? nothing : "rows"} parts=${isTrying ? "guide" : "ring logs stores form"}
         .scenario=${recording} @raft-ready=${name} @raft-learn=${learn}></raft-cluster>
@@ -463,7 +463,8 @@ export class StoryPlayer extends LitElement {
     this.#tag?.dispatchEvent(new CustomEvent("raft-step", { detail, bubbles: true }));
   }
 
-  async #takeOver(isLive: boolean): Promise<void> {
+  /** Built pages call this too, and may be older than this script. */
+  async takeOver(isLive: boolean): Promise<void> {
     this.#rest();
     if (isLive) {
       this.#skipQuestions();

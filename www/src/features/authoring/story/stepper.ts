@@ -12,6 +12,9 @@ const AHEAD = 0.15;
 /** A column counts as hidden if this much of it is. */
 const HIDDEN_PX = 12;
 
+/** A built page returns to its pictures, which must be prepared only once. */
+const pictures = new WeakMap<Element, Picture>();
+
 export type Motion = "playing" | "paused" | "ended";
 
 /** Calls `move` for the left and right arrow keys, and keeps them from a book that would turn its page. */
@@ -50,7 +53,7 @@ export class Stepper {
   /** Takes a new `div.picture`. A step that is playing goes on in it, as after a change of width. */
   attach(element: HTMLElement | null): void {
     if (element !== this.#picture?.element) {
-      this.#picture = element ? new Picture(element) : undefined;
+      this.#picture = element ? (pictures.get(element) ?? new Picture(element)) : undefined;
       this.#picture?.draw(this.#position);
       this.#sizes.disconnect();
       if (element) {
@@ -121,6 +124,7 @@ class Picture {
 
   constructor(element: HTMLElement) {
     this.element = element;
+    pictures.set(element, this);
     this.#window = element.querySelector(".lifelines");
     this.#lifelines = element.querySelector(".columns");
     const whole = this.#lifelines?.viewBox.baseVal.width ?? 1;

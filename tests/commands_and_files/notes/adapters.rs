@@ -1,0 +1,127 @@
+//! Tests the preprocessor and the filter with the JSON of their hosts.
+
+use std::fs::File;
+use std::process::{Command, Output};
+
+use serde_json::{Value, json};
+
+use super::{FALSE_CLAIM, MARKUP, Notes, QUESTIONS, STORY, TABLE, story, table};
+use crate::program::{command, stderr, stdout};
+
+fn fed(command: &mut Command, input: &Value) -> (Value, Output) {
+    let folder = Notes::with("input", input.to_string());
+    let output = command
+        .stdin(File::open(folder.0.path().join("input")).unwrap())
+        .output()
+        .unwrap();
+    (stdout(&output).parse().unwrap(), output)
+}
+
+/// Builds a book in the form of mdBook 0.4, which no other test has.
+fn chapter(renderer: &str, content: &str) -> (String, Output) {
+    let context = json!({ "renderer": renderer, "config": { "preprocessor": { "raftarium": { "script": "raftarium.mjs" } } } });
+    let inner = json!({ "Chapter": { "path": "week/index.md", "source_path": "week/README.md", "content": content } });
+    let book = json!({ "sections": ["Separator", { "Chapter": { "path": null, "content": "", "sub_items": [inner] } }] });
+    let (book, output) = fed(
+        command().args(["notes", "--mdbook"]),
+        &json!([context, book]),
+    );
+    (
+        book["sections"][1]["Chapter"]["sub_items"][0]["Chapter"]["content"]
+            .as_str()
+            .unwrap()
+            .into(),
+        output,
+    )
+}
+
+fn filtered(format: &str, text: &str, pairs: &Value) -> (Value, Output) {
+    let block = json!({ "t": "CodeBlock", "c": [["name", ["raft-story"], pairs], text] });
+    let meta = json!({ "raftarium-answers": { "t": "MetaBool", "c": true } });
+    let document = json!({ "meta": meta, "blocks": [{ "t": "BlockQuote", "c": [block] }] });
+    let environment = [("PANDOC_VERSION", "3"), ("PANDOC_READER_OPTIONS", "{}")];
+    let (document, output) = fed(command().arg(format).envs(environment), &document);
+    (document["blocks"][0]["c"][0]["c"][1].clone(), output)
+}
+
+#[test]
+fn a_chapter_gets_its_figures_and_one_script_and_keeps_its_tags() {
+    let tag = format!("\n<raft-logs>\n{TABLE}</raft-logs>\n");
+    let (html, _) = chapter("html", &(table(TABLE) + "\n" + &story(MARKUP) + &tag));
+    let figures: Vec<_> = html.strip_suffix(&tag).unwrap().split("\n\n").collect();
+    assert_eq!((figures.len(), html.matches("<script").count()), (2, 1));
+    assert!(figures[1].contains("href=\"../raftarium.mjs\""));
+    assert!(!figures[1].trim_end().contains(['{', '$', '\n']));
+    assert!(
+        chapter("epub", &story(STORY))
+            .0
+            .contains("](data:image/svg+xml;base64,")
+    );
+}
+
+#[test]
+fn a_story_that_is_meant_to_stop_shows_its_line_and_the_reason() {
+    for (text, line) in [
+        (FALSE_CLAIM, "B is leader"),
+        ("a: 2 1\nb: 1\na wins\n", "a: 2 1"),
+    ] {
+        let block = story(&format!("# stops\n{text}"));
+        assert!(
+            chapter("html", &block)
+                .0
+                .contains(&format!("{line}</div>The story stops here."))
+        );
+        assert!(chapter("epub", &block).0.contains("The story stops here."));
+    }
+}
+
+#[test]
+fn a_page_refuses_too_many_steps() {
+    let (_, output) = chapter(
+        "html",
+        &story(&format!("replicas: A\n{}", "> Again.\n".repeat(201))),
+    );
+    assert_eq!(output.status.code(), Some(2));
+    assert!(stderr(&output).contains("range=1-200"));
+}
+
+#[test]
+fn a_false_claim_fails_with_the_place_that_the_host_supplies() {
+    for (output, place) in [
+        (
+            chapter("html", &story(FALSE_CLAIM)).1,
+            "README.md:4: error: ",
+        ),
+        (
+            filtered("html", FALSE_CLAIM, &json!([])).1,
+            "block 1:3: error: ",
+        ),
+        (
+            filtered(
+                "man",
+                FALSE_CLAIM,
+                &json!([["data-pos", "a@b.md@7:1-12:1"]]),
+            )
+            .1,
+            "a@b.md:10: error: ",
+        ),
+    ] {
+        assert_eq!(output.status.code(), Some(1));
+        assert!(stderr(&output).contains(place), "{output:?}");
+    }
+}
+
+#[test]
+fn paper_gets_a_picture_for_each_step_and_the_legend() {
+    let (blocks, _) = filtered("latex", QUESTIONS, &json!([]));
+    let alts: Vec<_> = blocks
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|it| &it["c"][0]["c"][1][0]["c"].as_str().unwrap()[..10])
+        .collect();
+    assert_eq!(
+        alts,
+        ["(1) The le", "(2) S1 res", "(3) An ent", "The legend"]
+    );
+}

@@ -1,0 +1,178 @@
+// Builds `built/lecture.md` with each adapter, and checks the figures, which need no wasm.
+
+import assert from "node:assert/strict";
+import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { serve } from "./serve.mjs";
+
+const LECTURE = readFileSync(new URL("built/lecture.md", import.meta.url), "utf8");
+/** The claim is in line 6 of the file, and in line 3 of its block. */
+const WRONG = LECTURE.replace("S1 wins", "S1 is leader");
+const MARKUP = String.raw`Markup stays text: <b>x</b> & {{ 1 + 1 }} \input{x} 50% $y$.`;
+
+/** `tools` has the functions of `run.mjs`, and its folder `work`. */
+export async function buildsInMdBook(browser, tools) {
+  const site = copyOf("mdbook", tools);
+  const build = (text) => {
+    writeFileSync(join(site, "src/lecture.md"), text);
+    tools.run(site, "mdbook", "build");
+  };
+  assert.throws(() => build(WRONG), /src.lecture\.md:6: error: /);
+  build(LECTURE);
+  await visit(join(site, "book"), browser, tools, async (page, address) => {
+    await steps(page, join(tools.work, "built-mdbook.png"));
+    await goesLive(page, () => tools.putLight(join(site, "book")));
+    await keepsItsSize(browser, `${address}lecture.html`);
+    await readsWithoutScripts(browser, `${address}print.html`);
+  });
+}
+
+export async function buildsInPandoc(browser, tools, site, pandoc) {
+  const build = (text, ...options) => {
+    writeFileSync(join(site, "lecture.md"), text);
+    tools.run(site, pandoc, "--filter", "raftarium", "--standalone", "lecture.md", ...options);
+  };
+  assert.throws(() => build(WRONG), /block 1:3: error: .*\n +S1 is leader/);
+  assert.throws(() => build(WRONG, "--from", "commonmark_x+sourcepos"), /lecture\.md:6: error: /);
+  build(LECTURE, "--extract-media", "media", "--output", "lecture.tex");
+  const latex = readFileSync(join(site, "lecture.tex"), "utf8");
+  assert.equal(latex.match(/\{media\/\w+\.svg\}/g).length, 5, "two steps, the legend and two tables");
+  assert.doesNotMatch(latex, /\\input\{x|50%|\$y/);
+  build(LECTURE, "--output", "lecture.html");
+  await visit(site, browser, tools, async (page) => {
+    await steps(page, join(tools.work, "built-pandoc.png"));
+    assert.equal(await page.getByRole("button", { name: "Take over" }).count(), 0, "the page has no light script");
+  });
+}
+
+export async function buildsInVitePress(browser, tools) {
+  const site = copyOf("vitepress", tools);
+  tools.installPackage(site);
+  const build = (text) => {
+    writeFileSync(join(site, "lecture.md"), `---\ntitle: Commits\n---\n${text}`.replaceAll("\n", "\r\n"));
+    tools.run(site, join(tools.work, "node_modules/.bin/vitepress"), "build");
+  };
+  assert.throws(() => build(WRONG), /lecture\.md:9: error: /);
+  build(LECTURE);
+  await visit(join(site, ".vitepress/dist"), browser, tools, async (page, address) => {
+    await steps(page, join(tools.work, "built-vitepress.png"));
+    // The router makes the page in the browser, and then makes it again.
+    await page.goto(address);
+    await page.waitForFunction(() => "__vue_app__" in document.getElementById("app"));
+    for (const _ of [1, 2]) {
+      await page.getByRole("link", { name: "To the lecture" }).click();
+      await steps(page);
+      await page.goBack();
+    }
+  });
+}
+
+/** Each press of a clicker is one step or one answer, and the next press turns the slide. */
+export async function presentsBuiltStory(browser, tools, site, plugin) {
+  const rules = {};
+  (await import(plugin)).default({ renderer: { rules } });
+  const figure = rules.fence([{ type: "fence", info: "raft-story", content: LECTURE.split(/```.*\n/)[1] }], 0);
+  writeFileSync(
+    join(site, "lecture.html"),
+    `<!doctype html><meta charset="utf-8"><link rel="stylesheet" href="reveal/reveal.css">
+    <div class="reveal"><div class="slides"><section>${figure}</section><section id="after">After</section></div></div>
+    <script src="reveal/reveal.js"></script><script>Reveal.initialize({ transition: "none" })</script>`,
+  );
+  await visit(site, browser, tools, async (page) => {
+    await page.locator(".raft-steps").waitFor({ state: "attached" });
+    for (const shown of [".raft-current.raft-asking", ".raft-current:has(.raft-verdict)", ".raft-current[data-step='3']", "#after.present"]) {
+      await page.keyboard.press("PageDown");
+      await page.locator(shown).waitFor();
+    }
+  });
+}
+
+function copyOf(name, { work }) {
+  const site = join(work, `built-${name}`);
+  rmSync(site, { recursive: true, force: true });
+  cpSync(new URL(`built/${name}`, import.meta.url), site, { recursive: true });
+  return site;
+}
+
+async function visit(root, browser, { open }, check) {
+  const server = await serve(root);
+  try {
+    const { page, complaints } = await open(browser, `${server.address}lecture.html`);
+    await check(page, server.address);
+    assert.deepEqual(complaints.filter((text) => !text.includes("404")), []);
+    await page.close();
+  } finally {
+    server.close();
+  }
+}
+
+async function steps(page, screenshot) {
+  const story = page.locator("#story[data-started]");
+  const words = () => story.locator(".raft-words:visible").innerText();
+  const press = (name) => story.getByRole("button", { name, exact: true }).click();
+  const { height } = await story.boundingBox();
+  assert.equal(await words(), `Step 1 of 3\n${MARKUP}`);
+  await press("Next");
+  assert.doesNotMatch(await story.ariaSnapshot(), /Yes\.|outlives/, "nothing gives the answer away");
+  await press("No");
+  assert.match(await words(), /Yes\..* Your guess was wrong\.$/s);
+  // A book would turn its page at this key.
+  await page.keyboard.press("ArrowRight");
+  assert.equal(await words(), "Step 3 of 3\nThe entry outlives its leader.");
+  assert.ok(Math.abs((await story.boundingBox()).height - height) < 0.1, "the height is steady");
+  assert.match(await page.locator("#table").innerText(), /a and b can win the next election/);
+  assert.match(await page.locator("#chinese .raft-words").innerText(), /<i>\{\{ a \}\}.*选举/);
+  const fetched = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name).join());
+  assert.doesNotMatch(fetched, /raftarium|wasm/);
+  if (screenshot) await page.screenshot({ path: screenshot });
+}
+
+async function goesLive(page, serveLightScript) {
+  const takeOver = page.locator("#story[data-started]").getByRole("button", { name: "Take over from here" });
+  await takeOver.click();
+  await page.getByRole("alert").getByText("could not be loaded").waitFor();
+  serveLightScript();
+  await page.reload();
+  await page.locator("#story[data-started]").getByRole("button", { name: "Next" }).click();
+  await takeOver.click();
+  await page.getByText("This cluster continues from step 2.").waitFor();
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.getByRole("link", { name: "let c try" }).click();
+  await page.locator("raft-logs#table").getByRole("img", { name: /c: candidate; term 3;/ }).waitFor();
+}
+
+/** Compares the page before and after the stepper starts, on a laptop and on a phone. */
+async function keepsItsSize(browser, address) {
+  for (const [width, chosen] of [[1280, "raft-wide"], [360, "raft-narrow"]]) {
+    const page = await browser.newPage({ viewport: { width, height: 800 } });
+    await page.addInitScript(() => (window[Symbol.for("raftarium.notes")] = true));
+    await page.goto(address);
+    const [before, after] = await page.evaluate(async () => {
+      const parts = [...document.querySelectorAll(".raft-figure, .raft-controls button, .raft-current")];
+      const boxes = () => parts.map((part) => part.getBoundingClientRect().toJSON());
+      await document.fonts.ready;
+      const before = boxes();
+      delete window[Symbol.for("raftarium.notes")];
+      new Function(document.querySelector("#story + script").textContent)();
+      return [before, boxes()];
+    });
+    assert.deepEqual(after, before);
+    assert.equal(await page.locator("[data-started] :has(> .picture):visible").getAttribute("class"), chosen);
+    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+    await page.close();
+  }
+}
+
+async function readsWithoutScripts(browser, address) {
+  const page = await browser.newPage({ javaScriptEnabled: false });
+  await page.goto(address);
+  const captions = () => page.locator(".raft-caption:visible").allInnerTexts();
+  assert.deepEqual(await captions(), [MARKUP, "S2 gets the entry."]);
+  assert.equal(await page.locator(".raft-figure button:visible").count(), 0);
+  await page.getByText("Show the answers").click();
+  assert.equal((await captions()).at(-1), "The entry outlives its leader.");
+  await page.emulateMedia({ media: "print" });
+  assert.equal(await page.locator("#story svg:visible").count(), 3, "two steps and the legend");
+  assert.equal(await page.locator(".raft-rows svg:visible").count(), 2);
+  await page.close();
+}

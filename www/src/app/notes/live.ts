@@ -1,0 +1,99 @@
+/** Replaces a built figure by its tag when the reader needs a cluster, and fetches the light script for that. */
+import { followLinks } from "../../features/authoring/logs/links.js";
+import { attributesIn } from "../../features/authoring/logs/written.js";
+import type { RaftStory } from "../../features/authoring/story/raft-story.js";
+import type { BuiltStory } from "./story.js";
+
+let loading: Promise<unknown> | undefined;
+
+export function offerLiveTag(
+  figure: HTMLElement,
+  story: BuiltStory | undefined,
+  signal: AbortSignal,
+): void {
+  const { tag = "", text = "" } = figure.dataset;
+  const address = figure.querySelector<HTMLAnchorElement>(".raft-script")?.href;
+  const goLive = async () => {
+    figure.setAttribute("aria-busy", "true");
+    figure.querySelector("[role=alert]")?.remove();
+    try {
+      await defined(tag, address);
+      return "live" in figure.dataset ? undefined : replace(figure, tag, text);
+    } catch {
+      reportFailure(figure);
+      return undefined;
+    } finally {
+      figure.removeAttribute("aria-busy");
+    }
+  };
+  const press = async () => {
+    const element = await goLive();
+    element?.focus({ preventScroll: true });
+    if (element && story) {
+      const live = element as RaftStory;
+      live.step = story.number;
+      await live.ready;
+      await live.player?.takeOver(true);
+    }
+  };
+  const offer = () => {
+    figure.dataset.offersTag = "";
+    figure.querySelector("[data-do=live]")?.addEventListener("click", press, { signal });
+    if (!story) {
+      followLinks(figure, signal, async (_, link) => {
+        if (link) {
+          // The table reads the address once it has loaded.
+          history.replaceState(history.state, "", (link as HTMLAnchorElement).href);
+        }
+        await goLive();
+      });
+    }
+  };
+  if (address) {
+    offer();
+  } else {
+    // The page may load one of our scripts for its own tags.
+    void customElements.whenDefined(tag).then(offer);
+  }
+}
+
+async function defined(tag: string, src = ""): Promise<void> {
+  if (!customElements.get(tag)) {
+    loading ??= new Promise((onload, onerror) => {
+      // A page on a disk can load the single file, but no module.
+      const type = location.protocol === "file:" ? "" : "module";
+      document.head.append(
+        Object.assign(document.createElement("script"), { src, type, onload, onerror }),
+      );
+    });
+    await loading.finally(() => {
+      loading = undefined;
+    });
+  }
+  if (!customElements.get(tag)) {
+    throw new Error(`${src} does not define <${tag}>`);
+  }
+}
+
+/** The figure keeps its other children, because a framework may own them. */
+function replace(figure: HTMLElement, tag: string, text: string): HTMLElement {
+  const element = Object.assign(document.createElement(tag), { textContent: text, tabIndex: -1 });
+  for (const [name, value] of attributesIn(text)) {
+    element.setAttribute(name, value);
+  }
+  figure.removeAttribute("id");
+  figure.dataset.live = "";
+  // On a slide, the tag brings its own fragments.
+  if (figure.nextElementSibling?.matches(".raft-steps")) {
+    figure.nextElementSibling.remove();
+  }
+  return figure.appendChild(element);
+}
+
+function reportFailure(figure: HTMLElement): void {
+  const message = figure.querySelector("[role=alert]") ?? document.createElement("div");
+  message.setAttribute("role", "alert");
+  message.className = "raft-words raft-bad";
+  message.textContent = figure.dataset.failed ?? "";
+  figure.querySelector(".raft-box")?.append(message);
+}
