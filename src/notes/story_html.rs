@@ -21,7 +21,7 @@ const STEPS_MAX: usize = 200;
 struct Frame<'a> {
     number: usize,
     drawn: [&'a ScreenStep; 2],
-    legends: [&'a String; 2],
+    legends: [String; 2],
     questions: &'a [ScreenQuestion],
     is_asking: bool,
     narration: Text,
@@ -49,24 +49,24 @@ pub(super) fn draw(
     if steps.len() > STEPS_MAX {
         return Err(sentence!(too_many_steps, most = STEPS_MAX));
     }
-    let [wide, narrow] = [WIDE, NARROW].map(|width| {
-        let options = PictureOptions {
-            answers: true,
-            colours: page_colours(),
-            ..options.at_width(width, locale.code)
-        };
-        Painter::new(story, &options, locale.translate).screen()
+    let widths = [WIDE, NARROW].map(|width| PictureOptions {
+        answers: true,
+        colours: page_colours(),
+        ..options.at_width(width, locale.code)
     });
-    // The whole legend would show what happens after a question, so each frame has that of the next question.
-    let (mut frames, mut legends) = (Vec::new(), [&wide.legend, &narrow.legend]);
+    let painters = widths
+        .each_ref()
+        .map(|options| Painter::new(story, options, locale.translate));
+    let screens = painters.each_ref().map(Painter::screen);
+    let (mut frames, mut legends) = (Vec::new(), screens.each_ref().map(|it| it.legend.clone()));
     for position in steps.clone().rev() {
-        let drawn = [&wide.steps[position], &narrow.steps[position]];
+        let drawn = screens.each_ref().map(|screen| &screen.steps[position]);
         let (number, questions) = (position + 1, &drawn[0].questions[..]);
         let narration = narration_of(&story.steps[position]);
         frames.push(Frame {
             number,
             drawn,
-            legends,
+            legends: legends.clone(),
             questions,
             is_asking: false,
             narration,
@@ -74,16 +74,18 @@ pub(super) fn draw(
         if let [Some(wide), Some(narrow)] = drawn.map(|step| &step.unanswered)
             && !options.shows_answers()
         {
-            legends = [&wide.legend, &narrow.legend];
-            let narration = Text::list(Join::Sentences, &wide.narration);
             frames.push(Frame {
                 number,
                 drawn: [&wide.step, &narrow.step],
-                legends,
+                legends: [wide.legend.clone(), narrow.legend.clone()],
                 questions,
                 is_asking: true,
-                narration,
+                narration: Text::list(Join::Sentences, &wide.narration),
             });
+            // The whole legend would show the earlier frames what happens here and later.
+            legends = painters
+                .each_ref()
+                .map(|painter| painter.inline_legend(position));
         }
     }
     frames.reverse();
@@ -174,7 +176,7 @@ impl Frame<'_> {
     fn html(&self, is_current: bool, steps: usize, ending: &str, locale: Locale) -> String {
         let (step, number) = (self.drawn[0], self.number);
         let picture =
-            |class, at: usize| div(class, &(self.drawn[at].picture.clone() + self.legends[at]));
+            |class, at: usize| div(class, &(self.drawn[at].picture.clone() + &self.legends[at]));
         let words = [
             div(
                 "raft-count",

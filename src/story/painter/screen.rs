@@ -93,7 +93,7 @@ impl Painter<'_> {
         });
         ScreenPictures {
             steps,
-            legend: self.inline_legend(),
+            legend: self.inline_legend(self.story.steps.len()),
         }
     }
 
@@ -139,15 +139,16 @@ impl Painter<'_> {
             .filter(|event| !event.sentences.is_empty());
         UnansweredStep {
             step: Box::new(step),
-            legend: self.inline_legend(),
+            legend: self.inline_legend(self.story.steps.len()),
             narration: events
                 .map(|event| self.words(&Text::list(Join::Sentences, &event.sentences)))
                 .collect(),
         }
     }
 
-    fn inline_legend(&self) -> String {
-        let (legend, height) = self.legend(0..self.story.steps.len(), false);
+    /// Returns the legend of this many steps from the first.
+    pub(crate) fn inline_legend(&self, steps: usize) -> String {
+        let (legend, height) = self.legend(0..steps, false);
         inline("legend", (self.width, height), legend).into_markup()
     }
 

@@ -71,6 +71,9 @@ export const figureStyle = `
     .raft-narrow { display: block; }
   }
   .raft-frame { min-width: 0; padding-top: 0.75em; }
+  /* A long step begins scrolled to its end, where the stepper will put it. */
+  &:not([data-started]) .lifelines { display: flex; flex-direction: row-reverse; }
+  .picture .columns { flex: none; margin: 0 auto 0 0; }
   .legend { display: block; margin-bottom: 0.375em; }
 
   .raft-rows { overflow-x: auto; border-radius: inherit; }
