@@ -176,7 +176,7 @@ impl<'a> Block<'a> {
     }
 
     fn check_story(&mut self) -> Content {
-        let story = story::perform(self.text, Bugs::On);
+        let mut story = story::perform(self.text, Bugs::On);
         for doubt in &story.doubts {
             self.note_doubt(doubt);
         }
@@ -200,6 +200,10 @@ impl<'a> Block<'a> {
                     );
                 }
             }
+        }
+        // A range that ends earlier must not give the stop away.
+        if self.steps_in(&story).end < story.steps.len() {
+            story.error = None;
         }
         Content::Story(Box::new(story))
     }

@@ -42,6 +42,10 @@ impl Block<'_> {
                 options.width.map(|width| format!("max-width:{width}px")),
             ),
             ("data-raft-theme", options.theme.clone()),
+            (
+                "data-answers",
+                options.shows_answers().then(|| "shown".into()),
+            ),
             ("data-tag", Some(self.kind.tag().into())),
             ("data-text", Some(self.text.into())),
             (

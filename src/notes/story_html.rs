@@ -243,9 +243,9 @@ impl Frame<'_> {
                 verdicts.concat()
             )
         };
-        div(
-            "raft-question",
-            &(div("raft-prompt", &question.prompt) + &below),
+        format!(
+            "<fieldset class=\"raft-question\"><legend>{}</legend>{below}</fieldset>",
+            question.prompt
         )
     }
 }

@@ -17,11 +17,12 @@ export async function buildsInMdBook(browser, tools) {
     writeFileSync(join(site, "src/lecture.md"), text);
     tools.run(site, "mdbook", "build");
   };
-  assert.throws(() => build(WRONG), /src.lecture\.md:6: error: /);
+  assert.throws(() => build(`{{#include index.md}}\n${WRONG}`), /src.lecture\.md:7: error: /);
   build(LECTURE);
-  await visit(join(site, "book"), browser, tools, async (page, address) => {
+  await visit(join(site, "book"), browser, tools, async (page, address, complaints) => {
     await steps(page, join(tools.work, "built-mdbook.png"));
     await goesLive(page, () => tools.putLight(join(site, "book")));
+    assert.match(complaints.shift(), /404/);
     await keepsItsSize(browser, `${address}lecture.html`);
     await readsWithoutScripts(browser, `${address}print.html`);
   });
@@ -98,8 +99,8 @@ async function visit(root, browser, { open }, check) {
   const server = await serve(root);
   try {
     const { page, complaints } = await open(browser, `${server.address}lecture.html`);
-    await check(page, server.address);
-    assert.deepEqual(complaints.filter((text) => !text.includes("404")), []);
+    await check(page, server.address, complaints);
+    assert.deepEqual(complaints, []);
     await page.close();
   } finally {
     server.close();

@@ -41,7 +41,7 @@ const python = (name) => join(venv, "bin", name);
 const node = (name) => join(work, "node_modules/.bin", name);
 const tools = { work, run, open, putLight, installPackage };
 // mdBook and pandoc start the program by its name.
-env.PATH = dirname(env.RAFTARIUM_PROGRAM) + delimiter + env.PATH;
+if (env.RAFTARIUM_PROGRAM) env.PATH = dirname(env.RAFTARIUM_PROGRAM) + delimiter + env.PATH;
 
 function pandoc() {
   const [version = ""] = readdirSync(python("../lib")).filter((name) => name.startsWith("python3"));
@@ -653,7 +653,7 @@ async function showsFourMoments(browser, address) {
 async function hasBuiltFigures(browser, address) {
   const { page, complaints } = await open(browser, `${address}docs/lecture-notes.html`);
   await page.emulateMedia({ reducedMotion: "reduce" });
-  assert.equal(await page.locator("script[src*=raftarium]").count(), 0);
+  assert.equal(await page.locator("script[src*=raftarium], script[src$='tags.js']").count(), 0);
   await page.getByRole("link", { name: "Let S1 try" }).click();
   await showsTable(page);
   assert.deepEqual(complaints, []);

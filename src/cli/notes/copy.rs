@@ -1,6 +1,6 @@
 //! Writes the copy of the notes. It replaces only files that an earlier copy wrote, and that are unchanged since.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::io::{self, BufRead, BufReader, ErrorKind};
 use std::path::{Path, PathBuf};
@@ -8,13 +8,10 @@ use std::path::{Path, PathBuf};
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use xxhash_rust::xxh64::Xxh64;
 
-use super::sources::{MANIFEST, Source, unread};
+use super::sources::{MANIFEST, Source, manifest_in, unread};
 use crate::cli::{CliError, files};
 
 const ESCAPED_IN_ADDRESS: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.');
-
-/// The checksum of each written file, by its path.
-type Manifest = BTreeMap<String, String>;
 
 /// The files to write, with their paths in the copy.
 #[derive(Default)]
@@ -54,8 +51,7 @@ impl<'a> NotesCopy<'a> {
     /// Checks all files before it writes the first. A file that is already right is left alone.
     pub(super) fn write(&self, folder: &Path, sources: &[Source]) -> Result<(), CliError> {
         let list = folder.join(MANIFEST);
-        let mut manifest: Manifest =
-            serde_json::from_slice(&fs::read(&list).unwrap_or_default()).unwrap_or_default();
+        let mut manifest = manifest_in(folder);
         let originals: BTreeSet<_> = sources
             .iter()
             .flat_map(|it| fs::canonicalize(&it.path))

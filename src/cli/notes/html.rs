@@ -17,6 +17,8 @@ pub(super) fn read(text: String) -> Page {
         text,
         blocks,
         language,
+        warnings: Vec::new(),
+        is_markdown: false,
     }
 }
 

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use raftarium::text::translation::Language;
 use serde_json::Value;
 
+use super::origins::Origins;
 use super::report::{Report, Settings};
 use super::{data_address, markdown, with_assets};
 use crate::cli::{CliError, Exit, write_json};
@@ -61,10 +62,27 @@ fn drawn(chapter: &Value, context: &Value, report: &mut Report) -> Option<String
     let script = own["script"]
         .as_str()
         .map(|address| seen_from(path, address));
+    let mut origins = Origins::of(&Path::new(context["root"].as_str().unwrap_or(".")).join(&file));
+    let (file, page) = (
+        file.to_string_lossy(),
+        markdown::read(chapter["content"].as_str()?.into()),
+    );
+    for &(line, message) in &page.warnings {
+        report.warn(&file, line, message);
+    }
     let mut is_first = true;
-    Some(
-        markdown::read(chapter["content"].as_str()?.into()).replaced(|found| {
-            report.check(&file.to_string_lossy(), found, settings, |block, locale| {
+    Some(page.replaced(|found| {
+        let located = origins.as_mut().and_then(|origins| origins.locate(found));
+        let remark = if origins.is_some() && located.is_none() {
+            " with its includes"
+        } else {
+            ""
+        };
+        report.check(
+            &format!("{file}{remark}"),
+            located.as_ref().unwrap_or(found),
+            settings,
+            |block, locale| {
                 if !found.is_fenced {
                     None
                 } else if context["renderer"] == "html" {
@@ -76,9 +94,9 @@ fn drawn(chapter: &Value, context: &Value, report: &mut Report) -> Option<String
                     let image = block.image(locale)?;
                     Some(found.image(&image.alt, &data_address(&image.svg)))
                 }
-            })
-        }),
-    )
+            },
+        )
+    }))
 }
 
 /// Converts an address that is relative to the book into one for a chapter.

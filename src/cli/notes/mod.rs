@@ -5,12 +5,13 @@
 //! | `page`, `markdown`, `html` | find a page's blocks, and replace them |
 //! | `report` | checks each block, and collects the findings |
 //! | `sources`, `copy` | read the author's files, and write their copy |
-//! | `mdbook`, `pandoc` | the adapters for those generators |
+//! | `mdbook`, `pandoc`, `origins` | the adapters for those generators |
 
 mod copy;
 mod html;
 mod markdown;
 mod mdbook;
+mod origins;
 mod page;
 pub(super) mod pandoc;
 mod report;
@@ -52,11 +53,14 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     if options.mdbook {
         return mdbook::run(&options.paths, out);
     }
-    let sources = sources::list(&options.paths, options.out.as_deref())?;
+    let sources = sources::list(&options.paths)?;
     let (mut report, mut copy) = (Report::default(), NotesCopy::default());
     for source in &sources {
-        let Some((page, encoding)) = source.read()?.filter(|(page, _)| !page.blocks.is_empty())
-        else {
+        let (file, read) = (source.path.display().to_string(), source.read()?);
+        for &(line, message) in read.iter().flat_map(|(page, _)| &page.warnings) {
+            report.warn(&file, line, message);
+        }
+        let Some((page, encoding)) = read.filter(|(page, _)| !page.blocks.is_empty()) else {
             copy.keep(source);
             continue;
         };
@@ -69,7 +73,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
             language: language.unwrap_or_default(),
             shows_answers: options.answers,
         };
-        let (file, mut count) = (source.path.display().to_string(), 0);
+        let mut count = 0;
         let text = page.replaced(|found| {
             let image = report.check(&file, found, settings, |block, locale| {
                 options.out.as_ref().and_then(|_| block.image(locale))

@@ -9,11 +9,15 @@ pub(super) struct Page {
     pub(super) text: String,
     /// The blocks in the order of the text. They don't overlap.
     pub(super) blocks: Vec<Found>,
+    /// The lines and the messages for blocks that seem to be mistyped.
+    pub(super) warnings: Vec<(usize, &'static str)>,
+    pub(super) is_markdown: bool,
     /// The language in the front matter, or of the element `html`.
     pub(super) language: Option<String>,
 }
 
 /// A story or a table in a page.
+#[derive(Clone)]
 pub(super) struct Found {
     pub(super) kind: BlockKind,
     pub(super) text: String,
@@ -65,7 +69,8 @@ impl Page {
         let (mut text, mut done) = (String::new(), 0);
         for found in &self.blocks {
             if let Some(line) = replace(found) {
-                let [before, after] = if found.is_fenced {
+                let is_pre = self.is_markdown && self.text[found.range.start..].starts_with("<pre");
+                let [before, after] = if found.is_fenced || is_pre {
                     self.empty_lines_around(&found.range)
                 } else {
                     Default::default()
@@ -77,7 +82,7 @@ impl Page {
         text + &self.text[done..]
     }
 
-    /// A fence may touch the lines around it, but its replacement would join them. Returns the text that keeps it
+    /// A code block may touch the lines around it, but its replacement would join them. Returns the text that keeps it
     /// apart, and within its list or quotation.
     fn empty_lines_around(&self, block: &Range<usize>) -> [String; 2] {
         let ending = if self.text[block.clone()].contains("\r\n") {

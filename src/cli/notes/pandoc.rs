@@ -1,23 +1,28 @@
 //! `pandoc --filter raftarium`: a filter, which gets the document as JSON and returns it with figures.
 
-use std::env;
 use std::io::{self, Write};
+use std::path::Path;
+use std::{env, fs};
 
 use raftarium::notes::{BlockKind, Image};
 use raftarium::text::translation::Language;
 use serde_json::{Value, json};
+use xxhash_rust::xxh64::xxh64;
 
+use super::origins::Origins;
 use super::page::Found;
 use super::report::{Report, Settings};
 use super::{data_address, with_assets};
-use crate::cli::{CliError, Exit, write_json};
+use crate::cli::{CliError, Exit, files, write_json};
 
 /// The formats whose result is one page that may run scripts.
 const PAGES: [&str; 8] = [
     "html", "html4", "html5", "revealjs", "slidy", "slideous", "s5", "dzslides",
 ];
-/// The 345 pt of a line in a LaTeX article, which is narrower than those of other formats.
-const PAPER_WIDTH: i32 = 460;
+/// At this width the smallest text keeps 7 pt when pandoc shrinks the picture to the line of a LaTeX article.
+const PAPER_WIDTH: i32 = 540;
+/// Quarto converts a picture for LaTeX only if it is a file.
+const QUARTO_PICTURES: &str = "raftarium_files";
 
 /// Returns the output format, if pandoc has started the program as a filter. pandoc passes no other argument.
 pub(in crate::cli) fn format() -> Option<String> {
@@ -31,7 +36,14 @@ pub(in crate::cli) fn run(format: &str, out: &mut impl Write) -> Result<Exit, Cl
     let mut document: Value = serde_json::from_reader(io::stdin().lock())
         .map_err(|error| CliError::option("pandoc's document", error))?;
     let meta = &document["meta"];
+    let quarto_file = env::var("QUARTO_DOCUMENT_FILE").ok();
+    let source = env::var_os("QUARTO_DOCUMENT_PATH").zip(quarto_file.as_ref());
     let mut filter = Filter {
+        origins: source
+            .and_then(|(folder, file)| Origins::of(&Path::new(&folder).join(file)))
+            .unwrap_or_default(),
+        quarto_file,
+        files: Vec::new(),
         is_page: PAGES.contains(&format),
         settings: Settings {
             language: text_of(&meta["lang"])
@@ -48,6 +60,10 @@ pub(in crate::cli) fn run(format: &str, out: &mut impl Write) -> Result<Exit, Cl
         filter.walk(blocks);
     }
     filter.report.print_findings(&mut io::stderr())?;
+    for (file, svg) in &filter.files {
+        files::make_folder(Path::new(QUARTO_PICTURES))?;
+        fs::write(file, svg).map_err(|error| CliError::option(file, files::unwritten(&error)))?;
+    }
     write_json(&document, out)?;
     filter.report.exit()
 }
@@ -58,6 +74,11 @@ fn text_of(value: &Value) -> Option<&str> {
 }
 
 struct Filter {
+    /// The name of the document, which only Quarto supplies.
+    quarto_file: Option<String>,
+    origins: Origins,
+    /// The pictures to write, by their paths. A name is the hash of its contents.
+    files: Vec<(String, String)>,
     is_page: bool,
     settings: Settings,
     script: Option<String>,
@@ -70,6 +91,13 @@ impl Filter {
     fn walk(&mut self, node: &mut Value) {
         if let Some(figure) = self.figure(node) {
             *node = figure;
+        } else if opens_tag(node) {
+            let message = "The filter neither checks nor draws a tag. Write a code block, or use `raftarium notes`.";
+            self.report.warn(
+                self.quarto_file.as_deref().unwrap_or("the document"),
+                0,
+                message,
+            );
         } else if let Value::Array(items) = node {
             for item in items {
                 self.walk(item);
@@ -90,34 +118,48 @@ impl Filter {
             .iter()
             .find_map(|class| BlockKind::named(class.as_str()?))?;
         self.count += 1;
-        let (file, line) = place_in(pairs).unwrap_or_else(|| {
-            let file = env::var("QUARTO_DOCUMENT_FILE").map(|file| file + ", ");
-            (
-                format!("{}block {}", file.unwrap_or_default(), self.count),
-                0,
-            )
-        });
+        let (file, line) = place_in(pairs).unwrap_or_else(|| (format!("block {}", self.count), 0));
         let found = Found::fenced(kind, format!("{text}\n"), 0..0, line);
-        let blocks = self
-            .report
-            .check(&file, &found, self.settings, |block, locale| {
-                if self.is_page {
-                    let html = with_assets(
-                        &block.html(locale, self.script.as_deref())?,
-                        &mut self.is_first,
-                    );
-                    return Some(vec![json!({ "t": "RawBlock", "c": ["html", html] })]);
-                }
-                Some(
-                    block
-                        .panels(PAPER_WIDTH, locale)?
-                        .iter()
-                        .map(paragraph)
-                        .collect(),
-                )
+        let (file, found) = self
+            .quarto_file
+            .clone()
+            .zip(self.origins.locate(&found))
+            .unwrap_or((file, found));
+        let (report, script) = (&mut self.report, self.script.as_deref());
+        let blocks = if self.is_page {
+            let html = report.check(&file, &found, self.settings, |block, locale| {
+                block.html(locale, script)
             })?;
+            vec![json!({ "t": "RawBlock", "c": ["html", with_assets(&html, &mut self.is_first)] })]
+        } else {
+            let images = report.check(&file, &found, self.settings, |block, locale| {
+                block.panels(PAPER_WIDTH, locale)
+            })?;
+            images
+                .into_iter()
+                .map(|image| self.paragraph(image))
+                .collect()
+        };
         Some(json!({ "t": "Div", "c": [[id, [], []], blocks] }))
     }
+
+    /// pandoc itself escapes the alternative text for its format.
+    fn paragraph(&mut self, Image { svg, alt }: Image) -> Value {
+        let address = if self.quarto_file.is_some() {
+            let file = format!("{QUARTO_PICTURES}/{:016x}.svg", xxh64(svg.as_bytes(), 0));
+            self.files.push((file.clone(), svg));
+            file
+        } else {
+            data_address(&svg)
+        };
+        let alt = json!([{ "t": "Str", "c": alt }]);
+        json!({ "t": "Para", "c": [{ "t": "Image", "c": [["", [], []], alt, [address, ""]] }] })
+    }
+}
+
+fn opens_tag(node: &Value) -> bool {
+    let html = node["c"][1].as_str().filter(|_| node["c"][0] == "html");
+    html.is_some_and(|html| html.contains("<raft-story") || html.contains("<raft-logs"))
 }
 
 /// Reads a place such as `notes.md@7:1-12:1`, which only the extension `sourcepos` supplies.
@@ -129,10 +171,4 @@ fn place_in(pairs: &Value) -> Option<(String, usize)> {
         .as_str()?;
     let (file, span) = place.rsplit_once('@').unwrap_or(("-", place));
     Some((file.into(), span.split(':').next()?.parse().ok()?))
-}
-
-/// pandoc itself escapes the alternative text for its format.
-fn paragraph(image: &Image) -> Value {
-    let alt = json!([{ "t": "Str", "c": image.alt }]);
-    json!({ "t": "Para", "c": [{ "t": "Image", "c": [["", [], []], alt, [data_address(&image.svg), ""]] }] })
 }

@@ -91,6 +91,18 @@ impl Report {
         drawing
     }
 
+    pub(super) fn warn(&mut self, file: &str, line: usize, message: &str) {
+        let severity = Severity::Warning;
+        self.findings.push(PlacedFinding {
+            file: file.into(),
+            line,
+            label: severity.label(),
+            severity,
+            message: message.into(),
+            text: None,
+        });
+    }
+
     pub(super) fn is_empty(&self) -> bool {
         self.blocks.is_empty()
     }
@@ -105,9 +117,15 @@ impl Report {
             ..
         } in &self.findings
         {
+            // pandoc gives the opening of a block no line.
+            let line = if *line == 0 {
+                String::new()
+            } else {
+                format!(":{line}")
+            };
             writeln!(
                 out,
-                "{}:{line}: {label}: {message}",
+                "{}{line}: {label}: {message}",
                 file.replace(char::is_control, " ")
             )?;
             if let Some(text) = text {
@@ -118,12 +136,6 @@ impl Report {
     }
 
     pub(super) fn summary(&self) -> String {
-        let blocks = |kind, noun| {
-            counted(
-                self.blocks.iter().filter(|it| it.kind == kind).count(),
-                noun,
-            )
-        };
         let findings = [Severity::Failure, Severity::Warning, Severity::Doubt]
             .map(Severity::label)
             .map(|label| {
@@ -133,9 +145,8 @@ impl Report {
                 )
             });
         format!(
-            "Checked {} and {}: {}.",
-            blocks(BlockKind::Story, "story"),
-            blocks(BlockKind::Table, "table"),
+            "Checked {}: {}.",
+            counted(self.blocks.len(), "block"),
             findings.join(", ")
         )
     }

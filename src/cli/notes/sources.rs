@@ -1,6 +1,6 @@
 //! Lists the author's files, and reads those that are pages.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
@@ -19,8 +19,8 @@ const MARKDOWN: [&str; 7] = ["md", "markdown", "mdown", "mkd", "mdx", "qmd", "rm
 const HTML: [&str; 3] = ["html", "htm", "xhtml"];
 /// Tools keep their own files in folders of these names.
 const SKIPPED: [&str; 5] = [".git", ".hg", ".jj", ".svn", "node_modules"];
-/// A folder with one of these files is an earlier copy, a cache, or an environment of Python.
-const SKIPPED_WITH: [&str; 3] = [MANIFEST, "CACHEDIR.TAG", "pyvenv.cfg"];
+/// A folder with one of these files is a cache, or an environment of Python.
+const SKIPPED_WITH: [&str; 2] = ["CACHEDIR.TAG", "pyvenv.cfg"];
 
 pub(super) struct Source {
     /// The path as the author would write it.
@@ -29,9 +29,9 @@ pub(super) struct Source {
     pub(super) relative: PathBuf,
 }
 
-/// Returns each file once, in the order of the paths' names. The folder `out` is left out.
-pub(super) fn list(paths: &[PathBuf], out: Option<&Path>) -> Result<Vec<Source>, CliError> {
-    let out = out.and_then(|folder| fs::canonicalize(folder).ok());
+/// Returns each file once, in the order of the paths' names. The files of earlier copies are left out.
+pub(super) fn list(paths: &[PathBuf]) -> Result<Vec<Source>, CliError> {
+    let mut copied = BTreeSet::new();
     let (mut found, mut base) = (BTreeMap::new(), None::<PathBuf>);
     for path in paths {
         let is_folder = fs::metadata(path)
@@ -45,9 +45,16 @@ pub(super) fn list(paths: &[PathBuf], out: Option<&Path>) -> Result<Vec<Source>,
         let whole =
             fs::canonicalize(Path::new(".").join(folder)).map_err(|error| unread(path, &error))?;
         let entries = WalkDir::new(path).follow_links(true).into_iter();
-        for entry in entries.filter_entry(|entry| !is_skipped(entry, out.as_deref())) {
+        for entry in entries.filter_entry(|entry| !is_skipped(entry)) {
             match entry {
-                Ok(entry) if entry.file_type().is_file() => {
+                Ok(entry) if entry.file_type().is_dir() && entry.depth() > 0 => {
+                    copied.extend(
+                        manifest_in(entry.path())
+                            .keys()
+                            .map(|name| entry.path().join(name)),
+                    );
+                }
+                Ok(entry) if entry.file_type().is_file() && !copied.contains(entry.path()) => {
                     let inner = entry
                         .path()
                         .strip_prefix(folder)
@@ -87,12 +94,16 @@ pub(super) fn list(paths: &[PathBuf], out: Option<&Path>) -> Result<Vec<Source>,
         .collect())
 }
 
-fn is_skipped(entry: &DirEntry, out: Option<&Path>) -> bool {
+/// Returns the checksum of each file that copies have written into a folder, by its path there.
+pub(super) fn manifest_in(folder: &Path) -> BTreeMap<String, String> {
+    serde_json::from_slice(&fs::read(folder.join(MANIFEST)).unwrap_or_default()).unwrap_or_default()
+}
+
+fn is_skipped(entry: &DirEntry) -> bool {
     let is_generated = || {
         SKIPPED_WITH
             .iter()
             .any(|mark| entry.path().join(mark).exists())
-            || fs::canonicalize(entry.path()).is_ok_and(|folder| Some(&*folder) == out)
     };
     let name = entry.file_name();
     entry.depth() > 0

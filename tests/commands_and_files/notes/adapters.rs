@@ -8,6 +8,8 @@ use serde_json::{Value, json};
 use super::{FALSE_CLAIM, MARKUP, Notes, QUESTIONS, STORY, TABLE, story, table};
 use crate::program::{command, stderr, stdout};
 
+const OF_PANDOC: [(&str, &str); 2] = [("PANDOC_VERSION", "3"), ("PANDOC_READER_OPTIONS", "{}")];
+
 fn fed(command: &mut Command, input: &Value) -> (Value, Output) {
     let folder = Notes::with("input", input.to_string());
     let output = command
@@ -39,8 +41,7 @@ fn filtered(format: &str, text: &str, pairs: &Value) -> (Value, Output) {
     let block = json!({ "t": "CodeBlock", "c": [["name", ["raft-story"], pairs], text] });
     let meta = json!({ "raftarium-answers": { "t": "MetaBool", "c": true } });
     let document = json!({ "meta": meta, "blocks": [{ "t": "BlockQuote", "c": [block] }] });
-    let environment = [("PANDOC_VERSION", "3"), ("PANDOC_READER_OPTIONS", "{}")];
-    let (document, output) = fed(command().arg(format).envs(environment), &document);
+    let (document, output) = fed(command().arg(format).envs(OF_PANDOC), &document);
     (document["blocks"][0]["c"][0]["c"][1].clone(), output)
 }
 
@@ -109,6 +110,28 @@ fn a_false_claim_fails_with_the_place_that_the_host_supplies() {
         assert_eq!(output.status.code(), Some(1));
         assert!(stderr(&output).contains(place), "{output:?}");
     }
+}
+
+#[test]
+fn quarto_gets_files_and_the_lines_of_its_document() {
+    let notes = Notes::with("a.qmd", story(STORY) + &story(FALSE_CLAIM));
+    let blocks = [STORY, FALSE_CLAIM]
+        .map(|text| json!({ "t": "CodeBlock", "c": [["", ["raft-story"], []], text] }));
+    let of_quarto = [
+        ("QUARTO_DOCUMENT_PATH", "."),
+        ("QUARTO_DOCUMENT_FILE", "a.qmd"),
+    ];
+    let (document, output) = fed(
+        command()
+            .arg("latex")
+            .envs(OF_PANDOC)
+            .envs(of_quarto)
+            .current_dir(&notes.0),
+        &json!({ "blocks": blocks }),
+    );
+    assert!(stderr(&output).starts_with("a.qmd:9: error: "));
+    let file = &document["blocks"][0]["c"][1][0]["c"][0]["c"][2][0];
+    assert!(notes.read(file.as_str().unwrap()).contains("A leads."));
 }
 
 #[test]

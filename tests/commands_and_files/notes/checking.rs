@@ -16,7 +16,7 @@ fn each_finding_has_its_file_and_line_and_the_worst_decides_the_status() {
         lines[1..],
         [
             "    B is leader",
-            "Checked 1 story and 1 table: 1 error, 0 warnings, 0 doubts."
+            "Checked 2 blocks: 1 error, 0 warnings, 0 doubts."
         ]
     );
     let both = story(FALSE_CLAIM) + &story("replicas: A B\nA dances\n");
@@ -35,6 +35,8 @@ fn doubts_impossible_logs_and_bad_options_do_not_fail() {
         findings("a.md", table("a: 2 1\nb: 1\nc: 1\n"), 0),
         ["1 warning"]
     );
+    let mistyped = format!("```raft-log\n```\n```raft-story\n{STORY}");
+    assert_eq!(findings("a.md", mistyped, 0), ["1 warning", "3 warning"]);
     for option in ["range=7", "width=3", "lang=xx", "theme=pink"] {
         assert_eq!(
             findings("a.md", story(&format!("# {option}\n{STORY}")), 0),
@@ -78,7 +80,17 @@ fn blocks_count_however_they_are_written() {
         (format!("One slide\n\n---\n# Another\n{block}---\n"), 8),
         (block.replace("raft-story", "{#first .raft-story}"), 4),
         (block.replace("raft-story", "raft-story [Before]"), 4),
-        (format!("```raft-story\n{FALSE_CLAIM}"), 4),
+        (
+            format!("<details>\n<summary>More</summary>\n{block}</details>"),
+            6,
+        ),
+        (format!("Term\n\n:   {}", block.replace('\n', "\n    ")), 6),
+        (format!("!!! note\n{block}").replace('\n', "\n    "), 5),
+        (
+            format!("!!! note\n\nText\n\n{block}").replace('\n', "\n    "),
+            8,
+        ),
+        (format!("> {}", tag.replace('\n', "\n>\n> ")), 7),
         (tag.clone(), 4),
         (tag.replace("wins\n", "wins\n\n> A < B.\n\n"), 7),
         (format!("> {}", tag.replace('\n', "\n> ")), 4),
@@ -144,6 +156,6 @@ fn a_folder_is_searched_once_and_without_the_files_of_tools() {
     for (target, link) in [(".", "circle"), ("nowhere", ".#b.qmd")] {
         std::os::unix::fs::symlink(target, notes.0.path().join(link)).unwrap();
     }
-    assert!(stdout(&notes.run(". b.qmd", 0)).starts_with("Checked 1 story and 1 table"));
+    assert!(stdout(&notes.run(". b.qmd", 0)).starts_with("Checked 2 blocks"));
     assert!(stderr(&notes.run("c.md", 2)).contains("c.md: there is no such file"));
 }

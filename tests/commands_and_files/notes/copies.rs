@@ -158,6 +158,9 @@ fn a_copy_is_complete_and_repeats_exactly_even_inside_the_notes() {
     let first = files_in(notes.0.path());
     notes.run(". --out out", 0);
     assert_eq!(files_in(notes.0.path()), first);
+    // The author's own pages in that folder are still checked.
+    notes.write("out/mine.md", story(FALSE_CLAIM));
+    notes.run(". --out out", 1);
 }
 
 #[test]

@@ -65,7 +65,7 @@ for (const [ending, install] of Object.entries(INSTALL)) {
     assert.equal(JSON.parse(run(folder, [...judge, "ends.py"], 1)).failures[0].kind, "ended");
 
     cpSync(new URL("../../embeds/built/lecture.md", import.meta.url), join(folder, "lecture.md"));
-    assert.match(run(folder, [...command, "notes", "lecture.md", "--out", "copy"]), /1 story and 2 tables: 0 errors/);
+    assert.match(run(folder, [...command, "notes", "lecture.md", "--out", "copy"]), /3 blocks: 0 errors/);
     assert.match(readFileSync(join(folder, "copy", "raft-lecture.md-3.svg"), "utf8"), /选举/);
 
     const installed = readdirSync(folder, { recursive: true });

@@ -1,7 +1,7 @@
 /** Lets a presenter's clicker step through a built story before it turns the slide. */
 import { hasModifier } from "../../cluster/ui/keys.js";
 import { shareKeys } from "../embed/slides/clicker.js";
-import { whenDeckIsReady } from "../embed/slides/reveal.js";
+import { whenPresenting } from "../embed/slides/reveal.js";
 import { linkToFragments } from "../embed/slides/steps.js";
 import type { BuiltStory } from "./story.js";
 
@@ -21,7 +21,7 @@ const inMarp = new Map<HTMLElement, BuiltStory>();
 export function followClicker(figure: HTMLElement, story: BuiltStory, signal: AbortSignal): void {
   if (figure.closest(".reveal .slides section")) {
     shareKeys(figure);
-    whenDeckIsReady(figure, () => {
+    whenPresenting(figure, () => {
       story.changed = linkToFragments(figure, story);
     });
   } else if (figure.closest("[data-marpit-svg]")) {
@@ -34,12 +34,14 @@ export function followClicker(figure: HTMLElement, story: BuiltStory, signal: Ab
 
 function stepInMarp(event: KeyboardEvent): void {
   const by = DIRECTIONS.get(event.key);
-  const isForButton = event.key === " " && (event.target as Element).closest("button");
-  if (by && !hasModifier(event) && !event.shiftKey && !isForButton) {
-    const shown = [...inMarp].filter(([figure]) =>
-      figure.matches(".bespoke-marp-active :not([data-live])"),
-    );
-    if ((by > 0 ? shown : shown.reverse()).some(([, story]) => story.move(by))) {
+  const [target] = event.composedPath();
+  const users = `input, textarea, select${event.key === " " ? ", button, summary" : ""}`;
+  const isTaken = target instanceof Element && target.matches(users);
+  if (by && !hasModifier(event) && !event.shiftKey && !isTaken) {
+    const shown = [...inMarp].filter(([figure]) => figure.closest(".bespoke-marp-active"));
+    const moves = ([figure, story]: [HTMLElement, BuiltStory]) =>
+      figure.querySelector("raft-story")?.[by > 0 ? "next" : "previous"]() ?? story.move(by);
+    if ((by > 0 ? shown : shown.reverse()).some(moves)) {
       event.preventDefault();
       event.stopPropagation();
     }

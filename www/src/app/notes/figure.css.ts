@@ -44,7 +44,7 @@ export const figureStyle = `
   &[aria-busy] { cursor: progress; }
   &[data-live] > .raft-box { display: none; }
 
-  :where(div, span, p, code, button, details, summary) { all: revert; }
+  :where(div, span, p, code, button, details, summary, fieldset, legend) { all: revert; }
   [hidden] { display: none; }
   summary::before, summary::after { display: none; }
   svg { max-width: none; direction: ltr; }
@@ -61,7 +61,7 @@ export const figureStyle = `
     forced-color-adjust: none;
   }
   .raft-screen { border-radius: inherit; }
-  .raft-paper { display: none; }
+  .raft-paper, .raft-script { display: none; }
 
   /* The pictures are 43 and 20.5 em wide. */
   .raft-wide { font-size: calc(100cqw / 43); }
@@ -102,7 +102,8 @@ export const figureStyle = `
   .raft-screen:not([data-motion=ended]) .raft-warning { visibility: hidden; }
   code { padding-inline: 0.2em; border-radius: 0.25em; background: var(--_tint); }
   code, .raft-line { font: 0.9em var(--_mono); }
-  .raft-question, .raft-stop { margin-block: 0.5em; padding-inline: 0.75em; border-inline-start: 3px solid var(--_accent); font-size: 0.9375em; }
+  legend { float: left; width: 100%; padding: 0; }
+  .raft-question, .raft-stop { min-width: 0; margin: 0.5em 0; padding: 0 0.75em; border: 0; border-inline-start: 3px solid var(--_accent); font-size: 0.9375em; }
   .raft-stop { border-color: var(--_danger); }
   .raft-narration { margin: 0 0.86em 0.75em; color: var(--_muted); font-size: 0.875em; }
 
@@ -116,7 +117,7 @@ export const figureStyle = `
   .raft-controls, .raft-choices { display: none; }
   .raft-controls, .raft-choices, .raft-tools, .raft-moves { flex-wrap: wrap; align-items: center; gap: 0.375em; }
   .raft-controls { padding: 0 0.75em 0.625em 0.25em; }
-  .raft-choices { margin-top: 0.25em; }
+  .raft-choices { clear: both; padding-top: 0.25em; }
   .raft-tools, .raft-moves { display: flex; }
   .raft-moves { margin-inline-start: auto; }
   button {
@@ -135,7 +136,7 @@ export const figureStyle = `
   .raft-tools button, [data-do=play] { padding-inline: 0.6em; border: 0; background: none; color: var(--_accent); font-size: 0.8125em; font-weight: 400; }
   [data-do=next], [aria-pressed=true] { border-color: transparent; background: var(--_accent); color: light-dark(#ffffff, #14102b); }
   [aria-disabled=true] { opacity: 0.45; cursor: default; }
-  &:not([data-offers-tag]) [data-do=live] { visibility: hidden; }
+  &:not([data-offers-tag], :has(> .raft-script)) [data-do=live] { display: none; }
   @media (prefers-reduced-motion: reduce) {
     [data-do=play] { display: none; }
   }

@@ -4,8 +4,6 @@ import { attributesIn } from "../../features/authoring/logs/written.js";
 import type { RaftStory } from "../../features/authoring/story/raft-story.js";
 import type { BuiltStory } from "./story.js";
 
-let loading: Promise<unknown> | undefined;
-
 export function offerLiveTag(
   figure: HTMLElement,
   story: BuiltStory | undefined,
@@ -32,8 +30,7 @@ export function offerLiveTag(
     if (element && story) {
       const live = element as RaftStory;
       live.step = story.number;
-      await live.ready;
-      await live.player?.takeOver(true);
+      await live.takeOver();
     }
   };
   const offer = () => {
@@ -59,16 +56,7 @@ export function offerLiveTag(
 
 async function defined(tag: string, src = ""): Promise<void> {
   if (!customElements.get(tag)) {
-    loading ??= new Promise((onload, onerror) => {
-      // A page on a disk can load the single file, but no module.
-      const type = location.protocol === "file:" ? "" : "module";
-      document.head.append(
-        Object.assign(document.createElement("script"), { src, type, onload, onerror }),
-      );
-    });
-    await loading.finally(() => {
-      loading = undefined;
-    });
+    await import(/* @vite-ignore */ src);
   }
   if (!customElements.get(tag)) {
     throw new Error(`${src} does not define <${tag}>`);
@@ -80,6 +68,11 @@ function replace(figure: HTMLElement, tag: string, text: string): HTMLElement {
   const element = Object.assign(document.createElement(tag), { textContent: text, tabIndex: -1 });
   for (const [name, value] of attributesIn(text)) {
     element.setAttribute(name, value);
+  }
+  // The whole build may show its answers.
+  if (figure.dataset.answers) {
+    element.setAttribute("answers", "");
+    element.removeAttribute("quiz");
   }
   figure.removeAttribute("id");
   figure.dataset.live = "";

@@ -63,7 +63,7 @@ export default function raftarium(
       console.warn(line);
     }
     const isFirst = tokens.find(tagOf) === token;
-    return page?.sfcBlocks ? forVue(html, isFirst, token.info) : forHtml(html, isFirst);
+    return page?.sfcBlocks ? forVue(html, isFirst, tabClasses(tokens, at)) : forHtml(html, isFirst);
   };
   rules.fence = fence;
 }
@@ -79,7 +79,7 @@ function forHtml(figure: string, isFirst: boolean): string {
 }
 
 /** Vue allows no `<style>` or `<script>` in a template, and `v-pre` keeps it from evaluating a caption. */
-function forVue(figure: string, isFirst: boolean, info: string): string {
+function forVue(figure: string, isFirst: boolean, classes: string): string {
   const element = (name: string, text: string) => {
     const literal = JSON.stringify(text).replaceAll(
       /[&<>"]/g,
@@ -87,9 +87,14 @@ function forVue(figure: string, isFirst: boolean, info: string): string {
     );
     return isFirst ? `<component is="${name}" v-html="${literal}" />` : "";
   };
-  // VitePress's groups of tabs show the block that has both classes.
-  const classes = info.endsWith(" active") ? "vp-block active" : "vp-block";
   return `<div class="${classes}">${element("style", style)}<div v-pre>${figure}</div>${element("script", stepper)}</div>\n`;
+}
+
+/** VitePress shows and hides the tabs of a code group by these classes. */
+function tabClasses(tokens: Token[], at: number): string {
+  const container = tokens.findLast(({ type }, place) => place < at && type !== "fence");
+  const active = tokens[at]?.info.endsWith(" active") ? " active" : "";
+  return container?.type === "container_code-group_open" ? `vp-block${active}` : "";
 }
 
 /** Returns `FILE:LINE`, as far as the host has named the file. */

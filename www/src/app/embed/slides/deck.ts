@@ -2,7 +2,7 @@
 import { shareKeys } from "./clicker.js";
 import { keepFitted } from "./fit.js";
 import { dividePages } from "./pages.js";
-import { FIGURES, whenDeckIsReady } from "./reveal.js";
+import { FIGURES, whenPresenting } from "./reveal.js";
 import { stepWithDeck } from "./steps.js";
 
 const prepared = new WeakSet<Element>();
@@ -14,10 +14,7 @@ export function presentFigures(): void {
       prepared.add(figure);
       shareKeys(figure);
       keepFitted(figure);
-      // On paper the steps are pages, which fragments would repeat.
-      if (!/print-pdf|view=print/.test(location.search)) {
-        whenDeckIsReady(figure, () => stepWithDeck(figure));
-      }
+      whenPresenting(figure, () => stepWithDeck(figure));
     }
   }
 }

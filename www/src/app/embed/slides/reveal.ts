@@ -49,7 +49,11 @@ function placeIn(hash: string) {
 }
 
 /** Until the deck starts, a framework may still hydrate its slides, and would take our fragments for its own nodes. */
-export function whenDeckIsReady(figure: Element, call: () => void): void {
+export function whenPresenting(figure: Element, call: () => void): void {
+  // On paper, fragments would repeat their slide.
+  if (/print-pdf|view=print/.test(location.search)) {
+    return;
+  }
   const starting = figure.closest(".reveal:not(.ready)");
   if (starting) {
     starting.addEventListener("ready", call, { once: true });

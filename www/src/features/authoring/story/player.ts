@@ -463,7 +463,6 @@ export class StoryPlayer extends LitElement {
     this.#tag?.dispatchEvent(new CustomEvent("raft-step", { detail, bubbles: true }));
   }
 
-  /** Built pages call this too, and may be older than this script. */
   async takeOver(isLive: boolean): Promise<void> {
     this.#rest();
     if (isLive) {

@@ -171,6 +171,12 @@ export class RaftStory extends anyDocument(LitElement) {
     return this.player?.move(-1) ?? false;
   }
 
+  /** Turns the current step into a live cluster, as “Take over from here” does. */
+  async takeOver(): Promise<void> {
+    await this.ready;
+    await this.player?.takeOver(true);
+  }
+
   /**
    * Returns an SVG file with a panel for each step, or an empty text until the story is ready. Without answers, the
    * file ends at the first question. By default it has them once the screen shows them all.
