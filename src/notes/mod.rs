@@ -26,6 +26,9 @@ pub use image::Image;
 
 use crate::svg::Translate;
 
+/// At this width the smallest text keeps 7 pt, even if the page shrinks the picture to 15 cm.
+pub const PAPER_WIDTH: i32 = 660;
+
 /// The language in which a block is drawn.
 #[derive(Clone, Copy)]
 pub struct Locale<'a> {

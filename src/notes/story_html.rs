@@ -7,13 +7,11 @@
 use raftarium_sentence::{Join, Text, sentence};
 
 use super::html::{NARROW, WIDE, div, page_colours, plain};
-use super::{Block, Locale};
+use super::{Block, Locale, PAPER_WIDTH};
 use crate::story::{
     Painter, PerformedStep, PictureOptions, ScreenQuestion, ScreenStep, StoryPerformance,
 };
 
-/// At this width the smallest text keeps 7 pt, even if the page shrinks the picture to 15 cm.
-const PAPER_WIDTH: i32 = 660;
 /// Each step adds some tens of kilobytes to its page.
 const STEPS_MAX: usize = 200;
 

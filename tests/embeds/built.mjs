@@ -57,6 +57,8 @@ export async function buildsInVitePress(browser, tools) {
   build(LECTURE);
   await visit(join(site, ".vitepress/dist"), browser, tools, async (page, address) => {
     await steps(page, join(tools.work, "built-vitepress.png"));
+    const script = await page.locator("link[href$='.lean.js']").evaluate(async ({ href }) => (await fetch(href)).text());
+    assert.ok(!script.includes("outlives"), "a reader downloads the figures only once");
     // The router makes the page in the browser, and then makes it again.
     await page.goto(address);
     await page.waitForFunction(() => "__vue_app__" in document.getElementById("app"));
@@ -116,7 +118,7 @@ async function steps(page, screenshot) {
   await press("Next");
   assert.doesNotMatch(await story.ariaSnapshot(), /Yes\.|outlives/, "nothing gives the answer away");
   await press("No");
-  assert.match(await words(), /Yes\..* Your guess was wrong\.$/s);
+  assert.match(await words(), /Yes\..*Your guess was wrong\.$/s);
   // A book would turn its page at this key.
   await page.keyboard.press("ArrowRight");
   assert.equal(await words(), "Step 3 of 3\nThe entry outlives its leader.");

@@ -4,7 +4,7 @@ use std::io::{self, Write};
 use std::path::Path;
 use std::{env, fs};
 
-use raftarium::notes::{BlockKind, Image};
+use raftarium::notes::{BlockKind, Image, PAPER_WIDTH};
 use raftarium::text::translation::Language;
 use serde_json::{Value, json};
 use xxhash_rust::xxh64::xxh64;
@@ -19,8 +19,8 @@ use crate::cli::{CliError, Exit, files, write_json};
 const PAGES: [&str; 8] = [
     "html", "html4", "html5", "revealjs", "slidy", "slideous", "s5", "dzslides",
 ];
-/// At this width the smallest text keeps 7 pt when pandoc shrinks the picture to the line of a LaTeX article.
-const PAPER_WIDTH: i32 = 540;
+/// At this width the smallest text keeps 7 pt in pandoc's LaTeX article, whose lines have only 345 pt.
+const ARTICLE_WIDTH: i32 = 540;
 /// Quarto converts a picture for LaTeX only if it is a file.
 const QUARTO_PICTURES: &str = "raftarium_files";
 
@@ -38,7 +38,13 @@ pub(in crate::cli) fn run(format: &str, out: &mut impl Write) -> Result<Exit, Cl
     let meta = &document["meta"];
     let quarto_file = env::var("QUARTO_DOCUMENT_FILE").ok();
     let source = env::var_os("QUARTO_DOCUMENT_PATH").zip(quarto_file.as_ref());
+    let is_article = format == "latex" && quarto_file.is_none();
     let mut filter = Filter {
+        width: if is_article {
+            ARTICLE_WIDTH
+        } else {
+            PAPER_WIDTH
+        },
         origins: source
             .and_then(|(folder, file)| Origins::of(&Path::new(&folder).join(file)))
             .unwrap_or_default(),
@@ -80,6 +86,7 @@ struct Filter {
     /// The pictures to write, by their paths. A name is the hash of its contents.
     files: Vec<(String, String)>,
     is_page: bool,
+    width: i32,
     settings: Settings,
     script: Option<String>,
     count: usize,
@@ -133,7 +140,7 @@ impl Filter {
             vec![json!({ "t": "RawBlock", "c": ["html", with_assets(&html, &mut self.is_first)] })]
         } else {
             let images = report.check(&file, &found, self.settings, |block, locale| {
-                block.panels(PAPER_WIDTH, locale)
+                block.panels(self.width, locale)
             })?;
             images
                 .into_iter()

@@ -34,6 +34,10 @@ const style = css`
     :has(> [data-raft-fence])::after {
       display: none !important;
     }
+    /* Marp shrinks a block to its content. */
+    marp-pre > [data-raft-fence] {
+      width: 48em;
+    }
     /* No selector reaches text that is directly in the block. */
     pre:has(> [data-raft-fence]):not(:has(code)) {
       overflow-x: clip !important;

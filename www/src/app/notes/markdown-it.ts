@@ -78,16 +78,16 @@ function forHtml(figure: string, isFirst: boolean): string {
     : `${figure}\n`;
 }
 
-/** Vue allows no `<style>` or `<script>` in a template, and `v-pre` keeps it from evaluating a caption. */
+/** Vue would evaluate a caption, and allows no `<style>` or `<script>` in a template. So it gets all three as strings. */
 function forVue(figure: string, isFirst: boolean, classes: string): string {
-  const element = (name: string, text: string) => {
-    const literal = JSON.stringify(text).replaceAll(
-      /[&<>"]/g,
-      (sign) => `&#${sign.charCodeAt(0)};`,
-    );
-    return isFirst ? `<component is="${name}" v-html="${literal}" />` : "";
-  };
-  return `<div class="${classes}">${element("style", style)}<div v-pre>${figure}</div>${element("script", stepper)}</div>\n`;
+  const literal = (text: string) =>
+    JSON.stringify(text).replaceAll(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+  const html = isFirst ? `<style>${style}</style>${figure}` : figure;
+  const script = isFirst ? `<component is="script" :innerHTML="${literal(stepper)}" />` : "";
+  // Vue makes static HTML only of five or more elements. VitePress would send any other figure twice: in the page,
+  // and in the page's script.
+  const padding = "<span hidden></span>".repeat(4);
+  return `<div class="${classes}"><div v-html="${literal(html)}"></div>${padding}${script}</div>\n`;
 }
 
 /** VitePress shows and hides the tabs of a code group by these classes. */
