@@ -182,7 +182,7 @@ impl<'a> Block<'a> {
         }
         match (&story.error, self.options.has("stops")) {
             (Some(error), _) if error.is_syntax => {
-                self.note(error.line, Severity::Invalid, &error.message)
+                self.note(error.line, Severity::Invalid, &error.message);
             }
             (Some(error), false) => self.note(error.line, Severity::Failure, &error.message),
             (None, true) => self.note(

@@ -107,7 +107,7 @@ pub fn escaped(text: &str) -> String {
     for character in text.chars() {
         match character {
             '&' | '<' | '>' | '"' | '{' | '\n' | '\t' => {
-                write!(html, "&#{};", u32::from(character)).expect("it is a string")
+                write!(html, "&#{};", u32::from(character)).expect("it is a string");
             }
             _ if character.is_control() => {}
             _ => html.push(character),

@@ -11,7 +11,7 @@ use super::page::{Found, Lines, Page};
 /// Takes the place of each `<` that opens no tag, as in a quoted example, while the tags are searched. It has the
 /// same length, so all places stay the same.
 const NO_TAG: u8 = 1;
-/// The openings of MkDocs's admonitions and tabs, whose indented contents are no code.
+/// The openings of admonitions and tabs in Python-Markdown, whose indented contents are no code.
 const ADMONITIONS: [&str; 3] = ["!!! ", "???", "=== "];
 /// The HTML whose contents no generator reads as Markdown.
 const VERBATIM: [&str; 3] = ["<!--", "<pre", "<script"];

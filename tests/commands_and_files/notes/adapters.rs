@@ -20,9 +20,9 @@ fn fed(command: &mut Command, input: &Value) -> (Value, Output) {
 }
 
 /// Builds a book in the form of mdBook 0.4, which no other test has.
-fn chapter(renderer: &str, content: &str) -> (String, Output) {
+fn chapter(renderer: &str, text: &str) -> (String, Output) {
     let context = json!({ "renderer": renderer, "config": { "preprocessor": { "raftarium": { "script": "raftarium.mjs" } } } });
-    let inner = json!({ "Chapter": { "path": "week/index.md", "source_path": "week/README.md", "content": content } });
+    let inner = json!({ "Chapter": { "path": "week/index.md", "source_path": "week/README.md", "content": text } });
     let book = json!({ "sections": ["Separator", { "Chapter": { "path": null, "content": "", "sub_items": [inner] } }] });
     let (book, output) = fed(
         command().args(["notes", "--mdbook"]),
