@@ -36,6 +36,18 @@ const WITHOUT = [
 /** These features parse each script while it arrives, even if the process has already compiled it. */
 const STREAMING = ["BackgroundResourceFetch", "ScriptStreaming", "SmallScriptStreaming"];
 
+/**
+ * A test's page lives for seconds, so optimising its scripts costs more than it saves, and so does
+ * collecting a small heap. Wasm is still optimised.
+ */
+const SHORT_LIVED = [
+  "--no-maglev",
+  "--no-turbofan",
+  "--no-flush-bytecode",
+  "--min-semi-space-size=32",
+  "--initial-old-space-size=256",
+];
+
 export default defineConfig({
   testDir: "tests",
   outputDir: "test-results",
@@ -71,6 +83,7 @@ export default defineConfig({
             "--renderer-process-limit=1",
             "--process-per-site",
             `--disable-features=${[...WITHOUT, ...STREAMING].join(",")}`,
+            `--js-flags=${SHORT_LIVED.join(" ")}`,
             ...asRoot,
           ],
           ...(chromium === undefined ? {} : { executablePath: chromium }),
@@ -79,7 +92,7 @@ export default defineConfig({
     },
   ],
   webServer: {
-    command: `node node_modules/vite/bin/vite.js preview --outDir ${site} --strictPort --port ${port} --base ${base}`,
+    command: `node node_modules/vite/bin/vite.js preview --config tests/fixture/vite.config.ts --outDir ${site} --strictPort --port ${port} --base ${base}`,
     url,
     reuseExistingServer: false,
   },
