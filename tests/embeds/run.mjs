@@ -48,9 +48,16 @@ function pandoc() {
   return join(python("../lib"), version, "site-packages/pypandoc/files/pandoc");
 }
 
+/** True if the slow checks are repeated for each packaging of the same code. */
+const everyCase = Boolean(env.RAFTARIUM_EVERY_CASE);
+/** For a site with the same instruments as the site `vite`, which tries all of them. */
+const useInstrumentsAgain = (page) => (everyCase ? useInstruments : usePlots)(page.mainFrame());
+
 /** Runs a program, and shows its output only if it fails. */
 function run(cwd, program, ...args) {
-  const { status, stdout, stderr, error } = spawnSync(program, args, { cwd, encoding: "utf8" });
+  // A bundler makes many short-lived objects, which a larger young generation need not copy.
+  const heap = program.startsWith(node("")) && { NODE_OPTIONS: `${env.NODE_OPTIONS ?? ""} --max-semi-space-size=128` };
+  const { status, stdout, stderr, error } = spawnSync(program, args, { cwd, encoding: "utf8", env: { ...env, ...heap } });
   if (status !== 0) {
     throw new Error(`${program} ${args.join(" ")} failed\n${error ?? ""}${stdout}${stderr}`);
   }
@@ -80,9 +87,10 @@ const SYSTEMS = {
     tables: ["table.html", "frame.html?answers&logs=S1:+5+6+7%0AS2:+5+8%0AS3:+5+8#logs.elect.S1"],
     // These files are also opened from disk, without a server.
     files: ["index.html", "raftarium.html", "frame.html"],
-    // Exercise each shipped file once.
+    // Exercise each shipped script. `frame.html` holds the two scripts that the sandbox loads.
     then: (page) =>
-      /(strict|sandbox|raftarium|frame)\.html/.test(page.url()) && useEverything(frameOf(page)),
+      (/(strict|sandbox|raftarium)\.html/.test(page.url()) || (everyCase && page.url().endsWith("frame.html"))) &&
+      useEverything(frameOf(page)),
     async more(browser, address, site) {
       await answersMessages(browser, address);
       await usesLanguageFile(browser, site);
@@ -331,14 +339,15 @@ const SYSTEMS = {
   },
   webpack: {
     needs: "node",
-    build(site, ...options) {
+    build(site) {
       installPackage(site);
-      run(site, node("webpack"), ...options);
+      // Minifying takes most of the time, and Vite minifies the same code.
+      run(site, node("webpack"), ...(everyCase ? [] : ["--no-optimization-minimize"]));
       cpSync(join(site, "index.html"), join(site, "dist/index.html"));
     },
     root: "dist",
     pages: ["index.html"],
-    then: (page) => useInstruments(page.mainFrame()),
+    then: useInstrumentsAgain,
   },
   "vite-inline": {
     needs: "node",
@@ -350,15 +359,14 @@ const SYSTEMS = {
     },
     root: "dist",
     pages: ["index.html"],
-    then: (page) => useInstruments(page.mainFrame()),
+    then: useInstrumentsAgain,
   },
   "webpack-inline": {
     needs: "node",
     from: "webpack",
     build(site) {
       importInline(join(site, "src/index.js"));
-      // Minifying takes most of the time, and the site above minifies the same code.
-      SYSTEMS.webpack.build(site, "--no-optimization-minimize");
+      SYSTEMS.webpack.build(site);
     },
     root: "dist",
     pages: ["index.html"],
@@ -371,17 +379,28 @@ function importInline(script) {
   writeFileSync(script, readFileSync(script, "utf8").replace('"raftarium"', '"raftarium/inline"'));
 }
 
-/** Installs the npm archive as a user would. */
+/** The untouched copies of this run's installations, by their dependencies as JSON. */
+const installations = new Map();
+
+/** Installs the npm archive as a user would. Later sites with the same dependencies get a copy. */
 function installPackage(site) {
   const [archive = ""] = readdirSync(shipped).filter((name) => name.endsWith(".tgz"));
   cpSync(join(shipped, archive), join(site, "raftarium.tgz"));
   const sum = createHash("sha384").update(readFileSync(join(shipped, archive))).digest("base64");
   assert.ok(readFileSync(join(shipped, "checksums.txt"), "utf8").includes(`sha384-${sum}  raftarium.tgz\n`));
+  const { dependencies, devDependencies } = JSON.parse(readFileSync(join(site, "package.json"), "utf8"));
+  const key = JSON.stringify([dependencies, devDependencies]);
+  const [modules, how] = [join(site, "node_modules"), { recursive: true, verbatimSymlinks: true }];
+  if (installations.has(key)) return cpSync(installations.get(key), modules, how);
   try {
     run(site, "npm", "install", "--no-audit", "--no-fund", "--prefer-offline");
   } catch (error) {
     throw withoutPackages("npm", error);
   }
+  const copy = join(work, `installation-${installations.size}`);
+  rmSync(copy, { recursive: true, force: true });
+  cpSync(modules, copy, how);
+  installations.set(key, copy);
 }
 
 /**
