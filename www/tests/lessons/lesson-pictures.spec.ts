@@ -16,12 +16,13 @@ import { openScreen, press } from "./lesson-screens.js";
 import { illegibleIn, sketchOf } from "./lesson-sketch.js";
 
 const COURSE = new URL("../../../src/lesson/course/", import.meta.url);
+/** A small phone has the least room, and shows every lesson. The other screens each show every third. */
 const SCREENS = [
-  { viewport: { width: 1280, height: 800 }, tag: ["@all"] },
-  // A phone has the least room.
-  { viewport: { width: 390, height: 844 }, tag: [] },
-  { viewport: { width: 360, height: 740 }, tag: ["@all"] },
+  { viewport: { width: 1280, height: 800 }, tag: ["@all"], turns: [0] },
+  { viewport: { width: 390, height: 844 }, tag: ["@all"], turns: [2] },
+  { viewport: { width: 360, height: 740 }, tag: [], turns: [0, 1, 2] },
 ];
+const HAS_EVERY_SIZE = Boolean(env.RAFTARIUM_EVERY_SIZE || env.RAFTARIUM_PICTURES);
 
 test.use({ everyFrame: true, reducedMotion: "reduce" });
 
@@ -121,7 +122,8 @@ const files = readdirSync(COURSE).filter((name) => name.endsWith(".json"));
 for (const [chapter, file] of files.sort().entries()) {
   const lesson = file.replace(".json", "");
   const { parts }: { parts: unknown[] } = JSON.parse(readFileSync(new URL(file, COURSE), "utf8"));
-  for (const { viewport, tag } of SCREENS) {
+  const screens = SCREENS.filter(({ turns }) => HAS_EVERY_SIZE || turns.includes(chapter % 3));
+  for (const { viewport, tag } of screens) {
     test(`lesson ${lesson} is legible, and shows the stores and what each step is about, at ${viewport.width} wide`, {
       tag,
     }, async ({ page }) => {

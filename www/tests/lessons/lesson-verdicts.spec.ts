@@ -1,4 +1,5 @@
 /** Every try gets a verdict about its goal, and a task is called lost only if it is. */
+import { env } from "node:process";
 import { expect, test } from "@playwright/test";
 import words from "../../../src/text/en/guide.json" with { type: "json" };
 import type { Action } from "../../pkg/raftarium.js";
@@ -14,7 +15,11 @@ const WITH_MOVES = TASKS.filter(
   ({ place, task }) => place.chapter < EXAM && task.solution.length > 0,
 );
 const WAITS_US = [0, 0, 5000, 18_000, 35_000, 150_000, 150_000, 1_000_000];
-const WALKS = 80;
+const WALKS_PER_ROUND = 10;
+/** Each task gets the first round of random walks, and further rounds while one of its dead ends is unreached. */
+const ROUNDS = Array.from({ length: 8 }, (_, round) =>
+  WITH_MOVES.map((task) => ({ ...task, firstSeed: round * WALKS_PER_ROUND })),
+).flat();
 
 const timeOut = (replica: number) => ({ time_out: { replica } });
 const isolate = (replica: number) => ({ isolate: { replica } });
@@ -226,11 +231,23 @@ test(
   "every dead end can be reached, and no run wins after one @all",
   withLearner((learner) => {
     const unreached = new Set<object>(CHAPTERS.flatMap(({ dead_ends = [] }) => dead_ends));
-    for (const { address, task } of WITH_MOVES) {
+    const finished = new Set<string>();
+    for (const { address, task, firstSeed } of ROUNDS) {
+      if (finished.has(address)) {
+        continue;
+      }
       learner.open(address);
       const deadEnds = learner.guide.school.deadEndsAt(learner.state);
+      if (firstSeed > 0 && !env.RAFTARIUM_EVERY_CASE && !deadEnds.some((it) => unreached.has(it))) {
+        finished.add(address);
+        continue;
+      }
       const start = learner.controller.session.world().simulation;
-      for (let seed = 0; seed < WALKS && deadEnds.length > 0; seed += 1) {
+      for (
+        let seed = firstSeed;
+        seed < firstSeed + WALKS_PER_ROUND && deadEnds.length > 0;
+        seed += 1
+      ) {
         const below = randomFrom(seed);
         const recording = start.recording();
         inCopy({ ...recording, shown: undefined, end: undefined }, recording.seed, (world) => {
