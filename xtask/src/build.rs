@@ -271,9 +271,10 @@ fn finish(module: &Module, build: &Build) -> Outcome {
     let wasm = package.join(format!("{}_bg.wasm", module.name));
     // No page waits for the judge's module before its first picture.
     if build.is_shipped && *module != JUDGE {
+        // `-Oz` takes three times as long. Its modules are no faster, and are larger after compression.
         // Functions with similar names have similar code, which compresses better side by side.
         run(node_tool("wasm-opt")
-            .args(["-Oz", "--reorder-functions-by-name"])
+            .args(["-O1", "-s", "2", "--reorder-functions-by-name"])
             .arg(&wasm)
             .arg("-o")
             .arg(&wasm))?;
