@@ -1,6 +1,8 @@
 //! The set-up and the commands of each check.
 
+use std::env::consts::EXE_SUFFIX;
 use std::net::TcpListener;
+use std::path::Path;
 use std::process::Command;
 use std::{env, fs};
 
@@ -9,7 +11,7 @@ use serde_json::{Value, json};
 use crate::build::Build;
 use crate::process::{Failure, cargo, command, node_tool, output_of, root, target, www};
 use crate::programs::{self, CHROMEDRIVER, CHROMIUM, FIREFOX, WEBKIT};
-use crate::{build, package, setup};
+use crate::{build, package, setup, toolchain};
 
 pub(super) type Commands = Result<Vec<Command>, Failure>;
 
@@ -105,6 +107,15 @@ pub(super) fn lint_wasm() -> Commands {
 pub(super) fn doc() -> Command {
     let mut cargo = cargo_with("doc --workspace --no-deps --document-private-items --locked");
     cargo.env("RUSTDOCFLAGS", "-D warnings");
+    // Rustdoc needs checked libraries. With the variables that `cargo clippy` sets, Cargo reuses those of `lint`.
+    let clippy =
+        Path::new(cargo.get_program()).with_file_name(format!("clippy-driver{EXE_SUFFIX}"));
+    if toolchain::is_pinned() && clippy.is_file() {
+        cargo.env("RUSTC_WORKSPACE_WRAPPER", clippy).env(
+            "CLIPPY_ARGS",
+            "-D__CLIPPY_HACKERY__warnings__CLIPPY_HACKERY__",
+        );
+    }
     cargo
 }
 
@@ -177,7 +188,29 @@ pub(super) fn real_time() -> Command {
 }
 
 fn ignored_tests() -> Command {
-    cargo_with("test --locked --no-fail-fast --tests -- --ignored")
+    let mut cargo = cargo_with("test --locked --no-fail-fast --tests -- --ignored");
+    // These tests start thousands of short processes. Node.js would parse all certificates at each start, although
+    // no test uses TLS, and Go's compiler and linker would spend a fifth of their time collecting garbage.
+    cargo.env_remove("NODE_EXTRA_CA_CERTS").env("GOGC", "400");
+    cargo
+}
+
+/// Returns the command for the tests that need Python, with settings that shorten the start of each replica.
+pub(super) fn with_python() -> Command {
+    let mut cargo = with_language("with_python::");
+    cargo
+        .env_remove("PYTHONDONTWRITEBYTECODE")
+        .env("PYTHONPYCACHEPREFIX", target().join("tmp/python-bytecode"));
+    // The `python3` of a version manager is a script, which takes longer to start than Python itself.
+    let python = output_of(command("python3").args(["-c", "import sys; print(sys.executable)"]));
+    let folder = python.and_then(|python| Some(Path::new(&python).parent()?.to_owned()));
+    let path = env::var_os("PATH").unwrap_or_default();
+    let mut folders: Vec<_> = env::split_paths(&path).collect();
+    if let Some(folder) = folder.filter(|folder| !folders.contains(folder)) {
+        folders.insert(0, folder);
+        cargo.env("PATH", env::join_paths(folders).unwrap_or(path));
+    }
+    cargo
 }
 
 pub(super) fn bench() -> Command {

@@ -182,7 +182,7 @@ pub(super) const CHECKS: &[Check] = &[
         lane: Lane::Compiler,
         needs: &[&PYTHON],
         after: &[],
-        commands: || Ok(vec![commands::with_language("with_python::")]),
+        commands: || Ok(vec![commands::with_python()]),
     },
     Check {
         name: "native-node",
