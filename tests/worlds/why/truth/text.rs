@@ -58,6 +58,16 @@ fn is_placeholder(letter: char) -> bool {
     matches!(letter, '@' | '#' | '~')
 }
 
+/// Returns the number of small letters and spaces at the start of a text. Most bytes pass through this loop, and
+/// without optimisation an iterator would make several calls for each.
+fn plain_length(text: &str) -> usize {
+    let mut rest = text.as_bytes();
+    while let [b'a'..=b'z' | b' ', after @ ..] = rest {
+        rest = after;
+    }
+    text.len() - rest.len()
+}
+
 /// Splits a number off the start of a text.
 fn number(text: &str) -> Option<(u64, &str)> {
     let end = text.find(|letter: char| !letter.is_ascii_digit());
@@ -73,7 +83,11 @@ impl Text {
     pub(super) fn of(text: &str) -> Self {
         let (mut shape, mut slots, mut rest) = (String::new(), Vec::new(), text);
         while let Some(letter) = rest.chars().next() {
-            if let Some((id, after)) = replica(rest) {
+            let plain = plain_length(rest);
+            if plain > 0 {
+                shape.push_str(&rest[..plain]);
+                rest = &rest[plain..];
+            } else if let Some((id, after)) = replica(rest) {
                 let mut ids = vec![id];
                 rest = after;
                 let joints = [", ", " and ", " or "];
