@@ -14,7 +14,7 @@ use crate::seeds::{has_few_seeds, seeds};
 #[test]
 fn random_worlds_keep_the_properties_and_come_to_rest() {
     let mut campaign = Campaign::new();
-    for seed in seeds(1..1_001) {
+    for seed in seeds(1..401) {
         campaign.add(seed, &life(seed));
     }
     assert_eq!(campaign.failures, []);

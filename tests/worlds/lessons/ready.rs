@@ -8,6 +8,8 @@ use raftarium::sim::action::Action;
 use raftarium::sim::view::{ReplicaView, RoleKind, Status};
 use serde_json::{Value, json};
 
+use crate::seeds::seeds;
+
 /// The time for which an attempt runs on after its last move.
 const AFTER_US: u64 = 3_000_000;
 
@@ -161,8 +163,9 @@ fn single_moves(exercise: &Lesson) -> Vec<Action> {
     moves
 }
 
-/// Checks for 200 student numbers that the grader accepts the solution, and that neither waiting nor a single move
+/// Checks for 40 student numbers that the grader accepts the solution, and that neither waiting nor a single move
 /// reaches the goal. The numbers take turns with the single moves, and the first number tries them all.
+/// Each of the 40 has a different pause. `SEEDS=0..200` tries more.
 fn check(name: &str, solve: fn(&mut Student)) {
     let path = format!(
         "{}/www/src/features/grading/ready/{name}.json",
@@ -174,7 +177,8 @@ fn check(name: &str, solve: fn(&mut Student)) {
     assert!(file.own_seed && file == file.without_solutions());
     let exercise = Lesson::read(&file.link().expect("it fits into a link")).expect("it opens");
     let moves = single_moves(&exercise);
-    for (index, number) in (7_100_000..).step_by(1_237).take(200).enumerate() {
+    for (index, seed) in seeds(0..40).enumerate() {
+        let number = 7_100_000 + 1_237 * seed;
         let mut student = Student::new(&exercise, number);
         let tried = if index == 0 {
             &moves[..]

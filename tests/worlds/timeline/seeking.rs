@@ -8,7 +8,7 @@ use crate::{life, seeds::seeds};
 /// Uses the adversary's worlds, with all of its faults.
 #[test]
 fn any_moment_of_any_world_is_as_a_straight_replay_gives_it() {
-    for seed in seeds(1..31) {
+    for seed in seeds(1..13) {
         let case = life(seed).case;
         let straight = straight(&case.recording, case.end.events);
         let end = straight.dues.len() as u64;

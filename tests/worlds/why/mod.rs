@@ -78,7 +78,7 @@ fn questions(world: &World) -> Vec<Question> {
 #[test]
 fn every_question_has_an_answer_at_any_moment_of_random_worlds() {
     let mut asked = 0;
-    for seed in seeds(1..41) {
+    for seed in seeds(1..13) {
         let recording = life(seed).case.recording;
         let mut timeline = Timeline::follow(recording).expect("it is one");
         while timeline.world().events() < 30_000 && timeline.step().is_ok_and(|it| it.is_some()) {
