@@ -75,6 +75,7 @@ mod translations {
                 file.file_stem().expect("it has a name").to_string_lossy(),
                 String::from_iter(entries),
             );
+            let name = name.replace('_', "-");
             writeln!(
                 code,
                 "Language {{ code: {name:?}, entries: &[\n{entries}] }},"

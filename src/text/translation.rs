@@ -43,7 +43,8 @@ impl Language {
     /// Returns the language with this code, or else one with the same first part, as `zh-Hans` for `zh-CN`.
     pub fn find(code: &str) -> Option<Self> {
         let base = |code: &str| code.split(['-', '_']).next().map(str::to_ascii_lowercase);
-        let exact = Self::all().find(|language| language.code.eq_ignore_ascii_case(code));
+        let tag = code.replace('_', "-");
+        let exact = Self::all().find(|language| language.code.eq_ignore_ascii_case(&tag));
         exact.or_else(|| Self::all().find(|language| base(language.code) == base(code)))
     }
 

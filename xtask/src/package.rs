@@ -100,7 +100,7 @@ fn language_files() -> Result<Vec<String>, Failure> {
     let names = entries.flatten().map(|entry| entry.file_name());
     let mut files: Vec<String> = names
         .filter_map(|name| {
-            let code = name.to_str()?.strip_suffix(".po")?;
+            let code = name.to_str()?.strip_suffix(".po")?.replace('_', "-");
             Some(format!("raftarium.{code}.js"))
         })
         .collect();

@@ -17,13 +17,17 @@ import { stageText } from "./stages.mjs";
 export const TEXTS = join(ROOT, "src/text");
 
 /** Returns the codes of the languages that have a translation. */
-export function languageCodes() {
-  const files = readdirSync(TEXTS).filter((name) => name.endsWith(".po"));
-  return files.map((name) => basename(name, ".po")).sort();
+export function languageCodes(texts = TEXTS) {
+  return [...filesByCode(texts).keys()].sort();
+}
+
+/** Returns the path of a language's file, which need not exist yet. */
+export function catalogueFile(/** @type {string} */ code, texts = TEXTS) {
+  return filesByCode(texts).get(code) ?? join(texts, `${code}.po`);
 }
 
 export function readCatalogue(/** @type {string} */ code, texts = TEXTS) {
-  const file = join(texts, `${code}.po`);
+  const file = catalogueFile(code, texts);
   try {
     return po.parse(readFileSync(file, "utf8"));
   } catch (error) {
@@ -139,6 +143,24 @@ export function pseudoSentence(/** @type {string} */ english) {
     word.startsWith("{") ? word : word.replaceAll(/[aeiouy]/gi, "$&\u0301").normalize(),
   );
   return `⟦${accented}⟧`;
+}
+
+/** Gettext's tools name a file `pt_BR.po`, but browsers need the code `pt-BR`. */
+function filesByCode(/** @type {string} */ texts) {
+  /** @type {Map<string, string>} */
+  const files = new Map();
+  const names = readdirSync(texts).filter((name) => name.endsWith(".po"));
+  for (const name of names.sort()) {
+    const [code, file] = [basename(name, ".po").replaceAll("_", "-"), join(texts, name)];
+    try {
+      Intl.getCanonicalLocales(code);
+    } catch {
+      throw new Error(`${file}: the name must be a language's code, such as de, pt_BR or sr-Latn`);
+    }
+    if (files.has(code)) throw new Error(`${file}: another file has the language ${code}`);
+    files.set(code, file);
+  }
+  return files;
 }
 
 function isStage(/** @type {Message} */ { key }) {

@@ -2,9 +2,9 @@
 //
 //     node packaging/languages/command.mjs [--update] [CODE]
 
-import { join } from "node:path";
+import { basename } from "node:path";
 import { parseArgs } from "node:util";
-import { languageCodes, readCatalogue, TEXTS } from "./catalogue.mjs";
+import { catalogueFile, languageCodes, readCatalogue } from "./catalogue.mjs";
 import { messages } from "./sources.mjs";
 import { problems, updated, writeCatalogue } from "./update.mjs";
 
@@ -17,7 +17,7 @@ try {
     const exists = languageCodes().includes(code);
     if (values.update) {
       const before = exists ? readCatalogue(code) : undefined;
-      writeCatalogue(join(TEXTS, `${code}.po`), updated(code, before, messages()));
+      writeCatalogue(catalogueFile(code), updated(code, before, messages()));
     } else if (!exists) {
       throw new Error(`there is no src/text/${code}.po; add --update to create it`);
     }
@@ -48,6 +48,6 @@ function report(/** @type {string} */ code, /** @type {boolean} */ listsEach) {
     if (listsEach) console.log(`${problem}: ${key || file}: ${english.split("\n")[0]}`);
   }
   console.log(
-    `src/text/${code}.po: ${[...counts].map(([name, count]) => `${count} ${name}`).join(", ")}`,
+    `src/text/${basename(catalogueFile(code))}: ${[...counts].map(([name, count]) => `${count} ${name}`).join(", ")}`,
   );
 }

@@ -2,7 +2,7 @@
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
-import { pluralCategories, problemOf, readCatalogue, TEXTS } from "./catalogue.mjs";
+import { catalogueFile, pluralCategories, problemOf, readCatalogue, TEXTS } from "./catalogue.mjs";
 import { messages } from "./sources.mjs";
 import { replaceForms, updated, writeCatalogue } from "./update.mjs";
 
@@ -52,9 +52,11 @@ const printed = new Set();
 /** Returns the code of the language that `--language` names. If that is a folder, converts it first. */
 export function prepareLanguage(/** @type {string} */ name, texts = TEXTS) {
   const folder = resolve(texts, name);
-  if (name === "" || name === "en" || !existsSync(join(folder, "language.json"))) return name;
+  if (name === "" || name === "en" || !existsSync(join(folder, "language.json"))) {
+    return name.replaceAll("_", "-");
+  }
   const code = new Intl.Locale(readJson(join(folder, "language.json")).code ?? name).toString();
-  const file = join(texts, `${code}.po`);
+  const file = catalogueFile(code, texts);
   const before = existsSync(file) ? readCatalogue(code, texts) : undefined;
   const { catalogue, unused } = converted(folder, code, before, messages());
   writeCatalogue(file, catalogue);

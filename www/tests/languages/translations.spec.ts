@@ -4,7 +4,12 @@ import { dirname, join } from "node:path";
 import { expect, test } from "@playwright/test";
 import { po } from "gettext-parser";
 import figure from "../../../src/text/en/figure.json" with { type: "json" };
-import { compile, pluralCategories, readCatalogue } from "../../packaging/languages/catalogue.mjs";
+import {
+  compile,
+  languageCodes,
+  pluralCategories,
+  readCatalogue,
+} from "../../packaging/languages/catalogue.mjs";
 import { prepareLanguage } from "../../packaging/languages/folder.mjs";
 import { messages } from "../../packaging/languages/sources.mjs";
 import { pluralForms, problems, updated } from "../../packaging/languages/update.mjs";
@@ -136,6 +141,19 @@ test("a folder of version 0.4 becomes a gettext file that keeps every sentence",
       (kept) => !text.includes(kept),
     ),
   ).toEqual([]);
+});
+
+test("a file may have gettext's name for its language, and a bad name is reported", () => {
+  const texts = test.info().outputPath();
+  writeFileSync(join(texts, "pt_BR.po"), 'msgctxt "a.changed" msgid "New" msgstr "Novo"');
+  const { sentences } = compile("pt-BR", readCatalogue("pt-BR", texts), ENGLISH);
+  expect(sentences).toEqual({ "a.changed": "Novo" });
+  expect(languageCodes(texts)).toEqual(["pt-BR"]);
+  expect(prepareLanguage("pt_BR", texts)).toBe("pt-BR");
+  writeFileSync(join(texts, "pt-BR.po"), "");
+  expect(() => languageCodes(texts)).toThrow("pt_BR.po: another file");
+  writeFileSync(join(texts, "be@latin.po"), "");
+  expect(() => languageCodes(texts)).toThrow("be@latin.po: the name");
 });
 
 test("a tag matches by its language and its script", () => {
