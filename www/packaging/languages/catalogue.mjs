@@ -13,6 +13,7 @@ import { stageText } from "./stages.mjs";
 /** @typedef {import("gettext-parser").GetTextTranslations} Catalogue */
 /** @typedef {import("../../src/base/text/language.js").Forms} Forms */
 /** @typedef {import("../../src/base/text/language.js").Translations} Translations */
+/** @typedef {{ count: number, places: Record<string, number> }} Plurals The number of forms, and each category's form. */
 
 export const TEXTS = join(ROOT, "src/text");
 
@@ -42,24 +43,25 @@ export function readCatalogue(/** @type {string} */ code, texts = TEXTS) {
  * @returns {Translations}
  */
 export function compile(code, catalogue = readCatalogue(code), wanted = messages()) {
-  return collect(pluralCategories(code), wanted, (message) => {
+  const plurals = pluralsOf(code, catalogue);
+  return collect(plurals, wanted, (message) => {
     const entry = catalogue.translations[message.key]?.[message.english];
-    return entry && !problemOf(code, entry, message) ? entry.msgstr : [];
+    return entry && !problemOf(plurals, entry, message) ? entry.msgstr : [];
   });
 }
 
 /**
  * Returns the reason why an entry can't be shown, if there is one.
  *
- * @param {string} code
+ * @param {Plurals} plurals
  * @param {import("gettext-parser").GetTextTranslation | undefined} entry
  * @param {Message} message
  */
-export function problemOf(code, entry, message) {
+export function problemOf(plurals, entry, message) {
   if (!entry?.msgstr.some(Boolean)) return "missing";
   const { msgstr: forms, comments } = entry;
   if (entry.msgid_plural !== message.plural || comments?.flag?.includes("fuzzy")) return "outdated";
-  if (message.plural && (forms.length !== pluralCategories(code).length || forms.includes(""))) {
+  if (message.plural && (forms.length !== plurals.count || forms.includes(""))) {
     return "wrong plural forms";
   }
   if (!isStage(message)) {
@@ -79,7 +81,7 @@ export function problemOf(code, entry, message) {
  */
 export function pseudoLanguage(wanted = messages()) {
   return collect(
-    ["one", "other"],
+    pluralsOf("en"),
     wanted.filter((message) => !isStage(message)),
     ({ key, english, plural }) => {
       // A pattern without words, such as a separator, has nothing to mark.
@@ -101,7 +103,7 @@ export function hasPlaceholders(/** @type {string} */ form, /** @type {Message} 
   return names(form) === names(message.plural ?? message.english);
 }
 
-/** Returns the categories that gettext's numbered forms stand for: those of whole numbers, in Unicode's order. */
+/** Returns the plural categories of whole numbers, in Unicode's order. */
 export function pluralCategories(/** @type {string} */ code) {
   const rules = new Intl.PluralRules(code);
   const used = Array.from({ length: 200 }, (_, number) => String(rules.select(number)));
@@ -109,12 +111,52 @@ export function pluralCategories(/** @type {string} */ code) {
 }
 
 /**
- * @param {string[]} categories
+ * Returns the plural forms of a file. Without a usable header, it has one form for each category.
+ *
+ * @param {string} code
+ * @param {Catalogue} [catalogue]
+ * @returns {Plurals}
+ */
+export function pluralsOf(code, catalogue) {
+  const categories = pluralCategories(code);
+  const places = Object.fromEntries(categories.map((name, at) => [name, at]));
+  return declaredPlurals(code, catalogue) ?? { count: categories.length, places };
+}
+
+/**
+ * Reads the header `Plural-Forms`. Returns nothing if it is missing or malformed.
+ *
+ * @param {string} code
+ * @param {Catalogue} [catalogue]
+ * @returns {Plurals | undefined}
+ */
+export function declaredPlurals(code, catalogue) {
+  const header = catalogue?.headers?.["Plural-Forms"]?.replaceAll(/\s/g, "") ?? "";
+  // The formula is in C. With only these characters, it is also JavaScript, and can name nothing outside itself.
+  const [, digit, formula] = /^nplurals=(\d);plural=([n\d%?:()<>=!&|]+);?$/.exec(header) ?? [];
+  if (!formula) return undefined;
+  const [count, rules] = [Number(digit), new Intl.PluralRules(code)];
+  /** @type {Plurals["places"]} */
+  const places = {};
+  try {
+    const placeOf = new Function("n", `"use strict"; return ${formula}`);
+    // The first number of a category decides. Formulas disagree with Unicode mostly about 1 and 0, so those are last.
+    for (const number of [...Array(200).keys()].slice(2).concat(1, 0)) {
+      places[rules.select(number)] ??= Number(placeOf(number));
+    }
+  } catch {
+    return undefined;
+  }
+  return Object.values(places).every((place) => place < count) ? { count, places } : undefined;
+}
+
+/**
+ * @param {Plurals} plurals
  * @param {Message[]} wanted
  * @param {(message: Message) => string[]} formsOf
  * @returns {Translations}
  */
-function collect(categories, wanted, formsOf) {
+function collect({ places }, wanted, formsOf) {
   /** @type {{ sentences: Record<string, string | Forms>, content: Record<string, string> }} */
   const found = { sentences: {}, content: {} };
   for (const message of wanted) {
@@ -128,8 +170,10 @@ function collect(categories, wanted, formsOf) {
         found.sentences[`${message.key}.${name}`] = html;
       }
     } else if (message.plural) {
-      const named = Object.fromEntries(categories.map((name, at) => [name, forms[at]]));
-      found.sentences[message.key] = { ...named, other: forms.at(-1) ?? first };
+      const named = Object.fromEntries(
+        Object.entries(places).map(([name, at]) => [name, forms[at]]),
+      );
+      found.sentences[message.key] = { ...named, other: named.other ?? forms.at(-1) ?? first };
     } else {
       found.sentences[message.key] = first;
     }

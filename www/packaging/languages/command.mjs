@@ -4,9 +4,9 @@
 
 import { basename } from "node:path";
 import { parseArgs } from "node:util";
-import { catalogueFile, languageCodes, readCatalogue } from "./catalogue.mjs";
+import { catalogueFile, declaredPlurals, languageCodes, readCatalogue } from "./catalogue.mjs";
 import { messages } from "./sources.mjs";
-import { problems, updated, writeCatalogue } from "./update.mjs";
+import { pluralForms, problems, updated, writeCatalogue } from "./update.mjs";
 
 try {
   const { values, positionals } = parseArgs({
@@ -38,7 +38,11 @@ function codeOf(/** @type {string} */ name) {
 }
 
 function report(/** @type {string} */ code, /** @type {boolean} */ listsEach) {
-  const found = problems(code, readCatalogue(code), messages());
+  const catalogue = readCatalogue(code);
+  if (!declaredPlurals(code, catalogue)) {
+    console.log(`Plural-Forms is missing or malformed, so this applies: ${pluralForms(code)}`);
+  }
+  const found = problems(code, catalogue, messages());
   const counts = new Map([
     ["missing", 0],
     ["outdated", 0],

@@ -2,7 +2,7 @@
 
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
-import { catalogueFile, pluralCategories, problemOf, readCatalogue, TEXTS } from "./catalogue.mjs";
+import { catalogueFile, pluralsOf, problemOf, readCatalogue, TEXTS } from "./catalogue.mjs";
 import { messages } from "./sources.mjs";
 import { replaceForms, updated, writeCatalogue } from "./update.mjs";
 
@@ -83,6 +83,11 @@ export function converted(folder, code, before, wanted) {
   const byName = new Map(
     wanted.map((message) => [message.name || message.key || message.english, message]),
   );
+  const plurals = pluralsOf(code, catalogue);
+  const categories = Array.from(
+    { length: plurals.count },
+    (_, at) => Object.keys(plurals.places).find((name) => plurals.places[name] === at) ?? "other",
+  );
   const unused = [];
   /** @type {Map<string, string>} */
   const seen = new Map();
@@ -104,7 +109,7 @@ export function converted(folder, code, before, wanted) {
       unused.push(`${english} (a second translation)`);
     seen.set(english, written);
     const forms = typeof text === "string" ? { other: text } : text;
-    const names = message.plural ? pluralCategories(code) : ["other"];
+    const names = message.plural ? categories : ["other"];
     const others = [...entry.msgstr, ...Object.values(forms)];
     replaceForms(
       entry,
@@ -112,7 +117,7 @@ export function converted(folder, code, before, wanted) {
       others,
     );
     entry.comments = { ...entry.comments, flag: "", previous: "" };
-    const problem = FRAGMENTS.includes(key) ? "outdated" : problemOf(code, entry, message);
+    const problem = FRAGMENTS.includes(key) ? "outdated" : problemOf(plurals, entry, message);
     if (problem) {
       entry.comments.flag = "fuzzy";
       unused.push(`${english} (${problem})`);

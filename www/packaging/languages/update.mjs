@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { po } from "gettext-parser";
-import { pluralCategories, problemOf } from "./catalogue.mjs";
+import { pluralCategories, pluralsOf, problemOf } from "./catalogue.mjs";
 import { sectionOf } from "./parts.mjs";
 
 /** @typedef {import("./catalogue.mjs").Catalogue} Catalogue */
@@ -31,10 +31,11 @@ export function updated(code, before, wanted) {
       (entry) => !kept.has(entry) && (entry.msgstr.some(Boolean) || entry.comments?.translator),
     ),
   );
+  const { count } = pluralsOf(code, before);
   const entries = wanted.map((message) => {
     const old = exact(message) ?? formerEntry(message, [...left]);
     if (old) left.delete(old);
-    return entryFor(code, message, old);
+    return entryFor(count, message, old);
   });
   const headers = {
     "Project-Id-Version": "Raftarium",
@@ -63,9 +64,10 @@ export function updated(code, before, wanted) {
  */
 export function problems(code, catalogue, wanted) {
   const { translations } = updated(code, catalogue, wanted);
+  const plurals = pluralsOf(code, catalogue);
   const found = wanted.map((message) => ({
     ...message,
-    problem: problemOf(code, translations[message.key]?.[message.english], message),
+    problem: problemOf(plurals, translations[message.key]?.[message.english], message),
   }));
   const written = found.filter(({ problem }) => problem !== "missing");
   const begun = new Set([undefined, ...written.map(({ key }) => sectionOf(key))]);
@@ -122,8 +124,8 @@ export function replaceForms(
   entry.msgstr = forms;
 }
 
-/** @param {string} code @param {Message} message @param {Entry | undefined} old */
-function entryFor(code, { key, english, plural, file }, old) {
+/** @param {number} formCount @param {Message} message @param {Entry | undefined} old */
+function entryFor(formCount, { key, english, plural, file }, old) {
   const comments = { ...old?.comments, reference: file };
   if (key === NOTE) comments.extracted = "Leave this empty unless it is true of your translation.";
   if (sectionOf(key)) comments.extracted = "Optional: this section may stay in English.";
@@ -142,7 +144,7 @@ function entryFor(code, { key, english, plural, file }, old) {
     comments.previous = `msgid ${JSON.stringify(old.msgid)}`;
   }
   if (hasChanged) {
-    const length = plural ? pluralCategories(code).length : 1;
+    const length = plural ? formCount : 1;
     replaceForms(
       entry,
       Array.from({ length }, (_, at) => entry.msgstr[at] ?? ""),

@@ -156,6 +156,27 @@ test("a file may have gettext's name for its language, and a bad name is reporte
   expect(() => languageCodes(texts)).toThrow("be@latin.po: the name");
 });
 
+test("a file's own Plural-Forms numbers its forms, unless the header is unusable", () => {
+  const usual = { one: "a", other: "b" };
+  for (const [code, length, formula, expected] of [
+    ["fr", 3, "(n==0 || n==1) ? 0 : n%1000000==0 ? 1 : 2", { one: "a", other: "c" }],
+    ["he", 4, "n==1 ? 0 : n==2 ? 1 : n>10 && n%10==0 ? 2 : 3", { one: "a", two: "b", other: "d" }],
+    ["lv", 3, "n%10==1 && n%100!=11 ? 0 : n!=0 ? 1 : 2", { zero: "b", ...usual }],
+    ["pt", 2, "(n != 1)", usual],
+    ["de", 2, "EXPRESSION", usual],
+    ["de", 2, "(n", usual],
+    ["de", 2, "n", usual],
+  ] as const) {
+    const forms = [..."abcd"].slice(0, length).map((form, at) => `msgstr[${at}] "${form}"`);
+    const file = po.parse(`msgid "" msgstr "Plural-Forms: nplurals=${length}; plural=${formula};"
+msgctxt "a.ticks" msgid "{count} tick" msgid_plural "{count} ticks" ${forms.join(" ")}`);
+    expect(compile(code, file, ENGLISH).sentences, formula).toEqual({ "a.ticks": expected });
+    expect(problems(code, file, ENGLISH).map(({ key }) => key)).not.toContain("a.ticks");
+    const added = updated(code, file, ENGLISH).translations["a.half"]?.["{count} log"];
+    expect(added?.msgstr).toHaveLength(length);
+  }
+});
+
 test("a tag matches by its language and its script", () => {
   const tags = [
     "zh",
