@@ -4,7 +4,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { catalogueFile, pluralsOf, problemOf, readCatalogue, TEXTS } from "./catalogue.mjs";
 import { messages } from "./sources.mjs";
-import { replaceForms, updated, writeCatalogue } from "./update.mjs";
+import { replaceForms, setFlag, updated, writeCatalogue } from "./update.mjs";
 
 /** @typedef {{ key: string, english?: string, text: string | Record<string, string> }} Translated */
 
@@ -116,10 +116,11 @@ export function converted(folder, code, before, wanted) {
       names.map((name) => forms[name] ?? forms.other ?? ""),
       others,
     );
-    entry.comments = { ...entry.comments, flag: "", previous: "" };
+    entry.comments = { ...entry.comments, previous: "" };
+    setFlag(entry, "fuzzy", false);
     const problem = FRAGMENTS.includes(key) ? "outdated" : problemOf(plurals, entry, message);
     if (problem) {
-      entry.comments.flag = "fuzzy";
+      setFlag(entry, "fuzzy", true);
       unused.push(`${english} (${problem})`);
     }
   }

@@ -9,6 +9,8 @@ import { sectionOf } from "./parts.mjs";
 /** @typedef {import("gettext-parser").GetTextTranslation} Entry */
 /** @typedef {import("./sources.mjs").Message} Message */
 
+/** With this flag, `msgfmt -c` and translators' editors check placeholders in braces. */
+const FORMAT = "python-brace-format";
 const NOTE = "page.translation_note";
 /** A lesson's text has no key. It counts as a changed text if it has this share of that text's words. */
 const SIMILAR_FROM = 0.6;
@@ -124,6 +126,15 @@ export function replaceForms(
   entry.msgstr = forms;
 }
 
+/** Adds or removes a flag, and keeps the others. @param {Entry} entry @param {string} flag @param {boolean} isSet */
+export function setFlag(entry, flag, isSet) {
+  entry.comments ??= {};
+  const flags = new Set(entry.comments.flag?.split(/\s*[,\n]\s*/).filter(Boolean));
+  if (isSet) flags.add(flag);
+  else flags.delete(flag);
+  entry.comments.flag = [...flags].sort().join(", ");
+}
+
 /** @param {number} formCount @param {Message} message @param {Entry | undefined} old */
 function entryFor(formCount, { key, english, plural, file }, old) {
   const comments = { ...old?.comments, reference: file };
@@ -140,9 +151,10 @@ function entryFor(formCount, { key, english, plural, file }, old) {
   const hasChanged =
     old?.msgid !== english || old.msgid_plural !== plural || (old.msgctxt ?? "") !== key;
   if (old?.msgstr.some(Boolean) && hasChanged && !comments.flag?.includes("fuzzy")) {
-    comments.flag = comments.flag ? `fuzzy, ${comments.flag}` : "fuzzy";
+    setFlag(entry, "fuzzy", true);
     comments.previous = `msgid ${JSON.stringify(old.msgid)}`;
   }
+  setFlag(entry, FORMAT, isCheckable(english, plural));
   if (hasChanged) {
     const length = plural ? formCount : 1;
     replaceForms(
@@ -151,6 +163,15 @@ function entryFor(formCount, { key, english, plural, file }, old) {
     );
   }
   return entry;
+}
+
+/**
+ * True if gettext can check a sentence's placeholders. It would refuse any other brace, and a plural form that adds
+ * `{count}`, which some languages need.
+ */
+function isCheckable(/** @type {string} */ english, plural = "") {
+  const hasOtherBraces = /[{}]/.test((english + plural).replaceAll(/\{\w+\}/g, ""));
+  return !hasOtherBraces && (plural ? plural.includes("{count}") : english.includes("{"));
 }
 
 /** Finds the entry that a message had before its English or its key changed. */

@@ -177,6 +177,18 @@ msgctxt "a.ticks" msgid "{count} tick" msgid_plural "{count} ticks" ${forms.join
   }
 });
 
+test("an update flags the sentences whose placeholders an editor can check", () => {
+  const flagOf = (english: string, more = {}) =>
+    updated("de", GERMAN, [{ key: "a.good", file: "a.json", english, ...more }]).translations[
+      "a.good"
+    ]?.[english]?.comments?.flag;
+  expect(flagOf("{who} votes")).toBe("python-brace-format");
+  expect(flagOf("a vote", { plural: "{count} votes" })).toBe("fuzzy, python-brace-format");
+  expect(flagOf("{who} votes", { plural: "{who} vote" })).toBe("fuzzy");
+  expect(flagOf("{who} returns { term }")).toBe("fuzzy");
+  expect(flagOf("Votes")).toBe("fuzzy");
+});
+
 test("a tag matches by its language and its script", () => {
   const tags = [
     "zh",
