@@ -196,13 +196,18 @@ test("a tag matches by its language and its script", () => {
     "zh_CN",
     "ZH-sg",
     "zh-Hans-HK",
+    "zh_Hans_CN",
+    "zh-cmn-Hans",
+    "zh-cmn",
+    "zh-cmn-Hant",
+    "zh-yue",
     "zh-TW",
     "zh-Hant",
     "ja",
     "",
     "../x",
   ];
-  expect(tags.filter((tag) => matching(tag, ["zh-Hans"]))).toEqual(tags.slice(0, 5));
+  expect(tags.filter((tag) => matching(tag, ["zh-Hans"]))).toEqual(tags.slice(0, 8));
 });
 
 test("the subjects of a step's picture are not offered for translation", () => {

@@ -12,7 +12,9 @@ export function givenTranslations(): Record<string, Translations> {
 /** Returns the code with a tag's language and script. So `zh-CN` finds `zh-Hans`, and `zh-TW` does not. */
 export function matching(tag: string, codes: readonly string[]): string | undefined {
   const written = (name: string) => {
-    const { language, script } = new Intl.Locale(name.replace("_", "-")).maximize();
+    // `Intl` refuses an extended language such as `zh-cmn`, which means `cmn` (RFC 5646 §2.2.2).
+    const plain = name.replace(/_/g, "-").replace(/^\w+-(?=[a-z]{3}\b)/i, "");
+    const { language, script } = new Intl.Locale(plain).maximize();
     return `${language}-${script}`;
   };
   try {
