@@ -1,6 +1,5 @@
 //! The set-up and the commands of each check.
 
-use std::env::consts::EXE_SUFFIX;
 use std::net::TcpListener;
 use std::path::Path;
 use std::process::Command;
@@ -11,7 +10,7 @@ use serde_json::{Value, json};
 use crate::build::Build;
 use crate::process::{Failure, cargo, command, node_tool, output_of, root, target, www};
 use crate::programs::{self, CHROMEDRIVER, CHROMIUM, FIREFOX, WEBKIT};
-use crate::{build, package, setup, toolchain};
+use crate::{build, package, setup};
 
 pub(super) type Commands = Result<Vec<Command>, Failure>;
 
@@ -107,15 +106,6 @@ pub(super) fn lint_wasm() -> Commands {
 pub(super) fn doc() -> Command {
     let mut cargo = cargo_with("doc --workspace --no-deps --document-private-items --locked");
     cargo.env("RUSTDOCFLAGS", "-D warnings");
-    // Rustdoc needs checked libraries. With the variables that `cargo clippy` sets, Cargo reuses those of `lint`.
-    let clippy =
-        Path::new(cargo.get_program()).with_file_name(format!("clippy-driver{EXE_SUFFIX}"));
-    if toolchain::is_pinned() && clippy.is_file() {
-        cargo.env("RUSTC_WORKSPACE_WRAPPER", clippy).env(
-            "CLIPPY_ARGS",
-            "-D__CLIPPY_HACKERY__warnings__CLIPPY_HACKERY__",
-        );
-    }
     cargo
 }
 
