@@ -131,8 +131,8 @@ pub(super) fn described(table: &Table) -> Text {
 /// Returns a style sheet that exchanges each of these light colours for its dark one. Programs without media
 /// queries, such as converters to PDF, keep the light ones.
 fn dark_style(light: &mut Colours) -> String {
-    // A term's line may have the light colour of its area, which stays the same in the dark. Selectors tell the
-    // two apart by their case.
+    // A term's line may have the light colour of its area, which stays the same in the dark. Selectors
+    // distinguish the two by their case.
     for term in &mut light.terms {
         term.edge.make_ascii_uppercase();
     }
