@@ -192,13 +192,8 @@ impl Judge {
         let resend_us = self.resend_us();
         let client = &mut self.clients[place];
         client.called_us = self.now_us;
-        let more = match &operation {
-            Operation::Write(value) => format!(r#","value":{value}"#),
-            Operation::Cas { expected, new } => format!(r#","from":{expected},"to":{new}"#),
-            _ => String::new(),
-        };
         let (kind, msg_id) = (operation.name(), client.requests);
-        let body = format!(r#"{{"type":"{kind}","msg_id":{msg_id},"key":{key}{more}}}"#);
+        let body = request_body(&operation, msg_id, key);
         client.open = Some(OpenRequest {
             key,
             operation: operation.clone(),
@@ -453,6 +448,17 @@ fn value(json: &Json) -> Value {
             Err(_) => Value::Word(short(&other.to_string()).into()),
         },
     }
+}
+
+/// Returns the JSON of a client's request.
+pub(super) fn request_body(operation: &Operation, msg_id: u64, key: u32) -> String {
+    let more = match operation {
+        Operation::Write(value) => format!(r#","value":{value}"#),
+        Operation::Cas { expected, new } => format!(r#","from":{expected},"to":{new}"#),
+        _ => String::new(),
+    };
+    let kind = operation.name();
+    format!(r#"{{"type":"{kind}","msg_id":{msg_id},"key":{key}{more}}}"#)
 }
 
 #[cfg(test)]

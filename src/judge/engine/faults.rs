@@ -319,7 +319,7 @@ impl Judge {
         self.settings.allowed.kill && self.is_durable(node) && self.is_up(node)
     }
 
-    fn is_up(&self, node: usize) -> bool {
+    pub(super) fn is_up(&self, node: usize) -> bool {
         self.nodes[node].status == Status::Running && self.nodes[node].init.is_none()
     }
 

@@ -471,7 +471,8 @@ impl Judge {
                         self.now_us + SLEEP_US_MIN
                     }
                 };
-                node.wake_us = wake_us.map(|us| soonest(us.saturating_add(node.lag_us)));
+                node.wake_us = wake_us
+                    .map(|us| soonest(us.saturating_add(node.lag_us).saturating_sub(node.lead_us)));
                 self.processes.busy = None;
             }
             Written::Disk(order) => {

@@ -237,7 +237,7 @@ impl Judge {
             });
             format!(
                 r#"{{"id":{id},"now_us":{},{rest}"#,
-                self.now_us - self.nodes[node].lag_us
+                self.now_us - self.nodes[node].lag_us + self.nodes[node].lead_us
             )
         } else {
             format!(r#"{{"id":{id},{rest}"#)

@@ -23,6 +23,9 @@ pub(super) struct Node {
     pub(super) wake_us: Option<u64>,
     /// The time by which the node's clock is behind, because a named test has stopped it.
     pub(super) lag_us: u64,
+    /// The time by which the node's clock is ahead, because a user has made the node time out.
+    pub(super) lead_us: u64,
+    pub(super) forced_timeout: Option<ForcedTimeout>,
     /// The time at which the node last got a message.
     pub(super) handled_us: u64,
     /// A decaying count of the node's messages to other nodes, in which older messages weigh less.
@@ -38,6 +41,15 @@ pub(super) struct Node {
     /// The number of messages that the node has sent to other nodes.
     pub(super) sent_total: u64,
     pub(super) long_log: Option<LongLog>,
+}
+
+/// A user's request that a node time out, which has not made the node send anything yet.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct ForcedTimeout {
+    /// The node's `sent_total` at the time of the request.
+    pub(super) sent_total: u64,
+    /// The time that the node's clock may still skip.
+    pub(super) left_us: u64,
 }
 
 /// An `init` that a node has not answered yet.

@@ -1,6 +1,6 @@
 //! The named tests of a stage, for JavaScript.
 
-use raftarium_judge::failure::Cause;
+use raftarium_judge::failure::{Cause, Kind};
 use raftarium_judge::stages::Stage;
 use raftarium_judge::stages::named::{Checklist, Status, Test};
 use raftarium_judge::wording::Setup;
@@ -74,9 +74,16 @@ impl NamedTests {
         let mut run = lock_step::run(&settings, &mut replicas.fresh(settings.nodes))
             .filter(|run| run.test.is_some())
             .ok_or_else(|| JsError::new("the test did not finish"))?;
-        // The judge has seen only that a replica ended. Each later test would wait for the same loop.
-        if let Some(failure) = run.failure.as_mut().filter(|_| replicas.hangs()) {
-            failure.causes = vec![Cause::NeverDone];
+        // The judge has seen only that a replica ended.
+        if let Some(failure) = &mut run.failure {
+            let node = failure.node.as_deref().unwrap_or("a replica");
+            if replicas.hangs() {
+                // Each later test would wait for the same loop.
+                failure.causes = vec![Cause::NeverDone];
+                failure.title = format!("{node} hangs or is out of memory");
+            } else if failure.kind == Kind::Ended {
+                failure.title = format!("{node} threw an error");
+            }
         }
         self.checklist.add(&run, later);
         let has_failed = self.checklist.rows[place].status == Status::Failed;

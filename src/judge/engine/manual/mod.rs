@@ -10,11 +10,11 @@ use std::collections::BTreeMap;
 pub use blame::{Blame, Field, Harm, Offence};
 use raftarium_history::{Completion, Operation};
 use serde::{Deserialize, Serialize};
-use serde_json::json;
 
-use super::clients::Client;
+use super::clients::{Client, request_body};
 use super::control::{Control, Fate};
 use super::faults::{Active, BRIDGE};
+use super::node::ForcedTimeout;
 use super::{Judge, Order, Phase, Status};
 use crate::data::failure::{Stall, Symptom};
 use crate::data::run::{FaultKind, Lost, Message};
@@ -26,6 +26,10 @@ use crate::{Allowed, Run, Settings};
 const LATENCY_US: u64 = 4_000;
 /// The index of the client that sends the user's requests.
 const USER: usize = 0;
+/// The number of keys that the user may use, unless the run already has more.
+const KEYS_MAX: usize = 100;
+/// The longest time that a replica's clock skips for one [`Action::TimeOut`].
+const SKIP_US_MAX: u64 = 10_000_000;
 
 /// An action of the user. Replicas count from 0. Browsers store actions, so their JSON never changes.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
@@ -36,6 +40,12 @@ pub enum Action {
     Crash { node: usize },
     /// Starts a crashed replica, or resumes a paused one.
     Restart { node: usize },
+    /// Crashes a replica, and restarts it at once.
+    Reboot { node: usize },
+    /// Pauses a replica. Its messages wait for it.
+    Pause { node: usize },
+    /// Moves a replica's clock on from timer to timer, until the replica sends a message to another.
+    TimeOut { node: usize },
     /// Cuts the links between a replica and these peers, and loses the messages on them.
     Cut { node: usize, peers: Vec<usize> },
     /// Heals the links between a replica and these peers.
@@ -51,6 +61,13 @@ pub enum Action {
     Write { node: usize, key: u32, value: i64 },
     /// Sends a read to a replica.
     Read { node: usize, key: u32 },
+    /// Sends a compare-and-set to a replica.
+    Cas {
+        node: usize,
+        key: u32,
+        from: i64,
+        to: i64,
+    },
 }
 
 /// An action, which follows all steps up to its time.
@@ -145,6 +162,9 @@ impl Replay {
             let orders = driver.judge.proceed_manually(driver.next_us);
             self.execute(driver, orders, nodes);
             driver.judge.settle();
+            if driver.judge.skip_to_timers() {
+                driver.next_us = driver.judge.now_us + 1;
+            }
         }
         if !driver.judge.is_over() {
             driver.judge.advance(until_us);
@@ -220,12 +240,55 @@ impl Judge {
         self.processes.take_orders()
     }
 
+    /// Makes the next timer of each replica due that is to time out. Returns true if there is such a timer.
+    ///
+    /// One timer may not be enough: the first may be a heartbeat's, or only check a deadline.
+    fn skip_to_timers(&mut self) -> bool {
+        let mut is_due = false;
+        for node in &mut self.nodes {
+            let (Some(mut timeout), Some(wake_us)) = (node.forced_timeout.take(), node.wake_us)
+            else {
+                continue;
+            };
+            let skipped_us = wake_us.saturating_sub(self.now_us);
+            if node.status == Status::Running
+                && node.sent_total == timeout.sent_total
+                && skipped_us <= timeout.left_us
+            {
+                timeout.left_us -= skipped_us;
+                node.forced_timeout = Some(timeout);
+                node.lead_us += skipped_us;
+                node.wake_us = Some(self.now_us);
+                is_due = true;
+            }
+        }
+        is_due
+    }
+
     /// Performs an action, and adds the messages that it loses to `removed`. Returns false if it is impossible.
     fn act(&mut self, action: &Action, removed: &mut Vec<(usize, u64)>) -> bool {
         let (count, now_us) = (self.nodes.len(), self.now_us);
         match *action {
             Action::Crash { node } => return node < count && self.crash(node),
             Action::Restart { node } => self.end_fault_at(now_us, |fault| stops(fault, node)),
+            Action::Reboot { node } => {
+                return self.act(&Action::Crash { node }, removed)
+                    && self.act(&Action::Restart { node }, removed);
+            }
+            Action::Pause { node } | Action::TimeOut { node }
+                if node >= count || !self.is_up(node) =>
+            {
+                return false;
+            }
+            Action::Pause { node } => self.begin(FaultKind::Pause, vec![node], u64::MAX),
+            Action::TimeOut { node } => {
+                self.nodes[node].forced_timeout = Some(ForcedTimeout {
+                    sent_total: self.nodes[node].sent_total,
+                    left_us: SKIP_US_MAX,
+                });
+                self.skip_to_timers();
+                return self.nodes[node].forced_timeout.is_some();
+            }
             Action::Cut { node, ref peers } => {
                 for &peer in peers {
                     if node.max(peer) >= count || node == peer {
@@ -261,9 +324,18 @@ impl Judge {
                 removed.push((place, now_us));
             }
             Action::Write { node, key, value } => {
-                return self.send_for_user(node, key, Some(value));
+                return self.send_for_user(node, key, Operation::Write(value.into()));
             }
-            Action::Read { node, key } => return self.send_for_user(node, key, None),
+            Action::Read { node, key } => return self.send_for_user(node, key, Operation::Read),
+            Action::Cas {
+                node,
+                key,
+                from,
+                to,
+            } => {
+                let (expected, new) = (from.into(), to.into());
+                return self.send_for_user(node, key, Operation::Cas { expected, new });
+            }
         }
         self.end_faults();
         true
@@ -282,7 +354,7 @@ impl Judge {
     }
 
     fn crash(&mut self, node: usize) -> bool {
-        if self.nodes[node].status != Status::Running || self.nodes[node].init.is_some() {
+        if !self.is_up(node) {
             return false;
         }
         if self.settings.stage.is_some_and(|stage| stage < Stage::Disk) {
@@ -325,27 +397,25 @@ impl Judge {
             .collect()
     }
 
-    /// Sends a write of `value`, or else a read, and gives the user's previous request up.
-    fn send_for_user(&mut self, node: usize, key: u32, value: Option<i64>) -> bool {
-        if node >= self.nodes.len() || key as usize >= self.ledger.known.len() {
+    /// Sends a request, and gives the user's previous one up.
+    fn send_for_user(&mut self, node: usize, key: u32, operation: Operation) -> bool {
+        if node >= self.nodes.len() || key as usize >= self.ledger.known.len().max(KEYS_MAX) {
             return false;
+        }
+        while self.ledger.known.len() <= key as usize {
+            self.ledger.new_key();
         }
         if self.clients[USER].open.is_some() {
             self.end(USER, None, Completion::Info);
         }
         self.clients[USER].requests += 1;
-        let operation = value.map_or(Operation::Read, |value| Operation::Write(value.into()));
-        if self.has_reads() || value.is_some() && self.settings.stage != Some(Stage::Elections) {
+        let is_read = matches!(operation, Operation::Read);
+        if self.has_reads() || !is_read && self.settings.stage != Some(Stage::Elections) {
             self.call(USER, node, key, operation);
         } else {
             // The stage has no rule for this request yet, so its answer stays out of the history.
-            let kind = operation.name();
-            let mut body =
-                json!({ "type": kind, "msg_id": self.clients[USER].requests, "key": key });
-            if let Some(value) = value {
-                body["value"] = value.into();
-            }
-            self.send(self.nodes.len() + USER, node, kind, body.to_string());
+            let body = request_body(&operation, self.clients[USER].requests, key);
+            self.send(self.nodes.len() + USER, node, operation.name(), body);
         }
         true
     }

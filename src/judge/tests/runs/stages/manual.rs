@@ -111,6 +111,56 @@ fn an_action_changes_only_what_follows_it() {
 }
 
 #[test]
+fn a_follower_that_is_made_to_time_out_leads_the_next_term() {
+    let play = |actions: &[_]| played(Stage::Disk, Stage::Disk, actions, 4 * SECOND_US);
+    let node = (play(&[]).run.reigns()[0].state.node + 1) % 3;
+    let Replay { run, missed, .. } = play(&[(2 * SECOND_US, Action::TimeOut { node })]);
+    let reigns = run.reigns();
+    assert_eq!((missed, reigns.len(), reigns[1].state.node), (0, 2, node));
+    assert!(reigns[1].state.at_us < 2 * SECOND_US + 50_000);
+
+    let paused = [Action::Pause { node }, Action::TimeOut { node }];
+    assert_eq!(play(&paused.map(|action| (SECOND_US, action))).missed, 1);
+}
+
+#[test]
+fn a_compare_and_set_changes_a_key_of_the_users_choice() {
+    let (node, key) = (0, 42);
+    let actions = [
+        (
+            100_000,
+            Action::Write {
+                node,
+                key,
+                value: 7,
+            },
+        ),
+        (
+            200_000,
+            Action::Cas {
+                node,
+                key,
+                from: 7,
+                to: 8,
+            },
+        ),
+        (
+            300_000,
+            Action::Cas {
+                node,
+                key,
+                from: 7,
+                to: 9,
+            },
+        ),
+        (400_000, Action::Read { node, key }),
+    ];
+    let run = played(Stage::Store, Stage::Store, &actions, SECOND_US).run;
+    assert_eq!(&*run.operations[3].answer, "8");
+    assert_eq!(run.failure, None);
+}
+
+#[test]
 fn a_restart_needs_the_disk_only_from_its_stage_on() {
     let actions = [
         (SECOND_US, Action::Crash { node: 0 }),
@@ -134,16 +184,25 @@ fn no_actions_fail_a_correct_solution_wherever_the_user_takes_over() {
         let mut rng = Pcg32::fork(number, "test", 0);
         let from_us = rng.between(0, 3 * SECOND_US);
         let mut at_us = from_us;
-        let action = |value| {
+        let action = |value: i64| {
             // Some of these replicas do not exist.
             let (node, peers) = (rng.below(4) as usize, vec![rng.below(4) as usize]);
             at_us += rng.between(0, 3) * rng.between(0, 100_000);
-            let action = match rng.below(8) {
+            let action = match rng.below(12) {
                 0 => Action::Crash { node },
                 1 | 2 => Action::Restart { node },
                 3 => Action::Cut { node, peers },
                 4 => Action::Heal { node, peers },
                 5 => Action::Read { node, key: 0 },
+                6 => Action::Reboot { node },
+                7 => Action::Pause { node },
+                8 => Action::TimeOut { node },
+                9 => Action::Cas {
+                    node,
+                    key: 0,
+                    from: value - 1,
+                    to: value,
+                },
                 _ => Action::Write {
                     node,
                     key: 0,
