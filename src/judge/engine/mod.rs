@@ -21,7 +21,7 @@
 //! | `clients`, `ledger` | the open requests; the history of all requests |
 //! | `faults`, `scripts`, `requirements` | the faults that are planned or active, and the scripts that cause more |
 //! | `control` | the links and clocks that a named test directs |
-//! | `roles`, `outages`, `repairs` | what the traffic has shown so far |
+//! | `roles`, `outages`, `repairs`, `storms` | what the traffic has shown so far |
 //!
 //! Printed commands must repeat their runs in later versions. So the order of the calls in [`Judge::proceed`] and of
 //! the random draws is fixed, and a new kind of fault needs a stream of its own.
@@ -52,6 +52,7 @@ mod scripts;
 pub mod services;
 pub mod shrink;
 mod steps;
+mod storms;
 mod workload;
 
 use clients::Client;
@@ -73,6 +74,7 @@ use roles::Roles;
 use scripts::Running;
 use serde_json::value::RawValue;
 use steps::Staged;
+use storms::Storms;
 
 use crate::checks::answers::Repeats;
 use crate::checks::diagnosis;
@@ -121,6 +123,8 @@ struct Observations {
     outages: Outages,
     roles: Roles,
     repairs: Repairs,
+    /// Only a stage in lock-step has the reports that distinguish a storm from progress.
+    storms: Option<Storms>,
 }
 
 impl Judge {
@@ -158,6 +162,8 @@ impl Judge {
                 outages: Outages::default(),
                 roles: Roles::new(nodes),
                 repairs: Repairs::default(),
+                storms: (recorder.checker.is_exact && settings.stage.is_some())
+                    .then(Storms::default),
             },
             staged: Staged::default(),
             control: Control {
@@ -300,6 +306,7 @@ impl Judge {
         }
         if self.settings.profile.reports_each_step {
             diagnosis::narrow(&mut run);
+            diagnosis::locate(&mut run);
         }
         diagnosis::mention_excused(&mut run, excused);
         diagnosis::mention_unsaved(&mut run, |node| self.nodes[node].keeps);

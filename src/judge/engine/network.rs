@@ -60,13 +60,15 @@ pub(super) struct Network {
 
 /// A message in flight to a node.
 #[derive(Clone, Debug)]
-struct Packet {
+pub(super) struct Packet {
     /// True if a named test has yet to decide the fate of the message.
     is_controlled: bool,
-    from: usize,
-    to: usize,
-    text: String,
-    sent_us: u64,
+    /// True if the sender was handling a message, and no timer of its was due. Only lock-step shows that.
+    pub(super) is_reaction: bool,
+    pub(super) from: usize,
+    pub(super) to: usize,
+    pub(super) text: String,
+    pub(super) sent_us: u64,
     /// The index of the message in the run's `messages`, if it was recorded.
     recorded: Option<usize>,
 }
@@ -218,6 +220,7 @@ impl Judge {
                         .checker
                         .note_heard(packet.to, packet.from, self.now_us);
                 }
+                self.watch_storm(&packet, self.network.in_flight.len());
                 self.hand_over(packet.to, &packet.text);
             }
         }
@@ -428,7 +431,10 @@ impl Judge {
     /// Records an outgoing message, counts its bytes, and returns it as a packet.
     fn pack(&mut self, from: usize, to: usize, message: &Message) -> Packet {
         self.network.bytes += message.text.len();
+        let is_handling =
+            |busy: &Busy| !busy.is_double && self.nodes[busy.node].handled_us == self.now_us;
         Packet {
+            is_reaction: self.processes.busy.as_ref().is_some_and(is_handling),
             is_controlled: false,
             from,
             to,

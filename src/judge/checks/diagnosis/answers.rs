@@ -77,7 +77,12 @@ pub(super) fn wrong_answer(timeline: &Timeline, failure: &Failure) -> Option<Dia
         let place = usize::from(failure.may_be(Cause::SessionsNotInSnapshot));
         causes.insert(place, Cause::SnapshotContents);
     }
-    Some(Diagnosis { causes, clues })
+    let step = None;
+    Some(Diagnosis {
+        causes,
+        clues,
+        step,
+    })
 }
 
 /// Explains an answer of the wrong type, which may be the result of another request.

@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use raftarium_sentence::sentence;
 
 use super::Diagnosis;
-use super::timeline::{Moment, Timeline};
+use super::timeline::{Arrival, Moment, Timeline};
 use crate::checks::inferred::{RpcKind, classify};
-use crate::data::failure::{Cause, Clue, LogEnd, Names, Seconds};
+use crate::data::failure::{Cause, Clue, ClueStep, LogEnd, Names, Seconds};
 use crate::data::run::{Message, Role};
 use crate::short;
 
@@ -32,11 +32,16 @@ pub(super) fn false_leader(timeline: &Timeline, node: usize) -> Option<Diagnosis
         .clone()
         .filter(|moment| moment.role == Role::Candidate);
     if let Some(candidate) = candidates.find(|it| it.vote.is_some_and(|vote| vote != it.node)) {
+        // The vote belongs in the step that starts the election.
+        let step = in_term.clone().find(|it| it.node == candidate.node)?.step();
         let node = timeline.name(candidate.node);
-        return Some(Diagnosis::certain(
-            Cause::OwnVoteUnrecorded,
-            Clue::Fact(sentence!(lacked_own_vote, node, term)),
-        ));
+        return Some(
+            Diagnosis::certain(
+                Cause::OwnVoteUnrecorded,
+                Clue::Fact(sentence!(lacked_own_vote, node, term)),
+            )
+            .at(step),
+        );
     }
     let granted = in_term.clone().filter(|it| it.vote == Some(node));
     let voters: BTreeSet<usize> = granted.map(|it| it.node).collect();
@@ -76,6 +81,9 @@ pub(super) fn false_leader(timeline: &Timeline, node: usize) -> Option<Diagnosis
                 (Cause::RefusalCounted, true),
                 (Cause::VoteUnreported, !is_reported),
             ];
+            // A candidate is right to count a reply that grants the vote.
+            let is_granted = classify(&last.kind, &last.text).accepted == Some(true);
+            let step = is_granted.then(|| ClueStep::new(last.from, last.sent_us));
             return Diagnosis::among(
                 causes,
                 Some(Clue::LastMessage(sentence!(
@@ -83,7 +91,8 @@ pub(super) fn false_leader(timeline: &Timeline, node: usize) -> Option<Diagnosis
                     node = name,
                     from
                 ))),
-            );
+            )
+            .map(|diagnosis| Diagnosis { step, ..diagnosis });
         } else if is_repeated(last.from) {
             return Some(Diagnosis::certain(
                 Cause::VoteCountedTwice,
@@ -140,6 +149,7 @@ pub(super) fn false_heartbeats(timeline: &Timeline) -> Option<Diagnosis> {
         let later = sent.filter(|message| {
             message.sent_us > heartbeat.sent_us && message.kind == heartbeat.kind
         });
+        let step = ClueStep::new(node, later.clone().next()?.sent_us);
         let count = later.count();
         let clue = Clue::Fact(sentence!(
             kept_sending,
@@ -147,7 +157,8 @@ pub(super) fn false_heartbeats(timeline: &Timeline) -> Option<Diagnosis> {
             kind = short(&heartbeat.kind),
             count
         ));
-        (count >= HEARTBEATS_MIN).then(|| Diagnosis::certain(Cause::HeartbeatsAfterStepDown, clue))
+        (count >= HEARTBEATS_MIN)
+            .then(|| Diagnosis::certain(Cause::HeartbeatsAfterStepDown, clue).at(step))
     })
 }
 
@@ -215,7 +226,7 @@ fn wrong_refusal(timeline: &Timeline, start: Moment, voter: usize) -> Option<Dia
             term
         ));
         return (before.vote == last.vote && !is_candidate)
-            .then(|| Diagnosis::certain(Cause::VoteKept, clue));
+            .then(|| Diagnosis::certain(Cause::VoteKept, clue).at(entered.step()));
     }
     let has_logs = timeline.all().any(|moment| moment.end.index > 0);
     let has_led = timeline.all().any(|moment| moment.role == Role::Leader);
@@ -248,6 +259,7 @@ fn wrong_refusal(timeline: &Timeline, start: Moment, voter: usize) -> Option<Dia
         ],
         Some(Clue::Fact(refusal)),
     )
+    .map(|diagnosis| diagnosis.at(entered.step()))
 }
 
 /// Returns the diagnosis if the votes of a majority reached the candidate while its election lasted.
@@ -260,26 +272,26 @@ fn ignored_majority(timeline: &Timeline, start: Moment) -> Option<Diagnosis> {
         .map_or(timeline.end_us, |moment| moment.at_us)
         .saturating_sub(REACTION_US);
     let arrivals = timeline.arrivals(node, start.at_us, until_us);
-    let has_replied = |&voter: &usize| {
-        let sent = arrivals
-            .iter()
-            .filter(|arrival| arrival.message.from == voter);
-        voter != node
-            && sent
-                .map(|arrival| timeline.at(voter, arrival.message.sent_us))
-                .any(|it| (it.term, it.vote) == (term, Some(node)))
-    };
     let count = timeline.moments.len();
-    let voters: Vec<String> = (0..count)
-        .filter(has_replied)
-        .map(|voter| timeline.name(voter))
-        .collect();
+    let (mut voters, mut step) = (BTreeSet::new(), start.step());
+    for Arrival { at_us, message } in arrivals {
+        let voter = message.from;
+        if voter < count && voter != node {
+            let state = timeline.at(voter, message.sent_us);
+            let is_new = (state.term, state.vote) == (term, Some(node)) && voters.insert(voter);
+            if is_new && voters.len() == count / 2 {
+                step = ClueStep::new(node, *at_us);
+            }
+        }
+    }
+    let voters: Vec<String> = voters.iter().map(|&voter| timeline.name(voter)).collect();
     (voters.len() >= count / 2).then(|| {
         let (node, voters) = (timeline.name(node), Names(voters));
         Diagnosis::certain(
             Cause::VotesNotCounted,
             Clue::Fact(sentence!(ignored_majority, node, term, voters)),
         )
+        .at(step)
     })
 }
 
@@ -323,15 +335,18 @@ fn idle(
             return None;
         }
         if last.role == Role::Candidate {
-            return Some(Diagnosis::certain(
-                Cause::NoSecondElection,
-                Clue::Fact(sentence!(
-                    stayed_candidate,
-                    node = name,
-                    term = last.term,
-                    length = Seconds(for_us)
-                )),
-            ));
+            return Some(
+                Diagnosis::certain(
+                    Cause::NoSecondElection,
+                    Clue::Fact(sentence!(
+                        stayed_candidate,
+                        node = name,
+                        term = last.term,
+                        length = Seconds(for_us)
+                    )),
+                )
+                .at(last.step()),
+            );
         }
         let role = timeline.moments[node]
             .iter()
@@ -344,6 +359,15 @@ fn idle(
             .restarts(node)
             .any(|us| role.is_none_or(|moment| moment.at_us < us));
         let led_term = led_term.filter(|_| !is_restarted);
+        // The timer had to be set when the replica stepped down or started, unless refusals kept putting it off.
+        let deposed = timeline
+            .steps(node)
+            .rfind(|(before, _)| before.role == Role::Leader);
+        let at_us = match deposed.filter(|_| led_term.is_some()) {
+            Some((_, after)) => after.at_us,
+            None if is_restarted => timeline.restarts(node).max()?,
+            None => last.at_us,
+        };
         let idle = sentence!(started_no_election, node = name, length = Seconds(for_us));
         let before = led_term.map(|term| sentence!(had_led, term));
         Diagnosis::among(
@@ -355,5 +379,6 @@ fn idle(
             ],
             Some(Clue::Fact(idle.then(before.unwrap_or_default()))),
         )
+        .map(|diagnosis| diagnosis.at(ClueStep::new(node, at_us)))
     })
 }

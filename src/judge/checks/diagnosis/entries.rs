@@ -38,24 +38,36 @@ pub(super) fn first_wrong_change(timeline: &Timeline) -> Option<Diagnosis> {
         .flat_map(|change| &change.added)
         .map(|(&index, entry)| (index, &entry.command, entry.term))
         .collect();
+    // A log may begin with a placeholder of term 0, which a replica has without any message.
+    let has_placeholder = changes.iter().any(|change| {
+        change.added.get(&1).is_some_and(|entry| entry.term == 0)
+            && timeline.trigger(change.after).is_none()
+    });
     changes.iter().find_map(|change| {
         let foreign = change.added.iter().find(|&(&index, entry)| {
-            entry.term > 0 && !appended.contains(&(index, &entry.command, entry.term))
+            let is_placeholder =
+                entry.term == 0 && (change.after.snapshot > 0 || index == 1 && has_placeholder);
+            !is_placeholder && !appended.contains(&(index, &entry.command, entry.term))
         });
+        let step = change.after.step();
         changed_alone(timeline, change)
             .or_else(|| {
                 let (&index, entry) = foreign?;
                 let mut older =
                     appended.range((index, &entry.command, 0)..(index, &entry.command, entry.term));
                 stored_foreign(timeline, change, index, older.next().is_some())
+                    .map(|diagnosis| diagnosis.at(step.with_index(index)))
             })
             .or_else(|| {
                 timeline.trigger(change.after)?;
                 let (node, index) = (timeline.name(change.after.node), change.kept?);
-                Some(Diagnosis::certain(
-                    Cause::ConflictKept,
-                    Clue::Fact(sentence!(kept_tail, node, index)),
-                ))
+                Some(
+                    Diagnosis::certain(
+                        Cause::ConflictKept,
+                        Clue::Fact(sentence!(kept_tail, node, index)),
+                    )
+                    .at(step),
+                )
             })
     })
 }
@@ -104,15 +116,16 @@ fn changed_alone(timeline: &Timeline, change: &Change) -> Option<Diagnosis> {
         index,
         at = Seconds(at_us)
     ));
+    let step = after.step().with_index(index);
     if after.role == Role::Leader && after.snapshot > before.snapshot {
-        return Some(Diagnosis::certain(Cause::SnapshotOffset, clue));
+        return Some(Diagnosis::certain(Cause::SnapshotOffset, clue).at(step));
     }
     let is_by_election = match timeline.trigger(after) {
         Some(message) => timeline.at(message.from, message.sent_us).role != Role::Leader,
         None => after.role == Role::Candidate,
     };
     (is_by_election && (before.term, before.role) != (after.term, after.role))
-        .then(|| Diagnosis::certain(Cause::LogChangedByElection, clue))
+        .then(|| Diagnosis::certain(Cause::LogChangedByElection, clue).at(step))
 }
 
 /// Explains an entry that no leader has appended. `was_older` is true if one had its command there, in an earlier term.

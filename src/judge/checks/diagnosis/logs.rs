@@ -24,8 +24,8 @@ pub(super) fn broken_rule(timeline: &Timeline, node: usize, usual: Cause) -> Opt
             | Cause::LeaderChangesLog
             | Cause::LogNotRepaired
     );
-    if is_about_log && let Some(clue) = obeyed_old_message(timeline, node) {
-        return Some(Diagnosis::certain(Cause::OldMessageAccepted, clue));
+    if is_about_log && let Some(diagnosis) = obeyed_old_message(timeline, node) {
+        return Some(diagnosis);
     }
     let is_suffix_kept =
         after.snapshot > before.snapshot.max(before.commit) && after.end == before.end;
@@ -156,7 +156,7 @@ fn with_snapshot(
 }
 
 /// Returns the last step in which a message from an earlier term changed the log of a replica that then followed.
-fn obeyed_old_message(timeline: &Timeline, node: usize) -> Option<Clue> {
+fn obeyed_old_message(timeline: &Timeline, node: usize) -> Option<Diagnosis> {
     let changes = timeline.steps(node).filter(|(before, after)| {
         after.role != Role::Leader
             && (after.end.index != before.end.index || after.replaced_from.is_some())
@@ -164,14 +164,15 @@ fn obeyed_old_message(timeline: &Timeline, node: usize) -> Option<Clue> {
     changes.rev().find_map(|(before, after)| {
         let message = timeline.trigger(after)?;
         let old_term = timeline.older_term(message, before.term)?;
-        Some(Clue::LastMessage(sentence!(
+        let clue = Clue::LastMessage(sentence!(
             obeyed_old_message,
             node = timeline.name(node),
             from = timeline.name(message.from),
             old_term,
             term = before.term,
             at = Seconds(after.at_us)
-        )))
+        ));
+        Some(Diagnosis::certain(Cause::OldMessageAccepted, clue).at(after.step()))
     })
 }
 

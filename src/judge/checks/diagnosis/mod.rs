@@ -13,6 +13,7 @@
 //! | `elections` | Which vote made a false leader, or why was none elected? |
 //! | `entries`, `logs` | Which step first damaged a log, or committed too much? |
 //! | `stalls` | How far did an unanswered request get? |
+//! | `origins` | At which step did progress stop? |
 //! | `answers` | Which causes of a wrong answer remain, given that the logs were correct? |
 //! | `rules` | Did a named test fail on its own rule? |
 //! | `premises` | Does the run show the facts on which each remaining cause rests? |
@@ -21,6 +22,7 @@ mod answers;
 mod elections;
 mod entries;
 mod logs;
+mod origins;
 mod premises;
 pub(crate) mod rules;
 mod stalls;
@@ -32,7 +34,7 @@ pub(crate) use premises::{admit_unknown_cause, drop_unsupported, keep_supported}
 use raftarium_sentence::sentence;
 use timeline::{Moment, Timeline};
 
-use crate::data::failure::{Cause, Clue, Defect, Failure, Kind, Problem, Symptom};
+use crate::data::failure::{Cause, Clue, ClueStep, Defect, Failure, Kind, Problem, Symptom};
 use crate::data::run::{Clock, FaultKind, Run};
 use crate::data::stage::Stage;
 use crate::short;
@@ -41,6 +43,7 @@ use crate::short;
 struct Diagnosis {
     causes: Vec<Cause>,
     clues: Vec<Clue>,
+    step: Option<ClueStep>,
 }
 
 impl Diagnosis {
@@ -48,7 +51,14 @@ impl Diagnosis {
         Self {
             causes: vec![cause],
             clues: vec![clue],
+            step: None,
         }
+    }
+
+    /// Names the step that the clue describes.
+    fn at(self, step: ClueStep) -> Self {
+        let step = Some(step);
+        Self { step, ..self }
     }
 
     fn rests_on_last_message(&self) -> bool {
@@ -63,6 +73,7 @@ impl Diagnosis {
         Some(Self {
             causes: possible.collect(),
             clues: clue.into_iter().collect(),
+            step: None,
         })
         .filter(|it| !it.causes.is_empty())
     }
@@ -81,7 +92,43 @@ pub(crate) fn narrow(run: &mut Run) {
             .causes
             .retain(|cause| is_guess && !diagnosis.causes.contains(cause));
         failure.causes.splice(..0, diagnosis.causes);
-        failure.clues = diagnosis.clues;
+        (failure.clues, failure.clue_step) = (diagnosis.clues, diagnosis.step);
+    }
+}
+
+/// Adds the step that led to a stall, a flood or a crash in a stage, unless the clues describe one already.
+pub(crate) fn locate(run: &mut Run) {
+    let Some(failure) = &run.failure else {
+        return;
+    };
+    let is_stuck =
+        failure.is_outage() && !failure.may_be(Cause::NeverDone) || failure.may_be(Cause::Flood);
+    let is_open = failure.clue_step.is_none() && (is_stuck || failure.kind == Kind::Ended);
+    let is_exact = run.stage.is_some() && run.clock == Clock::Virtual;
+    let timeline = (is_open && is_exact).then(|| Timeline::until(run, failure.at_us));
+    let Some(timeline) = timeline.flatten() else {
+        return;
+    };
+    let (step, clues) = if let Some(change) = entries::first_wrong_change(&timeline) {
+        (change.step, change.clues)
+    } else if !is_stuck {
+        return;
+    } else if let Some(origin) = origins::find(&timeline, failure) {
+        (Some(origin.step), vec![Clue::Fact(origin.text)])
+    } else {
+        (origins::of_election(&timeline, failure), Vec::new())
+    };
+    if let Some(failure) = &mut run.failure {
+        // In a flood, only refusals and damaged logs have a step. Retrying at once is then no mistake.
+        if failure.causes == [Cause::Flood] && step.is_some() {
+            failure.causes.insert(0, Cause::AppendRejected);
+        }
+        // The clue about a failed election follows one that only says that no replica led.
+        if clues.is_empty() && step.is_some() && failure.clues.len() > 1 {
+            failure.clues.swap(0, 1);
+        }
+        failure.clues.splice(..0, clues);
+        failure.clue_step = step;
     }
 }
 
@@ -189,6 +236,7 @@ pub(crate) fn mention_unsaved(run: &mut Run, has_saved: impl Fn(usize) -> bool) 
             failure.clues.clear();
             failure.causes.clear();
         }
+        failure.clue_step = None;
         failure.clues.insert(0, clue);
         failure.causes.insert(0, Cause::NothingSaved);
     }

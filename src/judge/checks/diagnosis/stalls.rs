@@ -76,7 +76,7 @@ fn asked_us(failure: &Failure) -> Option<u64> {
 }
 
 /// Returns the index up to which a replica has the leader's log at the end.
-fn shared(timeline: &Timeline, replica: Moment, leader: Moment) -> u64 {
+pub(super) fn shared(timeline: &Timeline, replica: Moment, leader: Moment) -> u64 {
     let mut entries = timeline.logs[replica.node].iter();
     let last = entries.rfind(|&(index, term)| timeline.logs[leader.node].get(index) == Some(term));
     last.map_or(replica.snapshot.max(replica.commit), |(&index, _)| index)

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::checks::inferred::classify;
-use crate::data::failure::LogEnd;
+use crate::data::failure::{ClueStep, LogEnd};
 use crate::data::run::{Clock, FaultKind, Message, Role, Run};
 
 /// In real time, a step is attributed to a message if no other arrived within this time before it.
@@ -23,6 +23,13 @@ pub(super) struct Moment {
     pub(super) snapshot: u64,
     /// The first index whose entry this step has removed or replaced.
     pub(super) replaced_from: Option<u64>,
+}
+
+impl Moment {
+    /// Returns the step that led to this state.
+    pub(super) fn step(self) -> ClueStep {
+        ClueStep::new(self.node, self.at_us)
+    }
 }
 
 /// A message that has reached a replica.

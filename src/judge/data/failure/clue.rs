@@ -1,6 +1,7 @@
 //! The evidence that accompanies a failure, and the reasons for giving no verdict.
 
 use raftarium_sentence::Text;
+use serde::Serialize;
 
 use super::{CourseClue, LabWarning};
 
@@ -35,6 +36,29 @@ pub enum Clue {
     CauseUnknown,
     /// The machine was busy, but not too busy for a verdict.
     Busy(Load),
+}
+
+/// The step of a replica that a clue describes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+pub struct ClueStep {
+    /// The replica.
+    pub node: usize,
+    /// The step is the replica's first at or after this time.
+    pub at_us: u64,
+    /// The index of the entry that the step stored or removed, if the clue is about that.
+    pub index: Option<u64>,
+}
+
+impl ClueStep {
+    pub(crate) fn new(node: usize, at_us: u64) -> Self {
+        let index = None;
+        Self { node, at_us, index }
+    }
+
+    pub(crate) fn with_index(self, index: u64) -> Self {
+        let index = Some(index);
+        Self { index, ..self }
+    }
 }
 
 /// The last entry of a log. The order of the values is that of §5.4.1, if both terms are known.

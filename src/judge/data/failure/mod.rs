@@ -26,7 +26,7 @@ mod values;
 
 pub use answers::{Anomaly, Contradiction, Exchange, Loss, Parties, Server};
 pub use cause::Cause;
-pub use clue::{Clue, Doubt, Limit, Load, LogEnd};
+pub use clue::{Clue, ClueStep, Doubt, Limit, Load, LogEnd};
 pub use course::CourseClue;
 pub use lab::{Frames, LabAct, LabWarning, Obstacle, Predecessor};
 pub(crate) use premise::Premise;
@@ -91,6 +91,8 @@ pub struct Failure {
     pub steps: Vec<Step>,
     /// Further evidence, most telling first. It is not part of the verdict.
     pub clues: Vec<Clue>,
+    /// The step that the clues describe, if that may be earlier than the failure.
+    pub clue_step: Option<ClueStep>,
     /// The causes that fit the evidence, most likely first.
     pub causes: Vec<Cause>,
     /// The reader for whom the clues and causes are put into words.

@@ -4,7 +4,8 @@ use serde::Serialize;
 
 use crate::Run;
 use crate::data::failure::{
-    Act, Anomaly, Breach, Contradiction, Defect, Failure, Kind, Objection, Problem, Symptom,
+    Act, Anomaly, Breach, ClueStep, Contradiction, Defect, Failure, Kind, Objection, Problem,
+    Symptom,
 };
 use crate::data::script::{Condition, Step};
 use crate::engine::Judge;
@@ -31,6 +32,10 @@ pub struct Blame {
     pub message: Option<usize>,
     /// The picture for the failure. A crash or a malformed message has none.
     pub harm: Option<Harm>,
+    /// The step that the failure's clues describe. A debugger opens there.
+    pub clue: Option<ClueStep>,
+    /// True if the offending answer lacks `in_reply_to`.
+    pub lacks_reply_id: bool,
 }
 
 /// The way in which a replica went wrong.
@@ -120,6 +125,8 @@ impl Blame {
             receiver: None,
             message: failure.message,
             harm: None,
+            clue: failure.clue_step,
+            lacks_reply_id: false,
         };
         match (failure.symptom.as_deref(), awaited.unmet) {
             (
@@ -214,6 +221,9 @@ impl Blame {
     }
 
     fn locate_message(&mut self, problem: &Problem) {
+        if let Problem::MalformedAnswer { defect, .. } = problem {
+            self.lacks_reply_id = matches!(defect, Defect::NoReplyId { .. });
+        }
         let (offence, receiver) = match problem {
             Problem::MalformedAnswer {
                 defect:

@@ -108,6 +108,10 @@ pub struct Replay {
 /// Performs a run in lock-step. Without `play`, that is the run of [`lock_step::run`](crate::lock_step::run).
 pub fn replay(settings: &Settings, play: Option<&Play>, nodes: &mut impl Nodes) -> Replay {
     let (mut driver, mut replay) = (Driver::new(settings), Replay::default());
+    if play.is_some() {
+        // Users keep such runs as tests of the safety rules, and a storm breaks none.
+        driver.judge.seen.storms = None;
+    }
     let from_us = play.map_or(u64::MAX, |play| play.from_us);
     let is_starting = |judge: &Judge| judge.phases.current == Phase::Starting && !judge.is_ready();
     while !driver.judge.is_over() && (driver.next_us <= from_us || is_starting(&driver.judge)) {

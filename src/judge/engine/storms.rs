@@ -1,0 +1,180 @@
+//! Notices a storm: messages that multiply between two replicas, and achieve nothing.
+//!
+//! A leader that retries each refusal at once starts one more endless exchange with every heartbeat. The run would
+//! fail at its deadline, but only after minutes of computing.
+//!
+//! A correct replica may be wasteful, and must keep its pass. So a storm needs more messages than one timer or one
+//! exchange can send, for half a second, while the receiver's log stands still and the sender is not searching it.
+
+use std::collections::BTreeMap;
+use std::ops::RangeInclusive;
+
+use raftarium_sentence::sentence;
+
+use super::Judge;
+use super::network::Packet;
+use crate::checks::inferred::numbers;
+use crate::checks::raft::View;
+use crate::data::failure::{Cause, Kind, Length, Problem};
+use crate::data::run::Role;
+use crate::short;
+
+/// Messages are counted in periods of this length.
+const PERIOD_US: u64 = 100_000;
+/// The highest load of one link in a calm period. A timer's message counts once, and a reaction to a message twice. So
+/// the shortest timer and the fastest exchange both have a load of 100.
+const CALM_MAX: u64 = 120;
+/// Each request of a client justifies this much more load.
+const PER_REQUEST: u64 = 20;
+/// Messages that double in each round are stopped within their first period: at this load, and this many in flight.
+const EXPLOSION_MIN: u64 = 2_000;
+/// The number of consecutive periods that make a storm. A burst of delayed messages is over sooner.
+const PERIODS_MIN: u64 = 5;
+
+/// The recent traffic between the replicas.
+#[derive(Debug, Default)]
+pub(super) struct Storms {
+    /// The traffic by sender and receiver.
+    links: BTreeMap<(usize, usize), Traffic>,
+    /// The time until which messages that a fault has held back may cause a burst.
+    burst_until_us: u64,
+}
+
+#[derive(Debug, Default)]
+struct Traffic {
+    /// The current period, counted from the start of the run.
+    period: u64,
+    /// The load in this period, and the part of it that requests justify.
+    load: u64,
+    justified: u64,
+    /// The number of periods before this one that were not calm.
+    earlier_periods: u64,
+    /// The messages of all these periods, and the arrival of the first.
+    count: u64,
+    since_us: u64,
+    /// The receiver's last index, commit index and snapshot.
+    log: [u64; 3],
+    /// The values that each field has had since the last calm period.
+    values: BTreeMap<String, RangeInclusive<u64>>,
+}
+
+impl Traffic {
+    fn exceeds(&self, load: u64) -> bool {
+        self.load > load + self.justified
+    }
+
+    /// Counts a message that has arrived.
+    fn note(&mut self, now_us: u64, text: &str, load: u64, [sender, receiver]: [View; 2]) {
+        let period = now_us / PERIOD_US;
+        let log = [receiver.last, receiver.commit, receiver.snapshot];
+        let is_heavy = self.exceeds(CALM_MAX);
+        let was_calm = period > self.period + u64::from(is_heavy);
+        // Reading the numbers of every message would slow down ordinary runs.
+        let has_moved = (is_heavy || self.earlier_periods > 0)
+            && self.has_moved(text, receiver.commit < sender.snapshot);
+        if log != self.log || was_calm || has_moved {
+            *self = Self {
+                period,
+                log,
+                since_us: now_us,
+                // An index that circles is no progress.
+                values: if has_moved {
+                    std::mem::take(&mut self.values)
+                } else {
+                    BTreeMap::new()
+                },
+                ..Self::default()
+            };
+        } else if period > self.period {
+            self.earlier_periods += 1;
+            (self.period, self.load, self.justified) = (period, 0, 0);
+        }
+        self.load += load;
+        self.count += 1;
+    }
+
+    /// True if a number is lower than before, like the index of a leader that steps back. A higher number may be a
+    /// message's id, so it counts only if it could be the offset in a snapshot.
+    fn has_moved(&mut self, text: &str, may_send_snapshot: bool) -> bool {
+        let mut has_moved = false;
+        for (name, value) in numbers(text) {
+            let seen = self.values.entry(name).or_insert(value..=value);
+            has_moved |= value < *seen.start() || may_send_snapshot && value > *seen.end();
+            *seen = value.min(*seen.start())..=value.max(*seen.end());
+        }
+        has_moved
+    }
+}
+
+impl Judge {
+    /// Counts a message that has reached a replica, and fails the run if it completes a storm.
+    pub(super) fn watch_storm(&mut self, packet: &Packet, in_flight: usize) {
+        let Some(Storms {
+            links,
+            burst_until_us,
+        }) = &mut self.seen.storms
+        else {
+            return;
+        };
+        let (from, to, now_us) = (packet.from, packet.to, self.now_us);
+        if now_us > packet.sent_us + 2 * PERIOD_US {
+            *burst_until_us = now_us + PERIODS_MIN * PERIOD_US;
+        }
+        if from >= self.nodes.len() {
+            for traffic in links.values_mut() {
+                traffic.justified += PER_REQUEST;
+            }
+            return;
+        }
+        let [sender, receiver] = [from, to].map(|node| self.recorder.checker.view(node));
+        // A leader's log stands still while it repairs another, so the replies prove nothing.
+        if from == to || receiver.role == Role::Leader {
+            return;
+        }
+        let traffic = links.entry((from, to)).or_default();
+        let load = 1 + u64::from(packet.is_reaction);
+        traffic.note(now_us, &packet.text, load, [sender, receiver]);
+        let explodes = traffic.exceeds(EXPLOSION_MIN)
+            && in_flight as u64 > EXPLOSION_MIN
+            && now_us > *burst_until_us;
+        if explodes || traffic.earlier_periods >= PERIODS_MIN {
+            let (count, length) = (traffic.count, Length(now_us - traffic.since_us));
+            let flood = sentence!(flood_storm, count, node = self.name(to), length);
+            let text = short(&packet.text);
+            let problem = Problem::Floods { flood, text };
+            self.blame(Kind::Form, from, problem, Cause::Flood);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Sends a message every `gap_us` for three seconds, and returns the time of the storm.
+    fn storm_us(gap_us: usize, snapshot: u64, index: impl Fn(u64) -> u64) -> Option<u64> {
+        let (mut traffic, receiver) = (Traffic::default(), View::default());
+        let sender = View {
+            snapshot,
+            ..receiver
+        };
+        (0..3_000_000).step_by(gap_us).find(|&us| {
+            let text = format!(r#"{{"after":{}}}"#, index(us));
+            traffic.note(us, &text, 1, [sender, receiver]);
+            traffic.earlier_periods >= PERIODS_MIN
+        })
+    }
+
+    #[test]
+    fn a_storm_needs_more_messages_than_one_timer_can_send() {
+        assert_eq!(storm_us(500, 0, |_| 7), Some(500_000));
+        assert_eq!(storm_us(1_000, 0, |_| 7), None);
+    }
+
+    #[test]
+    fn stepping_back_or_through_a_snapshot_is_progress_but_a_rising_id_is_not() {
+        assert_eq!(storm_us(500, 0, |us| 900 - us / 10_000), None);
+        assert_eq!(storm_us(500, 30, |us| us / 10_000), None);
+        assert_eq!(storm_us(500, 0, |us| us), Some(500_000));
+    }
+}
