@@ -69,26 +69,27 @@ struct CommandLine {
     command: Command,
 }
 
-// The help lists the subcommands in this order, the most used first. `help::topics` has their examples.
+// `help::groups` orders the subcommands in the help, and `help::topics` has their examples. A summary has room
+// for 64 characters.
 #[derive(Subcommand)]
 enum Command {
-    /// Run your own replicas as a cluster with faults, and check their answers.
+    /// Test your replicas, in any language, as a cluster with faults.
     Judge(judge::Options),
-    /// Run Go tests, such as those of MIT's labs, in virtual time.
+    /// Run a Go package's own tests, such as MIT's, in virtual time.
     GoTest(go_test::Options),
-    /// Write a starter in which to build your own Raft, stage by stage.
+    /// Write a starter in which to build your Raft, stage by stage.
     New(new::Options),
-    /// Run `judge` with Maelstrom's command line.
+    /// Run `judge` with the options of `maelstrom test`.
     Test(maelstrom::Options),
-    /// Read the logs of a run that happened elsewhere, and write a report.
+    /// Read the logs of a run from elsewhere, and write a report.
     Import(import::Options),
-    /// Simulate a scenario, a recording or a link, and print what happens.
+    /// Simulate a scenario, a story or a link, and print what happens.
     Run(run::Options),
     /// Check whether a history of operations is linearizable.
     Linearizable(linearizable::Options),
     /// List the shipped scenarios.
     Scenarios,
-    /// Grade the simulated Raft on test files of the networks course.
+    /// Run the networks course's test files with the simulated Raft.
     Course(course::Options),
     /// Grade the codes that students have handed in for an exercise.
     Grade(grade::Options),
@@ -98,19 +99,19 @@ enum Command {
     Story(story::Options),
     /// Check or draw all stories and tables in course notes.
     Notes(notes::Options),
-    /// Write a part of a simulated run as a diagram, a trace or a history.
+    /// Write a simulated run as a diagram, a trace or a history.
     Export(export::Options),
     /// Print a link that opens a scenario or a recording in the page.
     Link(link::Options),
-    /// Test the simulated Raft with random faults, one cluster for each seed.
+    /// Test the simulated Raft with random faults and many seeds.
     Swarm(swarm::Options),
     /// Replay a seed of `swarm` or a recording, and check it again.
     Replay(replay::Options),
-    /// Shrink a failing simulated run to a short scenario with the same failure.
+    /// Shrink a failing simulated run to a short scenario.
     Shrink(shrink::Options),
     /// List the bugs that can be switched on in the simulated Raft.
     Flaws(flaws::Options),
-    /// Print the script that completes commands and options in a shell.
+    /// Print a shell's script for completing commands and options.
     Completions(help::CompletionsOptions),
     /// Print the man page.
     Man,

@@ -1,5 +1,6 @@
 //! The help, the shell completions and the man page. All three are made from the same description of the arguments.
 
+mod groups;
 mod man;
 mod topics;
 
@@ -11,9 +12,8 @@ use clap_complete::Shell;
 
 use super::{CliError, CommandLine, Exit};
 
-/// The layout of the help, which puts the examples before the usage and the options.
-const TEMPLATE: &str =
-    "{about-with-newline}\n{before-help}{usage-heading} {usage}\n\n{all-args}{after-help}";
+/// The beginning of each help's layout, which puts the examples before the usage.
+const OPENING: &str = "{about-with-newline}\n{before-help}{usage-heading} {usage}\n\n";
 /// The maximum width of the help, in columns. Longer lines are hard to read, even in a wide terminal.
 const WIDTH_MAX: usize = 100;
 
@@ -25,7 +25,9 @@ pub(super) struct CompletionsOptions {
 
 /// Returns the description of all arguments, with the examples and explanations.
 pub(super) fn command() -> Command {
-    with_topic(CommandLine::command().max_term_width(WIDTH_MAX)).mut_subcommands(with_topic)
+    let program = with_topic(CommandLine::command().max_term_width(WIDTH_MAX));
+    let template = groups::template(&program);
+    program.help_template(template).mut_subcommands(with_topic)
 }
 
 fn with_topic(command: Command) -> Command {
@@ -42,7 +44,8 @@ fn with_topic(command: Command) -> Command {
         // There, `python3` usually opens the Microsoft Store.
         examples = examples.replace(" python3 ", " py ");
     }
-    let command = command.help_template(TEMPLATE).before_help(examples);
+    let template = format!("{OPENING}{{all-args}}{{after-help}}");
+    let command = command.help_template(template).before_help(examples);
     match topic.details {
         [] => command,
         details => command.after_long_help(details.join("\n\n")),

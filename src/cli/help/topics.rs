@@ -45,7 +45,6 @@ const TOPICS: &[Topic] = &[
             },
         ],
         details: &[
-            "`raftarium help COMMAND` explains a command and all its options.",
             "Exit status: 0 if the work is complete and every check passed; 1 if a check failed; 2 if a file or an \
              argument is bad, or the output could not be written; 3 if the result is undecided or incomplete; 141 if \
              the output pipe was closed before there was a verdict.",
@@ -242,7 +241,7 @@ const TOPICS: &[Topic] = &[
         name: "course",
         examples: &[
             Example {
-                purpose: "Grade the simulated replicas on the shipped test files",
+                purpose: "Measure the simulated replicas with the shipped test files",
                 command: "raftarium course --shipped",
             },
             Example {

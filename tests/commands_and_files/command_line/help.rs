@@ -12,8 +12,8 @@ fn help_in_80_columns(arguments: &[&str]) -> String {
 /// Returns the subcommands in the order of the help.
 fn subcommands() -> Vec<String> {
     let help = help_in_80_columns(&["--help"]);
-    let lines = help.lines().skip_while(|line| *line != "Commands:").skip(1);
-    let lines = lines.take_while(|line| !line.is_empty());
+    let lines = help.lines().skip_while(|line| !line.starts_with("Usage: "));
+    let lines = lines.take_while(|line| *line != "Options:");
     let names = lines.filter_map(|line| line.strip_prefix("  ")?.split(' ').next());
     let names = names.filter(|name| !["", "help"].contains(name));
     names.map(str::to_owned).collect()
