@@ -15,6 +15,7 @@ const readJson = (file) => JSON.parse(readFileSync(file, "utf8"));
 /**
  * @type {{
  *   exports: string[],
+ *   files: string[],
  *   bin: string[],
  *   attributes: string[],
  *   entries: Record<string, { values: string[], types: string[] }>,
@@ -38,6 +39,7 @@ export function checkPromisedExports(site, tsc, run) {
     const exists = bin[name] && existsSync(join(site, "node_modules/raftarium", bin[name]));
     assert.ok(exists, `the command ${name} is missing`);
   }
+  for (const name of PROMISED.files) assert.ok(existsSync(join(site, "node_modules/raftarium", name)), `${name} is missing`);
   checkPins(join(site, "node_modules/raftarium"));
 
   writeFileSync(join(site, "promised.mts"), program());

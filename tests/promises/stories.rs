@@ -1,5 +1,6 @@
 //! Stories, runs that were taken over from them, and a run with rules, as commit bc2af024 saved them. Each has a file
-//! and a link, and `printed.jsonl` has what that commit printed for both, except for sentences.
+//! and a link, and `printed.jsonl` has what that commit printed for both, except for sentences. Version 0.6.0
+//! saved the stories from `figure-11` on, and the folder `0.6.0`.
 
 use std::fs::read_to_string;
 
@@ -8,7 +9,7 @@ use raftarium::sim::scenario::Ruled;
 use raftarium::story;
 use serde_json::Value;
 
-use crate::program::{raftarium, stderr};
+use crate::program::{raftarium, raftarium_in, stderr};
 use crate::tables::covers;
 
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/promises/saved");
@@ -37,7 +38,7 @@ fn assert_prints(command: &str, file: &str, earlier: &Value) {
 #[test]
 fn stories_have_the_same_results_and_their_links_hold_the_whole_text() {
     let stories = saved_in("stories");
-    assert_eq!(stories.len(), 5);
+    assert_eq!(stories.len(), 11);
     for (path, printed) in stories {
         let [file, link] = ["txt", "link"].map(|extension| format!("{path}.{extension}"));
         assert_prints("story", &file, &printed);
@@ -65,5 +66,18 @@ fn runs_with_rules_replay_exactly_from_their_files_and_links() {
             (rules, run.interventions, shown)
         });
         assert_eq!(file, link, "{path}");
+    }
+}
+
+#[test]
+fn notes_exercises_with_rules_and_runs_of_stories_have_the_same_results() {
+    for line in include_str!("saved/0.6.0/commands.jsonl").lines() {
+        let saved: Value = serde_json::from_str(line).expect("it is JSON");
+        let command = saved["command"].as_str().expect("it has a command");
+        let arguments: Vec<&str> = command.split(' ').collect();
+        let output = raftarium_in(format!("{FOLDER}/0.6.0"), &arguments);
+        let printed = serde_json::from_slice(&output.stdout)
+            .unwrap_or_else(|_| panic!("{command}: {}", stderr(&output)));
+        assert!(covers(&printed, &saved["printed"]), "{line}\n{printed}");
     }
 }

@@ -148,3 +148,22 @@ fn paper_gets_a_picture_for_each_step_and_the_legend() {
         ["(1) The le", "(2) S1 res", "(3) An ent", "The legend"]
     );
 }
+
+#[test]
+fn the_hosts_settings_choose_the_script_and_the_answers() {
+    let block = json!({ "t": "CodeBlock", "c": [["", ["raft-logs"], []], TABLE] });
+    let meta = json!({ "raftarium-script": { "t": "MetaString", "c": "light.js" }, "raftarium-answers": { "t": "MetaBool", "c": true } });
+    let document = json!({ "meta": meta, "blocks": [block] });
+    let (_, output) = fed(command().arg("html").envs(OF_PANDOC), &document);
+    assert!(stdout(&output).contains("light.js"));
+
+    for answers in [false, true] {
+        let context = json!({ "renderer": "html", "config": { "preprocessor": { "raftarium": { "answers": answers } } } });
+        let book = json!({ "items": [{ "Chapter": { "path": "a.md", "content": table(TABLE) } }] });
+        let (_, output) = fed(
+            command().args(["notes", "--mdbook"]),
+            &json!([context, book]),
+        );
+        assert_eq!(stdout(&output).contains("can win"), answers);
+    }
+}
