@@ -23,8 +23,8 @@
 //!
 //! # Compatibility
 //!
-//! Every later version opens a link that an earlier version made, or reports that the link's scenario no
-//! longer ships. So the byte format (`wire`) assigns its own fixed numbers to everything, and
+//! Every later version opens a link that an earlier version made.
+//! So the byte format (`wire`) assigns its own fixed numbers to everything, and
 //! `tests/commands_and_files/links` keeps links of every version. The digests in a link show whether the run still
 //! behaves as it did originally: see [`Recording`].
 //!
