@@ -52,7 +52,7 @@ test("each failed test has its rule, its steps and its report, and no random run
   await expect(report.locator(".test")).toContainText(/earlier term.*Count only granted/s);
   await expect(report).not.toContainText("seed");
   await link(page, "Workbench").click();
-  await expect(page.locator(".cm-red")).toBeVisible();
+  await expect(page.locator(".cm-amber")).toBeVisible();
 });
 
 test("a crash in a test has its line, and each test has its sign", async ({ page }) => {

@@ -1,4 +1,4 @@
-/** The red line is the one that made the offending change, or else there is none. */
+/** The line that made the offending change is marked. It is red only if the run shows it to be wrong. */
 
 import type { Stage } from "../../src/base/text/stage-names.js";
 import { expect, test } from "../cluster.js";
@@ -14,8 +14,8 @@ function show(stage: Stage, claim: RegExp, right: string | RegExp, wrong: string
 
 test("an entry that is replaced in the middle of the log has its line and its row", async () => {
   const claim = /^Conflicting entries are replaced/;
-  const { red, step } = await show("repair", claim, /log\.splice\(.*/, "log[index] = entry;");
-  expect(red).toContain("log[index] = entry;");
+  const { marked, step } = await show("repair", claim, /log\.splice\(.*/, "log[index] = entry;");
+  expect(marked).toContain("log[index] = entry;");
   expect(textsIn(step, ".wrong").at(-1)).toMatch(/entry \d\s*term 1\s*term 2/);
 });
 
@@ -29,26 +29,26 @@ test("an early answer is blamed on the commit, unless nothing was committed", {
     "isMajority(copies)",
     "log[index].client || $&",
   );
-  expect(committed.red).toContain("++commit");
+  expect(committed.marked).toContain("++commit");
   const proposed = await show(
     "replication",
     claim,
     "propose({ client, command });",
     `$&\n${reply}`,
   );
-  expect(proposed.red).toBe(reply);
+  expect(proposed.marked).toBe(reply);
 });
 
 test("a malformed answer has its line, and no tick", async ({ page }) => {
   await open(page, "store", solution("store").replace('"read_ok"', '"write_ok"'));
   await page.getByRole("button", { name: /^A read returns the/ }).click();
-  await expect(page.locator(".cm-red")).toContainText("reply(from");
+  await expect(page.locator(".cm-amber")).toContainText("reply(from");
   await expect(page.locator("raft-workbench-cluster .card")).toContainText('✕ "write_ok"');
 });
 
 test("a misdirected answer has its line", async () => {
-  const { red } = await show("store", /^A read returns the/, "reply(from", 'reply("nowhere"');
-  expect(red).toContain('reply("nowhere"');
+  const { marked } = await show("store", /^A read returns the/, "reply(from", 'reply("nowhere"');
+  expect(marked).toContain('reply("nowhere"');
 });
 
 test("lost state is blamed on the save that lacks it, and not on one that has it", {
@@ -56,46 +56,71 @@ test("lost state is blamed on the save that lacks it, and not on one that has it
 }, async () => {
   const [claim, vote] = [/^A granted vote survives/, /vote = from;\s+persist\(\);/];
   const save = "disk.save({ term, vote: null, log });";
-  expect((await show("disk", claim, vote, `$&\n${save}`)).red).toBe(save);
-  expect((await show("disk", claim, vote, "persist();\nvote = from;")).red).toBe("vote = from;");
-  const { calls, step, red } = await show("disk", claim, "me = id;", "$& vote = null;");
+  expect((await show("disk", claim, vote, `$&\n${save}`)).marked).toBe(save);
+  expect((await show("disk", claim, vote, "persist();\nvote = from;")).marked).toBe("vote = from;");
+  const { calls, step, marked } = await show("disk", claim, "me = id;", "$& vote = null;");
   expect(textsIn(calls, "button")).toContain("onInit");
   expect(textsIn(step, ".about")[0]).toContain("Compare its disk");
-  expect(red).toBeUndefined();
+  expect(marked).toBeUndefined();
 });
 
 test("a test that fails for another reason does not quote its rule", async () => {
   const shown = await show("elections", /^A second candidate/, "votes.add(", "votes.push(");
-  expect(shown.red).toContain("votes.push(");
+  expect(shown.marked).toContain("votes.push(");
   expect(shown.verdict).toContain("Test: A second candidate");
   expect(shown.verdict).not.toContain("Rule:");
   expect(textsIn(shown.checklist, ".chosen")).toHaveLength(1);
   expect(textsIn(shown.checklist, "small")).toEqual([]);
 });
 
-test("of two answers in one step, the wrong one is red", { tag: "@all" }, async () => {
+test("of two answers in one step, the wrong one is marked", { tag: "@all" }, async () => {
   const refusal = 'reply(from, body, { type: "error", code: 11 });';
-  const { red } = await show("store", /^A read returns the/, "apply(body));", `$&\n${refusal}`);
-  expect(red).toBe(refusal);
+  const { marked } = await show("store", /^A read returns the/, "apply(body));", `$&\n${refusal}`);
+  expect(marked).toBe(refusal);
 });
 
 test("a forbidden vote or heartbeat is named, and has its line", { tag: "@all" }, async () => {
   const claim = /^A candidate of an earlier term gets no vote$/;
   const vote = await show("elections", claim, "body.term === term && ", "");
   expect(vote.heading).toBe("n5 voted for a candidate of an earlier term");
-  expect(vote.red).toBe("vote = from;");
+  expect(vote.marked).toBe("vote = from;");
   const heartbeat = await show(
     "elections",
     /^A deposed leader has an election timer/,
     /clearTimer\(timer\);\s+timer = (?=setTimer\(HEART)/,
     'if (role === "leader") clearTimer(timer);',
   );
-  expect(heartbeat.red).toContain('type: "append"');
+  expect(heartbeat.marked).toContain('type: "append"');
 });
 
 test("an error in an async helper that nobody awaits has its line", { tag: "@all" }, async () => {
   const [right, wrong] = ["function onVoted(from, body) {", "async $&\nvotes.push(from);"];
-  const { verdict, red } = await show("elections", /^A single replica/, right, wrong);
+  const { verdict, marked } = await show("elections", /^A single replica/, right, wrong);
   expect(verdict).toContain("TypeError");
-  expect(red).toContain("votes.push(");
+  expect(marked).toContain("votes.push(");
 });
+
+const SERVED = /^The leader logs, commits/;
+const LATE = /^A late AppendEntries removes no entry/;
+
+for (const [mistake, stage, claim, right, wrong, line] of [
+  ["a wrong majority", "replication", SERVED, "isMajority(copies)", "true", "++commit"],
+  ["an index that is never set", "repair", LATE, /match = Obj.*/, "", "match["],
+  ["a wrong condition", "repair", LATE, "termAt(index) !== entry.term", "entry", "log.splice("],
+  ["a lost declaration", "replication", SERVED, "let next, match;", "", "next ="],
+] as const) {
+  test(`${mistake} leaves the correct line at which it shows amber`, async () => {
+    const { marked, red } = await show(stage, claim, right, wrong);
+    expect([marked, red]).toEqual([expect.stringContaining(line), undefined]);
+  });
+}
+
+for (const [stage, claim, right, wrong] of [
+  ["replication", SERVED, "reply(client, command, result)", "send(client, result)"],
+  ["replication", SERVED, "isMajority(copies)", "isMajority(copys)"],
+  ["repair", LATE, /(?=\n.*let index = body)/, "\nlog.length = body.prev + 1;"],
+] as const) {
+  test(`the line with ${wrong.trim()} is red`, async () => {
+    expect((await show(stage, claim, right, wrong)).red).toContain(wrong.trim());
+  });
+}

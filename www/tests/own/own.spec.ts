@@ -133,7 +133,7 @@ for (const [name, verdict, tag] of [
     await expect(page.locator(".checklist .seed.chosen")).toContainText(
       await heading(page).innerText(),
     );
-    await expect(page.locator(".cm-red")).toBeInViewport();
+    await expect(page.locator(".cm-red, .cm-amber")).toBeInViewport();
   });
 }
 

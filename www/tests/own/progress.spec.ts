@@ -31,7 +31,7 @@ test("the rules, the starters' lines, the failed tests and the advice fit 1280 Ã
 
   await open(page, "elections", solution("elections").replace(" || !body.granted", ""));
   await run(page);
-  for (const part of [".verdict .check", ".verdict .test", ".cm-red", ".fold", ".random"]) {
+  for (const part of [".verdict .check", ".verdict .test", ".cm-amber", ".fold", ".random"]) {
     await expect(page.locator(part)).toBeInViewport({ ratio: 0.99 });
   }
   const passed = page.locator(".named.passed .choose").first();
@@ -53,7 +53,7 @@ test("a kept test that fails takes the tick, until it is removed", { tag: "@all"
   await button(page, "Write to n1").click();
   await expect(heading(page)).toContainText("write");
   await button(page, "Read from n1").click();
-  await expect(page.locator(".cm-red")).toContainText("reply(");
+  await expect(page.locator(".cm-amber")).toContainText("reply(");
   await button(page, "Keep as a test").click();
   await expect(tick).toHaveCount(0);
   await page.reload();

@@ -31,9 +31,9 @@ test("a failure opens at its line, the marks follow the steps, and a reload retu
 }) => {
   await open(page, "elections", VOTES_TWICE);
   await runTests(page);
-  const [red, step] = [page.locator(".cm-red"), page.locator("raft-workbench-step .step")];
-  await expect(red).toHaveText("vote = from;");
-  await expect(red).toHaveAttribute("data-note", 'vote "n2" → "n1"');
+  const [marked, step] = [page.locator(".cm-amber"), page.locator("raft-workbench-step .step")];
+  await expect(marked).toHaveText("vote = from;");
+  await expect(marked).toHaveAttribute("data-note", 'vote "n2" → "n1"');
   await expect(step).toContainText(
     /Received from n1.*"vote".*Sent to n1.*granted:\strue.*Saved nothing/s,
   );
@@ -44,7 +44,7 @@ test("a failure opens at its line, the marks follow the steps, and a reload retu
   for (const part of [
     ".goal",
     ".checklist .chosen",
-    ".cm-red",
+    ".cm-amber",
     ".wrong",
     "raft-workbench-cluster",
     ".transport",
@@ -55,7 +55,7 @@ test("a failure opens at its line, the marks follow the steps, and a reload retu
 
   await button(page, "Go to the step in which n1 sent it").click();
   await expect(page.locator(".cm-ran", { hasText: "function startElection" })).toBeInViewport();
-  await expect(red).toHaveCount(0);
+  await expect(marked).toHaveCount(0);
   await link(page, "Report").click();
   await expect(page.locator("raft-report")).toContainText("test one-vote");
   await page.reload();
@@ -71,7 +71,7 @@ test("a failure opens at its line, the marks follow the steps, and a reload retu
   await expect(step).toContainText("No rule is broken");
 });
 
-for (const [stage, claim, right, wrong, red] of [
+for (const [stage, claim, right, wrong, marked] of [
   [
     "disk",
     /^A granted vote survives/,
@@ -95,7 +95,9 @@ for (const [stage, claim, right, wrong, red] of [
   ],
 ] as const) {
   test(`the test ${claim.source.slice(1)} leads to its line`, async () => {
-    expect((await afterTest(solution(stage).replace(right, wrong), stage, claim)).red).toEqual(red);
+    expect((await afterTest(solution(stage).replace(right, wrong), stage, claim)).marked).toEqual(
+      marked,
+    );
   });
 }
 
@@ -107,7 +109,7 @@ test("code that notices the instruments keeps its run, and gets no false marks",
   };
   const random = await show(VOTES_TWICE.replace("return { term,", "Math.random(); return { term,"));
   expect(textsIn(random.calls, "button")).toContain("onVote");
-  expect(random.red).toBeUndefined();
+  expect(random.marked).toBeUndefined();
   const printed = await show(`${VOTES_TWICE}console.log(String(onVote).length);`);
   expect(textIn(printed.calls)).toContain("can’t be shown");
   expect(printed.ran?.size).toBe(0);
@@ -158,14 +160,14 @@ test("a rule that is broken in play leads to its line, and the kept test runs wi
   await act(page, /crashed/, "Restart");
   await expect(page.locator("raft-workbench-cluster .harm")).toContainText("Not on disk");
   await button(page, "Go to the step that made the change").click();
-  await expect(page.locator(".cm-red")).toHaveText("vote = from;");
+  await expect(page.locator(".cm-amber")).toHaveText("vote = from;");
   await button(page, "Keep as a test").click();
   await expect(page.locator(".kept.failed")).toHaveText(/Crash n\d, restart n\d/);
   await expect(page.locator(".kept")).toBeInViewport();
 
   const failure = await heading(page).innerText();
   await page.reload();
-  await expect(page.locator(".cm-red")).toHaveText("vote = from;");
+  await expect(page.locator(".cm-amber")).toHaveText("vote = from;");
   expect(await heading(page).innerText()).toBe(failure);
   await expect(page.locator(".kept.failed")).toHaveCount(1);
   await write(page, solution("disk"));
@@ -308,7 +310,7 @@ test("splitters move by pointer and keys, and a phone has tabs with Run in reach
   await page.setViewportSize({ width: 360, height: 640 });
   await page.emulateMedia({ colorScheme: "dark" });
   await page.getByRole("button", { name: /^A second candidate/ }).click();
-  await expect(page.locator(".cm-red")).toBeInViewport();
+  await expect(page.locator(".cm-amber")).toBeInViewport();
   expect(
     await page.locator(".cm-scroller").evaluate((code) => code.scrollWidth),
   ).toBeLessThanOrEqual(360);
@@ -327,7 +329,7 @@ test("a request without an answer opens at its commit, and blames no line", asyn
   const shown = await afterTest(code, "replication", /^The leader logs, commits/);
   expect(shown.heading).toContain("served no");
   expect(textsIn(shown.calls, "button")).toContain("commitUpTo");
-  expect(shown.red).toBeUndefined();
+  expect(shown.marked).toBeUndefined();
 });
 
 test("a kept test in the stored format runs, and says if an action is impossible", async ({

@@ -159,6 +159,7 @@ function formatOf(run: { [List in "nodes" | "clients" | "operations" | "messages
     steps: list(fields({ ...line, message: maybe(sent), index: maybe(whole), is_culprit: flag })),
     hints: maybe(list(text)),
     check: maybe(text),
+    causes: maybe(list(text)),
     node: maybe(unchecked<string | null>()),
     is_at_start: flag,
   });

@@ -57,10 +57,17 @@ async function after(
   const plain = { isPuzzle: false, isSolved: false, tick: undefined, hasPassedAll: false };
   const { title, body } = page.verdict({ workbench, ...plain });
   const rows = workbench.campaign?.results.checklist?.rows ?? [];
+  const textOf = (line: number | undefined) => line && code.split("\n")[line - 1]?.trim();
   return {
     step,
     heading: textsIn(step, "h2")[0],
-    red: marks?.red && code.split("\n")[marks.red - 1]?.trim(),
+    /** The red or amber line. */
+    marked: textOf(marks?.offending?.line),
+    red: marks?.offending?.isAtFault ? textOf(marks.offending.line) : undefined,
+    /** The line to which the editor scrolls. */
+    main: textOf(marks?.main),
+    marks,
+    recording: player.recording,
     ran: marks?.lines,
     calls: calls.render(),
     verdict: `${title}\n${textIn(body)}`,

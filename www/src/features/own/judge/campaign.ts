@@ -25,7 +25,7 @@ export interface Results {
   /**
    * The results of the finished seeds, from seed 1 up to the first that is still running. Later
    * results are held back, so that the outcome does not depend on which worker is faster. A plain
-   * failure needs neither more runs nor shrinking: it is a crash, or occurs at startup.
+   * failure needs neither more runs nor shrinking: it is a crash or a flood, or occurs at startup.
    */
   readonly tried: { seed: number; failure?: string; isPlain?: boolean; shrunk?: unknown }[];
   /** The number of runs that neither passed nor failed, such as those with too many answers to check. */
@@ -172,7 +172,8 @@ export class Campaign {
       const { run: json, crash, evidence } = this.#finished.get(seed) as RunResult;
       const run = json === undefined ? undefined : withCrash(JSON.parse(json), crash);
       const failure = run?.failure;
-      const isPlain = failure?.kind === "ended" || failure?.is_at_start === true;
+      const isFlood = failure?.causes?.includes("Flood") === true;
+      const isPlain = isFlood || failure?.kind === "ended" || failure?.is_at_start === true;
       this.#evidence.push(...(evidence ? [evidence] : []));
       results.tried.push(failure ? { seed, failure: failure.title, isPlain } : { seed });
       results.undecided += Number(!failure && run?.undecided === true);

@@ -49,6 +49,13 @@ export interface Blame {
   readonly receiver: string | null;
   readonly message: number | null;
   readonly harm: HarmKind | null;
+  /** The step that the failure's clue describes, and the entry if the clue is about one. */
+  readonly clue: {
+    readonly node: number;
+    readonly at_us: number;
+    readonly index: number | null;
+  } | null;
+  readonly lacks_reply_id: boolean;
 }
 
 export interface Replay {

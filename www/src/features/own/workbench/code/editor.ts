@@ -15,7 +15,7 @@ import { EditorView, highlightActiveLine, keymap, lineNumbers } from "@codemirro
 import { classHighlighter } from "@lezer/highlight";
 import words from "../../../../../../src/text/en/own.json" with { type: "json" };
 import { GIVEN } from "../task/reference.js";
-import { type Marks, mainLineOf, setMarks, stepMarks } from "./marks.js";
+import { type Marks, setMarks, stepMarks } from "./marks.js";
 
 const theme = EditorView.theme({
   "&": { height: "100%", fontSize: "var(--_code-size)" },
@@ -105,7 +105,7 @@ export class Editor {
   /** Marks the lines of a step, or clears the marks. If `scrolls`, it brings the main line into sight. */
   mark(marks: Marks | undefined, scrolls: boolean): void {
     this.#view.dispatch({ effects: setMarks.of(marks) });
-    this.#mainLine = marks && mainLineOf(marks);
+    this.#mainLine = marks?.main;
     if (scrolls) {
       this.showMarks();
     }

@@ -15,10 +15,18 @@ export interface Marks {
   readonly skipped: readonly { readonly from: number; readonly to: number }[];
   /** The texts at the ends of lines, by line number. */
   readonly notes: ReadonlyMap<number, string>;
-  /** The line that caused the failure. */
-  readonly red: number | undefined;
-  /** The lines whose calls led to the red one, innermost first. */
+  readonly offending: Offending | undefined;
+  /** The line to scroll to. */
+  readonly main: number | undefined;
+}
+
+/** The line at which a failure shows. */
+interface Offending {
+  readonly line: number;
+  /** The lines whose calls led to it, innermost first. */
   readonly callers: readonly number[];
+  /** True if the run shows that the line itself is wrong. It is then red, and otherwise amber. */
+  readonly isAtFault: boolean;
 }
 
 export const setMarks = StateEffect.define<Marks | undefined>();
@@ -37,9 +45,9 @@ const field = StateField.define<DecorationSet>({
 });
 
 class NumberMark extends GutterMarker {
-  constructor(isRed: boolean) {
+  constructor(classes: readonly string[]) {
     super();
-    this.elementClass = isRed ? "cm-ran-number cm-red-number" : "cm-ran-number";
+    this.elementClass = classes.map((name) => `${name}-number`).join(" ");
   }
 }
 
@@ -48,11 +56,13 @@ const numbers = gutterLineClass.compute([field], (state) => {
   const marks: Range<GutterMarker>[] = [];
   state.field(field).between(0, state.doc.length, (from, to, { spec }) => {
     if (from === to) {
-      marks.push(new NumberMark(spec.isRed).range(from));
+      marks.push(new NumberMark(spec.classes).range(from));
     }
   });
   return RangeSet.of(marks, true);
 });
+
+const AMBER = "light-dark(#7a4b00, #f0c15c)";
 
 const theme = EditorView.theme({
   // The continuation of a wrapped line is indented.
@@ -65,12 +75,16 @@ const theme = EditorView.theme({
     background: "light-dark(#f0eefb, #23253a)",
   },
   ".cm-content .cm-line.cm-ran.cm-red, .cm-red-number": { background: "var(--_danger-tint)" },
+  ".cm-content .cm-line.cm-ran.cm-amber, .cm-amber-number": {
+    background: "light-dark(#fff3cd, #352b0e)",
+  },
   ".cm-ran-number": {
     boxShadow: "inset 3px 0 var(--_accent)",
     color: "var(--_ink)",
     fontWeight: "700",
   },
   ".cm-red-number": { boxShadow: "inset 3px 0 var(--_danger)" },
+  ".cm-amber-number": { boxShadow: `inset 3px 0 ${AMBER}` },
   ".cm-skipped": { background: "var(--_ground)", borderRadius: "3px" },
   ".cm-line .cm-skipped, .cm-line .cm-skipped span": { color: "var(--_muted)" },
   "[data-note]::after": {
@@ -82,34 +96,24 @@ const theme = EditorView.theme({
     fontSize: "0.75rem",
     fontWeight: "700",
   },
+  ".cm-amber[data-note]::after": { content: '"◂ " attr(data-note)', color: AMBER },
   ".cm-red[data-note]::after": { content: '"✕ " attr(data-note)', color: "var(--_danger)" },
 });
 
 export const stepMarks = [field, numbers, theme];
 
-/** Returns the line to scroll to: the red one, the last that changed the state, or the middle of the longest stretch. */
-export function mainLineOf({ lines, notes, red }: Marks): number | undefined {
-  const around = (line: number) =>
-    [-4, -3, -2, -1, 1, 2, 3, 4].filter((by) => lines.has(line + by)).length;
-  return (
-    red ??
-    [...notes.keys()].at(-1) ??
-    [...lines].sort((one, other) => around(one) - around(other)).at(-1)
-  );
-}
-
-function decorations(doc: Text, { lines, skipped, notes, red }: Marks): DecorationSet {
+function decorations(doc: Text, { lines, skipped, notes, offending }: Marks): DecorationSet {
   const marked = [...new Set([...lines, ...notes.keys()])].filter(
     (line) => line >= 1 && line <= doc.lines,
   );
   const ranges: Range<Decoration>[] = marked.map((line) => {
     const note = notes.get(line);
     const attributes = note === undefined ? {} : { "data-note": note };
-    return Decoration.line({
-      class: line === red ? "cm-ran cm-red" : "cm-ran",
-      isRed: line === red,
-      attributes,
-    }).range(doc.line(line).from);
+    const colour = offending?.isAtFault ? "cm-red" : "cm-amber";
+    const classes = line === offending?.line ? ["cm-ran", colour] : ["cm-ran"];
+    return Decoration.line({ class: classes.join(" "), classes, attributes }).range(
+      doc.line(line).from,
+    );
   });
   for (const { from, to } of skipped.filter(({ to }) => to <= doc.length)) {
     ranges.push(

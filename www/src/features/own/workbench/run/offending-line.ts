@@ -1,6 +1,6 @@
 /**
  * Finds the statement that made the offending change, in the step that the judge blames. If the
- * trace does not single one out, there is no red line.
+ * trace does not single one out, no line is marked. The statement itself may be correct.
  */
 import words from "../../../../../../src/text/en/workbench.json" with { type: "json" };
 import { logAt } from "../../../report/model/log.js";
@@ -8,18 +8,25 @@ import type { Blame } from "../../judge/plan.js";
 import type { Change, Stack, Trace } from "../../trace/protocol.js";
 import type { Recording, Step } from "./recording.js";
 
-export interface RedLine {
+export interface OffendingLine {
   readonly stack: Stack;
   /** The text beside the line. The default describes the line's changes. */
   readonly note?: string;
 }
 
-export function redLineOf(recording: Recording, step: Step, trace: Trace): RedLine | undefined {
+export function offendingLineOf(
+  recording: Recording,
+  step: Step,
+  trace: Trace,
+): OffendingLine | undefined {
   const { blame } = recording.replay;
-  if (!blame || blame.offence === "stall") {
+  const changes = trace.isPartial ? [] : trace.changes;
+  if (blame?.clue?.index && step === recording.blamed) {
+    return changeOf(changes, { ...blame, field: "log", index: blame.clue.index, harm: null });
+  }
+  if (!blame || blame.offence === "stall" || step !== recording.offending) {
     return undefined;
   }
-  const changes = trace.isPartial ? [] : trace.changes;
   if (blame.offence === "answer" || blame.offence === "message") {
     // The code is right to answer once the entry counts as committed.
     const index = blame.harm === "no_majority" ? earlyCommitOf(recording, step) : undefined;
@@ -65,7 +72,7 @@ function sendOf(
   step: Step,
   { sends }: Trace,
   { receiver, message, offence }: Blame,
-): RedLine | undefined {
+): OffendingLine | undefined {
   const sent = sends.filter(({ to }) => to === receiver);
   const recorded = lanes
     .of(step.node)

@@ -31,7 +31,7 @@ export function workbenchSceneAt(recording: Recording, us: number, isPlaying: bo
 }
 
 /** Returns the card of the client that was heard of last, with its last request and the answer. */
-function cardAt({ run, lanes, plan, replay, blamed }: Recording, us: number): Card | undefined {
+function cardAt({ run, lanes, plan, replay, offending }: Recording, us: number): Card | undefined {
   const sent = run.messages.slice(
     0,
     countUntil(run.messages, us, ({ sent_us }) => sent_us),
@@ -41,7 +41,8 @@ function cardAt({ run, lanes, plan, replay, blamed }: Recording, us: number): Ca
     ({ from, to }) => Math.max(from, to) >= run.nodes.length && isClient(Math.max(from, to)),
   );
   // From a wrong answer on, the card is that of its client.
-  const isBlamed = replay.blame?.offence === "answer" && blamed !== undefined && us >= blamed.us;
+  const isBlamed =
+    replay.blame?.offence === "answer" && offending !== undefined && us >= offending.us;
   const wronged = isBlamed ? run.clients.indexOf(replay.blame?.receiver ?? "") : -1;
   const own =
     wronged > 0

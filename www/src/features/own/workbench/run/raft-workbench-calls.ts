@@ -40,18 +40,22 @@ export class WorkbenchCalls extends WorkbenchPart {
     if (!step || !traces || !this.#marks) {
       return html`<span class="keys">${ownWords.keys}</span>`;
     }
-    const { red, lines, callers } = this.#marks;
+    const { offending, lines } = this.#marks;
+    const callers = offending?.callers ?? [];
     const functions = traces.functionsOf(step).filter(({ name }) => name);
-    return html`${
-      red === undefined
-        ? nothing
-        : html`<button class="link red" aria-label=${say(ownWords.go_to_line, { line: red })} title=${words.red_line_about} @click=${() => this.editor?.goTo(red)}>${say(words.red_line, { line: red })}</button>`
-    }
+    return html`${offending && this.#offendingLink(offending)}
       ${callers.length > 0 ? html`<span>${words.called_from}</span>` : nothing}
-      ${callers.map((line) => html`<button class="link red" aria-label=${say(ownWords.called_from, { line })} @click=${() => this.editor?.goTo(line)}>${line}</button>`)}
+      ${callers.map((line) => html`<button class="link line" aria-label=${say(ownWords.called_from, { line })} @click=${() => this.editor?.goTo(line)}>${line}</button>`)}
       ${traces.has(step) && !traces.get(step) ? words.no_lines : html`<span><i></i>${say(words.ran_on, { node: `n${step.node + 1}` })}</span>`}
       ${functions.map(({ name, line }) => html`<button class="link" @click=${() => this.editor?.goTo(line)}>${name}</button>`)}
       ${traces.unreadLine && html`<span>${say(words.unread, { line: traces.unreadLine })}</span>`}
       <span class="unseen">${lines.size > 0 ? say(words.lines_ran, { lines: [...lines].join(", ") }) : nothing}</span>`;
+  }
+
+  #offendingLink({ line, isAtFault }: NonNullable<Marks["offending"]>) {
+    const go = () => this.editor?.goTo(line);
+    return isAtFault
+      ? html`<button class="link line red" aria-label=${say(ownWords.go_to_line, { line })} title=${words.red_line_about} @click=${go}>${say(words.red_line, { line })}</button>`
+      : html`<span>${words.shows_at}</span><button class="link line" aria-label=${say(ownWords.go_to_line, { line })} title=${words.amber_line_about} @click=${go}>${say(words.amber_line, { line })}</button>`;
   }
 }

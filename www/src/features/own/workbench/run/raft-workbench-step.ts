@@ -122,13 +122,23 @@ export class WorkbenchStep extends WorkbenchPart {
         : words.no_rule_broken;
     }
     if (!isFailing) {
-      return [words.before_failure, " ", this.#link(words.to_failure, blamed?.us ?? endUs)];
+      const isLater = blamed !== undefined && cursorUs > blamed.us;
+      return [
+        isLater ? words.after_failure : words.before_failure,
+        " ",
+        this.#link(words.to_failure, blamed?.us ?? endUs),
+      ];
     }
     const hasFaults =
       plan.stage === "replication" && plan.play?.actions.some(({ action }) => !("key" in action));
     const what = [withCode(sentence(failure.what)), " ", hasFaults ? `${words.beyond_stage} ` : ""];
     if (isCutShort) {
       return [what, step && words.no_details];
+    }
+    if (replay.blame?.clue && blamed && blamed.us < endUs) {
+      return step === blamed
+        ? [words.blamed_clue, " ", this.#link(words.to_noticed, endUs)]
+        : [what, this.#link(words.to_clue, blamed.us)];
     }
     if (loss?.place === "restart") {
       return [what, words.blamed_restart];

@@ -29,7 +29,9 @@ export class Recording {
   /** The time of the failure, or else of the run's end. */
   readonly endUs: number;
   readonly steps: readonly Step[];
-  /** The step at which a failure opens. */
+  /** The step that broke a rule or crashed, or with which the judge began to wait in vain. */
+  readonly offending: Step | undefined;
+  /** The step at which a failure opens: the one that its clue describes, or else the offending one. */
   readonly blamed: Step | undefined;
   /** The place at which state was lost, if the failure is a restart without it. */
   readonly loss: Loss<Step> | undefined;
@@ -49,7 +51,11 @@ export class Recording {
     const step = blame ? this.#stepOf(blame) : undefined;
     const since = this.steps.filter(({ node, us }) => node === step?.node && us >= step.us);
     this.loss = blame?.offence === "forgot" ? lossIn(since, this.lanes, blame) : undefined;
-    this.blamed = this.loss?.step ?? step;
+    this.offending = this.loss?.step ?? step;
+    const clue = blame?.clue;
+    const described =
+      clue && this.steps.find(({ node, us }) => node === clue.node && us >= clue.at_us);
+    this.blamed = described ?? this.offending;
     this.#removedUs = new Map(removed);
     this.playback = new Playback(this.lanes, {
       clients: run.clients.flatMap((name, at) =>
@@ -68,7 +74,7 @@ export class Recording {
   /** The time from which the failure is a fact. */
   get failedUs(): number {
     const offence = this.replay.blame?.offence;
-    const sinceUs = offence === "state" || offence === "message" ? this.blamed?.us : undefined;
+    const sinceUs = offence === "state" || offence === "message" ? this.offending?.us : undefined;
     return sinceUs ?? this.run.failure?.at_us ?? Number.POSITIVE_INFINITY;
   }
 

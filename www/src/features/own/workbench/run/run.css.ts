@@ -308,8 +308,10 @@ export const callsStyle = css`
     background: var(--_tint);
     vertical-align: middle;
   }
-  button.link.red {
+  button.link.line {
     min-width: 1.5rem;
+  }
+  button.link.red {
     color: var(--_danger);
   }
   .keys, .stale {

@@ -6,8 +6,10 @@ import { traceSteps } from "../../judge/workers.js";
 import { type Instrumented, instrument, type Probe } from "../../trace/instrument.js";
 import type { Trace } from "../../trace/protocol.js";
 import type { Marks } from "../code/marks.js";
+import { isAtFault, isCrashAtFault } from "./at-fault.js";
+import { lastLineOf } from "./last-line.js";
+import { offendingLineOf } from "./offending-line.js";
 import type { Recording, Step } from "./recording.js";
-import { redLineOf } from "./red-line.js";
 
 /** One job traces this many of a replica's steps before the wanted one, and as many after it. */
 const NEIGHBOURS = 30;
@@ -106,13 +108,20 @@ export class Traces {
       ({ stack: [probe = 0] }) => probes[probe]?.line ?? 1,
     );
     const notes = new Map([...changes].map(([line, ofLine]) => [line, noteOf(ofLine)]));
-    const { blamed, isCutShort } = this.#recording;
-    const offending = step === blamed && !isCutShort ? this.#offending(step) : undefined;
-    const [red, ...callers] = new Set(offending?.lines);
-    if (red && offending?.note) {
-      notes.set(red, offending.note);
+    const [found, trace] = [this.#offending(step), this.get(step)];
+    const [line, ...callers] = new Set(found?.lines);
+    const isClue = step === this.#recording.blamed && this.#recording.replay.blame?.clue;
+    const changed = isClue ? undefined : [...notes.keys()].at(-1);
+    if (line && found?.note) {
+      notes.set(line, found.note);
     }
-    return { lines, skipped: skipped.flatMap(({ range }) => range ?? []), notes, red, callers };
+    return {
+      lines,
+      skipped: skipped.flatMap(({ range }) => range ?? []),
+      notes,
+      offending: found && line ? { line, callers, isAtFault: found.isAtFault } : undefined,
+      main: line ?? changed ?? (trace && lastLineOf(this.#recording.code, probes, step, trace)),
+    };
   }
 
   #ran(step: Step): Probe[] {
@@ -120,13 +129,20 @@ export class Traces {
   }
 
   /** Returns the line that crashed, sent the wrong answer or changed the offending state, and its callers. */
-  #offending(step: Step): { lines: readonly number[]; note: string | undefined } {
-    const [{ crash }, trace] = [this.#recording.replay, this.get(step)];
-    if (crash) {
-      return { lines: crash.lines, note: crash.isUnclosed ? words.not_closed : words.stopped_here };
+  #offending(step: Step) {
+    const recording = this.#recording;
+    const [{ crash }, trace] = [recording.replay, this.get(step)];
+    if (recording.isCutShort) {
+      return undefined;
     }
-    const { stack = [], note } = (trace && redLineOf(this.#recording, step, trace)) ?? {};
-    return { lines: stack.flatMap((probe) => this.#instrumented.probes[probe]?.line ?? []), note };
+    if (crash && step === recording.offending) {
+      const note = crash.isUnclosed ? words.not_closed : words.stopped_here;
+      return { lines: crash.lines, note, isAtFault: isCrashAtFault(crash, recording.code) };
+    }
+    const { stack = [], note } = (trace && offendingLineOf(recording, step, trace)) ?? {};
+    const probes = stack.flatMap((probe) => this.#instrumented.probes[probe] ?? []);
+    const lines = probes.map(({ line }) => line);
+    return probes[0] && { lines, note, isAtFault: isAtFault(recording, probes[0]) };
   }
 }
 
