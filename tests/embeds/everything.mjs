@@ -72,7 +72,7 @@ export async function useEverything(frame) {
     await frame.getByRole("link", { name: "Your own Raft" }).click();
     await frame.getByRole("link", { name: "Go to the stages" }).click();
     await frame.getByRole("button", { name: "Run the tests" }).click();
-    await frame.locator(".cm-ran:not(.cm-red)").first().waitFor();
+    await frame.locator(".cm-ran:not(.cm-red, .cm-amber)").first().waitFor();
     const tab = frame.locator("raft-workbench").getByRole("button", { name: "Cluster", exact: true });
     if (await tab.isVisible()) await tab.click();
     await frame.locator("raft-workbench").getByRole("button", { name: "Play", exact: true }).click();

@@ -29,6 +29,14 @@ fn agreement() {
 }
 
 #[test]
+fn raftscope() {
+    let mut show = Show::of("raftscope");
+    let view = show.at(SECOND);
+    assert!(view.replicas.iter().all(|it| it.log.last_index.0 == 1));
+    assert_eq!(show.leaders(0, SECOND), [(ReplicaId(5), Term(2))]);
+}
+
+#[test]
 fn first_election() {
     let mut show = Show::of("first-election");
     let view = show.at(SECOND);
