@@ -70,8 +70,8 @@ impl Traffic {
         let is_heavy = self.exceeds(CALM_MAX);
         let was_calm = period > self.period + u64::from(is_heavy);
         // Reading the numbers of every message would slow down ordinary runs.
-        let has_moved = (is_heavy || self.earlier_periods > 0)
-            && self.has_moved(text, receiver.commit < sender.snapshot);
+        let has_moved =
+            (is_heavy || self.earlier_periods > 0) && self.has_moved(text, sender, receiver);
         if log != self.log || was_calm || has_moved {
             *self = Self {
                 period,
@@ -94,12 +94,14 @@ impl Traffic {
     }
 
     /// True if a number is lower than before, like the index of a leader that steps back. A higher number may be a
-    /// message's id, so it counts only if it could be the offset in a snapshot.
-    fn has_moved(&mut self, text: &str, may_send_snapshot: bool) -> bool {
+    /// message's id, so it counts only if it could be an index in the sender's log, or the offset in a snapshot.
+    fn has_moved(&mut self, text: &str, sender: View, receiver: View) -> bool {
+        let may_send_snapshot = receiver.commit < sender.snapshot;
         let mut has_moved = false;
         for (name, value) in numbers(text) {
+            let may_rise = value <= sender.last || may_send_snapshot && name != "msgid";
             let seen = self.values.entry(name).or_insert(value..=value);
-            has_moved |= value < *seen.start() || may_send_snapshot && value > *seen.end();
+            has_moved |= value < *seen.start() || may_rise && value > *seen.end();
             *seen = value.min(*seen.start())..=value.max(*seen.end());
         }
         has_moved
@@ -128,7 +130,13 @@ impl Judge {
         }
         let [sender, receiver] = [from, to].map(|node| self.recorder.checker.view(node));
         // A leader's log stands still while it repairs another, so the replies prove nothing.
-        if from == to || receiver.role == Role::Leader {
+        let is_reply = receiver.role == Role::Leader;
+        // A leader that a fault keeps from its majority may go on asking the followers that it has.
+        let is_cut_off = !self.faults.active.is_empty() || !self.control.links.is_empty();
+        let is_waiting =
+            sender.commit < sender.last || self.clients.iter().any(|it| it.open.is_some());
+        let is_level = (receiver.last, receiver.last_term) == (sender.last, sender.last_term);
+        if from == to || is_reply || is_cut_off && is_waiting && is_level {
             return;
         }
         let traffic = links.entry((from, to)).or_default();
@@ -156,6 +164,7 @@ mod tests {
         let (mut traffic, receiver) = (Traffic::default(), View::default());
         let sender = View {
             snapshot,
+            last: 300,
             ..receiver
         };
         (0..3_000_000).step_by(gap_us).find(|&us| {
@@ -172,9 +181,10 @@ mod tests {
     }
 
     #[test]
-    fn stepping_back_or_through_a_snapshot_is_progress_but_a_rising_id_is_not() {
+    fn stepping_through_a_log_or_a_snapshot_is_progress_but_a_rising_id_is_not() {
         assert_eq!(storm_us(500, 0, |us| 900 - us / 10_000), None);
-        assert_eq!(storm_us(500, 30, |us| us / 10_000), None);
+        assert_eq!(storm_us(500, 0, |us| us / 10_000), None);
+        assert_eq!(storm_us(500, 30, |us| 900 + us / 10_000), None);
         assert_eq!(storm_us(500, 0, |us| us), Some(500_000));
     }
 }

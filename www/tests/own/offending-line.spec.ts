@@ -107,6 +107,7 @@ for (const [mistake, stage, claim, right, wrong, line] of [
   ["a wrong majority", "replication", SERVED, "isMajority(copies)", "true", "++commit"],
   ["an index that is never set", "repair", LATE, /match = Obj.*/, "", "match["],
   ["a wrong condition", "repair", LATE, "termAt(index) !== entry.term", "entry", "log.splice("],
+  ["a misspelt declaration", "replication", SERVED, "const copies", "const copys", "(copies)"],
   ["a lost declaration", "replication", SERVED, "let next, match;", "", "next ="],
 ] as const) {
   test(`${mistake} leaves the correct line at which it shows amber`, async () => {
@@ -117,7 +118,6 @@ for (const [mistake, stage, claim, right, wrong, line] of [
 
 for (const [stage, claim, right, wrong] of [
   ["replication", SERVED, "reply(client, command, result)", "send(client, result)"],
-  ["replication", SERVED, "isMajority(copies)", "isMajority(copys)"],
   ["repair", LATE, /(?=\n.*let index = body)/, "\nlog.length = body.prev + 1;"],
 ] as const) {
   test(`the line with ${wrong.trim()} is red`, async () => {

@@ -91,6 +91,7 @@ fn stepped_down(timeline: &Timeline) -> Option<Origin> {
             .steps(lane)
             .rfind(|(before, _)| before.role != Role::Follower)?;
         let (node, at) = (timeline.name(lane), Seconds(after.at_us));
+        timeline.trigger(after)?;
         ((before.role, after.role) == (Role::Leader, Role::Follower))
             .then(|| Origin::new(lane, after.at_us, sentence!(idle_since, node, at)))
     })
@@ -113,7 +114,7 @@ fn deposed(timeline: &Timeline) -> Option<Origin> {
         .filter(|(_, end)| end.at_us > since_us)
         .max_by_key(|(won, _)| won.at_us)?;
     let (leader, node) = (timeline.name(won.node), timeline.name(end.node));
-    if timeline.trigger(end).is_some() {
+    if timeline.trigger(end).is_some() || timeline.restarts(end.node).any(|us| us > won.at_us) {
         return None;
     } else if end.node == won.node {
         let (at, length) = (Seconds(won.at_us), Length(end.at_us - won.at_us));
@@ -170,9 +171,11 @@ fn refused(timeline: &Timeline, leader: Moment, follower: Moment) -> Option<Orig
     }
     let (node, name) = (timeline.name(follower.node), timeline.name(leader.node));
     let first_us = first.message.sent_us;
-    // Before the stage `repair`, no message is lost, and so no refusal is needed.
+    // A leader begins after the log with which it was elected, so a follower with that log has nothing to refuse.
+    let mut own = timeline.moments[leader.node].iter();
+    let candidate = own.find(|state| state.term == leader.term)?;
     if timeline.run.stage < Some(Stage::Repair)
-        || timeline.at(leader.node, first_us).end == follower.end
+        || [candidate.end, timeline.at(leader.node, first_us).end].contains(&follower.end)
     {
         let at = Seconds(first_us);
         let text = sentence!(first_refusal, node, leader = name, at, count);
@@ -215,7 +218,9 @@ fn appended(timeline: &Timeline, leader: Moment, index: u64) -> Option<Moment> {
 
 /// Explains a follower that lacks an entry, although it refuses nothing.
 fn not_stored(timeline: &Timeline, leader: Moment, follower: Moment) -> Option<Origin> {
-    let index = shared(timeline, follower, leader) + 1;
+    // The entries in the leader's snapshot cannot be compared.
+    let compacted = follower.end.index.min(leader.snapshot);
+    let index = shared(timeline, follower, leader).max(compacted) + 1;
     let appended = appended(timeline, leader, index - 1)?;
     let mut sent = exchanged(timeline, leader, follower.node, follower);
     sent.retain(|arrival| arrival.message.sent_us >= appended.at_us);

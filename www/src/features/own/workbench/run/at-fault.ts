@@ -5,9 +5,8 @@
  * a wrong `i`. So a line is at fault only if no other line has supplied its values or its condition.
  */
 import { javascriptLanguage } from "@codemirror/lang-javascript";
-import type { Crash } from "../../judge/protocol.js";
 import type { Probe } from "../../trace/instrument.js";
-import type { Recording } from "./recording.js";
+import { bodyOf, type Recording } from "./recording.js";
 
 type Node = ReturnType<typeof javascriptLanguage.parser.parse>["topNode"];
 
@@ -15,20 +14,10 @@ type Node = ReturnType<typeof javascriptLanguage.parser.parse>["topNode"];
 const UNCHECKED = ["LogCut", "CommitLowered"];
 const STALE_READ = ["ReadWithoutMajority", "ReadBeforeApply"];
 
-/** True if the line fails whatever the values are. */
-export function isCrashAtFault({ kind, message }: Crash, code: string): boolean {
-  const name = /^ReferenceError: '?([\w$]+)'? is not defined/.exec(message)?.[1];
-  // A name that several lines use has more likely lost its declaration.
-  const uses = namesIn(javascriptLanguage.parser.parse(code).topNode, "VariableName").filter(
-    ({ from, to }) => code.slice(from, to) === name,
-  );
-  return kind === "syntax" || uses.length === 1;
-}
-
 /** True if the statement that made the offending change or answer is at fault. */
-export function isAtFault({ code, run, replay }: Recording, { range }: Probe): boolean {
+export function isAtFault({ code, run, replay, offending }: Recording, { range }: Probe): boolean {
   const { blame } = replay;
-  if (!range || !blame || blame.clue) {
+  if (!range || !offending || !blame || blame.clue) {
     return false;
   }
   if (blame.lacks_reply_id) {
@@ -37,14 +26,14 @@ export function isAtFault({ code, run, replay }: Recording, { range }: Probe): b
   const causes = run.failure?.causes ?? [];
   const own = blame.offence === "answer" ? STALE_READ : UNCHECKED;
   const isOwn = causes.length > 0 && causes.every((cause) => own.includes(cause));
-  return isOwn && actsOnMessageAlone(code, range.from);
+  return isOwn && actsOnMessageAlone(code, range.from, bodyOf({ text: offending.input }));
 }
 
 /**
- * True if the line of a statement reads a field of its function's parameter, but no local
- * variable, and is in no loop or branch that another line begins.
+ * True if the line of a statement reads a field of the message, but no local variable, and is in no
+ * loop or branch that another line begins. The conditions before it must be as direct.
  */
-function actsOnMessageAlone(code: string, at: number): boolean {
+function actsOnMessageAlone(code: string, at: number, message: object): boolean {
   const lineStart = code.lastIndexOf("\n", at) + 1;
   let statement = javascriptLanguage.parser.parse(code).resolveInner(at, 1);
   while (statement.parent && statement.parent.from >= lineStart) {
@@ -61,10 +50,23 @@ function actsOnMessageAlone(code: string, at: number): boolean {
   }
   const text = ({ from, to }: Node) => code.slice(from, to);
   const defined = (node: Node) => namesIn(node, "VariableDefinition").map(text);
+  const isLocal = (name: Node) => defined(body).includes(text(name));
+  const isParameter = (name: Node) => defined(parameters).includes(text(name));
+  const fieldOf = ({ parent, nextSibling }: Node) => {
+    const field = nextSibling?.name === "." && parent?.getChild("PropertyName");
+    return field ? text(field) : "";
+  };
   const used = namesIn(statement, "VariableName");
-  const isField = (name: Node) =>
-    defined(parameters).includes(text(name)) && name.nextSibling?.name === ".";
-  return used.some(isField) && !used.some((name) => defined(body).includes(text(name)));
+  const tested = body
+    .getChildren("IfStatement")
+    .filter(({ from }) => from <= at)
+    .flatMap((branch) => branch.getChildren("ParenthesizedExpression"))
+    .flatMap((condition) => namesIn(condition, "VariableName"));
+  return (
+    used.some((name) => isParameter(name) && fieldOf(name) in message) &&
+    ![...used, ...tested].some(isLocal) &&
+    tested.filter(isParameter).every(fieldOf)
+  );
 }
 
 function namesIn(node: Node, type: "VariableName" | "VariableDefinition"): Node[] {

@@ -6,7 +6,7 @@ import { traceSteps } from "../../judge/workers.js";
 import { type Instrumented, instrument, type Probe } from "../../trace/instrument.js";
 import type { Trace } from "../../trace/protocol.js";
 import type { Marks } from "../code/marks.js";
-import { isAtFault, isCrashAtFault } from "./at-fault.js";
+import { isAtFault } from "./at-fault.js";
 import { lastLineOf } from "./last-line.js";
 import { offendingLineOf } from "./offending-line.js";
 import type { Recording, Step } from "./recording.js";
@@ -137,7 +137,8 @@ export class Traces {
     }
     if (crash && step === recording.offending) {
       const note = crash.isUnclosed ? words.not_closed : words.stopped_here;
-      return { lines: crash.lines, note, isAtFault: isCrashAtFault(crash, recording.code) };
+      // Even a syntax error or an unknown name may be the fault of an earlier line.
+      return { lines: crash.lines, note, isAtFault: crash.isUnclosed === true };
     }
     const { stack = [], note } = (trace && offendingLineOf(recording, step, trace)) ?? {};
     const probes = stack.flatMap((probe) => this.#instrumented.probes[probe] ?? []);
