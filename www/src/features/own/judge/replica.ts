@@ -218,7 +218,7 @@ export class Replicas {
   }
 
   /** Gives instrumented code an earlier input. With options for `tracer.js`, also returns a `Trace` as JSON. */
-  repeat({ node, input, disk }: Exchange, options: { watchesState: boolean } | undefined) {
+  repeat({ node, input, disk }: Exchange, options: object | undefined) {
     const output = this.#answer(node, input, disk, true, options);
     return {
       output,

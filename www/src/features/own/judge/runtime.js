@@ -49,7 +49,7 @@
     send(dest, { ...body, in_reply_to: request.msg_id });
   }
 
-  function textOf(value) {
+  function jsonOf(value) {
     if (typeof value !== "object" || value instanceof Error) return String(value);
     try {
       return stringify(value, (_, it) => (it instanceof Map || it instanceof Set ? [...it] : it));
@@ -59,8 +59,109 @@
   }
 
   function log(...values) {
-    const text = values.map(textOf).join(" ").slice(0, LINE_LENGTH_MAX);
+    // Code may print its own state reports, which the judge reads as JSON.
+    const isReport = values.length === 1 && isObject(values[0]) && own(values[0], "raft");
+    const text = values
+      .map(isReport ? jsonOf : textOf)
+      .join(" ")
+      .slice(0, LINE_LENGTH_MAX);
     for (const line of text.split("\n")) emit(`#${line}`);
+  }
+
+  // Values as text
+
+  const VALUE_LENGTH_MAX = 1500;
+  const DEPTH_MAX = 6;
+  /** An object shows this many fields even if the first has used up the room. */
+  const FIELDS_MIN = 12;
+  /** Only arrays up to this length are searched for named fields, which takes a pass over them. */
+  const SEARCHED_MAX = 100;
+  const PLAIN_KEY = /^[\w$]+$/;
+  const { getOwnPropertyDescriptor, getPrototypeOf, keys } = Object;
+
+  const own = (object, key) => object && getOwnPropertyDescriptor(object, key)?.value;
+  const textOf = (value) => (typeof value === "string" ? value : inspect(value, VALUE_LENGTH_MAX));
+
+  /** Writes any value in about `room` characters. It calls no getter, `toJSON` or `toString` of the value. */
+  function inspect(value, room, outer = []) {
+    if (typeof value === "string") {
+      const length = Math.max(room, 40);
+      return value.length > length ? `${stringify(value.slice(0, length))}…` : stringify(value);
+    }
+    if (typeof value === "bigint") return `${value}n`;
+    if (typeof value === "function") return `[Function ${own(value, "name") || "(anonymous)"}]`;
+    if (typeof value !== "object" || value === null)
+      return Object.is(value, -0) ? "-0" : String(value);
+    if (outer.includes(value)) return "[Circular]";
+    try {
+      return objectText(value, outer.length < DEPTH_MAX ? room : 0, [...outer, value]);
+    } catch {
+      // A proxy may throw, and printing must not end the replica.
+      return "[unreadable]";
+    }
+  }
+
+  function objectText(object, room, outer) {
+    const braced = (texts) => (texts.length > 0 ? `{ ${texts.join(", ")} }` : "{}");
+    const prototype = getPrototypeOf(object);
+    if (prototype === Object.prototype || prototype === null)
+      return braced(fieldTexts(object, keys(object), room, outer));
+    const kind = own(own(prototype, "constructor"), "name") || "Object";
+    if (Array.isArray(object) || ArrayBuffer.isView(object)) {
+      const items = lastTexts(object.length, room, (at, left) =>
+        fieldText(object, at, left, outer),
+      );
+      const names =
+        object.length > SEARCHED_MAX
+          ? []
+          : keys(object).filter((key) => !(key >= 0 && key % 1 === 0));
+      return `[${[...items, ...fieldTexts(object, names, room, outer)].join(", ")}]`;
+    }
+    if (object instanceof Map || object instanceof Set) {
+      const isMap = object instanceof Map;
+      const entries = [...(isMap ? Map : Set).prototype.entries.call(object)];
+      const entryText = (at, left) =>
+        entries[at]
+          .slice(isMap ? 0 : 1)
+          .map((part) => inspect(part, left, outer))
+          .join(" => ");
+      return `${kind} ${braced(lastTexts(entries.length, room, entryText))}`;
+    }
+    if (object instanceof RealDate) return `Date(${RealDate.prototype.getTime.call(object)})`;
+    if (prototype === RegExp.prototype) return `/${object.source}/${object.flags}`;
+    const fields = fieldTexts(object, keys(object), room, outer);
+    if (!(object instanceof Error)) return `${kind} ${braced(fields)}`;
+    const error = `${kind}(${inspect(own(object, "message") ?? "", room, outer)})`;
+    return fields.length > 0 ? `${error} ${braced(fields)}` : error;
+  }
+
+  function fieldText(object, key, room, outer) {
+    const field = getOwnPropertyDescriptor(object, key);
+    if (!field) return "<empty>";
+    return field.get ? "[Getter]" : inspect(field.value, room, outer);
+  }
+
+  function fieldTexts(object, names, room, outer) {
+    const texts = [];
+    let left = room;
+    for (const name of names) {
+      if (room <= 0 || (left <= 0 && texts.length >= FIELDS_MIN))
+        return [...texts, `…${names.length - texts.length} more`];
+      const text = `${PLAIN_KEY.test(name) ? name : stringify(name)}: ${fieldText(object, name, left, outer)}`;
+      texts.push(text);
+      left -= text.length + 2;
+    }
+    return texts;
+  }
+
+  /** Writes as many items as fit, from the end, since a log's newest entries matter most. */
+  function lastTexts(count, room, textAt) {
+    const texts = [];
+    for (let left = room; left > 0 && texts.length < count; left -= texts.at(-1).length + 2) {
+      texts.push(textAt(count - 1 - texts.length, left));
+    }
+    if (texts.length < count) texts.push(`…${count - texts.length} more`);
+    return texts.reverse();
   }
 
   // Time and random numbers
@@ -159,6 +260,8 @@
 
   // State reports
 
+  /** The last result of `onShow`. */
+  let report = {};
   let shown = {};
   let shownLog;
   /** The fields `snapshot` and `snapshot_term` that were reported last. */
@@ -169,7 +272,7 @@
     if (command?.type === "read") return `read k${command.key}`;
     if (command?.type === "write") return `k${command.key}=${command.value}`;
     if (command?.type === "cas") return `k${command.key}=${command.from}→${command.to}`;
-    return command === undefined || command === null ? undefined : textOf(command);
+    return command === undefined || command === null ? undefined : jsonOf(command);
   }
 
   function needCount(name, value) {
@@ -219,6 +322,7 @@
   function show() {
     const state = onShow();
     need(isObject(state), "onShow() must return an object: { term, role, vote, commit, log }");
+    report = state;
     const { term, vote, commit } = state;
     const role = state.role?.toLowerCase?.() ?? state.role;
     const change = changeOf(state);
@@ -327,6 +431,8 @@
       return text;
     },
     noteRejection,
+    inspect,
+    report: () => report,
     lastWords: () => said.filter((line) => line[0] === "#").join("\n"),
     keeps: () => (saved === undefined ? "" : "yes"),
     /** Returns "yes" if the replica has saved since the last call. */

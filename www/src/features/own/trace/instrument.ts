@@ -19,6 +19,7 @@ const FUNCTIONS = [
 ];
 /** An anonymous function or class takes the name of its variable, unless it is wrapped in a call. */
 const NAMED_BY_PLACE = ["FunctionExpression", "ArrowFunction", "ClassExpression"];
+const PATTERNS = ["ArrayPattern", "ObjectPattern", "PatternProperty"];
 const STATEMENT_LISTS = ["Script", "Block", "SwitchBody"];
 const BRANCHING = ["IfStatement", "WhileStatement", "DoStatement", "SwitchStatement"];
 const SIMPLE = ["ExpressionStatement", "ReturnStatement", "ThrowStatement", "VariableDeclaration"];
@@ -47,6 +48,8 @@ export interface Instrumented {
   readonly code: string;
   /** The probes. The inserted calls name each by its index. */
   readonly probes: readonly Probe[];
+  /** The names of the top-level variables. */
+  readonly variables: readonly string[];
   /** The first line that the parser can't read, although it may be valid. */
   readonly unreadLine: number | undefined;
 }
@@ -67,7 +70,11 @@ class Rewriter {
     this.#text = text;
     const source = text.toString();
     let unreadLine: number | undefined;
+    const variables: Node[] = [];
     for (const statement of childrenOf(javascriptLanguage.parser.parse(source).topNode)) {
+      if (statement.name === "VariableDeclaration") {
+        variables.push(...declaredIn(statement));
+      }
       const error = find(statement, ({ type }) => type.isError);
       if (error) {
         unreadLine ??= text.lineAt(error.from).number;
@@ -82,6 +89,7 @@ class Rewriter {
     this.result = {
       code: pieces.join("") + source.slice(sorted.at(-1)?.at),
       unreadLine,
+      variables: variables.map(({ from, to }) => source.slice(from, to)),
       probes: this.#probes,
     };
   }
@@ -138,6 +146,17 @@ function isNamedByPlace(node: Node): boolean {
   return node.name === "ParenthesizedExpression"
     ? childrenOf(node).some(isNamedByPlace)
     : NAMED_BY_PLACE.includes(node.name);
+}
+
+/** Returns the names that a declaration or a pattern binds. */
+function declaredIn(node: Node): Node[] {
+  return childrenOf(node).flatMap((child) => {
+    const isShorthand = child.name === "PropertyName" && !node.getChild(":");
+    if (child.name === "VariableDefinition" || isShorthand) {
+      return [child];
+    }
+    return PATTERNS.includes(child.name) ? declaredIn(child) : [];
+  });
 }
 
 function childrenOf(node: Node): Node[] {

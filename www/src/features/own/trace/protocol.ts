@@ -18,6 +18,8 @@ export interface Exchange {
 export interface TraceRequest {
   /** The instrumented code. */
   readonly code: string;
+  /** The names of its top-level variables. */
+  readonly variables: readonly string[];
   /** The exchanges of one replica, from one of its starts on. */
   readonly exchanges: readonly Exchange[];
   /** The number of exchanges at the beginning that need no trace. */
@@ -37,6 +39,12 @@ export interface Change {
   readonly entries?: readonly [first: number, last: number];
 }
 
+/** The top-level variables, and the fields of `onShow` that the judge does not read. */
+export type Values = Record<
+  "variables" | "extras",
+  readonly (readonly [name: string, text: string])[]
+>;
+
 /** The record of what the code did with one input. A probe is an index into the code's probes. */
 export interface Trace {
   /** The probes that ran, in the order of their first execution. */
@@ -48,7 +56,14 @@ export interface Trace {
   readonly sends: readonly { stack: Stack; to: string }[];
   /** The last call of `disk.save`, and the number of changes before it. */
   readonly lastSave?: { readonly stack: Stack; readonly changeCount: number };
+  readonly before: Values;
+  readonly after: Values;
   readonly timersMs: readonly number[];
   /** The beginning of the JSON that was saved last, if the handler saved anything. */
   readonly saved?: string;
+}
+
+/** True if the replica's code crashed, so that it reported no state afterwards. */
+export function hasEnded({ output }: Pick<Exchange, "output">): boolean {
+  return output.endsWith("\n!");
 }

@@ -8,6 +8,12 @@
   const ENTRIES_PER_LOOK = 200;
   const CALLERS_MAX = 4;
   const SAVED_LENGTH_MAX = 20000;
+  const VALUE_LENGTH_MAX = 200;
+  /** An object is split into rows down to this depth, unless it has more fields or the table has more rows. */
+  const SPLIT = { depth: 2, fields: 40, rows: 80 };
+  /** An object of plain values, such as one for each replica, stays in one row up to this size. */
+  const ROW_FIELDS_MAX = 9;
+  const REPORTED = ["term", "role", "vote", "commit", "log", "snapshot", "snapshotTerm"];
 
   /** The record of the current input. It is undefined while nothing is recorded. */
   let trace;
@@ -16,6 +22,10 @@
   let current = [];
   let state;
   let looksLeft = 0;
+  /** The name of each top-level variable, with a function that reads it. */
+  let readers;
+  /** The values after the last recorded input. */
+  let values;
 
   /** Calls `read` without recording it. In the middle of a handler it may throw. */
   function unrecorded(read) {
@@ -127,12 +137,57 @@
     trace.lastSave = { stack: current, changeCount: trace.changes.length };
   });
 
+  /** Returns the names and descriptors of an object's fields. */
+  const fieldsOf = (object) =>
+    Object.keys(object).map((key) => [key, Object.getOwnPropertyDescriptor(object, key)]);
+  const isObject = (value) => typeof value === "object" && value !== null;
+
+  /** Adds a value's row. Many programs keep their whole state in one object, so its fields get rows too. */
+  function addRows(rows, name, { value, get }, outer) {
+    if (typeof value === "function") return;
+    const maySplit =
+      isObject(value) &&
+      !(Symbol.iterator in value || value instanceof Error || outer.includes(value)) &&
+      outer.length < SPLIT.depth &&
+      rows.length < SPLIT.rows &&
+      Object.keys(value).length <= SPLIT.fields;
+    const fields = maySplit ? fieldsOf(value) : [];
+    if (fields.length > ROW_FIELDS_MAX || fields.some(([, field]) => isObject(field.value))) {
+      rows.push([name, "{…}"]);
+      for (const [key, field] of fields) addRows(rows, `${name}.${key}`, field, [...outer, value]);
+    } else {
+      rows.push([name, get ? "[Getter]" : runtime.inspect(value, VALUE_LENGTH_MAX, outer)]);
+    }
+  }
+
+  function readValues() {
+    const [variables, extras] = [[], []];
+    // A variable whose declaration has not run yet throws, and gets no row.
+    for (const [name, read] of readers)
+      unrecorded(() => addRows(variables, name, { value: read() }, []));
+    unrecorded(() => {
+      for (const [name, field] of fieldsOf(runtime.report())) {
+        if (!REPORTED.includes(name)) addRows(extras, name, field, []);
+      }
+    });
+    return { variables, extras };
+  }
+
   return {
     ...runtime,
     /** Records the next input. With `watchesState`, it calls `onShow` between the statements. */
     record(text) {
-      trace = { ran: new Set(), changes: [], sends: [], timersMs: [] };
-      [current, state, looksLeft] = [[], undefined, parse(text).watchesState ? LOOKS_MAX : 0];
+      const { watchesState, variables = [] } = parse(text);
+      // Variables of `let` and `const` are no fields of the global object, so only code can read them.
+      readers ??= variables.map((name) => [name, unrecorded(() => new Function(`return ${name}`))]);
+      trace = {
+        ran: new Set(),
+        changes: [],
+        sends: [],
+        timersMs: [],
+        before: values ?? readValues(),
+      };
+      [current, state, looksLeft] = [[], undefined, watchesState ? LOOKS_MAX : 0];
     },
     finish() {
       // The state report that follows each input is no part of the handler.
@@ -142,7 +197,13 @@
     recorded() {
       const { ran, ...rest } = trace ?? finished;
       const text = rest.lastSave && unrecorded(runtime.disk);
-      return stringify({ ...rest, ran: [...ran], saved: text?.slice(0, SAVED_LENGTH_MAX) });
+      values = readValues();
+      return stringify({
+        ...rest,
+        after: values,
+        ran: [...ran],
+        saved: text?.slice(0, SAVED_LENGTH_MAX),
+      });
     },
   };
 };

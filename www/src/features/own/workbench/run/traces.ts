@@ -77,7 +77,12 @@ export class Traces {
     this.#isFetching = true;
     // If the worker fails, the step says that it has no lines.
     const traces = await traceSteps(
-      { code: this.#instrumented.code, exchanges, skipped },
+      {
+        code: this.#instrumented.code,
+        variables: this.#instrumented.variables,
+        exchanges,
+        skipped,
+      },
       this.#stop.signal,
     ).catch(() => []);
     this.#isFetching = false;
