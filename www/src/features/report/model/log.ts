@@ -40,7 +40,9 @@ export class Log {
  */
 export function logAt(lanes: Lanes, node: number, us: number): Log | undefined {
   const { states } = lanes.of(node);
-  if (!lanes.stateAt(node, us) || !states.some(({ log }) => log)) {
+  // A log that stays empty has no change. The judge's replicas run one program, so all report alike.
+  const isReported = lanes.isJudged ? lanes.reports.logs : states.some(({ log }) => log);
+  if (!lanes.stateAt(node, us) || !isReported) {
     return undefined;
   }
   return replay(states, us);
