@@ -35,7 +35,9 @@ export async function useEverything(frame) {
     await cluster.getByRole("menu").getByRole("menuitem").first().waitFor();
     await cluster.getByRole("menu").press("Escape");
   }
-  const tools = (await cluster.evaluate((element) => element.instruments)) ? ["Search", "Rules"] : [];
+  const tools = (await cluster.evaluate((element) => element.instruments))
+    ? ["Search", "Rules"]
+    : [];
   for (const tab of ["Story", "Why?", "Table", "Settings", "Legend", ...tools]) {
     await showTab(cluster, tab);
     await isFilled(cluster.getByRole("tabpanel"));
@@ -73,14 +75,22 @@ export async function useEverything(frame) {
     await frame.getByRole("link", { name: "Go to the stages" }).click();
     await frame.getByRole("button", { name: "Run the tests" }).click();
     await frame.locator(".cm-ran:not(.cm-red)").first().waitFor();
-    const tab = frame.locator("raft-workbench").getByRole("button", { name: "Cluster", exact: true });
+    const tab = frame
+      .locator("raft-workbench")
+      .getByRole("button", { name: "Cluster", exact: true });
     if (await tab.isVisible()) await tab.click();
-    await frame.locator("raft-workbench").getByRole("button", { name: "Play", exact: true }).click();
+    await frame
+      .locator("raft-workbench")
+      .getByRole("button", { name: "By hand", exact: true })
+      .click();
     await frame.locator("raft-workbench").getByRole("button", { name: "Pause" }).waitFor();
     await frame.getByLabel("Settings of the page").click();
     await frame.getByRole("link", { name: "CS3700's test files" }).click();
     await course.getByRole("button", { name: "Run the built-in files" }).click();
-    await course.getByRole("button", { name: /^Watch / }).first().waitFor();
+    await course
+      .getByRole("button", { name: /^Watch / })
+      .first()
+      .waitFor();
     await frame.getByRole("link", { name: "For teachers" }).first().click();
     await isFilled(frame.locator("raft-teachers"));
     await frame.locator("raft-teachers").getByRole("link", { name: "Write a story" }).click();

@@ -5,7 +5,7 @@ import { STAGES } from "../../src/base/text/stage-names.js";
 import { violations } from "../access/axe.js";
 import { expect, test } from "../cluster.js";
 import { textsIn } from "../rendered.js";
-import { afterRun } from "./model/bench.js";
+import { afterRun, page as model } from "./model/bench.js";
 import { button, link, read, run, solution, turnTo, write } from "./workbench.js";
 
 const ELECTIONS = read("../../src/features/own/stages/elections.js");
@@ -37,7 +37,7 @@ test("each failed test has its rule, its steps and its report, and no random run
   await write(page, ELECTIONS.replace(" || body.term !== term || !body.granted", ""));
   const verdict = await run(page);
   expect(verdict).toMatch(
-    /Test: A refusal is not counted.*Rule: Count only granted.*n1 times out/s,
+    /Test: A refusal is not counted.*Requirement: Count only granted.*n1 times out/s,
   );
   expect(verdict).not.toMatch(/runs? failed|--[a-z]/);
   expect(await violations(page)).toEqual([]);
@@ -61,7 +61,9 @@ test("a crash in a test has its line, and each test has its sign", async ({ page
   await page.locator(".named.waiting").first().waitFor();
   expect(await run(page)).toMatch(/Line 18: .*"read".*Test: A read returns/s);
   expect(await signs(page)).toMatch(/^✓✗––✗–/);
-  await expect(page.locator(".checklist")).toContainText("Not reached: another rule broke first");
+  await expect(page.locator(".checklist")).toContainText(
+    "Not reached: another rule broke first (n1 threw an error)",
+  );
 });
 
 test("an endless loop or a syntax error ends the tests", { tag: "@all" }, async () => {
@@ -73,6 +75,26 @@ test("an endless loop or a syntax error ends the tests", { tag: "@all" }, async 
   expect(loop.signs).toMatch(/^✓✗–{4,}$/);
 
   const syntax = await afterRun("\nlet let;", "store");
-  expect(syntax.verdict).toMatch(/Line 2: SyntaxError(?!.*Rule:)/s);
+  expect(syntax.verdict).toMatch(/Line 2: SyntaxError(?!.*Requirement:)/s);
   expect(syntax.signs).toMatch(/^✗–{5,}$/);
+});
+
+test("a new run closes the old verdict, and opens its first failure before the last test", async () => {
+  const workbench = new model.Workbench(() => undefined);
+  const settings = { stage: "store", nodes: 1, runs: 0, faults: [] } as const;
+  workbench.use("let let;", settings);
+  await workbench.run("let let;", settings);
+  expect(workbench.player.failure?.title).toBe("The code has a syntax error");
+
+  const code = read("../../src/features/own/replicas/skeleton.js");
+  const finished: unknown[] = [];
+  workbench.use(code, settings);
+  const running = workbench.run(code, settings, (show) => {
+    finished.push(workbench.campaign?.results.checklist?.rows.map(({ status }) => status));
+    return show();
+  });
+  expect(workbench.player.failure).toBeUndefined();
+  await running;
+  expect(finished).toEqual([["passed", "failed"]]);
+  expect(workbench.player.failure?.title).toBe("n1 threw an error");
 });

@@ -6,8 +6,10 @@ import { expect, test } from "../cluster.js";
 import {
   act,
   button,
+  editor,
   heading,
   link,
+  menu,
   open,
   read,
   run,
@@ -50,9 +52,9 @@ test("a kept test that fails takes the tick, until it is removed", { tag: "@all"
   await expect(tick).toBeVisible();
   await startPaused(page);
   await page.getByRole("spinbutton", { name: "Value" }).fill("987655");
-  await button(page, "Write to n1").click();
+  await button(page, "Put to n1").click();
   await expect(heading(page)).toContainText("write");
-  await button(page, "Read from n1").click();
+  await button(page, "Get from n1").click();
   await expect(page.locator(".cm-red")).toContainText("reply(");
   await button(page, "Keep as a test").click();
   await expect(tick).toHaveCount(0);
@@ -65,7 +67,7 @@ test("a kept test that fails takes the tick, until it is removed", { tag: "@all"
   await expect(tick).toBeVisible();
 });
 
-test("actions that are left behind in Play can still be kept", async ({ page }) => {
+test("actions that are left behind in a run by hand can still be kept", async ({ page }) => {
   const notice = page.locator(".discarded");
   await page.goto("./#own.write.solution-elections");
   await startPaused(page);
@@ -103,4 +105,64 @@ test("code that has passed all seven stages gets the ending, and changed code do
   expect(await violations(page)).toEqual([]);
   await write(page, `${code};`);
   expect(await run(page)).toMatch(/^Stage 1 passed/);
+});
+
+test("the clue comes first, the editor keeps its room, and the next step is near it", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await open(page, "elections", solution("elections").replace("!body.granted", "!body.given"));
+  await button(page, "Three votes of five elect a leader").click();
+  await button(page, "Verdict").click();
+  const first = page.locator(".verdict > :first-child");
+  await expect(first).toHaveText(/^Clue: .*voted for/);
+  await expect(page.locator(".verdict .test")).toBeHidden();
+  for (const [width, height, lines] of [
+    [360, 740, 11],
+    [1280, 800, 19],
+  ] as const) {
+    await page.setViewportSize({ width, height });
+    await expect(first).toBeInViewport({ ratio: 0.9 });
+    expect((await page.locator(".cm-editor").boundingBox())?.height).toBeGreaterThan(20 * lines);
+  }
+
+  await button(page, "Variables").click();
+  const failure = await heading(page).innerText();
+  await editor(page).press("Shift+F8");
+  await expect(heading(page)).not.toHaveText(failure);
+  await expect(page.getByRole("rowheader", { name: "votes" })).toBeVisible();
+  for (const key of ["Escape", "Tab", "Enter"]) {
+    await page.keyboard.press(key);
+  }
+  await expect(button(page, "Next step")).toBeFocused();
+});
+
+test("a stage that fails now has a cross, except with the code that passed it", async ({
+  page,
+}) => {
+  await open(page, "store", "let let;");
+  await page.evaluate((print) => {
+    localStorage.setItem("raftarium.stage.store", "own");
+    localStorage.setItem("raftarium.stage-code.store", print);
+  }, fingerprint("// passed"));
+  await runTests(page);
+  await expect(
+    link(page, "Stage 1: Store, passed earlier, but failed in the last run"),
+  ).toBeVisible();
+  await write(page, "// passed");
+  await expect(link(page, "Stage 1: Store, passed")).toBeVisible();
+});
+
+test("the menu stays short with many drafts, and leads to each", async ({ page }) => {
+  await page.addInitScript(() => {
+    for (let number = 10; number < 30; number++) {
+      localStorage.setItem(`raftarium.draft.Try ${number}`, `{"code":"// ${number}"}`);
+    }
+  });
+  await page.goto("./#own.write.solution-store");
+  await expect(menu(page).locator("option")).toHaveCount(12);
+  await menu(page).selectOption("All of yours…");
+  await button(page, "Try 29").click();
+  await expect(editor(page)).toHaveText("// 29");
+  await expect(menu(page).locator("option:checked")).toHaveText("Try 29");
 });

@@ -68,7 +68,7 @@ test("a test that fails for another reason does not quote its rule", async () =>
   const shown = await show("elections", /^A second candidate/, "votes.add(", "votes.push(");
   expect(shown.red).toContain("votes.push(");
   expect(shown.verdict).toContain("Test: A second candidate");
-  expect(shown.verdict).not.toContain("Rule:");
+  expect(shown.verdict).not.toContain("Requirement:");
   expect(textsIn(shown.checklist, ".chosen")).toHaveLength(1);
   expect(textsIn(shown.checklist, "small")).toEqual([]);
 });

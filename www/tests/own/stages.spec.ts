@@ -42,7 +42,10 @@ test("a solution leaves the learner's code alone, earns a lesser tick, and shows
   await page.setViewportSize({ width: 360, height: 740 });
   await page.emulateMedia({ colorScheme: "dark" });
   await page.goto("./#own.stage.elections");
-  await turnTo(page, "Code");
+  await expect(page.locator("raft-workbench .menu option:checked")).toHaveText(
+    "A skeleton to begin with",
+  );
+  await button(page, "Start from the solution of stage 1").click();
   await expect(menu(page).locator("option:checked")).toHaveText("Solution: Store");
   await write(page, "// mine");
   await turnTo(page, "Task");
@@ -106,11 +109,11 @@ test("a stage works in a narrow sandboxed frame, which has no storage", async ({
   await link(frame, "Go on to stage 2: Elections").click();
   await expect(link(frame, "Stage 1: Store, passed")).toBeVisible();
   await turnTo(frame, "Cluster");
-  await button(frame, "Play").click();
-  await button(frame, "Write to n1").click();
+  await button(frame, "By hand").click();
+  await button(frame, "Put to n1").click();
   await expect(frame.locator("raft-workbench-cluster .card")).toHaveText("You: ✓ k0=7");
   await button(frame, "Keep as a test").click();
-  await expect(frame.locator(".kept.passed")).toHaveText("Write 7 to n1");
+  await expect(frame.locator(".kept.passed")).toHaveText("Put k0=7 to n1");
   await turnTo(frame, "Code");
   await expect(editor(frame)).toContainText("const mine");
   await expect(frame.getByRole("alert")).toContainText("does not keep your code");

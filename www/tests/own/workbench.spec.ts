@@ -132,8 +132,8 @@ test("the keyboard drops a message, writes, reads, cuts a leader off and goes ba
   await page.getByRole("spinbutton", { name: "Value" }).press("Enter");
   await expect(card).toHaveText("You: k0=7 …");
   await stepUntil(page, /committed up to entry 2/);
-  await page.getByRole("button", { name: /^Read from/ }).press("Enter");
-  await expect(card).toHaveText("You: read k0 …");
+  await page.getByRole("button", { name: /^Get from/ }).press("Enter");
+  await expect(card).toHaveText("You: get k0 …");
   await stepUntil(page, /committed up to entry 3/);
   await expect(card).toHaveText("You: ✓ k0=7");
 
@@ -204,10 +204,10 @@ test("a seed that is being shrunk does not replace a run that is chosen later", 
         seed.click();
         (play as HTMLElement).click();
       },
-      await button(page, "Play").elementHandle(),
+      await button(page, "By hand").elementHandle(),
     );
   await button(page, "Run the tests").waitFor();
-  expect(await button(page, "Play").getAttribute("aria-pressed")).toBe("true");
+  expect(await button(page, "By hand").getAttribute("aria-pressed")).toBe("true");
 });
 
 test("a click on a replica takes a test over, and the test stays as it was", async ({ page }) => {
@@ -215,8 +215,8 @@ test("a click on a replica takes a test over, and the test stays as it was", asy
   await page.getByRole("button", { name: /^A second candidate/ }).click();
   // The canvas beneath the invisible button gets the click.
   await onStage(page, /^n3/).click({ force: true });
-  await button(page, "Crash").click();
-  await expect(button(page, "Play")).toHaveAttribute("aria-pressed", "true");
+  await page.getByRole("menuitem", { name: "Crash" }).click();
+  await expect(button(page, "By hand")).toHaveAttribute("aria-pressed", "true");
   await expect(onStage(page, /^n3, crashed/)).toHaveCount(1);
   await expect(onStage(page, /^n1, candidate, term (?!1$)/)).toHaveCount(1);
   await button(page, "Test").click();
@@ -236,9 +236,9 @@ test("an endless loop, a flood and too much memory each stop the cluster with th
     await write(page, `function onMessage(from, body) {\n${line}\n}`);
     await button(page, "Start a new cluster").click();
     await button(page, "Pause").waitFor();
-    await button(page, "Write to n1").click();
+    await button(page, "Put to n1").click();
     await expect(heading(page)).toHaveText(cause);
-    await expect(button(page, "Resume")).toBeVisible();
+    await expect(button(page, "Play")).toBeVisible();
     await expect(page.locator(".cm-ran").last()).toHaveText(line);
   }
 });
@@ -256,7 +256,7 @@ test("a link's code runs only on request, also after a reload and with another r
   await page.locator(".named .choose").first().click({ force: true });
   await expect(page.locator(".loading, .checklist .chosen")).toHaveCount(0);
   await expect(heading(page)).toHaveText("No run is open yet");
-  await button(page, "Play").click();
+  await button(page, "By hand").click();
   await expect(heading(page)).toHaveText("n1 threw an error");
 });
 

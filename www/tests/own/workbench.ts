@@ -34,10 +34,15 @@ export async function runTests(scope: Scope): Promise<void> {
   await button(scope, "Run the tests").waitFor();
 }
 
-/** Runs the tests, and returns the verdict. */
+/** Runs the tests, and returns the verdict with its details. */
 export async function run(scope: Scope): Promise<string> {
   await runTests(scope);
   await button(scope, "Verdict").click();
+  for (const folded of await scope
+    .locator("raft-workbench .verdict > details:not([open]) > summary")
+    .all()) {
+    await folded.click();
+  }
   return `${await heading(scope).innerText()}\n${await scope.locator("raft-workbench .verdict").innerText()}`;
 }
 
@@ -53,7 +58,7 @@ export async function open(page: Page, stage: string, code: string): Promise<voi
 
 /** Starts a cluster, and pauses it at its start. */
 export async function startPaused(page: Page): Promise<void> {
-  await button(page, "Play").press("Enter");
+  await button(page, "By hand").press("Enter");
   await button(page, "Pause").press("Enter");
   await slider(page).press("Home");
 }
@@ -68,6 +73,6 @@ export async function stepUntil(page: Page, title: RegExp): Promise<void> {
 
 export async function act(page: Page, subject: RegExp, action: string): Promise<void> {
   await onStage(page, subject).first().press("Enter");
-  await button(page, action).press("Enter");
+  await page.getByRole("menuitem", { name: action, exact: true }).press("Enter");
   await expect(page.locator(".loading")).toHaveCount(0);
 }

@@ -353,7 +353,10 @@ test("a named test has its claim and its rule, and has not passed if it was not 
   const named = { name: "own-vote", claim: "a candidate votes", rule: "Set `vote`." };
   await open(page, { ...run, test: { ...named, status: "passed" } });
   await expect(page.locator(".source")).toHaveText(/· test own-vote\s+Passed/);
-  await expect(page.locator(".test p")).toHaveText(["Test: A candidate votes.", "Rule: Set vote."]);
+  await expect(page.locator(".test p")).toHaveText([
+    "Test: A candidate votes.",
+    "Requirement: Set vote.",
+  ]);
   await open(page, { ...run, test: { ...named, status: "not_reached", reason: "n1 slept" } });
   await expect(page.locator(".verdict")).toContainText(/Not reached.*n1 slept\./s);
 });

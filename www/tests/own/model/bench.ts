@@ -10,7 +10,8 @@ import { textIn, textsIn } from "../../rendered.js";
 register("./imports.mjs", import.meta.url);
 // Node.js 20 has no `navigator`.
 globalThis.navigator ??= { hardwareConcurrency: 1, userAgent: "" } as Navigator;
-const page = {
+export const page = {
+  ...(await import("../../../src/features/own/workbench/run/variables.js")),
   ...(await import("../../../src/features/own/judge/workers.js")),
   ...(await import("../../../src/features/own/workbench/run/raft-workbench-calls.js")),
   ...(await import("../../../src/features/own/workbench/run/raft-workbench-step.js")),
@@ -59,6 +60,8 @@ async function after(
   const rows = workbench.campaign?.results.checklist?.rows ?? [];
   return {
     step,
+    player,
+    variables: player.step && page.variablesTable(player.step, player),
     heading: textsIn(step, "h2")[0],
     red: marks?.red && code.split("\n")[marks.red - 1]?.trim(),
     ran: marks?.lines,

@@ -10,10 +10,11 @@ import type { Exchange, Field } from "../trace/protocol.js";
 import type { Crash, Settings } from "./protocol.js";
 
 export type Action =
-  | { kind: "crash" | "restart"; node: number }
+  | { kind: "crash" | "restart" | "reboot" | "pause" | "time_out"; node: number }
   | { kind: "cut" | "heal"; node: number; peers: readonly number[] }
   | { kind: "drop"; from: number; to: number; name: string; sent_us: number }
   | { kind: "write"; node: number; key: number; value: number }
+  | { kind: "cas"; node: number; key: number; from: number; to: number }
   | { kind: "read"; node: number; key: number };
 
 /** The part of a run in which the user acts. */

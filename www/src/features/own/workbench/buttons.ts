@@ -13,7 +13,7 @@ import { isFromSolution } from "../replicas/solutions.js";
 import { SETTINGS } from "./code/link.js";
 import type { Opened } from "./code/opened.js";
 import { tickIcon } from "./icons.js";
-import type { Tick } from "./task/ladder.js";
+import type { Tick, Ticks } from "./task/ladder.js";
 import type { Workbench } from "./workbench.js";
 
 /** Renders the big button. `number` is that of the last stage which `runStages` runs. */
@@ -57,6 +57,25 @@ export function tickOf(workbench: Workbench, { stage, example }: Opened): Tick |
     return undefined;
   }
   return isFromSolution(stage, campaign.code, example) ? "solution" : "own";
+}
+
+/** Updates the open stage's sign. Keeping or removing a test can change it as well as a run. */
+export function settleTick(ticks: Ticks, workbench: Workbench, opened: Opened): void {
+  const [{ stage, code }, { campaign }] = [opened, workbench];
+  const tick = tickOf(workbench, opened);
+  if (stage && tick && campaign) {
+    ticks.earn(stage, tick, campaign.code);
+  } else if (stage) {
+    if (workbench.failsKept(code)) {
+      ticks.withdraw(stage, code);
+    }
+    if (
+      campaign &&
+      (campaign.failedTest || campaign.failedSeeds.length > 0 || workbench.failsKept(campaign.code))
+    ) {
+      ticks.fail(stage, campaign.code);
+    }
+  }
 }
 
 /**

@@ -8,8 +8,6 @@ function icon(path: string) {
 export const tickIcon = icon("m5 13 4.500 4.500L19 7");
 export const crossIcon = icon("m8 8 8 8m0-8-8 8");
 export const dashIcon = icon("M7 12h10");
-export const boltIcon = icon("M13 3 5 13.500h6L10.500 21 19 10h-6z");
-export const cutIcon = icon("M2 12h5m10 0h5M11 6 9 18m6-12-2 12");
-export const joinIcon = icon("M3 12h18M7 8l-4 4 4 4m10-8 4 4-4 4");
+export const awayIcon = icon("M5 12h13m-5-5 5 5-5 5");
 export const binIcon = icon("M4 7h16M9 7V4h6v3M6 7l1 13h10l1-13");
 export const unfoldIcon = icon("m7 10 5 5 5-5");

@@ -167,12 +167,31 @@ export const layout = css`
     background: var(--_tint);
     outline-offset: -2px;
   }
-  .verdict {
+  .skip:not(:focus) {
+    position: absolute;
+    clip-path: inset(50%);
+  }
+  .drafts {
+    display: grid;
+    flex: none;
+    max-height: 10rem;
+    padding: 0.25rem var(--_margin);
+    overflow-y: auto;
+  }
+  .verdict summary {
+    padding-block: 0.125rem;
+  }
+  .verdict .check {
+    padding-block: 0.25rem;
+    font-size: 0.8125rem;
+    line-height: 1.35;
+  }
+  .verdict, .verdict details > div {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
-    gap: 0.5rem;
+    gap: 0.375rem;
   }
-  /* The pane grows to hold the advice, and only the beginning of the rest. */
+  /* The pane grows to hold the ending, and only the beginning of the rest. */
   .more {
     max-height: 4rem;
   }
@@ -220,7 +239,7 @@ export const layout = css`
       --_code-size: 0.75rem;
     }
   }
-  /* An explanation takes the room that it needs from the code. */
+  /* The code gives up a little room for a failing step, and more only on request or at the ending. */
   @media (width >= 75rem) {
     .middle {
       grid-area: 1 / 2 / -1;
@@ -243,9 +262,15 @@ export const layout = css`
       flex: 0 1 var(--_step-height);
       box-sizing: border-box;
     }
-    raft-workbench-step[explains] {
+    raft-workbench-step[explains]:not([verdict]) {
       flex-basis: auto;
       min-height: var(--_step-height);
+      max-height: 40%;
+    }
+    raft-workbench-step[verdict]:has(.ending, details[open]) {
+      flex-basis: auto;
+      min-height: var(--_step-height);
+      max-height: 60%;
     }
   }
   /* The ring goes under the code. */
@@ -328,7 +353,7 @@ export const layout = css`
       flex-basis: 0;
       min-height: 8rem;
     }
-    raft-workbench-step[verdict] {
+    raft-workbench-step[verdict]:has(.ending, details[open]) {
       flex: 0 1 auto;
     }
     raft-workbench-timeline {

@@ -73,7 +73,7 @@ export const workbenchStyle = css`
     border-radius: 8px;
     background: var(--_panel);
   }
-  .segments > :is(button, a), .segments > button:disabled {
+  .segments > button, .segments > button:disabled {
     display: flex;
     align-items: center;
     min-height: calc(var(--_target) - 4px);
@@ -82,13 +82,22 @@ export const workbenchStyle = css`
     border-radius: 6px;
     background: none;
     color: var(--_muted);
-    text-decoration: none;
   }
   .segments > button[aria-pressed="true"] {
     border-color: var(--_line);
     background: var(--_surface);
     color: var(--_ink);
     font-weight: 700;
+  }
+  /* A link to another page must not look like a tab. */
+  a.away {
+    display: inline-flex;
+    align-items: center;
+    min-height: 1.5rem;
+    color: var(--_accent);
+    font-size: 0.8125rem;
+    text-decoration: underline;
+    text-underline-offset: 2px;
   }
   .cross {
     display: grid;

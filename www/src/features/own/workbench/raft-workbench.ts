@@ -12,12 +12,11 @@ import { listed } from "../../../base/text/names.js";
 import { say } from "../../../base/text/say.js";
 import { STAGES, type Stage, stageNamed } from "../../../base/text/stage-names.js";
 import { errorText } from "../../../base/wasm/errors.js";
+import { RaftActionMenu } from "../../../cluster/stage/raft-action-menu.js";
 import { anyLanguage } from "../../../cluster/ui/any-language.js";
-import { mayDeleteStorage } from "../../../cluster/ui/browser.js";
 import { copyText } from "../../../cluster/ui/clipboard.js";
+import { definePart } from "../../../cluster/ui/define.js";
 import { download } from "../../../cluster/ui/files/download.js";
-import { fileIcon, linkIcon, playIcon, saveIcon } from "../../../cluster/ui/icons.js";
-import { isComposing } from "../../../cluster/ui/keys.js";
 import { shared } from "../../../cluster/ui/styles/shared.css.js";
 import { setWayBack } from "../../../cluster/ui/way-back.js";
 import { fileText } from "../../../model/core/file-text.js";
@@ -27,11 +26,10 @@ import { FAULTS, type Settings } from "../judge/protocol.js";
 import { common } from "../own.css.js";
 import { AFTER, exampleOf } from "../replicas/examples.js";
 import { solutionId } from "../replicas/solutions.js";
-import { keepButton, nextPuzzle, runButtons, tickOf } from "./buttons.js";
+import { keepButton, nextPuzzle, runButtons, settleTick, tickOf } from "./buttons.js";
 import { type Draft, Drafts } from "./code/drafts.js";
 import { Editor } from "./code/editor.js";
 import { CODE_BYTES_MAX, fragmentOf, linkedIn, SETTINGS, settingsFor } from "./code/link.js";
-import { menu } from "./code/menu.js";
 import {
   fragmentFor,
   isForStages,
@@ -40,7 +38,7 @@ import {
   startOf,
   takenTo,
 } from "./code/opened.js";
-import { binIcon } from "./icons.js";
+import { codePane } from "./code/pane.js";
 import { layout } from "./layout.css.js";
 import { workbenchStyle } from "./part.js";
 import { WorkbenchCalls } from "./run/raft-workbench-calls.js";
@@ -48,6 +46,7 @@ import { WorkbenchCluster } from "./run/raft-workbench-cluster.js";
 import { WorkbenchStep } from "./run/raft-workbench-step.js";
 import { WorkbenchTimeline } from "./run/raft-workbench-timeline.js";
 import { keepSession, type Session, takeSession } from "./session.js";
+import { shortcuts } from "./shortcuts.js";
 import { Splitters } from "./splitters.js";
 import { checklist } from "./task/checklist.js";
 import { ladder, Ticks } from "./task/ladder.js";
@@ -67,6 +66,7 @@ export class RaftWorkbench extends anyLanguage(LitElement) {
     said: { state: true },
     problem: { state: true },
     link: { state: true },
+    listsDrafts: { state: true },
   };
   /** The part that a narrow window shows. */
   declare private tab: Session["tab"];
@@ -80,6 +80,7 @@ export class RaftWorkbench extends anyLanguage(LitElement) {
   declare private problem: string | undefined;
   /** A link that could not be copied to the clipboard, and is shown for copying by hand. */
   declare private link: string | undefined;
+  declare private listsDrafts: boolean;
 
   readonly #drafts = new Drafts();
   readonly #ticks = new Ticks();
@@ -99,6 +100,7 @@ export class RaftWorkbench extends anyLanguage(LitElement) {
   static override styles = [shared, common, workbenchStyle, findingsStyle, sideStyle, layout];
 
   static define(): void {
+    definePart("raft-action-menu", RaftActionMenu);
     define({
       "raft-workbench-calls": WorkbenchCalls,
       "raft-workbench-cluster": WorkbenchCluster,
@@ -115,7 +117,7 @@ export class RaftWorkbench extends anyLanguage(LitElement) {
     this.settings = settingsFor(SETTINGS, this.opened);
     this.#fragment = fragmentFor(this.opened);
     this.hints = 0;
-    this.said = "";
+    [this.said, this.listsDrafts] = ["", false];
     [this.tab, this.section] = ["task", "first"];
     keepSession(() => {
       const { opened, settings, tab } = this;
@@ -125,16 +127,8 @@ export class RaftWorkbench extends anyLanguage(LitElement) {
     new ResizeObserver(() => this.clientWidth === 0 && this.#workbench.player.pause()).observe(
       this,
     );
-    this.addEventListener("keydown", (event) => {
-      if (
-        (event.ctrlKey || event.metaKey) &&
-        ["Enter", "s"].includes(event.key) &&
-        !isComposing(event)
-      ) {
-        event.preventDefault();
-        void (event.key === "s" ? this.#save() : this.#run());
-      }
-    });
+    const [run, save] = [() => this.#run(), () => this.#save()];
+    this.addEventListener("keydown", shortcuts(this.#workbench.player, run, save));
     window.addEventListener("beforeunload", (event) => {
       if (!this.#drafts.areKept) {
         event.preventDefault();
@@ -201,7 +195,7 @@ export class RaftWorkbench extends anyLanguage(LitElement) {
 
   override willUpdate(): void {
     this.#workbench.use(this.opened.code, this.settings);
-    this.#settleTick();
+    settleTick(this.#ticks, this.#workbench, this.opened);
     const { recording, isStale } = this.#workbench.player;
     this.toggleAttribute("writing", !recording || isStale);
     // A narrow window has its errors above the code.
@@ -305,32 +299,25 @@ export class RaftWorkbench extends anyLanguage(LitElement) {
   }
 
   #code() {
-    const select = ({ target }: Event) => (target as HTMLInputElement).select();
-    const tool = (label: string, icon: unknown, press: () => unknown) =>
-      html`<button class="plain" aria-label=${label} title=${label} @click=${press}>${icon}</button>`;
-    const isAtRisk = this.opened.kind === "draft" && this.#drafts.areKept && mayDeleteStorage();
-    return html`<div class="code">
-      <div class="bar">
-        ${menu(
-          this.opened,
-          this.#drafts,
-          (draft) => this.#openDraft(draft),
-          (id) => this.follow(`#own.write.${id}`),
-        )}
-        ${tool(words.copy_link, linkIcon, this.#share)} ${tool(words.save_file, saveIcon, this.#save)}
-        ${tool(words.open_file, fileIcon, () => this.#find("[type=file]")?.click())}
-        <input hidden type="file" @change=${this.#openChosen} />
-        ${this.opened.kind === "draft" ? tool(words.delete, binIcon, this.#delete) : nothing}
-        <button class="plain near" aria-label=${words.run} @click=${this.#run}>${playIcon}</button>
-      </div>
-      <p class="said" aria-live="polite">${this.said || nothing}</p>
-      ${this.link ? html`<input readonly aria-label=${words.link} .value=${this.link} @focus=${select} />` : nothing}
-      ${this.#problem ? html`<p class="problem" role="alert">${this.#problem}</p>` : nothing}
-      ${this.#drafts.areKept ? nothing : html`<p class="problem" role="alert">${words.not_kept}</p>`}
-      <div class="editor"></div>
-      ${isAtRisk ? html`<p class="at-risk muted">${words.may_be_deleted} <button class="link" @click=${this.#save}>${words.save_a_copy}</button></p>` : nothing}
-      <raft-workbench-calls .player=${this.#workbench.player} .editor=${this.#editor}></raft-workbench-calls>
-    </div>`;
+    return codePane({
+      opened: this.opened,
+      drafts: this.#drafts,
+      player: this.#workbench.player,
+      editor: this.#editor,
+      listsDrafts: this.listsDrafts,
+      said: this.said,
+      link: this.link,
+      problem: this.#problem,
+      find: (selector) => this.#find(selector),
+      openDraft: (draft) => this.#openDraft(draft),
+      openExample: (id) => this.follow(`#own.write.${id}`),
+      openFile: (file) => this.openFile(file, this.opened.stage),
+      listDrafts: () => Object.assign(this, { listsDrafts: !this.listsDrafts }),
+      run: () => this.#run(),
+      share: () => this.#share(),
+      save: () => this.#save(),
+      remove: () => this.#delete(),
+    });
   }
 
   #restore({ opened, settings, tab, fragment, workbench }: Session): void {
@@ -371,6 +358,8 @@ export class RaftWorkbench extends anyLanguage(LitElement) {
     if (solution) {
       this.#open({ ...solution, stage: this.opened.stage });
       [this.tab, this.section] = ["code", undefined];
+      // The pressed button vanishes.
+      this.#find("#stage")?.focus();
       this.said = say(stageWords.solution_opened, { name: stageWords[solved] });
     }
   }
@@ -385,7 +374,7 @@ export class RaftWorkbench extends anyLanguage(LitElement) {
     this.opened = opened;
     this.settings = settingsFor(this.settings, opened);
     this.hints = 0;
-    this.said = "";
+    [this.said, this.listsDrafts] = ["", false];
     // Code that moves on to another stage keeps its cursor and its undo history.
     if (!isSameCode) {
       this.#editor?.open(opened.code);
@@ -418,7 +407,7 @@ export class RaftWorkbench extends anyLanguage(LitElement) {
     this.#drafts.keep(draft);
     this.opened = { ...draft, kind: "draft" };
     this.link = undefined;
-    this.said = "";
+    [this.said, this.listsDrafts] = ["", false];
     this.#name(fragmentFor(draft));
   }
 
@@ -438,23 +427,12 @@ export class RaftWorkbench extends anyLanguage(LitElement) {
   async #run(): Promise<boolean> {
     const [{ opened, settings }, workbench] = [this, this.#workbench];
     let hasPassed = false;
-    await this.#showing(async () => {
-      const campaign = await workbench.run(opened.code, settings);
-      this.#settleTick();
+    await this.#showingErrors(async () => {
+      const campaign = await workbench.run(opened.code, settings, (show) => this.#showing(show));
+      settleTick(this.#ticks, workbench, this.opened);
       hasPassed = campaign !== undefined && tickOf(workbench, opened) !== undefined;
     });
     return hasPassed;
-  }
-
-  /** Gives or withdraws the tick. Keeping or removing a test can change it as well as a run. */
-  #settleTick(): void {
-    const [{ stage, code }, workbench] = [this.opened, this.#workbench];
-    const tick = tickOf(workbench, this.opened);
-    if (stage && tick && workbench.campaign) {
-      this.#ticks.earn(stage, tick, workbench.campaign.code);
-    } else if (stage && workbench.failsKept(code)) {
-      this.#ticks.withdraw(stage, code);
-    }
   }
 
   /** Takes the code through these stages, and stays in the first that fails. */
@@ -508,16 +486,6 @@ export class RaftWorkbench extends anyLanguage(LitElement) {
 
   #save(): void {
     this.said = download("replica.js", "text/javascript", this.opened.code);
-  }
-
-  /** Opens a saved file in the open stage. A tablet has no easy way to drop one. */
-  async #openChosen({ target }: Event): Promise<void> {
-    const input = target as HTMLInputElement;
-    const file = input.files?.[0];
-    input.value = "";
-    if (file) {
-      await this.openFile(file, this.opened.stage);
-    }
   }
 
   #delete(): void {

@@ -7,7 +7,7 @@ import { counted, say } from "../../../base/text/say.js";
 import { neighbourOf, numberOf } from "../../../base/text/stage-names.js";
 import { withCode } from "../../report/code-spans.js";
 import { costsTable, findingsTable } from "../../report/findings.js";
-import type { Run } from "../../report/run.js";
+import type { Failure, Run } from "../../report/run.js";
 import { clues, stopped, testAndRule } from "../../report/verdict.js";
 import type { Results } from "../judge/campaign.js";
 import { ending } from "./ending.js";
@@ -27,39 +27,52 @@ export interface Verdict {
 
 /** Returns the verdict's title, and its body. */
 export function verdict(given: Verdict) {
-  const { workbench, isPuzzle, tick, hasPassedAll } = given;
+  const { workbench, tick, hasPassedAll } = given;
   const { report: run, shownCampaign: campaign } = workbench;
-  const { failure, recording } = workbench.player;
-  const crash = failure && recording?.replay.crash;
+  const { failure } = workbench.player;
   const isEnding = tick && hasPassedAll && campaign && workbench.isCurrent;
   const [title, ...sentences] = failure
-    ? [failure.title, sentence(failure.what)]
+    ? [failure.title]
     : isEnding
       ? [stageWords.all_passed]
       : passText(given);
-  const count = campaign?.results.tried.length ?? 0;
-  // Code that cannot start has broken no rule.
-  const test = failure?.is_at_start ? undefined : run?.test;
   const body =
     run &&
     html`<div class="verdict">
+    ${campaign && !workbench.isCurrent ? html`<p class="muted">${words.changed_since}</p>` : nothing}
     ${isEnding ? ending(tick) : nothing}
     ${sentences.map((text) => html`<p>${withCode(text)}</p>`)}
-    ${failure?.check && !isPuzzle ? html`<p class="check">${withCode(failure.check)}</p>` : nothing}
-    ${isPuzzle ? nothing : clues(failure)}
-    ${test && testAndRule(test)}
-    ${
-      failure && !crash && campaign && count > 0
-        ? html`<p class="muted">
-            ${say(words.failed, { failed: campaign.failedSeeds.length, count })}
-            ${count < campaign.settings.runs ? words.ended_early : nothing}
-          </p>`
-        : nothing
-    }
-    ${campaign && !workbench.isCurrent ? html`<p class="muted">${words.changed_since}</p>` : nothing}
-    <div class="more">${test && testSteps(run)} ${findingsTable(run.findings)} ${costsTable(run.costs)}</div>
+    ${failure ? explanation(given, run, failure) : run.test && testAndRule(run.test)}
+    <div class="more">${findingsTable(run.findings)} ${costsTable(run.costs)}</div>
   </div>`;
   return { title, body };
+}
+
+/** Renders the best clue, or else the failure itself, and the advice. The rest is folded. */
+function explanation({ workbench, isPuzzle }: Verdict, run: Run, failure: Failure) {
+  const { shownCampaign: campaign, player, work } = workbench;
+  const crash = player.recording?.replay.crash;
+  const what = html`<p>${withCode(sentence(failure.what))}</p>`;
+  const hints = isPuzzle ? [] : [...(failure.hints ?? [])];
+  // An error's own message says more than any clue.
+  const clue = crash ? undefined : hints.shift();
+  const count = campaign?.results.tried.length ?? 0;
+  const details = [
+    clue && what,
+    hints.length > 0 && clues({ ...failure, hints }),
+    // Code that cannot start has broken no rule.
+    run.test && !failure.is_at_start && [testAndRule(run.test), testSteps(run)],
+    campaign &&
+      count > 0 &&
+      !crash &&
+      html`<p class="muted">
+        ${say(words.failed, { failed: campaign.failedSeeds.length, count })}
+        ${count < campaign.settings.runs && work !== "runs" ? words.ended_early : nothing}
+      </p>`,
+  ].filter(Boolean);
+  return html`${clue ? html`<p class="clue"><b>${workbenchWords.clue}</b> ${withCode(clue)}</p>` : what}
+    ${failure.check && !isPuzzle ? html`<p class="check">${withCode(failure.check)}</p>` : nothing}
+    ${details.length > 0 ? html`<details><summary>${workbenchWords.details}</summary> <div>${details}</div></details>` : nothing}`;
 }
 
 /** Lists a test's steps. The last is the failure itself, which the verdict has stated. */

@@ -140,30 +140,50 @@ export class Workbench {
     this.player.close();
   }
 
-  /** Runs all tests, and shows the first failure. Returns the campaign, unless another has replaced it. */
-  async run(code: string, settings: Settings): Promise<Campaign | undefined> {
-    const { player } = this;
+  /**
+   * Runs all tests, and shows the first failure as soon as it is known. `present` gets the function
+   * that opens that run. Returns the campaign, unless another has replaced it.
+   */
+  async run(
+    code: string,
+    settings: Settings,
+    present = (show: () => Promise<unknown>) => show(),
+  ): Promise<Campaign | undefined> {
     const campaign = new Campaign(code, settings);
     const kept = this.kept.of(settings.stage);
-    const shownPlan = player.choice?.plan;
     this.campaign = campaign;
     this.showsPassed = false;
     this.#justKept.clear();
-    player.pause();
+    this.#closeRun();
     await this.#working("runs", async (signal) => {
-      await campaign.run(kept, signal, this.#changed);
+      let opening: Promise<unknown> | undefined;
       // Meanwhile the user may have opened other code, or chosen a run.
-      if (this.campaign !== campaign || player.choice?.plan !== shownPlan) {
-        return;
-      }
-      const failedKept = kept.find(({ id }) => campaign.results.kept[id] === "failed");
-      if (campaign.failedTest) {
-        await this.showTest(campaign.failedTest, code);
-      } else if (failedKept) {
-        await this.showKept(failedKept, code);
+      const isWanted = () => this.campaign === campaign && !this.player.choice;
+      const open = (show: () => Promise<unknown>) => {
+        opening ??= isWanted() ? present(show) : undefined;
+      };
+      await campaign.run(kept, signal, () => {
+        const { failedTest, failedSeeds, results } = campaign;
+        const [failedKept, failedSeed] = [
+          kept.find(({ id }) => results.kept[id] === "failed"),
+          failedSeeds[0],
+        ];
+        if (failedTest) {
+          open(() => this.showTest(failedTest, code));
+        } else if (failedKept) {
+          open(() => this.showKept(failedKept, code));
+        } else if (failedSeed) {
+          open(() => this.#showSeed(failedSeed, signal, code));
+        }
+        this.#changed();
+      });
+      if (opening && isWanted()) {
+        this.work = "shrinks";
+        this.#changed();
       } else if (campaign.results.tried.length > 0) {
-        await this.#showSeed(campaign.failedSeeds[0] ?? 1, signal, code);
+        open(() => this.#showSeed(1, signal, code));
       }
+      await opening;
     });
     return this.campaign === campaign ? campaign : undefined;
   }
@@ -243,13 +263,18 @@ export class Workbench {
     this.#changed();
   }
 
+  /** Closes the shown run, whose verdict new results may contradict. The user can return to the live cluster. */
+  #closeRun(): void {
+    const { player } = this;
+    const { play } = player.choices;
+    player.choices = {};
+    player.close();
+    player.choices = play ? { play } : {};
+  }
+
   async #showSeed(seed: number, signal: AbortSignal, code?: string): Promise<void> {
     const { campaign, player } = this;
     const [stop, mode, row] = [this.#stop, player.mode, player.choice?.row];
-    if (!signal.aborted && campaign?.failedSeeds.includes(seed)) {
-      this.work = "shrinks";
-      this.#changed();
-    }
     const plan =
       (await campaign?.planOf(seed, signal)) ??
       (player.settings && seedPlan(player.settings, seed));

@@ -6,22 +6,34 @@ import { EXAMPLES } from "../../replicas/examples.js";
 import type { Draft, Drafts } from "./drafts.js";
 import type { Opened } from "./opened.js";
 
-export function menu(
-  opened: Opened,
-  drafts: Drafts,
-  openDraft: (draft: Draft) => void,
-  openExample: (id: string) => void,
-) {
-  const { names } = drafts;
+/** With the examples, the menu has at most twelve items. Its last item then opens a list of all drafts. */
+const DRAFTS_MAX = 5;
+const ALL = "*";
+
+export interface CodeMenu {
+  readonly opened: Opened;
+  readonly drafts: Drafts;
+  openDraft(draft: Draft): void;
+  openExample(id: string): void;
+  listDrafts(): void;
+}
+
+export function menu(given: CodeMenu) {
+  const { opened, drafts } = given;
+  const all = drafts.names;
+  const first = [opened.name, drafts.lastInStage?.name ?? ""].filter((name) => all.includes(name));
+  const names = [...new Set([...first, ...all])].slice(0, DRAFTS_MAX).sort();
   const option = (kind: Opened["kind"], value: string, name: string) =>
     html`<option value=${value} .selected=${live(opened.kind === kind && opened.name === name)}>${name}</option>`;
   const choose = ({ target }: Event) => {
     const { value } = target as HTMLSelectElement;
-    const draft = value.startsWith(":") ? drafts.get(value.slice(1)) : undefined;
-    // If the draft belongs to a stage, stay in the stage that is open rather than switching to
-    // the draft's.
-    const stage = draft?.stage && (opened.stage ?? draft.stage);
-    return draft ? openDraft({ ...draft, stage }) : openExample(value);
+    if (value === ALL) {
+      given.listDrafts();
+    } else if (value.startsWith(":")) {
+      openNamed(given, value.slice(1));
+    } else {
+      given.openExample(value);
+    }
   };
   const isUnlisted =
     opened.kind === "link" || (opened.kind === "example" && !(`${opened.example}` in EXAMPLES));
@@ -32,5 +44,28 @@ export function menu(
       <optgroup label=${words.examples}>
         ${Object.entries(EXAMPLES).map(([id, { name }]) => option("example", id, name))}
       </optgroup>
+      ${all.length > names.length ? html`<option value=${ALL}>${words.all_yours}</option>` : nothing}
     </select>`;
+}
+
+export function draftList(given: CodeMenu) {
+  const open =
+    (name: string) =>
+    ({ target }: Event) => {
+      // The pressed button vanishes with the list.
+      (target as Element).closest(".code")?.querySelector("select")?.focus();
+      openNamed(given, name);
+    };
+  return html`<div class="drafts" role="group" aria-label=${words.yours}>
+    ${given.drafts.names.map((name) => html`<button class="link" @click=${open(name)}>${name}</button>`)}
+  </div>`;
+}
+
+function openNamed({ opened, drafts, openDraft }: CodeMenu, name: string): void {
+  const draft = drafts.get(name);
+  if (draft) {
+    // If the draft belongs to a stage, stay in the stage that is open rather than switching to
+    // the draft's.
+    openDraft({ ...draft, stage: draft.stage && (opened.stage ?? draft.stage) });
+  }
 }

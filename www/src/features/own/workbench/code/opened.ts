@@ -23,10 +23,9 @@ export function openedExample(example: string): Opened | undefined {
   );
 }
 
-/** Returns the code that a stage begins with: the solution of the stage before, or the skeleton. */
+/** Returns the skeleton in a stage. A solution opens only on request. */
 export function startOf(stage: Stage): Opened {
-  const previous = neighbourOf(stage, -1);
-  return { ...(openedExample(previous ? solutionId(previous) : "skeleton") as Opened), stage };
+  return { ...(openedExample("skeleton") as Opened), stage };
 }
 
 /**
@@ -40,18 +39,18 @@ export function isForStages({ example }: Draft): boolean {
 /**
  * Returns the code to show when the user enters a stage. The open code is kept if it is the user's
  * work on the stages, or the previous stage's solution. Otherwise returns `draft` (the user's
- * latest code in any stage), or the stage's starter code if there is no draft.
+ * latest code in any stage), or the skeleton if there is no draft.
  */
 export function takenTo(stage: Stage, opened: Opened, draft: Draft | undefined): Opened {
-  const start = startOf(stage);
+  const previous = neighbourOf(stage, -1);
   const isTaken =
     opened.kind === "example"
-      ? opened.example === start.example && stage !== "store"
+      ? previous && opened.example === solutionId(previous)
       : isForStages(opened);
   if (isTaken) {
     return { ...opened, stage };
   }
-  return draft ? { ...draft, kind: "draft", stage } : start;
+  return draft ? { ...draft, kind: "draft", stage } : startOf(stage);
 }
 
 /** Returns the default address for a draft: its stage's address, or `#own.write`. */

@@ -3,14 +3,28 @@
 import stageWords from "../../../../../../src/text/en/stage.json" with { type: "json" };
 import words from "../../../../../../src/text/en/workbench.json" with { type: "json" };
 import { say } from "../../../../base/text/say.js";
+import { numberOf } from "../../../../base/text/stage-names.js";
 import { PERSON } from "../../../../base/wasm/person.js";
 import type { Client, Scene } from "../../../../picture/scene/scene.js";
 import { countUntil } from "../../../report/model/sorted.js";
 import { labelOf, sceneAt } from "../../../report/player/scene.js";
+import type { Plan } from "../../judge/plan.js";
 import { harmOf } from "./harm.js";
 import { bodyOf, type Recording } from "./recording.js";
 
 type Card = Pick<Client, "name" | "state">;
+
+/** The meanings of Maelstrom's error codes. The judge takes any other code as “not sure”. */
+const ERRORS = new Map<unknown, string>([
+  ...[1, 10, 11, 12, 14, 21, 30].map((code) => [code, words.error_refused] as const),
+  [20, words.error_no_key],
+  [22, words.error_other_value],
+]);
+
+/** True if a crash only pauses a replica, because its stage needs no disk yet. */
+export function keepsMemory({ stage }: Plan): boolean {
+  return stage !== undefined && numberOf(stage) < numberOf("disk");
+}
 
 export function workbenchSceneAt(recording: Recording, us: number, isPlaying: boolean): Scene {
   const scene = sceneAt(recording.playback, us, isPlaying);
@@ -18,9 +32,8 @@ export function workbenchSceneAt(recording: Recording, us: number, isPlaying: bo
   const harm = us >= recording.failedUs ? harmOf(recording) : undefined;
   return {
     ...scene,
-    // Stages pause no replica, except to let it keep its memory in a crash.
     replicas: scene.replicas.map((replica) =>
-      recording.plan.stage && replica.status === "paused"
+      keepsMemory(recording.plan) && replica.status === "paused"
         ? { ...replica, status: "crashed" }
         : replica,
     ),
@@ -83,7 +96,7 @@ function cardAt({ run, lanes, plan, replay, blamed }: Recording, us: number): Ca
   const result = type === "read" ? `k${key}=${text(answer.value)}` : asked;
   const other =
     answer.type === "error"
-      ? say(words.card_error, { code: text(answer.code) })
+      ? say(ERRORS.get(answer.code) ?? words.error_unsure, { code: text(answer.code) })
       : text(answer.type);
   return {
     name,

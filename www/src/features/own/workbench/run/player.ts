@@ -169,7 +169,9 @@ export class Player extends EventTarget {
     const from_us = Math.min(at_us, plan.play?.from_us ?? at_us);
     const play = ahead({ from_us, actions: [...earlier, { at_us, action }] }, at_us);
     // While time stands still, go on to the step that the action causes.
-    const causesStep = !this.isPlaying && ["restart", "write", "read"].includes(action.kind);
+    const causesStep =
+      !this.isPlaying &&
+      ["restart", "reboot", "time_out", "write", "read", "cas"].includes(action.kind);
     const cursorUs = at_us + (causesStep ? NEAR_US : 0);
     if ((await this.#load({ plan: { ...plan, play }, cursorUs }, this.code)) && takesOver) {
       this.resume();

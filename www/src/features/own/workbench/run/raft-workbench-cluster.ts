@@ -1,14 +1,15 @@
 /** `<raft-workbench-cluster>`: the user's replicas on the stage, with their actions and the client's form. */
 import { html, nothing } from "lit";
+import { keyed } from "lit/directives/keyed.js";
 import stageWords from "../../../../../../src/text/en/stage.json" with { type: "json" };
 import words from "../../../../../../src/text/en/workbench.json" with { type: "json" };
 import { say } from "../../../../base/text/say.js";
-import { placeBeside } from "../../../../cluster/stage/menu/beside.js";
+import type { Surroundings } from "../../../../cluster/stage/menu/placing.js";
+import type { Menu, MenuItem } from "../../../../cluster/stage/menu-items.js";
 import type { RaftStageA11y } from "../../../../cluster/stage/raft-stage-a11y.js";
 import { restartIcon } from "../../../../cluster/ui/icons.js";
 import { shared } from "../../../../cluster/ui/styles/shared.css.js";
 import { pointOn } from "../../../../picture/canvas/pixels.js";
-import { PERSON_SHAPE } from "../../../../picture/paint/marks/shapes.js";
 import { harmText } from "../../../../picture/scene/harm.js";
 import type { Scene } from "../../../../picture/scene/scene.js";
 import { type Subject, sameSubject } from "../../../../picture/scene/subject.js";
@@ -16,21 +17,32 @@ import { spotlightAt } from "../../../report/player/scene.js";
 import { canvases, Screen, screenStyle } from "../../../report/player/screen.js";
 import type { Action } from "../../judge/plan.js";
 import { NODES } from "../code/link.js";
+import { unfoldIcon } from "../icons.js";
 import { WorkbenchPart, workbenchStyle } from "../part.js";
-import { type Offer, offersIn } from "./offers.js";
+import { type Offer, offersIn, VERBS } from "./offers.js";
 import { workbenchSceneAt } from "./picture.js";
 import type { Mode } from "./player.js";
 import { emptyRecording } from "./recording.js";
 import { clusterStyle } from "./run.css.js";
 
+const KEYS = [0, 1, 2, 3, 4];
+
 export class WorkbenchCluster extends WorkbenchPart {
-  static override properties = { opened: { state: true }, pointed: { state: true } };
+  static override properties = {
+    opened: { state: true },
+    pointed: { state: true },
+    key: { state: true },
+    showsCas: { state: true },
+  };
   static override styles = [shared, workbenchStyle, screenStyle, clusterStyle];
 
   /** The subject whose actions are shown. */
   declare private opened: Subject | undefined;
   /** The subject under the pointer or the keyboard's focus. */
   declare private pointed: Subject | undefined;
+  /** The key that the user has chosen. */
+  declare private key: number | undefined;
+  declare private showsCas: boolean | undefined;
 
   // With commands, this narrow stage has room for only about four entries.
   readonly #screen = new Screen(this, { commands: false });
@@ -43,6 +55,7 @@ export class WorkbenchCluster extends WorkbenchPart {
     const { recording, cursorUs, isPlaying, isOpening, step, clusterSize } = this.player;
     const shown = recording ?? emptyRecording(clusterSize);
     this.#target = isOpening ? undefined : this.#target;
+    this.key = isOpening ? undefined : this.key;
     this.#scene = workbenchSceneAt(shown, cursorUs, isPlaying);
     this.#offers = recording && !isOpening ? offersIn(recording, this.#scene, this.player) : [];
     this.opened = this.#offerOf(this.opened) && this.opened;
@@ -83,21 +96,6 @@ export class WorkbenchCluster extends WorkbenchPart {
       ${recording ? this.#form() : html`<p class="client muted">${words.no_run}</p>`}`;
   }
 
-  override updated(): void {
-    const [box, canvas] = [this.#find(".actions"), this.#find(".front")];
-    if (box && canvas && this.opened) {
-      const { clientWidth, clientHeight } = canvas;
-      const stage = {
-        clientWidth,
-        clientHeight,
-        offsetLeft: 0,
-        offsetTop: 0,
-        placeOf: this.#place,
-      };
-      placeBeside(box, stage, this.opened, this.#scene?.replicas.map(({ id }) => id) ?? []);
-    }
-  }
-
   #bar() {
     const { player } = this;
     const size = player.recording?.run.nodes.length ?? player.clusterSize;
@@ -121,13 +119,14 @@ export class WorkbenchCluster extends WorkbenchPart {
 
   #actions() {
     const offer = this.#offerOf(this.opened);
-    if (!offer) {
+    const [subject, canvas] = [offer && this.#place(offer.subject), this.#find(".front")];
+    if (!offer || !subject || !canvas) {
       return nothing;
     }
     const close = () => {
       this.opened = undefined;
       // After a click, the focus would leave a ring around the subject.
-      if (this.#find(".actions :focus-visible")) {
+      if (this.#find("raft-action-menu")?.shadowRoot?.querySelector(":focus-visible")) {
         (this.#find("raft-stage-a11y") as RaftStageA11y).focusOn(offer.subject);
       }
     };
@@ -142,12 +141,30 @@ export class WorkbenchCluster extends WorkbenchPart {
         this.opened = undefined;
       }
     };
-    return html`<div class="actions" role="group" aria-label=${offer.label} @focusout=${leave}
-      @mousedown=${(event: Event) => event.preventDefault()}
-      @keydown=${({ key }: KeyboardEvent) => key === "Escape" && close()}>
-      ${offer.actions.map(([icon, label, action]) => html`<button @click=${() => act(action)}>${icon}${label}</button>`)}
-      ${offer.note && html`<small class="muted">${offer.note}</small>`}
-    </div>`;
+    const items = offer.actions.map(([name, action, refused]) => {
+      const [label, what] = VERBS[name];
+      return { name, label, what, refused, group: "", command: { run: () => act(action) } };
+    });
+    const menu: Menu = {
+      title: offer.subject.kind === "replica" ? `n${offer.subject.id}` : offer.label,
+      note: offer.note ?? "",
+      items,
+      first: items.map(({ name }) => name),
+    };
+    // The ring fills this stage, so a menu that spared the other replicas would be far from its own.
+    const around: Surroundings = {
+      width: canvas.clientWidth,
+      height: canvas.clientHeight,
+      subject,
+      replicas: [subject],
+    };
+    return keyed(
+      this.opened,
+      html`<raft-action-menu .menu=${menu} .variables=${[]} .openers=${[]} .around=${around} .dismiss=${close}
+        .choose=${(chosen: MenuItem) => items.find(({ label }) => label === chosen.label)?.command.run()}
+        @focusout=${leave} @mousedown=${(event: Event) => event.preventDefault()}
+        @keydown=${({ key }: KeyboardEvent) => key === "Escape" && close()}></raft-action-menu>`,
+    );
   }
 
   #form() {
@@ -160,25 +177,38 @@ export class WorkbenchCluster extends WorkbenchPart {
     const id = (replicas[this.#target ?? -1] ?? leader ?? running[0])?.id ?? 1;
     const [node, name] = [id - 1, `n${id}`];
     // Go on with the key that the test's clients have used last.
-    const key = Number(
-      player.recording?.run.operations.findLast(({ called_us }) => called_us <= player.actionUs)
-        ?.key ?? 0,
-    );
-    const write = (event: SubmitEvent) => {
+    const key =
+      this.key ??
+      Number(
+        player.recording?.run.operations.findLast(({ called_us }) => called_us <= player.actionUs)
+          ?.key ?? 0,
+      );
+    const field = (name: string) => this.#find(`[name=${name}]`) as HTMLInputElement;
+    const submit = (actionOf: (value: number) => Action) => (event: SubmitEvent) => {
       event.preventDefault();
-      const field = this.#find("form input") as HTMLInputElement;
-      void player.act({ kind: "write", node, key, value: field.valueAsNumber });
-      // A read shows which write it has seen only if the values differ.
-      field.stepUp();
+      if (field("value").reportValidity()) {
+        void player.act(actionOf(field("value").valueAsNumber));
+        // A read shows which write it has seen only if the values differ.
+        field("value").stepUp();
+      }
     };
-    return html`<form class="client" @submit=${write}>
-      <svg viewBox="-1 -1 2 2" aria-hidden="true"><path d=${PERSON_SHAPE} /></svg>
-      <b>${stageWords.card_you}</b>
-      <span>k${key} =</span>
-      <input type="number" required min="0" max="999999" value="7" aria-label=${words.value} />
-      <button>${say(words.write_to, { node: name })}</button>
-      <button type="button" aria-label=${say(words.read_from, { node: name })} @click=${() => player.act({ kind: "read", node, key })}>${words.read}</button>
-    </form>`;
+    return html`<div class="client">
+      <form @submit=${submit((value) => ({ kind: "write", node, key, value }))}>
+        <select name="key" aria-label=${words.key} @change=${() => Object.assign(this, { key: Number(field("key").value) })}>
+          ${[...new Set([...KEYS, key])].map((one) => html`<option value=${one} .selected=${one === key}>k${one}</option>`)}
+        </select>
+        =
+        <input name="value" type="number" required min="0" max="999999" value="7" aria-label=${words.value} />
+        <button>${say(words.write_to, { node: name })}</button>
+        <button type="button" aria-label=${say(words.read_from, { node: name })} @click=${() => player.act({ kind: "read", node, key })}>${words.read}</button>
+        <button type="button" title=${words.cas_about} aria-expanded=${Boolean(this.showsCas)}
+          @click=${() => Object.assign(this, { showsCas: !this.showsCas })}>${words.cas}${unfoldIcon}</button>
+      </form>
+      <form ?hidden=${!this.showsCas} @submit=${submit((to) => ({ kind: "cas", node, key, from: field("from").valueAsNumber, to }))}>
+        <label>${say(words.cas_from, { key })} <input name="from" type="number" required min="0" max="999999999" value="7" /></label>
+        <button>${say(words.cas_to, { node: name })}</button>
+      </form>
+    </div>`;
   }
 
   /** Stops time when a message is pressed, so that it is still there for the click. */
@@ -188,12 +218,10 @@ export class WorkbenchCluster extends WorkbenchPart {
     }
   }
 
-  async #open(subject: Subject | undefined): Promise<void> {
+  #open(subject: Subject | undefined): void {
     this.opened = subject;
     this.#target = subject?.kind === "replica" ? subject.id - 1 : subject && this.#target;
     this.requestUpdate();
-    await this.updateComplete;
-    this.#find(".actions button")?.focus({ preventScroll: true });
   }
 
   #at(event: MouseEvent): Subject | undefined {

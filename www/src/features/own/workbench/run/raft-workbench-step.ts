@@ -1,6 +1,7 @@
 /**
  * `<raft-workbench-step>`: the step at the cursor, with its input, its output and the state before and
- * after it. Its second tab shows its children, the verdict. Its link to the report fires `raft-report`.
+ * after it. Its other tabs show the variables, and its children, the verdict.
+ * Its link to the report fires `raft-report`.
  */
 import { html, nothing } from "lit";
 import { guard } from "lit/directives/guard.js";
@@ -11,8 +12,8 @@ import { RUN_REPORT } from "../../../../base/text/stage-names.js";
 import { shared } from "../../../../cluster/ui/styles/shared.css.js";
 import { withCode } from "../../../report/code-spans.js";
 import { grouped } from "../../../report/model/sorted.js";
-import { FIELDS, type Field } from "../../trace/protocol.js";
-import { crossIcon } from "../icons.js";
+import { FIELDS, type Field, hasEnded } from "../../trace/protocol.js";
+import { awayIcon, crossIcon } from "../icons.js";
 import { WorkbenchPart, workbenchStyle } from "../part.js";
 import { sentence } from "../verdict.js";
 import { PLAY_US_MAX } from "./player.js";
@@ -27,6 +28,7 @@ import {
   titleOf,
   valueText,
 } from "./step-text.js";
+import { valueRows, variablesTable } from "./variables.js";
 
 const SENT_MAX = 12;
 
@@ -43,8 +45,12 @@ export class WorkbenchStep extends WorkbenchPart {
   #verdictAt: { recording: Recording | undefined; us: number } | undefined;
   #shown: Step | string | undefined;
 
+  /** True if the variables take the place of the step's messages. They stay while time moves. */
+  #showsVariables = false;
+
   showVerdict(shows = true): void {
     const { player } = this;
+    this.#showsVariables = false;
     player.pause();
     this.#verdictAt = shows ? { recording: player.recording, us: player.cursorUs } : undefined;
   }
@@ -56,11 +62,16 @@ export class WorkbenchStep extends WorkbenchPart {
     }
     // The layout makes room for an explanation, but keeps still from one ordinary step to the next.
     this.toggleAttribute("explains", this.#verdictAt !== undefined || this.#isFailing);
+    this.toggleAttribute("stale", this.player.isStale);
     this.toggleAttribute("verdict", this.#verdictAt !== undefined);
   }
 
   override updated(): void {
-    const shown = this.#verdictAt ? "verdict" : this.player.step;
+    const shown = this.#verdictAt
+      ? "verdict"
+      : this.#showsVariables
+        ? "variables"
+        : this.player.step;
     if (shown !== this.#shown) {
       this.#shown = shown;
       this.renderRoot.querySelector(".body")?.scrollTo(0, 0);
@@ -81,19 +92,26 @@ export class WorkbenchStep extends WorkbenchPart {
         : isVerdict
           ? this.verdictTitle
           : step && titleOf(recording, step);
+    const isStep = !isVerdict && !this.#showsVariables;
+    const showVariables = () => {
+      this.showVerdict(false);
+      this.#showsVariables = true;
+    };
     return html`<header>
+        <div class="segments">
+          <button aria-pressed=${isStep} @click=${() => this.showVerdict(false)}>${words.step}</button>
+          <button aria-pressed=${this.#showsVariables} @click=${showVariables}>${words.variables}</button>
+          <button aria-pressed=${isVerdict} @click=${() => this.showVerdict()}>${words.verdict}</button>
+        </div>
+        <a class="away" href=${RUN_REPORT} @click=${() => this.dispatchEvent(new Event("raft-report"))}>${words.report}${awayIcon}</a>
         <h2 class=${isFailing ? "failed" : isVerdict && this.hasPassed ? "passed" : ""} aria-live=${isPlaying ? "off" : "polite"}>
           ${isFailing ? html`<span class="cross">${crossIcon}</span>` : nothing}<span>${withCode(title ?? words.step)}</span>
         </h2>
-        <div class="segments">
-          <button aria-pressed=${!isVerdict} @click=${() => this.showVerdict(false)}>${words.step}</button>
-          <button aria-pressed=${isVerdict} @click=${() => this.showVerdict()}>${words.verdict}</button>
-          <a href=${RUN_REPORT} @click=${() => this.dispatchEvent(new Event("raft-report"))}>${words.report}</a>
-        </div>
       </header>
       <div class="body" tabindex="0">
         <slot ?hidden=${!isVerdict}></slot>
-        <div class="step" ?hidden=${isVerdict}>
+        ${this.#showsVariables ? (step ? variablesTable(step, this.player) : words.no_details) : nothing}
+        <div class="step" ?hidden=${!isStep}>
           <p class="about muted">${this.#about(recording, isFailing)}</p>
           ${guard([step, step && traces?.get(step), isFailing], () =>
             step
@@ -209,7 +227,9 @@ export class WorkbenchStep extends WorkbenchPart {
   #state(recording: Recording, step: Step, isFailing: boolean) {
     const { lanes, replay } = recording;
     const { node, us } = step;
-    const [before, after] = [stateTexts(lanes, node, us - 1), stateTexts(lanes, node, us)];
+    const before = stateTexts(lanes, node, us - 1);
+    const after = hasEnded(step) ? {} : stateTexts(lanes, node, us);
+    const extras = valueRows(step, this.player.traces?.get(step), "extras");
     const fields = FIELDS.filter((field) => before[field] ?? after[field]);
     const changes = recording.changesOf(step);
     const replaced = replacedIn(lanes, step);
@@ -231,11 +251,11 @@ export class WorkbenchStep extends WorkbenchPart {
         field === "log" && replaced ? cells(replaced.name, replaced.texts) : nothing,
       ];
     };
-    return fields.length === 0
+    return fields.length + extras.length === 0
       ? html`<p class="notes muted">${words.no_state}</p>`
       : html`<table>
           <thead><tr><th>${lanes.name(node)}</th><th>${words.before}</th><th>${words.after}</th></tr></thead>
-          <tbody>${fields.map(row)}</tbody>
+          <tbody>${fields.map(row)}${extras}</tbody>
         </table>`;
   }
 

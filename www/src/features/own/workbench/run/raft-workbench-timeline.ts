@@ -39,6 +39,11 @@ export class WorkbenchTimeline extends WorkbenchPart {
   #stretch = 1;
   #pitch = 1;
 
+  /** Puts the focus on “Next step”. */
+  override focus(): void {
+    this.renderRoot.querySelector<HTMLElement>(".square:last-of-type")?.focus();
+  }
+
   override willUpdate(): void {
     const { recording = emptyRecording(this.player.clusterSize) } = this.player;
     if (recording !== this.#scale.recording) {

@@ -30,27 +30,13 @@ export const clusterStyle = css`
   .pointing {
     cursor: pointer;
   }
-  .actions {
-    position: absolute;
-    display: grid;
-    gap: 0.375rem;
-    width: max-content;
-    padding: 0.375rem;
-    border: 1px solid var(--_line);
-    border-radius: 14px;
-    background: var(--_surface);
-    box-shadow: 0 6px 20px rgb(0 0 0 / 0.16);
+  .stage:has(raft-action-menu) {
+    overflow: visible;
   }
-  .actions button {
-    justify-content: start;
-    min-height: max(2.5rem, var(--_target));
-    border-color: var(--_accent);
-    color: var(--_accent);
-    font-weight: 700;
-  }
-  .actions small {
-    max-width: 7.5rem;
-    padding-inline: 0.25rem;
+  @media (pointer: fine) {
+    raft-action-menu {
+      --_verb: 2rem;
+    }
   }
   /* A quick replay shows no notice. */
   .loading {
@@ -84,11 +70,21 @@ export const clusterStyle = css`
     text-align: center;
     text-wrap: balance;
   }
-  .client svg {
-    width: 1.25rem;
-    fill: currentColor;
+  .client form, .client label {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0.25rem;
+    align-items: center;
+    justify-content: center;
   }
-  .client :is(input, button) {
+  .client [aria-expanded] {
+    gap: 0;
+    padding-inline-end: 0.125rem;
+  }
+  .client [aria-expanded="true"] svg {
+    rotate: 180deg;
+  }
+  .client :is(input, select, button) {
     min-height: max(2.375rem, var(--_target));
   }
   .client input {
@@ -100,6 +96,7 @@ export const clusterStyle = css`
     appearance: none;
   }
   .client button {
+    padding-inline: 0.5rem;
     font-weight: 700;
   }
 `;
@@ -180,17 +177,19 @@ export const stepStyle = css`
   }
   header {
     display: flex;
-    gap: 0.5rem;
+    flex-wrap: wrap;
+    gap: 0.25rem 0.5rem;
     align-items: center;
     min-height: 2.875rem;
     flex: none;
-    padding: 0.625rem var(--_margin) 0.125rem;
+    padding: 0.375rem var(--_margin) 0.25rem;
   }
   h2 {
     display: flex;
     gap: 0.5rem;
     align-items: center;
-    font-size: 1.0625rem;
+    width: 100%;
+    font-size: 1rem;
     font-weight: 700;
     letter-spacing: -0.01em;
     line-height: 1.2;
@@ -201,11 +200,13 @@ export const stepStyle = css`
   .failed {
     color: var(--_danger);
   }
-  .segments {
-    font-size: 0.8125rem;
+  :host([stale]) h2 {
+    --_danger: var(--_muted);
+    --_success: var(--_muted);
   }
-  .segments > :is(button, a) {
-    padding-inline: 0.4375rem;
+  .segments {
+    margin-inline: 0 auto;
+    font-size: 0.8125rem;
   }
   .body {
     flex: 1 1 auto;
@@ -224,8 +225,6 @@ export const stepStyle = css`
     gap: 0.5rem 1rem;
     align-items: start;
     margin-block-start: 0.25rem;
-    /* At a failure the pane grows to hold the table, but not every message. */
-    max-height: 13rem;
     grid-auto-rows: max-content;
   }
   dt, thead th, .notes {
@@ -250,6 +249,24 @@ export const stepStyle = css`
     border: 0;
     vertical-align: middle;
     overflow-wrap: normal;
+  }
+  .variables {
+    width: 100%;
+    table-layout: fixed;
+  }
+  .variables th:first-child {
+    width: 28%;
+  }
+  .own td, .variables .own th {
+    overflow-wrap: anywhere;
+  }
+  .own > :is(th, td) {
+    padding-block: 0.1875rem;
+    vertical-align: top;
+    white-space: normal;
+  }
+  .details:has(.own) {
+    grid-template-columns: repeat(auto-fit, minmax(min(14rem, 100%), 1fr));
   }
   tbody tr {
     border-block-start: 1px solid var(--_line);

@@ -70,7 +70,7 @@ function idOf(plan: Plan): string {
 function titleOf({ actions: all }: Play, endUs: number): string {
   const actions = all
     .slice(0, NAMED_ACTIONS_MAX)
-    .map(({ action }) => actionText(action))
+    .map(({ action }, place) => actionText(action, all.slice(0, place)))
     .join(", ");
   const count = all.length - NAMED_ACTIONS_MAX;
   return sentenceCase(
@@ -80,14 +80,25 @@ function titleOf({ actions: all }: Play, endUs: number): string {
   );
 }
 
-function actionText(action: Action): string {
+function actionText(action: Action, earlier: Play["actions"]): string {
   const name = (node: number) => `n${node + 1}`;
   const node = name(action.kind === "drop" ? action.to : action.node);
   switch (action.kind) {
     case "crash":
       return say(words.did_crash, { node });
-    case "restart":
-      return say(words.did_restart, { node });
+    case "restart": {
+      const stop = earlier.findLast(
+        ({ action: done }) =>
+          (done.kind === "pause" || done.kind === "crash") && done.node === action.node,
+      );
+      return say(stop?.action.kind === "pause" ? words.did_unfreeze : words.did_restart, { node });
+    }
+    case "reboot":
+      return say(words.did_reboot, { node });
+    case "pause":
+      return say(words.did_freeze, { node });
+    case "time_out":
+      return say(words.did_time_out, { node });
     case "cut":
       return say(words.did_cut, { node, peers: listed(action.peers.map(name)) });
     case "heal":
@@ -95,8 +106,10 @@ function actionText(action: Action): string {
     case "drop":
       return say(words.did_drop, { node, name: action.name });
     case "write":
-      return say(words.did_write, { node, value: action.value });
+      return say(words.did_write, { node, key: action.key, value: action.value });
+    case "cas":
+      return say(words.did_cas, { node, key: action.key, from: action.from, to: action.to });
     case "read":
-      return say(words.did_read, { node });
+      return say(words.did_read, { node, key: action.key });
   }
 }

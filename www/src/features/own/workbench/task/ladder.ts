@@ -12,10 +12,11 @@ import {
   titleOf,
 } from "../../../../base/text/stage-names.js";
 import { fingerprint, stored } from "../../../../cluster/ui/storage.js";
-import { tickIcon } from "../icons.js";
+import { crossIcon, tickIcon } from "../icons.js";
 
 const TICK = "raftarium.stage.";
 const CODE = "raftarium.stage-code.";
+const FAILED = "raftarium.stage-failed.";
 
 /** Records how a stage was passed: with the learner's own code, or with a published solution. */
 export type Tick = "own" | "solution";
@@ -29,6 +30,8 @@ export class Ticks {
   readonly #fingerprints = new Map<Stage, string>();
   /** The code that passed each stage last in this page, even if an earlier tick has stayed. */
   readonly #passed = new Map<Stage, string>();
+  /** The fingerprint of the code that has failed each stage since its last pass. */
+  readonly #failed = new Map<Stage, string>();
 
   get(stage: Stage): Tick | undefined {
     const known = [this.#earned.get(stage), stored((storage) => storage.getItem(TICK + stage))];
@@ -50,6 +53,8 @@ export class Ticks {
       return;
     }
     this.#passed.set(stage, code);
+    this.#failed.delete(stage);
+    stored((storage) => storage.removeItem(FAILED + stage));
     if (tick === "own" || this.get(stage) !== "own") {
       this.#earned.set(stage, tick);
       this.#fingerprints.set(stage, fingerprint(code));
@@ -58,6 +63,23 @@ export class Ticks {
         storage.setItem(CODE + stage, fingerprint(code));
       });
     }
+  }
+
+  /** Records a failure. The tick is kept for the code that earned it. */
+  fail(stage: Stage, code: string): void {
+    const print = fingerprint(code);
+    if (this.#failed.get(stage) !== print) {
+      this.#passed.delete(stage);
+      this.#failed.set(stage, print);
+      stored((storage) => storage.setItem(FAILED + stage, print));
+    }
+  }
+
+  /** Returns the fingerprint of the code that has failed a stage since its last pass. */
+  failureOf(stage: Stage): string | undefined {
+    return (
+      this.#failed.get(stage) ?? stored((storage) => storage.getItem(FAILED + stage)) ?? undefined
+    );
   }
 
   /** Removes a tick, if this code has earned it. */
@@ -92,18 +114,39 @@ export class Ticks {
 
 export function ladder(current: Stage | undefined, ticks: Ticks, code: string) {
   const own = fingerprint(code);
-  const isOld = (stage: Stage) => current && ticks.get(stage) && ticks.fingerprintOf(stage) !== own;
+  const fails = (stage: Stage) => {
+    const failed = ticks.get(stage) && ticks.failureOf(stage);
+    return failed && (failed === own || ticks.fingerprintOf(stage) !== own);
+  };
+  const isOld = (stage: Stage) =>
+    current && ticks.get(stage) && !fails(stage) && ticks.fingerprintOf(stage) !== own;
+  const link = (
+    stage: Stage,
+    classes: string,
+    sign: unknown,
+    label: string,
+    title = label,
+  ) => html`<li>
+      <a class=${classes} href=${addressOf(stage)} aria-label=${label} title=${title}
+        aria-current=${stage === current ? "step" : nothing}>${sign}</a>
+    </li>`;
   const rung = (stage: Stage) => {
     const [tick, title] = [ticks.get(stage), titleOf(stage)];
+    if (fails(stage)) {
+      return link(
+        stage,
+        ticks.failureOf(stage) === own ? "fails" : "fails old",
+        crossIcon,
+        say(words.fails_now, { title }),
+      );
+    }
     const label = tick
       ? say(tick === "own" ? words.ticked : words.ticked_by_solution, { title })
       : title;
     const age = ticks.fingerprintOf(stage) ? words.older_code : words.unknown_code;
-    return html`<li>
-      <a class="${tick ?? ""} ${isOld(stage) ? "old" : ""}" href=${addressOf(stage)} aria-label=${label}
-        title=${isOld(stage) ? `${label}. ${age}` : label}
-        aria-current=${stage === current ? "step" : nothing}>${tick ? tickIcon : numberOf(stage)}</a>
-    </li>`;
+    return isOld(stage)
+      ? link(stage, `${tick} old`, tickIcon, label, `${label}. ${age}`)
+      : link(stage, tick ?? "", tick ? tickIcon : numberOf(stage), label);
   };
   return html`<nav class="ladder" aria-label=${words.ladder}>
     <ol>${STAGES.map(rung)}</ol>

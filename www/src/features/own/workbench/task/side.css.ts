@@ -46,12 +46,17 @@ export const sideStyle = css`
     background: none;
     color: var(--_success);
   }
+  .ladder .fails {
+    border-color: var(--_danger);
+    background: var(--_danger);
+    color: var(--_ground);
+  }
   .ladder .old {
     border-color: var(--_edge);
     background: none;
     color: var(--_muted);
   }
-  .ladder :is(.own, .solution)[aria-current] {
+  .ladder :is(.own, .solution, .fails)[aria-current] {
     box-shadow: 0 0 0 2px var(--_panel), 0 0 0 4px var(--_accent);
   }
   .ladder p {
@@ -87,12 +92,12 @@ export const sideStyle = css`
     font-size: 0.8125rem;
     background: var(--_panel);
   }
-  .sections :is(a, button) {
+  .sections button {
     font-weight: 600;
     line-height: 1.5rem;
     text-decoration: none;
   }
-  .sections :is(a:hover, [aria-expanded="true"]) {
+  .sections [aria-expanded="true"] {
     text-decoration-line: underline;
     text-decoration-thickness: 2px;
     text-underline-offset: 4px;
@@ -105,6 +110,13 @@ export const sideStyle = css`
   .rules {
     font-size: 0.8125rem;
     line-height: 1.35;
+  }
+  /* The button that unfolds the requirements is their heading. */
+  .rules h3 {
+    display: none;
+  }
+  .goal .away {
+    margin-inline-end: 0.375rem;
   }
   summary {
     padding-block: 0.375rem;

@@ -1,4 +1,4 @@
-/** The task, the links to its lessons, and on demand its rules, its hint and solution, or the reference. */
+/** The task, the links to its lessons, and on demand its requirements, its hint and solution, or the reference. */
 import { html, nothing } from "lit";
 import { unsafeHTML } from "lit/directives/unsafe-html.js";
 import ownWords from "../../../../../../src/text/en/own.json" with { type: "json" };
@@ -16,6 +16,7 @@ import {
 import { manual } from "../../../../cluster/ui/manual.js";
 import { setWayBack } from "../../../../cluster/ui/way-back.js";
 import type { Opened } from "../code/opened.js";
+import { awayIcon } from "../icons.js";
 import { reference } from "./reference.js";
 
 /** A stage's text as HTML. `packaging/words.mjs` makes it, and refuses raw HTML and links. */
@@ -44,7 +45,7 @@ interface Task {
 }
 
 export function task({
-  opened: { stage, name },
+  opened: { stage, name, kind, example },
   about,
   settings,
   section,
@@ -53,19 +54,24 @@ export function task({
 }: Task) {
   const text = TEXTS[`../../../../../../src/judge/text/en/stages/${stage}.md`];
   const previous = stage && neighbourOf(stage, -1);
+  const openPrevious =
+    previous &&
+    html`<button @click=${() => openSolution(previous)}>${say(words.open_previous, { number: numberOf(previous) })}</button>`;
+  const hasSkipped = previous && kind === "example" && example === "skeleton";
   const toggle = (own: Section) =>
     html`<button class="link" aria-expanded=${own === section} @click=${() => unfold(own === section ? undefined : own)}>${words[own]}</button>`;
   return html`<section class="task" aria-labelledby="stage">
     <h2 id="stage" tabindex="-1">${stage ? titleOf(stage) : name}</h2>
-    ${stage && html`<p class="goal">${words[`${stage}_goal`]}</p>`} ${about} ${stage ? nothing : settings}
-    <div class="sections row">${stage && [toggle("rules"), toggle("hint")]} ${toggle("functions")} ${stage && lessons(stage)}</div>
+    ${stage && html`<p class="goal">${words[`${stage}_goal`]} ${lessons(stage)}</p>`} ${about} ${stage ? nothing : settings}
+    ${hasSkipped ? html`<p class="muted">${words.builds_on}</p>${openPrevious}` : nothing}
+    <div class="sections row">${stage && [toggle("rules"), toggle("hint")]} ${toggle("functions")}</div>
     ${
       stage &&
       html`<div class="rules" ?hidden=${section !== "rules"}>${unsafeHTML(text?.task)} ${settings}</div>
         <div class="help" ?hidden=${section !== "hint"}>
           <div class="hints">${unsafeHTML(text?.hint)}</div>
           <button @click=${() => openSolution(stage)}>${words.open_solution}</button>
-          ${previous && html`<button @click=${() => openSolution(previous)}>${say(words.open_previous, { number: numberOf(previous) })}</button>`}
+          ${hasSkipped ? nothing : openPrevious}
           <p class="muted">${words.code_stays}</p>
         </div>`
     }
@@ -98,6 +104,6 @@ function lessons(stage: Stage) {
   const leave = () => setWayBack({ href: location.hash, label, note: workbenchWords.lesson_names });
   return LESSONS[stage].map(
     (number) =>
-      html`<a href="#learn.lesson-${number}" @click=${leave}>${sentenceCase(say(words.lesson, { number }))}</a>`,
+      html`<a class="away" href="#learn.lesson-${number}" @click=${leave}>${sentenceCase(say(words.lesson, { number }))}${awayIcon}</a>`,
   );
 }
