@@ -28,7 +28,7 @@ test("a replica's menu opens at it, and times out code that polls a deadline", a
     },
     await onStage(page, /^n3/).elementHandle(),
   );
-  expect(gap).toBeLessThan(30);
+  expect(gap).toBeLessThan(48);
   expect(await violations(page)).toEqual([]);
   await page.keyboard.press("Escape");
   await expect(onStage(page, /^n3/)).toBeFocused();

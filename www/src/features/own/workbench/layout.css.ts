@@ -178,6 +178,9 @@ export const layout = css`
     padding: 0.25rem var(--_margin);
     overflow-y: auto;
   }
+  .clue {
+    white-space: pre-line;
+  }
   .verdict summary {
     padding-block: 0.125rem;
   }

@@ -8,7 +8,7 @@ import { neighbourOf, numberOf } from "../../../base/text/stage-names.js";
 import { withCode } from "../../report/code-spans.js";
 import { costsTable, findingsTable } from "../../report/findings.js";
 import type { Failure, Run } from "../../report/run.js";
-import { clues, stopped, testAndRule } from "../../report/verdict.js";
+import { stopped, testAndRule } from "../../report/verdict.js";
 import type { Results } from "../judge/campaign.js";
 import { ending } from "./ending.js";
 import type { Tick } from "./task/ladder.js";
@@ -48,18 +48,19 @@ export function verdict(given: Verdict) {
   return { title, body };
 }
 
-/** Renders the best clue, or else the failure itself, and the advice. The rest is folded. */
+/** Renders the clues, or else the failure itself, and the advice. The rest is folded. */
 function explanation({ workbench, isPuzzle }: Verdict, run: Run, failure: Failure) {
   const { shownCampaign: campaign, player, work } = workbench;
   const crash = player.recording?.replay.crash;
   const what = html`<p>${withCode(sentence(failure.what))}</p>`;
-  const hints = isPuzzle ? [] : [...(failure.hints ?? [])];
+  const clues = (isPuzzle ? [] : (failure.hints ?? [])).map(
+    (clue) => html`<p class="clue"><b>${workbenchWords.clue}</b> ${withCode(clue)}</p>`,
+  );
   // An error's own message says more than any clue.
-  const clue = crash ? undefined : hints.shift();
+  const startsWithClue = clues.length > 0 && !crash;
   const count = campaign?.results.tried.length ?? 0;
   const details = [
-    clue && what,
-    hints.length > 0 && clues({ ...failure, hints }),
+    startsWithClue && what,
     // Code that cannot start has broken no rule.
     run.test && !failure.is_at_start && [testAndRule(run.test), testSteps(run)],
     campaign &&
@@ -70,7 +71,7 @@ function explanation({ workbench, isPuzzle }: Verdict, run: Run, failure: Failur
         ${count < campaign.settings.runs && work !== "runs" ? words.ended_early : nothing}
       </p>`,
   ].filter(Boolean);
-  return html`${clue ? html`<p class="clue"><b>${workbenchWords.clue}</b> ${withCode(clue)}</p>` : what}
+  return html`${startsWithClue ? nothing : what} ${clues}
     ${failure.check && !isPuzzle ? html`<p class="check">${withCode(failure.check)}</p>` : nothing}
     ${details.length > 0 ? html`<details><summary>${workbenchWords.details}</summary> <div>${details}</div></details>` : nothing}`;
 }

@@ -12,7 +12,7 @@ import type { Recording } from "./recording.js";
 
 const MESSAGES_MAX = 50;
 
-/** The label and the description of each verb. The laboratory's menu has icons for these names. */
+/** The label and the description of each verb. */
 export const VERBS = {
   crash: [words.crash, words.crash_what],
   restart: [words.restart, words.restart_what],

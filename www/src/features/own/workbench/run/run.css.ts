@@ -33,11 +33,6 @@ export const clusterStyle = css`
   .stage:has(raft-action-menu) {
     overflow: visible;
   }
-  @media (pointer: fine) {
-    raft-action-menu {
-      --_verb: 2rem;
-    }
-  }
   /* A quick replay shows no notice. */
   .loading {
     position: absolute;
