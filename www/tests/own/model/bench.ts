@@ -10,7 +10,8 @@ import { textIn, textsIn } from "../../rendered.js";
 register("./imports.mjs", import.meta.url);
 // Node.js 20 has no `navigator`.
 globalThis.navigator ??= { hardwareConcurrency: 1, userAgent: "" } as Navigator;
-const page = {
+export const page = {
+  ...(await import("../../../src/features/own/workbench/run/variables.js")),
   ...(await import("../../../src/features/own/judge/workers.js")),
   ...(await import("../../../src/features/own/workbench/run/raft-workbench-calls.js")),
   ...(await import("../../../src/features/own/workbench/run/raft-workbench-step.js")),
@@ -60,6 +61,8 @@ async function after(
   const textOf = (line: number | undefined) => line && code.split("\n")[line - 1]?.trim();
   return {
     step,
+    player,
+    variables: player.step && page.variablesTable(player.step, player),
     heading: textsIn(step, "h2")[0],
     /** The red or amber line. */
     marked: textOf(marks?.offending?.line),
