@@ -72,3 +72,9 @@ test("messages that double in each round are stopped within a few thousand", asy
 test("a leader that steps back one entry at a time passes", async () => {
   expect((await afterRun(edited(RETRIES), "repair")).signs).toMatch(/^✓+$/);
 });
+
+test("a failure leads back to the step that made a variable NaN", async () => {
+  const { step, red } = await afterTest(edited([/match = Obj.*/, "match = {};"]), ...SERVED);
+  expect(textsIn(step, ".spoiled")[0]).toContain("An earlier step put NaN into next, match.");
+  expect(red).toBeUndefined();
+});

@@ -28,7 +28,7 @@ import {
   titleOf,
   valueText,
 } from "./step-text.js";
-import { valueRows, variablesTable } from "./variables.js";
+import { firstNaN, valueRows, variablesTable } from "./variables.js";
 
 const SENT_MAX = 12;
 
@@ -109,6 +109,7 @@ export class WorkbenchStep extends WorkbenchPart {
         </h2>
       </header>
       <div class="body" tabindex="0">
+        ${isFailing && step ? this.#spoiled(step) : nothing}
         <slot ?hidden=${!isVerdict}></slot>
         ${this.#showsVariables ? (step ? variablesTable(step, this.player) : words.no_details) : nothing}
         <div class="step" ?hidden=${!isStep}>
@@ -120,6 +121,15 @@ export class WorkbenchStep extends WorkbenchPart {
           )}
         </div>
       </div>`;
+  }
+
+  #spoiled(step: Step) {
+    const found = firstNaN(step, this.player);
+    const names = found?.names.map((name) => `\`${name}\``).join(", ") ?? "";
+    return (
+      found &&
+      html`<p class="spoiled">${withCode(say(words.holds_nan, { names }))} ${this.#link(words.to_change, found.us)}</p>`
+    );
   }
 
   get #isFailing(): boolean {

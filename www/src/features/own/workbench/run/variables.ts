@@ -26,6 +26,30 @@ export function variablesTable(step: Step, { traces, recording }: Player) {
     <p class="notes muted">${words.variables_about}</p>`;
 }
 
+/**
+ * Returns the variables that hold NaN since an earlier step, and that step. NaN spreads without an
+ * error, so the failure often shows in another function. Only the steps already traced are searched.
+ */
+export function firstNaN(step: Step, { traces, recording }: Player) {
+  const namesIn = (values: Values | undefined) =>
+    (values?.variables ?? []).flatMap(([name, text]) => (/\bNaN\b/.test(text) ? name : []));
+  const current = namesIn(traces?.get(step)?.before);
+  const spoiledBy = (earlier: Step) => {
+    const { before, after } = traces?.get(earlier) ?? {};
+    return namesIn(after).filter(
+      (name) => current.includes(name) && !namesIn(before).includes(name),
+    );
+  };
+  const origin = recording?.steps.find(
+    (earlier) =>
+      earlier.node === step.node &&
+      earlier.us < step.us &&
+      earlier.disk === undefined &&
+      spoiledBy(earlier).length > 0,
+  );
+  return origin && { us: origin.us, names: spoiledBy(origin) };
+}
+
 /** Renders a row for each value: the changed ones first, and then those whose names are last in `used`. */
 export function valueRows(
   step: Step,
