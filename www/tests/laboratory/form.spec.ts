@@ -27,7 +27,9 @@ test("a waiting request is given the reason that holds it up", () => {
   expect(obstacleOf(cluster(1, []), { ...client, away: true }, true)).toBe("away");
 });
 
-test("three requests without a majority are shown as waiting, in one row", async ({ page }) => {
+test("three puts without a majority make three entries, and waiting requests are shown in one row", async ({
+  page,
+}) => {
   const cluster = await openElected(page);
   const leader = await leaderOf(cluster);
   const followers = [1, 2, 3, 4, 5].filter((id) => id !== leader).slice(0, 3);
@@ -45,6 +47,13 @@ test("three requests without a majority are shown as waiting, in one row", async
     await form.getByLabel("value", { exact: true }).fill(value);
     await put.click();
   }
+  expect(await call(cluster, ({ simulation }) => simulation?.logCommands(2, 2, 3))).toEqual([
+    "x=1",
+    "x=2",
+    "x=3",
+  ]);
+  await form.getByRole("button", { name: "Get x" }).click();
+  await put.click();
   const output = form.locator("output");
   await expect(output).toHaveText(
     "Saving x = 1 … No majority can answer. 2 more wait: you send one request at a time.",

@@ -23,17 +23,9 @@ export function obstacleOf(view: View, client: ClientView, playing: boolean): Ob
   if (client.away) {
     return "away";
   }
-  const running = view.replicas.filter(({ status }) => status === "running");
-  const blocked = new Set([...view.cuts, ...view.clogs].map(({ from, to }) => `${from} ${to}`));
-  const reachesMajority = ({ id, membership }: ReplicaView) => {
-    const reached = running.filter(
-      (other) => !blocked.has(`${id} ${other.id}`) && !blocked.has(`${other.id} ${id}`),
-    );
-    return halvesOf(membership).every(
-      ({ voters, needed }) => reached.filter((other) => voters.includes(other.id)).length >= needed,
-    );
-  };
-  if (!running.some(reachesMajority)) {
+  if (
+    !view.replicas.some((replica) => replica.status === "running" && reachesMajority(view, replica))
+  ) {
     return "no_majority";
   }
   if (!playing) {
@@ -46,5 +38,20 @@ export function obstacleOf(view: View, client: ClientView, playing: boolean): Ob
   if (asked && asked.status !== "running") {
     return "asked_is_down";
   }
-  return asked?.role === "leader" && !reachesMajority(asked) ? "asked_is_cut_off" : undefined;
+  return asked?.role === "leader" && !reachesMajority(view, asked) ? "asked_is_cut_off" : undefined;
+}
+
+/** True if a replica can exchange messages with a majority of running voters. */
+export function reachesMajority(view: View, { id, membership }: ReplicaView): boolean {
+  const blocked = new Set(
+    [...view.cuts, ...view.clogs].flatMap(({ from, to }) =>
+      from === id ? to : to === id ? from : [],
+    ),
+  );
+  const reached = view.replicas.filter(
+    (other) => other.status === "running" && !blocked.has(other.id),
+  );
+  return halvesOf(membership).every(
+    ({ voters, needed }) => reached.filter((other) => voters.includes(other.id)).length >= needed,
+  );
 }

@@ -17,7 +17,7 @@ import {
 import { say } from "../../base/text/say.js";
 import { NoWorldError } from "../../base/wasm/errors.js";
 import { PERSON } from "../../base/wasm/person.js";
-import { aimAtLeader, misledTo } from "../../model/core/requests.js";
+import { aimAtLeader, misledTo, putBesideWaiting } from "../../model/core/requests.js";
 import type { State } from "../../model/core/state.js";
 import { choiceField, select } from "../ui/fields.js";
 import { personIcon } from "../ui/icons.js";
@@ -184,6 +184,9 @@ export class RaftClientForm extends Part {
 
   async #submit(operation: Operation) {
     if (!this.#field("key").reportValidity()) {
+      return;
+    }
+    if ("put" in operation && putBesideWaiting(this.controller, operation, this.target)) {
       return;
     }
     if (this.target !== undefined) {

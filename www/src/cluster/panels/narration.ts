@@ -4,6 +4,7 @@ import words from "../../../../src/text/en/panels.json" with { type: "json" };
 import type { Action } from "../../../pkg/raftarium.js";
 import { actionText, isRoutine } from "../../base/text/actions.js";
 import { isChanged } from "../../base/text/branches.js";
+import { directPutText, joinPuts } from "../../base/text/events/direct-puts.js";
 import { bugsAmong, flawText, ruleDescription, ruleText } from "../../base/text/flaws.js";
 import { keepPairs, seconds } from "../../base/text/names.js";
 import { say, translated } from "../../base/text/say.js";
@@ -273,14 +274,16 @@ export class RaftNarrationPanel extends Part {
   }
 
   #plot({ recorded }: RunningWorld) {
-    const plot = recorded.filter(({ action }) => !isRoutine(action));
+    const plot = joinPuts(recorded, ({ action }) => action).filter(
+      ({ action }) => !isRoutine(action),
+    );
     if (plot.length === 0) {
       return nothing;
     }
     return html`<h3>${words.what_was_done}</h3>
       <ol>
         ${plot.slice(0, ACTIONS_MAX).map(
-          ({ after_events, at_us, action }) => html`<li>
+          ({ after_events, at_us, action, put }) => html`<li>
             <button class="moment"
               title=${words.go_to_the_moment_before}
               aria-label=${say(words.to, { time: seconds(at_us) })}
@@ -288,7 +291,7 @@ export class RaftNarrationPanel extends Part {
             >
               ${seconds(at_us)}
             </button>
-            <span>${this.#actionText(action)}</span>
+            <span>${put ? keepPairs(directPutText(put)) : this.#actionText(action)}</span>
           </li>`,
         )}
       </ol>

@@ -2,7 +2,8 @@
 import failures from "../../../../../src/text/en/failures.json" with { type: "json" };
 import words from "../../../../../src/text/en/status.json" with { type: "json" };
 import { Due, type Notice } from "../../../../pkg/raftarium.js";
-import { withNotices } from "../../../base/text/events/journal.js";
+import { joinPuts } from "../../../base/text/events/direct-puts.js";
+import { actionIn, withNotices } from "../../../base/text/events/journal.js";
 import { nextEventText } from "../../../base/text/events/next-event.js";
 import { joined } from "../../../base/text/say.js";
 import { findMessage } from "../../../base/wasm/in-flight.js";
@@ -132,7 +133,8 @@ function afterSeek(controller: Controller, arrived: () => void): void {
 }
 
 function noticesOf(run: RunningWorld, events: number): Notice[] {
-  return run.call("journal", NOTICES_MAX).filter(({ event }) => event === events);
+  const past = run.call("journal", NOTICES_MAX).filter(({ event }) => event <= events);
+  return joinPuts(past, actionIn).filter(({ event }) => event === events);
 }
 
 /** Describes an event and its first notable effect. `due` is the sentence for the scheduled event. */

@@ -1,0 +1,56 @@
+/** A put that is handed to a replica is one event, wherever the page shows it. */
+import { branchNameOf } from "../../src/base/text/branches.js";
+import { RaftNarrationPanel } from "../../src/cluster/panels/narration.js";
+import { COMMANDS } from "../../src/model/core/commands.js";
+import { aimAtLeader, putBesideWaiting, requestAt } from "../../src/model/core/requests.js";
+import { expect } from "../cluster.js";
+import { textIn } from "../rendered.js";
+import { test } from "./model.js";
+
+test("a direct put is one sentence in the events, a step, its branch and a link", ({ lab }) => {
+  const { controller } = lab;
+  const expectOnce = (text: string) => {
+    expect(text.match(/A client asks R2 to put n\s=\s1/g), text).toHaveLength(1);
+    expect(text).not.toMatch(/C102|The clients|delivered/);
+  };
+  lab.goTo(900_000);
+  lab.goTo(500_000);
+  requestAt(controller, 2);
+  lab.drawFrame();
+  expectOnce(lab.journal);
+  expectOnce(branchNameOf(controller.state.branches, 1));
+  for (const step of [COMMANDS.previousChange, COMMANDS.nextChange]) {
+    step.run(controller);
+    lab.drawFrame();
+    expectOnce(controller.state.status);
+    expect(lab.journal).not.toMatch(/C102|The clients|delivered/);
+  }
+  for (const step of ["previousChange", "previousChange", "nextChange", "nextChange"] as const) {
+    COMMANDS[step].run(controller);
+    lab.drawFrame();
+  }
+  expectOnce(lab.journal);
+  lab.open(lab.simulation.link({}).fragment ?? "", 5_000_000);
+  expectOnce(lab.journal);
+  expectOnce(textIn(lab.render(RaftNarrationPanel)));
+});
+
+for (const pauseUs of [0, 40_000, 1_300_000]) {
+  test(`puts without a majority keep their order, ${pauseUs} µs apart`, ({ lab }) => {
+    lab.goTo(500_000);
+    for (const replica of [1, 3, 4]) {
+      lab.apply({ crash: { replica } });
+    }
+    aimAtLeader(lab.controller);
+    void lab.controller.ask({ put: { key: "x", value: "1" } });
+    for (const value of ["2", "3"]) {
+      const untilUs = lab.view.now_us + pauseUs;
+      lab.playUntil(() => lab.view.now_us >= untilUs);
+      expect(putBesideWaiting(lab.controller, { put: { key: "x", value } })).toBe(true);
+    }
+    expect(lab.simulation.logCommands(2, 2, 9).filter(Boolean)).toEqual(["x=1", "x=2", "x=3"]);
+    lab.apply({ restart: { replica: 1 } });
+    lab.goTo(9_000_000);
+    expect(lab.stores[0]).toEqual({ x: "3" });
+  });
+}
