@@ -141,7 +141,7 @@ test("the side panel opens with “Explain”, the narration, “Why?” or a to
   const cluster = await openAsVisitor(page, "?scenario=leader-crash");
   await goTo(cluster, 500_000);
   const narration = button(cluster, "Read the whole story");
-  await expect(narration).toContainText("R5 leads");
+  expect(await cluster.locator("raft-now").ariaSnapshot()).toMatch(/text: .*R5 leads/);
   for (const [tab, open] of [
     ["Story", () => button(cluster, "Explain").click()],
     ["Why?", () => page.keyboard.press("w")],
@@ -199,4 +199,22 @@ test("the level none shows no button and no event number", async ({ page }) => {
   // The stage's items are invisible buttons, for keyboards and screen readers.
   await expect(cluster.locator("button:visible:not([data-subject])")).toHaveCount(0);
   await expect(cluster.locator("p.status")).toHaveText("");
+});
+
+test("in a frame, an explanation leaves the logs in sight and folds the branches", async ({
+  page,
+}) => {
+  const cluster = await embed(page, "frame");
+  await goTo(cluster, 400_000);
+  await call(cluster, ({ controller }) => {
+    controller.attempt({ crash: { replica: 1 } });
+    controller.askWhy(2, 1);
+  });
+  await expect(cluster.locator("raft-why .answer")).toBeInViewport({ ratio: 1 });
+  expect(
+    overlap(await boxOf(cluster.locator(".sides")), await boxOf(cluster.locator("raft-stage"))),
+  ).toBe(false);
+  await expect(button(cluster, "Play")).toBeInViewport({ ratio: 1 });
+  await button(cluster, "Branches (2)").click();
+  await expect(cluster.getByRole("treeitem", { selected: true })).toBeFocused();
 });

@@ -1,9 +1,9 @@
-/** The side panel and the branches: beside the stage, over its logs, or below the controls. */
+/** The side panel and the branches: beside the stage, or below the controls. */
 import { css } from "lit";
 import { COLUMN, WINDOW } from "../../cluster/ui/styles/widths.css.js";
 
-/** In a narrower element the ring may be above the logs, where the panel would cover replicas. */
-const LOGS_BESIDE_RING = css`(width >= 42rem)`;
+/** In a narrower element the stage would be too small beside the panel. */
+const ROOM_BESIDE = css`(width >= 42rem)`;
 
 export const sidesLayout = css`
   .sides {
@@ -52,18 +52,21 @@ export const sidesLayout = css`
     .sided.full {
       --_panel-top: calc(max(var(--_top-row), var(--_button)) + 2 * var(--_gap));
     }
-    /* The ring would be too small beside the panel, so the panel takes the place of the logs. */
-    @container ${COLUMN} and ${LOGS_BESIDE_RING} {
+    /* The rows below the stage need the whole width. */
+    @container ${COLUMN} and ${ROOM_BESIDE} {
+      .sided {
+        --_panel-width: max(18rem, 42.5cqi);
+      }
+      .sided:has(> [data-panel="opened"]) > .stage > * {
+        margin-inline-end: calc(var(--_panel-width) + var(--_gap));
+      }
       .sided > .sides[data-panel="opened"] {
         --_panel-flex: 1 1 0;
         --_events-height: 100%;
         --_lower-rows: calc(var(--_button) + var(--_line-row) + var(--_time-row) + 4.5 * var(--_gap));
         position: absolute;
-        z-index: 2;
         inset: var(--_panel-top) var(--_margin) var(--_lower-rows) auto;
-        width: max(18rem, 42.5cqi);
-        border-radius: 12px;
-        background: var(--_ground);
+        width: var(--_panel-width);
       }
     }
     @container ${WINDOW} {

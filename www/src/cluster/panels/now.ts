@@ -24,6 +24,7 @@ export class RaftNow extends Part {
   static override readonly draws = [
     "run",
     "frame",
+    "journal",
     "branches",
     "inspected",
     "wonder",
@@ -53,6 +54,23 @@ export class RaftNow extends Part {
       [role="note"] {
         flex: 1;
       }
+      .narration {
+        position: relative;
+        display: flex;
+        align-items: center;
+        min-height: var(--_line-row);
+      }
+      /* The button lies over the text, because its label would hide its content from screen readers. */
+      .narration button,
+      .narration button:hover:not(:disabled) {
+        position: absolute;
+        inset: 0;
+        width: 100%;
+        min-height: 0;
+        border: 0;
+        background: none;
+      }
+      .narration span,
       button span,
       [role="note"] {
         display: -webkit-box;
@@ -115,9 +133,10 @@ export class RaftNow extends Part {
       return nothing;
     }
     const kind = state.source === FIRST_SCENARIO ? "default" : "";
-    return html`<button class="plain narration ${kind}" aria-label=${words.read_the_narration} title=${text} @click=${() => this.#show("story")}>
+    return html`<p class="narration ${kind}">
       <span>${keepPairs(text)}</span>
-    </button>`;
+      <button aria-label=${words.read_the_narration} title=${text} @click=${() => this.#show("story")}></button>
+    </p>`;
   }
 
   #offer() {
@@ -142,8 +161,8 @@ export class RaftNow extends Part {
   }
 }
 
-/** Returns the narration's current step, or the reason why the narration may not describe this run. */
-function narrationText({ run, branches, frame }: State): string | undefined {
+/** Returns the narration's current step, or the latest event once the reader has changed the run. */
+function narrationText({ run, branches, frame, journal }: State): string | undefined {
   const narration = run && narrationNow(run, branches?.shown);
   const text = narration
     ? (narration.steps[narration.came - 1]?.say ?? run.scenario.title)
@@ -156,7 +175,8 @@ function narrationText({ run, branches, frame }: State): string | undefined {
     return say(words.other_seed_below, { written: seed, seed: run.seed });
   }
   const nowUs = frame?.nowUs ?? 0;
-  return overwriteText(run, nowUs) ?? (isChanged(run, nowUs) ? words.changed : translated(text));
+  const latest = journal.findLast(({ weight }) => weight > 0);
+  return overwriteText(run, nowUs) ?? (isChanged(run, nowUs) ? latest?.text : translated(text));
 }
 
 /** Names the narration's write that will replace, or has replaced, the user's latest one. */

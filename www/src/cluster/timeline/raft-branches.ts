@@ -16,6 +16,7 @@ import { hasModifier } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
 import { styled } from "../ui/styled.js";
 import { shared } from "../ui/styles/shared.css.js";
+import { COLUMN } from "../ui/styles/widths.css.js";
 
 /** The width of the SVG's coordinate system, which is stretched to fit the column. */
 const WIDE = 1000;
@@ -24,7 +25,7 @@ const ROW = 100;
 
 export class RaftBranches extends Part {
   static override properties = { renaming: { state: true }, inUse: { state: true } };
-  static override readonly draws = ["branches", "picked", "comparison"] as const;
+  static override readonly draws = ["branches", "picked", "comparison", "tab"] as const;
   /** The branch whose name is being typed. */
   declare private renaming: number | undefined;
   /**
@@ -151,6 +152,19 @@ export class RaftBranches extends Part {
         min-height: 0;
         height: calc(var(--_target) - 4px);
       }
+      .unfold {
+        display: none;
+        width: 100%;
+      }
+      /* A short panel needs its room for the answer to “Why?”. */
+      @container ${COLUMN} {
+        .unfold {
+          display: flex;
+        }
+        .unfold + .frame {
+          display: none;
+        }
+      }
       @media (forced-colors: active) {
         [role="treeitem"][aria-selected="true"] {
           outline-color: Highlight;
@@ -162,6 +176,14 @@ export class RaftBranches extends Part {
     `,
   ];
 
+  override stateChanged(before: State, after: State): void {
+    super.stateChanged(before, after);
+    // A click on the stage gives no other part the focus.
+    if (after.inspected && before.inspected !== after.inspected) {
+      this.inUse = false;
+    }
+  }
+
   override willUpdate(): void {
     this.hidden = !hasBranches(this.controller.state);
   }
@@ -169,6 +191,7 @@ export class RaftBranches extends Part {
   /** Opens the side panel, below which the list is, and focuses the selected branch. */
   override focus(): void {
     this.controller.showPanel();
+    this.inUse = true;
     requestAnimationFrame(() => {
       this.renderRoot.querySelector<HTMLElement>("[aria-selected=true]")?.focus();
     });
@@ -191,7 +214,9 @@ export class RaftBranches extends Part {
     }
     const rows = asTree(branches);
     const chosen = rows.some(({ branch }) => branch.id === picked) ? picked : branches.shown;
-    return html`<div class="frame" @focusin=${this.#focusMoved} @focusout=${this.#focusMoved}>
+    const isFolded = controller.state.tab === "inspect" && !this.inUse;
+    return html`${isFolded ? html`<button class="unfold" aria-expanded="false" @click=${this.focus}>${words.branches} (${rows.length})</button>` : nothing}
+    <div class="frame" @focusin=${this.#focusMoved} @focusout=${this.#focusMoved}>
       <b aria-hidden="true">${words.branches}</b>
       <div class="tree" role="tree" aria-label=${words.branches} @keydown=${this.#keydown}>
         ${repeat(
