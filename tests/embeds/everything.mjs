@@ -53,6 +53,7 @@ export async function useEverything(frame) {
     element.rewind(50);
     element.apply({ crash: { replica: 2 } });
   });
+  await showTab(cluster, "Events");
   await cluster.getByRole("treeitem").first().click();
   await button("Compare with the current run").click();
   await cluster.getByRole("dialog").getByRole("table").first().waitFor();
@@ -77,7 +78,7 @@ export async function useEverything(frame) {
     if (await tab.isVisible()) await tab.click();
     await frame.locator("raft-workbench").getByRole("button", { name: "Play", exact: true }).click();
     await frame.locator("raft-workbench").getByRole("button", { name: "Pause" }).waitFor();
-    await frame.getByLabel("Settings of the page").click();
+    await frame.getByRole("link", { name: "For teachers" }).first().click();
     await frame.getByRole("link", { name: "CS3700's test files" }).click();
     await course.getByRole("button", { name: "Run the built-in files" }).click();
     await course.getByRole("button", { name: /^Watch / }).first().waitFor();

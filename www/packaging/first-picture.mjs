@@ -105,6 +105,7 @@ function pictureMarkup() {
     `<span class="if-up">${up}</span> <span class="if-down">${down}</span>`;
   return `<div class="first-picture">
     <div class="first-step">
+      <p class="first-about">${say("about")}</p>
       <div class="first-stage">
         <button class="first-computer">
           <b>${say("computer")}</b>
@@ -119,7 +120,10 @@ function pictureMarkup() {
         </p>
       </div>
       <div class="first-guide">
-        <a class="first-where" href="#learn.lessons" title="${english("all_lessons", "lessons")}" data-say="lessons.all_lessons" data-into="title"><b>${say("lesson", "lessons")}</b> <span data-say="${escaped(title)}">${escaped(title)}</span></a>
+        <p class="first-where">
+          <span><b>${say("lesson", "lessons")}</b> <span data-say="${escaped(title)}">${escaped(title)}</span></span>
+          <a href="#learn.lessons">${say("all_lessons", "lessons")}</a>
+        </p>
         <div class="first-words">
           <h2>${say("title")}</h2>
           <p>${say("text")}</p>

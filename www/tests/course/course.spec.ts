@@ -14,7 +14,9 @@ const pinned = (name: string) =>
   );
 
 async function toTable(page: Page): Promise<void> {
+  // A phone has the first link in its menu.
   await page.getByLabel("Settings of the page").click();
+  await page.getByRole("link", { name: "For teachers" }).click();
   await page.getByRole("link", { name: "CS3700's test files" }).click();
 }
 

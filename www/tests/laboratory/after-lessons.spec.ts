@@ -3,7 +3,7 @@ import { RaftSituation } from "../../src/cluster/controls/situation.js";
 import { RaftNarrationPanel } from "../../src/cluster/panels/narration.js";
 import { RaftNow } from "../../src/cluster/panels/now.js";
 import { FIRST_SCENARIO } from "../../src/model/core/state.js";
-import { call, expect } from "../cluster.js";
+import { call, expect, view } from "../cluster.js";
 import { withLearner } from "../lessons/learner.js";
 import { openScreen } from "../lessons/lesson-screens.js";
 import { textIn } from "../rendered.js";
@@ -17,6 +17,35 @@ test("the exam's result leads to a fresh cluster, and “Learn” leads back", a
   expect(await call(cluster, ({ scenario }) => scenario)).toBe(FIRST_SCENARIO);
   await page.getByRole("link", { name: "Learn" }).click();
   await expect(page).toHaveURL(/#learn\.exam$/);
+});
+
+test("the laboratory starts healthy, and both it and the lesson stay as the reader left them", async ({
+  page,
+}) => {
+  const cluster = await openScreen(page, "#learn.lesson-1.1.5");
+  const down = async () =>
+    (await view(cluster)).replicas.flatMap(({ id, status }) => (status === "running" ? [] : id));
+  const follow = (name: string) => page.getByRole("link", { name, exact: true }).click();
+  await call(cluster, ({ controller }) => controller.attempt({ crash: { replica: 1 } }));
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await follow("Laboratory");
+  await expect(page).toHaveURL(/#run\./);
+  expect(await down()).toEqual([]);
+  expect(await call(cluster, ({ playing }) => playing)).toBe(true);
+  await call(cluster, (element) => element.apply({ crash: { replica: 4 } }));
+  for (const leave of [() => follow("Learn"), () => page.goBack()]) {
+    await leave();
+    await expect(cluster.getByRole("heading")).toHaveText("Your turn");
+    await expect(page).toHaveURL(/#learn\.lesson-1\.1\.5$/);
+    await follow("Laboratory");
+    await expect.poll(down).toEqual([4]);
+  }
+});
+
+test("after a crash by hand, the line below the stage shows the latest event", ({ lab }) => {
+  lab.controller.showPanel();
+  lab.choose(lab.elect(), "Crash");
+  expect(textIn(lab.render(RaftNow, { tabbed: true }))).toBe("R2 crashes.");
 });
 
 test(

@@ -16,7 +16,7 @@ import {
 import { boxOf, overlap } from "../looks.js";
 import { MENUS, MORE, opener, openMenu, showTab, use } from "../menus.mjs";
 
-const CONTROLS_MAX = { closed: 26, open: 33 };
+const CONTROLS_MAX = { closed: 27, open: 34 };
 
 /**
  * Returns the names of the controls that are shown, those of the page's header included. The things on

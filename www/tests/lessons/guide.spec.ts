@@ -101,12 +101,15 @@ test("what the step does not allow leaves the lesson, and the way back is offere
   expect(branches).toHaveLength(2);
 });
 
-test("the laboratory shows the same moment, and leads back", async ({ page }) => {
+test("a cluster that is taken to the laboratory shows the same moment, and leads back", async ({
+  page,
+}) => {
   const cluster = await openGuide(page);
   await hurry(cluster);
   await resting(cluster);
   const { events } = await view(cluster);
-  await page.getByRole("link", { name: "Laboratory" }).click();
+  await page.getByLabel("Settings of the page").click();
+  await page.getByRole("button", { name: "Take this cluster to the laboratory" }).click();
   await expect(cluster.getByRole("button", { name: "Explain", exact: true })).toBeVisible();
   expect((await view(cluster)).events).toBe(events);
   expect(await call(cluster, ({ playing }) => playing)).toBe(false);

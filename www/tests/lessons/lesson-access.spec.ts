@@ -145,8 +145,8 @@ test("“Next” has the focus on arrival, and an action leaves the focus in the
 
   await page.goto("./#learn.lesson-1.1.5");
   await expect(step(6)).toBeVisible();
-  // Escape closes the actions, whether the focus is still on the replica or among them.
-  for (const keys of [["Escape"], ["Tab", "Escape"]]) {
+  // Escape closes the actions, whether the focus is among them or back on the replica.
+  for (const keys of [["Escape"], ["Shift+Tab", "Escape"]]) {
     await replica(cluster, 2).press("Enter");
     await expect(cluster.locator(".about")).toBeVisible();
     for (const key of keys) {
@@ -156,8 +156,6 @@ test("“Next” has the focus on arrival, and an action leaves the focus in the
     await expect(replica(cluster, 2)).toBeFocused();
   }
   await replica(cluster, 2).press("Enter");
-  await expect(cluster.getByRole("button", { name: "Crash", exact: true })).toBeVisible();
-  await page.keyboard.press("Tab");
   await expect(cluster.getByRole("button", { name: "Crash", exact: true })).toBeFocused();
   await page.keyboard.press("Enter");
   await expect(replica(cluster, /^R2, crashed/)).toBeFocused();

@@ -61,6 +61,8 @@ for (const viewport of [
     await page.setViewportSize(viewport);
     const releases = [await holdBack(page, CORE), await holdBack(page, MAIN_SCRIPT)];
     await page.goto("./", { waitUntil: "commit" });
+    await expect(page.getByText("Raftarium teaches Raft")).toBeInViewport({ ratio: 1 });
+    await expect(page.getByRole("link", { name: "All lessons" })).toBeInViewport();
     await page.getByRole("button", { name: "Crash" }).click();
     await expect(page.getByText("x = 1 is out of reach")).toBeInViewport();
     await page.getByRole("link", { name: "Try it with five" }).click();

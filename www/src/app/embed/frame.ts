@@ -5,10 +5,12 @@
  * describes the protocol. With `logs=`, `story=` or the link to a story, the page shows that figure
  * instead of a cluster.
  */
+
 import words from "../../../../src/text/en/frame.json" with { type: "json" };
 import { CODES, DEFAULT_CODE, FILES } from "../../base/languages/language-files.js";
 import { inLanguageOf, watchLanguage } from "../../base/languages/languages.js";
 import { matching, runLanguageFile } from "../../base/languages/translations.js";
+import { catchLostFocus } from "../../cluster/ui/focus.js";
 import { attributesIn } from "../../features/authoring/logs/written.js";
 import type { RaftStory } from "../../features/authoring/story/raft-story.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
@@ -96,14 +98,15 @@ const wanted = new URLSearchParams(location.search);
 
 const sheet = new CSSStyleSheet();
 sheet.replaceSync(`
-  html, body { height: 100%; margin: 0; }
+  html, body, main { height: 100%; margin: 0; }
   raft-cluster { height: 100%; }
   raft-logs, raft-story { margin: 0; }
   [role=alert] { margin: 0; padding: 1em; font-family: system-ui; }
   :root:has([theme=light]) { color-scheme: light; }
   :root:has([theme=dark]) { color-scheme: dark; }
   button { position: absolute; z-index: 9; inset: 4px auto auto 4px; padding: 8px; font: 14px system-ui; }
-  button:not(:focus) { width: 1px; height: 1px; padding: 0; overflow: hidden; clip-path: inset(50%); }
+  h1 { position: absolute; margin: 0; }
+  h1, button:not(:focus) { width: 1px; height: 1px; padding: 0; overflow: hidden; clip-path: inset(50%); }
 `);
 document.adoptedStyleSheets = [sheet];
 
@@ -118,9 +121,11 @@ window.addEventListener("hashchange", follow);
 // A skip button for keyboard users. It moves the focus to the end, so that the next Tab leaves the
 // frame.
 const past = document.createElement("button");
+const heading = document.createElement("h1");
 watchLanguage(root, () =>
   inLanguageOf(root, () => {
     document.title = words.title;
+    heading.textContent = words.title;
     past.textContent = shown === cluster ? words.skip_cluster : words.skip_figure;
   }),
 );
@@ -131,7 +136,8 @@ past.addEventListener("click", () => end.focus());
 if (customElements.get("raft-cluster")) {
   document.getElementById("placeholder")?.remove();
 }
-document.body.append(past, shown, end);
+document.body.appendChild(document.createElement("main")).append(heading, past, shown, end);
+catchLostFocus();
 
 const origin = wanted.get("origin");
 if (origin !== null && shown === cluster && window.parent !== window) {

@@ -1,4 +1,5 @@
 /** Replaces a built figure by its tag when the reader needs a cluster, and fetches the light script for that. */
+import { focusRegion } from "../../cluster/ui/focus.js";
 import { followLinks } from "../../features/authoring/logs/links.js";
 import { attributesIn } from "../../features/authoring/logs/written.js";
 import type { RaftStory } from "../../features/authoring/story/raft-story.js";
@@ -26,7 +27,9 @@ export function offerLiveTag(
   };
   const press = async () => {
     const element = await goLive();
-    element?.focus({ preventScroll: true });
+    if (element) {
+      focusRegion(element);
+    }
     if (element && story) {
       const live = element as RaftStory;
       live.step = story.number;
@@ -65,7 +68,7 @@ async function defined(tag: string, src = ""): Promise<void> {
 
 /** The figure keeps its other children, because a framework may own them. */
 function replace(figure: HTMLElement, tag: string, text: string): HTMLElement {
-  const element = Object.assign(document.createElement(tag), { textContent: text, tabIndex: -1 });
+  const element = Object.assign(document.createElement(tag), { textContent: text });
   for (const [name, value] of attributesIn(text)) {
     element.setAttribute(name, value);
   }

@@ -8,7 +8,8 @@ import words from "../../../../src/text/en/status.json" with { type: "json" };
 import type { State } from "../../model/core/state.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
 import { type Face, faceOf, hidesCluster, withoutPunctuation } from "../route.js";
-import { lessonFragment, openLesson, showFace } from "./face.js";
+import { lessonFragment, openLesson } from "./face.js";
+import { Places } from "./places.js";
 
 /**
  * The minimum time between updates of the address after an action, or after a change of the view
@@ -38,6 +39,7 @@ const KEPT = [
 
 export class AddressBar {
   readonly #cluster: RaftCluster;
+  readonly #places: Places;
   /**
    * The fragment that was written last, the time of that write, and whether the fragment held the
    * complete run.
@@ -58,6 +60,7 @@ export class AddressBar {
 
   constructor(cluster: RaftCluster) {
     this.#cluster = cluster;
+    this.#places = new Places(cluster);
     cluster.controller.sharing.base = bareAddress("lang");
     cluster.controller.observe(this);
     window.addEventListener("popstate", () => this.#follow());
@@ -92,6 +95,25 @@ export class AddressBar {
     }
   }
 
+  /** Shows a section as the reader left it. */
+  returnTo(face: Face): void {
+    if (this.#mode !== "faulty" && this.#places.hasOther(face)) {
+      this.#write();
+      this.#put(`#${face}`, "pushState");
+      void this.#restore(face);
+    } else {
+      this.turnTo(face);
+    }
+  }
+
+  async #restore(face: Face): Promise<void> {
+    this.#mode = "opening";
+    await this.#places.restore(face);
+    this.#mode = "writing";
+    this.#writeAfter(0);
+  }
+
+  /** Shows a section, and takes the current cluster along. */
   turnTo(face: Face): void {
     if (hidesCluster(face)) {
       this.#write();
@@ -103,7 +125,7 @@ export class AddressBar {
       this.#put(`#${face}`, "pushState");
       this.#writeAfter(0);
     }
-    showFace(face, this.#cluster);
+    this.#places.show(face);
   }
 
   leaving(): void {
@@ -140,8 +162,13 @@ export class AddressBar {
     dropPunctuation();
     const { hash } = location;
     const face = faceOf(location);
+    if ((hash === "#laboratory" || hash === "") && this.#places.hasOther(face)) {
+      this.#written = hash;
+      void this.#restore(face);
+      return;
+    }
     if (hidesCluster(face) || isAway()) {
-      showFace(face, this.#cluster);
+      this.#places.show(face);
     }
     const isBare = hash === "" && document.body.dataset.face !== "learn";
     if (hidesCluster(face) || hash === this.#written || isBare) {
@@ -149,7 +176,7 @@ export class AddressBar {
     }
     this.#written = hash;
     this.#mode = "opening";
-    showFace(face, this.#cluster);
+    this.#places.show(face);
     const isLesson = face === "learn" && !isLinkText(hash);
     if (isLesson) {
       openLesson(hash, this.#cluster);

@@ -1,8 +1,7 @@
 /**
- * Switches the page to one of its main sections (faces). The guide, which a first-time visitor
- * sees, and the laboratory, which has all tools, show the same moment of the same run. An address
- * that names a run or a scenario opens the laboratory. “Your own Raft” shows other runs, so the
- * cluster is hidden and paused there.
+ * Switches the page to one of its main sections (faces).
+ * An address that names a run or a scenario opens the laboratory. “Your own Raft” shows other runs,
+ * so the cluster is hidden and paused there.
  */
 
 import controls from "../../../../src/text/en/controls.json" with { type: "json" };
@@ -23,7 +22,6 @@ import {
 } from "../../features/guide/course/course.js";
 import { fragmentOf, isExercise } from "../../features/guide/exercise/exercise.js";
 import type { RaftOwn } from "../../features/own/raft-own.js";
-import { FIRST_SCENARIO } from "../../model/core/state.js";
 import { LABORATORY } from "../element/options.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
 import { type Face, FIRST_LESSON, markFace } from "../route.js";
@@ -43,27 +41,6 @@ export function showFace(face: Face, cluster: RaftCluster | null): void {
     cluster.setAttribute("parts", LABORATORY.join(" "));
   } else {
     cluster?.removeAttribute("parts");
-    void replaceCoveredLesson(cluster);
-  }
-}
-
-/**
- * Opens a fresh cluster if a page of the lessons, such as the exam's result, has covered the last
- * lesson's cluster. The visitor expects neither that lesson's timers nor its script.
- */
-async function replaceCoveredLesson(cluster: RaftCluster | null): Promise<void> {
-  if (!cluster?.controller?.state.coursePage) {
-    return;
-  }
-  // The guide must close first, or it would take charge of the new cluster.
-  await cluster.updateComplete;
-  const { controller } = cluster;
-  const { coursePage, source } = controller.state;
-  const lessons: unknown[] = controller.guide.school.chapters.flatMap(({ parts }) => parts);
-  if (coursePage && lessons.includes(source)) {
-    cluster.scenario = FIRST_SCENARIO;
-    // The cluster opens in a microtask, and closes the page to which “Learn” should lead back.
-    queueMicrotask(() => controller.set({ coursePage }));
   }
 }
 

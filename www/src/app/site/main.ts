@@ -11,6 +11,7 @@ import { say } from "../../base/text/say.js";
 import { CORE } from "../../base/wasm/load.js";
 import { isTooOld } from "../../cluster/ui/browser.js";
 import { onDrop } from "../../cluster/ui/files/drops.js";
+import { catchLostFocus } from "../../cluster/ui/focus.js";
 import { submitByScript } from "../../cluster/ui/forms.js";
 import { shieldComposition } from "../../cluster/ui/keys.js";
 import { restoreWayBack } from "../../cluster/ui/way-back.js";
@@ -23,6 +24,7 @@ import { showFace, showNotLoaded } from "./face.js";
 import type { takeFiles } from "./files.js";
 import { handOver } from "./first-picture/hand-over.js";
 import { listenEverywhere } from "./keys.js";
+import { keepTitle } from "./title.js";
 
 if (isTooOld()) {
   // `first-picture/early.ts` shows the reason, because an old browser may not even get this far.
@@ -45,6 +47,7 @@ if (cluster) {
 
 submitByScript(document);
 shieldComposition(window);
+catchLostFocus();
 
 const course = document.querySelector("raft-course");
 const own = document.querySelector("raft-own");
@@ -61,6 +64,7 @@ const address = cluster && new AddressBar(cluster);
 const show = (face: Face) => (address ? address.turnTo(face) : showFace(face, null));
 if (cluster) {
   handOver(cluster);
+  keepTitle(cluster);
   listenEverywhere(cluster);
   // The laboratory is one press away from every lesson, so fetch it once the visitor's first run is under way.
   const { controller } = cluster;
@@ -131,6 +135,17 @@ cluster?.addEventListener("raft-learn", () => show("learn"));
 
 const menu = document.querySelector<HTMLDetailsElement>("header details");
 const closeMenu = () => menu?.removeAttribute("open");
+const takeAlong = document.querySelector(".take-along");
+menu?.addEventListener("toggle", () => {
+  const isInLesson =
+    document.body.dataset.face === "learn" && !cluster?.controller.state.coursePage;
+  takeAlong?.toggleAttribute("hidden", !isInLesson);
+});
+takeAlong?.addEventListener("click", () => {
+  closeMenu();
+  show("laboratory");
+  document.querySelector("main")?.focus();
+});
 window.addEventListener("hashchange", closeMenu);
 document.addEventListener("pointerdown", (event) => {
   if (menu && !event.composedPath().includes(menu)) {
@@ -152,16 +167,14 @@ document.addEventListener(
 for (const link of document.querySelectorAll<HTMLAnchorElement>('header a[href^="#"]')) {
   link.addEventListener("click", (event) => {
     closeMenu();
-    if (link.hash !== "#course") {
-      event.preventDefault();
-      // During a lesson, the link “Learn” opens the list of lessons. During an exercise it does
-      // not, because the student would lose the attempt that is under way.
-      const isInLesson =
-        document.body.dataset.face === "learn" && !cluster?.controller.state.guide?.exercise;
-      if (link.hash === "#learn" && isInLesson) {
-        cluster?.controller.guide.school.openPage({ kind: "lessons" });
-      }
-      show(faceOf({ hash: link.hash, search: "" } as Location));
+    event.preventDefault();
+    // During a lesson, the link “Learn” opens the list of lessons. During an exercise it does
+    // not, because the student would lose the attempt that is under way.
+    const isInLesson =
+      document.body.dataset.face === "learn" && !cluster?.controller.state.guide?.exercise;
+    if (link.hash === "#learn" && isInLesson) {
+      cluster?.controller.guide.school.openPage({ kind: "lessons" });
     }
+    address?.returnTo(faceOf({ hash: link.hash, search: "" } as Location));
   });
 }

@@ -1,6 +1,7 @@
 /** Lets the keyboard reach a box of text that is too small for its content. */
 import { type ElementPart, noChange } from "lit";
 import { Directive, directive } from "lit/directive.js";
+import { dropTabStop } from "./focus.js";
 
 class Scrollable extends Directive {
   #isWatching = false;
@@ -31,9 +32,7 @@ async function watch(box: HTMLElement): Promise<void> {
     if (overflows && getComputedStyle(box).overflowY === "auto") {
       box.tabIndex = 0;
     } else if (box.tabIndex === 0) {
-      // Set -1 instead of removing `tabindex`, which would take the focus away from a box that has
-      // it.
-      box.tabIndex = -1;
+      dropTabStop(box);
     }
   });
   // Observing afresh measures the box after the browser's next layout, without forcing one.

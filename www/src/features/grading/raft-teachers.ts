@@ -75,7 +75,7 @@ export class RaftTeachers extends anyLanguage(LitElement) {
       html`<a href=${href} aria-current=${href === this.room ? "page" : nothing}>${label}</a>`;
     return html`<div class="page">
       <h2>${words.title}</h2>
-      <nav aria-label=${words.rooms}>${Object.entries(ROOMS).map(link)}<a href="#story">${words.room_story}</a></nav>
+      <nav aria-label=${words.rooms}>${Object.entries(ROOMS).map(link)}<a href="#story">${words.room_story}</a><a href="#course">${words.room_course}</a></nav>
       <raft-grading ?hidden=${this.room !== "#teachers"}></raft-grading>
       ${this.room === "#teachers.ready" ? html`<raft-ready @raft-grade=${this.#gradeReady}></raft-ready>` : nothing}
       <div ?hidden=${this.room !== "#teachers.exercise"}>${exerciseSteps()}</div>

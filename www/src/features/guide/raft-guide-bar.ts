@@ -179,11 +179,13 @@ export class RaftGuideBar extends Part {
     super.connectedCallback();
     this.#cluster = this.parentElement;
     this.#cluster?.addEventListener("keydown", this.#escape);
+    this.#cluster?.addEventListener("click", this.#enter);
   }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     this.#cluster?.removeEventListener("keydown", this.#escape);
+    this.#cluster?.removeEventListener("click", this.#enter);
     this.#resized.disconnect();
   }
 
@@ -240,6 +242,14 @@ export class RaftGuideBar extends Part {
     this.controller.inspect(undefined);
     if (clicks === 0) {
       this.#stage?.focus();
+    }
+  };
+
+  /** Moves the focus to the actions when a key has opened them. */
+  readonly #enter = async ({ detail: clicks, target }: MouseEvent) => {
+    if (clicks === 0 && target === this.#stage) {
+      await this.updateComplete;
+      this.renderRoot.querySelector<HTMLElement>(".about > button:enabled")?.focus();
     }
   };
 

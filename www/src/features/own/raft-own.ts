@@ -14,6 +14,7 @@ import { errorText } from "../../base/wasm/errors.js";
 import { anyLanguage } from "../../cluster/ui/any-language.js";
 import { areOfOneTest, BYTES_MAX, FILES_MAX } from "../../cluster/ui/files/dropped.js";
 import type { NamedFile } from "../../cluster/ui/files/drops.js";
+import { focusRegion } from "../../cluster/ui/focus.js";
 import { palette, shared } from "../../cluster/ui/styles/shared.css.js";
 import { fileText } from "../../model/core/file-text.js";
 import { RaftReport } from "../report/raft-report.js";
@@ -119,6 +120,8 @@ export class RaftOwn extends anyLanguage(LitElement) {
       signal.throwIfAborted();
       this.judged = judged;
       location.hash = ROOMS.report[0];
+      // After a reload the address is already that of the report, so the browser sends no event.
+      this.#follow();
     });
   }
 
@@ -129,7 +132,7 @@ export class RaftOwn extends anyLanguage(LitElement) {
       this.#shown = judged?.run;
     }
     this.#hasWorkbench ||= room === "workbench";
-    // The page's menu leads to the test files, so they have a tab only while they are open.
+    // “For teachers” leads to the test files, so they have a tab only while they are open.
     const hasTab = {
       start: true,
       workbench: true,
@@ -153,14 +156,13 @@ export class RaftOwn extends anyLanguage(LitElement) {
       <div class="room" tabindex="-1" ?hidden=${room !== "start"}>${start(take)}</div>
       ${
         this.#hasWorkbench
-          ? html`<raft-workbench class="room" tabindex="-1" ?hidden=${room !== "workbench"} @raft-judged=${hear}></raft-workbench>`
+          ? html`<raft-workbench class="room" ?hidden=${room !== "workbench"} @raft-judged=${hear}></raft-workbench>`
           : nothing
       }
       ${
         this.#shown
           ? html`<raft-report
               class="room"
-              tabindex="-1"
               ?hidden=${!isReport}
               .run=${this.#shown}
               @raft-seed=${this.#showSeed}
@@ -174,7 +176,9 @@ export class RaftOwn extends anyLanguage(LitElement) {
     // The focused element may have been hidden with the previous room.
     if (changed.get("room") !== undefined) {
       const room = this.renderRoot.querySelector<HTMLElement>(".room:not([hidden])");
-      room?.focus({ preventScroll: true });
+      if (room) {
+        focusRegion(room);
+      }
       window.scrollTo(0, 0);
     }
   }

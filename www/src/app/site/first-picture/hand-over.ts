@@ -15,6 +15,10 @@ export function handOver({ controller }: RaftCluster): void {
     const { coursePage, unavailable } = controller.state;
     const opens = coursePage?.kind === "opening" && unavailable === undefined;
     const returns = opens && picture.hidden;
+    if (!opens && picture.matches(":focus-within")) {
+      // The guide takes the focus from there.
+      picture.closest("main")?.focus({ preventScroll: true });
+    }
     picture.hidden = !opens;
     document.body.classList.remove("opens-other");
     if (returns) {

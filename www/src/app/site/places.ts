@@ -1,0 +1,68 @@
+/** The lessons and the laboratory share one element. This file remembers where the reader left each of them. */
+import { isExercise } from "../../features/guide/exercise/exercise.js";
+import { FIRST_SCENARIO } from "../../model/core/state.js";
+import type { WorldSource } from "../../model/core/world/running-world.js";
+import type { RaftCluster } from "../element/raft-cluster.js";
+import type { Face } from "../route.js";
+import { lessonFragment, openLesson, showFace } from "./face.js";
+
+export class Places {
+  readonly #cluster: RaftCluster;
+  /** The laboratory's run, as the reader left it. */
+  #run: WorldSource | undefined;
+  /** The fragment of the lesson whose cluster the laboratory has replaced. */
+  #lesson: string | undefined;
+
+  constructor(cluster: RaftCluster) {
+    this.#cluster = cluster;
+  }
+
+  /** This also holds while another section hides the guide. */
+  get #hasGuide(): boolean {
+    return this.#cluster.getAttribute("parts") === "guide";
+  }
+
+  /** Shows a section with the current cluster. */
+  show(face: Face): void {
+    const { run, sharing } = this.#cluster.controller;
+    if (face === "learn" && !this.#hasGuide) {
+      const link = sharing.address();
+      this.#run = link?.whole ? link.fragment : run?.look((world) => world.tree());
+      this.#lesson = undefined;
+    }
+    showFace(face, this.#cluster);
+  }
+
+  /** True if the section has a cluster other than the current one. An author's lesson or exercise is the same in both. */
+  hasOther(face: Face): boolean {
+    const { source, guide } = this.#cluster.controller.state;
+    if (isExercise(source)) {
+      return false;
+    }
+    return this.#hasGuide
+      ? face === "laboratory" && !guide?.isOwn
+      : face === "learn" && this.#lesson !== undefined;
+  }
+
+  /** Shows a section as the reader left it. The laboratory begins with a healthy cluster. */
+  async restore(face: Face): Promise<void> {
+    const cluster = this.#cluster;
+    const { controller } = cluster;
+    const lesson = this.#lesson ?? "";
+    this.show(face);
+    if (face === "learn") {
+      openLesson(lesson, cluster);
+      return;
+    }
+    this.#lesson = `#${lessonFragment(controller) ?? "learn.lesson-1"}`;
+    // The guide must close first, or it would take charge of the new cluster.
+    await cluster.updateComplete;
+    controller.guide.beginAt(0);
+    controller.set({ coursePage: undefined, guide: undefined, status: "" });
+    cluster.open(this.#run ?? FIRST_SCENARIO);
+    if (!this.#run && !controller.platform.prefersStillness()) {
+      controller.play();
+      controller.say("");
+    }
+  }
+}
