@@ -55,6 +55,7 @@ export async function useEverything(frame) {
     element.rewind(50);
     element.apply({ crash: { replica: 2 } });
   });
+  await showTab(cluster, "Events");
   await cluster.getByRole("treeitem").first().click();
   await button("Compare with the current run").click();
   await cluster.getByRole("dialog").getByRole("table").first().waitFor();
@@ -84,7 +85,7 @@ export async function useEverything(frame) {
       .getByRole("button", { name: "By hand", exact: true })
       .click();
     await frame.locator("raft-workbench").getByRole("button", { name: "Pause" }).waitFor();
-    await frame.getByLabel("Settings of the page").click();
+    await frame.getByRole("link", { name: "For teachers" }).first().click();
     await frame.getByRole("link", { name: "CS3700's test files" }).click();
     await course.getByRole("button", { name: "Run the built-in files" }).click();
     await course
