@@ -1,4 +1,4 @@
-// Measures “Break it from here” in the page. Each search starts from a flaw's demonstration
+// Measures the search “Break it” in the page. Each search starts from a flaw's demonstration
 // scenario, without its actions.
 //
 //     node benches/search.mjs [SEEDS]    # 10 by default; takes some minutes
@@ -12,7 +12,7 @@ import assert from "node:assert";
 import { readFileSync } from "node:fs";
 
 import { DIST, launch, quantile, serve, traced } from "./browser.mjs";
-import { showTab, use } from "../www/tests/menus.mjs";
+import { breakIt, opener, showTab } from "../www/tests/menus.mjs";
 
 const read = (path) => readFileSync(new URL(path, import.meta.url), "utf8");
 const OLDER_FLAWS = [...read("../tests/worlds/flaws/pins.md").matchAll(/^\| `(.+?)`/gm)].slice(0, 27);
@@ -21,12 +21,11 @@ const { server, url } = await serve(DIST);
 const browser = await launch();
 const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
 const cluster = page.locator("raft-cluster");
-const start = cluster.locator('.menu [aria-label="Break it from here"]');
 const stop = page.getByRole("button", { name: "Stop", exact: true });
 try {
   await page.addInitScript(overhearSearches);
   await page.goto(`${url}#laboratory`);
-  await start.waitFor({ state: "attached" });
+  await opener(cluster, "Tools").waitFor();
   await (process.argv[2] === "frames" ? frames() : finds(Number(process.argv[2] ?? 10)));
 } finally {
   await browser.close();
@@ -42,7 +41,7 @@ async function finds(seeds) {
     const runs = [];
     for (let seed = 1; seed <= seeds; seed += 1) {
       await open({ ...demonstration, actions: [], story: "" }, seed);
-      runs.push(await start.evaluate(searchOnce, { seed, known }));
+      runs.push(await cluster.evaluate(searchOnce, { seed, known }));
     }
     const of = (field, share) => Math.round(quantile(runs.map((it) => it[field]), share));
     const short = runs.filter((it) => it.actions <= known).length;
@@ -63,7 +62,7 @@ async function frames() {
   for (let round = 0; round < 5; round += 1) {
     for (const [name, { script, frame }] of Object.entries(all)) {
       await open({ workload: { clients: 3, operations_per_second: 50 } }, 1);
-      await (name === "with" ? use(cluster, "Break it from here") : showTab(cluster, "Search"));
+      await (name === "with" ? breakIt(cluster) : showTab(cluster, "Search"));
       // Starting a search pauses the cluster.
       await stop.waitFor({ state: name === "with" ? "visible" : "hidden" });
       await cluster.evaluate((it) => Object.assign(it, { speed: 1 }).play());
@@ -116,7 +115,7 @@ function overhearSearches() {
  * Runs in the page. Starts a search, and resolves when it ends or has a result with at most `known`
  * actions.
  */
-function searchOnce(button, { seed, known }) {
+function searchOnce(element, { seed, known }) {
   const began = performance.now();
   let ms = Infinity;
   return new Promise((resolve) => {
@@ -129,7 +128,7 @@ function searchOnce(button, { seed, known }) {
       }
     };
     window.benchmark = { seed, hear };
-    button.click();
+    element.controller.instruments.search("break");
   });
 }
 

@@ -35,14 +35,14 @@ export async function useEverything(frame) {
     await cluster.getByRole("menu").getByRole("menuitem").first().waitFor();
     await cluster.getByRole("menu").press("Escape");
   }
-  const tools = (await cluster.evaluate((element) => element.instruments)) ? ["Search", "Rules"] : [];
-  for (const tab of ["Story", "Why?", "Table", "Settings", "Legend", ...tools]) {
+  const tools = (await cluster.evaluate((element) => element.instruments)) ? ["Search", "Properties"] : [];
+  for (const tab of ["Narration", "Why?", "Table", "Settings", ...tools]) {
     await showTab(cluster, tab);
     await isFilled(cluster.getByRole("tabpanel"));
   }
   await showTab(cluster, "Events");
   await isFilled(cluster.locator("raft-event-list ol"));
-  await use(cluster, "Explain the latest event");
+  await showTab(cluster, "Why?");
   await isFilled(cluster.locator("raft-why"));
   for (const sight of ["Space-time", "Both", "Ring"]) {
     await use(cluster, sight);
@@ -65,6 +65,8 @@ export async function useEverything(frame) {
     await dialog.getByRole("button", { name: "Close" }).click();
   }
   await cluster.locator("raft-stage-a11y [tabindex='0']").press("?");
+  await cluster.getByRole("tab", { name: "Symbols" }).click();
+  await isFilled(cluster.locator("raft-legend"));
   await button("Close the help").click();
 
   const course = frame.locator("raft-course");

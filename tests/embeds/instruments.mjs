@@ -1,7 +1,7 @@
 // Tries the instruments of an embedded cluster, with the files that are shipped.
 
 import assert from "node:assert/strict";
-import { showTab, use } from "../../www/tests/menus.mjs";
+import { askSinceWhen, breakIt, showTab, use } from "../../www/tests/menus.mjs";
 
 /** Gives the first cluster of a page or a frame its instruments, and gets a result from each. */
 export async function useInstruments(frame, downloads = 0) {
@@ -22,16 +22,16 @@ export async function useInstruments(frame, downloads = 0) {
   await button("Compare A and B").click();
   await cluster.locator("raft-comparison").getByRole("img").first().waitFor();
   await use(cluster, "Ring");
-  await showTab(cluster, "Rules");
+  await showTab(cluster, "Properties");
   await shows("raft-properties", /margin \d/);
-  await use(cluster, "Since when?");
+  await askSinceWhen(cluster);
   await shows("raft-search", /^Certain/);
 
   await cluster.evaluate((element) => element.open({ replicas: 3 }, 1));
-  await showTab(cluster, "Rules");
-  await button("Break a rule").click();
+  await showTab(cluster, "Properties");
+  await button("Plant a flaw").click();
   await cluster.getByRole("switch", { name: "every candidate that asks" }).click();
-  await use(cluster, "Break it from here");
+  await breakIt(cluster);
   await shows("raft-search", /^Yes\./);
   assert.equal(modules.length, downloads, "only the light script fetches a module, once for all instruments");
 }

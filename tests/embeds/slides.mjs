@@ -44,7 +44,7 @@ export async function presents(page, pictures) {
   await fills("cluster");
   // Mouse clicks must hit their target although the slide is scaled.
   await figure.locator("raft-stage-a11y").getByRole("button", { name: /^R2,/ }).click({ force: true });
-  await figure.getByRole("menuitem", { name: "Crash" }).click();
+  await figure.getByRole("menuitem", { name: "Crash", exact: true }).click();
   await page.waitForFunction(() => document.querySelector("raft-cluster").snapshot?.view.replicas[1].status === "crashed");
   await press("ArrowRight", "1.1");
 

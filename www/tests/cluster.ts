@@ -154,11 +154,10 @@ export async function clickOnStage(
 }
 
 export async function choose(cluster: Locator, label: string | RegExp): Promise<void> {
-  const item = cluster.getByRole("menuitem", { name: label });
+  // “Crash” comes before “Crash and restart”.
+  const item = cluster.getByRole("menuitem", { name: label }).first();
   await cluster.getByRole("menuitem").first().waitFor();
-  if (!(await item.isVisible())) {
-    await showAllActions(cluster);
-  }
+  while (!(await item.isVisible()) && (await showAllActions(cluster)));
   await item.click();
 }
 
@@ -211,11 +210,13 @@ export function leadersIn({ replicas }: View): ReplicaView[] {
   return replicas.filter(({ role, status }) => role === "leader" && status === "running");
 }
 
-/** Chooses “More” in the open menu, if it has that line. */
-export async function showAllActions(cluster: Locator): Promise<void> {
+/** Chooses “More” in the open menu, and returns false if it has no such line. */
+export async function showAllActions(cluster: Locator): Promise<boolean> {
   await cluster.getByRole("menuitem").first().waitFor();
   const more = cluster.getByRole("menuitem", { name: "More" });
-  if (await more.isVisible()) {
+  const hasMore = await more.isVisible();
+  if (hasMore) {
     await more.click();
   }
+  return hasMore;
 }

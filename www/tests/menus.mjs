@@ -2,59 +2,42 @@
 
 /** @typedef {import("@playwright/test").Locator | import("@playwright/test").Page | import("@playwright/test").Frame} Scope */
 
+/** The lines of the submenus within `MENUS`, by the name of the line that opens them. */
+const SUBMENUS = {
+  "Log entries": ["Wider entries", "Narrower entries", "Pin the logs"],
+  "Go to an event": ["election", "commit", "fault", "broken property", "message"].flatMap(
+    (mark) => [`To the previous ${mark}`, `To the next ${mark}`],
+  ),
+};
+
 /** The lines of each menu, by the start of the name of the button that opens it. */
 export const MENUS = {
   "View:": [
     "Ring",
     "Logs",
     "Disks",
-    "Regions",
     "Both",
     "Space-time",
     "Clients",
     "Plots",
     "Compare",
-    "Wider entries",
-    "Narrower entries",
-    "Pin the logs",
-  ],
-  Share: [
-    "Copy link",
-    "Save the run as a file",
-    "Export",
-    "Embed",
-    "Make an exercise",
-    ...["SVG", "PNG"].flatMap((format) => [`Save picture (${format})`, `Save logs (${format})`]),
-  ],
-  Tools: [
-    "Split the network",
-    "Heal all links",
-    "Break it from here",
-    "Can this happen?",
-    "Since when?",
-    "Properties",
-    "Break a rule",
-    "Settings",
     "Table",
-    "Legend",
-    "Explain the latest event",
-    "Help",
+    ...SUBMENUS["Log entries"],
   ],
+  Share: ["Copy link", "Export", "Embed", "Make an exercise"],
+  Tools: ["Split the network", "Heal all links", "Search", "Properties", "Settings"],
   "Time:": [
-    ...["election", "commit", "fault", "broken property", "message"].flatMap((mark) => [
-      `To the previous ${mark}`,
-      `To the next ${mark}`,
-    ]),
+    ...SUBMENUS["Go to an event"],
     "One event",
     "Next event, skipping clock ticks",
     "Zoom in",
     "Zoom out",
     "The whole run",
   ],
-  "Scenario:": ["Start again", "Open file", "New seed"],
+  "Scenario:": ["Open file", "New seed"],
 };
 
-/** The menu “…”, which holds the lines of the menus for whose buttons there is no room. */
+/** The menu “…”, which has submenus for the menus for whose buttons there is no room. */
 export const MORE = "More controls";
 
 /**
@@ -81,33 +64,48 @@ export async function openMenu(within, menu) {
   if (!(await list.isVisible())) {
     await button.click();
   }
+  const back = list.locator("[aria-expanded=true]:visible");
+  while ((await back.count()) > 0) {
+    await back.click();
+  }
+  const submenu = list.locator(`.submenu > button[aria-label^="${menu.replace(":", "")}"]`);
+  if (await submenu.isVisible()) {
+    await submenu.click();
+  }
   return list;
 }
 
 /**
- * Presses a line of a menu, which takes two clicks. A menu that stays open for repeated use is closed.
+ * Presses a line of a menu. A menu that stays open for repeated use is closed.
  *
  * @param {Scope} within
- * @param {string} name a line in `MENUS`
+ * @param {string} name a line in `MENUS`, “Start again” or “Help”
  */
 export async function use(within, name) {
+  if (name === "Start again" || name === "Help") {
+    await opener(within, MORE).or(opener(within, "Share")).waitFor();
+    const isFolded = await opener(within, MORE).isVisible();
+    const around = isFolded ? await openMenu(within, MORE) : within.locator(".top, .requests");
+    return around.getByRole("button", { name, exact: true }).click();
+  }
   const [menu] = Object.entries(MENUS).find(([, lines]) => lines.includes(name)) ?? [];
   if (menu === undefined) {
     throw new Error(`No menu has the line “${name}”.`);
   }
   const list = await openMenu(within, menu);
+  const [submenu] = Object.entries(SUBMENUS).find(([, lines]) => lines.includes(name)) ?? [];
+  if (submenu !== undefined) {
+    await list.getByRole("button", { name: submenu }).click();
+  }
   await list.getByRole("button", { name, exact: true }).click();
   // The dialogs of “Share” are inside its list.
-  if (menu !== "Share" && (await list.isVisible())) {
+  while (menu !== "Share" && (await list.isVisible())) {
     await list.press("Escape");
   }
 }
 
-/** @type {Record<string, string>} The lines under “Tools” that are not named like the tab that they open. */
-const OPENED_BY = { Search: "Can this happen?", Rules: "Properties" };
-
 /**
- * Shows a panel: by its tab if it has one, else by the menu “Tools”.
+ * Shows a panel: by its tab if it has one, else by its line in a menu.
  *
  * @param {Scope} within
  * @param {string} name the name of the tab
@@ -115,7 +113,7 @@ const OPENED_BY = { Search: "Can this happen?", Rules: "Properties" };
 export async function showTab(within, name) {
   await openPanel(within);
   const tab = within.getByRole("tab", { name, exact: true });
-  await ((await tab.count()) > 0 ? tab.click() : use(within, OPENED_BY[name] ?? name));
+  await ((await tab.count()) > 0 ? tab.click() : use(within, name));
 }
 
 /**
@@ -129,7 +127,7 @@ export async function openPanel(within) {
     const explain = within.locator("button.explain");
     const button = (await explain.isVisible())
       ? explain
-      : (await openMenu(within, MORE)).getByRole("button", { name: "Story", exact: true });
+      : (await openMenu(within, MORE)).getByRole("button", { name: "Explain", exact: true });
     await button.click();
   }
 }
@@ -145,7 +143,7 @@ export async function allowLongSearches(within) {
   await choices.click();
   await within.getByLabel("Give up after, s").fill("600");
   await choices.click();
-  await showTab(within, "Story");
+  await showTab(within, "Narration");
 }
 
 /**
@@ -156,18 +154,59 @@ export async function allowLongSearches(within) {
  */
 export async function pickScenario(within, name) {
   const list = await openMenu(within, "Scenario:");
-  // On a phone, the list of scenarios opens from a line of “…”.
-  await openMenu(within, "Scenario:");
+  await list.getByRole("searchbox").fill(name);
   await list.locator(`button[value="${name}"]`).click();
 }
 
 /**
- * Opens the list “How do I…?”.
+ * Opens the help at a topic.
+ *
+ * @param {Scope} within
+ * @param {string} topic
+ */
+export async function openHelp(within, topic) {
+  await use(within, "Help");
+  await within.getByRole("tab", { name: topic }).click();
+}
+
+/**
+ * Saves a file with the dialog “Export”.
+ *
+ * @param {Scope} within
+ * @param {"run" | "scenario" | "stage" | "logs" | "events"} content
+ * @param {string} [format]
+ */
+export async function exportAs(within, content, format) {
+  await use(within, "Export");
+  const dialog = within.getByRole("dialog", { name: "Export" });
+  await dialog.getByLabel("Content").selectOption(content);
+  if (format) {
+    await dialog.getByLabel("Format").selectOption(format);
+  }
+  await dialog.getByRole("button", { name: "Save the file" }).click();
+}
+
+/**
+ * Starts a search for faults that break a property.
  *
  * @param {Scope} within
  */
-export async function openHow(within) {
-  await opener(within, MORE).or(opener(within, "Share")).waitFor();
-  const around = (await opener(within, MORE).isVisible()) ? await openMenu(within, MORE) : within;
-  await around.getByRole("button", { name: "How do I…?" }).click();
+export async function breakIt(within) {
+  await (await openSearch(within, "Break it")).getByText("Search from here").click();
+}
+
+/**
+ * Asks since when the latest failure was certain.
+ *
+ * @param {Scope} within
+ */
+export async function askSinceWhen(within) {
+  await (await openSearch(within, "Since when?")).locator(".lines button").first().click();
+}
+
+async function openSearch(/** @type {Scope} */ within, /** @type {string} */ mode) {
+  await showTab(within, "Search");
+  const search = within.locator("raft-search");
+  await search.getByRole("button", { name: mode, exact: true }).click();
+  return search;
 }

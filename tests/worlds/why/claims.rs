@@ -71,7 +71,7 @@ impl Moment<'_> {
                 [" has crashed", " have crashed"],
                 Status::Crashed,
             ),
-            ("paused", [" is paused", " are paused"], Status::Paused),
+            ("paused", [" is frozen", " are frozen"], Status::Paused),
         ] {
             for (before, _) in phrases.iter().flat_map(|it| around(text, it)) {
                 let before = before.strip_suffix(", which").unwrap_or(before);

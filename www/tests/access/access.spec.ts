@@ -13,7 +13,7 @@ import {
   speedUp,
   test,
 } from "../cluster.js";
-import { MORE, openMenu, pickScenario, showTab, use } from "../menus.mjs";
+import { MORE, opener, openMenu, pickScenario, showTab, use } from "../menus.mjs";
 import { violations } from "./axe.js";
 
 /**
@@ -48,13 +48,13 @@ for (const colorScheme of ["light", "dark"] as const) {
     expect(await faults(page, "raft-client-form")).toEqual([]);
     await page.keyboard.press("Escape");
     expect(await faults(page)).toEqual([]);
-    for (const tab of ["Why?", "Table", "Settings", "Legend"]) {
+    for (const tab of ["Why?", "Table", "Settings"]) {
       await showTab(cluster, tab);
       expect(await faults(page, "raft-side-panel"), tab).toEqual([]);
     }
-    await cluster.getByRole("tab", { name: "Story" }).click();
+    await cluster.getByRole("tab", { name: "Narration" }).click();
     await clickOnStage(cluster, leader);
-    await expect(cluster.getByRole("menuitem", { name: "Crash" })).toBeVisible();
+    await expect(cluster.getByRole("menuitem", { name: "Crash", exact: true })).toBeVisible();
     const menu = await faults(page, "raft-stage", "raft-action-menu");
     expect(menu, "a replica's menu").toEqual([]);
     expect(await faults(page, "raft-side-panel"), "a replica's facts").toEqual([]);
@@ -65,6 +65,8 @@ for (const colorScheme of ["light", "dark"] as const) {
     expect(await faults(page), "a selection and a message").toEqual([]);
     await use(cluster, "Help");
     expect(await faults(page, "raft-help"), "the help").toEqual([]);
+    await cluster.getByRole("tab", { name: "Symbols" }).click();
+    expect(await faults(page, "raft-help"), "the symbols").toEqual([]);
   });
 }
 
@@ -137,7 +139,7 @@ test("no sideways scrolling from 360 to 2560 pixels", async ({ page }) => {
   await goTo(cluster, 500_000);
   for (const width of [360, 480, 768, 1024, 1280, 1920, 2560]) {
     await page.setViewportSize({ width, height: 800 });
-    for (const tab of ["Story", "Why?", "Table", "Settings", "Legend"]) {
+    for (const tab of ["Narration", "Why?", "Table", "Settings"]) {
       await showTab(cluster, tab);
       const wide = await page.evaluate(() => document.documentElement.scrollWidth);
       expect(wide, `${tab} at ${width} pixels`).toBeLessThanOrEqual(width);
@@ -163,7 +165,6 @@ test.describe("by touch", () => {
 
   test("fingers find targets of 40 pixels", async ({ page }) => {
     const cluster = await openPage(page);
-    await openMenu(cluster, MORE);
     await openMenu(cluster, "Scenario:");
     const targets = await cluster
       .locator(".top, raft-transport, raft-client-form, raft-side-panel")
@@ -179,13 +180,13 @@ test.describe("by touch", () => {
     expect(targets.length).toBeGreaterThan(10);
     expect(targets.filter(({ width, height }) => width < 40 || height < 40)).toEqual([]);
 
-    await cluster.getByRole("button", { name: "Close", exact: true }).tap();
+    await opener(cluster, MORE).tap();
 
     // A tap opens the actions, a long press selects.
     const box = await cluster.locator("raft-stage-a11y [data-subject='replica 2']").boundingBox();
     const [x, y] = [(box?.x ?? 0) + (box?.width ?? 0) / 2, (box?.y ?? 0) + (box?.height ?? 0) / 2];
     await page.touchscreen.tap(x, y);
-    await expect(cluster.getByRole("menuitem", { name: "Crash" })).toBeVisible();
+    await expect(cluster.getByRole("menuitem", { name: "Crash", exact: true })).toBeVisible();
     await cluster.getByRole("button", { name: "Close the menu" }).tap();
     await expect(cluster.getByRole("menuitem")).toHaveCount(0);
     const touch = { pointerType: "touch", pointerId: 7, clientX: x, clientY: y, bubbles: true };

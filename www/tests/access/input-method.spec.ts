@@ -41,7 +41,7 @@ test("an input method's keys send no request, close no dialog and submit no form
 
   await cluster.locator("raft-scenario-picker .opener").first().click();
   await compose(cluster.getByRole("searchbox"));
-  await cluster.locator("#scenarios > header button").click();
+  await cluster.locator("raft-scenario-picker .opener").click();
 
   await call(cluster, ({ controller }) => controller.instruments?.search("goal"));
   await cluster.locator("raft-search summary").first().click();

@@ -46,7 +46,7 @@ test("asks, breaks and mends by keyboard alone", async ({ page }) => {
   }
   await expect(replica(cluster, leader)).toBeFocused();
   await page.keyboard.press("Enter");
-  await expect(cluster.getByRole("menuitem", { name: "Crash" })).toBeFocused();
+  await expect(cluster.getByRole("menuitem", { name: "Crash", exact: true })).toBeFocused();
   await page.keyboard.press("ArrowDown");
   await expect(cluster.getByRole("menuitem", { name: "Cut off" })).toBeFocused();
   await page.keyboard.press("Escape");
@@ -91,7 +91,7 @@ test("plays, pauses, steps and goes faster with keys on the stage", async ({ pag
   await expect.poll(() => call(cluster, (element) => element.playing)).toBe(true);
 
   await page.keyboard.press("?");
-  const help = cluster.getByRole("dialog", { name: "What you can do" });
+  const help = cluster.getByRole("dialog", { name: "Help" });
   await expect(help).toBeVisible();
   await page.keyboard.press("Escape");
   await expect(help).toBeHidden();

@@ -23,7 +23,7 @@ test("touch targets on the page are 24 pixels at least", async ({ page }) => {
   const cluster = await openPage(page);
   await goTo(cluster, 500_000);
   const small: string[] = [];
-  for (const tab of ["Story", "Why?", "Table", "Settings", "Legend"]) {
+  for (const tab of ["Narration", "Why?", "Table", "Settings"]) {
     await showTab(cluster, tab);
     small.push(...(await tooSmall(page)));
   }
@@ -101,7 +101,7 @@ test.describe("by touch", () => {
     await goTo(cluster, 500_000);
     const { x, y, width, height } = await boxOf(replica(cluster, 2));
     await page.touchscreen.tap(x + width / 2, y + height / 2);
-    await cluster.getByRole("menuitem", { name: "Crash" }).tap();
+    await cluster.getByRole("menuitem", { name: "Crash", exact: true }).tap();
     await expect(replica(cluster, 2)).toBeFocused();
     expect(await call(cluster, ({ controller }) => controller.state.status)).not.toContain(
       "Arrows",

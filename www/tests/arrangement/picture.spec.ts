@@ -140,13 +140,13 @@ test("a new reader is invited to click, and hears of the result while the panel 
 test("the side panel opens with “Explain”, the narration, “Why?” or a tool", async ({ page }) => {
   const cluster = await openAsVisitor(page, "?scenario=leader-crash");
   await goTo(cluster, 500_000);
-  const narration = button(cluster, "Read the whole story");
+  const narration = button(cluster, "Read the whole narration");
   await expect(narration).toContainText("R5 leads");
   for (const [tab, open] of [
-    ["Story", () => button(cluster, "Explain").click()],
+    ["Narration", () => button(cluster, "Explain").click()],
     ["Why?", () => page.keyboard.press("w")],
     ["Settings", () => use(cluster, "Settings")],
-    ["Story", () => narration.click()],
+    ["Narration", () => narration.click()],
   ] as const) {
     await expect(cluster.getByRole("tab")).toHaveCount(0);
     await open();
@@ -189,7 +189,7 @@ test("an old link opens its default tab only beside the stage, so a frame does n
   ] as const) {
     const cluster = await embed(page, size, `link="${link}"`);
     await expect(cluster.locator(".sides")).toHaveAttribute("data-panel", panel);
-    await expect(button(cluster, "Read the whole story")).toBeInViewport();
+    await expect(button(cluster, "Read the whole narration")).toBeInViewport();
   }
 });
 

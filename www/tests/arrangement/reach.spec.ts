@@ -1,91 +1,127 @@
-/** Every control is at most two presses away at every width, also by keyboard. */
-import type { Page } from "@playwright/test";
-import { call, expect, goTo, replica, test } from "../cluster.js";
-import { boxOf, overlap } from "../looks.js";
-import { MENUS, MORE, openHow, openMenu } from "../menus.mjs";
+/** At every width, each menu is short, opens at what was pressed, and works by keyboard. */
+import type { Locator } from "@playwright/test";
+import { REACH } from "../../src/cluster/stage/menu/placing.js";
+import { call, expect, goTo, showAllActions, test } from "../cluster.js";
+import { boxOf } from "../looks.js";
+import { MENUS, MORE, opener, openMenu } from "../menus.mjs";
 import { button, embed } from "./embed.js";
 
-/** The starts of the controls' names. Only a page that offers links has “Copy link”. */
-const CONTROLS = [
-  ...Object.values(MENUS)
-    .flat()
-    .filter((name) => name !== "Copy link"),
-  ...["Scenario:", "How do I…?", "Story", "Why?", "Events"],
-  ...["Put", "Get", "Step back", "Play", "Step forward", "Speed", "Virtual time"],
-];
+const ITEMS_MAX = 12;
 
-/** Presses a key until the focus returns to a control, and returns the names that it has passed. */
-async function visit(page: Page, key: string): Promise<string[]> {
-  const names: string[] = [];
-  for (;;) {
-    await page.keyboard.press(key);
-    const name = await page.evaluate(() => {
-      let focused = document.activeElement;
-      while (focused?.shadowRoot?.activeElement) {
-        focused = focused.shadowRoot.activeElement;
+/** Returns the visible controls of a menu, after checking that they are few. */
+async function itemsOf(menu: Locator) {
+  const items = await menu.locator("button, input, select, a, summary").evaluateAll((all) =>
+    all
+      .filter((item) => item.checkVisibility())
+      .map((item) => ({
+        name: (item.ariaLabel ?? item.textContent).trim(),
+        scenario: item.matches("button") ? item.getAttribute("value") : null,
+        isSubmenu: item.ariaExpanded === "false",
+        isFocused: item.matches(":focus"),
+      })),
+  );
+  expect(items.length, items.map(({ name }) => name).join(", ")).toBeLessThanOrEqual(ITEMS_MAX);
+  return items;
+}
+
+/** Enters and leaves each submenu by keyboard, and returns the items of all levels. */
+async function walk(menu: Locator): ReturnType<typeof itemsOf> {
+  const { keyboard } = menu.page();
+  const items = await itemsOf(menu);
+  const all = [...items];
+  let here = items.findIndex(({ isFocused }) => isFocused);
+  for (const [at, { name, isSubmenu }] of items.entries()) {
+    if (isSubmenu) {
+      for (; here < at; here += 1) {
+        await keyboard.press("ArrowDown");
       }
-      const label = (focused as HTMLInputElement).labels?.[0] ?? focused;
-      return (focused?.ariaLabel ?? label?.textContent ?? "").trim();
-    });
-    if (names.includes(name)) {
-      return names;
+      await keyboard.press(at % 2 ? "Enter" : "ArrowRight");
+      const inner = await walk(menu);
+      expect(inner[0]).toMatchObject({ name, isSubmenu: false, isFocused: false });
+      await keyboard.press(at % 2 ? "Escape" : "ArrowLeft");
+      expect((await itemsOf(menu))[at]).toMatchObject({ name, isSubmenu, isFocused: true });
+      all.push(...inner);
     }
-    names.push(name);
   }
+  return all;
+}
+
+async function distance(one: Locator, other: Locator): Promise<number> {
+  const [a, b] = [await boxOf(one), await boxOf(other)];
+  return Math.hypot(
+    Math.max(0, a.x - b.x - b.width, b.x - a.x - a.width),
+    Math.max(0, a.y - b.y - b.height, b.y - a.y - a.height),
+  );
 }
 
 for (const size of ["window", "frame", "phone"] as const) {
-  test(`in a ${size}, the keyboard reaches every control after at most one other`, async ({
+  test(`in a ${size}, every menu opens at what was pressed, and shows at most twelve items`, async ({
     page,
   }) => {
     const cluster = await embed(page, size, "instruments");
-    const inView = await visit(page, "Tab");
-    const reached = [...inView];
-    for (const name of inView.filter((name) =>
-      /^(View:|Tools|Share|Time:|More controls|Scenario:|Explain$)/.test(name),
-    )) {
-      await cluster.getByRole("button", { name, exact: true }).press("Enter");
-      if (name.startsWith("Scenario:")) {
-        await expect(cluster.getByRole("searchbox")).toBeFocused();
-        await page.keyboard.type("fifty-one");
-        reached.push(...(await visit(page, "Tab")));
-      } else {
-        reached.push(...(await visit(page, name === "Explain" ? "ArrowRight" : "ArrowDown")));
-      }
+    await page.waitForFunction(() => customElements.get("raft-scenarios") !== undefined);
+    const reached: Awaited<ReturnType<typeof walk>> = [];
+    for (const opener of await cluster.locator("button.opener").all()) {
+      const menu = opener.locator(":scope + [popover]");
+      await opener.press("Enter");
+      await expect(menu).toBeInViewport({ ratio: 0.99 });
+      expect(await distance(opener, menu)).toBeLessThan(8);
+      reached.push(...(await walk(menu)));
       await page.keyboard.press("Escape");
+      await expect(opener).toBeFocused();
     }
-    expect(CONTROLS.filter((start) => !reached.some((name) => name.startsWith(start)))).toEqual([]);
+    const names = reached.map(({ name }) => name);
+    // Only a page that offers links has “Copy link”.
+    expect(
+      Object.values(MENUS)
+        .flat()
+        .filter((name) => !names.includes(name)),
+    ).toEqual(["Copy link"]);
+    // A candidate catches up in `fast-clock`, which is not in the paper.
+    const shipped = await call(cluster, (it) =>
+      it.controller.state.shipped.map(({ name }) => name),
+    );
+    expect(shipped.filter((name) => !reached.some((it) => it.scenario === name))).toEqual([
+      "fast-clock",
+    ]);
+
+    const menu = cluster.locator("raft-action-menu");
+    for (const name of ["replica 1", "replica 2", "replica 4", "link", "client"]) {
+      const subject = cluster.locator(`[data-subject^="${name}"]`).first();
+      await subject.press("Enter");
+      do {
+        await expect(menu, name).toBeInViewport({ ratio: 0.99 });
+        expect(await distance(subject, menu), name).toBeLessThanOrEqual(REACH + 1);
+        await itemsOf(menu);
+      } while (await showAllActions(cluster));
+    }
   });
 }
 
-for (const size of ["window", "frame"] as const) {
-  test(`in a ${size}, no menu covers a replica`, async ({ page }) => {
-    const cluster = await embed(page, size);
-    const discs = await Promise.all([1, 2, 3, 4, 5].map((id) => boxOf(replica(cluster, id))));
-    for (const name of Object.keys(MENUS)) {
-      const list = await boxOf(await openMenu(cluster, name));
-      expect(
-        discs.filter((disc) => overlap(disc, list)),
-        name,
-      ).toEqual([]);
-      await page.keyboard.press("Escape");
-    }
-  });
-}
-
-test("on a phone, two presses show the scenarios, the seed, “How do I…?” or a branch's buttons", async ({
+test("long lists have pages: a client's 51 replicas, and the results of a search", async ({
   page,
 }) => {
-  const cluster = await embed(page, "phone");
-  await button(await openMenu(cluster, MORE), /^Scenario:/).click();
-  await expect(cluster.locator("raft-scenarios button").first()).toBeInViewport();
-  await expect(cluster.getByRole("textbox", { name: "Seed" })).toBeInViewport();
-  await page.keyboard.press("Escape");
-  await openHow(cluster);
-  await expect(button(cluster, /^Crash the leader/)).toBeInViewport();
-  await expect(cluster.getByText("are in the menu “…”")).toBeVisible();
-  await page.keyboard.press("Escape");
+  const cluster = await embed(page, "phone", 'scenario="big-cluster"');
+  const list = await openMenu(cluster, "Scenario:");
+  await list.getByRole("searchbox").fill("clock");
+  const found = (await walk(list)).filter(({ scenario }) => scenario);
+  await expect(list.getByRole("status")).toHaveText(`${found.length} scenarios`);
+  await list.getByRole("searchbox").fill("e");
+  expect((await itemsOf(list)).at(-1)?.name).toBe("More");
+  await opener(cluster, MORE).click();
 
+  await call(cluster, ({ controller }) => controller.openMenu({ kind: "client", id: 1 }));
+  const items = [];
+  while (await showAllActions(cluster)) {
+    items.push(...(await itemsOf(cluster.locator("raft-action-menu"))));
+  }
+  expect(items.filter(({ name }) => name.startsWith("Send the next"))).toHaveLength(51);
+  await page.keyboard.press("Escape");
+  await expect(cluster.getByRole("menuitem", { name: "to R37" })).toBeFocused();
+});
+
+test("on a phone, two presses show a branch's buttons", async ({ page }) => {
+  const cluster = await embed(page, "phone");
   await expect(button(await openMenu(cluster, MORE), "Branches")).toHaveCount(0);
   await goTo(cluster, 285_000);
   await call(cluster, (element) => element.apply({ crash: { replica: 2 } }));
@@ -97,8 +133,8 @@ test("on a phone, two presses show the scenarios, the seed, “How do I…?” o
 test("the speed starts at a tenth, and its slider takes the arrow keys inside a menu", async ({
   page,
 }) => {
-  const cluster = await embed(page, "window");
+  const cluster = await embed(page, "phone");
   expect(await call(cluster, ({ speed }) => speed)).toBe(0.1);
-  await (await openMenu(cluster, "Time:")).getByRole("slider").press("ArrowRight");
+  await (await openMenu(cluster, MORE)).getByRole("slider").press("ArrowRight");
   expect(await call(cluster, ({ speed }) => speed)).toBe(0.2);
 });

@@ -139,7 +139,7 @@ test("the built-in table is the command line's, and a row is watched as it was r
   expect((await view(cluster)).replicas.filter(({ status }) => status === "crashed")).toHaveLength(
     1,
   );
-  await showTab(cluster, "Story");
+  await showTab(cluster, "Narration");
   await crash.getByRole("button").click();
   await expect.poll(async () => (await view(cluster)).events).toBe(before.events);
 
@@ -271,12 +271,12 @@ test("a test file and a recording are opened like a scenario", async ({ page }) 
     JSON.stringify({ failure: null, end: { events: 9, at_us: 9, rest: null }, recording }),
   );
   await expect(cluster.getByRole("heading", { name: "Kept" })).toBeVisible();
-  await expect(cluster.getByLabel("Seed")).toHaveValue("5");
+  await expect(cluster.getByLabel("Seed", { exact: true })).toHaveValue("5");
   await expect.poll(async () => (await view(cluster)).replicas[1]?.status).toBe("crashed");
   // A recording cannot be replayed with another seed.
   await openMenu(cluster, "Scenario:");
-  await cluster.getByLabel("Seed").fill("6");
-  await cluster.getByLabel("Seed").press("Enter");
+  await cluster.getByLabel("Seed", { exact: true }).fill("6");
+  await cluster.getByLabel("Seed", { exact: true }).press("Enter");
   await expect(cluster.getByRole("alert")).toContainText("the recording is of seed 5, not 6");
 });
 

@@ -39,7 +39,10 @@ test("the laboratory draws the harm in every layout, and only once it has occurr
     ["Regions", "Region 1"],
     ["Ring", "election timer"],
   ] as const) {
-    await use(cluster, layout);
+    // The menu offers “Regions” only if there are several.
+    await (layout === "Regions"
+      ? call(cluster, (it) => it.setAttribute("layout", "regions"))
+      : use(cluster, layout));
     expect([...(await textsOf(cluster, "back")), ...(await textsOf(cluster, "front"))]).toEqual(
       expect.arrayContaining(["SAVED VALUE LOST", "no x = 1", "saved", own]),
     );

@@ -4,7 +4,7 @@
  */
 import type { Locator, Page } from "@playwright/test";
 import { call, expect, goTo, openPage, ready, test } from "../cluster.js";
-import { allowLongSearches, showTab, use } from "../menus.mjs";
+import { allowLongSearches, askSinceWhen, breakIt, showTab, use } from "../menus.mjs";
 
 const button = (within: Locator, name: string) => within.getByRole("button", { name, exact: true });
 
@@ -39,11 +39,11 @@ async function visitAll(cluster: Locator, look?: (part: Locator) => Promise<void
   await use(cluster, "Compare");
   await visit("raft-comparison", "Start from my cluster");
   await use(cluster, "Ring");
-  await showTab(cluster, "Rules");
+  await showTab(cluster, "Properties");
   await visit("raft-properties", "margin");
-  await button(cluster, "Break a rule").click();
+  await button(cluster, "Plant a flaw").click();
   await visit("raft-flaws", "Fix all");
-  await use(cluster, "Since when?");
+  await askSinceWhen(cluster);
   await visit("raft-search", /Certain/);
 }
 
@@ -86,7 +86,7 @@ test("without the attribute the element starts no worker", async ({ page }) => {
   page.on("worker", (worker) => workers.push(worker.url()));
   await openPage(page);
   const cluster = await rehost(page, CLUSTER.replace(" instruments", ""));
-  for (const tab of ["Story", "Why?", "Table", "Settings", "Legend"]) {
+  for (const tab of ["Narration", "Why?", "Table", "Settings"]) {
     await showTab(cluster, tab);
     await expect(cluster.getByRole("tabpanel")).toContainText(/\S/);
   }
@@ -95,7 +95,7 @@ test("without the attribute the element starts no worker", async ({ page }) => {
   }
   await goTo(cluster, 2_000_000);
   await expect(cluster.locator("raft-instrument")).toHaveCount(0);
-  await expect(cluster.getByText(/Break it|Since when|Plots/)).toHaveCount(0);
+  await expect(cluster.getByText(/Search|Properties|Plots/)).toHaveCount(0);
   expect(workers).toEqual([]);
 
   await call(cluster, (element) => element.setAttribute("instruments", ""));
@@ -106,7 +106,7 @@ test("without the attribute the element starts no worker", async ({ page }) => {
 test("an element without the side panel offers no search", async ({ page }) => {
   await openPage(page);
   const cluster = await rehost(page, CLUSTER);
-  const ways = cluster.getByText(/Break it|Since when/);
+  const ways = cluster.getByLabel(/^(Search|Properties)$/);
   await expect(ways).toHaveCount(2);
   await call(cluster, (element) => element.setAttribute("parts", "ring logs"));
   await expect(cluster.getByRole("tab")).toHaveCount(0);
@@ -116,7 +116,7 @@ test("an element without the side panel offers no search", async ({ page }) => {
 test("removing the attribute ends a search and its worker", async ({ page }) => {
   const cluster = await openPage(page, "?scenario=first-election");
   await allowLongSearches(cluster);
-  await use(cluster, "Break it from here");
+  await breakIt(cluster);
   await expect.poll(() => page.workers()).toHaveLength(1);
   await call(cluster, (element) => element.removeAttribute("instruments"));
   // The search of a correct cluster would go on for longer than this test may take.
@@ -138,7 +138,7 @@ test("a button that leads to the stage scrolls to the cluster, not to the page's
   await page.setViewportSize({ width: 360, height: 640 });
   await openPage(page);
   const cluster = await rehost(page, `<h1 style="height: 3000px">A lecture</h1>${CLUSTER}`);
-  await use(cluster, "Since when?");
+  await askSinceWhen(cluster);
   const go = cluster.locator("raft-search .buttons .primary").first();
   await expect(cluster.locator("raft-search .verdict")).toContainText("Certain");
   await go.scrollIntoViewIfNeeded();
@@ -164,9 +164,9 @@ test("where a policy forbids workers, each instrument says so", async ({ page, c
   await use(cluster, "Compare");
   await button(cluster, "Compare A and B").click();
   await says("raft-comparison");
-  await showTab(cluster, "Rules");
+  await showTab(cluster, "Properties");
   await says("raft-properties");
-  await use(cluster, "Break it from here");
+  await breakIt(cluster);
   await says("raft-search");
   expect(complaints.splice(0).filter((text) => !text.includes("Content Security"))).toEqual([]);
 });

@@ -4,7 +4,7 @@ import type { Locator, Page } from "@playwright/test";
 import sharp from "sharp";
 import { snippet } from "../../src/base/text/snippets.js";
 import { call, expect, goTo, test } from "../cluster.js";
-import { openMenu, use } from "../menus.mjs";
+import { exportAs, use } from "../menus.mjs";
 import { host, rehost } from "./host-page.js";
 
 /** A cluster that stores x = 7 in its first second. */
@@ -38,9 +38,9 @@ async function printed(page: Page): Promise<string[]> {
   return texts.jsonValue();
 }
 
-async function saved(cluster: Locator, line: string): Promise<Buffer> {
+async function saved(cluster: Locator, content: "stage" | "logs", format: string): Promise<Buffer> {
   const download = cluster.page().waitForEvent("download");
-  await use(cluster, line);
+  await exportAs(cluster, content, format);
   return readFileSync(await (await download).path());
 }
 
@@ -123,8 +123,8 @@ test("a saved SVG and PNG look like the stage, in its layout and colours", async
     );
     await goTo(cluster, 3_000_000);
     const stage = await pixels(await cluster.locator("raft-stage").screenshot());
-    const png = await saved(cluster, "Save picture (PNG)");
-    const svg = await saved(cluster, "Save picture (SVG)");
+    const png = await saved(cluster, "stage", "PNG");
+    const svg = await saved(cluster, "stage", "SVG");
     await page.goto("about:blank");
     await page.setContent(`<img src="data:image/svg+xml;base64,${svg.toString("base64")}">`);
     for (const picture of [png, await page.locator("img").screenshot()]) {
@@ -141,9 +141,9 @@ test("the logs can be saved alone, also from a view that has no picture of the c
 }) => {
   const cluster = await withValue(page);
   await use(cluster, "Space-time");
-  const svg = String(await saved(cluster, "Save logs (SVG)"));
+  const svg = String(await saved(cluster, "logs", "SVG"));
   expect(svg.match(/>R\d</g)).toEqual([">R1<", ">R2<", ">R3<", ">R4<", ">R5<"]);
   expect(svg.match(/>x ?= ?7</g)).toHaveLength(5);
-  const menu = await openMenu(cluster, "Share");
-  await expect(menu.getByRole("button", { name: "Save picture (SVG)" })).toBeDisabled();
+  await use(cluster, "Export");
+  await expect(cluster.getByLabel("Content")).not.toContainText("A picture of the cluster");
 });

@@ -171,7 +171,7 @@ test("a cluster outlives downloads that it no longer needs, or whose message was
   await cluster.locator("button.how").click();
   await nextFrames(page, 2);
   release();
-  await expect(cluster.locator("raft-help .list:focus-within")).toBeVisible();
+  await expect(cluster.locator("raft-help [role=tab]:focus")).toBeVisible();
   complaints.splice(0);
 });
 

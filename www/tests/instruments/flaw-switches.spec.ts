@@ -5,7 +5,7 @@ import type { Action } from "../../pkg/raftarium.js";
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { violations } from "../access/axe.js";
 import { call, expect, goTo, leaderOf, openPage, test, view } from "../cluster.js";
-import { openHow, showTab } from "../menus.mjs";
+import { openHelp, showTab } from "../menus.mjs";
 
 const apply = (cluster: Locator, action: Action) =>
   cluster.evaluate((element, action) => (element as RaftCluster).apply(action), action);
@@ -13,8 +13,8 @@ const apply = (cluster: Locator, action: Action) =>
 async function openSwitches(page: Page): Promise<Locator> {
   const cluster = await openPage(page, "?scenario=first-election");
   await goTo(cluster, 600_000);
-  await openHow(cluster);
-  await cluster.getByRole("button", { name: "Break a rule of Raft" }).click();
+  await openHelp(cluster, "Analyse");
+  await cluster.getByRole("button", { name: "Plant a flaw" }).click();
   return cluster;
 }
 
@@ -24,11 +24,11 @@ test("switches mark the world, follow time, and are kept by a link", async ({ pa
   const on = cluster.getByRole("switch", { checked: true });
   await expect(cluster.getByRole("switch").nth(8)).toBeInViewport();
   await cluster.getByRole("switch", { name: "every candidate that asks" }).press("Space");
-  await expect(mark).toHaveText("Bug on purpose: a replica votes for every candidate that asks");
+  await expect(mark).toHaveText("Planted flaw: a replica votes for every candidate that asks");
   await expect(cluster.getByRole("button", { name: "Fix all" })).toBeInViewport();
   const half = cluster.getByRole("switch", { name: "Half of the voters" });
   await half.click();
-  await expect(mark).toHaveText("2 bugs on purpose");
+  await expect(mark).toHaveText("2 planted flaws");
   await expect(half).toHaveAccessibleDescription(/Raft §5.2.*odd number of voters/);
   expect(await violations(page, { within: ["raft-cluster", "raft-side-panel"] })).toEqual([]);
 
@@ -44,7 +44,7 @@ test("switches mark the world, follow time, and are kept by a link", async ({ pa
 
   await page.goto("about:blank");
   await openPage(page, link);
-  await expect(mark).toHaveText("2 bugs on purpose");
+  await expect(mark).toHaveText("2 planted flaws");
 });
 
 test("a variant starts a new cluster, and is kept by a link", async ({ page }) => {
@@ -53,7 +53,7 @@ test("a variant starts a new cluster, and is kept by a link", async ({ page }) =
   await cluster.getByRole("switch", { name: "lowers its next index by one" }).click();
   await expect(marks).toHaveText([/Variant of Raft: after a rejection/]);
   await cluster.getByRole("switch", { name: "only the lengths of the logs" }).click();
-  const both = [/Bug on purpose: a voter compares only the lengths/, /Variant of Raft/];
+  const both = [/Planted flaw: a voter compares only the lengths/, /Variant of Raft/];
   await expect(marks).toHaveText(both);
   await goTo(cluster, 700_000);
   const link = await call(cluster, (element) => element.link);
@@ -81,7 +81,7 @@ test("the manual's experiment loses a write, and the page names the rule", async
   await apply(cluster, { restart: { replica } });
   await apply(cluster, { time_out: { replica } });
   await call(cluster, (element) => element.play());
-  await expect(cluster.locator(".banner")).toContainText("Bug on purpose: a replica votes for");
+  await expect(cluster.locator(".banner")).toContainText("Planted flaw: a replica votes for");
   await expect(bug).toBeDisabled();
 });
 

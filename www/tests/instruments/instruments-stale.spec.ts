@@ -4,7 +4,7 @@
  */
 import type { Locator, Page } from "@playwright/test";
 import { call, expect, goTo, openPage, test, view } from "../cluster.js";
-import { use } from "../menus.mjs";
+import { breakIt, use } from "../menus.mjs";
 
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 
@@ -106,7 +106,7 @@ test("a comparison of one's own cluster says when that has changed", async ({ pa
 test("Stop does not wait for the worker to start", async ({ page }) => {
   await holdWorkers(page);
   await openPage(page);
-  await use(page, "Break it from here");
+  await breakIt(page);
   await button(page, "Stop").click();
   await expect(page.locator("raft-search .verdict")).toContainText("Stopped before");
 });

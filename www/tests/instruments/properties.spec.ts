@@ -9,7 +9,7 @@ import { showTab } from "../menus.mjs";
 async function openProperties(page: Page, scenario: string, us: number) {
   const cluster = await openPage(page, `?scenario=${scenario}`);
   await goTo(cluster, us);
-  await showTab(cluster, "Rules");
+  await showTab(cluster, "Properties");
   const part = cluster.locator("raft-properties");
   return { cluster, part, row: (name: string) => part.locator(`[data-property="${name}"]`) };
 }

@@ -7,7 +7,7 @@ import type { Locator, Page } from "@playwright/test";
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { violations } from "../access/axe.js";
 import { call, expect, goTo, leadersIn, openPage, test, view } from "../cluster.js";
-import { allowLongSearches, opener, openHow, showTab, use } from "../menus.mjs";
+import { allowLongSearches, askSinceWhen, breakIt, opener, openHelp, showTab } from "../menus.mjs";
 
 const button = (within: Locator, name: string) => within.getByRole("button", { name, exact: true });
 const digest = (cluster: Locator) => call(cluster, (it) => it.simulation?.digest());
@@ -45,7 +45,8 @@ test("one click finds a broken rule, as a branch, a link and a curve", async ({
   const own = await digest(cluster);
   await goTo(cluster, 500_000);
   await opener(cluster, "Tools").press("Enter");
-  await button(cluster, "Break it from here").press("Enter");
+  await button(cluster, "Search").press("Enter");
+  await button(search, "Search from here").press("Enter");
   await expect(search.locator(".verdict")).toContainText("This breaks");
   await expect(search.getByRole("region", { name: "Break it" })).toBeFocused();
   await expect(cluster.locator("raft-spacetime")).toBeVisible();
@@ -80,13 +81,13 @@ test("two leaders exist, but never in one term", async ({ page }) => {
   await search.getByText("What was tried").click();
   await expect(search.getByRole("row", { name: /^Crashes \d/ })).toBeVisible();
   expect(await violations(page, { within: ["raft-cluster", "raft-side-panel"] })).toEqual([]);
-  await button(search, "Break a rule").click();
-  await expect(button(cluster, "Break a rule")).toHaveAttribute("aria-pressed", "true");
+  await button(search, "Plant a flaw").click();
+  await expect(button(cluster, "Plant a flaw")).toHaveAttribute("aria-pressed", "true");
 });
 
 test("searching again takes a rule into account that was broken since", async ({ page }) => {
   const { cluster, search } = await openSearch(page);
-  await use(cluster, "Break it from here");
+  await breakIt(cluster);
   await button(search, "Stop").click();
   await call(cluster, (it) => it.apply({ break_rule: { flaw: "ignores-older-log" } }));
   await button(search, "Search again").click();
@@ -98,15 +99,15 @@ test("searching again takes a rule into account that was broken since", async ({
     it.replaceWith(Object.assign(document.createElement("raft-cluster"), { link: it.link }));
   });
   await expect(cluster.getByRole("treeitem")).toHaveCount(2);
-  await expect(cluster.getByRole("tab", { selected: true })).toHaveText("Story");
+  await expect(cluster.getByRole("tab", { selected: true })).toHaveText("Narration");
   await expect(opener(cluster, "View:")).toHaveAccessibleName("View: Ring");
-  await expect(cluster.getByText("Break it from here")).toHaveCount(0);
+  await expect(cluster.getByLabel("Search", { exact: true })).toHaveCount(0);
 });
 
 test("on a phone a question is put together, and its search is stopped", async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   const { cluster, search } = await openSearch(page);
-  await openHow(cluster);
+  await openHelp(cluster, "Analyse");
   await cluster.getByRole("button", { name: "if something can happen" }).click();
   await search.getByText("Build your own question").click();
   await button(search, "Add a condition").click();
@@ -139,7 +140,7 @@ test("an election is lost from the moment when its candidate stands alone", asyn
     it.apply({ isolate: { replica: 2 } });
   });
   await goTo(cluster, 700_000);
-  await use(cluster, "Since when?");
+  await askSinceWhen(cluster);
   await expect(search).toContainText("R2 has lost the election");
   await button(search, "Go to that moment").click();
   await expect.poll(async () => (await view(cluster)).events).toBe(1);
@@ -149,9 +150,9 @@ test("an election is lost from the moment when its candidate stands alone", asyn
 test("a bug that needs other settings leads to its own scenario", async ({ page }) => {
   const { cluster, search } = await openSearch(page);
   await call(cluster, (it) => it.open({ flaw: "lease-after-transfer" }, 1));
-  await use(cluster, "Break it from here");
+  await breakIt(cluster);
   await expect(search.locator(".counters")).toContainText(/^[\d,]{2,} runs/);
   await button(search, "Stop").click();
-  await button(search, "Open a scenario in which the bug does harm").click();
+  await button(search, "Open a scenario in which the flaw does harm").click();
   await expect.poll(async () => (await view(cluster)).protocol.reads).toHaveProperty("lease");
 });

@@ -1,4 +1,4 @@
-/** The laboratory shows few controls at a time, covers nothing that matters, and keeps the rest two clicks away. */
+/** The laboratory shows few controls at a time, covers nothing that matters, and keeps the rest in menus. */
 
 import type { Locator, Page } from "@playwright/test";
 import { violations } from "../access/axe.js";
@@ -16,7 +16,7 @@ import {
 import { boxOf, overlap } from "../looks.js";
 import { MENUS, MORE, opener, openMenu, showTab, use } from "../menus.mjs";
 
-const CONTROLS_MAX = { closed: 26, open: 33 };
+const CONTROLS_MAX = { closed: 29, open: 36 };
 
 /**
  * Returns the names of the controls that are shown, those of the page's header included. The things on
@@ -49,7 +49,17 @@ test("few controls are in view, and no name occurs twice", async ({ page }) => {
   const expectCalm = async (state: string) => {
     const names = await controls(page);
     test.info().annotations.push({ type: state, description: String(names.length) });
-    expect(names, state).toEqual(expect.arrayContaining(["Laboratory", "Put", "Tools", "Explain"]));
+    expect(names, state).toEqual(
+      expect.arrayContaining([
+        "Laboratory",
+        "Put",
+        "Tools",
+        "Explain",
+        "Start again",
+        "Help",
+        expect.stringMatching(/^Speed/),
+      ]),
+    );
     const panel = names.includes("Close the panel") ? "open" : "closed";
     expect(names.length, `${state}: ${names.join(", ")}`).toBeLessThanOrEqual(CONTROLS_MAX[panel]);
     expect(names, state).toEqual([...new Set(names)]);
@@ -81,10 +91,7 @@ test("few controls are in view, and no name occurs twice", async ({ page }) => {
   }
 });
 
-test("every line of the menus is two clicks away, and does what it says", async ({
-  page,
-  context,
-}) => {
+test("every line of the menus does what it says", async ({ page, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   const cluster = await openPage(page, "?scenario=leader-crash");
   await goTo(cluster, 3_000_000);
@@ -92,7 +99,6 @@ test("every line of the menus is two clicks away, and does what it says", async 
     call(cluster, ({ controller: { state }, snapshot }) => ({
       sight: state.sight,
       tab: state.tab,
-      wonder: state.wonder,
       markKind: state.markKind,
       seed: state.seed,
       width: state.logs.zoom,
@@ -112,13 +118,6 @@ test("every line of the menus is two clicks away, and does what it says", async 
     await expect.poll(async () => holds(await state(), before), name).toBe(true);
   };
 
-  for (const what of ["picture", "logs"]) {
-    for (const format of ["SVG", "PNG"]) {
-      const saved = page.waitForEvent("download");
-      await click(`Save ${what} (${format})`);
-      expect((await saved).suggestedFilename()).toContain(`.${format.toLowerCase()}`);
-    }
-  }
   await expectChange("Wider entries", (after, before) => after.width > before.width);
   await expectChange("Narrower entries", (after, before) => after.width < before.width);
   await expectChange("Pin the logs", ({ pinned }) => pinned);
@@ -135,23 +134,13 @@ test("every line of the menus is two clicks away, and does what it says", async 
     await goTo(cluster, 3_000_000);
   }
   await expectChange("To the previous broken property", ({ markKind }) => markKind === "violation");
-  await expectChange("Explain the latest event", ({ wonder }) => wonder === "moment");
   for (const [name, tab] of Object.entries({
     Table: "table",
     Settings: "settings",
-    Legend: "legend",
     Properties: "rules",
-    "Break a rule": "flaws",
+    Search: "search",
   })) {
     await expectChange(name, (after) => after.tab === tab);
-  }
-  for (const [name, region] of Object.entries({
-    "Break it from here": "Break it",
-    "Can this happen?": "Can this happen?",
-    "Since when?": "Since when?",
-  })) {
-    await click(name);
-    await expect(cluster.getByRole("region", { name: region })).toBeVisible();
   }
   for (const [name, sight] of Object.entries({
     Both: "both",
@@ -165,7 +154,6 @@ test("every line of the menus is two clicks away, and does what it says", async 
   }
   await click("Copy link");
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toContain("#run.");
-  await Promise.all([page.waitForEvent("download"), click("Save the run as a file")]);
   await Promise.all([page.waitForEvent("filechooser"), click("Open file")]);
   for (const name of ["Help", "Export", "Embed", "Make an exercise"]) {
     await click(name);
@@ -175,7 +163,7 @@ test("every line of the menus is two clicks away, and does what it says", async 
       .click();
     await expect(cluster.getByRole("dialog")).toHaveCount(0);
   }
-  for (const name of ["Logs", "Disks", "Regions", "Ring"]) {
+  for (const name of ["Logs", "Disks", "Ring"]) {
     await click(name);
     await expect(cluster.getByRole("button", { name: `View: ${name}` })).toBeVisible();
   }
@@ -225,16 +213,24 @@ test("the menus work by keyboard, pass axe, and fit on a phone", async ({ page }
   }
 });
 
-test("all scenarios are offered in chapters, and are found by their words", async ({ page }) => {
+test("“Regions” is offered once there are several", async ({ page }) => {
   const cluster = await openPage(page);
-  await showTab(cluster, "Legend");
-  const list = await openMenu(cluster, "Scenario:");
-  const scenarios = list.getByRole("group").getByRole("button");
-  // Only `fast-clock` is left out, because a candidate catches up in it.
-  await expect(scenarios).toHaveCount(
-    await call(cluster, (it) => it.controller.state.shipped.length - 1),
+  const regions = async () =>
+    (await openMenu(cluster, "View:")).getByRole("button", { name: "Regions" });
+  await expect(await regions()).toHaveCount(0);
+  await page.keyboard.press("Escape");
+  await call(cluster, (it) =>
+    it.open({ replicas: 3, network: { latency: { fixed: { us: 60_000 } } } }),
   );
-  await expect(list.locator("[value=fast-clock]")).toHaveCount(0);
+  await (await regions()).click();
+  await expect(opener(cluster, "View:")).toHaveAccessibleName("View: Regions");
+});
+
+test("scenarios are found by their words", async ({ page }) => {
+  const cluster = await openPage(page);
+  await showTab(cluster, "Table");
+  const list = await openMenu(cluster, "Scenario:");
+  const scenarios = list.locator("button[value]");
   const field = list.getByRole("searchbox");
   // The title of this scenario does not say what it is about.
   await field.fill("LEASE clock");
@@ -243,13 +239,13 @@ test("all scenarios are offered in chapters, and are found by their words", asyn
   await field.fill("prevote");
   await expect(list.locator("[value=pre-vote]")).toBeVisible();
   await field.fill("paxos (");
-  await expect(list.getByRole("status")).toHaveText("No story has all of these words.");
+  await expect(list.getByRole("status")).toHaveText("No scenario has all of these words.");
   await field.fill("fifty-one");
   await expect(scenarios).toHaveCount(1);
   await field.press("Enter");
   await expect(list).toBeHidden();
   expect(await call(cluster, ({ scenario }) => scenario)).toBe("big-cluster");
-  await expect(cluster.getByRole("tab", { selected: true })).toHaveText("Story");
+  await expect(cluster.getByRole("tab", { selected: true })).toHaveText("Narration");
 });
 
 test("the narration of a lost value is read as it plays, and its banner covers nothing", async ({
@@ -257,9 +253,9 @@ test("the narration of a lost value is read as it plays, and its banner covers n
 }) => {
   const cluster = await openPage(page);
   await showTab(cluster, "Search");
-  await cluster.getByRole("button", { name: "How do I…?" }).click();
+  await use(cluster, "Help");
   await cluster.getByRole("button", { name: "Lose a saved value" }).click();
-  await expect(cluster.getByRole("tab", { selected: true })).toHaveText("Story");
+  await expect(cluster.getByRole("tab", { selected: true })).toHaveText("Narration");
   await speedUp(cluster, 10);
   const banner = cluster.locator(".banner");
   await expect(banner).toContainText("x = 1 was saved");
@@ -278,7 +274,6 @@ test("a branch leaves room for “Why?”, and a replica's menu keeps off the lo
   const cluster = await openPage(page, "?scenario=minority-partition");
   await goTo(cluster, 2_000_000);
   await branchOff(cluster);
-  // Only the stage without the panel has a gutter for menus.
   await cluster.getByRole("button", { name: "Close the panel" }).click();
   const menu = cluster.locator("raft-action-menu");
   const cell = cluster.locator("raft-stage-a11y [data-subject^=entry]").first();

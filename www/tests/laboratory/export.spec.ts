@@ -4,7 +4,7 @@ import { readFile } from "node:fs/promises";
 import type { Locator, Page } from "@playwright/test";
 import type { ExportFormat } from "../../pkg/raftarium.js";
 import { call, expect, openPage } from "../cluster.js";
-import { use } from "../menus.mjs";
+import { exportAs, use } from "../menus.mjs";
 import { test } from "./model.js";
 
 /** User input with characters that are special in some export format. */
@@ -30,17 +30,14 @@ async function twoSeconds(page: Page, query = "?scenario=replicated-put"): Promi
 }
 
 function dialogOf(cluster: Locator): Locator {
-  return cluster.getByRole("dialog", { name: "Export what happened" });
+  return cluster.getByRole("dialog", { name: "Export" });
 }
 
 async function download(page: Page, cluster: Locator, format: ExportFormat) {
-  await use(cluster, "Export");
-  const dialog = dialogOf(cluster);
-  await dialog.getByLabel("Format").selectOption(format);
   const coming = page.waitForEvent("download");
-  await dialog.getByRole("button", { name: "Save the file" }).click();
+  await exportAs(cluster, "events", format);
   const file = await coming;
-  await expect(dialog).toBeHidden();
+  await expect(dialogOf(cluster)).toBeHidden();
   return { name: file.suggestedFilename(), text: await readFile(await file.path(), "utf8") };
 }
 
@@ -131,12 +128,13 @@ test("the window is that of the scrubber, and what can't be is told", async ({ p
   const open = cluster.getByRole("button", { name: "Export" });
   await use(cluster, "Export");
   const dialog = dialogOf(cluster);
+  await dialog.getByLabel("Content").selectOption("events");
   await expect(dialog.getByLabel("From, s")).toHaveValue("0");
   // The last event before two seconds.
   await expect(dialog.getByLabel("To, s")).toHaveValue(/^1\.9\d+$/);
 
   // The dialog works with the keyboard alone.
-  await expect(dialog.getByLabel("Format")).toBeFocused();
+  await expect(dialog.getByLabel("Content")).toBeFocused();
   await page.keyboard.press("Escape");
   await expect(dialog).toBeHidden();
   await expect(open).toBeFocused();

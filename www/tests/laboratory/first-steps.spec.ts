@@ -21,15 +21,14 @@ import {
   storesOf,
   view,
 } from "../cluster.js";
-import { openMenu, showTab, use } from "../menus.mjs";
+import { showTab, use } from "../menus.mjs";
 import { test } from "./model.js";
 
 test("elects a leader on screen, on its own", async ({ page }) => {
   const cluster = await openPage(page);
   // Nothing was pressed: it plays by itself, slowly.
   await expect(cluster.getByRole("button", { name: "Pause" })).toBeVisible();
-  await expect((await openMenu(cluster, "Time:")).getByText("1/10×")).toBeVisible();
-  await page.keyboard.press("Escape");
+  await expect(cluster.getByText("1/10×")).toBeVisible();
   const leader = await leaderOf(cluster);
   await showTab(cluster, "Events");
   await expect(cluster.getByText(`R${leader} is elected leader of term`).first()).toBeVisible();

@@ -3,9 +3,10 @@
 import { readFileSync } from "node:fs";
 import bugs from "../../../src/raft/text/en/bugs.json" with { type: "json" };
 import { violationText } from "../../src/base/text/events/violations.js";
+import { chaptersOf } from "../../src/base/text/scenarios.js";
 import { RaftFlaw } from "../../src/cluster/controls/flaw.js";
 import { call, expect, openPage } from "../cluster.js";
-import { opener, openMenu, showTab } from "../menus.mjs";
+import { opener, showTab } from "../menus.mjs";
 import { textIn } from "../rendered.js";
 import { test } from "./model.js";
 
@@ -18,7 +19,7 @@ const TITLES = new Map(
       title.charAt(0).toLowerCase() + title.slice(1, -1),
     ]),
 );
-const textOf = (name: string) => `Bug on purpose: ${TITLES.get(name)}`;
+const textOf = (name: string) => `Planted flaw: ${TITLES.get(name)}`;
 
 const FLAWED = { title: "Figure 8", story: "Watch.", replicas: 3, flaw: "commits-older-term" };
 
@@ -36,7 +37,7 @@ test("a flawed scenario says so over the stage, in the menu, the narration and t
   }, FLAWED);
   await expect(cluster.getByRole("note")).toHaveText(text);
   const chosen = opener(cluster, "Scenario:");
-  await expect(chosen).toHaveText("Figure 8 ⚠ bug on purpose");
+  await expect(chosen).toHaveText("Figure 8 ⚠ planted flaw");
   const narration = cluster.locator("raft-narration-panel section");
   await expect(narration).toContainText(text);
   await expect(narration).toContainText(
@@ -70,7 +71,7 @@ test("a second vote is named, and so is the only replica with the bug", ({ lab }
   lab.playUntil(() => lab.controller.halted);
   const { failure } = lab.controller.state;
   expect(failure).toContain("R2 voted twice in term 1, for R1 and then for R3,");
-  expect(failure).toContain("Bug on purpose in R2");
+  expect(failure).toContain("Planted flaw in R2");
 });
 
 test("a violation names the reader's own request, and a well-known property", ({ lab }) => {
@@ -119,14 +120,10 @@ function haltText(property: string): string {
   return NEVER.includes(property) ? "The simulation is paused" : "The simulation has stopped";
 }
 
-test("the menu has every demonstration of a flaw", async ({ page }) => {
-  const cluster = await openPage(page);
-  const menu = await openMenu(cluster, "Scenario:");
-  const flawed = menu.getByRole("group", { name: /^Bugs on purpose/ }).getByRole("button");
-  await expect(flawed.first()).toBeVisible();
-  const names = await flawed.evaluateAll((all) =>
-    all.map((button) => button.getAttribute("value")),
-  );
+test("the menu has every demonstration of a flaw", ({ lab }) => {
+  const names = chaptersOf(lab.controller.state.shipped)
+    .flatMap(({ scenarios }) => scenarios)
+    .flatMap(({ name, flaw }) => (flaw === undefined ? [] : name));
   // The menu is ordered by harm, unlike the table, so sort both.
   expect(names.toSorted()).toEqual(sizes.map(({ name }) => name).toSorted());
 });
@@ -153,5 +150,5 @@ test("an address opens a demonstration of a flaw", async ({ page }) => {
   const cluster = await openPage(page, "?scenario=half-is-majority");
   await expect(cluster.getByRole("note")).toHaveText(textOf("half-is-majority"));
   const chosen = opener(cluster, "Scenario:");
-  await expect(chosen).toHaveText("Two halves, two leaders ⚠ bug on purpose");
+  await expect(chosen).toHaveText("Two halves, two leaders ⚠ planted flaw");
 });

@@ -1,4 +1,4 @@
-/** “How do I…?”: each line does what its name says, and the result is in sight. */
+/** The help: each line does what its name says, and the result is in sight. */
 
 import type { Locator } from "@playwright/test";
 import words from "../../../src/text/en/how.json" with { type: "json" };
@@ -14,11 +14,15 @@ import {
   test,
   view,
 } from "../cluster.js";
-import { openHow } from "../menus.mjs";
+import { use } from "../menus.mjs";
 
 async function how(cluster: Locator, name: string): Promise<void> {
-  await openHow(cluster);
+  await use(cluster, "Help");
+  await expect(cluster.getByRole("tab", { name: "Cause faults" })).toBeFocused();
   const line = cluster.locator("raft-help").getByRole("button", { name });
+  for (let topic = 0; topic < 2 && !(await line.isVisible()); topic += 1) {
+    await cluster.page().keyboard.press("ArrowRight");
+  }
   await expect(line).toBeInViewport();
   await line.click();
 }
@@ -61,25 +65,35 @@ test("on a phone all of it is done by its name, one after the other", async ({ p
 test("the keyboard goes through the list, and on to what it leads to", async ({ page }) => {
   const cluster = await openPage(page);
   await page.waitForFunction(() => customElements.get("raft-help") !== undefined);
-  const open = cluster.getByRole("button", { name: "How do I…?" });
+  const open = cluster.getByRole("button", { name: "Help", exact: true });
   await open.press("Enter");
-  await expect(cluster.getByRole("dialog").getByRole("heading")).toHaveText([
-    "How do I…?",
-    "What you can do",
+  await expect(cluster.getByRole("dialog").getByRole("tab")).toHaveText([
+    "Cause faults",
+    "Explore",
+    "Analyse",
+    "Symbols",
+    "Mouse and keys",
   ]);
   expect(await violations(page, { within: ["raft-cluster", "raft-help"] })).toEqual([]);
   await page.keyboard.press("Escape");
   await expect(open).toBeFocused();
   expect(await call(cluster, ({ playing }) => playing)).toBe(true);
   await page.keyboard.press("Enter");
-  await expect(cluster.getByRole("button", { name: "Crash the leader" })).toBeFocused();
+  await expect(cluster.getByRole("tab", { name: "Cause faults" })).toBeFocused();
   await page.keyboard.press("Shift+Tab");
   await page.keyboard.press("Shift+Tab");
   await expect(cluster.locator("raft-help button").last()).toBeFocused();
-  for (const key of ["Tab", "Tab", "ArrowDown", "ArrowDown", "Tab", "Enter"]) {
+  for (const key of ["Tab", "Tab", "Tab", "ArrowDown", "Tab", "Enter"]) {
     await page.keyboard.press(key);
   }
   await expect(cluster.getByRole("menuitem", { name: "Drop" })).toBeFocused();
+});
+
+test("a link to the legend opens the help at its symbols", async ({ page }) => {
+  const cluster = await openPage(page);
+  await call(cluster, (it) => it.open(it.simulation?.link({ tab: "legend" }).fragment ?? ""));
+  await expect(cluster.getByRole("tab", { selected: true })).toHaveText(["Help", "Symbols"]);
+  await expect(cluster.locator("raft-legend")).toContainText("follower");
 });
 
 test("the focus goes to what a line opens", async ({ page }) => {

@@ -14,7 +14,7 @@ import {
   setRequestOption,
   view,
 } from "../cluster.js";
-import { openMenu, showTab, use } from "../menus.mjs";
+import { openHelp, openMenu, showTab, use } from "../menus.mjs";
 import { textIn } from "../rendered.js";
 import { test } from "./model.js";
 
@@ -42,7 +42,7 @@ test("the line above the stage says who leads, and what stands in the way of sav
 test("the legend explains what is on the stage, and on demand everything", async ({ page }) => {
   const cluster = await openPage(page, "?scenario=leader-crash");
   await goTo(cluster, 500_000);
-  await showTab(cluster, "Legend");
+  await openHelp(cluster, "Symbols");
   const signs = cluster.locator("raft-legend").getByRole("listitem");
   await expect(signs.filter({ hasText: /^\s*leader\s*$/ })).toHaveCount(1);
   const crashed = signs.filter({ hasText: "only its disk is left" });
@@ -95,7 +95,7 @@ test("what is seldom needed to start opens over the page, and closes by itself",
   const cluster = await openPage(page);
   const stage = cluster.locator("raft-stage");
   const before = await stage.boundingBox();
-  const seed = cluster.getByLabel("Seed");
+  const seed = cluster.getByLabel("Seed", { exact: true });
   await expect(seed).toBeHidden();
   await openMenu(cluster, "Scenario:");
   await expect(seed).toBeVisible();
@@ -115,7 +115,7 @@ test("the network is split by clicks alone, and a certain replica is asked", asy
   await expect.poll(async () => (await view(cluster)).cuts.length).toBe(12);
   // From now on a click opens the menu again.
   await clickOnStage(cluster, 3);
-  await expect(cluster.getByRole("menuitem", { name: "Crash" })).toBeVisible();
+  await expect(cluster.getByRole("menuitem", { name: "Crash", exact: true })).toBeVisible();
   await page.keyboard.press("Escape");
   await setRequestOption(cluster, "Send to", "R2");
   await cluster.getByRole("button", { name: "Put", exact: true }).click();

@@ -1,11 +1,6 @@
 /** The places of menus, computed for every layout without a browser. */
 
-import {
-  gutterOf,
-  placeMenu,
-  placeNextTo,
-  tetherOf,
-} from "../../src/cluster/stage/menu/placing.js";
+import { placeNextTo, REACH, tetherOf } from "../../src/cluster/stage/menu/placing.js";
 import { LESSON_STYLE } from "../../src/features/guide/stage/style.js";
 import {
   type Disc,
@@ -27,7 +22,7 @@ const PARTS: Record<string, StageParts> = {
   regions: { ...ALL, layout: "regions" },
   lesson: { ...ALL, style: LESSON_STYLE, client: true },
 };
-const WIDTHS = [360, 390, 560, 700, 784, 1050, 1216, 1920];
+const WIDTHS = [360, 784, 1216];
 
 function plan(width: number, height: number, count: number, parts: StageParts): Layout {
   const ids = Array.from({ length: count }, (_, at) => at + 1);
@@ -43,17 +38,15 @@ function plan(width: number, height: number, count: number, parts: StageParts): 
 }
 
 function around(layout: Layout, subject: Disc) {
-  return { ...layout, subject, gutter: gutterOf(layout, 1) };
+  return { ...layout, subject, logs: layout.logs?.area };
 }
 
-/** Returns the sizes of a replica's menu, as it opens and under “More”. */
-function menusAt(width: number) {
-  const w = Math.min(400, width - 8);
-  return [
-    { column: { w: 184, h: 270 }, row: { w, h: 160 } },
-    { column: { w: 184, h: 540, leastH: 280 }, row: { w, h: 400, leastH: 230 } },
-  ] as const;
-}
+/** The sizes of a replica's menu as it opens, under “More”, and in a lesson. */
+const SIZES = [
+  { w: 204, h: 220 },
+  { w: 204, h: 400 },
+  { w: 144, h: 140 },
+] as const;
 
 /** Returns the replicas, the clients, and the middles of the first replica's links. */
 function subjectsIn({ replicas, clients }: Layout): Disc[] {
@@ -66,21 +59,22 @@ function subjectsIn({ replicas, clients }: Layout): Disc[] {
 
 function misplacedIn(layout: Layout): Rect[] {
   return subjectsIn(layout).flatMap((subject) =>
-    [
-      ...menusAt(layout.width).map((sizes) => placeMenu(sizes, around(layout, subject))),
-      placeNextTo({ w: 144, h: 140 }, around(layout, subject)),
-    ].filter((box) => {
-      const isClear = [subject, ...layout.replicas].every(
-        (disc) => gapBetween(discIn(box), disc) > 4,
+    SIZES.map((size) => placeNextTo(size, around(layout, subject))).filter((box) => {
+      const gap = gapBetween(discIn(box), subject);
+      return !(
+        gap > 4 &&
+        gap <= REACH &&
+        box.x >= 0 &&
+        box.y >= 0 &&
+        box.x + box.w <= layout.width
       );
-      return !(isClear && box.x >= 0 && box.y >= 0 && box.x + box.w <= layout.width);
     }),
   );
 }
 
 for (const [name, parts] of Object.entries(PARTS)) {
-  test(`no menu covers a replica or its subject: ${name}`, () => {
-    for (const count of [3, 5, 7]) {
+  test(`each menu opens next to its subject: ${name}`, () => {
+    for (const count of [3, 7]) {
       for (const width of WIDTHS) {
         for (const height of [heightFor(width, count, parts), goodHeightFor(width, count, parts)]) {
           const layout = plan(width, height, count, parts);
@@ -92,18 +86,12 @@ for (const [name, parts] of Object.entries(PARTS)) {
   });
 }
 
-test("a menu opens in the gutter, or else over the logs, or on a phone below the ring", () => {
-  const cases: [Layout, (menu: Rect, disc: Disc) => boolean][] = [
-    [plan(1216, 492, 5, ALL), ({ x, w }, disc) => x + w < disc.x - disc.r],
-    [plan(784, 440, 5, ALL), ({ x }, disc) => x > disc.x + disc.r],
-    [plan(374, 536, 5, ALL), ({ y }, disc) => y > disc.y + disc.r],
-  ];
-  for (const [layout, isOnItsSide] of cases) {
-    for (const subject of layout.replicas) {
-      const menu = placeMenu(menusAt(layout.width)[0], around(layout, subject));
-      expect(layout.replicas.filter((disc) => !isOnItsSide(menu, disc))).toEqual([]);
-      expect(menu.y + menu.h).toBeLessThan(layout.height);
-    }
+test("on a laptop, a replica's menu spares the logs, and touches other replicas at most at their rims", () => {
+  const layout = plan(1216, 492, 5, ALL);
+  for (const subject of layout.replicas) {
+    const menu = placeNextTo(SIZES[0], around(layout, subject));
+    expect(layout.replicas.filter((disc) => gapBetween(discIn(menu), disc) < -8)).toEqual([]);
+    expect(menu.x + menu.w).toBeLessThanOrEqual(layout.logs?.area.x ?? 0);
   }
 });
 

@@ -5,6 +5,7 @@ import {
   clickOnStage,
   expect,
   goTo,
+  laidOut,
   nextFrames,
   openAsVisitor,
   openElected,
@@ -45,7 +46,7 @@ test("the keys work wherever no field has the focus, and the page stays where it
   expect(await call(cluster, (element) => element.playing)).toBe(false);
   await page.locator("body").evaluate(() => (document.activeElement as HTMLElement).blur());
   await page.keyboard.press("?");
-  await expect(cluster.getByRole("dialog", { name: "What you can do" })).toBeVisible();
+  await expect(cluster.getByRole("dialog", { name: "Help" })).toBeVisible();
 });
 
 /** Expects a box to keep clear of the disc of every replica. */
@@ -60,10 +61,9 @@ async function expectNoReplicaUnder(cluster: Locator, cover: Locator) {
   }
 }
 
-test("neither a menu nor the button that heals covers a replica", async ({ page }) => {
+test("the buttons that partition and heal cover no replica", async ({ page }) => {
   const cluster = await openAsVisitor(page);
   await goTo(cluster, 500_000);
-  const menu = cluster.locator("raft-action-menu");
   await call(cluster, (element) => element.apply({ isolate: { replica: 1 } }));
   for (const [width, height] of [
     [360, 740],
@@ -73,12 +73,7 @@ test("neither a menu nor the button that heals covers a replica", async ({ page 
     await page.setViewportSize({ width, height });
     // One frame lays out the page, and the next draws the replicas in their new places.
     await nextFrames(page, 3);
-    await clickOnStage(cluster, 2);
-    await expect(menu).toBeInViewport({ ratio: 0.99 });
-    await expectNoReplicaUnder(cluster, menu);
-    await showAllActions(cluster);
-    await expectNoReplicaUnder(cluster, menu);
-    await page.keyboard.press("Escape");
+    await laidOut(cluster);
     const heal = cluster.getByRole("button", { name: "Heal all links" });
     await expectNoReplicaUnder(cluster, heal);
     const entry = cluster.locator("raft-stage-a11y [data-subject^=entry]").last();
@@ -156,16 +151,16 @@ test("the menu has the main verbs first, explains the others, and leads to the s
   await expect(menu.getByRole("menuitem")).toHaveText([
     "Crash",
     "Cut off",
-    "Pause",
-    "Reboot",
-    "Request",
+    "Freeze",
+    "Put here",
+    "Crash and restart",
     "Stored keys",
     "Why?",
     "More",
   ]);
-  await expect(menu.getByRole("menuitem", { name: "Crash" })).toHaveAccessibleDescription(
-    "It loses its memory but keeps its disk.",
-  );
+  await expect(
+    menu.getByRole("menuitem", { name: "Crash", exact: true }),
+  ).toHaveAccessibleDescription("It loses its memory but keeps its disk.");
   await showAllActions(cluster);
   await expect(menu.getByRole("group")).toHaveCount(5);
   await menu.getByRole("menuitem", { name: "Select for a partition" }).hover();

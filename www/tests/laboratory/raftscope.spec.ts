@@ -35,7 +35,7 @@ test("three requests without a majority give three entries, which commit once it
   for (const id of [1, 3, 4]) {
     lab.choose(id, "Crash");
   }
-  press(lab, 2, "Request", 3);
+  press(lab, 2, "Put here", 3);
   expect(commands(lab, 2)).toEqual(["n=1", "n=2", "n=3"]);
   wait(lab, 5_000_000);
   expect(terms(lab)).toEqual(["1", "1111", "1", "1", "1111"]);
@@ -52,13 +52,13 @@ test("a deposed leader takes a request, and a link replays it and counts on", ({
   lab.choose(2, "Cut off");
   wait(lab, 1_000_000);
   const { leader = 0 } = lab.view;
-  press(lab, leader, "Request", 12);
-  press(lab, 2, "Request");
+  press(lab, leader, "Put here", 12);
+  press(lab, 2, "Put here");
   const { digest } = lab;
   expect(lab.controller.open(lab.simulation.link({}).fragment ?? "")).toBe(true);
   lab.drawFrame();
   expect(lab.digest).toBe(digest);
-  press(lab, 2, "Request");
+  press(lab, 2, "Put here");
   expect(commands(lab, 2)).toEqual(["n=13", "n=14"]);
   lab.choose(2, "Rejoin");
   wait(lab, 2_000_000);
@@ -68,7 +68,7 @@ test("a deposed leader takes a request, and a link replays it and counts on", ({
 test("clients that are started after some requests do their work", ({ lab }) => {
   lab.controller.attempt({ set_workload: { workload: { clients: 0 } } });
   wait(lab);
-  press(lab, 2, "Request", 3);
+  press(lab, 2, "Put here", 3);
   const workload = { clients: 3, operations_per_second: 40 };
   lab.controller.attempt({ set_workload: { workload } });
   wait(lab);
@@ -84,13 +84,13 @@ test("the menus build logs of three terms, and a stopped follower catches up", (
   ] as const) {
     lab.choose(id, "Time out now");
     wait(lab);
-    press(lab, id, "Request", requests);
+    press(lab, id, "Put here", requests);
     wait(lab);
   }
   lab.choose(3, "Crash");
-  press(lab, 2, "Request");
+  press(lab, 2, "Put here");
   wait(lab);
-  press(lab, 2, "Reboot");
+  press(lab, 2, "Crash and restart");
   wait(lab);
   const full = "2222233334";
   expect(terms(lab)).toEqual([full, full, "22222333", full, full]);
@@ -122,7 +122,7 @@ test("each step changes the picture, and steps back undo the same events", ({ la
 
 test("steps show that followers commit only at the leader's second visit", ({ lab }) => {
   wait(lab);
-  press(lab, 2, "Request");
+  press(lab, 2, "Put here");
   const seen: string[] = [];
   const said = new Set<string>();
   while (commits(lab)[0] === 1 && seen.length < 30) {
@@ -139,7 +139,7 @@ test("steps show that followers commit only at the leader's second visit", ({ la
 
 test("each request is one step", ({ lab }) => {
   wait(lab);
-  press(lab, 2, "Request", 2);
+  press(lab, 2, "Put here", 2);
   const { previousChange: back, nextChange: on } = COMMANDS;
   const lengths = [back, back, on, on].map((step) => {
     step.run(lab.controller);
@@ -181,7 +181,7 @@ test("a frame shows the speed, and one press shows Figure 2's variables beside t
   await clickOnStage(cluster, 1);
   await expect(menu.getByRole("menuitem", { name: "Time out now" })).toBeVisible();
   await clickOnStage(cluster, 2);
-  await menu.getByRole("menuitem", { name: "Request" }).dblclick();
+  await menu.getByRole("menuitem", { name: "Put here" }).dblclick();
   await expect(menu.locator("dl div")).toHaveText([
     "currentTerm 1",
     "votedFor R2",
@@ -191,7 +191,7 @@ test("a frame shows the speed, and one press shows Figure 2's variables beside t
     /^nextIndex\[\] R1:\d R3/,
     "matchIndex[] R1:1 R3:1 R4:1 R5:1",
   ]);
-  for (const part of [cluster.locator("raft-stage"), button(cluster, "Play")]) {
+  for (const part of [cluster.locator("[data-subject^=entry]").first(), button(cluster, "Play")]) {
     expect(overlap(await boxOf(menu), await boxOf(part))).toBe(false);
   }
 });

@@ -12,19 +12,19 @@ import {
   test,
   view,
 } from "../cluster.js";
-import { showTab } from "../menus.mjs";
+import { exportAs, showTab } from "../menus.mjs";
 
 test("size, timing and a broken rule are set in the page, for the next start", async ({ page }) => {
   const cluster = await openPage(page);
   await showTab(cluster, "Settings");
   const start = cluster.locator("raft-start-panel");
-  await start.getByText("Restart with other settings").click();
+  await start.getByText("Start again with other settings").click();
   await start.getByLabel("Replicas", { exact: true }).fill("7");
   await start.getByLabel("Replicas", { exact: true }).press("Tab");
   await start.getByLabel("Election timeout to, ticks").fill("60");
   await start.getByLabel("Election timeout to, ticks").press("Tab");
-  await start.getByLabel("Bug on purpose").selectOption({ index: 1 });
-  await start.getByRole("button", { name: "Restart", exact: true }).click();
+  await start.getByLabel("Planted flaw").selectOption({ index: 1 });
+  await start.getByRole("button", { name: "Start again", exact: true }).click();
   await expect.poll(async () => (await view(cluster)).replicas.length).toBe(7);
   expect((await view(cluster)).timing.election_timeout_ticks_max).toBe(60);
   expect(await call(cluster, (element) => element.run?.scenario.flaw)).toBeTruthy();
@@ -71,10 +71,7 @@ test("a scenario that was saved comes to the same digest", async ({ page }) => {
     digest: element.simulation?.digest(),
   }));
   await showTab(cluster, "Settings");
-  const [saved] = await Promise.all([
-    page.waitForEvent("download"),
-    cluster.getByRole("button", { name: "Save as scenario" }).click(),
-  ]);
+  const [saved] = await Promise.all([page.waitForEvent("download"), exportAs(cluster, "scenario")]);
   const text = await readFile(await saved.path(), "utf8");
   expect(JSON.parse(text).actions.length).toBe(4);
   const digest = await cluster.evaluate(

@@ -67,7 +67,7 @@ test("the message about a stale read leaves the form free, and goes when its mom
   const cluster = await openPage(page, "?scenario=reads-without-round");
   const banner = cluster.locator(".banner");
   await speedUp(cluster);
-  await expect(banner).toContainText(/entry \d+\. Bug on purpose/);
+  await expect(banner).toContainText(/entry \d+\. Planted flaw/);
   await cluster.getByRole("button", { name: "Put", exact: true }).click({ trial: true });
   await goTo(cluster, 900_000);
   await expect(banner).toBeHidden();

@@ -163,11 +163,11 @@ test("the laboratory can be translated", { tag: "@all" }, async ({ page }) => {
   await check(cluster.locator("raft-help b"));
   await page.keyboard.press("Escape");
   for (const [dialog, part] of [
-    ["raft-scenario-picker", "raft-scenarios h3"],
+    ["raft-scenario-picker", "raft-scenarios [value]"],
     ["raft-export-dialog", "raft-export-dialog select"],
     ["raft-embed-dialog", "raft-snippet select"],
   ] as const) {
-    const opener = cluster.locator(`${dialog} [part=opener]`).first();
+    const opener = cluster.locator(`${dialog} button`).first();
     if (await opener.isHidden()) {
       await click("raft-share .opener");
     }

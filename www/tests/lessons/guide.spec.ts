@@ -88,12 +88,12 @@ test("what the step does not allow leaves the lesson, and the way back is offere
   await expect(bar(cluster).getByText("R3, leader")).toBeVisible();
   await expect(cluster.getByRole("heading")).toHaveText("Five computers that agree");
   await bar(cluster).getByRole("button", { name: "Crash" }).click();
-  await expect(cluster.getByRole("heading")).toHaveText("You have left the story");
+  await expect(cluster.getByRole("heading")).toHaveText("You have left the lesson");
   await expect(cluster.locator("raft-guide")).toContainText("R3 crashes");
   // The guide narrates the current events.
   await expect(cluster.locator("raft-guide")).toContainText("Now:");
   await expect.poll(async () => (await view(cluster)).leader).not.toBe(3);
-  await cluster.getByRole("button", { name: "Back to the story" }).click();
+  await cluster.getByRole("button", { name: "Back to the lesson" }).click();
   expect(await resting(cluster)).toBe(us);
   await expect(replica(cluster, /^R3, leader/)).toBeAttached();
   // The user's action is kept as a branch.

@@ -114,9 +114,9 @@ test(
       const { state, column } = learner;
       return textIn([whereabouts(controller, state), column, buttons(controller, state, () => {})]);
     };
-    expect(endOf("first-election")).toMatch(/All lessons.*Next:.*Next story/);
+    expect(endOf("first-election")).toMatch(/All lessons.*Next:.*Next scenario/);
     expect(endOf(JSON.stringify({ story: [{ say }] }))).toBe(
-      "The end of this story A caption. Start again Back",
+      "The end of this lesson A caption. Start again Back",
     );
   }),
 );

@@ -13,7 +13,7 @@ import {
   test,
   view,
 } from "../cluster.js";
-import { opener, pickScenario, showTab, use } from "../menus.mjs";
+import { exportAs, opener, pickScenario, showTab, use } from "../menus.mjs";
 
 const stateOf = (cluster: Locator) =>
   call(cluster, (element) => ({
@@ -228,10 +228,7 @@ test("a damaged link is told, and left in the address to be mended", async ({ pa
 test("a saved file is opened with its branches, dropped or picked", async ({ page }) => {
   const cluster = await play(page);
   const state = await stateOf(cluster);
-  const [download] = await Promise.all([
-    page.waitForEvent("download"),
-    use(cluster, "Save the run as a file"),
-  ]);
+  const [download] = await Promise.all([page.waitForEvent("download"), exportAs(cluster, "run")]);
   const text = await readFile(await download.path(), "utf8");
   await pickScenario(cluster, "bridge");
   await expect.poll(async () => (await stateOf(cluster)).tree?.length).toBe(1);

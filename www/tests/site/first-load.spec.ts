@@ -96,7 +96,7 @@ test("the attribute `instruments` can be removed and added again", async ({ page
   await call(cluster, (element) => element.removeAttribute("instruments"));
   await expect(search.or(plots)).toHaveCount(0);
   await expect(cluster.locator("raft-instrument, raft-chance")).toHaveCount(0);
-  await expect(cluster.getByRole("tab", { selected: true })).toHaveText("Story");
+  await expect(cluster.getByRole("tab", { selected: true })).toHaveText("Narration");
   await expect(cluster.locator("raft-stage")).toBeVisible();
   expect(await call(cluster, (element) => element.instruments)).toBe(false);
 

@@ -55,7 +55,7 @@ test("a dropped scenario file runs", async ({ page }) => {
   const cluster = await openPage(page);
   await drop(page, cluster, GOOD);
   await expect(cluster.getByRole("heading", { name: "Three of my own" })).toBeVisible();
-  await expect(cluster.getByLabel("Seed")).toHaveValue("77");
+  await expect(cluster.getByLabel("Seed", { exact: true })).toHaveValue("77");
   await expect.poll(async () => (await view(cluster)).replicas.length).toBe(3);
   await speedUp(cluster);
   await showTab(cluster, "Events");
@@ -108,7 +108,7 @@ test("a picked file that is no scenario says what is wrong and where", async ({ 
 test("the seed box and the dice begin the same scenario anew", async ({ page }) => {
   const cluster = await openPage(page);
   await openMenu(cluster, "Scenario:");
-  const seed = cluster.getByLabel("Seed");
+  const seed = cluster.getByLabel("Seed", { exact: true });
   await expect(seed).toHaveValue("1");
   await seed.fill("4242");
   await seed.press("Enter");

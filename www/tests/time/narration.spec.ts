@@ -11,7 +11,7 @@ test("the steps light up as the world runs, and lead to where they begin", async
     element.pause();
     element.controller.time.seek({ to: { time_us: 0 } });
   });
-  const steps = cluster.getByRole("list", { name: "The story, step by step" });
+  const steps = cluster.getByRole("list", { name: "The narration, step by step" });
   const now = steps.locator("[aria-current=step]");
   await expect(steps.getByRole("button")).toHaveCount(7);
   await expect(now).toContainText("Two clients keep sending reads and puts");
@@ -71,12 +71,12 @@ test("a narration that was written for another seed says so, and can be played w
   const note = cluster.getByRole("note").filter({ hasText: "written for seed" });
   await expect(note).toContainText("With seed 1 another replica may lead");
   // With another seed the steps may be false, so none is shown, here or on a phone.
-  const steps = cluster.getByRole("list", { name: "The story, step by step" });
+  const steps = cluster.getByRole("list", { name: "The narration, step by step" });
   await expect(steps).toHaveCount(0);
-  await expect(cluster.locator("raft-now")).toHaveText(/The story was written for seed \d+/);
+  await expect(cluster.locator("raft-now")).toHaveText(/The narration was written for seed \d+/);
   await note.getByRole("button").click();
   await expect(note).toBeHidden();
-  await expect(cluster.getByLabel("Seed")).not.toHaveValue("1");
+  await expect(cluster.getByLabel("Seed", { exact: true })).not.toHaveValue("1");
   await expect(steps.locator("[aria-current=step]")).toHaveCount(1);
 });
 

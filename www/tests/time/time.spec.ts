@@ -10,7 +10,7 @@ import {
   test,
   view,
 } from "../cluster.js";
-import { openMenu, showTab } from "../menus.mjs";
+import { showTab } from "../menus.mjs";
 
 test("steps forth and back to the very same world", { tag: "@journey" }, async ({ page }) => {
   const cluster = await openPage(page);
@@ -108,7 +108,6 @@ test("starts paused where less motion is wanted", async ({ page }) => {
 
 test("the speed slider goes from 1/100 to 100×", async ({ page }) => {
   const cluster = await openPage(page);
-  await openMenu(cluster, "Time:");
   const slider = cluster.getByRole("slider", { name: "Speed" });
   await slider.press("Home");
   await expect(cluster.getByText("1/100×")).toBeVisible();
@@ -132,6 +131,5 @@ test("a large cluster at full speed slips rather than freezes", async ({ page })
     }
   });
   expect((await view(cluster)).now_us).toBeGreaterThan(before);
-  await openMenu(cluster, "Time:");
   await expect(cluster.getByTitle("This computer can't run the simulation faster")).toBeVisible();
 });

@@ -4,7 +4,6 @@ import { env } from "node:process";
 import type { Locator, Page } from "@playwright/test";
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { expect, laidOut, openPage, test } from "../cluster.js";
-import { use } from "../menus.mjs";
 
 interface Raised {
   readonly scenario: string;
@@ -67,14 +66,10 @@ async function expectAnswers(page: Page, some: readonly Raised[]): Promise<void>
   const why = cluster.getByRole("region", { name: "Why?" });
   for (const raised of some) {
     await cluster.evaluate(goTo as never, raised as never);
-    if (raised.click === "Tools") {
-      await use(cluster, raised.then ?? "");
-    } else {
-      await laidOut(cluster);
-      await thing(cluster, raised.click).click({ force: true });
-      if (raised.then) {
-        await why.getByRole("button", { name: raised.then, exact: true }).click();
-      }
+    await laidOut(cluster);
+    await thing(cluster, raised.click).click({ force: true });
+    if (raised.then) {
+      await why.getByRole("button", { name: raised.then, exact: true }).click();
     }
     const { broken, answer, rule, needs } = raised.says;
     const soft = expect.configure({ soft: true, message: raised.scenario });

@@ -71,9 +71,10 @@ test("an entry of a deposed leader says why nobody will confirm it", async ({ pa
     return [cutOff?.id ?? 0, (cutOff?.commit_index ?? 0) + 1] as const;
   });
   expect(leader).toBeGreaterThan(0);
-  // With nothing selected, the key asks about the entry; the timeline's button about the last mark.
+  // With nothing selected, the key asks about the entry.
   const asked = why(cluster).getByRole("button", { pressed: true });
-  await use(cluster, "Explain the latest event");
+  await showTab(cluster, "Why?");
+  await why(cluster).getByRole("button", { name: "What happened last" }).click();
   await expect(asked).toContainText("What happened last");
   await expect(why(cluster).getByRole("button", { name: /entry \d+ not committed/ })).toBeVisible();
   await page.keyboard.press("w");

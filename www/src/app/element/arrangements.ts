@@ -2,17 +2,18 @@
 import { html, nothing } from "lit";
 import { classMap } from "lit/directives/class-map.js";
 import { guard } from "lit/directives/guard.js";
-import controlWords from "../../../../src/text/en/controls.json" with { type: "json" };
 import menus from "../../../../src/text/en/menus.json" with { type: "json" };
 import panelWords from "../../../../src/text/en/panels.json" with { type: "json" };
 import { currentLanguage } from "../../base/text/language.js";
 import { banner } from "../../cluster/controls/banner.js";
 import { statusLine } from "../../cluster/controls/status-line.js";
 import { focusPanel } from "../../cluster/ui/cluster-root.js";
-import { panelIcon } from "../../cluster/ui/icons.js";
+import { commandButton } from "../../cluster/ui/command-button.js";
+import { panelIcon, restartIcon } from "../../cluster/ui/icons.js";
 import { placeholderText } from "../../cluster/ui/retry.js";
 import { scrollable } from "../../cluster/ui/scrollable.js";
 import type { WidthKind } from "../../cluster/ui/styles/widths.css.js";
+import { COMMANDS } from "../../model/core/commands.js";
 import type { Controller } from "../../model/core/controller.js";
 import { isInstrument, type StageMode } from "../../model/core/state.js";
 import type { StageParts } from "../../picture/paint/look.js";
@@ -85,11 +86,13 @@ function topRow(controller: Controller, plan: Plan) {
     : nothing;
   const explain = full && tabbed ? explainButton(controller, width) : nothing;
   const rows = {
-    window: html`${picker}${sentence}
-      ${full ? html`<raft-view-menu .controller=${controller}></raft-view-menu>` : nothing}
-      <raft-tools-menu .controller=${controller} .has=${stable({ full, tabbed })}></raft-tools-menu>
+    window: html`${picker}
+      ${commandButton(COMMANDS.restart, controller, { icon: restartIcon, kind: "again quiet" })}
+      ${sentence}
+      ${full ? html`<raft-view-menu .controller=${controller} .tabbed=${tabbed}></raft-view-menu>` : nothing}
+      ${full || tabbed ? html`<raft-tools-menu .controller=${controller} .has=${stable({ full, tabbed })}></raft-tools-menu>` : nothing}
       <raft-share .controller=${controller}></raft-share>
-      ${explain}`,
+      ${full && tabbed ? explain : helpButton(controller)}`,
     column: html`${sentence}${picker}${explain}${moreMenu(controller, plan)}`,
     phone: html`${full ? sentence : picker}${moreMenu(controller, plan)}`,
   };
@@ -111,8 +114,12 @@ function explainButton(controller: Controller, width: WidthKind) {
   </button>`;
 }
 
-function moreMenu(controller: Controller, { full, tabbed, width }: Plan) {
-  return html`<raft-more-menu exportparts="scenario" .controller=${controller} .has=${stable({ full, tabbed })} .alone=${width === "phone"}></raft-more-menu>`;
+function helpButton(controller: Controller) {
+  return html`<button class="how plain" aria-haspopup="dialog" @click=${() => controller.showHelp("how")}>${COMMANDS.help.label()}</button>`;
+}
+
+function moreMenu(controller: Controller, { controls, full, tabbed, width }: Plan) {
+  return html`<raft-more-menu exportparts="scenario" .controller=${controller} .has=${stable({ full, tabbed })} .restarts=${controls === "all"} .alone=${width === "phone"}></raft-more-menu>`;
 }
 
 /** Returns the picture of the cluster, or the view that the user has chosen instead. */
@@ -145,7 +152,7 @@ function messageRows(controller: Controller, { controls, parts, full, tabbed, wi
   return html`<div class="messages">
     <div class="requests">
       ${parts.has("form") ? html`<raft-client-form part="form" .controller=${controller}></raft-client-form>` : nothing}
-      ${full && tabbed && width === "window" ? html`<button class="how plain" aria-haspopup="dialog" @click=${() => controller.showHelp("how")}>${controlWords.how}</button>` : nothing}
+      ${full && tabbed && width === "window" ? helpButton(controller) : nothing}
     </div>
     <div class="line">
       ${failure === undefined ? nothing : banner(failure, givenUp, controller, search)}

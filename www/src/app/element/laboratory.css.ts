@@ -248,8 +248,18 @@ export const laboratoryLayout = css`
       --_margin: clamp(0.5rem, 6cqi - 2.8rem, 2rem);
     }
     .top > raft-scenario-picker {
-      width: 19.5cqi;
-      margin-inline-end: 0.75rem;
+      width: 18cqi;
+    }
+    .again {
+      min-height: var(--_button);
+    }
+    /* The sentence about the cluster needs the room. */
+    @container (width < 72rem) {
+      .full .again .word {
+        position: absolute;
+        clip-path: inset(50%);
+        pointer-events: none;
+      }
     }
     .explain {
       min-height: var(--_button);

@@ -40,7 +40,7 @@ function asClause(title: string): string {
 }
 
 /**
- * Returns a flaw's label, such as "Bug on purpose: a leader counts copies of entries from older
+ * Returns a flaw's label, such as "Planted flaw: a leader counts copies of entries from older
  * terms".
  */
 export function flawText(flaw: Flaw): string {

@@ -88,7 +88,7 @@ export interface Chapter {
   readonly scenarios: readonly ShippedTitle[];
 }
 
-/** Groups the shipped scenarios into chapters. Stories with a broken rule come last. */
+/** Groups the shipped scenarios into chapters. Those with a flaw come last. */
 export function chaptersOf(shipped: readonly ShippedTitle[]): readonly Chapter[] {
   const placed = new Set([...topics(), ...bugTopics()].flatMap(({ names }) => names));
   const others = shipped.filter(({ name }) => !placed.has(name) && !SUCCESSORS.has(name));

@@ -1,19 +1,27 @@
-/** The dialog “Export”, which saves a time span of the run as a file for other tools. */
+/** The dialog “Export”, which saves the run, a picture, or the events of a time span. */
 import { css, html, nothing } from "lit";
+import { keyed } from "lit/directives/keyed.js";
 import words from "../../../../src/text/en/controls.json" with { type: "json" };
+import names from "../../../../src/text/en/exports.json" with { type: "json" };
 import type { ExportFormat, TraceProgress } from "../../../pkg/raftarium.js";
 import { exportFormats } from "../../base/text/exports.js";
 import { errorText } from "../../base/wasm/errors.js";
+import { LAYOUTS } from "../../model/core/state.js";
 import { forASlice } from "../../model/core/world/slices.js";
 import type { Span } from "../../picture/canvas/time-scale.js";
 import { dialogHeader } from "../ui/dialog.js";
-import { choiceField, numberField } from "../ui/fields.js";
+import { choiceField, numberField, select } from "../ui/fields.js";
 import { download } from "../ui/files/download.js";
 import { saveIcon } from "../ui/icons.js";
+import { closeMenuAround } from "../ui/menu.js";
 import { Part } from "../ui/part.js";
 import { dialog } from "../ui/styles/dialog.css.js";
 import { panel } from "../ui/styles/panel.css.js";
 import { shared } from "../ui/styles/shared.css.js";
+import { PICTURE_FORMATS, type PictureFormat, savePicture } from "./save-picture.js";
+
+const CONTENTS = ["run", "scenario", "stage", "logs", "events"] as const;
+type Content = (typeof CONTENTS)[number];
 
 const US = 1e6;
 const titles = () =>
@@ -23,12 +31,16 @@ const titles = () =>
 
 export class RaftExportDialog extends Part {
   static override properties = {
+    content: { state: true },
+    pictureFormat: { state: true },
     format: { state: true },
     span: { state: true },
     endUs: { state: true },
     progress: { state: true },
     problem: { state: true },
   };
+  declare private content: Content;
+  declare private pictureFormat: PictureFormat;
   declare private format: ExportFormat;
   declare private span: Span;
   /** The time up to which the shown branch had run when the dialog was opened. */
@@ -56,6 +68,9 @@ export class RaftExportDialog extends Part {
         flex-wrap: wrap;
         gap: 0.5rem;
       }
+      [popover] > :is(.field, .buttons) {
+        margin-block-start: 0.75rem;
+      }
       .about {
         margin-top: 0.3rem;
       }
@@ -67,6 +82,8 @@ export class RaftExportDialog extends Part {
 
   constructor() {
     super();
+    this.content = "run";
+    this.pictureFormat = "SVG";
     this.format = "svg";
     this.span = { from_us: 0, to_us: US };
     this.endUs = US;
@@ -74,37 +91,30 @@ export class RaftExportDialog extends Part {
   }
 
   override render() {
-    const { format, span, progress, problem } = this;
-    const whole = format === "history";
-    const endS = this.endUs / US;
+    const { progress, problem } = this;
+    const contents = this.#contents.map((content) => [content, names[content]] as const);
     return html`
       <button part="opener" title=${words.export_about} @click=${this.#open}>
         ${words.export}
       </button>
       <div popover role="dialog" aria-labelledby="title" @toggle=${this.#toggled}>
-        ${dialogHeader(words.export_what_happened, words.close, () => this.#close())}
-        ${choiceField(words.format, format, titles(), (format) => {
-          this.#stop();
-          this.format = format;
-        })}
-        <p class="about muted">${exportFormats()[format].about}</p>
-        <div class="fields">
-          ${
-            whole
-              ? nothing
-              : numberField(words.from_s, span.from_us / US, { max: endS, step: "any" }, (from) =>
-                  this.#set({ ...span, from_us: Math.round(from * US) }),
-                )
-          }
-          ${numberField(words.to_s, span.to_us / US, { max: endS, step: "any" }, (to) =>
-            this.#set({ ...span, to_us: Math.round(to * US) }),
+        ${dialogHeader(words.export, words.close, () => this.#close())}
+        <label class="field">
+          <span>${names.content}</span>
+          ${keyed(
+            contents.length,
+            select(this.content, contents, (content) => {
+              this.#stop();
+              this.content = content;
+            }),
           )}
-        </div>
+        </label>
+        ${this.#options()}
         <div class="buttons">
           ${
             progress
               ? html`<button @click=${this.#stop}>${words.stop}</button>`
-              : html`<button @click=${this.#export}>${saveIcon} ${words.save_the_file}</button>`
+              : html`<button class="primary" @click=${this.#save}>${saveIcon} ${words.save_the_file}</button>`
           }
         </div>
         <p role="status" class=${problem ? "problem" : "muted"}>
@@ -112,6 +122,37 @@ export class RaftExportDialog extends Part {
         </p>
       </div>
     `;
+  }
+
+  /** The contents that can be saved now. Some views have no picture of the cluster. */
+  get #contents(): Content[] {
+    const hasPicture = [...LAYOUTS, "both"].includes(this.controller.state.sight);
+    return CONTENTS.filter((content) => content !== "stage" || hasPicture);
+  }
+
+  #options() {
+    const { content, format, span } = this;
+    if (content === "run" || content === "scenario") {
+      return html`<p class="about muted">${names[`${content}_about`]}</p>`;
+    }
+    if (content !== "events") {
+      return choiceField(words.format, this.pictureFormat, PICTURE_FORMATS, (format) => {
+        this.pictureFormat = format;
+      });
+    }
+    const timeField = (label: string, end: "from_us" | "to_us") =>
+      numberField(label, span[end] / US, { max: this.endUs / US, step: "any" }, (seconds) =>
+        this.#set({ ...span, [end]: Math.round(seconds * US) }),
+      );
+    return html`${choiceField(words.format, format, titles(), (format) => {
+      this.#stop();
+      this.format = format;
+    })}
+      <p class="about muted">${exportFormats()[format].about}</p>
+      <div class="fields">
+        ${format === "history" ? nothing : timeField(words.from_s, "from_us")}
+        ${timeField(words.to_s, "to_us")}
+      </div>`;
   }
 
   /** True if the cluster was playing before the dialog was opened. */
@@ -143,6 +184,9 @@ export class RaftExportDialog extends Part {
     const endUs = Math.max(1, controller.time.endUs, now);
     const { from_us, to_us } = controller.state.span ?? { from_us: 0, to_us: endUs };
     this.endUs = endUs;
+    if (!this.#contents.includes(this.content)) {
+      this.content = "run";
+    }
     this.span = {
       from_us: Math.floor(Math.max(0, Math.min(from_us, endUs - 1))),
       to_us: Math.ceil(Math.min(to_us, endUs)),
@@ -178,7 +222,25 @@ export class RaftExportDialog extends Part {
     this.problem = "";
   }
 
-  async #export() {
+  async #save() {
+    const { controller, content } = this;
+    if (content === "events") {
+      return this.#saveEvents();
+    }
+    closeMenuAround(this);
+    if (content === "run") {
+      controller.sharing.save();
+    } else if (content === "scenario") {
+      controller.sharing.saveScenario();
+    } else {
+      const still = controller.sharing.picture(content);
+      if (still) {
+        controller.say(await savePicture(still, `raftarium-${content}`, this.pictureFormat));
+      }
+    }
+  }
+
+  async #saveEvents() {
     const { controller, format, span } = this;
     const { run } = controller;
     const branch = controller.state.branches?.shown;
@@ -201,7 +263,7 @@ export class RaftExportDialog extends Part {
       const { file, type } = exportFormats()[format];
       const name = file(run.seed);
       const message = download(name, type, run.call("exported", format));
-      this.#close();
+      closeMenuAround(this);
       controller.say(message);
     } catch (error) {
       this.problem = errorText(error);

@@ -1,20 +1,27 @@
 /**
- * The help dialog. It explains the mouse and the keys, and has the list “How do I…?”, in which each line performs an
- * action and says how to do it by hand. The topic that the user has asked for comes first.
+ * The help. In its first topics, each line performs an action and says how to do it by hand. The others
+ * explain the symbols, the mouse and the keys.
  */
 import { css, html, nothing } from "lit";
-import controls from "../../../../src/text/en/controls.json" with { type: "json" };
 import words from "../../../../src/text/en/help.json" with { type: "json" };
 import how from "../../../../src/text/en/how.json" with { type: "json" };
 import { COMMANDS, keyName, MOVES } from "../../model/core/commands.js";
 import { type DeedName, perform } from "../../model/core/deeds.js";
 import { clusterRoot } from "../ui/cluster-root.js";
 import { dialogHeader } from "../ui/dialog.js";
-import { PANELS_KEY } from "../ui/keys.js";
+import { itemAfter, PANELS_KEY } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
 import { dialog } from "../ui/styles/dialog.css.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { WINDOW } from "../ui/styles/widths.css.js";
+
+const DEEDS = {
+  faults: ["crash", "cut", "drop", "two_leaders", "lose", "repair"],
+  explore: ["write", "back", "branch", "why", "diagram", "link"],
+  analyse: ["search", "clients", "plots", "rules", "flaws", "comparison"],
+} as const satisfies Record<string, readonly DeedName[]>;
+type DeedTopic = keyof typeof DEEDS;
+type Topic = DeedTopic | "legend" | "keys";
 
 const KEYS: readonly { keys: readonly string[]; help(): string }[] = [
   ...MOVES,
@@ -41,24 +48,59 @@ const SHOWN_IN: Partial<Record<DeedName, string>> = {
   plots: "raft-instrument",
   comparison: "raft-instrument",
 };
-const STEPS: Record<string, number> = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 };
 
 export class RaftHelp extends Part {
   static override readonly draws = ["helpShown"] as const;
-  static override properties = { hasList: { attribute: false } };
-  /** True if the element has the controls and panels that the list “How do I…?” needs. */
+  static override properties = {
+    hasList: { attribute: false },
+    docked: { type: Boolean },
+    chosen: { state: true },
+  };
+  /** True if the element has the controls and panels that the actions need. */
   declare hasList: boolean;
-  /** True if the list has paused the cluster. */
+  /** True if the help is in the side panel, and not a dialog. */
+  declare docked: boolean;
+  /** The topic to which the reader has turned. */
+  declare private chosen: Topic | undefined;
+  /** True if the help has paused the cluster. */
   #resumes = false;
+  /** False as soon as the dialog begins to close, when it must not be closed a second time. */
+  #isOpen = false;
   #opener: HTMLElement | undefined;
 
   static override styles = [
     shared,
     dialog,
     css`
-      [popover] {
+      :host([docked]) {
+        padding: 0.75rem;
+      }
+      /* The top is fixed, so that the tabs stay in place when the topic changes. */
+      [popover]:popover-open {
+        display: flex;
+        flex-direction: column;
         width: min(42rem, calc(100vw - 1rem));
+        max-height: 84dvh;
+        margin-block-start: 8dvh;
         box-shadow: 0 12px 40px rgb(0 0 0 / 30%);
+      }
+      [role="tablist"] {
+        display: flex;
+        flex-wrap: wrap;
+        gap: 0.25rem;
+        padding-block: 0.25rem 0.625rem;
+        border-block-end: 1px solid var(--_line);
+      }
+      button[aria-selected="true"] {
+        border-color: var(--_accent);
+        background: var(--_tint);
+      }
+      [role="tabpanel"] {
+        margin-inline: -0.5rem;
+        padding: 0.75rem 0.5rem 0;
+        overflow: auto;
+        outline-offset: -2px;
+        scrollbar-width: thin;
       }
       dl {
         display: grid;
@@ -79,13 +121,6 @@ export class RaftHelp extends Part {
       p + p {
         margin-block-start: 0.5rem;
       }
-      h3 {
-        margin-block: 1rem 0.25rem;
-        padding-block-start: 0.75rem;
-        border-block-start: 1px solid var(--_line);
-        color: inherit;
-        font-size: 0.9375rem;
-      }
       .list {
         columns: 18rem;
         margin: 0.5rem -0.5rem 0;
@@ -94,6 +129,7 @@ export class RaftHelp extends Part {
         display: block;
         width: 100%;
         padding: min(0.5rem, 0.6dvh) 0.5rem;
+        outline-offset: -2px;
         break-inside: avoid;
         text-align: start;
       }
@@ -123,14 +159,13 @@ export class RaftHelp extends Part {
     if (!popover?.isConnected) {
       return;
     }
-    if (!topic) {
+    if (!topic && this.#isOpen) {
       popover.togglePopover(false);
-    } else if (!popover.matches(":popover-open")) {
+    } else if (topic && !popover.matches(":popover-open")) {
       this.#opener = focusedIn(this.ownerDocument);
       popover.showPopover();
       // Avoid `autofocus`, because browsers warn about it in a cross-origin frame.
-      popover.querySelector<HTMLElement>(topic === "how" ? ".list button" : "button")?.focus();
-      popover.scrollTop = 0;
+      popover.querySelector<HTMLElement>("[aria-selected=true]")?.focus();
       this.#resumes = topic === "how" && this.controller.playing;
       if (this.#resumes) {
         this.controller.pause();
@@ -139,24 +174,51 @@ export class RaftHelp extends Part {
   }
 
   override render() {
-    const topic = this.controller.state.helpShown;
-    const keys = { title: words.what_you_can_do, body: keysHelp() };
-    const list = topic && this.hasList && { title: controls.how, body: this.#list() };
-    const [first, second] = list && topic === "how" ? [list, keys] : [keys, list];
+    if (this.docked) {
+      return html`<div @keydown=${this.#keydown}>${this.#topics("legend")}</div>`;
+    }
+    const { helpShown } = this.controller.state;
     return html`<div popover role="dialog" aria-labelledby="title" @beforetoggle=${this.#toggling} @keydown=${this.#keydown}>
-      ${dialogHeader(first.title, words.close_the_help, () => this.#popover?.hidePopover())}
-      ${first.body}
-      ${second ? html`<h3>${second.title}</h3>${second.body}` : nothing}
+      ${dialogHeader(COMMANDS.help.label(), words.close_the_help, () => this.#popover?.hidePopover())}
+      ${helpShown ? this.#topics(helpShown === "how" && this.hasList ? "faults" : "keys") : nothing}
     </div>`;
   }
 
-  #list() {
-    const names = (Object.keys(how.names) as DeedName[]).filter((name) =>
+  #topics(first: Topic) {
+    const shown = this.chosen ?? first;
+    const lists = (Object.keys(DEEDS) as DeedTopic[]).filter(
+      (topic) => this.hasList && this.#deeds(topic).length > 0,
+    );
+    const tab = (topic: Topic) => html`<button
+      class="plain"
+      role="tab"
+      id=${topic}
+      aria-selected=${topic === shown}
+      tabindex=${topic === shown ? 0 : -1}
+      @click=${() => {
+        this.chosen = topic;
+      }}
+    >${words[`topic_${topic}`]}</button>`;
+    return html`<div role="tablist" aria-label=${COMMANDS.help.label()}>${lists.map(tab)}${tab("legend")}${tab("keys")}</div>
+      <div role="tabpanel" aria-labelledby=${shown} tabindex=${shown in DEEDS ? nothing : 0}>${this.#content(shown)}</div>`;
+  }
+
+  #deeds(topic: DeedTopic): DeedName[] {
+    return DEEDS[topic].filter((name) =>
       name === "link" ? this.controller.sharing.base !== undefined : this.controller.offers(name),
     );
+  }
+
+  #content(topic: Topic) {
+    if (topic === "keys") {
+      return keysHelp();
+    }
+    if (topic === "legend") {
+      return html`<raft-legend .controller=${this.controller}></raft-legend>`;
+    }
     return html`<p class="muted">${how.about}</p>
       <div class="list">
-        ${names.map(
+        ${this.#deeds(topic).map(
           (name) => html`<button class="plain" @click=${() => this.#choose(name)}>
             <b>${how.names[name]}</b> <span class="muted">${how.by_hand[name]}</span>
           </button>`,
@@ -167,10 +229,12 @@ export class RaftHelp extends Part {
 
   /** Updates the state when the popover closes, since the browser can also close it by itself. */
   #toggling({ newState }: ToggleEvent): void {
-    if (newState === "closed") {
+    this.#isOpen = newState === "open";
+    if (!this.#isOpen) {
       if (this.#popover?.matches(":focus-within")) {
         this.#opener?.focus();
       }
+      this.chosen = undefined;
       this.controller.showHelp(false);
       if (this.#resumes) {
         this.controller.playing = true;
@@ -178,18 +242,32 @@ export class RaftHelp extends Part {
     }
   }
 
-  /** Moves through the list with the arrow keys, and keeps the Tab key within the dialog. */
+  /** Moves among the topics or a topic's lines with the arrow keys, and keeps the Tab key within the dialog. */
   #keydown(event: KeyboardEvent): void {
     event.stopPropagation();
-    const isTab = event.key === "Tab";
-    const buttons = [
-      ...this.renderRoot.querySelectorAll<HTMLElement>(isTab ? "button" : ".list button"),
-    ];
-    const at = buttons.indexOf(event.target as HTMLElement);
-    const step = isTab ? (event.shiftKey ? -1 : 1) : STEPS[event.key];
-    if (step !== undefined && at >= 0) {
+    const { key, shiftKey } = event;
+    const all = (selector: string) => [...this.renderRoot.querySelectorAll<HTMLElement>(selector)];
+    const target = event.target as HTMLElement;
+    const isTopic = target.matches("[role=tab]");
+    let next: HTMLElement | undefined;
+    if (key === "Tab") {
+      const stops = all('[popover] :is(button:not([role]), [tabindex="0"], raft-legend)');
+      next = target === stops.at(shiftKey ? 0 : -1) ? stops.at(shiftKey ? -1 : 0) : undefined;
+    } else if (isTopic || target.matches(".list button")) {
+      const items = all(isTopic ? "[role=tab]" : ".list button");
+      next = itemAfter(
+        key,
+        items,
+        items.indexOf(target),
+        /Left|Right/.test(key) ? "row" : "column",
+      );
+    }
+    if (next) {
       event.preventDefault();
-      buttons.at((at + step) % buttons.length)?.focus();
+      next.focus();
+      if (isTopic) {
+        next.click();
+      }
     }
   }
 

@@ -3,8 +3,8 @@ import words from "../../../../src/text/en/controls.json" with { type: "json" };
 import { asPng, asSvgText, type Still } from "../../picture/canvas/still.js";
 import { download } from "../ui/files/download.js";
 
-export const PICTURE_FORMATS = ["SVG", "PNG"] as const;
-export type PictureFormat = (typeof PICTURE_FORMATS)[number];
+export const PICTURE_FORMATS = { SVG: "SVG", PNG: "PNG" };
+export type PictureFormat = keyof typeof PICTURE_FORMATS;
 
 /** Downloads the picture as a file. `name` has no extension. Resolves to the message for the user. */
 export async function savePicture(

@@ -7,7 +7,7 @@ import { commandButton } from "../ui/command-button.js";
 import { pauseIcon, playIcon, stepBackIcon, stepIcon } from "../ui/icons.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/styles/shared.css.js";
-import { PHONE, WINDOW, type WidthKind } from "../ui/styles/widths.css.js";
+import { PHONE, type WidthKind } from "../ui/styles/widths.css.js";
 
 export class RaftTransport extends Part {
   static override properties = { steps: { attribute: false }, width: { attribute: false } };
@@ -55,7 +55,8 @@ export class RaftTransport extends Part {
           clip-path: inset(50%);
         }
       }
-      @container ${WINDOW} {
+      /* In a narrower element, the timeline needs the room once the side panel is open. */
+      @container (width >= 72rem) {
         button {
           --_target: 2.875rem;
         }
@@ -85,7 +86,7 @@ export class RaftTransport extends Part {
       <div class="buttons" role="group" aria-label=${words.run}>
         ${button(COMMANDS.previousChange, stepBackIcon)} ${play} ${button(COMMANDS.nextChange, stepIcon)}
       </div>
-      ${this.width !== "phone" ? html`<raft-time-menu class="pace" .controller=${controller} .showsSpeed=${this.width === "column"}></raft-time-menu>` : nothing}
+      ${this.width !== "phone" ? html`<raft-time-menu class="pace" .controller=${controller}></raft-time-menu>` : nothing}
     `;
   }
 }

@@ -1,84 +1,91 @@
-/** All shipped scenarios in their chapters, with a search field. */
-import { css, html, nothing } from "lit";
+/** The lines of the menu “Scenario”: a search field, the shipped scenarios by chapter, and other ways to start. */
+import { css, html, nothing, type PropertyValues } from "lit";
+import controls from "../../../../src/text/en/controls.json" with { type: "json" };
 import words from "../../../../src/text/en/menus.json" with { type: "json" };
+import stage from "../../../../src/text/en/stage-menus.json" with { type: "json" };
 import type { ShippedTitle } from "../../../pkg/raftarium.js";
 import { ruleDescription } from "../../base/text/flaws.js";
 import { say, translated } from "../../base/text/say.js";
 import { type Chapter, chaptersOf } from "../../base/text/scenarios.js";
 import { flawedScenarios, shippedScenarios } from "../../base/wasm/load.js";
-import { itemAfter } from "../ui/keys.js";
+import { COMMANDS } from "../../model/core/commands.js";
+import { openFile } from "../controls/scenario-file.js";
+import { downIcon } from "../ui/icons.js";
+import { closeMenuAround, commandLine, menuLine, pagesOf } from "../ui/menu.js";
 import { Part } from "../ui/part.js";
+import { menuStyle } from "../ui/styles/menu.css.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { searchScenarios } from "./scenario-search.js";
 
-/** The searchable list of scenarios. It dispatches `chosen`, with the scenario's name as its detail. */
+type Line = ShippedTitle | Folder;
+
+interface Folder {
+  readonly title: string;
+  readonly lines: readonly Line[];
+}
+
 export class RaftScenarios extends Part {
-  static override properties = { query: { state: true } };
-  static override readonly draws = ["shipped", "source"] as const;
+  static override properties = {
+    isOpen: { attribute: false },
+    query: { state: true },
+    path: { state: true },
+    isSeedWrong: { state: true },
+  };
+  static override readonly draws = ["shipped", "source", "seed"] as const;
   static override shadowRootOptions = { ...Part.shadowRootOptions, delegatesFocus: true };
+  /** True while the menu around this part is open. */
+  declare isOpen: boolean;
   declare private query: string;
+  /** The open folders, from the outermost one. */
+  declare private path: readonly Folder[];
+  /** True if the last text in the field “Seed” was not a valid seed. */
+  declare private isSeedWrong: boolean;
 
   /** The text of each scenario by its name. It is read at the first search. */
   #texts: ReadonlyMap<string, string> | undefined;
 
   static override styles = [
     shared,
+    menuStyle,
     css`
-      :host {
-        display: flex;
-        flex-direction: column;
-        gap: 0.5rem;
-        min-height: 0;
-      }
-      input {
-        flex: none;
-        min-height: max(2.25rem, var(--_target));
+      input[type="search"] {
+        width: 100%;
+        margin-block-end: 0.25rem;
+        outline-offset: -1px;
       }
       input::placeholder {
         color: var(--_muted);
       }
-      .list {
-        margin-inline: -0.5rem;
-        overflow: auto;
-        overscroll-behavior: contain;
-        scrollbar-width: thin;
-      }
-      .columns {
-        columns: 17rem;
-        column-gap: 1rem;
-      }
-      section {
-        padding-block: 0.375rem;
-        break-inside: avoid;
-      }
-      h3 {
-        padding-inline: calc(0.5rem + 1px);
-        color: var(--_accent);
-      }
-      .flawed h3 {
-        color: var(--_danger);
-      }
-      button.plain {
-        display: block;
-        width: 100%;
-        min-height: calc(var(--_target) - 0.25rem);
-        padding-inline: 0.5rem;
-        outline-offset: -2px;
-        text-align: start;
-      }
-      button.plain[aria-current] {
+      .entry[aria-current] {
         background: var(--_tint);
         font-weight: 650;
+      }
+      p,
+      label {
+        display: flex;
+        padding-inline: calc(0.5rem + 1px);
+      }
+      label input {
+        flex: 1;
+        width: 4rem;
+        font-family: var(--_mono);
       }
       p {
         font-size: 0.8125rem;
       }
+      [role="alert"] {
+        color: var(--_danger);
+      }
     `,
   ];
 
-  constructor() {
-    super();
-    this.query = "";
+  override willUpdate(changed: PropertyValues): void {
+    if (changed.has("isOpen")) {
+      this.query = "";
+      this.path = [];
+      this.isSeedWrong = false;
+    }
+    this.toggleAttribute("data-nested", this.path.length > 0);
   }
 
   languageChanged(): void {
@@ -86,43 +93,118 @@ export class RaftScenarios extends Part {
   }
 
   override render() {
+    const folder = this.path.at(-1);
+    return html`<div @keydown=${keepKeys}>${folder ? this.#folder(folder) : this.#top()}</div>
+      <input hidden type="file" aria-label=${controls.scenario_file} @change=${this.#picked} />`;
+  }
+
+  #top() {
     const { query } = this;
-    const all = chaptersOf(this.controller.state.shipped);
-    const chapters = query === "" ? all : searchScenarios(all, query, this.#narrations());
-    const count = chapters.flatMap(({ scenarios }) => scenarios).length;
+    const all = this.isOpen ? chaptersOf(this.controller.state.shipped) : [];
+    const found = query
+      ? searchScenarios(all, query, this.#narrations()).flatMap(({ scenarios }) => scenarios)
+      : undefined;
+    const count = found?.length;
     return html`<input
+        class="line"
         type="search"
         aria-label=${words.find_a_scenario}
         placeholder=${words.find_a_scenario_example}
         autocomplete="off"
+        .value=${query}
         @input=${({ target }: Event) => {
           this.query = (target as HTMLInputElement).value;
         }}
-        @keydown=${this.#keydown}
+        @keydown=${(event: KeyboardEvent) => {
+          if (event.key === "Enter" && found?.[0]) {
+            event.preventDefault();
+            this.#open(found[0].name);
+          }
+        }}
       />
-      <p class="muted" role="status">${count === 0 ? words.no_scenario : say(words.scenario_count, { count })}</p>
-      <div class="list" @keydown=${this.#keydown}>
-        <div class="columns">${chapters.map((chapter) => this.#chapter(chapter))}</div>
-      </div>`;
+      <p class="muted" role="status">${count === 0 ? words.no_scenario : count && say(words.scenario_count, { count })}</p>
+      ${this.#lines(found ?? outline(all))}
+      <div ?hidden=${found !== undefined}>${this.#otherStarts()}</div>`;
   }
 
-  #chapter({ title, scenarios }: Chapter) {
-    const isFlawed = scenarios.every(({ flaw }) => flaw !== undefined);
-    return html`<section role="group" aria-label=${title} class=${isFlawed ? "flawed" : ""}>
-      <h3>${title}</h3>
-      ${scenarios.map((scenario) => this.#scenario(scenario))}
-    </section>`;
+  #folder({ title, lines }: Folder) {
+    return html`${this.#folderLine(title, this.path.slice(0, -1))}${this.#lines(lines)}`;
   }
 
-  #scenario({ name, title }: ShippedTitle) {
-    return html`<button
-      class="plain"
-      value=${name}
-      aria-current=${name === this.controller.state.source ? "true" : nothing}
-      @click=${() => this.dispatchEvent(new CustomEvent("chosen", { detail: name }))}
-    >
-      ${translated(title)}
-    </button>`;
+  #lines(lines: readonly Line[]) {
+    const [page = [], ...later] = pagesOf(lines);
+    const more = later.length > 0 ? [{ title: stage.more, lines: later.flat() }] : [];
+    return [...page, ...more].map((line) =>
+      "lines" in line
+        ? this.#folderLine(line.title, [...this.path, line])
+        : html`<button
+            class="entry"
+            value=${line.name}
+            aria-current=${line.name === this.controller.state.source ? "true" : nothing}
+            @click=${() => this.#open(line.name)}
+          >${translated(line.title)}</button>`,
+    );
+  }
+
+  /** Renders a line that leads to `path`. Unlike a `submenu`, a folder has no elements while it is closed. */
+  #folderLine(title: string, path: readonly Folder[]) {
+    const leadsBack = path.length < this.path.length;
+    const go = async () => {
+      this.path = path;
+      await this.updateComplete;
+      const lines = this.renderRoot.querySelectorAll<HTMLElement>(
+        ".entry:not([aria-expanded=true])",
+      );
+      [...lines].find((line) => !leadsBack || line.textContent === title)?.focus();
+    };
+    return html`<button class="entry" aria-expanded=${leadsBack} @click=${go}><span>${title}</span>${downIcon}</button>`;
+  }
+
+  #otherStarts() {
+    const { controller } = this;
+    const pickFile = () => this.renderRoot.querySelector<HTMLElement>("[type=file]")?.click();
+    return html`<hr />
+      <raft-logs-dialog .controller=${controller}></raft-logs-dialog>
+      <div title=${controls.open_file_about}>${menuLine(controls.open_file, pickFile)}</div>
+      ${commandLine(COMMANDS.newSeed, controller)}
+      <label>
+        ${controls.seed}
+        <input class="line" inputmode="numeric" autocomplete="off" spellcheck="false" .value=${String(controller.state.seed ?? "")} @change=${this.#reseed} />
+      </label>
+      ${this.isSeedWrong ? html`<p role="alert">${say(controls.seed_is, { most: Number.MAX_SAFE_INTEGER })}</p>` : nothing}`;
+  }
+
+  #open(name: string): void {
+    closeMenuAround(this);
+    if (this.controller.open(name)) {
+      this.controller.selectTab("story");
+    }
+  }
+
+  #reseed(event: Event) {
+    const box = event.target as HTMLInputElement;
+    const text = box.value.trim();
+    const seed = Number(text);
+    this.isSeedWrong = text === "" || !Number.isSafeInteger(seed) || seed < 0;
+    if (this.isSeedWrong) {
+      box.value = String(this.controller.seed ?? "");
+      return;
+    }
+    // Close the menu only if the user pressed Enter, in which case the field still has the focus.
+    if (box.matches(":focus")) {
+      closeMenuAround(this);
+    }
+    this.controller.open(this.controller.source, seed);
+  }
+
+  #picked(event: Event) {
+    const input = event.target as HTMLInputElement;
+    const file = input.files?.[0];
+    // Reset the input, so that the same file can be chosen again after editing.
+    input.value = "";
+    if (file) {
+      void openFile(file, this.controller);
+    }
   }
 
   #narrations(): ReadonlyMap<string, string> {
@@ -145,20 +227,29 @@ export class RaftScenarios extends Part {
     );
     return this.#texts;
   }
+}
 
-  /**
-   * The up and down arrows move the focus through the search field and the scenarios. Enter in the
-   * field opens the first matching scenario, unless the field is empty.
-   */
-  #keydown(event: KeyboardEvent): void {
-    const stops = [...this.renderRoot.querySelectorAll<HTMLElement>("input, button")];
-    const here = stops.indexOf(event.target as HTMLElement);
-    if (event.key === "ArrowDown" || event.key === "ArrowUp") {
-      event.preventDefault();
-      itemAfter(event.key, stops, here, "column")?.focus();
-    } else if (event.key === "Enter" && here === 0 && this.query !== "") {
-      event.preventDefault();
-      stops[1]?.click();
-    }
+/** Returns the scenarios of the first chapter, and two folders with the other chapters. */
+function outline([first, ...others]: readonly Chapter[]): Line[] {
+  const folder = (title: string, isFlawed: boolean) => ({
+    title,
+    lines: others
+      .filter(({ scenarios }) => scenarios.every(({ flaw }) => flaw !== undefined) === isFlawed)
+      .map(({ title, scenarios }) => ({ title, lines: scenarios })),
+  });
+  return first
+    ? [
+        ...first.scenarios,
+        folder(words.more_scenarios, false),
+        folder(words.flawed_scenarios, true),
+      ]
+    : [];
+}
+
+/** Keeps typed keys from the page's shortcuts. The menu gets the keys that move through it. */
+function keepKeys(event: KeyboardEvent): void {
+  const isTyping = (event.target as Element).localName === "input";
+  if (!(isTyping ? /^(ArrowUp|ArrowDown|Escape)$/ : /^(Arrow|Home|End|Escape)/).test(event.key)) {
+    event.stopPropagation();
   }
 }

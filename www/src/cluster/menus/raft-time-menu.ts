@@ -1,4 +1,4 @@
-/** The time. Its menu sets the speed, jumps to the next or previous event of a kind, and zooms the timeline. */
+/** The speed and the time. The menu jumps to the next or previous event of a kind, and zooms the timeline. */
 import { css, html, nothing } from "lit";
 import controls from "../../../../src/text/en/controls.json" with { type: "json" };
 import words from "../../../../src/text/en/menus.json" with { type: "json" };
@@ -10,7 +10,7 @@ import { COMMANDS, type Command } from "../../model/core/commands.js";
 import type { Controller } from "../../model/core/controller.js";
 import { STOPS, stopOf } from "../../model/core/speed.js";
 import { downIcon, nextMarkIcon, previousMarkIcon } from "../ui/icons.js";
-import { commandLine, menu } from "../ui/menu.js";
+import { commandLine, menu, submenu } from "../ui/menu.js";
 import { Part } from "../ui/part.js";
 import { menuStyle } from "../ui/styles/menu.css.js";
 import { shared } from "../ui/styles/shared.css.js";
@@ -55,10 +55,7 @@ export const timeLinesStyle = css`
 export const TIME_FIELDS = ["frame", "span", "markKind", "speed", "slipping"] as const;
 
 export class RaftTimeMenu extends Part {
-  static override properties = { showsSpeed: { attribute: false } };
   static override readonly draws = TIME_FIELDS;
-  /** True to show the speed's slider beside the time, and not in the menu. */
-  declare showsSpeed: boolean | undefined;
 
   static override styles = [
     shared,
@@ -102,15 +99,10 @@ export class RaftTimeMenu extends Part {
   ];
 
   override render() {
-    const { controller, showsSpeed } = this;
+    const { controller } = this;
     const time = seconds(controller.state.frame?.nowUs ?? 0);
-    const speed = speedLine(controller);
-    const opener = menu(
-      say(words.time_now, { time }),
-      html`${showsSpeed ? nothing : html`${speed}<hr />`}${timeLines(controller)}`,
-      html`<b>${time}</b>${downIcon}`,
-    );
-    return html`${showsSpeed ? speed : nothing}${opener}`;
+    const face = html`<b>${time}</b>${downIcon}`;
+    return html`${speedLine(controller)}${menu(say(words.time_now, { time }), timeLines(controller), face)}`;
   }
 }
 
@@ -138,7 +130,8 @@ export function speedLine(controller: Controller) {
 export function timeLines(controller: Controller) {
   const line = (command: Command) => commandLine(command, controller, { repeats: true });
   const events = count(controller.state.frame?.view.events ?? 0);
-  return html`${(Object.keys(markNames()) as MarkKind[]).map((kind) => markLine(controller, kind))}
+  const marks = (Object.keys(markNames()) as MarkKind[]).map((kind) => markLine(controller, kind));
+  return html`${submenu(words.jump, marks)}
     ${[COMMANDS.step, COMMANDS.stepOverTicks].map(line)}
     <hr />
     ${[COMMANDS.zoomIn, COMMANDS.zoomOut, COMMANDS.zoomOff].map(line)}

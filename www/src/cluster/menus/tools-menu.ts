@@ -1,15 +1,17 @@
-/** The menu “Tools”: partitions, the searches, and the panels. */
+/** The menu “Tools”: partitions, the instruments and the settings. */
 import { html, nothing } from "lit";
 import lab from "../../../../src/text/en/instruments.json" with { type: "json" };
 import words from "../../../../src/text/en/menus.json" with { type: "json" };
 import panels from "../../../../src/text/en/panels.json" with { type: "json" };
 import { COMMANDS } from "../../model/core/commands.js";
-import type { Controller, Instruments } from "../../model/core/controller.js";
+import type { Controller } from "../../model/core/controller.js";
 import { isInstrument, type Tab } from "../../model/core/state.js";
+import { focusPanel } from "../ui/cluster-root.js";
 import { commandLine, menu, menuLine } from "../ui/menu.js";
 import { Part } from "../ui/part.js";
 import { menuStyle } from "../ui/styles/menu.css.js";
 import { shared } from "../ui/styles/shared.css.js";
+import { tableLine } from "./raft-view-menu.js";
 
 /** The parts of the element on which lines of its menus depend. */
 export interface Equipment {
@@ -25,14 +27,14 @@ export class RaftToolsMenu extends Part {
   declare has: Equipment;
 
   override render() {
-    return menu(words.tools, toolLines(this.controller, this.has), words.tools);
+    return menu(words.tools, toolLines(this, this.has), words.tools);
   }
 }
 
-export function toolLines(controller: Controller, { full, tabbed }: Equipment) {
-  return html`${full ? partitionLines(controller) : nothing}
-    ${tabbed ? panelLines(controller) : nothing}
-    ${commandLine(COMMANDS.help, controller)}`;
+export function toolLines(part: Part, { full, tabbed }: Equipment) {
+  // An element without a stage has no menu “View”, so its table is here.
+  return html`${full ? partitionLines(part.controller) : tableLine(part.controller)}
+    ${tabbed ? html`<hr />${panelLines(part)}` : nothing}`;
 }
 
 function partitionLines(controller: Controller) {
@@ -45,32 +47,21 @@ function partitionLines(controller: Controller) {
     controller.split(true);
   };
   return html`${menuLine(words.split, split, { about: words.split_about })}
-    ${commandLine(COMMANDS.healAll, controller)}
-    <hr />`;
+    ${commandLine(COMMANDS.healAll, controller)}`;
 }
 
-function panelLines(controller: Controller) {
-  const { instruments } = controller;
-  const panel = (name: string, tab: Tab, about?: string) =>
-    menuLine(name, () => controller.showTab(tab), { about });
-  return html`${
-    instruments
-      ? html`${searches(instruments)}
-          <hr />
-          ${panel(lab.properties, "rules", words.properties_about)}
-          ${panel(lab.flaws, "flaws", words.flaws_about)}
-          <hr />`
-      : nothing
-  }
-    ${panel(panels.settings, "settings")} ${panel(panels.table, "table")}
-    ${panel(panels.legend, "legend")}
-    ${menuLine(words.explain, () => controller.askWhyNow())}`;
-}
-
-function searches({ search }: Instruments) {
+function panelLines(part: Part) {
+  const { controller } = part;
+  const line = (name: string, tab: Tab, about?: string) => {
+    const show = () => {
+      controller.showTab(tab);
+      focusPanel(part);
+    };
+    return controller.offers(tab) ? menuLine(name, show, { about }) : nothing;
+  };
   return [
-    menuLine(lab.break_it, () => search("break"), { about: lab.break_it_about }),
-    menuLine(words.can_this_happen, () => search("goal"), { about: words.can_this_happen_about }),
-    menuLine(lab.since_when, () => search("certainty"), { about: words.since_when_about }),
+    line(lab.search, "search", words.search_about),
+    line(lab.properties, "rules", words.properties_about),
+    line(panels.settings, "settings"),
   ];
 }

@@ -35,6 +35,7 @@ const pins = () =>
 export class RaftLegend extends Part {
   static override properties = { whole: { state: true } };
   static override readonly draws = ["frame", "inspected", "colours", "offScreen"] as const;
+  static override shadowRootOptions = { ...Part.shadowRootOptions, delegatesFocus: true };
   /** True if all symbols are explained, and not only those on the stage. */
   declare private whole: boolean;
   /**
@@ -47,6 +48,9 @@ export class RaftLegend extends Part {
     shared,
     panel,
     css`
+      :host {
+        padding: 0;
+      }
       ul {
         display: grid;
         gap: 0.125rem;
@@ -102,7 +106,6 @@ export class RaftLegend extends Part {
 
   override render() {
     return html`
-      <h2>${words.legend}</h2>
       <p class="muted">
         ${words.colours}
       </p>

@@ -2,6 +2,7 @@
 import { css, html, nothing } from "lit";
 import lab from "../../../../src/text/en/instruments.json" with { type: "json" };
 import words from "../../../../src/text/en/panels.json" with { type: "json" };
+import { COMMANDS } from "../../model/core/commands.js";
 import type { State, Tab } from "../../model/core/state.js";
 import { clusterRoot } from "../ui/cluster-root.js";
 import { closeButton } from "../ui/dialog.js";
@@ -14,10 +15,10 @@ const tabNames = (): Partial<Record<Tab, string>> => ({
   inspect: words.why,
   events: words.events,
   search: lab.search,
-  rules: lab.rules,
+  rules: lab.properties,
   table: words.table,
   settings: words.settings,
-  legend: words.legend,
+  legend: COMMANDS.help.label(),
 });
 
 export class RaftSidePanel extends Part {
@@ -52,8 +53,8 @@ export class RaftSidePanel extends Part {
       }
       [role="tab"] {
         min-height: max(2.5rem, var(--_target));
-        padding-inline: min(0.5rem, 1.5cqi);
-        font-size: min(1em, 3.9cqi);
+        padding-inline: min(0.375rem, 1.2cqi);
+        font-size: min(1em, 3.6cqi);
         border: 0;
         border-radius: 0;
         background: none;
@@ -206,7 +207,8 @@ export class RaftSidePanel extends Part {
           <raft-membership-panel .controller=${controller}></raft-membership-panel>
           <raft-network-panel .controller=${controller}></raft-network-panel>`;
       case "legend":
-        return html`<raft-legend .controller=${controller}></raft-legend>`;
+        // Only links name this tab. A dialog would take the focus from the page around the element.
+        return html`<raft-help docked .controller=${controller} .hasList=${this.closable}></raft-help>`;
       default:
         return html`<raft-instrument .controller=${controller} .name=${tab}></raft-instrument>`;
     }

@@ -83,9 +83,9 @@ function wholeMenu(subject: Subject, { view, messages }: Frame, state: State): M
             "rejoin",
             "pause",
             "resume",
-            "reboot",
             "time_out",
             "request",
+            "reboot",
             "partition",
           ],
           items: [

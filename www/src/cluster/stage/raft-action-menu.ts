@@ -1,4 +1,4 @@
-/** The menu of actions for a subject on the stage. It covers no replica, and a dotted line ties it to its subject. */
+/** The menu of actions for a subject on the stage. It opens next to the subject, and a dotted line ties the two. */
 import { html, LitElement, nothing } from "lit";
 import words from "../../../../src/text/en/stage.json" with { type: "json" };
 import menuWords from "../../../../src/text/en/stage-menus.json" with { type: "json" };
@@ -8,22 +8,21 @@ import { tagOf } from "../../base/wasm/match.js";
 import { clusterRoot } from "../ui/cluster-root.js";
 import { closeButton } from "../ui/dialog.js";
 import { itemAfter } from "../ui/keys.js";
+import { pagesOf } from "../ui/menu.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { actionMenuStyle } from "./menu/action-menu.css.js";
-import { iconOf } from "./menu/icons.js";
-import { placeBar, placeMenu, type Shape, type Surroundings, tetherOf } from "./menu/placing.js";
+import { placeNextTo, type Surroundings, tetherOf } from "./menu/placing.js";
 import type { Variables } from "./menu/variables.js";
 import type { Menu, MenuItem } from "./menu-items.js";
 
 /** A line that opens more about the subject, and does not change the world. */
 export interface Opener {
-  readonly name: string;
   readonly label: string;
   readonly open: () => void;
 }
 
-/** The heights down to which the long list under “More” shrinks and scrolls, in pixels. */
-const LEAST_HEIGHT: Record<Shape, number> = { column: 280, row: 230 };
+/** The height down to which the long list under “More” shrinks and scrolls, in pixels. */
+const LEAST_HEIGHT = 220;
 
 export class RaftActionMenu extends LitElement {
   static override properties = {
@@ -34,7 +33,7 @@ export class RaftActionMenu extends LitElement {
     choose: { attribute: false },
     dismiss: { attribute: false },
     explained: { state: true },
-    expanded: { state: true },
+    page: { state: true },
     towards: { state: true },
   };
   static override styles = [shared, actionMenuStyle];
@@ -46,8 +45,8 @@ export class RaftActionMenu extends LitElement {
   declare dismiss: () => void;
   /** The label of the item whose explanation is shown. The items themselves are rebuilt in each frame. */
   declare private explained: string | undefined;
-  /** True while the items under “More” replace the main verbs. */
-  declare private expanded: boolean | undefined;
+  /** The page that is shown: 0 for the main verbs, and from 1 for the items under “More”. */
+  declare private page: number;
   /** The receiving end of the chosen direction of a link, or `undefined` for both directions. */
   declare private towards: number | undefined;
 
@@ -55,30 +54,35 @@ export class RaftActionMenu extends LitElement {
   #placedFor = "";
   #hadFocus = true;
 
+  constructor() {
+    super();
+    this.page = 0;
+  }
+
   override willUpdate(): void {
     this.#hadFocus = !this.hasUpdated || this.matches(":focus-within");
   }
 
   override updated(changed: Map<string, unknown>): void {
     this.#place();
-    if (changed.has("expanded") || (this.#hadFocus && !this.matches(":focus-within"))) {
+    if (changed.has("page") || (this.#hadFocus && !this.matches(":focus-within"))) {
       this.renderRoot.querySelector<HTMLElement>("[role=menuitem]")?.focus();
     }
   }
 
   override render() {
-    const { menu, expanded } = this;
+    const { menu } = this;
     const items = menu.items.filter((item) => !("action" in item) || item.towards === this.towards);
     // A variant of a verb, such as a crash during a write, stays under “More”.
     const verbs = menu.first.flatMap((name) => items.find((item) => nameOf(item) === name) ?? []);
     const rest = items.filter((item) => !verbs.includes(item));
-    const toggle = () => {
-      this.expanded = !expanded;
-      this.explained = undefined;
-    };
-    const more = { name: "more", label: menuWords.more, open: toggle };
-    const back = { name: "back", label: menuWords.back, open: toggle };
-    const openers = expanded ? [back] : [...this.openers, ...(rest.length > 0 ? [more] : [])];
+    const pages = rest.length > 0 ? pagesOf(rest) : [];
+    // The items change with the world, so the chosen page may be gone.
+    const page = Math.min(this.page, pages.length);
+    const expanded = page > 0;
+    const more = { label: menuWords.more, open: () => this.#turnTo(page + 1) };
+    const back = { label: menuWords.back, open: () => this.#turnTo(page - 1) };
+    const openers = [...(expanded ? [back] : this.openers), ...(page < pages.length ? [more] : [])];
     return html`
       <svg class="tether" aria-hidden="true"><path /><path class="end" /></svg>
       <header>
@@ -87,14 +91,19 @@ export class RaftActionMenu extends LitElement {
         ${menu.note ? html`<small>${menu.note}</small>` : nothing}
       </header>
       <div role="menu" aria-labelledby="title" @keydown=${this.#keydown}>
-        ${expanded ? this.#groups(rest) : html`${this.#ways()}<div class="verbs" role="none">${verbs.map((item, at) => this.#item(item, at === 0))}</div>`}
+        ${expanded ? this.#groups(pages[page - 1] ?? []) : html`${this.#ways()}<div class="verbs" role="none">${verbs.map((item, at) => this.#item(item, at === 0))}</div>`}
         <div class="quiet" role="none">
-          ${openers.map(({ name, label, open }) => html`<button role="menuitem" tabindex="-1" @click=${open}>${iconOf(name)}${label}</button>`)}
+          ${openers.map(({ label, open }) => html`<button role="menuitem" tabindex="-1" @click=${open}>${label}</button>`)}
         </div>
       </div>
       ${expanded ? nothing : this.variables.map(variableList)}
       ${expanded || this.explained ? html`<p class="what">${this.#explanation()}</p>` : nothing}
     `;
+  }
+
+  #turnTo(page: number): void {
+    this.page = page;
+    this.explained = undefined;
   }
 
   #ways() {
@@ -122,7 +131,7 @@ export class RaftActionMenu extends LitElement {
   }
 
   #item(item: MenuItem, isFirst: boolean) {
-    const { expanded } = this;
+    const expanded = this.page > 0;
     const explain = () => {
       this.explained = item.label;
     };
@@ -140,7 +149,7 @@ export class RaftActionMenu extends LitElement {
       @click=${() => (item.refused === undefined ? this.choose(item) : explain())}
       @focus=${focused}
       @pointerenter=${({ pointerType }: PointerEvent) => expanded && pointerType === "mouse" && explain()}
-    >${expanded ? nothing : iconOf(nameOf(item))}${short ?? item.label}</button>`;
+    >${short ?? item.label}</button>`;
   }
 
   #explanation() {
@@ -149,6 +158,12 @@ export class RaftActionMenu extends LitElement {
   }
 
   #keydown(event: KeyboardEvent) {
+    if (event.key === "Escape" && this.page > 0) {
+      event.preventDefault();
+      event.stopPropagation();
+      this.#turnTo(this.page - 1);
+      return;
+    }
     const items = [...this.renderRoot.querySelectorAll<HTMLElement>("[role=menu] button")];
     const way = /Left|Right/.test(event.key) ? "row" : "column";
     const next = itemAfter(event.key, items, items.indexOf(event.target as HTMLElement), way);
@@ -161,7 +176,7 @@ export class RaftActionMenu extends LitElement {
 
   /** Measures and moves the menu. That forces layouts, so frames that change nothing are skipped. */
   #place(): void {
-    const { around, style, expanded } = this;
+    const { around, style, page } = this;
     const lines = this.renderRoot.querySelector("[role=menu]")?.textContent;
     // Longer values may need another line.
     const letters = JSON.stringify(this.variables).length;
@@ -169,25 +184,22 @@ export class RaftActionMenu extends LitElement {
       around,
       this.menu.title,
       lines,
-      expanded || this.explained || letters,
+      page || this.explained || letters,
     ]);
     if (placedFor === this.#placedFor) {
       return;
     }
     this.#placedFor = placedFor;
     style.maxHeight = "";
-    style.setProperty("--_gutter", around.gutter ? `${Math.floor(around.gutter.w)}px` : null);
-    const measure = (shape: Shape) => {
-      this.setAttribute("shape", shape);
-      // `offsetHeight` is rounded, and a missing fraction would bring a scroll bar.
-      const h = this.offsetHeight + 1;
-      return { w: this.offsetWidth, h, leastH: expanded ? LEAST_HEIGHT[shape] : h };
-    };
-    const beside = placeMenu({ column: measure("column"), row: measure("row") }, around);
-    const isInGutter = around.gutter && beside.x + beside.w <= around.gutter.x + around.gutter.w;
-    const bar = around.sparesLogs && !expanded && !isInGutter ? this.#placeAsBar() : undefined;
-    const place = bar ?? beside;
-    this.setAttribute("shape", bar ? "bar" : beside.shape);
+    // `offsetHeight` is rounded, and a missing fraction would bring a scroll bar.
+    const h = this.offsetHeight + 1;
+    const leastH = page > 0 ? LEAST_HEIGHT : h;
+    // Only the first page has values that are read beside the logs.
+    const logs = page > 0 ? undefined : around.logs;
+    const place = placeNextTo(
+      { w: this.offsetWidth, h, leastH },
+      { ...around, logs, visible: this.#visible() },
+    );
     style.left = `${place.x}px`;
     style.top = `${place.y}px`;
     style.maxHeight = `${place.h}px`;
@@ -198,15 +210,14 @@ export class RaftActionMenu extends LitElement {
     end?.setAttribute("d", dots.at(-1) ?? "");
   }
 
-  /** Measures the bar, and the room below the stage that is within both the element and the window. */
-  #placeAsBar() {
-    this.setAttribute("shape", "bar");
+  /** Returns the area that is within both the element and the window, relative to the stage. */
+  #visible() {
     const stage = (this.getRootNode() as ShadowRoot).host.getBoundingClientRect();
     const { bottom } = clusterRoot(this)?.host.getBoundingClientRect() ?? stage;
     // A slide may scale the element.
     const scale = stage.height / this.around.height;
-    const room = (Math.min(bottom, innerHeight) - stage.bottom) / scale;
-    return placeBar(this.offsetHeight + 1, room, this.around);
+    const h = Math.min(bottom, innerHeight) / scale;
+    return { x: 0, y: -stage.top / scale, w: this.around.width, h };
   }
 }
 

@@ -2,7 +2,7 @@
  * A button that opens a list of further controls over the page. The list is a native popover, so the
  * browser closes it at Escape and at a click elsewhere.
  */
-import { html, nothing } from "lit";
+import { html, type LitElement, nothing } from "lit";
 import { type Command, keyName } from "../../model/core/commands.js";
 import type { Controller } from "../../model/core/controller.js";
 import { clusterRoot } from "./cluster-root.js";
@@ -11,6 +11,8 @@ import { itemAfter } from "./keys.js";
 
 /** The distance between the button and its list, in pixels. */
 const GAP = 4;
+/** The most lines that a page of a long list has. With the lines that lead back and out, a menu then shows twelve. */
+const PAGE_MAX = 10;
 
 /**
  * Renders a menu's button and its list. There can be only one menu per shadow root, because the
@@ -22,11 +24,39 @@ export function menu(label: string, lines: unknown, face?: unknown) {
       ${face ?? html`<span>${label}</span>${downIcon}`}
     </button>
     <div id="menu" class="menu" popover role="group" aria-label=${label}
-      @beforetoggle=${(event: ToggleEvent) => (event.newState === "open" ? place(event) : returnFocus(event))}
+      @beforetoggle=${toggling}
       @keydown=${keydown}
     >
       ${lines}
     </div>`;
+}
+
+/** True if the menu of a part is open. The part renders again whenever that changes. */
+export function isMenuOpen({ renderRoot }: LitElement): boolean {
+  return renderRoot.querySelector(".menu[data-open]") !== null;
+}
+
+/** Renders a line that replaces the menu's other lines with `lines`, and then leads back. */
+export function submenu(name: string, lines: unknown, part?: string) {
+  const toggle = ({ currentTarget }: Event) => {
+    const line = currentTarget as HTMLElement;
+    const opens = line.getAttribute("aria-expanded") === "false";
+    line.setAttribute("aria-expanded", String(opens));
+    // A search field would bring up a phone's keyboard.
+    const first = linesIn(line.nextElementSibling as Element).find((it) => it.matches("button"));
+    (first ?? line).focus();
+  };
+  return html`<div class="submenu" part=${part ?? nothing}>
+    <button class="entry" aria-label=${name} aria-expanded="false" @click=${toggle}><span>${name}</span>${downIcon}</button>
+    <div role="group" aria-label=${name}>${lines}</div>
+  </div>`;
+}
+
+/** Divides a long list into pages. Each page but the last leaves room for a line that leads on. */
+export function pagesOf<T>(lines: readonly T[]): (readonly T[])[] {
+  return lines.length <= PAGE_MAX
+    ? [lines]
+    : [lines.slice(0, PAGE_MAX - 1), ...pagesOf(lines.slice(PAGE_MAX - 1))];
 }
 
 export interface LineOptions {
@@ -72,7 +102,11 @@ export function menuLine(name: string, run: () => void, options: LineOptions = {
 
 /** Closes the menu of which the element is a line, if there is one. */
 export function closeMenuAround(line: Element): void {
-  line.closest<HTMLElement>(".menu")?.togglePopover(false);
+  const { host } = line.getRootNode() as Partial<ShadowRoot>;
+  const selector = ".menu[popover]";
+  (line.closest<HTMLElement>(selector) ?? host?.closest<HTMLElement>(selector))?.togglePopover(
+    false,
+  );
 }
 
 /** Returns the line for a command, with the command's name and shortcut. */
@@ -96,12 +130,21 @@ export function returnFocus({ currentTarget }: Event): void {
   }
 }
 
-/**
- * Puts the list below its button, or above it if there is much more room. The list extends to the
- * right as far as the cluster does, because the replicas are on the left.
- */
-export function place({ currentTarget }: Event): void {
-  const list = currentTarget as HTMLElement;
+function toggling(event: ToggleEvent): void {
+  const list = event.currentTarget as HTMLElement;
+  if (list.toggleAttribute("data-open", event.newState === "open")) {
+    for (const line of list.querySelectorAll("[aria-expanded]")) {
+      line.setAttribute("aria-expanded", "false");
+    }
+    place(list);
+  } else {
+    returnFocus(event);
+  }
+  ((list.getRootNode() as ShadowRoot).host as LitElement).requestUpdate();
+}
+
+/** Puts the list below its button, or above it if there is much more room, and within the cluster's width. */
+function place(list: HTMLElement): void {
   const button = list.previousElementSibling?.getBoundingClientRect();
   const view = list.ownerDocument.defaultView;
   if (!button || !view) {
@@ -124,8 +167,8 @@ export function place({ currentTarget }: Event): void {
 }
 
 /**
- * Moves the focus through an open menu with the arrow keys. Stops those keys and Escape from
- * propagating to the page.
+ * Moves the focus through an open menu with the arrow keys, and into and out of submenus. Stops
+ * those keys and Escape from propagating to the page.
  */
 function keydown(event: KeyboardEvent): void {
   const root = (event.currentTarget as Element).getRootNode() as ShadowRoot;
@@ -138,12 +181,19 @@ function keydown(event: KeyboardEvent): void {
   if (!list || isInDialog) {
     return;
   }
-  // A slider needs the horizontal keys for itself.
+  // A slider or a field needs the horizontal keys for itself.
   if ((path[0] as Element).localName === "input" && /Left|Right|Home|End/.test(event.key)) {
     return;
   }
-  const lines = buttonsIn(list);
+  const lines = linesIn(list);
   const here = lines.indexOf(path[0] as HTMLElement);
+  const toggle = submenuLineFor(event.key, lines, lines[here]);
+  if (toggle) {
+    event.preventDefault();
+    event.stopPropagation();
+    toggle.click();
+    return;
+  }
   const way = /Left|Right/.test(event.key) ? "row" : "column";
   // From the menu's button, the up arrow leads to the last line.
   const next = itemAfter(event.key, lines, here < 0 && event.key === "ArrowUp" ? 0 : here, way);
@@ -156,11 +206,23 @@ function keydown(event: KeyboardEvent): void {
   }
 }
 
-/** Returns the controls of a list, including the buttons with which a part opens its dialog. */
-function buttonsIn(list: HTMLElement): HTMLElement[] {
-  return [...list.querySelectorAll<HTMLElement>("*")].flatMap((element) =>
-    element.matches("button, input[type=range]")
-      ? [element]
-      : [...(element.shadowRoot?.querySelectorAll<HTMLElement>("[part=opener]") ?? [])],
-  );
+/** Returns the line by which a key enters or leaves a submenu, if it does. */
+function submenuLineFor(key: string, lines: HTMLElement[], focused: HTMLElement | undefined) {
+  if (key === "ArrowRight") {
+    return focused?.matches("[aria-expanded=false]") ? focused : undefined;
+  }
+  // Between two buttons in one row, the left arrow only moves the focus.
+  const leaves = key === "Escape" || (key === "ArrowLeft" && !focused?.matches(".plain + .plain"));
+  return leaves ? lines.find((line) => line.matches("[aria-expanded=true]")) : undefined;
+}
+
+/** Returns the visible controls among which the arrow keys move, including those of nested parts. */
+function linesIn(list: ParentNode): HTMLElement[] {
+  return [...list.querySelectorAll<HTMLElement>("*")].flatMap((element) => {
+    if (element.shadowRoot) {
+      return linesIn(element.shadowRoot);
+    }
+    const isLine = element.matches("button, input[type=range], input.line");
+    return isLine && element.getClientRects().length > 0 ? [element] : [];
+  });
 }

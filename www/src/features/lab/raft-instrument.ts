@@ -12,8 +12,8 @@ import type { Controller } from "../../model/core/controller.js";
 import type { Instrument } from "../../model/core/state.js";
 import { PARTS, type PartName } from "./parts.js";
 
-/** The two halves of the tab “Rules”. Each is a long list, so one is shown at a time. */
-const halfNames = () => ({ properties: words.properties, flaws: words.flaws });
+/** The two halves of the tab “Properties”. Each is a long list, so one is shown at a time. */
+const halfNames = () => ({ properties: words.check, flaws: words.flaws });
 
 /**
  * The instrument parts of each cluster. They outlive their container, so that results survive a
@@ -71,7 +71,7 @@ export class RaftInstrument extends Part {
   }
 
   #halves(shown: PartName) {
-    return html`<div role="group" aria-label=${words.rules}>
+    return html`<div role="group" aria-label=${words.properties}>
       ${Object.entries(halfNames()).map(
         ([name, label]) => html`<button
           aria-pressed=${name === shown}

@@ -151,11 +151,6 @@ export const COMMANDS = {
     enabled: ({ run }, _) => run !== undefined,
     run: (controller) => controller.sharing.copyLink(),
   },
-  save: {
-    ...named("save"),
-    enabled: ({ run }) => run !== undefined,
-    run: (controller) => controller.sharing.save(),
-  },
   spacetime: {
     keys: ["d"],
     label: ({ sight }) => (sight === "ring" ? words.spacetime : words.ring_alone),
@@ -234,11 +229,6 @@ export const COMMANDS = {
     ...named("undo_setting", "u"),
     enabled: ({ undoable }) => undoable.length > 0,
     run: (controller) => controller.undoSetting(),
-  },
-  saveScenario: {
-    ...named("save_scenario"),
-    enabled: ({ run }) => run !== undefined,
-    run: (controller) => controller.sharing.saveScenario(),
   },
   inspectCluster: {
     ...named("inspect_cluster", "Escape"),

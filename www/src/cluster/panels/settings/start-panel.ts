@@ -75,7 +75,6 @@ export class RaftStartPanel extends Part {
     return html`
       <p class="buttons">
         ${commandButton(COMMANDS.undoSetting, controller)}
-        ${commandButton(COMMANDS.saveScenario, controller)}
       </p>
       <details>
       <summary>${words.restart_with_other_settings}</summary>

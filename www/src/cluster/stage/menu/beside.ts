@@ -1,4 +1,4 @@
-/** Places a box beside a thing on the stage, where it covers no replica. */
+/** Places a box beside a thing on the stage. */
 import type { Subject } from "../../../picture/scene/subject.js";
 import type { RaftStage } from "../raft-stage.js";
 import { EDGE, placeNextTo } from "./placing.js";

@@ -1,7 +1,7 @@
-/** Finds room on the stage for a menu or a button, where it covers no replica. All lengths are CSS pixels. */
+/** Finds room on the stage for a menu or a button. All lengths are CSS pixels. */
 
 import type { Rect } from "../../../picture/paint/layout.js";
-import { boxAround, clamp, type Disc, type Layout } from "../../../picture/paint/layout.js";
+import { boxAround, clamp, type Disc, discIn, gapBetween } from "../../../picture/paint/layout.js";
 
 export interface Point {
   readonly x: number;
@@ -21,74 +21,46 @@ export interface Surroundings {
   readonly height: number;
   readonly subject: Disc;
   readonly replicas: readonly Disc[];
-  /** The room that the layout keeps free for menus. */
-  readonly gutter?: Rect | undefined;
-  /** True if the menu should leave the logs in view, because its values are read beside them. */
-  readonly sparesLogs?: boolean;
+  /** The logs, if the menu should leave them in view because its values are read beside them. */
+  readonly logs?: Rect | undefined;
+  /** The part of the element that is within the window. By default, it is the stage. */
+  readonly visible?: Rect;
 }
-
-/** A menu lists its verbs in a column, or side by side where the free room is low and wide. */
-export type Shape = "column" | "row";
 
 /** The least distance from a box to the stage's edge. */
 export const EDGE = 4;
 /** The least distance from a box to a replica, which leaves its timer visible. */
 const GAP = 8;
-/** The distance between the horizontal positions that are tried. */
+/** The distance between the positions that are tried. */
 const STEP = 4;
-/** A box moves this many pixels away from its subject to show one more pixel of its content. */
-const SHRINK_COST = 8;
-/** The distance from a menu to the sides of the gutter. */
-const GUTTER_INSET = 12;
+/** The difference between the heights that are tried for a menu that can scroll. */
+const HEIGHT_STEP = 60;
+/** The greatest distance from a menu to its subject. */
+export const REACH = 40;
+/** The cost of each pixel that a menu covers or hides, and of each pixel of distance to its subject. */
+const COST = { replica: 3, logs: 3, controls: 1, scrolled: 2, invisible: 200, gap: 10 };
 const DOT_SPACING = 6;
 
-/**
- * Places an action menu: in the gutter, or else outside the ring, or else between the replicas. If
- * the stage has no room, the menu hangs below the replicas, over the stage's lower edge.
- */
-export function placeMenu(
-  sizes: Record<Shape, Size>,
-  around: Surroundings,
-): Rect & { shape: Shape } {
-  const { subject, replicas, gutter } = around;
-  const discs = [subject, ...replicas];
-  const ring = [subject, hullOf(replicas.length > 0 ? replicas : discs)];
-  const stage = insideOf(around);
-  const choices = [
-    ["column", gutter, discs],
-    ["column", stage, ring],
-    ["row", stage, ring],
-    ["column", stage, discs],
-    ["row", stage, discs],
-  ] as const;
-  for (const [shape, area, taken] of choices) {
-    const place = area && freePlace(sizes[shape], area, taken, subject);
-    if (place) {
-      return { ...place, shape };
+/** Places a menu next to its subject, on the side where it covers least. */
+export function placeNextTo({ w, h: fullH, leastH = fullH }: Size, around: Surroundings): Rect {
+  const { subject, width } = around;
+  const near = boxAround(subject);
+  const within = (x: number) => Math.max(0, Math.min(Math.max(EDGE, x), width - EDGE - w));
+  const [left, right] = [within(near.x - REACH - w), within(near.x + near.w + REACH)];
+  let best = { place: { x: left, y: near.y + near.h + GAP, w, h: fullH }, cost: Infinity };
+  for (let h = fullH; h >= Math.min(fullH, leastH); h -= HEIGHT_STEP) {
+    for (let x = left; x <= right; x += STEP) {
+      for (let y = Math.max(EDGE, near.y - REACH - h); y <= near.y + near.h + REACH; y += STEP) {
+        const place = { x, y, w, h };
+        const gap = gapBetween(discIn(place), subject);
+        if (gap >= GAP && gap <= REACH) {
+          const cost = costOf(place, around) + COST.gap * gap + COST.scrolled * w * (fullH - h);
+          best = cost < best.cost ? { place, cost } : best;
+        }
+      }
     }
   }
-  return { ...hanging(sizes.row, around), shape: "row" };
-}
-
-/**
- * Places a menu as a bar below the stage, where the controls take `room` pixels. A higher bar reaches into
- * the stage. Returns `undefined` if it would then cover a replica.
- */
-export function placeBar(
-  h: number,
-  room: number,
-  { width, height, replicas }: Surroundings,
-): Rect | undefined {
-  const y = height + Math.min(0, room - h);
-  return replicas.every((disc) => disc.y + disc.r < y) ? { x: 0, y, w: width, h } : undefined;
-}
-
-/** Places a small box next to its subject, preferably on the side that faces away from the middle. */
-export function placeNextTo(size: Size, around: Surroundings): Rect {
-  const { subject, replicas, width } = around;
-  const outwards = subject.x < width / 2 - 1 ? -1 : 1;
-  const wanted = { x: subject.x + outwards * (subject.r + 2 * GAP + size.w / 2), y: subject.y };
-  return freePlace(size, insideOf(around), [subject, ...replicas], wanted) ?? hanging(size, around);
+  return best.place;
 }
 
 /**
@@ -101,32 +73,18 @@ export function freePlace(
   taken: readonly Disc[],
   wanted: Point,
 ): Rect | undefined {
-  const { w, leastH = size.h } = size;
+  const { w, h } = size;
   let best: { place: Rect; cost: number } | undefined;
   for (let x = area.x; x + w <= area.x + area.w; x += STEP) {
     for (const { top, bottom } of freeSpans({ ...area, x, w }, taken)) {
-      const h = Math.min(size.h, bottom - top);
       const y = clamp(top, wanted.y - h / 2, bottom - h);
-      const cost =
-        Math.hypot(x + w / 2 - wanted.x, y + h / 2 - wanted.y) + SHRINK_COST * (size.h - h);
-      if (h >= Math.min(leastH, size.h) && (!best || cost < best.cost)) {
+      const cost = Math.hypot(x + w / 2 - wanted.x, y + h / 2 - wanted.y);
+      if (bottom - top >= h && (!best || cost < best.cost)) {
         best = { place: { x, y, w, h }, cost };
       }
     }
   }
   return best?.place;
-}
-
-/** Returns the part of a layout's gutter that a menu may fill. */
-export function gutterOf({ gutter }: Layout, zoom: number): Rect | undefined {
-  return (
-    gutter && {
-      x: gutter.x * zoom + GUTTER_INSET,
-      y: gutter.y * zoom + EDGE,
-      w: gutter.w * zoom - 2 * GUTTER_INSET,
-      h: gutter.h * zoom - 2 * EDGE,
-    }
-  );
 }
 
 /** Returns the stage without its margin. */
@@ -167,19 +125,28 @@ function freeSpans(strip: Rect, taken: readonly Disc[]): { top: number; bottom: 
   return [...spans, { top, bottom: end }];
 }
 
-/** Returns the highest place below all replicas, which may reach beyond the stage. */
-function hanging({ w, h, leastH = h }: Size, { subject, replicas, width }: Surroundings): Rect {
-  const x = clamp(EDGE, subject.x - w / 2, width - EDGE - w);
-  const lowest = freeSpans({ x, y: EDGE, w, h: 0 }, [subject, ...replicas]).at(-1);
-  return { x, y: lowest?.top ?? EDGE, w, h: Math.min(h, leastH) };
+/** Weighs everything that a menu would cover. Among free places, one that is level with the subject wins. */
+function costOf(menu: Rect, around: Surroundings): number {
+  const stage = insideOf(around);
+  const { subject, replicas, logs, visible = stage } = around;
+  const box = discIn(menu);
+  const area = menu.w * menu.h;
+  // The square of the depth makes it cheaper to touch the rims of two replicas than to hide the name of one.
+  const covered = replicas.reduce(
+    (sum, disc) => sum + clamp(0, GAP - gapBetween(box, disc), 2 * disc.r) ** 2,
+    0,
+  );
+  return (
+    COST.replica * covered +
+    COST.logs * (logs ? sharedArea(menu, logs) : 0) +
+    COST.controls * (area - sharedArea(menu, stage)) +
+    COST.invisible * (area - sharedArea(menu, visible)) +
+    Math.hypot(box.x - subject.x, box.y - subject.y)
+  );
 }
 
-/** Returns the smallest rectangular item that contains all discs. */
-function hullOf(discs: readonly Disc[]): Disc {
-  const boxes = discs.map(boxAround);
-  const left = Math.min(...boxes.map(({ x }) => x));
-  const top = Math.min(...boxes.map(({ y }) => y));
-  const halfWidth = (Math.max(...boxes.map(({ x, w }) => x + w)) - left) / 2;
-  const r = (Math.max(...boxes.map(({ y, h }) => y + h)) - top) / 2;
-  return { x: left + halfWidth, y: top + r, r, halfWidth };
+function sharedArea(a: Rect, b: Rect): number {
+  const w = Math.min(a.x + a.w, b.x + b.w) - Math.max(a.x, b.x);
+  const h = Math.min(a.y + a.h, b.y + b.h) - Math.max(a.y, b.y);
+  return Math.max(0, w) * Math.max(0, h);
 }

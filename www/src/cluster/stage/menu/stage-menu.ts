@@ -8,7 +8,7 @@ import { type Subject, subjectKey } from "../../../picture/scene/subject.js";
 import { type MenuItem, menuFor } from "../menu-items.js";
 import type { Opener } from "../raft-action-menu.js";
 import type { RaftStage } from "../raft-stage.js";
-import { gutterOf, type Surroundings } from "./placing.js";
+import type { Surroundings } from "./placing.js";
 import { type Variables, variablesOf } from "./variables.js";
 
 export class StageMenu {
@@ -66,11 +66,12 @@ export class StageMenu {
   #around(stage: Stage, subject: Subject): Surroundings {
     const { clientWidth: width, clientHeight: height, controller } = this.#host;
     const replicas = controller.state.frame?.view.replicas ?? [];
+    const { zoom, layout } = stage;
+    const logs = subject.kind === "replica" ? layout.logs?.area : undefined;
     return {
       width,
       height,
-      gutter: gutterOf(stage.layout, stage.zoom),
-      sparesLogs: subject.kind === "replica" && stage.layout.logs !== undefined,
+      logs: logs && { x: logs.x * zoom, y: logs.y * zoom, w: logs.w * zoom, h: logs.h * zoom },
       subject: stage.place(subject) ?? { x: 0, y: height, r: 0 },
       replicas: replicas.flatMap(({ id }) => stage.place({ kind: "replica", id }) ?? []),
     };
@@ -84,7 +85,7 @@ export class StageMenu {
         this.#listed = subject.id;
         controller.closeMenu();
       };
-      openers.push({ name: "store", label: words.all_keys, open });
+      openers.push({ label: words.all_keys, open });
     }
     if (explains) {
       const isReplica = subject.kind === "replica";
@@ -97,7 +98,7 @@ export class StageMenu {
         controller.inspect(subject);
         controller.showTab("inspect");
       };
-      openers.push({ name: "why", label: isReplica ? COMMANDS.why.label() : words.details, open });
+      openers.push({ label: isReplica ? COMMANDS.why.label() : words.details, open });
     }
     return openers;
   }

@@ -37,13 +37,13 @@ export const menuStyle = css`
   .menu[data-upwards] {
     translate: 0 -100%;
   }
-  .menu hr {
+  hr {
     margin: 0.375rem 0.5rem;
     border: 0;
     border-block-start: 1px solid var(--_line);
   }
-  .menu .entry,
-  .menu ::part(opener) {
+  button.entry,
+  ::part(opener) {
     display: flex;
     justify-content: space-between;
     width: 100%;
@@ -53,14 +53,36 @@ export const menuStyle = css`
     background: none;
     text-align: start;
   }
-  .menu .entry:hover:not(:disabled),
-  .menu .entry[aria-pressed="true"],
-  .menu ::part(opener):hover {
+  button.entry:hover:not(:disabled),
+  button.entry[aria-pressed="true"],
+  ::part(opener):hover {
     border-color: transparent;
     background: var(--_tint);
   }
   .entry[aria-pressed="true"] {
     font-weight: 650;
+  }
+  /* An open submenu hides everything around it. A part with its own submenus has "data-nested" while one is open. */
+  .submenu > [aria-expanded="false"] + *,
+  :is(.menu, .submenu > div):has(> .submenu > [aria-expanded="true"]) > :not(:has(> [aria-expanded="true"])),
+  .submenu > .entry:has(+ * [aria-expanded="true"], + * [data-nested]) {
+    display: none;
+  }
+  .entry svg {
+    color: var(--_muted);
+    rotate: -90deg;
+  }
+  button.entry[aria-expanded="true"] {
+    flex-direction: row-reverse;
+    justify-content: flex-end;
+    margin-block-end: 0.25rem;
+    padding-inline-start: 0.125rem;
+    border-block-end-color: var(--_line);
+    border-radius: 6px 6px 0 0;
+    font-weight: 650;
+  }
+  .entry[aria-expanded="true"] svg {
+    rotate: 90deg;
   }
   .entry[aria-disabled] {
     color: var(--_muted);

@@ -47,7 +47,6 @@ const style = css`
   }
 `;
 
-/** It dispatches `started` after it has opened a cluster. */
 export class RaftLogsDialog extends Part {
   static override properties = {
     shares: { type: Boolean },
@@ -123,7 +122,6 @@ export class RaftLogsDialog extends Part {
   readonly #start = (cluster: Recording) => {
     this.controller.open(cluster);
     this.#close();
-    this.dispatchEvent(new Event("started"));
   };
 
   #close(): void {

@@ -12,14 +12,13 @@ import { labelled, seconds } from "../../../base/text/names.js";
 import { count, say } from "../../../base/text/say.js";
 import { checkField, numberField } from "../../../cluster/ui/fields.js";
 import { toStage } from "../to-stage.js";
-import { failuresIn } from "./failures.js";
 import type { Certainty, Hunt } from "./hunt.js";
 import { jobControls } from "./results.js";
 
 const OFFERED_MAX = 12;
 
 export function certaintyForm(hunt: Hunt) {
-  const failures = hunt.controller.run?.look(failuresIn)?.slice(0, OFFERED_MAX) ?? [];
+  const failures = hunt.failures().slice(0, OFFERED_MAX);
   return html`<h2>${lab.since_when_certain}</h2>
     <p>${failures.length === 0 ? words.no_failure : words.certainty_about}</p>
     <ul class="lines">

@@ -135,12 +135,19 @@ export class Hunt extends EventTarget {
    */
   open(mode: SearchMode): void {
     this.clear(mode);
-    const latest = mode === "certainty" && this.#latestFailure();
+    const latest = mode === "certainty" && this.failures()[0];
     if (latest) {
       void this.weigh(latest);
     } else if (mode === "break") {
       void this.ask(undefined);
     }
+  }
+
+  /** Returns the failures so far, the latest first. The find of “Can this happen?” counts while it is shown. */
+  failures(): Failure[] {
+    const found = this.searches.goal?.[0]?.grafted;
+    const all = this.controller.run?.look(failuresIn) ?? [];
+    return found && this.isAt(found.branch, found.failure.at) ? [found.failure, ...all] : all;
   }
 
   /** Clears a mode's result, and shows its form again. */
@@ -258,17 +265,6 @@ export class Hunt extends EventTarget {
   isAt(branch: number, { events }: Moment): boolean {
     const branches = this.controller.run?.look((world) => world.branches());
     return branches?.shown === branch && branches.now.events === events;
-  }
-
-  /**
-   * Returns the event to analyse by default: the goal that the last search found, if its moment is
-   * shown, and otherwise the latest failure in the run.
-   */
-  #latestFailure(): Failure | undefined {
-    const found = this.searches.goal?.[0]?.grafted;
-    return found && this.isAt(found.branch, found.failure.at)
-      ? found.failure
-      : this.controller.run?.look(failuresIn)?.[0];
   }
 
   #here(): Origin | undefined {

@@ -1,4 +1,4 @@
-/** The tab “Search”: “Break it from here”, “Can this happen?” and “Since when was it certain?”. */
+/** The tab “Search”: “Break it”, “Can this happen?” and “Since when was it certain?”. */
 import { html } from "lit";
 import words from "../../../../../src/text/en/search.json" with { type: "json" };
 import { joined } from "../../../base/text/say.js";
