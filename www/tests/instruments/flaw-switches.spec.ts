@@ -58,7 +58,7 @@ test("a variant starts a new cluster, and is kept by a link", async ({ page }) =
   await goTo(cluster, 700_000);
   const link = await call(cluster, (element) => element.link);
   await cluster.getByRole("switch", { name: "votes for every candidate" }).click();
-  await expect(marks.first()).toContainText("2 bugs");
+  await expect(marks.first()).toContainText("2 planted flaws");
   await cluster.getByRole("switch", { name: "only the lengths of the logs" }).click();
   await expect(marks.first()).toContainText("votes for every candidate");
 

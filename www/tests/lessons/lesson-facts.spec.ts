@@ -122,11 +122,11 @@ test("a task says that there is a bug but not which, and the exam says neither",
 }) => {
   const cluster = await openCourse(page);
   const task = (await textsAt(cluster, 10, "A snapshot that takes too much")).join(" ");
-  await expect(cluster.locator(".flaw")).toHaveText("Broken on purpose: this cluster has a bug.");
+  await expect(cluster.locator(".flaw")).toHaveText("Broken on purpose: this cluster has a flaw.");
   expect(task).not.toContain("deletes");
   const exam = (await textsAt(cluster, 11, (part) => part.recording?.scenario.flaw)).join(" ");
   expect(exam).toContain("R1");
-  expect(exam).not.toMatch(/bug|rule/);
+  expect(exam).not.toMatch(/bug|flaw|rule/);
   await expect(cluster.locator(".flaw")).toHaveCount(0);
 });
 
