@@ -53,8 +53,8 @@ export class RaftSidePanel extends Part {
       }
       [role="tab"] {
         min-height: max(2.5rem, var(--_target));
-        padding-inline: min(0.375rem, 1.2cqi);
-        font-size: min(1em, 3.6cqi);
+        padding-inline: clamp(0.25rem, 0.55cqi, 0.5rem);
+        font-size: 0.8125rem;
         border: 0;
         border-radius: 0;
         background: none;

@@ -178,14 +178,8 @@ export class RaftActionMenu extends LitElement {
   #place(): void {
     const { around, style, page } = this;
     const lines = this.renderRoot.querySelector("[role=menu]")?.textContent;
-    // Longer values may need another line.
-    const letters = JSON.stringify(this.variables).length;
-    const placedFor = JSON.stringify([
-      around,
-      this.menu.title,
-      lines,
-      page || this.explained || letters,
-    ]);
+    // Longer values only make the menu grow, so that “Put here” stays under the pointer.
+    const placedFor = JSON.stringify([around, this.menu.title, lines, page || this.explained]);
     if (placedFor === this.#placedFor) {
       return;
     }
@@ -202,7 +196,7 @@ export class RaftActionMenu extends LitElement {
     );
     style.left = `${place.x}px`;
     style.top = `${place.y}px`;
-    style.maxHeight = `${place.h}px`;
+    style.maxHeight = page > 0 ? `${place.h}px` : "";
 
     const dots = tetherOf(place, around).map(({ x, y }) => `M${x - place.x} ${y - place.y}h0`);
     const [line, end] = this.renderRoot.querySelectorAll(".tether path");
