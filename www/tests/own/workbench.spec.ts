@@ -360,7 +360,7 @@ test("a kept test in the stored format runs, and says if an action is impossible
   );
   await page.goto("./#own.write.solution-disk");
   // The named tests load later, and move the rows below them.
-  await expect(button(page, "A granted vote survives a kill")).toBeVisible();
+  await expect(button(page, "A granted vote survives a crash")).toBeVisible();
   await button(page, "Mine").click();
   await expect(page.locator(".verdict")).toContainText("one of the actions was impossible");
   await slider(page).press("End");

@@ -22,20 +22,20 @@ pub(super) const N3_VOTES_FOR_N2: &[Step] = &[
 pub(super) const TESTS: &[Test] = &[
     Test {
         name: "candidate-restarts", rule: Rule::SaveVote, cause: Cause::Unsaved, nodes: 3,
-        claim: "a candidate's term and vote survive a kill",
+        claim: "a candidate's term and vote survive a crash",
         setup: &[&[campaign(N1), Connect(&[]), SETTLE]],
         then: &[Restart(&[N1]), SETTLE],
     },
     Test {
         name: "voter-restarts", rule: Rule::SaveVote, cause: Cause::Unsaved, nodes: 3,
-        claim: "a granted vote survives a kill",
+        claim: "a granted vote survives a crash",
         setup: &[&[TimeOut(N1, VotedFor(N2, N1)), Connect(&[]), SETTLE]],
         then: &[Restart(&[N2]), SETTLE],
     },
     // n3 learns the term from n2, whose log is too short. So only its vote changes when n1 asks.
     Test {
         name: "later-vote", rule: Rule::SaveVote, cause: Cause::Unsaved, nodes: 5,
-        claim: "a vote survives a kill, also if the term was known before",
+        claim: "a vote survives a crash, also if the term was known before",
         setup: &[
             &[elect(N5), Ask(Put(501)), Until(InStep), Connect(&[N1, N3, N5]), Ask(Put(502))],
             &[Connect(&[N2, N3, N4]), TimeOut(N2, HasAsked(N2, N3)), Connect(&[N1, N3, N4])],
@@ -44,19 +44,19 @@ pub(super) const TESTS: &[Test] = &[
     },
     Test {
         name: "leader-restarts", rule: Rule::SaveLog, cause: Cause::Unsaved, nodes: 3,
-        claim: "the leader's entries survive a kill",
+        claim: "the leader's entries survive a crash",
         setup: &[N1_LEADS, &[Ask(Put(502))]],
         then: &[Restart(&[N1]), SETTLE],
     },
     Test {
         name: "follower-restarts", rule: Rule::SaveLog, cause: Cause::Unsaved, nodes: 3,
-        claim: "a follower's entries survive a kill",
+        claim: "a follower's entries survive a crash",
         setup: &[N1_LEADS, &[Connect(&[N1, N2]), Ask(Put(502)), Connect(&[])]],
         then: &[Restart(&[N2]), SETTLE],
     },
     Test {
         name: "repaired-log-restarts", rule: Rule::SaveLog, cause: Cause::Unsaved, nodes: 3,
-        claim: "entries that have replaced others survive a kill",
+        claim: "entries that have replaced others survive a crash",
         setup: &[
             N1_LEADS,
             &[Connect(&[N2, N3]), Append(N1, 2), elect(N2), Ask(Put(502))],
@@ -85,7 +85,7 @@ pub(super) const TESTS: &[Test] = &[
     },
     Test {
         name: "store-is-rebuilt", rule: Rule::ApplyAfterRestart, cause: Cause::ApplyAfterRestart, nodes: 3,
-        claim: "the store is rebuilt after all replicas were killed",
+        claim: "the store is rebuilt after all replicas have crashed",
         setup: &[N1_LEADS, &[Ask(Swap(502, 503)), Ask(Swap(501, 502)), Until(InStep), Restart(ALL_THREE)]],
         then: &[RunTimers, AwaitLeader, Ask(Swap(502, 504)), AwaitEqualLogs],
     },
@@ -106,7 +106,7 @@ pub(super) const TESTS: &[Test] = &[
     },
     Test {
         name: "term-from-leader", rule: Rule::SaveVote, cause: Cause::Unsaved, nodes: 3,
-        claim: "a term that was learned from the leader survives a kill, with the log",
+        claim: "a term that was learned from the leader survives a crash, with the log",
         setup: &[
             N1_LEADS,
             N2_TAKES_OVER,
@@ -116,49 +116,49 @@ pub(super) const TESTS: &[Test] = &[
     },
     Test {
         name: "refuser-restarts", rule: Rule::SaveLog, cause: Cause::PartlySaved, nodes: 3,
-        claim: "the log survives a kill just after a candidate was refused",
+        claim: "the log survives a crash just after a candidate was refused",
         setup: &[N1_LEADS, N3_LAGS, N2_REFUSES_N3],
         then: &[Restart(&[N2]), SETTLE],
     },
     Test {
         name: "deposed-restarts", rule: Rule::SaveLog, cause: Cause::PartlySaved, nodes: 3,
-        claim: "the log survives a kill just after an answer has deposed the leader",
+        claim: "the log survives a crash just after an answer has deposed the leader",
         setup: &[N1_LEADS, N2_TAKES_OVER, &[Connect(&[N1, N3]), Until(SteppedDown(N1)), Connect(&[]), SETTLE]],
         then: &[ExcuseTerm(N1), Restart(&[N1]), SETTLE],
     },
     Test {
         name: "election-keeps-log", rule: Rule::SaveLog, cause: Cause::PartlySaved, nodes: 3,
-        claim: "the logs of a candidate and its voter survive a kill",
+        claim: "the logs of a candidate and its voter survive a crash",
         setup: &[N1_LEADS, N3_VOTES_FOR_N2],
         then: &[Restart(&[N2, N3]), SETTLE],
     },
     Test {
         name: "new-leader-restarts", rule: Rule::SaveLog, cause: Cause::Unsaved, nodes: 3,
-        claim: "a leader's log survives a kill just after its election",
+        claim: "a leader's log survives a crash just after its election",
         setup: &[N1_LEADS, N2_TAKES_OVER, &[Until(InStep), Connect(&[])]],
         then: &[Restart(&[N2]), SETTLE],
     },
     Test {
         name: "uncommitted-restarts", rule: Rule::SaveLog, cause: Cause::Unsaved, nodes: 5,
-        claim: "a confirmed entry survives a kill before it is committed",
+        claim: "a confirmed entry survives a crash before it is committed",
         setup: &[N1_LEADS, &[Connect(&[N1, N2]), Append(N1, 1), Until(HasLogOf(N2, N1)), Connect(&[]), SETTLE]],
         then: &[Restart(&[N2]), SETTLE],
     },
     Test {
         name: "shortened-log-restarts", rule: Rule::SaveLog, cause: Cause::Unsaved, nodes: 3,
-        claim: "entries that were removed do not come back after a kill",
+        claim: "entries that were removed do not come back after a crash",
         setup: &[N1_LEADS, DIVERGED, &[Connect(ALL_THREE), Until(HasLogOf(N1, N2)), Connect(&[]), SETTLE]],
         then: &[Restart(&[N1]), SETTLE],
     },
     Test {
         name: "second-restart", rule: Rule::SaveLog, cause: Cause::PartlySaved, nodes: 3,
-        claim: "a loaded log survives the next saves and kills",
+        claim: "a loaded log survives the next saves and crashes",
         setup: &[N1_LEADS, &[Restart(&[N2]), SETTLE]],
         then: &[Restart(&[N2]), Ask(Put(502)), Until(InStep), SETTLE, Restart(&[N2]), SETTLE],
     },
     Test {
         name: "single-replica-restarts", rule: Rule::ApplyAfterRestart, cause: Cause::ApplyAfterRestart, nodes: 1,
-        claim: "a single replica rebuilds its store after a kill",
+        claim: "a single replica rebuilds its store after a crash",
         setup: &[&[elect(N1), Ask(Put(501)), Ask(Swap(0, 503)), Ask(Swap(501, 0))]],
         then: &[Restart(&[N1]), RunTimers, AwaitLeader, Ask(Swap(0, 504))],
     },

@@ -58,13 +58,13 @@ pub(super) const TESTS: &[Test] = &[
     },
     Test {
         name: "snapshot-restarts", rule: Rule::SaveSnapshot, cause: Cause::SnapshotContents, nodes: 3,
-        claim: "the store is loaded from the snapshot after a kill",
+        claim: "the store is loaded from the snapshot after a crash",
         setup: &[N1_LEADS, &[WriteUntilSnapshot(N1), Until(InStep)]],
         then: &[Restart(ALL_THREE), RunTimers, AwaitLeader, Ask(Read), AwaitEqualLogs],
     },
     Test {
         name: "sessions-restart", rule: Rule::SaveSnapshot, cause: Cause::SessionsNotInSnapshot, nodes: 3,
-        claim: "the sessions are saved in the snapshot, and loaded after a kill",
+        claim: "the sessions are saved in the snapshot, and loaded after a crash",
         setup: &[N1_LEADS, OVERWRITTEN, &[WriteUntilSnapshot(N1), Until(InStep), Restart(ALL_THREE), elect(N1)]],
         then: &[RunTimers, RepeatUnanswered, Ask(Read)],
     },
@@ -127,7 +127,7 @@ pub(super) const TESTS: &[Test] = &[
     },
     Test {
         name: "installed-restarts", rule: Rule::SaveSnapshot, cause: Cause::SnapshotUnsaved, nodes: 3,
-        claim: "an installed snapshot survives a kill",
+        claim: "an installed snapshot survives a crash",
         setup: &[N1_LEADS, N3_IS_AWAY, N3_INSTALLS],
         then: &[Connect(&[N1, N2]), SETTLE, Restart(&[N3]), SETTLE],
     },
@@ -308,19 +308,19 @@ pub(super) const TESTS: &[Test] = &[
     },
     Test {
         name: "refuser-keeps-snapshot", rule: Rule::SaveSnapshot, cause: Cause::PartlySaved, nodes: 3,
-        claim: "a snapshot survives a kill just after a candidate was refused",
+        claim: "a snapshot survives a crash just after a candidate was refused",
         setup: &[N1_LEADS, N3_IS_AWAY, &[WriteUntilSnapshot(N1), Until(InStep), Connect(&[N2, N3])], N2_REFUSES_N3],
         then: &[Restart(&[N2]), SETTLE],
     },
     Test {
         name: "election-keeps-snapshot", rule: Rule::SaveSnapshot, cause: Cause::PartlySaved, nodes: 3,
-        claim: "the snapshots of a candidate and its voter survive a kill",
+        claim: "the snapshots of a candidate and its voter survive a crash",
         setup: &[N1_LEADS, &[WriteUntilSnapshot(N1), Until(InStep)], N3_VOTES_FOR_N2],
         then: &[Restart(&[N2, N3]), Connect(&[N2, N3]), elect(N2), Ask(Read)],
     },
     Test {
         name: "suffix-restarts", rule: Rule::SaveSnapshot, cause: Cause::PartlySaved, nodes: 3,
-        claim: "the vote and the later entries survive a kill just after a snapshot",
+        claim: "the vote and the later entries survive a crash just after a snapshot",
         setup: &[
             N1_LEADS,
             &[Connect(&[N1, N2]), Hold(N2, N1), Append(N1, LONG), SETTLE, Hold(N1, N2), Append(N1, 2)],
@@ -330,7 +330,7 @@ pub(super) const TESTS: &[Test] = &[
     },
     Test {
         name: "retry-of-compacted", rule: Rule::TakeSnapshot, cause: Cause::SessionsNotInSnapshot, nodes: 3,
-        claim: "a request that a snapshot covers gets its first result, before and after a kill",
+        claim: "a request that a snapshot covers gets its first result, before and after a crash",
         setup: &[N1_LEADS, &[AskUnanswered(Swap(502, 503)), Ask(Put(502)), WriteUntilSnapshot(N1), Until(InStep)]],
         then: &[Retry(N1), HEARTBEATS, Restart(ALL_THREE), elect(N1), RunTimers, RepeatUnanswered, Ask(Read)],
     },
