@@ -28,6 +28,8 @@ const CALM_MAX: u64 = 120;
 const PER_REQUEST: u64 = 20;
 /// Messages that double in each round are stopped within their first period: at this load, and this many in flight.
 const EXPLOSION_MIN: u64 = 2_000;
+/// This many messages to a follower that lacks nothing make a storm within two periods.
+const NEEDLESS_MIN: u64 = 1_000;
 /// The number of consecutive periods that make a storm. A burst of delayed messages is over sooner.
 const PERIODS_MIN: u64 = 5;
 
@@ -142,10 +144,10 @@ impl Judge {
         let traffic = links.entry((from, to)).or_default();
         let load = 1 + u64::from(packet.is_reaction);
         traffic.note(now_us, &packet.text, load, [sender, receiver]);
-        let explodes = traffic.exceeds(EXPLOSION_MIN)
-            && in_flight as u64 > EXPLOSION_MIN
-            && now_us > *burst_until_us;
-        if explodes || traffic.earlier_periods >= PERIODS_MIN {
+        let explodes = traffic.exceeds(EXPLOSION_MIN) && in_flight as u64 > EXPLOSION_MIN;
+        let is_needless = is_level && traffic.earlier_periods >= 2 && traffic.count >= NEEDLESS_MIN;
+        let is_plain = (explodes || is_needless) && now_us > *burst_until_us;
+        if is_plain || traffic.earlier_periods >= PERIODS_MIN {
             let (count, length) = (traffic.count, Length(now_us - traffic.since_us));
             let flood = sentence!(flood_storm, count, node = self.name(to), length);
             let text = short(&packet.text);

@@ -35,13 +35,8 @@ pub(super) fn false_leader(timeline: &Timeline, node: usize) -> Option<Diagnosis
         // The vote belongs in the step that starts the election.
         let step = in_term.clone().find(|it| it.node == candidate.node)?.step();
         let node = timeline.name(candidate.node);
-        return Some(
-            Diagnosis::certain(
-                Cause::OwnVoteUnrecorded,
-                Clue::Fact(sentence!(lacked_own_vote, node, term)),
-            )
-            .at(step),
-        );
+        let clue = Clue::Fact(sentence!(lacked_own_vote, node, term));
+        return Some(Diagnosis::certain(Cause::OwnVoteUnrecorded, clue).at(step));
     }
     let granted = in_term.clone().filter(|it| it.vote == Some(node));
     let voters: BTreeSet<usize> = granted.map(|it| it.node).collect();
