@@ -40,6 +40,17 @@ test("the laboratory starts healthy, and both it and the lesson stay as the read
     await follow("Laboratory");
     await expect.poll(down).toEqual([4]);
   }
+  await follow("Learn");
+  await expect(cluster.getByRole("heading")).toHaveText("Your turn");
+  await page.goBack();
+  await expect.poll(down).toEqual([4]);
+  await follow("Learn");
+  await expect(page).toHaveURL(/#learn\.lesson-1\.1\.5$/);
+  await follow("Laboratory");
+  await expect.poll(down).toEqual([4]);
+  await call(cluster, (element) => element.open("first-election"));
+  await follow("Learn");
+  await expect(cluster.getByRole("heading")).toHaveText("No leader");
 });
 
 test("after a crash by hand, the line below the stage shows the latest event", ({ lab }) => {

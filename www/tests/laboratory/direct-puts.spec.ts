@@ -54,3 +54,11 @@ for (const pauseUs of [0, 40_000, 1_300_000]) {
     expect(lab.stores[0]).toEqual({ x: "3" });
   });
 }
+
+test("a put waits its turn if the others can elect a new leader", ({ lab }) => {
+  lab.goTo(500_000);
+  lab.apply({ isolate: { replica: 2 } });
+  aimAtLeader(lab.controller);
+  void lab.controller.ask({ put: { key: "x", value: "1" } });
+  expect(putBesideWaiting(lab.controller, { put: { key: "x", value: "2" } })).toBe(false);
+});

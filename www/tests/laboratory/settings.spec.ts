@@ -24,7 +24,7 @@ test("size, timing and a broken rule are set in the page, for the next start", a
   await start.getByLabel("Election timeout to, ticks").fill("60");
   await start.getByLabel("Election timeout to, ticks").press("Tab");
   await start.getByLabel("Planted flaw").selectOption({ index: 1 });
-  await start.getByRole("button", { name: "Start again", exact: true }).click();
+  await start.getByRole("button", { name: "Start with these settings", exact: true }).click();
   await expect.poll(async () => (await view(cluster)).replicas.length).toBe(7);
   expect((await view(cluster)).timing.election_timeout_ticks_max).toBe(60);
   expect(await call(cluster, (element) => element.run?.scenario.flaw)).toBeTruthy();

@@ -45,7 +45,7 @@ for (const [[stage, claim], edit, clue, handler] of CASES) {
     expect(recording?.run.failure?.hints?.[0]).toContain(clue);
     const above = code.split("\n").slice(0, marks?.main);
     expect(above.findLast((line) => line.startsWith("function"))).toContain(` ${handler}(`);
-    expect(textsIn(step, ".about")[0]).toContain("The clue is about this step");
+    expect(textsIn(step, ".step-clue")[0]).toContain(clue);
     expect(red).toBeUndefined();
   });
 }
@@ -67,6 +67,11 @@ test("messages that double in each round are stopped within a few thousand", asy
   const { recording, verdict } = await afterTest(edited(doubles), ...SERVED);
   expect(verdict).toContain("a storm of");
   expect(recording?.run.messages.length).toBeLessThan(10_000);
+});
+
+test("a leader that follows each confirmation with another message is stopped", async () => {
+  const resends: Edit = [/advanceCommit\(\);(?=\s+}\s+function advance)/, "$& sendEntries(from);"];
+  expect((await afterRun(edited(resends), "replication")).verdict).toContain("a storm of");
 });
 
 test("a leader that steps back one entry at a time passes", async () => {

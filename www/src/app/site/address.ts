@@ -176,6 +176,9 @@ export class AddressBar {
     }
     this.#written = hash;
     this.#mode = "opening";
+    if (face === "laboratory") {
+      this.#places.keepLesson();
+    }
     this.#places.show(face);
     const isLesson = face === "learn" && !isLinkText(hash);
     if (isLesson) {
@@ -184,7 +187,7 @@ export class AddressBar {
       // The opening may be shown before any cluster has loaded, and would then cover the link's cluster.
       this.#cluster.controller.set({ coursePage: undefined });
     }
-    const opened = isLesson || (isLinkText(hash) && this.#cluster.open(hash));
+    const opened = isLesson || (isLinkText(hash) && this.#places.open(hash));
     this.#mode = opened ? "writing" : "faulty";
   }
 

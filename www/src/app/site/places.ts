@@ -12,6 +12,8 @@ export class Places {
   #run: WorldSource | undefined;
   /** The fragment of the lesson whose cluster the laboratory has replaced. */
   #lesson: string | undefined;
+  /** The source that replaced it. Once the reader opens another, “Learn” guides through that one. */
+  #replacement: WorldSource | undefined;
 
   constructor(cluster: RaftCluster) {
     this.#cluster = cluster;
@@ -33,15 +35,28 @@ export class Places {
     showFace(face, this.#cluster);
   }
 
+  /** Remembers the current lesson, before the browser's history replaces it with the run of a link. */
+  keepLesson(): void {
+    const fragment = this.#hasGuide && lessonFragment(this.#cluster.controller);
+    this.#lesson = fragment ? `#${fragment}` : this.#lesson;
+  }
+
+  /** Opens a cluster from which “Learn” leads back to the lesson. Returns false if that fails. */
+  open(source: WorldSource): boolean {
+    const isOpen = this.#cluster.open(source);
+    this.#replacement = this.#cluster.controller.source;
+    return isOpen;
+  }
+
   /** True if the section has a cluster other than the current one. An author's lesson or exercise is the same in both. */
   hasOther(face: Face): boolean {
-    const { source, guide } = this.#cluster.controller.state;
+    const { source, guide, coursePage } = this.#cluster.controller.state;
     if (isExercise(source)) {
       return false;
     }
     return this.#hasGuide
-      ? face === "laboratory" && !guide?.isOwn
-      : face === "learn" && this.#lesson !== undefined;
+      ? face === "laboratory" && (coursePage !== undefined || !guide?.isOwn)
+      : face === "learn" && this.#lesson !== undefined && source === this.#replacement;
   }
 
   /** Shows a section as the reader left it. The laboratory begins with a healthy cluster. */
@@ -59,7 +74,7 @@ export class Places {
     await cluster.updateComplete;
     controller.guide.beginAt(0);
     controller.set({ coursePage: undefined, guide: undefined, status: "" });
-    cluster.open(this.#run ?? FIRST_SCENARIO);
+    this.open(this.#run ?? FIRST_SCENARIO);
     if (!this.#run && !controller.platform.prefersStillness()) {
       controller.play();
       controller.say("");

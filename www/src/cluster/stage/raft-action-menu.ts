@@ -206,7 +206,7 @@ export class RaftActionMenu extends LitElement {
 
   /** Returns the area that is within both the element and the window, relative to the stage. */
   #visible() {
-    const stage = (this.getRootNode() as ShadowRoot).host.getBoundingClientRect();
+    const stage = (this.offsetParent ?? this).getBoundingClientRect();
     const { bottom } = clusterRoot(this)?.host.getBoundingClientRect() ?? stage;
     // A slide may scale the element.
     const scale = stage.height / this.around.height;

@@ -49,7 +49,7 @@ export function requestAt(controller: Controller, replica: number, put?: Operati
 }
 
 /**
- * Hands a put to a leader that lacks a majority, if the user's client still waits for that leader. The client
+ * Hands a put to the leader while no majority is connected, if the user's client still waits for that leader. The client
  * sends one request at a time, so the put would otherwise reach no log. Returns true if the put was handed over.
  */
 export function putBesideWaiting(controller: Controller, put: Operation, target?: number): boolean {
@@ -66,7 +66,8 @@ export function putBesideWaiting(controller: Controller, put: Operation, target?
     queued ||
     away ||
     view.violation ||
-    reachesMajority(view, leader)
+    // Another leader would erase the put, and only the user's own client retries.
+    view.replicas.some((replica) => replica.status === "running" && reachesMajority(view, replica))
   ) {
     return false;
   }

@@ -92,6 +92,10 @@ export class WorkbenchStep extends WorkbenchPart {
         : isVerdict
           ? this.verdictTitle
           : step && titleOf(recording, step);
+    // A puzzle has no stage, and its clue would give the bug away. A crash's own clue only quotes the input.
+    const { blame, crash } = recording.replay;
+    const hasClue = recording.plan.stage && step === recording.blamed && (blame?.clue || !crash);
+    const clue = hasClue ? failure?.hints?.[0] : undefined;
     const isStep = !isVerdict && !this.#showsVariables;
     const showVariables = () => {
       this.showVerdict(false);
@@ -113,6 +117,7 @@ export class WorkbenchStep extends WorkbenchPart {
         <slot ?hidden=${!isVerdict}></slot>
         ${this.#showsVariables ? (step ? variablesTable(step, this.player) : words.no_details) : nothing}
         <div class="step" ?hidden=${!isStep}>
+          ${clue ? html`<p class="step-clue"><b>${words.clue}</b> ${withCode(clue)}</p>` : nothing}
           <p class="about muted">${this.#about(recording, isFailing)}</p>
           ${guard([step, step && traces?.get(step), isFailing], () =>
             step
