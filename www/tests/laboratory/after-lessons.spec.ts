@@ -48,9 +48,9 @@ test("the laboratory starts healthy, and both it and the lesson stay as the read
   await expect(page).toHaveURL(/#learn\.lesson-1\.1\.5$/);
   await follow("Laboratory");
   await expect.poll(down).toEqual([4]);
-  await call(cluster, (element) => element.open("first-election"));
+  await call(cluster, (element) => element.open("split-vote"));
   await follow("Learn");
-  await expect(cluster.getByRole("heading")).toHaveText("No leader");
+  await expect(page).toHaveURL(/#learn\.split-vote\.1$/);
 });
 
 test("after a crash by hand, the line below the stage shows the latest event", ({ lab }) => {

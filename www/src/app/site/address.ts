@@ -176,8 +176,8 @@ export class AddressBar {
     }
     this.#written = hash;
     this.#mode = "opening";
-    if (face === "laboratory") {
-      this.#places.keepLesson();
+    if (face === "laboratory" && isLinkText(hash)) {
+      this.#places.leaveLesson();
     }
     this.#places.show(face);
     const isLesson = face === "learn" && !isLinkText(hash);

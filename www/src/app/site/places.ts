@@ -35,10 +35,14 @@ export class Places {
     showFace(face, this.#cluster);
   }
 
-  /** Remembers the current lesson, before the browser's history replaces it with the run of a link. */
-  keepLesson(): void {
-    const fragment = this.#hasGuide && lessonFragment(this.#cluster.controller);
-    this.#lesson = fragment ? `#${fragment}` : this.#lesson;
+  /** Remembers and ends the current lesson, before the browser's history replaces it with the run of a link. */
+  leaveLesson(): void {
+    const { controller } = this.#cluster;
+    if (this.#hasGuide) {
+      this.#lesson = `#${lessonFragment(controller) ?? "learn.lesson-1"}`;
+      // An open guide would take the run back to its start.
+      controller.guide.close();
+    }
   }
 
   /** Opens a cluster from which “Learn” leads back to the lesson. Returns false if that fails. */
