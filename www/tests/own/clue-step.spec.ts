@@ -79,7 +79,11 @@ test("a leader that steps back one entry at a time passes", async () => {
 });
 
 test("a failure leads back to the step that made a variable NaN", async () => {
-  const { step, red } = await afterTest(edited([/match = Obj.*/, "match = {};"]), ...SERVED);
-  expect(textsIn(step, ".spoiled")[0]).toContain("An earlier step put NaN into next, match.");
+  const unset: Edit = [/match = Obj.*/, "match = {};"];
+  const stalled = await afterTest(edited(unset), ...SERVED);
+  expect(textsIn(stalled.calls, "button")).toContain("onAppended");
+  const code = edited(unset, ["termAt(prev)", "log[prev].term"]);
+  const { step, red } = await afterTest(code, ...SERVED);
+  expect(textsIn(step, ".spoiled")[0]).toMatch(/An earlier step put NaN into\s+next\s*,\s+match/);
   expect(red).toBeUndefined();
 });
