@@ -154,7 +154,7 @@ test("the laboratory's cluster gives its table back, shows no bug, and lives on"
     inCopy(recording, recording.seed, (world) => {
       playedTo(world, recording.end?.events ?? 0);
       expect(tableOf(world, logs)?.rows).toEqual(logs.table.rows);
-      expect(flawsText(world.view(), undefined)).toContain("Bug");
+      expect(flawsText(world.view(), undefined)).toContain("Planted flaw");
       expect(flawsText(world.view(), { omitsNoOps: omitsNoOps(recording.scenario) })).toBe("");
       expect(seatedClients(world.view()).filter(({ away }) => away)).toEqual([]);
       // Figure 7's leader commits nothing until it has an entry of its own term.
