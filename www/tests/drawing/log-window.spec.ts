@@ -1,4 +1,5 @@
 /** Tests which log entries get a column, without a browser. */
+
 import { mock } from "node:test";
 import { expect, test } from "@playwright/test";
 import {
@@ -9,6 +10,7 @@ import {
   type Pane,
 } from "../../src/picture/paint/logs/window.js";
 import { FOLLOWING } from "../../src/picture/paint/look.js";
+import { EVERY_CASE } from "../wide.js";
 
 const CALM: Heads = {
   last: 100,
@@ -79,11 +81,13 @@ test("the end of a log that is far behind is in sight", () => {
   expect(shows(heads, 12, 19_200)).toBe(true);
 });
 
-test("panes never overlap, have a fold between them, and fill the columns", () => {
+test("panes never overlap, have a fold between them, and fill the columns", {
+  tag: "@wide",
+}, () => {
   // Collect the faults for one `expect`, which takes a thousand times as long as each check here.
   const faults: string[] = [];
-  for (let last = 1; last < 200; last += 7) {
-    for (let first = 1; first < last; first += 11) {
+  for (let last = 1; last < 200; last += EVERY_CASE ? 1 : 7) {
+    for (let first = 1; first < last; first += EVERY_CASE ? 1 : 11) {
       for (const columns of [8, 12, 20]) {
         const heads = {
           ...CALM,

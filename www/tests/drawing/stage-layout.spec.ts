@@ -1,8 +1,10 @@
 /** The stage's plan, without a browser: for every cluster and many sizes nothing overlaps. */
+
 import { expect, test } from "@playwright/test";
 import { LESSON_STYLE } from "../../src/features/guide/stage/style.js";
 import { boxAround, type Disc, gapBetween, NAMED_INSIDE } from "../../src/picture/paint/layout.js";
 import { heightFor, planStage } from "../../src/picture/paint/layouts/plan.js";
+import { EVERY_SIZE } from "../wide.js";
 
 const ALL = { ring: true, logs: true, stores: true };
 
@@ -89,11 +91,12 @@ test("on a phone each replica of a small cluster has its name in it", () => {
   }
 });
 
-test("from its least height on, a stage has its logs and its stores", () => {
+test("from its least height on, a stage has its logs and its stores", { tag: "@wide" }, () => {
+  const stride = EVERY_SIZE ? 1 : 23;
   const lacking: string[] = [];
   for (const width of [304, 344, 599, 600, 784, 1216]) {
     for (const count of [1, 3, 5, 7, 9, 10, 51]) {
-      for (let height = heightFor(width, count, ALL); height < 900; height += 23) {
+      for (let height = heightFor(width, count, ALL); height < 900; height += stride) {
         const { logs, hasStoresInDiscs, storeBoxes, stores } = planStage(
           { width, height },
           count,

@@ -22,7 +22,7 @@ export async function anyHost({ seed, steps }) {
     counts[name] = (counts[name] ?? 0) + 1;
   };
   // Marsaglia's xorshift, with 32 bits: the same in every engine.
-  let state = seed * 2_654_435_769 + 1;
+  let state = Math.imul(seed, 2_654_435_769) + 1;
   const random = (/** @type {number} */ below) => {
     state ^= state << 13;
     state ^= state >>> 17;

@@ -2,10 +2,11 @@
  * Tests hosts that use several clusters in arbitrary ways: a failure of one cluster does not affect
  * the others, and a caller learns why its request has no answer.
  */
-import { env } from "node:process";
+
 import type { Page } from "@playwright/test";
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { call, expect, openPage, ready, speedUp, test, view } from "../cluster.js";
+import { HOST_SEEDS, seeds } from "../wide.js";
 import { anyHost } from "./any-host.mjs";
 
 declare global {
@@ -51,8 +52,10 @@ async function openTwo(page: Page): Promise<() => Promise<void>> {
   };
 }
 
-for (let seed = 1; seed <= Number(env.RAFTARIUM_HOST_SEEDS ?? 1); seed += 1) {
-  test(`any sequence of calls leaves the other clusters alone, seed ${seed}`, async ({ page }) => {
+for (const seed of seeds(HOST_SEEDS, 1)) {
+  test(`any sequence of calls leaves the other clusters alone, seed ${seed}`, {
+    tag: "@wide",
+  }, async ({ page }) => {
     await openPage(page, "?scenario=first-election");
     const told = await page.evaluate(anyHost, { seed, steps: 300 });
     expect(told.faults).toEqual([]);

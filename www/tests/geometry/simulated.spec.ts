@@ -1,5 +1,5 @@
 /** The pictures of real runs, for each size of cluster, each arrangement and each size of stage. */
-import { env } from "node:process";
+
 import { test } from "@playwright/test";
 import type { Simulation } from "../../pkg/raftarium.js";
 import { currentLanguage, ENGLISH } from "../../src/base/text/language.js";
@@ -7,6 +7,7 @@ import { DetailCache } from "../../src/model/core/world/detail-cache.js";
 import { entryReader, sceneOf } from "../../src/model/describe/simulated.js";
 import type { StageParts } from "../../src/picture/paint/look.js";
 import type { Regions } from "../../src/picture/scene/scene.js";
+import { EVERY_SIZE } from "../wide.js";
 import { illegible } from "./legibility.js";
 import { MOMENTS, OVERLONG } from "./moments.js";
 import { ARRANGEMENTS, expectNoFaults, inBothLanguages, inEverySize, STAGES } from "./pictures.js";
@@ -24,9 +25,10 @@ const OF_A_CROWD = { ring: ARRANGEMENTS.ring, "logs alone": ARRANGEMENTS["logs a
 for (const [turn, [moment, reach]] of Object.entries(MOMENTS).entries()) {
   test(
     `${moment}: every text is legible, and the picture equals the state`,
+    { tag: "@wide" },
     inBothLanguages(() => {
       // Chinese takes the sizes of cluster in turns.
-      const hasAll = env.RAFTARIUM_EVERY_SIZE || currentLanguage() === ENGLISH;
+      const hasAll = EVERY_SIZE || currentLanguage() === ENGLISH;
       for (const count of [3, 5, 7, 51].filter((_, at) => hasAll || at === turn % 4)) {
         const world = reach(count);
         const state = stateOf(world);
@@ -45,7 +47,7 @@ for (const [turn, [moment, reach]] of Object.entries(MOMENTS).entries()) {
 
 function picturesOf(world: Simulation, name: string, parts: StageParts, turn: number) {
   const stride = name === "ring" ? 1 : parts.layout ? STRIDE.layout : STRIDE.subset;
-  const stages = STAGES.filter((_, at) => env.RAFTARIUM_EVERY_SIZE || (at + turn) % stride === 0);
+  const stages = STAGES.filter((_, at) => EVERY_SIZE || (at + turn) % stride === 0);
   const details = new DetailCache((look) => look(world));
   const view = world.view();
   const frame = { view, messages: world.messages(), nowUs: world.nowUs, recent: [] };

@@ -14,6 +14,12 @@ import { expect } from "../cluster.js";
 import { type Laboratory, test } from "../laboratory/model.js";
 import { inLanguage, PSEUDO, strayEnglish } from "../languages.js";
 import { textIn } from "../rendered.js";
+import { EVERY_CASE } from "../wide.js";
+
+/** The most replicas, messages and events of a scenario whose texts are read. */
+const MOST = EVERY_CASE
+  ? { replicas: Infinity, messages: Infinity, events: Infinity }
+  : { replicas: 3, messages: 2, events: 100 };
 
 /** Returns the menus of some subjects, and the answer to each question about them. */
 function subjectTexts(lab: Laboratory): unknown[] {
@@ -22,8 +28,10 @@ function subjectTexts(lab: Laboratory): unknown[] {
     undefined,
     { kind: "client", id: 1 },
     { kind: "link", from: 1, to: 2 },
-    ...lab.view.replicas.slice(0, 3).map(({ id }) => ({ kind: "replica", id }) as const),
-    ...readMessages(lab.simulation.messages(), 2).map(
+    ...lab.view.replicas
+      .slice(0, MOST.replicas)
+      .map(({ id }) => ({ kind: "replica", id }) as const),
+    ...readMessages(lab.simulation.messages(), MOST.messages).map(
       ({ id }) => ({ kind: "message", id }) as const,
     ),
   ];
@@ -46,34 +54,36 @@ function happenings(lab: Laboratory): unknown[] {
   const { now_us, events } = lab.view;
   const trace = Trace.upTo(run, 0, now_us, events);
   trace?.advance(run, now_us);
-  return Array.from({ length: Math.min(100, trace?.count ?? 0) }, (_, back) => {
+  return Array.from({ length: Math.min(MOST.events, trace?.count ?? 0) }, (_, back) => {
     const happening = trace?.detail(run, trace.count - 1 - back);
     return happening && happeningText(happening);
   });
 }
 
-test("the narration, the journal, the menus and “Why?” of every scenario can be translated", ({
-  lab,
-}) =>
-  inLanguage(PSEUDO, () => {
-    const texts = lab.controller.state.shipped.flatMap(({ name }) => {
-      lab.open(name);
-      const { actions } = lab.controller.session.world().scenario;
-      lab.goTo(Math.min(3e6, (actions.at(-1)?.at_us ?? 0) + 400_000));
-      return [
-        lab.journal,
-        ...[RaftNarrationPanel, RaftSituation].map((part) => textIn(lab.render(part))),
-        textIn(lab.render(RaftFlaw, { explains: true })),
-        ...subjectTexts(lab),
-        ...happenings(lab),
-      ];
-    });
-    expect(new Set(texts).size).toBeGreaterThan(2000);
-    // A flaw's name is what an address or a file calls it, and a value of the store is data.
-    const flaws = lab.controller.state.shipped.flatMap(({ flaw }) => flaw ?? []);
-    const data = new RegExp([...flaws, "x = [a-z]+"].join("|"), "g");
-    expect(strayEnglish(texts.join("\n").replaceAll(data, ""))).toEqual([]);
-  }));
+test(
+  "the narration, the journal, the menus and “Why?” of every scenario can be translated",
+  { tag: "@wide" },
+  ({ lab }) =>
+    inLanguage(PSEUDO, () => {
+      const texts = lab.controller.state.shipped.flatMap(({ name }) => {
+        lab.open(name);
+        const { actions } = lab.controller.session.world().scenario;
+        lab.goTo(Math.min(3e6, (actions.at(-1)?.at_us ?? 0) + 400_000));
+        return [
+          lab.journal,
+          ...[RaftNarrationPanel, RaftSituation].map((part) => textIn(lab.render(part))),
+          textIn(lab.render(RaftFlaw, { explains: true })),
+          ...subjectTexts(lab),
+          ...happenings(lab),
+        ];
+      });
+      expect(new Set(texts).size).toBeGreaterThan(2000);
+      // A flaw's name is what an address or a file calls it, and a value of the store is data.
+      const flaws = lab.controller.state.shipped.flatMap(({ flaw }) => flaw ?? []);
+      const data = new RegExp([...flaws, "x = [a-z]+"].join("|"), "g");
+      expect(strayEnglish(texts.join("\n").replaceAll(data, ""))).toEqual([]);
+    }),
+);
 
 test("links, files, digests and events are the same in every language", async ({ lab }) => {
   const { controller } = lab;

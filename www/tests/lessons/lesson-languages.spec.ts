@@ -1,5 +1,5 @@
 /** The lessons in other languages than English. These tests run in Node. */
-import { env } from "node:process";
+
 import { expect, test } from "@playwright/test";
 import { pseudoLanguage } from "../../packaging/languages/catalogue.mjs";
 import { ENGLISH, Language, withLanguage } from "../../src/base/text/language.js";
@@ -23,6 +23,7 @@ import { Spotlight } from "../../src/picture/scene/spotlight.js";
 import { draw, expectNoFaults } from "../geometry/pictures.js";
 import { CHINESE, inLanguage, strayEnglish } from "../languages.js";
 import { textIn, textsIn } from "../rendered.js";
+import { EVERY_SIZE } from "../wide.js";
 import { type Learner, put, withLearner } from "./learner.js";
 import { CHAPTERS } from "./lesson-files.js";
 import { illegibleIn } from "./lesson-sketch.js";
@@ -135,14 +136,15 @@ function textsOf({ controller, guide, state, column }: Learner): string[] {
   ].map(textIn);
 }
 
-test("no step, ending or page of the lessons has stray English", () =>
+test("no step, ending or page of the lessons has stray English", { tag: "@wide" }, () =>
   inLanguage(
     PSEUDO,
     withLearner((learner) => {
       const { school } = learner.guide;
+      const stages = EVERY_SIZE ? STAGES : STAGES.slice(1);
       const texts: string[] = [];
       for (const name of everyStep(learner)) {
-        const drawn = picturesOf(learner, name, STAGES.slice(1)).flatMap(({ texts }) => texts);
+        const drawn = picturesOf(learner, name, stages).flatMap(({ texts }) => texts);
         texts.push(...textsOf(learner), ...drawn.map(({ mark }) => mark.whole ?? mark.text));
       }
       const pages = [overview(school, ""), examPage(school, "")];
@@ -156,9 +158,10 @@ test("no step, ending or page of the lessons has stray English", () =>
       expect(texts.length).toBeGreaterThan(5000);
       expect(strayEnglish(texts.join("\n"))).toEqual([]);
     }),
-  ));
+  ),
+);
 
-test("the pictures of the steps are legible in Chinese", () =>
+test("the pictures of the steps are legible in Chinese", { tag: "@wide" }, () =>
   inLanguage(
     CHINESE,
     withLearner((learner) => {
@@ -166,11 +169,12 @@ test("the pictures of the steps are legible in Chinese", () =>
       for (const name of everyStep(learner)) {
         // To save time, every third step is drawn for a phone, unless `RAFTARIUM_EVERY_SIZE` is set.
         turn += 1;
-        const stages = env.RAFTARIUM_EVERY_SIZE ? STAGES : STAGES.slice(0, Number(turn % 3 === 0));
+        const stages = EVERY_SIZE ? STAGES : STAGES.slice(0, Number(turn % 3 === 0));
         expectNoFaults(picturesOf(learner, name, stages), illegibleIn);
       }
     }),
-  ));
+  ),
+);
 
 test("progress, codes, recordings and the subjects of pictures are the same in every language", async () => {
   const results: unknown[] = [];

@@ -12,17 +12,18 @@ import { regionHeadings } from "../../src/picture/paint/world/regions.js";
 import { call, expect, laidOut, openPage, test } from "../cluster.js";
 import { common } from "../geometry/ink.js";
 import { untraceable } from "../geometry/routes.js";
+import { EVERY_SIZE } from "../wide.js";
 import { openScreen, press } from "./lesson-screens.js";
 import { illegibleIn, sketchOf } from "./lesson-sketch.js";
 
 const COURSE = new URL("../../../src/lesson/course/", import.meta.url);
 /** A small phone has the least room, and shows every lesson. The other screens each show every third. */
 const SCREENS = [
-  { viewport: { width: 1280, height: 800 }, tag: ["@all"], turns: [0] },
-  { viewport: { width: 390, height: 844 }, tag: ["@all"], turns: [2] },
+  { viewport: { width: 1280, height: 800 }, tag: ["@all", "@wide"], turns: [0] },
+  { viewport: { width: 390, height: 844 }, tag: ["@all", "@wide"], turns: [2] },
   { viewport: { width: 360, height: 740 }, tag: [], turns: [0, 1, 2] },
 ];
-const HAS_EVERY_SIZE = Boolean(env.RAFTARIUM_EVERY_SIZE || env.RAFTARIUM_PICTURES);
+const HAS_EVERY_SIZE = EVERY_SIZE || Boolean(env.RAFTARIUM_PICTURES);
 
 test.use({ everyFrame: true, reducedMotion: "reduce" });
 

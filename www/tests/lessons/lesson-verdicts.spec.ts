@@ -1,5 +1,5 @@
 /** Every try gets a verdict about its goal, and a task is called lost only if it is. */
-import { env } from "node:process";
+
 import { expect, test } from "@playwright/test";
 import words from "../../../src/text/en/guide.json" with { type: "json" };
 import type { Action } from "../../pkg/raftarium.js";
@@ -8,6 +8,7 @@ import { EXAM } from "../../src/features/guide/course/course.js";
 import { isSameMove } from "../../src/features/guide/fairness.js";
 import { applies } from "../../src/features/guide/standing.js";
 import { goOn, inCopy } from "../../src/model/core/world/copies.js";
+import { EVERY_CASE, FIRST_SEED } from "../wide.js";
 import { type Learner, put, withLearner } from "./learner.js";
 import { CHAPTERS, type CourseTask, TASKS } from "./lesson-files.js";
 
@@ -16,10 +17,15 @@ const WITH_MOVES = TASKS.filter(
 );
 const WAITS_US = [0, 0, 5000, 18_000, 35_000, 150_000, 150_000, 1_000_000];
 const WALKS_PER_ROUND = 10;
-/** Each task gets the first round of random walks, and further rounds while one of its dead ends is unreached. */
-const ROUNDS = Array.from({ length: 8 }, (_, round) =>
-  WITH_MOVES.map((task) => ({ ...task, firstSeed: round * WALKS_PER_ROUND })),
-).flat();
+/**
+ * Each task gets the first round of random walks, and further rounds while one of its dead ends is unreached. New
+ * seeds may miss a rare dead end, so the usual seeds follow them.
+ */
+const ROUNDS = [...new Set([FIRST_SEED ?? 0, 0])].flatMap((start) =>
+  Array.from({ length: 8 }, (_, round) =>
+    WITH_MOVES.map((task) => ({ ...task, round, firstSeed: start + round * WALKS_PER_ROUND })),
+  ).flat(),
+);
 
 const timeOut = (replica: number) => ({ time_out: { replica } });
 const isolate = (replica: number) => ({ isolate: { replica } });
@@ -228,17 +234,17 @@ test(
 );
 
 test(
-  "every dead end can be reached, and no run wins after one @all",
+  "every dead end can be reached, and no run wins after one @all @wide",
   withLearner((learner) => {
     const unreached = new Set<object>(CHAPTERS.flatMap(({ dead_ends = [] }) => dead_ends));
     const finished = new Set<string>();
-    for (const { address, task, firstSeed } of ROUNDS) {
+    for (const { address, task, round, firstSeed } of ROUNDS) {
       if (finished.has(address)) {
         continue;
       }
       learner.open(address);
       const deadEnds = learner.guide.school.deadEndsAt(learner.state);
-      if (firstSeed > 0 && !env.RAFTARIUM_EVERY_CASE && !deadEnds.some((it) => unreached.has(it))) {
+      if (round > 0 && !EVERY_CASE && !deadEnds.some((it) => unreached.has(it))) {
         finished.add(address);
         continue;
       }
@@ -283,7 +289,9 @@ test(
               unreached.delete(deadEnd);
             } else if (lostAt !== undefined) {
               const moves = JSON.stringify(world.recording().interventions);
-              expect(won, `${address}: ${deadEnd.say} ${moves}`).toBeLessThanOrEqual(lostAt);
+              expect(won, `${address}, seed ${seed}: ${deadEnd.say} ${moves}`).toBeLessThanOrEqual(
+                lostAt,
+              );
             }
           }
         });

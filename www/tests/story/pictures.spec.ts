@@ -1,4 +1,5 @@
 /** The pictures and options of stories, without a browser. */
+
 import { readdirSync } from "node:fs";
 import { expect, test } from "@playwright/test";
 import { performStory, takeOverStory } from "../../pkg/raftarium.js";
@@ -10,6 +11,7 @@ import { screenOf, svgFileOf } from "../../src/features/authoring/story/pictures
 import { changedRules } from "../../src/features/authoring/story/take-over.js";
 import { THEME } from "../geometry/pictures.js";
 import { CHINESE, inLanguage, PSEUDO, strayEnglish } from "../languages.js";
+import { seeds } from "../wide.js";
 import { illegibleIn, textsIn } from "./lettering.js";
 import { example, FAULTS, LONG_NAMES, perform, randomStory } from "./stories.js";
 
@@ -20,27 +22,36 @@ function screen(text: string, width = 760) {
 
 const lettersIn = (markup = "") => textsIn(markup).map(({ text }) => text);
 
-test("no text of a random story overlaps or is clipped, on screen or in a file", async () => {
+async function expectLegible(text: string): Promise<void> {
+  for (const language of [ENGLISH, CHINESE]) {
+    await inLanguage(language, () => {
+      for (const width of [360, 760]) {
+        const { steps, legend } = screen(text, width);
+        const all = [
+          ...steps.map(({ picture }) => picture),
+          legend,
+          svgFileOf(text, false, { width }),
+        ];
+        expect(all.flatMap(illegibleIn), `${language.code}, ${width} px\n${text}`).toEqual([]);
+      }
+    });
+  }
+}
+
+test("no text of a story overlaps or is clipped, on screen or in a file", async () => {
   const crowded =
     '<svg viewBox="0 0 30 20" font-size="11"><text y="12">ab</text><text x="9" y="12">WWW</text></svg>';
   expect(illegibleIn(crowded)).toEqual(["WWW is clipped", "WWW covers ab"]);
-  const random = Array.from({ length: 4 }, (_, seed) => randomStory(seed + 1));
-  for (const text of [FAULTS, LONG_NAMES, example("forgotten-vote"), ...random]) {
-    for (const language of [ENGLISH, CHINESE]) {
-      await inLanguage(language, () => {
-        for (const width of [360, 760]) {
-          const { steps, legend } = screen(text, width);
-          const all = [
-            ...steps.map(({ picture }) => picture),
-            legend,
-            svgFileOf(text, false, { width }),
-          ];
-          expect(all.flatMap(illegibleIn), `${language.code}, ${width} px\n${text}`).toEqual([]);
-        }
-      });
-    }
+  for (const text of [FAULTS, LONG_NAMES, example("forgotten-vote")]) {
+    await expectLegible(text);
   }
 });
+
+for (const seed of seeds(4, 1)) {
+  test(`no text of a random story overlaps or is clipped, seed ${seed}`, { tag: "@wide" }, () =>
+    expectLegible(randomStory(seed)),
+  );
+}
 
 test("a finished step keeps its RPCs and its refusal, and an election has no empty logs", () => {
   const { steps } = screen(

@@ -41,7 +41,7 @@ export function perform(text: string) {
 
 /** Returns a story of random lines, without those that cannot happen. */
 export function randomStory(seed: number): string {
-  let state = seed * 7919;
+  let state = (seed * 7919) % 0x7fff_ffff;
   const pick = <T>(items: readonly T[]) => {
     state = (state * 48_271) % 0x7fff_ffff;
     return items[state % items.length] as T;

@@ -1,9 +1,9 @@
 /** The question that each scenario's narration raises: the clicks that the manual names lead to its answer. */
 import { readFileSync } from "node:fs";
-import { env } from "node:process";
 import type { Locator, Page } from "@playwright/test";
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { expect, laidOut, openPage, test } from "../cluster.js";
+import { EVERY_CASE } from "../wide.js";
 
 interface Raised {
   readonly scenario: string;
@@ -84,11 +84,13 @@ async function expectAnswers(page: Page, some: readonly Raised[]): Promise<void>
 test("each kind of click that the manual names answers its question", ({ page }) =>
   expectAnswers(page, SAMPLE));
 
-test("the manual's clicks answer other questions too", { tag: "@all" }, async ({ page }) => {
+test("the manual's clicks answer other questions too", { tag: ["@all", "@wide"] }, async ({
+  page,
+}) => {
   test.slow();
   const others = QUESTIONS.filter((raised) => !SAMPLE.includes(raised));
   await expectAnswers(
     page,
-    others.filter((_, at) => env.RAFTARIUM_EVERY_CASE || at % 6 === 0),
+    others.filter((_, at) => EVERY_CASE || at % 6 === 0),
   );
 });
