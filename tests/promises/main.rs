@@ -11,6 +11,8 @@ mod example;
 #[path = "rust/more_pins.rs"]
 mod more_pins;
 mod node;
+#[cfg(feature = "cli")]
+mod notes;
 #[path = "rust/notices.rs"]
 mod notices;
 #[rustfmt::skip]
@@ -28,6 +30,8 @@ mod sheet;
 mod stages;
 #[cfg(feature = "cli")]
 mod stories;
+#[cfg(feature = "cli")]
+mod summaries;
 #[cfg(feature = "cli")]
 mod tables;
 #[path = "rust/worlds.rs"]

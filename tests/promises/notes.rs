@@ -1,0 +1,71 @@
+//! A copy that `notes . --out published` of commit 52f66c84 made, and the options that its blocks could have.
+
+use std::fs;
+use std::path::Path;
+
+use crate::program::{files_in, raftarium_in, stderr};
+
+const LECTURE: &str = concat!(
+    env!("CARGO_MANIFEST_DIR"),
+    "/tests/promises/saved/0.6.0/lecture"
+);
+const STORY: &str = include_str!("saved/stories/questions.txt");
+
+fn publish(folder: &Path) {
+    let output = raftarium_in(folder, &["notes", ".", "--out", "published"]);
+    assert!(output.status.success(), "{}", stderr(&output));
+}
+
+/// Returns the picture of a block with these options.
+fn picture(options: &str) -> String {
+    let folder = tempfile::tempdir().expect("a folder can be made");
+    let page = format!("```raft-story\n# {options}\n{STORY}```\n");
+    fs::write(folder.path().join("page.md"), page).unwrap();
+    publish(folder.path());
+    fs::read_to_string(folder.path().join("published/raft-page.md-1.svg")).unwrap()
+}
+
+#[test]
+fn an_earlier_copy_is_recognised_and_each_of_its_files_is_updated() {
+    let folder = tempfile::tempdir().expect("a folder can be made");
+    let copy = folder.path().join("published");
+    fs::create_dir(&copy).unwrap();
+    for file in fs::read_dir(format!("{LECTURE}/published")).unwrap() {
+        let file = file.unwrap();
+        fs::copy(file.path(), copy.join(file.file_name())).unwrap();
+    }
+    let before = files_in(&copy);
+
+    // The replica's name is in both pictures, and in the page's alternative text.
+    let lecture = fs::read_to_string(format!("{LECTURE}/lecture.md")).unwrap();
+    fs::write(folder.path().join("lecture.md"), lecture.replace('B', "Z")).unwrap();
+    publish(folder.path());
+
+    for (path, bytes) in before.iter().filter(|(path, _)| **path != copy) {
+        assert!(fs::read(path).unwrap() != *bytes, "{}", path.display());
+    }
+    assert!(!copy.join("published").exists(), "the copy is no source");
+}
+
+#[test]
+fn each_option_of_a_block_changes_its_picture() {
+    for (one, other) in [
+        ("answers", ""),
+        ("answers range=2", "answers"),
+        ("answers, range=2-3", "answers, range=2"),
+        ("view=logs", "view=lifelines"),
+        ("theme=dark", "theme=light"),
+        ("lang=zh-Hans", "lang=en"),
+        ("width=384", ""),
+    ] {
+        assert!(picture(one) != picture(other), "{one}");
+    }
+}
+
+#[test]
+fn a_width_may_have_any_of_its_units() {
+    let in_pixels = picture("width=384");
+    for width in ["384px", "288pt", "101.6mm", "10.16cm", "4in", "\"384\""] {
+        assert!(picture(&format!("width={width}")) == in_pixels, "{width}");
+    }
+}
