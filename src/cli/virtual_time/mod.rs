@@ -11,6 +11,7 @@
 mod copies;
 mod edits;
 mod report;
+mod self_check;
 mod source;
 mod toolchain;
 mod variables;
@@ -20,7 +21,7 @@ use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::Duration;
-use std::{env, fs, io};
+use std::{env, io};
 
 use indicatif::ProgressBar;
 use tempfile::TempDir;
@@ -28,9 +29,6 @@ use tempfile::TempDir;
 pub(super) use copies::Copies;
 pub(super) use report::{Distortion, Event, Report, Stop};
 pub(super) use toolchain::{Toolchain, go, output_of};
-
-/// The real time after which the self-check counts as blocked. It needs a few milliseconds.
-const CHECK_TIMEOUT: Duration = Duration::from_mins(2);
 
 /// The processor time that a program may use, unless the user allows more.
 pub(super) const PROCESSOR_SECONDS: u64 = 60;
@@ -165,7 +163,7 @@ impl Overlay {
                 .map(|(path, text)| (path, Some(text)))
                 .collect(),
         };
-        overlay.check()?;
+        self_check::ensure_passed(&overlay)?;
         Ok(overlay)
     }
 
@@ -189,8 +187,9 @@ impl Overlay {
 
     /// Adds the flags of virtual time to `go build` or `go test -c`, and writes the copies with which it must compile.
     pub(super) fn prepare(&self, go: &mut Command) -> io::Result<Copies> {
-        // Tracebacks need no debug information, and linking it takes time.
-        self.choose_files(go).arg("-ldflags=-w");
+        // Tracebacks need no debug information, and compiling and linking it takes time.
+        self.choose_files(go)
+            .args(["-gcflags=all=-dwarf=false", "-ldflags=-w"]);
         Copies::write(self.folder(), &self.files)
     }
 
@@ -200,38 +199,6 @@ impl Overlay {
             go.arg("-race").envs(variables.clone());
         }
         go.arg(format!("-tags={}", self.tags.join(",")))
-    }
-
-    fn check(&self) -> Result<(), Unavailable> {
-        let folder = self.folder().join("check");
-        fs::create_dir(&folder)?;
-        fs::write(folder.join("go.mod"), include_str!("check/go.mod"))?;
-        fs::write(folder.join("main.go"), include_str!("check/main.go"))?;
-        let mut command = go(&folder);
-        let copies = self.prepare(command.arg("build"))?;
-        copies.compile(&mut command, ".").map_err(|errors| {
-            if self.toolchain.is_downloaded() {
-                Unavailable::Downloaded
-            } else {
-                Unavailable::build(&errors)
-            }
-        })?;
-        let program = Program {
-            path: folder.join("check"),
-            libraries: Vec::new(),
-        };
-        let first = results(&program, 1, &[])?;
-        if first != results(&program, 1, &[])? {
-            return Err(Unavailable::Check("does not repeat"));
-        }
-        if first != results(&program, 1, &["print"])? {
-            return Err(Unavailable::Check("behaves differently when it prints"));
-        }
-        let second = results(&program, 2, &[])?;
-        if first.iter().zip(&second).any(|(one, other)| one == other) {
-            return Err(Unavailable::Check("ignores its seed"));
-        }
-        Ok(())
     }
 }
 
@@ -289,24 +256,4 @@ pub(super) fn building() -> ProgressBar {
 /// Returns a folder that is removed when it is dropped.
 pub(super) fn temporary_folder() -> io::Result<TempDir> {
     TempDir::with_prefix("raftarium-go-")
-}
-
-/// Runs the self-check's program, and returns its results and its fingerprint.
-fn results(program: &Program, seed: u64, arguments: &[&str]) -> Result<Vec<Vec<u8>>, Unavailable> {
-    let mut command = program.command(seed, Machine::with_timeout(3_600));
-    command.args(arguments);
-    let mut results = Vec::new();
-    let (report, status) = Report::of(
-        command,
-        CHECK_TIMEOUT,
-        || false,
-        |line, _| {
-            results.extend(line.strip_prefix(b"result").map(<[u8]>::to_vec));
-            Ok(())
-        },
-    )?;
-    let fingerprint = report.fingerprint.filter(|_| status.success());
-    let fingerprint = fingerprint.ok_or(Unavailable::Check("does not run to its end"))?;
-    results.push(fingerprint.to_le_bytes().into());
-    Ok(results)
 }

@@ -1,5 +1,7 @@
 //! Runs the `go` on the `PATH`, without the network.
 
+use std::collections::BTreeMap;
+use std::env;
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -12,7 +14,7 @@ use super::Unavailable;
 const LINES_MAX: usize = 30;
 
 /// The values of `go env`.
-#[derive(Deserialize)]
+#[derive(Deserialize, Hash)]
 pub(in crate::cli) struct Toolchain {
     #[serde(rename = "GOVERSION")]
     pub(in crate::cli) version: String,
@@ -29,6 +31,11 @@ pub(in crate::cli) struct Toolchain {
     pub(in crate::cli) saved_flags: String,
     #[serde(rename = "CC", default)]
     c_compiler: String,
+    #[serde(rename = "GOTOOLDIR", default)]
+    tool_folder: PathBuf,
+    /// The other values, which change the code that Go generates.
+    #[serde(flatten)]
+    code_settings: BTreeMap<String, String>,
 }
 
 impl Toolchain {
@@ -44,6 +51,11 @@ impl Toolchain {
             "GOARCH",
             "GOFLAGS",
             "CC",
+            "GOTOOLDIR",
+            "GOEXPERIMENT",
+            "GOAMD64",
+            "GOARM64",
+            "GOFIPS140",
         ]);
         let output = command.output().map_err(|error| match error.kind() {
             ErrorKind::NotFound => Unavailable::NoGo,
@@ -52,6 +64,15 @@ impl Toolchain {
         serde_json::from_slice(&output.stdout).map_err(|_| {
             Unavailable::BrokenGo(String::from_utf8_lossy(&output.stderr).trim().into())
         })
+    }
+
+    /// Returns the paths of the programs that a build runs. The `go` on the `PATH` may be a script that starts another.
+    pub(super) fn programs(&self) -> Option<Vec<PathBuf>> {
+        let go = env::split_paths(&env::var_os("PATH")?)
+            .map(|folder| folder.join("go"))
+            .find(|go| go.is_file())?;
+        let tools = ["asm", "compile", "link"].map(|name| self.tool_folder.join(name));
+        Some(tools.into_iter().chain([go]).collect())
     }
 
     /// True if another Go has downloaded this one into the module cache, for which recent versions refuse overlays.

@@ -5,6 +5,7 @@ mod daemons;
 mod limits;
 mod races;
 mod recording;
+mod self_check;
 
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
