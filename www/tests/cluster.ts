@@ -5,6 +5,7 @@
 import { expect, type JSHandle, type Locator, type Page } from "@playwright/test";
 import type { ReplicaView, View } from "../pkg/raftarium.js";
 import type { RaftCluster } from "../src/app/element/raft-cluster.js";
+import { visit } from "./fixture/shared-tab.js";
 
 export { test } from "./fixture/test.js";
 export { expect };
@@ -13,10 +14,21 @@ export { expect };
 export type Cluster = Locator | JSHandle<RaftCluster>;
 
 /** Runs `body` with the element, inside the page. */
-export function call<T>(
+export async function call<T>(
   cluster: Cluster,
   body: (element: RaftCluster) => T | Promise<T>,
 ): Promise<T> {
+  if ("evaluateAll" in cluster) {
+    // This costs less than half as much as `evaluate`, which creates a handle. But it does not wait for the element.
+    const ifUnique = new Function(
+      "all",
+      `return all.length === 1 && Promise.all(all.map(${body}))`,
+    );
+    const results = await cluster.evaluateAll(ifUnique as () => Promise<[T]> | false);
+    if (results) {
+      return results[0];
+    }
+  }
   return (cluster as JSHandle<RaftCluster>).evaluate(body);
 }
 
@@ -25,7 +37,7 @@ export function call<T>(
  * the laboratory.
  */
 export async function openAsVisitor(page: Page, query = "#laboratory"): Promise<Locator> {
-  await page.goto(`./${query}`);
+  await visit(page, query);
   const cluster = page.locator("raft-cluster");
   await ready(cluster);
   return cluster;

@@ -28,7 +28,7 @@ async function faults(page: Page, ...part: string[]): Promise<string[]> {
   });
 }
 
-test("axe finds a fault that is planted in a shadow tree", async ({ page }) => {
+test("axe finds a fault that is planted in a shadow tree", async ({ sharedPage: page }) => {
   const cluster = await openElected(page);
   await cluster.getByRole("button", { name: "Put", exact: true }).evaluate((button) => {
     button.after(document.createElement("button"));
@@ -73,7 +73,7 @@ for (const colorScheme of ["light", "dark"] as const) {
 for (const colorScheme of ["light", "dark"] as const) {
   test(`axe finds no violations in what is opened beside that, ${colorScheme}`, {
     tag: colorScheme === "dark" ? "@all" : [],
-  }, async ({ page }) => {
+  }, async ({ sharedPage: page }) => {
     await page.emulateMedia({ colorScheme });
     // The scenario's narration was written for another seed, and the panel says so.
     const cluster = await openPage(page, "?scenario=leader-crash&seed=1");
@@ -133,7 +133,7 @@ for (const colorScheme of ["light", "dark"] as const) {
   });
 }
 
-test("no sideways scrolling from 360 to 2560 pixels", async ({ page }) => {
+test("no sideways scrolling from 360 to 2560 pixels", async ({ sharedPage: page }) => {
   await page.setViewportSize({ width: 360, height: 800 });
   const cluster = await openPage(page, "?scenario=leader-crash");
   await goTo(cluster, 500_000);

@@ -139,7 +139,7 @@ test("steps through links and messages", async ({ page }) => {
   await expect.poll(focused).toMatch(/ from .* to /);
 });
 
-test("the events that matter are announced, not all of them", async ({ page }) => {
+test("the events that matter are announced, not all of them", async ({ sharedPage: page }) => {
   const cluster = await openPage(page, "?scenario=leader-crash");
   await goTo(cluster, 0);
   const announced = cluster.locator("raft-event-list [role=status]");

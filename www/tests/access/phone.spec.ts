@@ -4,7 +4,7 @@ import { call, expect, goTo, openPage, replica, speedUp, test } from "../cluster
 import { boxOf, overlap, textsOf } from "../looks.js";
 import { showTab } from "../menus.mjs";
 
-test("with a tree of branches the client's form stays in sight", async ({ page }) => {
+test("with a tree of branches the client's form stays in sight", async ({ sharedPage: page }) => {
   const cluster = await openPage(page, "?scenario=leader-crash");
   for (const id of [1, 2, 3, 4]) {
     await goTo(cluster, 500_000 - id * 1000);

@@ -19,7 +19,7 @@ import { button, embed, SIZES } from "./embed.js";
 
 for (const size of ["window", "frame", "phone"] as const) {
   test(`a ${size} is mostly stage, does not scroll, and no event moves the stage`, async ({
-    page,
+    sharedPage: page,
   }) => {
     const cluster = await embed(page, size);
     const stage = await boxOf(cluster.locator("raft-stage"));
@@ -51,7 +51,7 @@ for (const size of ["window", "frame", "phone"] as const) {
 }
 
 test("in a text column the stage is most of the element, and a phone has one menu and large buttons", async ({
-  page,
+  sharedPage: page,
 }) => {
   await page.setViewportSize({ width: 716, height: 844 });
   const cluster = await host(page, "<raft-cluster paused></raft-cluster>");
@@ -67,7 +67,9 @@ test("in a text column the stage is most of the element, and a phone has one men
   }
 });
 
-test("the sentence counts down the yeses, and each step names its event", async ({ page }) => {
+test("the sentence counts down the yeses, and each step names its event", async ({
+  sharedPage: page,
+}) => {
   const cluster = await embed(page, "frame");
   const sentence = cluster.locator("raft-situation p");
   const status = cluster.locator("p.status");
@@ -92,7 +94,9 @@ test("the sentence counts down the yeses, and each step names its event", async 
   await expect(sentence).toContainText("one more yes");
 });
 
-test("the laboratory keeps the narration in sight beside a named step", async ({ page }) => {
+test("the laboratory keeps the narration in sight beside a named step", async ({
+  sharedPage: page,
+}) => {
   const cluster = await openAsVisitor(page);
   await goTo(cluster, 500_000);
   await button(cluster, "Step forward").click();
@@ -101,7 +105,7 @@ test("the laboratory keeps the narration in sight beside a named step", async ({
 });
 
 test("at the level steps, a step over the user's action names it, and the future is dashed", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await embed(page, "frame", 'level="steps"');
   const status = cluster.locator("p.status");
@@ -122,7 +126,7 @@ test("at the level steps, a step over the user's action names it, and the future
 });
 
 test("a new reader is invited to click, and hears of the result while the panel stays closed", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await embed(page, "frame");
   const invitation = cluster.getByText("Click a replica, then Crash.");
@@ -193,7 +197,7 @@ test("an old link opens its default tab only beside the stage, so a frame does n
   }
 });
 
-test("the level none shows no button and no event number", async ({ page }) => {
+test("the level none shows no button and no event number", async ({ sharedPage: page }) => {
   const cluster = await embed(page, "phone", 'level="none" scenario="minority-partition"');
   await runFor(cluster, 1_500_000);
   // The stage's items are invisible buttons, for keyboards and screen readers.
@@ -202,7 +206,7 @@ test("the level none shows no button and no event number", async ({ page }) => {
 });
 
 test("in a frame, an explanation leaves the logs in sight and folds the branches", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await embed(page, "frame");
   await goTo(cluster, 400_000);

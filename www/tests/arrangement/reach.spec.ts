@@ -99,7 +99,7 @@ for (const size of ["window", "frame", "phone"] as const) {
 }
 
 test("long lists have pages: a client's 51 replicas, and the results of a search", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await embed(page, "phone", 'scenario="big-cluster"');
   const list = await openMenu(cluster, "Scenario:");
@@ -120,7 +120,7 @@ test("long lists have pages: a client's 51 replicas, and the results of a search
   await expect(cluster.getByRole("menuitem", { name: "to R37" })).toBeFocused();
 });
 
-test("on a phone, two presses show a branch's buttons", async ({ page }) => {
+test("on a phone, two presses show a branch's buttons", async ({ sharedPage: page }) => {
   const cluster = await embed(page, "phone");
   await expect(button(await openMenu(cluster, MORE), "Branches")).toHaveCount(0);
   await goTo(cluster, 285_000);
@@ -131,7 +131,7 @@ test("on a phone, two presses show a branch's buttons", async ({ page }) => {
 });
 
 test("the speed starts at a tenth, and its slider takes the arrow keys inside a menu", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await embed(page, "phone");
   expect(await call(cluster, ({ speed }) => speed)).toBe(0.1);

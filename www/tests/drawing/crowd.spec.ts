@@ -3,7 +3,7 @@ import { call, expect, goTo, leaderOf, openPage, test } from "../cluster.js";
 import { boxOf, textsOf } from "../looks.js";
 
 test("the logs of a crowd share rows, which stay as they are while requests come", async ({
-  page,
+  sharedPage: page,
 }) => {
   const busy = {
     replicas: 51,
@@ -46,7 +46,7 @@ test("the logs of a crowd share rows, which stay as they are while requests come
 });
 
 test("of a crowd's logs those that there was no room for are one press, or a turn of the wheel, away", async ({
-  page,
+  sharedPage: page,
 }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   const busy = {

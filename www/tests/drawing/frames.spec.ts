@@ -207,7 +207,9 @@ test("in a crowd replicas are plain discs, and the traces of messages are on a c
   await expect(between).toBeHidden();
 });
 
-test("logs that are drawn row by row look as if they were drawn whole", async ({ page }) => {
+test("logs that are drawn row by row look as if they were drawn whole", async ({
+  sharedPage: page,
+}) => {
   const scenario = { replicas: 5, seed: 1, workload: { clients: 8, operations_per_second: 200 } };
   const cluster = await openPage(page, `?scenario=${encodeURIComponent(JSON.stringify(scenario))}`);
   const picture = () =>

@@ -27,7 +27,7 @@ test("one slider moves both endings, which stack on a phone and can be saved", {
 });
 
 test("the laboratory draws the harm in every layout, and only once it has occurred", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await openPage(page, "?scenario=ignores-older-log");
   await goTo(cluster, 800_000);
@@ -56,7 +56,7 @@ test("the laboratory draws the harm in every layout, and only once it has occurr
 });
 
 test("the attribute `layout` arranges the stage, whose replicas keep their menus", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await openPage(page);
   await goTo(cluster, 500_000);
@@ -67,14 +67,16 @@ test("the attribute `layout` arranges the stage, whose replicas keep their menus
   expect((await boxOf(replica(cluster, 1))).x).toBe((await boxOf(replica(cluster, 5))).x);
 });
 
-test("a question keeps its message on the stage once it is answered", async ({ page }) => {
+test("a question keeps its message on the stage once it is answered", async ({
+  sharedPage: page,
+}) => {
   const cluster = await openScreen(page, "#learn.lesson-3.8.3");
   await press(cluster, "No");
   await expect(cluster.locator(".yes")).toBeVisible();
   expect((await textsOf(cluster, "front")).join(" ")).toContain("Do you have");
 });
 
-test("a phone shows the whole situation, above the stage", async ({ page }) => {
+test("a phone shows the whole situation, above the stage", async ({ sharedPage: page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   const cluster = await openPage(page);
   await goTo(cluster, 1000);

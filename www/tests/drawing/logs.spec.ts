@@ -77,7 +77,9 @@ function written(cluster: Locator): Promise<{ text: string; size: number }[]> {
 
 const pin = (cluster: Locator) => call(cluster, (element) => element.controller.state.logs.first);
 
-test("where the logs part is in sight all the time, and the repair too", async ({ page }) => {
+test("where the logs part is in sight all the time, and the repair too", async ({
+  sharedPage: page,
+}) => {
   const cluster = await openPage(page, "?scenario=diverging-log");
   await goTo(cluster, 1_250_000);
   for (const us of [1_690_000, 1_770_000, 2_100_000, 2_490_000, 2_560_000]) {
@@ -136,7 +138,7 @@ test("the logs are pulled, wheeled and moved by keys, stay there, and follow aga
   await expect.poll(() => placeOf(cluster, 1, 3)).toBeUndefined();
 });
 
-test("the map shows all of the log, and leads anywhere in it", async ({ page }) => {
+test("the map shows all of the log, and leads anywhere in it", async ({ sharedPage: page }) => {
   const cluster = await openPage(page, "?scenario=leader-crash");
   await goTo(cluster, 8_000_000);
   const map = await call(cluster, (element) => {
@@ -177,7 +179,7 @@ test("entries are made narrower and wider, and no text is too small", async ({ p
 });
 
 test("a cell says what its entry holds, in another branch too, as long as it is wide enough", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await openPage(page, "?scenario=first-election");
   const texts = async () => (await written(cluster)).map(({ text }) => text);
@@ -263,7 +265,7 @@ test("an entry says what it holds and who has it, by mouse, keyboard and click",
 });
 
 test("next and match index, the commit index and what is applied can be told apart", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await openPage(page, "?scenario=leader-crash");
   await goTo(cluster, 900_000);

@@ -7,7 +7,7 @@ import { call, expect, goTo, openPage } from "../cluster.js";
 import { test } from "../laboratory/model.js";
 import { textsOf } from "../looks.js";
 
-test("the stamp of a stale read leaves the lease in sight", async ({ page }) => {
+test("the stamp of a stale read leaves the lease in sight", async ({ sharedPage: page }) => {
   const cluster = await openPage(page, "?scenario=stale-lease");
   await goTo(cluster, 2_520_000);
   const red = [196, 22, 42];
@@ -18,7 +18,7 @@ test("the stamp of a stale read leaves the lease in sight", async ({ page }) => 
 });
 
 test("an election is shown behind what is at the rim of the leader, and no longer than it leads", async ({
-  page,
+  sharedPage: page,
 }) => {
   const green = [26, 127, 55];
   const cluster = await openPage(page, "?scenario=stale-lease");
@@ -35,7 +35,7 @@ test("an election is shown behind what is at the rim of the leader, and no longe
 });
 
 test("a client that waits shows what it waits for, and neither its last answer nor a dead leader", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await openPage(page, "?scenario=leader-crash");
   await goTo(cluster, 980_000);
@@ -89,7 +89,9 @@ test("the second copy of a message is told as one", ({ lab }) => {
   expect(names.filter((name) => /second copy/.test(name))).toHaveLength(1);
 });
 
-test("where the system forces its colours, the stage has them too", async ({ page }) => {
+test("where the system forces its colours, the stage has them too", async ({
+  sharedPage: page,
+}) => {
   // The system's light ground is white like ours, but its dark ground differs from ours.
   await page.emulateMedia({ forcedColors: "active", colorScheme: "dark" });
   const cluster = await openPage(page);
@@ -170,7 +172,7 @@ function greenAround(cluster: Locator, id: number, colour: number[]): Promise<nu
   );
 }
 
-test("the timeline of a healthy run has nothing red", async ({ page }) => {
+test("the timeline of a healthy run has nothing red", async ({ sharedPage: page }) => {
   const cluster = await openPage(page, "?scenario=agreement");
   const hasRed = () =>
     cluster.locator("raft-scrubber canvas").evaluate((canvas: HTMLCanvasElement) => {

@@ -28,7 +28,7 @@ function textSizes(cluster: Locator): Promise<number[]> {
 }
 
 test("a root of 62.5 % leaves the sizes as they are, and the host's font size changes them", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await host(
     page,
@@ -118,7 +118,7 @@ test("the mouse meets what it points at, however the host scales it", async ({ p
 });
 
 test("nothing of the host's text style comes in, and right-to-left stays outside", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await host(
     page,
@@ -171,7 +171,7 @@ test("under a strict policy it logs nothing, and each thing on the stage has its
   await expect.poll(async () => (await view(cluster)).replicas[1]?.status).toBe("crashed");
 });
 
-test("parts and controls are graded", async ({ page }) => {
+test("parts and controls are graded", async ({ sharedPage: page }) => {
   const cluster = await host(page, "<raft-cluster controls='none' paused></raft-cluster>");
   const there = async () => {
     const names = ["scenario-picker", "timeline", "transport", "client-form", "side-panel"];
@@ -227,7 +227,7 @@ test("parts and controls are graded", async ({ page }) => {
   await expect(why).toBeVisible();
 });
 
-test("logs alone are acted on by their rows", async ({ page }) => {
+test("logs alone are acted on by their rows", async ({ sharedPage: page }) => {
   const cluster = await host(
     page,
     "<raft-cluster controls='play' parts='logs' paused></raft-cluster>",
@@ -270,7 +270,7 @@ test("without WebAssembly the reason and the children are shown", async ({ page,
   complaints.splice(0);
 });
 
-test("long words, addresses and turned text stay within", async ({ page }) => {
+test("long words, addresses and turned text stay within", async ({ sharedPage: page }) => {
   await page.setViewportSize({ width: 360, height: 800 });
   const cluster = await host(page, "<raft-cluster paused></raft-cluster>");
   await call(cluster, async (element) => {
@@ -304,7 +304,7 @@ test("long words, addresses and turned text stay within", async ({ page }) => {
   }
 });
 
-test("a value can't turn the sentence that it is in", async ({ page }) => {
+test("a value can't turn the sentence that it is in", async ({ sharedPage: page }) => {
   const cluster = await host(page, "<raft-cluster paused></raft-cluster>");
   await call(cluster, (element) => {
     void element.put("k", "\u202edesrever");
@@ -315,7 +315,7 @@ test("a value can't turn the sentence that it is in", async ({ page }) => {
   await expect(lines.filter({ hasText: "\u2068שלום\u2069" })).toHaveCount(1);
 });
 
-test("taken out and put back it still tells what happened", async ({ page }) => {
+test("taken out and put back it still tells what happened", async ({ sharedPage: page }) => {
   const cluster = await host(page, "<raft-cluster scenario='leader-crash' paused></raft-cluster>");
   await call(cluster, (element) => {
     element.simulation?.proceedUntil(1_500_000, 90_000);
@@ -333,7 +333,7 @@ test("taken out and put back it still tells what happened", async ({ page }) => 
   await expect.poll(() => lines.allTextContents()).toEqual(before);
 });
 
-test("what was done and what came of it can be kept", async ({ page }) => {
+test("what was done and what came of it can be kept", async ({ sharedPage: page }) => {
   const cluster = await host(page, "<raft-cluster seed='3' speed='5'></raft-cluster>");
   const told = await call(cluster, async (element) => {
     const kept: unknown[] = [];

@@ -86,7 +86,7 @@ test("a cluster whose memory was freed prints as the reader left it", async ({ p
 });
 
 test("on paper a light picture replaces the controls, unless the author has given a picture", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await host(
     page,
@@ -137,7 +137,7 @@ test("a saved SVG and PNG look like the stage, in its layout and colours", async
 });
 
 test("the logs can be saved alone, also from a view that has no picture of the cluster", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await withValue(page);
   await use(cluster, "Space-time");

@@ -1,10 +1,11 @@
 /** Puts the element into a page that was not made for it. */
 import type { Locator, Page } from "@playwright/test";
 import { openPage, ready } from "../cluster.js";
+import { sharedTabOf } from "../fixture/shared-tab.js";
 
 /** Opens a host page with this body, in which the element is defined. */
 export async function host(page: Page, body: string, head = ""): Promise<Locator> {
-  await openPage(page);
+  await (sharedTabOf(page)?.reset() ?? openPage(page));
   return rehost(page, body, head);
 }
 
@@ -13,7 +14,10 @@ export async function rehost(page: Page, body: string, head = ""): Promise<Locat
   await page.evaluate(
     ({ body, head }) => {
       document.querySelector("raft-cluster")?.remove();
-      document.head.querySelector("link[rel=stylesheet]")?.remove();
+      const sheet = document.head.querySelector<HTMLLinkElement>("link[rel=stylesheet]")?.sheet;
+      if (sheet) {
+        sheet.disabled = true;
+      }
       document.head.insertAdjacentHTML("beforeend", head);
       document.body.innerHTML = body;
     },

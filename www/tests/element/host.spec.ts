@@ -16,7 +16,7 @@ import {
   view,
 } from "../cluster.js";
 
-test("answers to properties, methods and events", async ({ page }) => {
+test("answers to properties, methods and events", async ({ sharedPage: page }) => {
   const cluster = await openPage(page);
   const told = await call(cluster, async (element) => {
     const notices: string[] = [];
@@ -113,7 +113,9 @@ test("a put is at most five calls from the form to Rust", async ({ page }) => {
   expect(calls).toBeLessThanOrEqual(5);
 });
 
-test("a refused action throws to the host, and is told to the person", async ({ page }) => {
+test("a refused action throws to the host, and is told to the person", async ({
+  sharedPage: page,
+}) => {
   const cluster = await openPage(page);
   await call(cluster, (element) => element.pause());
   const refused = await call(cluster, (element) => {
@@ -154,7 +156,9 @@ test("a refused action throws to the host, and is told to the person", async ({ 
   await expect(cluster.locator(".status")).not.toBeEmpty();
 });
 
-test("attributes work, and without controls there is the stage alone", async ({ page }) => {
+test("attributes work, and without controls there is the stage alone", async ({
+  sharedPage: page,
+}) => {
   await openPage(page);
   await page.evaluate(() => {
     document.body.innerHTML = `<main style="width: 640px">
@@ -179,7 +183,7 @@ test("attributes work, and without controls there is the stage alone", async ({ 
   await expect.poll(async () => (await view(cluster)).replicas[2]?.status).toBe("crashed");
 });
 
-test("two on one page share nothing", async ({ page }) => {
+test("two on one page share nothing", async ({ sharedPage: page }) => {
   await openPage(page);
   await page.evaluate(() => {
     const second = document.createElement("raft-cluster");
@@ -212,7 +216,7 @@ test("two on one page share nothing", async ({ page }) => {
   expect(await call(first, (element) => element.get("mine"))).toEqual({ value: { value: "1" } });
 });
 
-test("taken out and put back, it goes on where it was", async ({ page }) => {
+test("taken out and put back, it goes on where it was", async ({ sharedPage: page }) => {
   const cluster = await openPage(page);
   await speedUp(cluster);
   expect(await call(cluster, (element) => element.put("kept", "yes"))).toBe("written");

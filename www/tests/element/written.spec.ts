@@ -52,7 +52,9 @@ test("a link that is set later brings its own settings", async ({ page }) => {
   }
 });
 
-test("a tag that React turns into properties behaves like the tag", async ({ page }) => {
+test("a tag that React turns into properties behaves like the tag", async ({
+  sharedPage: page,
+}) => {
   await page.evaluate(
     (link) => {
       const written = { link, paused: "", speed: "0.5", layout: "rows" };

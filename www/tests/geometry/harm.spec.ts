@@ -15,9 +15,10 @@ test(
   "the stamp and the evidence of a harm cover no text",
   inBothLanguages(() => {
     for (const count of [3, 5, 7]) {
+      const partition = sceneNow(MOMENTS["a partition"](count));
       for (const replica of [2, 3]) {
         const harm = { ...HARM, wrong: HARM.wrong && { ...HARM.wrong, replica } };
-        const scene = { ...sceneNow(MOMENTS["a partition"](count)), harm };
+        const scene = { ...partition, harm };
         const pictures = (["ring", "rows", "disk", "logs alone"] as const).flatMap((name) =>
           inEverySize(name, ARRANGEMENTS[name], scene),
         );

@@ -91,7 +91,7 @@ test("equal settings show no difference in one's own cluster, and Stop keeps wha
 });
 
 test("wherever timeouts are set, a warning says when messages may outlive them", async ({
-  page,
+  sharedPage: page,
 }) => {
   const { cluster, part } = await openComparison(page);
   await part.getByText("Change the settings").click();
@@ -111,7 +111,9 @@ test("wherever timeouts are set, a warning says when messages may outlive them",
   await expect(notes).toHaveText(["", ""]);
 });
 
-test("Enter compares what was typed, and a heartbeat that gave way is named", async ({ page }) => {
+test("Enter compares what was typed, and a heartbeat that gave way is named", async ({
+  sharedPage: page,
+}) => {
   await page.setViewportSize({ width: 1280, height: 800 });
   const { part } = await openComparison(page);
   await part.getByText("Change the settings").click();

@@ -67,7 +67,9 @@ test("a variant starts a new cluster, and is kept by a link", async ({ page }) =
   await expect(marks).toHaveText(both);
 });
 
-test("the manual's experiment loses a write, and the page names the rule", async ({ page }) => {
+test("the manual's experiment loses a write, and the page names the rule", async ({
+  sharedPage: page,
+}) => {
   await page.setViewportSize({ width: 360, height: 740 });
   await page.emulateMedia({ colorScheme: "dark" });
   const cluster = await openSwitches(page);
@@ -85,7 +87,9 @@ test("the manual's experiment loses a write, and the page names the rule", async
   await expect(bug).toBeDisabled();
 });
 
-test("another seed in the settings gives the same past another future", async ({ page }) => {
+test("another seed in the settings gives the same past another future", async ({
+  sharedPage: page,
+}) => {
   const cluster = await openPage(page, "?scenario=first-election");
   await goTo(cluster, 900_000);
   const { replicas } = await view(cluster);

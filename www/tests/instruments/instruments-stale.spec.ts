@@ -48,7 +48,7 @@ test("a find is not laid over what was done during its search", async ({ page })
   expect((await view(cluster)).now_us).toBe(400_000);
 });
 
-test("searching again knows what was done since the find", async ({ page }) => {
+test("searching again knows what was done since the find", async ({ sharedPage: page }) => {
   const cluster = await askForAnElection(page);
   await expect(page.getByText("No further step is needed")).toBeVisible();
   await call(cluster, (it) => it.apply({ crash: { replica: 2 } }));
@@ -84,7 +84,9 @@ test("lanes that are opened again do not show the verdict of another branch", as
   await expect(lanes).toContainText("No answer is wrong.");
 });
 
-test("a comparison of one's own cluster says when that has changed", async ({ page }) => {
+test("a comparison of one's own cluster says when that has changed", async ({
+  sharedPage: page,
+}) => {
   const cluster = await openPage(page);
   await goTo(cluster, 400_000);
   await use(page, "Compare");

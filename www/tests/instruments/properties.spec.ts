@@ -14,7 +14,9 @@ async function openProperties(page: Page, scenario: string, us: number) {
   return { cluster, part, row: (name: string) => part.locator(`[data-property="${name}"]`) };
 }
 
-test("margins follow the shown moment, and a time leads to the last test", async ({ page }) => {
+test("margins follow the shown moment, and a time leads to the last test", async ({
+  sharedPage: page,
+}) => {
   const { cluster, part, row } = await openProperties(page, "minority-partition", 2_500_000);
   await expect(part.locator("summary")).toContainText(Object.values(words.titles));
   await expect(part.locator("summary")).toHaveCount(Object.keys(words.titles).length);
@@ -42,7 +44,7 @@ test("margins follow the shown moment, and a time leads to the last test", async
 });
 
 test("the heading names a broken property once it has broken, and an excused stale read", async ({
-  page,
+  sharedPage: page,
 }) => {
   const { cluster, part, row } = await openProperties(page, "ignores-older-log", 5_000_000);
   await expect(part.getByRole("heading", { level: 2 })).toContainText(

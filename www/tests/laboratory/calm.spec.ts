@@ -226,7 +226,7 @@ test("“Regions” is offered once there are several", async ({ page }) => {
   await expect(opener(cluster, "View:")).toHaveAccessibleName("View: Regions");
 });
 
-test("scenarios are found by their words", async ({ page }) => {
+test("scenarios are found by their words", async ({ sharedPage: page }) => {
   const cluster = await openPage(page);
   await showTab(cluster, "Table");
   const list = await openMenu(cluster, "Scenario:");
@@ -249,7 +249,7 @@ test("scenarios are found by their words", async ({ page }) => {
 });
 
 test("the narration of a lost value is read as it plays, and its banner covers nothing", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await openPage(page);
   await showTab(cluster, "Search");

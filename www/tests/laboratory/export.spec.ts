@@ -154,7 +154,7 @@ test("the window is that of the scrubber, and what can't be is told", async ({ p
   await expect(dialog.getByRole("status")).toHaveText("");
 });
 
-test("the dialog fits a phone", async ({ page }) => {
+test("the dialog fits a phone", async ({ sharedPage: page }) => {
   await page.setViewportSize({ width: 360, height: 640 });
   const cluster = await twoSeconds(page);
   await use(cluster, "Export");

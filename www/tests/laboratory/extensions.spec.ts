@@ -105,7 +105,7 @@ test("the leadership is handed over to the chosen replica", ({ lab }) => {
   lab.playUntil(() => (lab.view.leader ?? heir) !== heir);
 });
 
-test("a snapshot by hand is seen in the log", async ({ page }) => {
+test("a snapshot by hand is seen in the log", async ({ sharedPage: page }) => {
   const cluster = await openPage(page);
   await speedUp(cluster);
   const leader = await leaderOf(cluster);
@@ -209,7 +209,9 @@ test("pre-vote, switched on while it runs: a replica that is cut off only asks",
   expect((await view(cluster)).leader).toBe(leader);
 });
 
-test("a get by read index is answered without an entry in the log", async ({ page }) => {
+test("a get by read index is answered without an entry in the log", async ({
+  sharedPage: page,
+}) => {
   const cluster = await openPage(page);
   await speedUp(cluster);
   const leader = await leaderOf(cluster);

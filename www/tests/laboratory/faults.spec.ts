@@ -23,7 +23,7 @@ function told(cluster: Locator, text: string | RegExp): Locator {
 }
 
 test("a corrupt disk: the replica comes back with an empty one, as a new replica", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await openElected(page);
   const leader = await leaderOf(cluster);
@@ -93,7 +93,9 @@ test("a clock that jumps makes a follower lose patience", ({ lab }) => {
   expect(lab.view.replicas[jumper - 1]?.term).toBeGreaterThan(term);
 });
 
-test("what is sent into a clogged link waits there until it is free", async ({ page }) => {
+test("what is sent into a clogged link waits there until it is free", async ({
+  sharedPage: page,
+}) => {
   const cluster = await openElected(page);
   const leader = await leaderOf(cluster);
   const far = (leader % 5) + 1;
@@ -135,7 +137,9 @@ test("a client disconnects and reconnects, and asks whom one wants it to ask", a
   expect(await answer).toEqual({ value: { value: "1" } });
 });
 
-test("the rarer lines of the menus can be clicked, and the inspector unfolds", async ({ page }) => {
+test("the rarer lines of the menus can be clicked, and the inspector unfolds", async ({
+  sharedPage: page,
+}) => {
   const cluster = await openElected(page);
   const other = await leaderOf(cluster);
   const leader = (other % 5) + 1;

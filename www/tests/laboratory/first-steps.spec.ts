@@ -48,7 +48,9 @@ test("elects a leader on screen, on its own", async ({ page }) => {
   expect(colours).toBeGreaterThan(50);
 });
 
-test("puts, gets, compares and deletes by typing; every store has it", async ({ page }) => {
+test("puts, gets, compares and deletes by typing; every store has it", async ({
+  sharedPage: page,
+}) => {
   const cluster = await openPage(page);
   await speedUp(cluster);
   expect(await send(cluster, "put", { key: "colour", value: "blue" })).toContain("Saved");
@@ -79,7 +81,9 @@ test("the leader crashes, and another is elected", async ({ lab }) => {
   expect(lab.stores[first - 1]).toEqual({ after: "crash" });
 });
 
-test("a partition leaves the old leader alone; healed, it steps down", async ({ page }) => {
+test("a partition leaves the old leader alone; healed, it steps down", async ({
+  sharedPage: page,
+}) => {
   const cluster = await openPage(page);
   await speedUp(cluster);
   const old = await leaderOf(cluster);
@@ -181,7 +185,9 @@ async function openWithSlowMessages(page: Page): Promise<Locator> {
   return cluster;
 }
 
-test("the menu of a message that moves pauses the world, and says so", async ({ page }) => {
+test("the menu of a message that moves pauses the world, and says so", async ({
+  sharedPage: page,
+}) => {
   const cluster = await openWithSlowMessages(page);
   await showTab(cluster, "Table");
   await cluster
@@ -194,7 +200,9 @@ test("the menu of a message that moves pauses the world, and says so", async ({ 
   await expect(cluster.getByRole("menuitem", { name: "Drop" })).toBeFocused();
 });
 
-test("a message tells what it carries under a pointer, while the world runs", async ({ page }) => {
+test("a message tells what it carries under a pointer, while the world runs", async ({
+  sharedPage: page,
+}) => {
   const cluster = await openWithSlowMessages(page);
   await nextFrames(page, 1);
   // Find the position on the stage of the first message between replicas.
@@ -227,7 +235,7 @@ test("what is told stays as short, however much happens", () => {
   expect(lines.at(-1)?.event).toBe(199_999);
 });
 
-test("of a burst only the latest is read out", async ({ page }) => {
+test("of a burst only the latest is read out", async ({ sharedPage: page }) => {
   const cluster = await openPage(page);
   await call(cluster, (element) => element.pause());
   await call(cluster, (element) => {

@@ -24,7 +24,7 @@ const textOf = (name: string) => `Planted flaw: ${TITLES.get(name)}`;
 const FLAWED = { title: "Figure 8", story: "Watch.", replicas: 3, flaw: "commits-older-term" };
 
 test("a flawed scenario says so over the stage, in the menu, the narration and the events", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await openPage(page);
   const text = textOf("commits-older-term");

@@ -28,7 +28,7 @@ test("a waiting request is given the reason that holds it up", () => {
 });
 
 test("three puts without a majority make three entries, and waiting requests are shown in one row", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await openElected(page);
   const leader = await leaderOf(cluster);

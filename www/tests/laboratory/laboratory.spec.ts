@@ -39,7 +39,9 @@ test("the line above the stage says who leads, and what stands in the way of sav
   expect(line()).toBe("No leader. 1 of 5 replicas is running, and an election needs 3 votes.");
 });
 
-test("the legend explains what is on the stage, and on demand everything", async ({ page }) => {
+test("the legend explains what is on the stage, and on demand everything", async ({
+  sharedPage: page,
+}) => {
   const cluster = await openPage(page, "?scenario=leader-crash");
   await goTo(cluster, 500_000);
   await openHelp(cluster, "Symbols");
@@ -56,7 +58,7 @@ test("the legend explains what is on the stage, and on demand everything", async
   await expect(cut).toHaveCount(1);
 });
 
-test("the logs, the timeline and the diagram grow with the font", async ({ page }) => {
+test("the logs, the timeline and the diagram grow with the font", async ({ sharedPage: page }) => {
   const cluster = await openPage(page, "?scenario=minority-partition");
   await goTo(cluster, 2_000_000);
   await use(cluster, "Both");
@@ -125,7 +127,7 @@ test("the network is split by clicks alone, and a certain replica is asked", asy
 });
 
 test("what was asked is forgotten at a moment before it, and what happened last is in sight", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await openPage(page, "?scenario=leader-crash");
   await goTo(cluster, 2_000_000);

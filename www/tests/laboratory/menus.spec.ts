@@ -61,7 +61,7 @@ async function expectNoReplicaUnder(cluster: Locator, cover: Locator) {
   }
 }
 
-test("the buttons that partition and heal cover no replica", async ({ page }) => {
+test("the buttons that partition and heal cover no replica", async ({ sharedPage: page }) => {
   const cluster = await openAsVisitor(page);
   await goTo(cluster, 500_000);
   await call(cluster, (element) => element.apply({ isolate: { replica: 1 } }));
@@ -142,7 +142,7 @@ test("a bare figure has no buttons, but its menus heal and list thousands of key
 });
 
 test("the menu has the main verbs first, explains the others, and leads to the side panel", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await openAsVisitor(page);
   await goTo(cluster, 500_000);

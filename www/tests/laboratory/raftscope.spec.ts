@@ -168,7 +168,7 @@ test("the client's own menu overrides the form's choice of the leader", ({ lab }
 });
 
 test("a frame shows the speed, and one press shows Figure 2's variables beside the logs", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await embed(page, "frame");
   await cluster.getByRole("slider", { name: "Speed" }).click({ position: { x: 4, y: 12 } });

@@ -14,7 +14,9 @@ import {
 } from "../cluster.js";
 import { exportAs, showTab } from "../menus.mjs";
 
-test("size, timing and a broken rule are set in the page, for the next start", async ({ page }) => {
+test("size, timing and a broken rule are set in the page, for the next start", async ({
+  sharedPage: page,
+}) => {
   const cluster = await openPage(page);
   await showTab(cluster, "Settings");
   const start = cluster.locator("raft-start-panel");
@@ -31,7 +33,7 @@ test("size, timing and a broken rule are set in the page, for the next start", a
   expect(await call(cluster, (element) => element.seed)).toBe(1);
 });
 
-test("each change of a setting can be undone", async ({ page }) => {
+test("each change of a setting can be undone", async ({ sharedPage: page }) => {
   const cluster = await openPage(page, "?scenario=leader-crash");
   await goTo(cluster, 500_000);
   await showTab(cluster, "Settings");
@@ -55,7 +57,7 @@ test("each change of a setting can be undone", async ({ page }) => {
   await expect(undo).toBeDisabled();
 });
 
-test("a scenario that was saved comes to the same digest", async ({ page }) => {
+test("a scenario that was saved comes to the same digest", async ({ sharedPage: page }) => {
   const cluster = await openPage(page, "?scenario=leader-crash");
   await speedUp(cluster, 1);
   const leader = await leaderOf(cluster);

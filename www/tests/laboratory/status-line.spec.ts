@@ -62,7 +62,7 @@ test("the status line does not speak of a moment that is gone", ({ lab }) => {
 });
 
 test("the message about a stale read leaves the form free, and goes when its moment is left", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await openPage(page, "?scenario=reads-without-round");
   const banner = cluster.locator(".banner");

@@ -119,7 +119,9 @@ test("the pages of the course fit a phone with large type, and axe finds no faul
   expect(await violations(page)).toEqual([]);
 });
 
-test("with large type the stage stays large, and hidden text is announced", async ({ page }) => {
+test("with large type the stage stays large, and hidden text is announced", async ({
+  sharedPage: page,
+}) => {
   const cluster = await openScreen(page, "#learn.lesson-1.1");
   await useLargeType(cluster);
   const stageHeight = async () => (await cluster.locator("raft-stage").boundingBox())?.height;

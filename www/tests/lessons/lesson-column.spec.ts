@@ -58,7 +58,7 @@ for (const [part, size] of [
   ["3.6", PHONE],
 ] as const) {
   test(`the verdict of ${part} leaves the heading and whole lines, at ${size.width} px`, async ({
-    page,
+    sharedPage: page,
   }) => {
     await page.setViewportSize(size);
     const cluster = await openScreen(page, `#learn.lesson-${part}`);
@@ -82,7 +82,7 @@ test("on a phone, a solved task keeps its heading and whole lines", async ({ pag
   await expectHeadingAndVerdict(cluster);
 });
 
-test("on a phone, nothing covers the controls of two endings", async ({ page }) => {
+test("on a phone, nothing covers the controls of two endings", async ({ sharedPage: page }) => {
   await page.setViewportSize(PHONE);
   const cluster = await openScreen(page, "#learn.lesson-4.8.3");
   for (const size of [PHONE, { width: 360, height: 640 }]) {
@@ -111,7 +111,7 @@ test("on a small phone, a wrong rule is marked, and nothing fades its verdict", 
   await expect(cluster.locator(".more")).toHaveCount(0);
 });
 
-test("on a small phone, a long verdict leaves Continue uncovered", async ({ page }) => {
+test("on a small phone, a long verdict leaves Continue uncovered", async ({ sharedPage: page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   const cluster = await openScreen(page, "#learn.lesson-6.2");
   await press(cluster, "Put");
@@ -145,7 +145,9 @@ test("a verdict names the wrong answer, which may have scrolled out of sight", a
   await expect(cluster.locator(".not")).toContainText("You missed “Entry 2”.");
 });
 
-test("on a small phone, the lease's axis is in view with its slider", async ({ page }) => {
+test("on a small phone, the lease's axis is in view with its slider", async ({
+  sharedPage: page,
+}) => {
   await page.setViewportSize({ width: 360, height: 740 });
   const cluster = await openScreen(page, "#learn.lesson-8.9");
   const { y, height } = await boxOf(cluster.locator("raft-clock-trial canvas"));
@@ -153,7 +155,7 @@ test("on a small phone, the lease's axis is in view with its slider", async ({ p
 });
 
 test("on a phone, the next task's picture keeps its shape, and a hint leaves Continue in sight", async ({
-  page,
+  sharedPage: page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const cluster = await openScreen(page, "#learn.lesson-7.2");
@@ -170,7 +172,7 @@ test("on a phone, the next task's picture keeps its shape, and a hint leaves Con
 });
 
 test("on a small phone, the lease's task keeps its shape after the question before it", async ({
-  page,
+  sharedPage: page,
 }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   const cluster = await openScreen(page, "#learn.lesson-8.5");
@@ -183,7 +185,7 @@ test("on a small phone, the lease's task keeps its shape after the question befo
   await expect.poll(() => stretchOf(cluster)).toBeCloseTo(0);
 });
 
-test("a menu shows the name of its replica", async ({ page }) => {
+test("a menu shows the name of its replica", async ({ sharedPage: page }) => {
   const cluster = await openScreen(page, "#learn.lesson-10.5.2");
   await replica(cluster, 3).press("Enter");
   const name = cluster.locator("raft-guide-bar .about > span");
@@ -193,7 +195,7 @@ test("a menu shows the name of its replica", async ({ page }) => {
 
 for (const part of ["7.6.2", "7.7", "8.3", "8.5", "8.6.2", "9.5", "9.6"]) {
   test(`on a small phone, a wrong answer in ${part} keeps the picture's layout, and shows the right choice`, async ({
-    page,
+    sharedPage: page,
   }) => {
     await page.setViewportSize({ width: 360, height: 740 });
     const cluster = await openScreen(page, `#learn.lesson-${part}`);
@@ -220,7 +222,7 @@ for (const part of ["7.6.2", "7.7", "8.3", "8.5", "8.6.2", "9.5", "9.6"]) {
 }
 
 test("on a small phone, the newest of a hint, a move's result and a shown move is in view", async ({
-  page,
+  sharedPage: page,
 }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   const cluster = await openScreen(page, "#learn.lesson-8.2");
@@ -249,7 +251,9 @@ test("on a phone, a task's goal stays in view, and Continue in its place", async
   expect(places.size).toBe(1);
 });
 
-test("five marked choices and a long verdict leave the question in view", async ({ page }) => {
+test("five marked choices and a long verdict leave the question in view", async ({
+  sharedPage: page,
+}) => {
   const cluster = await openScreen(page, "#learn.lesson-6.5");
   await cluster.locator(".answers").waitFor();
   for (const choice of await cluster.locator(".answers button").all()) {

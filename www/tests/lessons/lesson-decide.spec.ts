@@ -39,7 +39,7 @@ const WRONG_YES = [
 ] as const;
 
 test("a wrong yes breaks the rule once, plays on to the harm, and can be undone", async ({
-  page,
+  sharedPage: page,
 }) => {
   for (const [lesson, number, choice, harm] of WRONG_YES) {
     const cluster = await openScreen(page, decision(lesson, number));
@@ -52,7 +52,6 @@ test("a wrong yes breaks the rule once, plays on to the harm, and can be undone"
     await press(cluster, "Undo");
     await expect(cluster.locator("raft-stage .harm")).toHaveText("");
     expect(await digest()).toBe(before);
-    await page.goto("about:blank");
   }
 });
 
@@ -101,7 +100,9 @@ test(
   }),
 );
 
-test("a leader waits with an older entry, and commits one of its own term", async ({ page }) => {
+test("a leader waits with an older entry, and commits one of its own term", async ({
+  sharedPage: page,
+}) => {
   const cluster = await openScreen(page, decision(4, 2));
   await expect(cluster.locator(".facts")).toContainText(
     "Entry 3 is from term 1. It is on R1 and R2: 2 of 3 replicas.",

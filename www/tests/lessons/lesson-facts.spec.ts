@@ -75,7 +75,7 @@ test("a link has the latency that was set last, and its own before the network's
 });
 
 test("sessions, delays and skipped entries are shown where the steps are about them", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await openCourse(page);
   const sessions = "With the rule: sessions";
@@ -97,7 +97,7 @@ test("sessions, delays and skipped entries are shown where the steps are about t
   expect(await textsAt(cluster, 7, "No reply, but saved")).toContain("Never retries");
 });
 
-test("slow links and slow disks show their times", async ({ page }) => {
+test("slow links and slow disks show their times", async ({ sharedPage: page }) => {
   const cluster = await openCourse(page);
   const cities = "Two in Sydney, three in Paris";
   expect(await textsAt(cluster, 10, cities, 2)).toEqual(including("Sydney", "120 ms", "Paris"));
@@ -118,7 +118,7 @@ test("slow links and slow disks show their times", async ({ page }) => {
 });
 
 test("a task says that there is a bug but not which, and the exam says neither", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await openCourse(page);
   const task = (await textsAt(cluster, 10, "A snapshot that takes too much")).join(" ");
@@ -130,7 +130,7 @@ test("a task says that there is a bug but not which, and the exam says neither",
   await expect(cluster.locator(".flaw")).toHaveCount(0);
 });
 
-test("the replica that the learner plays is tagged", async ({ page }) => {
+test("the replica that the learner plays is tagged", async ({ sharedPage: page }) => {
   const cluster = await openCourse(page);
   const texts = await textsAt(cluster, 2, (part) => part.steps?.[0]?.task?.decide);
   expect(texts).toEqual(including("You"));

@@ -50,7 +50,9 @@ test("a skipped step and a repeat keep their addresses, and each card has its mi
   await expect(cluster.locator(".card", { hasText: /about \d+ min/ })).toHaveCount(10);
 });
 
-test("the big button stays in its place, so a double click chooses no answer", async ({ page }) => {
+test("the big button stays in its place, so a double click chooses no answer", async ({
+  sharedPage: page,
+}) => {
   const cluster = await openScreen(page, "#learn.lesson-2.1");
   const before = await cluster.locator(".big").boundingBox();
   await cluster.locator(".big").dblclick();

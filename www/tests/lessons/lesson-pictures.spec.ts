@@ -127,7 +127,7 @@ for (const [chapter, file] of files.sort().entries()) {
   for (const { viewport, tag } of screens) {
     test(`lesson ${lesson} is legible, and shows the stores and what each step is about, at ${viewport.width} wide`, {
       tag,
-    }, async ({ page }) => {
+    }, async ({ sharedPage: page }) => {
       await page.setViewportSize(viewport);
       const locator = await openPage(page, "#learn.lesson-2.2");
       const cluster = await locator.evaluateHandle((element: RaftCluster) => element);
@@ -158,7 +158,9 @@ for (const [chapter, file] of files.sort().entries()) {
   }
 }
 
-test("a crashed replica's row stays as it was, and says that it is off", async ({ page }) => {
+test("a crashed replica's row stays as it was, and says that it is off", async ({
+  sharedPage: page,
+}) => {
   const cluster = await openScreen(page, "#learn.lesson-2.10.4");
   await expect.poll(async () => (await sketchOf(cluster))?.scene.harm).toBeDefined();
   const drawn = await sketchOf(cluster);
@@ -171,7 +173,7 @@ test("a crashed replica's row stays as it was, and says that it is off", async (
   ).toEqual(["off"]);
 });
 
-test("a request's number is larger than the term of its entry", async ({ page }) => {
+test("a request's number is larger than the term of its entry", async ({ sharedPage: page }) => {
   const cluster = await openScreen(page, "#learn.lesson-7.9.3");
   const sizeOf = async (text: string) =>
     (await sketchOf(cluster))?.texts.find(({ mark }) => mark.text === text)?.mark.size ??
@@ -180,7 +182,7 @@ test("a request's number is larger than the term of its entry", async ({ page })
 });
 
 test("the evidence of a harm replaces the counters, and each outline's name is beside one of its voters", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await openScreen(page, "#learn.lesson-9.1.4");
   await expect.poll(async () => (await sketchOf(cluster))?.scene.harm).toBeDefined();
@@ -196,7 +198,9 @@ test("the evidence of a harm replaces the counters, and each outline's name is b
   }
 });
 
-test("on a small phone, the disks still show which of them have x = 1", async ({ page }) => {
+test("on a small phone, the disks still show which of them have x = 1", async ({
+  sharedPage: page,
+}) => {
   await page.setViewportSize({ width: 360, height: 740 });
   for (const step of ["6.6", "6.8.4"]) {
     const cluster = await openScreen(page, `#learn.lesson-${step}`);
@@ -206,11 +210,12 @@ test("on a small phone, the disks still show which of them have x = 1", async ({
       return drawn?.texts.filter(({ mark, box }) => box.y > top && /^x ?= ?1$/.test(mark.text));
     };
     await expect.poll(copies, step).toHaveLength(3);
-    await page.goto("about:blank");
   }
 });
 
-test("on a small phone, the entry that a text names keeps its command", async ({ page }) => {
+test("on a small phone, the entry that a text names keeps its command", async ({
+  sharedPage: page,
+}) => {
   await page.setViewportSize({ width: 360, height: 740 });
   for (const [step, command] of [
     ["10.1", /x=3/],
@@ -226,12 +231,11 @@ test("on a small phone, the entry that a text names keeps its command", async ({
       return texts?.map(({ mark }) => mark.text.replaceAll(" ", "")).join(";");
     };
     await expect.poll(inLog, step).toMatch(command);
-    await page.goto("about:blank");
   }
 });
 
 test("on a phone, the times on slow links cover no replica once the question is answered", async ({
-  page,
+  sharedPage: page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const cluster = await openScreen(page, "#learn.lesson-1.2");
@@ -253,7 +257,6 @@ test.describe("on a small phone", () => {
 
   /** Opens a step, and returns its picture and the texts in it that match, once there is one. */
   async function textsAt(page: Page, step: string, pattern: RegExp) {
-    await page.goto("about:blank");
     const cluster = await openScreen(page, `#learn.lesson-${step}`);
     const read = async () => {
       const drawn = await sketchOf(cluster);
@@ -269,7 +272,7 @@ test.describe("on a small phone", () => {
     return w > 0 && h > 0;
   }
 
-  test("the evidence beside five rows is hardly narrowed", async ({ page }) => {
+  test("the evidence beside five rows is hardly narrowed", async ({ sharedPage: page }) => {
     const { texts } = await textsAt(page, "9.1.4", /^(new leader( has)?|no x = 1)$/);
     expect(texts).toHaveLength(2);
     for (const { mark } of texts) {
@@ -278,7 +281,7 @@ test.describe("on a small phone", () => {
   });
 
   test("the gutter has a broadcast's label once, and neither terms nor the names of outlines", async ({
-    page,
+    sharedPage: page,
   }) => {
     const { drawn, texts } = await textsAt(page, "9.2.4", /./);
     const { x = 0, r = 0 } = drawn?.layout.replicas[0] ?? {};
@@ -289,13 +292,13 @@ test.describe("on a small phone", () => {
     expect(texts.filter(({ mark }) => mark.text === "t1")).toHaveLength(5);
   });
 
-  test("a split's label stays out of the columns of tight rows", async ({ page }) => {
+  test("a split's label stays out of the columns of tight rows", async ({ sharedPage: page }) => {
     const { drawn, texts } = await textsAt(page, "9.1.2", /split/);
     const cell = drawn?.grid?.cell(1, 3);
     expect(texts[0]?.box.x).toBeGreaterThan(cell ? cell.x + cell.w : Number.NaN);
   });
 
-  test("the learners, and only they, are called so", async ({ page }) => {
+  test("the learners, and only they, are called so", async ({ sharedPage: page }) => {
     for (const step of ["9.1", "9.2.2"]) {
       const { drawn, texts } = await textsAt(page, step, /^learner$/);
       const { replicas = [], spacing = 0 } = drawn?.layout ?? {};
@@ -307,7 +310,7 @@ test.describe("on a small phone", () => {
   });
 
   test("the client's tag is level with its card, and a vote count leaves the regions' names free", async ({
-    page,
+    sharedPage: page,
   }) => {
     const tag = await textsAt(page, "7.5", /Never retries/);
     const card = tag.drawn?.layout.clients.map(boxAround)[0];

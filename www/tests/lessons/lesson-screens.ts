@@ -4,11 +4,12 @@ import type { Locator, Page } from "@playwright/test";
 import type { Question } from "../../src/features/guide/guide-state.js";
 import type { FrameLoop } from "../../src/model/core/world/frame-loop.js";
 import { call, expect, ready } from "../cluster.js";
+import { visit } from "../fixture/shared-tab.js";
 
 /** Opens an address with reduced motion and at the fastest pace, and waits for the cluster. */
 export async function openScreen(page: Page, address = ""): Promise<Locator> {
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto(`./${address}`);
+  await visit(page, address);
   const cluster = page.locator("raft-cluster");
   await ready(cluster);
   const isThere = () =>

@@ -26,7 +26,7 @@ test("a lost reply gets one request into the log twice", { tag: "@journey" }, as
 });
 
 test("a snapshot without sessions shows its harm before the rule is asked for", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await openScreen(page, "#learn.lesson-10.6");
   await expect(guideOf(cluster)).toContainText("Select a replica");
@@ -39,7 +39,7 @@ test("a snapshot without sessions shows its harm before the rule is asked for", 
   await expect(guideOf(cluster)).toContainText("That includes the sessions");
 });
 
-test("two candidates among three replicas get a verdict", async ({ page }) => {
+test("two candidates among three replicas get a verdict", async ({ sharedPage: page }) => {
   const cluster = await openScreen(page, "#learn.lesson-2.5");
   await actOn(cluster, 1, "Time out");
   await actOn(cluster, 2, "Time out");

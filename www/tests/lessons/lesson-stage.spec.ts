@@ -55,7 +55,7 @@ async function show(cluster: Locator, lesson: ReturnType<typeof lessonWith>): Pr
 }
 
 async function openLesson(page: Page, lesson: ReturnType<typeof lessonWith>): Promise<Locator> {
-  const cluster = await openPage(page, "#learn.agreement.1");
+  const cluster = await openPage(page, "#learn.lesson-1.1");
   await show(cluster, lesson);
   return cluster;
 }
@@ -144,7 +144,7 @@ test("losses on a link leave one fading mark, and none on top of a cut", () => {
 });
 
 test("in the dark, the dashes around a leader's value have the colour of text", async ({
-  page,
+  sharedPage: page,
 }) => {
   await page.emulateMedia({ colorScheme: "dark" });
   const cluster = await openLesson(page, lessonWith({ at_us: 216_000 }));
@@ -164,8 +164,10 @@ test("in the dark, the dashes around a leader's value have the colour of text", 
   await expect.poll(() => dashed.evaluate((colours) => [...colours])).toEqual(["#e9eef4"]);
 });
 
-test("messages say what they ask, and a lost reply stays in the picture", async ({ page }) => {
-  const cluster = await openPage(page, "#learn.agreement.1");
+test("messages say what they ask, and a lost reply stays in the picture", async ({
+  sharedPage: page,
+}) => {
+  const cluster = await openPage(page, "#learn.lesson-1.1");
   const about = (from: number | "client") => [{ message: { from } }];
   const cut = { at_us: 201_000, do: { isolate: { replica: 3 } } };
   const moments: [object, object[], string[]][] = [
@@ -190,7 +192,7 @@ test("messages say what they ask, and a lost reply stays in the picture", async 
 });
 
 test("pointing at a name lights the thing, and pointing at the thing lights the name", async ({
-  page,
+  sharedPage: page,
 }) => {
   const say = "R2 has x = 7 as entry 2 from term 1, and you know it. Do you see R3?";
   const cluster = await openLesson(
@@ -246,13 +248,15 @@ test.describe("on a phone", () => {
   });
 });
 
-test("a joint configuration is written out in full", async ({ page }) => {
+test("a joint configuration is written out in full", async ({ sharedPage: page }) => {
   const change = { at_us: 300_000, do: { change_membership: { voters: [1] } } };
   const cluster = await openLesson(page, lessonWith({ at_us: 305_000, show: SHOW }, [change]));
   expect(await textsOf(cluster, "back")).toEqual(expect.arrayContaining(["R1–R3", "→R1"]));
 });
 
-test("with a font twice as large, the picture's labels are twice as large", async ({ page }) => {
+test("with a font twice as large, the picture's labels are twice as large", async ({
+  sharedPage: page,
+}) => {
   const cluster = await openLesson(page, lessonWith({ at_us: 260_000 }));
   await cluster.evaluate((element) => element.style.setProperty("font-size", "32px"));
   const canvas = cluster.locator("canvas.front");

@@ -88,7 +88,7 @@ test("why is not offered while it could give an answer away", () => {
 });
 
 test("a restarted leader is asked about the entry that waits, not about one that it forgot", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await openPage(page, "?scenario=figure-8");
   await goTo(cluster, 840_000);

@@ -95,7 +95,7 @@ test(
   }),
 );
 
-test("no line ends between a number and its unit", async ({ page }) => {
+test("no line ends between a number and its unit", async ({ sharedPage: page }) => {
   const cluster = await openScreen(page, "#learn.lesson-5.2");
   await expect(cluster.locator("raft-guide .words")).toContainText(/25\u00a0ms/);
   await expect(cluster.locator(".offers")).toContainText(/500\u00a0ms/);

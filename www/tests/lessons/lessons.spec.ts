@@ -124,7 +124,7 @@ test("a guess is answered by the run, and a lesson's last task completes the les
   ).toBeVisible();
 });
 
-test("a lesson's last question can be tried again at once", async ({ page }) => {
+test("a lesson's last question can be tried again at once", async ({ sharedPage: page }) => {
   const { address, task } = findTask(({ happened }) =>
     happened?.includes("replaced R3 as a voter"),
   );
@@ -138,7 +138,7 @@ test("a lesson's last question can be tried again at once", async ({ page }) => 
   await expect(cluster.getByText(/completes the lesson|Try again/)).toHaveCount(0);
 });
 
-test("a correct choice that was left out is marked as missed", async ({ page }) => {
+test("a correct choice that was left out is marked as missed", async ({ sharedPage: page }) => {
   const cluster = await openScreen(page, "#learn.lesson-6.5");
   await press(cluster, "Its term");
   await press(cluster, "Whom it voted for");

@@ -4,12 +4,15 @@ import type { Page } from "@playwright/test";
 import { violations } from "../access/axe.js";
 import { button } from "../arrangement/embed.js";
 import { expect, nextFrames, openAsVisitor, ready, test, view } from "../cluster.js";
+import { sharedTabOf } from "../fixture/shared-tab.js";
 import { given, SEVEN, TRAP } from "./tables.js";
 
 async function notes(page: Page, body: string) {
-  await openAsVisitor(page);
+  await (sharedTabOf(page)?.reset() ?? openAsVisitor(page));
   await page.evaluate((body) => {
-    document.querySelector("link[rel=stylesheet]")?.remove();
+    for (const sheet of document.styleSheets) {
+      sheet.disabled = true;
+    }
     document.body.dataset.face = "";
     document.body.innerHTML = body;
   }, body);
@@ -35,7 +38,7 @@ test("the table reads the same, whatever a generator made of its text", async ({
   await expect(tables.getByRole("alert")).toContainText("Line 4:");
 });
 
-test("the shared tag keeps names as text", async ({ page }) => {
+test("the shared tag keeps names as text", async ({ sharedPage: page }) => {
   const table = await notes(page, given('"<b>&amp;": 1(x<y)').tag());
   await expect(table.getByRole("row", { name: "<b>&amp; 1, x<y, safe" })).toHaveCount(1);
 });
@@ -113,7 +116,7 @@ test("a link plays an election, and the laboratory opens with the logs", {
   expect((await view(cluster)).replicas).toHaveLength(3);
 });
 
-test("a quiz shows its answers last, and they print and save", async ({ page }) => {
+test("a quiz shows its answers last, and they print and save", async ({ sharedPage: page }) => {
   const table = await notes(page, `<raft-logs quiz>${TRAP}</raft-logs>`);
   for (const name of ["Yes", "a", "b", "c", "Check", "1"]) {
     await expect(table).not.toContainText("may be lost");
@@ -133,7 +136,9 @@ test("a quiz shows its answers last, and they print and save", async ({ page }) 
   await expect(button(table, /Save|Lose/)).toHaveCount(0);
 });
 
-test("the laboratory starts from a figure, and shares its logs as a tag", async ({ page }) => {
+test("the laboratory starts from a figure, and shares its logs as a tag", async ({
+  sharedPage: page,
+}) => {
   const cluster = await openAsVisitor(page);
   for (const name of [/^Scenario:/, "Start from logs", "Figure 8 (c)"]) {
     await button(cluster, name).click();

@@ -5,7 +5,9 @@ import { call, expect, goTo, openPage, speedUp, view } from "../cluster.js";
 import { test } from "../laboratory/model.js";
 import { textsIn } from "../rendered.js";
 
-test("the steps light up as the world runs, and lead to where they begin", async ({ page }) => {
+test("the steps light up as the world runs, and lead to where they begin", async ({
+  sharedPage: page,
+}) => {
   const cluster = await openPage(page, "?scenario=leader-crash");
   await call(cluster, (element) => {
     element.pause();
@@ -35,7 +37,9 @@ test("the steps light up as the world runs, and lead to where they begin", async
   await expect(now).toContainText("A crash of the leader");
 });
 
-test("the step that is told now comes into sight, but not while one reads", async ({ page }) => {
+test("the step that is told now comes into sight, but not while one reads", async ({
+  sharedPage: page,
+}) => {
   const cluster = await openPage(page, "?scenario=leader-crash");
   // The panel is too low for the whole narration.
   await cluster.evaluate((element) => {
@@ -64,7 +68,7 @@ test("the step that is told now comes into sight, but not while one reads", asyn
 });
 
 test("a narration that was written for another seed says so, and can be played with its own", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await openPage(page, "?scenario=leader-crash&seed=1");
   await call(cluster, (element) => element.pause());
@@ -81,7 +85,7 @@ test("a narration that was written for another seed says so, and can be played w
 });
 
 test("what the scenario does is marked as done or to come, and can be gone to", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await openPage(page, "?scenario=diverging-log");
   await call(cluster, (element) => {
@@ -110,7 +114,7 @@ test("a plain text is a narration as ever, and a faulty step is refused with its
 });
 
 test("a narration is no longer told as true once somebody has changed the run", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await openPage(page, "?scenario=leader-crash");
   await goTo(cluster, 500_000);

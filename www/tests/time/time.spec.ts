@@ -28,7 +28,7 @@ test("steps forth and back to the very same world", { tag: "@journey" }, async (
   expect(await step("Step back")).toBe(before);
 });
 
-test("goes back to a moment of the list of events", async ({ page }) => {
+test("goes back to a moment of the list of events", async ({ sharedPage: page }) => {
   const cluster = await openElected(page);
   await showTab(cluster, "Events");
   const eventList = cluster.locator("raft-event-list");
@@ -117,7 +117,7 @@ test("the speed slider goes from 1/100 to 100×", async ({ page }) => {
   await expect.poll(async () => (await view(cluster)).now_us).toBeGreaterThan(5e6);
 });
 
-test("a large cluster at full speed slips rather than freezes", async ({ page }) => {
+test("a large cluster at full speed slips rather than freezes", async ({ sharedPage: page }) => {
   const cluster = await openPage(page, "?scenario=big-cluster");
   await call(cluster, (element) =>
     element.apply({ set_workload: { workload: { operations_per_second: 2000, clients: 8 } } }),

@@ -33,7 +33,7 @@ async function fork(cluster: Locator) {
 }
 
 test("a crash in the past starts a branch, and the old one is found as it was", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await openPage(page);
   const before = await fork(cluster);
@@ -125,7 +125,7 @@ test("the scrubber is a slider for keys and for a finger", async ({ page }) => {
   expect((await view(cluster)).events).toBe(events);
 });
 
-test("however near one looks, what was committed has no gaps", async ({ page }) => {
+test("however near one looks, what was committed has no gaps", async ({ sharedPage: page }) => {
   for (const [from_us, to_us] of [
     [0, 1_000_000],
     [333_333, 334_333],
@@ -171,7 +171,9 @@ test("however near one looks, what was committed has no gaps", async ({ page }) 
   await expect.poll(committed).toEqual({ wide: true, gaps: 0 });
 });
 
-test("what flashes up stays while paused, and comes back with its moment", async ({ page }) => {
+test("what flashes up stays while paused, and comes back with its moment", async ({
+  sharedPage: page,
+}) => {
   const cluster = await openPage(page, "?scenario=stale-lease");
   await goTo(cluster, 2_520_000);
   const recent = await call(cluster, ({ snapshot }) => snapshot?.recent);

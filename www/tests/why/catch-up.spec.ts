@@ -18,7 +18,7 @@ async function open(cluster: Locator, source: object): Promise<void> {
 }
 
 test("the sentence above the stage explains the victory until another replica leads", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await openAsVisitor(page);
   await open(cluster, SCENARIO);
@@ -37,7 +37,7 @@ test("the sentence above the stage explains the victory until another replica le
   await expect(sentence).not.toContainText(NOTE);
 });
 
-test("a figure with few controls has the note too", async ({ page }) => {
+test("a figure with few controls has the note too", async ({ sharedPage: page }) => {
   const cluster = await openAsVisitor(page);
   await open(cluster, SCENARIO);
   await call(cluster, (it) => it.setAttribute("level", "steps"));
@@ -45,7 +45,7 @@ test("a figure with few controls has the note too", async ({ page }) => {
   await expect(cluster.locator("raft-flaw").getByText(NOTE)).toBeVisible();
 });
 
-test("a teacher's lesson has the note too", async ({ page }) => {
+test("a teacher's lesson has the note too", async ({ sharedPage: page }) => {
   const cluster = await openAsVisitor(page);
   await call(cluster, (it) => it.setAttribute("parts", "guide"));
   await open(cluster, {

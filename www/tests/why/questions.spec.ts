@@ -81,11 +81,11 @@ async function expectAnswers(page: Page, some: readonly Raised[]): Promise<void>
   }
 }
 
-test("each kind of click that the manual names answers its question", ({ page }) =>
+test("each kind of click that the manual names answers its question", ({ sharedPage: page }) =>
   expectAnswers(page, SAMPLE));
 
 test("the manual's clicks answer other questions too", { tag: ["@all", "@wide"] }, async ({
-  page,
+  sharedPage: page,
 }) => {
   test.slow();
   const others = QUESTIONS.filter((raised) => !SAMPLE.includes(raised));

@@ -148,7 +148,7 @@ test("the diagram shows terms, crashes and lost messages, and tells what is sele
   expect(await violations(page, { within: ["raft-cluster"] })).toEqual([]);
 });
 
-test("what is selected lights up its past and its future", async ({ page }) => {
+test("what is selected lights up its past and its future", async ({ sharedPage: page }) => {
   const cluster = await at(page, "leader-crash", 1_500_000);
   await use(cluster, "Both");
   await expect
@@ -196,7 +196,7 @@ test("a message says what becomes of it", ({ lab }) => {
 });
 
 test("everything that happened is told whole, and each line goes to its moment", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await at(page, "leader-crash", 1_300_000);
   await showTab(cluster, "Events");
@@ -231,7 +231,7 @@ test("everything that happened is told whole, and each line goes to its moment",
 });
 
 test("the inspector has the clock, also the stage; and the disk, sessions, and who must agree", async ({
-  page,
+  sharedPage: page,
 }) => {
   const cluster = await at(page, "fast-clock", 1_300_000);
   await expect(
