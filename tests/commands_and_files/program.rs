@@ -32,6 +32,15 @@ pub(crate) fn stderr(output: &Output) -> &str {
     std::str::from_utf8(&output.stderr).expect("it prints UTF-8")
 }
 
+/// Returns the standard error without the lines of progress, which the judge prints only if the machine is slow.
+#[cfg(unix)]
+pub(crate) fn stderr_without_progress(output: &Output) -> String {
+    let lines = stderr(output).split_inclusive('\n');
+    lines
+        .filter(|line| !line.starts_with("judging: "))
+        .collect()
+}
+
 /// Returns the standard output on one line, so that a test does not depend on where its sentences are wrapped.
 #[allow(dead_code, reason = "the tests of the promises share this file")]
 pub(crate) fn unwrapped(output: &Output) -> String {

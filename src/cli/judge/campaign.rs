@@ -75,12 +75,7 @@ pub(super) fn judge(options: &Options, stop: &Arc<AtomicBool>) -> Result<Judged,
     let Judged {
         mut summary,
         mut shown,
-    } = run(&mut Runner {
-        options,
-        threads: options.threads(0.0),
-        stop: stop.clone(),
-        left_out: None,
-    })?;
+    } = run(&mut Runner::new(options, stop))?;
     if let Some(shown) = &mut shown {
         shown.campaign = std::mem::take(&mut summary.campaign);
         shown.findings.clone_from(&summary.findings);

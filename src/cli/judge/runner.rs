@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 use std::io;
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, RwLock};
 use std::time::{Duration, Instant};
 
 use raftarium::judge::failure::{Doubt, Failure};
@@ -34,6 +34,8 @@ pub(super) struct Runner<'a> {
     pub(super) stop: Arc<AtomicBool>,
     /// If this is set, each run has a working directory of its own, without these files.
     pub(super) left_out: Option<Files>,
+    /// Each run of [`Runner::each`] holds this lock for reading, so that [`Runner::alone`] can exclude them all.
+    running: RwLock<()>,
 }
 
 /// A run with the measurements of how busy the machine was.
@@ -42,7 +44,29 @@ pub(super) struct Measured {
     pub(super) meter: Meter,
 }
 
-impl Runner<'_> {
+impl<'a> Runner<'a> {
+    pub(super) fn new(options: &'a Options, stop: &Arc<AtomicBool>) -> Self {
+        Self {
+            options,
+            threads: options.threads(0.0),
+            stop: stop.clone(),
+            left_out: None,
+            running: RwLock::default(),
+        }
+    }
+
+    /// Waits for the runs that are under way, and holds further runs back until `work` returns. `work` must make its
+    /// own runs with the runner that it gets.
+    pub(super) fn alone(&self, work: impl FnOnce(&Self)) {
+        let _alone = self.running.write();
+        work(&Self {
+            stop: self.stop.clone(),
+            left_out: self.left_out.clone(),
+            running: RwLock::default(),
+            ..*self
+        });
+    }
+
     /// Makes a run for each of the settings, and passes each finished run to `take`. No more runs start once
     /// `take` returns true. In lock-step, `take` gets the runs in order and none after that, so that the result does not
     /// depend on which thread is faster.
@@ -53,8 +77,10 @@ impl Runner<'_> {
     ) -> Result<(), CliError> {
         let enough = AtomicBool::new(false);
         let all = all.take_while(|_| !enough.load(Ordering::Relaxed) && self.goes_on());
-        let play =
-            |(place, settings)| (place, self.one(&settings, &mut Meter::default()), settings);
+        let play = |(place, settings)| {
+            let _running = self.running.read();
+            (place, self.one(&settings, &mut Meter::default()), settings)
+        };
         let is_ordered = self.options.lock_step;
         let made = side_by_side(self.threads, all.enumerate(), play, |results| {
             let (mut waiting, mut next) = (BTreeMap::new(), 0);

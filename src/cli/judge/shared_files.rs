@@ -80,7 +80,8 @@ impl SharedFiles {
             // An adapter's replicas work in their own folders.
             Finding::Unknown if runner.options.adapter.is_some() => {}
             Finding::Unknown if !changed_since(self.since).is_empty() => {
-                self.probe(runner, settings, run);
+                // The next seeds are already running, and would disturb the probe runs and change files too.
+                runner.alone(|runner| self.probe(runner, settings, run));
             }
             Finding::Separated => {
                 // The program may find the real directory by an absolute path, or need a file that was left out.

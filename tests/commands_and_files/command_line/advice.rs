@@ -5,15 +5,19 @@ use std::fs;
 use std::os::unix::fs::symlink;
 use std::path::{Path, PathBuf};
 
-use super::{stderr, stdout};
+use super::stdout;
 use crate::example::example;
-use crate::program::raftarium_in;
+use crate::program::{raftarium_in, stderr_without_progress};
 
 /// A single-node store in Python, for lock-step. Its argument selects a behaviour or a bug.
 const NODE: &str = r#"
-import json, os, sys, traceback
+import fcntl, json, os, sys, traceback
 habit, held = sys.argv[1], {}
-open("../data.txt").close()
+data = open("../data.txt", "r+")
+try:
+    fcntl.flock(data, fcntl.LOCK_EX | fcntl.LOCK_NB)
+except BlockingIOError:
+    print("two nodes ran at once", file=data, flush=True)
 if habit == "saves" and os.path.exists("saved/state.json"):
     held = json.load(open("saved/state.json"))
 for line in sys.stdin:
@@ -35,7 +39,8 @@ for line in sys.stdin:
     if asked["type"] == "read":
         body["value"] = held.get(key)
     if habit == "saves":
-        with open(f"saved/{os.getpid()}", "w") as file:
+        # The end of a run may kill the node here, so the unfinished file is outside the working directory.
+        with open(f"../{os.getpid()}", "w") as file:
             json.dump(held, file)
         os.replace(file.name, "saved/state.json")
     if habit == "forgets":
@@ -64,9 +69,9 @@ fn folder(name: &str) -> PathBuf {
 #[track_caller]
 fn run(folder: &Path, line: &str, status: i32) -> (String, String) {
     let ended = raftarium_in(folder, &line.split(' ').collect::<Vec<_>>());
-    let (out, errors) = (stdout(&ended), stderr(&ended));
+    let (out, errors) = (stdout(&ended), stderr_without_progress(&ended));
     assert_eq!(ended.status.code(), Some(status), "{out}{errors}");
-    (out.into(), errors.into())
+    (out.into(), errors)
 }
 
 #[test]
@@ -107,6 +112,18 @@ mod with_python {
         );
         assert_eq!(errors, "");
         assert!(folder.join("saved/state.json").is_file() && folder.join("node.py").is_file());
+    }
+
+    #[test]
+    #[ignore = "needs Python"]
+    fn the_probe_runs_for_shared_files_wait_for_the_other_runs() {
+        let folder = folder("probes");
+        let line = format!("{LOCK_STEP} --threads 1 --seeds 2 -- python3 node.py forgets");
+        run(&folder, &line, 1);
+        let read = |name| fs::read_to_string(folder.join(name)).expect("it is there");
+        assert_eq!(read("../data.txt"), "");
+        // Two seeds and two probes have run.
+        assert_eq!(read("node.log").matches("init").count(), 4);
     }
 
     #[test]

@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 
 use super::{folder, judge, run_in};
 use crate::example::example;
+use crate::program::{stderr_without_progress, stdout};
 
 /// Returns a command for one test file, in which the leader is killed after 5 s.
 fn command(name: &str, options: &str) -> Command {
@@ -31,7 +32,7 @@ fn in_lock_step(name: &str, options: &str) -> Command {
 #[track_caller]
 fn says(command: &mut Command, status: i32, parts: &[&str]) -> String {
     let output = command.output().expect("it can be started");
-    let printed = String::from_utf8_lossy(&[output.stdout, output.stderr].concat()).into_owned();
+    let printed = [stdout(&output), &stderr_without_progress(&output)].concat();
     assert_eq!(output.status.code(), Some(status), "{printed}");
     let said = printed.split_whitespace().collect::<Vec<_>>().join(" ");
     for part in parts {

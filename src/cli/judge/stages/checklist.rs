@@ -24,12 +24,7 @@ pub(super) struct Tested {
 
 /// Runs the named tests that the options ask for.
 pub(super) fn run(options: &Options, stop: &Arc<AtomicBool>) -> Result<Tested, CliError> {
-    let mut runner = Runner {
-        options,
-        threads: options.threads(0.0),
-        stop: stop.clone(),
-        left_out: None,
-    };
+    let mut runner = Runner::new(options, stop);
     let mut shared_files = SharedFiles::new();
     let mut tested = attempt(&runner, &mut shared_files)?;
     if let Some(left_out) = shared_files.separate() {
