@@ -12,15 +12,14 @@ use crate::program::{raftarium_in, unwrapped};
 fn judge(options: &[&str], program: &[&str]) -> Output {
     let arguments = [&["judge"], options, &["--"], program].concat();
     // The judge looks for files that change in its working directory, so other tests must not write there.
-    let folder = concat!(env!("CARGO_TARGET_TMPDIR"), "/judge");
-    fs::create_dir_all(folder).expect("a folder can be made");
-    raftarium_in(folder, &arguments)
+    let folder = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).expect("a folder can be made");
+    raftarium_in(&folder, &arguments)
 }
 
 /// Judges a program that must fail, and returns the judge's standard output.
 fn wrong(options: &[&str], program: &[&str]) -> String {
     let judged = judge(options, program);
-    assert_eq!(judged.status.code(), Some(1), "{}", stderr(&judged));
+    assert_eq!(judged.status.code(), Some(1), "{judged:?}");
     unwrapped(&judged)
 }
 
@@ -164,9 +163,10 @@ mod real_time {
     #[test]
     #[ignore = "depends on real time"]
     fn one_that_hangs_is_silent() {
-        let said = wrong(&["--seed", "1", "--wait", "1"], &["sleep", "60"]);
+        // A run is undecided if its timers are late by 5 % of the wait. One second would allow only 50 ms.
+        let said = wrong(&["--seed", "1", "--wait", "5"], &["sleep", "60"]);
         assert!(
-            said.contains("has not answered `init` for 1.000 s"),
+            said.contains("has not answered `init` for 5.000 s"),
             "{said}"
         );
     }

@@ -202,8 +202,9 @@ mod real_time {
     #[test]
     #[ignore = "depends on real time"]
     fn without_a_hello_no_other_file_is_tried() {
+        // A run is undecided if its timers are late by 5 % of the wait. One second would allow only 50 ms.
         let said = said(
-            command("mute", &["--wait", "1"]).args(["sh", "-c", "sleep 60"]),
+            command("mute", &["--wait", "5"]).args(["sh", "-c", "sleep 60"]),
             1,
         );
         has(&said, &["0000 has sent no `hello`", "two   not run"]);
