@@ -219,7 +219,13 @@ function* inLinks(drawn: Drawn, { cuts }: ClusterState): Faults {
       mark.stroke?.colour === THEME.danger.edge &&
       mark.stroke.dash.length > 0,
   );
-  const splits = [words.network_split, words.network_sides, words.split_sides, words.is_cut_off];
+  const splits = [
+    words.network_split,
+    words.network_sides,
+    words.split_sides,
+    words.split_brief,
+    words.is_cut_off,
+  ];
   const saysSplit = drawn.texts.some(({ mark }) =>
     splits.some((split) => matches(split, mark.text, ".+")),
   );
