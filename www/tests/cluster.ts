@@ -24,7 +24,7 @@ export async function call<T>(
       "all",
       `return all.length === 1 && Promise.all(all.map(${body}))`,
     );
-    const results = await cluster.evaluateAll(ifUnique as () => Promise<[T]> | false);
+    const results = await cluster.evaluateAll(ifUnique as () => Promise<[T] | false>);
     if (results) {
       return results[0];
     }

@@ -39,7 +39,7 @@ test("axe finds a fault that is planted in a shadow tree", async ({ sharedPage: 
 });
 
 for (const colorScheme of ["light", "dark"] as const) {
-  test(`axe finds no violations, ${colorScheme}`, async ({ page }) => {
+  test(`axe finds no violations, ${colorScheme}`, async ({ sharedPage: page }) => {
     await page.emulateMedia({ colorScheme });
     const cluster = await openPage(page, "?scenario=leader-crash");
     await goTo(cluster, 500_000);

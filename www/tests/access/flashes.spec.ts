@@ -72,6 +72,8 @@ function flashingArea(step: number): number {
   const { looks } = window as never as Looks;
   const { width = 0, height = 0 } = looks[0] ?? {};
   const linear = Array.from({ length: 256 }, (_, value) => (value / 255) ** 2.2);
+  const colours = looks.map(({ data }) => new Uint32Array(data.buffer));
+  const changes = (at: number) => colours.some((frame) => frame[at] !== colours[0]?.[at]);
   const flashes = (at: number) => {
     const turns: number[] = [];
     let [extreme, way] = [-1, 0];
@@ -89,16 +91,18 @@ function flashingArea(step: number): number {
     // More than three pairs within a second.
     return turns.some((frame, at) => (turns[at + 6] ?? Number.POSITIVE_INFINITY) - frame <= 60);
   };
-  const flashing = Array.from({ length: width * height }, (_, at) => flashes(at));
+  // Most pixels never change, which is much cheaper to find out.
+  const flashing = Array.from({ length: width * height }, (_, at) => changes(at) && flashes(at));
   const [wide, high] = [Math.round(341 / step), Math.round(256 / step)];
   let most = 0;
   for (let top = 0; top === 0 || top + high <= height; top += 8) {
     for (let left = 0; left === 0 || left + wide <= width; left += 8) {
-      const within = flashing.filter((flashes, at) => {
-        const [x, y] = [at % width, Math.floor(at / width)];
-        return flashes && x >= left && x < left + wide && y >= top && y < top + high;
-      });
-      most = Math.max(most, within.length);
+      let within = 0;
+      for (let y = top; y < top + high; y += 1) {
+        const row = flashing.slice(y * width, (y + 1) * width);
+        within += row.slice(left, left + wide).filter(Boolean).length;
+      }
+      most = Math.max(most, within);
     }
   }
   return most * step * step;

@@ -19,7 +19,7 @@ test("with a tree of branches the client's form stays in sight", async ({ shared
   expect(send.y + send.height).toBeLessThanOrEqual(800);
 });
 
-test("touch targets on the page are 24 pixels at least", async ({ page }) => {
+test("touch targets on the page are 24 pixels at least", async ({ sharedPage: page }) => {
   const cluster = await openPage(page);
   await goTo(cluster, 500_000);
   const small: string[] = [];
@@ -58,7 +58,7 @@ function tooSmall(page: Page): Promise<string[]> {
 test.describe("by touch", () => {
   test.use({ viewport: { width: 360, height: 740 }, hasTouch: true, isMobile: true });
 
-  test("the stage, play and the narration are in sight together", async ({ page }) => {
+  test("the stage, play and the narration are in sight together", async ({ sharedPage: page }) => {
     // Four states: the start, with a button to heal links, with a broken rule, and after the
     // violation.
     for (const [scenario, us, told] of [
@@ -108,7 +108,9 @@ test.describe("by touch", () => {
     );
   });
 
-  test("a lost write can be followed back to the moment that decided it", async ({ page }) => {
+  test("a lost write can be followed back to the moment that decided it", async ({
+    sharedPage: page,
+  }) => {
     const cluster = await openPage(page, "?scenario=ignores-older-log");
     await goTo(cluster, 500_000);
     const stage = await boxOf(cluster.locator("raft-stage"));

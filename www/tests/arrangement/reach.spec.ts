@@ -56,7 +56,7 @@ async function distance(one: Locator, other: Locator): Promise<number> {
 
 for (const size of ["window", "frame", "phone"] as const) {
   test(`in a ${size}, every menu opens at what was pressed, and shows at most twelve items`, async ({
-    page,
+    sharedPage: page,
   }) => {
     const cluster = await embed(page, size, "instruments");
     await page.waitForFunction(() => customElements.get("raft-scenarios") !== undefined);
