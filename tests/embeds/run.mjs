@@ -2,6 +2,8 @@
 // Each folder beside this file is a small site for one system. The site is copied, given the
 // shipped files, built, and opened. A put must be answered, and no error may be logged.
 // `fences` names a source file that also gets the blocks of `fences.md`, and the page that is made of it.
+// `bothScripts` repeats the visits with the light script, which runs the same code but loads it later. That matters where
+// the site's own scripts replace the page. For static pages, `light` shows it, unless RAFTARIUM_EVERY_CASE is set.
 //
 //     node tests/embeds/run.mjs SHIPPED WORK [SYSTEM or GROUP...]
 //
@@ -13,10 +15,10 @@ import { createHash } from "node:crypto";
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { delimiter, dirname, join, resolve } from "node:path";
-import process, { argv, env, exit } from "node:process";
+import { argv, env, exit } from "node:process";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { promisify } from "node:util";
-import { PINNED_FONTS } from "../../www/tests/fonts.mjs";
+import { launchBrowser } from "./browser.mjs";
 import { buildsInMdBook, buildsInPandoc, buildsInVitePress, presentsBuiltStory } from "./built.mjs";
 import { useEverything } from "./everything.mjs";
 import { addFences, keepsFencesAfterNavigation, showsFences, showsOneTab } from "./fences.mjs";
@@ -33,7 +35,6 @@ import { showsTable } from "./tables.mjs";
 
 const here = dirname(fileURLToPath(import.meta.url));
 const { unzipSync } = createRequire(join(here, "../../www/package.json"))("fflate");
-const { chromium } = createRequire(join(here, "../../www/package.json"))("@playwright/test");
 const [shippedAt = "", workAt = "", ...chosen] = argv.slice(2);
 const [shipped, work] = [resolve(shippedAt), resolve(workAt)];
 const venv = join(work, "venv");
@@ -104,6 +105,7 @@ const SYSTEMS = {
   // The same pages with `raftarium.mjs` and `player.html`.
   light: {
     from: "plain",
+    fences: { source: "table.html", page: "table.html" },
     build(site) {
       for (const name of readdirSync(site)) {
         const page = readFileSync(join(site, name), "utf8")
@@ -126,7 +128,7 @@ const SYSTEMS = {
   },
   mdbook: {
     fences: { source: "src/table.md", page: "table.html" },
-    bothScripts: true,
+    bothScripts: everyCase,
     build(site) {
       put(site, "raftarium.js");
       run(site, "mdbook", "build");
@@ -163,7 +165,7 @@ const SYSTEMS = {
   },
   hugo: {
     fences: { source: "content/logs/index.md", page: "logs/" },
-    bothScripts: true,
+    bothScripts: everyCase,
     needs: "python",
     build(site) {
       put(join(site, "content/logs"), "raftarium.js");
@@ -173,7 +175,7 @@ const SYSTEMS = {
     pages: ["logs/"],
   },
   sphinx: {
-    bothScripts: true,
+    bothScripts: everyCase,
     needs: "python",
     build(site) {
       put(join(site, "_static"), "raftarium.js");
@@ -236,7 +238,7 @@ const SYSTEMS = {
     more: (browser, _, site) => buildsInPandoc(browser, tools, site, pandoc()),
   },
   asciidoctor: {
-    bothScripts: true,
+    bothScripts: everyCase,
     needs: "node",
     build(site) {
       put(site, "raftarium.js");
@@ -252,6 +254,8 @@ const SYSTEMS = {
       put(join(site, "static"), "raftarium.js");
       // The cache would be deleted with the site.
       env.DOCUSAURUS_NO_PERSISTENT_CACHE = "true";
+      // Docusaurus would start a process that looks for a newer version.
+      env.NO_UPDATE_NOTIFIER = "1";
       // Minifying would take a third of the time, and is irrelevant here.
       run(site, node("docusaurus"), "build", "--no-minify");
     },
@@ -570,11 +574,9 @@ async function open(browser, address, { offline = false, before, light } = {}) {
   const complaints = [];
   page.on("pageerror", (error) => complaints.push(`threw ${error.stack ?? error}`));
   page.on("console", (message) => {
-    const outside = /favicon|ERR_FAILED|ERR_BLOCKED/.test(`${message.text()} ${message.location().url}`);
+    const outside = /favicon|ERR_NAME_NOT_RESOLVED/.test(`${message.text()} ${message.location().url}`);
     if (message.type() === "error" && !outside) complaints.push(`logged ${message.text()}`);
   });
-  // Block external requests: a system's theme may make them, but the cluster must not need them.
-  await page.route(/^https?:\/\/(?!127\.0\.0\.1)/, (route) => route.abort());
   if (light) {
     const body = `import("${light}raftarium.mjs")`;
     // mdBook adds a hash to the name.
@@ -839,35 +841,29 @@ async function takesDropsOnItselfOnly(browser, address) {
   await page.close();
 }
 
+/** The systems share one Firefox, because starting it costs more than a visit. */
+let firefox;
+
 async function inFirefox(address, name) {
   assert.ok(env.RAFTARIUM_FIREFOX, "`cargo xtask test embeds` sets RAFTARIUM_FIREFOX");
   const { launch } = createRequire(join(here, "../../www/package.json"))("puppeteer-core");
-  const browser = await launch({
+  firefox ??= await launch({
     browser: "firefox",
     executablePath: env.RAFTARIUM_FIREFOX,
     headless: true,
   });
+  const page = await firefox.newPage();
   try {
-    const page = await browser.newPage();
     await page.goto(address);
     assert.deepEqual(JSON.parse(await page.evaluate(ASK)), FINE);
     await page.screenshot({ path: join(work, `${name}-firefox.png`) });
   } finally {
-    await browser.close();
+    await page.close();
   }
 }
 
 mkdirSync(work, { recursive: true });
-const browser = await chromium.launch({
-  env: PINNED_FONTS,
-  args: [
-    "--disable-background-networking",
-    "--disable-gpu",
-    "--disable-software-rasterizer",
-    ...(process.getuid?.() === 0 ? ["--no-sandbox"] : []),
-  ],
-  ...(env.RAFTARIUM_CHROMIUM === undefined ? {} : { executablePath: env.RAFTARIUM_CHROMIUM }),
-});
+const browser = await launchBrowser();
 const withCors = await serve(shipped, { "access-control-allow-origin": "*" });
 const failed = [];
 const groupOf = (system) => (system.firefox ? "firefox" : (system.needs ?? "node"));
@@ -900,10 +896,12 @@ for (const [name, system] of wanted) {
     console.log(`  ${name.padEnd(12)} ok, ${((performance.now() - began) / 1000).toFixed(1)} s`);
   } catch (error) {
     failed.push(name);
+    await browser.closePages();
     console.error(`  ${name.padEnd(12)} FAILED\n${error.stack ?? error}`);
   }
 }
 await browser.close();
+await firefox?.close();
 withCors.close();
 if (failed.length > 0) {
   console.error(`error: no cluster in ${failed.join(", ")}`);
