@@ -59,7 +59,7 @@ const SEEN: [&str; 5] = [
 
 #[test]
 fn both_kinds_agree_and_heal() {
-    let seen = tally(seeds(0..300), |seed| {
+    let seen = tally(seeds(0..1_000), |seed| {
         let mut world = World::new(seed);
         let outcome = catch_unwind(AssertUnwindSafe(|| {
             for _ in 0..3 {

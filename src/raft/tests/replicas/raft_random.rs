@@ -460,7 +460,7 @@ impl World {
 
 #[test]
 fn hostile_worlds_stay_safe_and_heal() {
-    let seen = tally(seeds(0..300), |seed| {
+    let seen = tally(seeds(0..1_000), |seed| {
         let mut world = World::new(seed);
         let outcome = std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| {
             for _ in 0..3 {
