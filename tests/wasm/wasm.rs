@@ -1,4 +1,4 @@
-//! Tests the JavaScript bindings in a real browser: `wasm-pack test --headless --chrome` (or `--firefox`).
+//! Tests the JavaScript bindings in a real browser: `wasm-pack test --headless --chrome tests/wasm` (or `--firefox`).
 //! Native builds have no bindings, and skip this file.
 
 #![cfg(target_family = "wasm")]
