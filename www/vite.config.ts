@@ -3,6 +3,7 @@ import { CONSTANTS } from "./packaging/constants.mjs";
 import { examplePage } from "./packaging/example.mjs";
 import { firstPicture } from "./packaging/first-picture.mjs";
 import { languages } from "./packaging/languages/plugin.mjs";
+import { laterJudge } from "./packaging/later-judge.mjs";
 import { lightFiles } from "./packaging/light.mjs";
 import { wasmGiven } from "./packaging/plugins.mjs";
 import { splitCore } from "./packaging/split/plugin.mjs";
@@ -33,6 +34,7 @@ export default defineConfig(({ mode }) => ({
     languages("site"),
     firstPicture(),
     examplePage(),
+    laterJudge(),
     // The first tier of checks has only the modules that `cargo xtask serve` builds.
     mode === "one-core"
       ? [preload("raftarium"), lightFiles(false)]

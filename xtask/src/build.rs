@@ -3,23 +3,15 @@
 //! The compiler records in the wasm file which WebAssembly features it used, and `wasm-opt` uses only those.
 //! So the features that browsers need are decided in one place.
 
-use std::collections::BTreeMap;
 use std::collections::hash_map::DefaultHasher;
-use std::env;
-use std::fs;
 use std::hash::{Hash, Hasher};
-use std::io::{self, Write as _};
-use std::net::TcpListener;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
-use std::thread;
-use std::time::{Duration, UNIX_EPOCH};
+use std::process::Command;
+use std::{fs, thread};
 
-use lzma_rust2::{CheckType, XzOptions, XzWriter};
 use wasm_bindgen_cli_support::Bindgen;
 
 use crate::process::{Failure, Outcome, cargo, command, node_tool, root, run, target, www};
-use crate::programs::{self, NODE, NPM};
 use crate::{docs, package, setup};
 
 /// Builds the static site into `www/dist`: the page, the files for embedding, and the manual.
@@ -53,83 +45,6 @@ pub(crate) fn translations(code: Option<String>, update: bool) -> Outcome {
         .args(code))
 }
 
-/// Serves the page until interrupted, and reloads it whenever a source file changes, including Rust files.
-pub(crate) fn serve(port: Option<u16>) -> Outcome {
-    if let Some(port) = port {
-        TcpListener::bind(("127.0.0.1", port)).map_err(|error| {
-            Failure::new(
-                format!("cannot listen on port {port} ({error})"),
-                "choose another, or leave out --port",
-            )
-        })?;
-    }
-    programs::require(&[&NODE, &NPM])?;
-    let sources = Sources::now();
-    development_wasm()?;
-    thread::spawn(move || rebuild_on_change(sources));
-    let mut vite = node_tool("vite");
-    vite.stdin(Stdio::inherit());
-    if let Some(port) = port {
-        vite.args(["--strictPort", "--port", &port.to_string()]);
-    }
-    if has_a_desktop() {
-        vite.arg("--open");
-    }
-    run(&mut vite)
-}
-
-/// Builds both modules again whenever one of their sources changes. Vite sees a new module, and reloads the page.
-fn rebuild_on_change(mut seen: Sources) {
-    loop {
-        while Sources::now() == seen {
-            thread::sleep(Duration::from_millis(500));
-        }
-        seen = Sources::now();
-        // Always call cargo, which skips the build if the changed file is only a text of the page.
-        if let Err(failure) = make(&QUICK) {
-            // The compiler has printed its errors, and the page keeps the previous modules.
-            eprintln!("error: {failure}");
-        }
-    }
-}
-
-/// The version of `Cargo.toml`, `build.rs` and each file below `src`, or None if it cannot be read.
-#[derive(PartialEq)]
-struct Sources(BTreeMap<PathBuf, Option<FileVersion>>);
-
-#[derive(PartialEq)]
-struct FileVersion {
-    bytes: u64,
-    modified_since_1970: Duration,
-}
-
-impl Sources {
-    fn now() -> Self {
-        let mut files = vec![root().join("Cargo.toml"), root().join("build.rs")];
-        let mut folders = vec![root().join("src")];
-        while let Some(folder) = folders.pop() {
-            for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
-                let is_folder = entry.file_type().is_ok_and(|kind| kind.is_dir());
-                if is_folder { &mut folders } else { &mut files }.push(entry.path());
-            }
-        }
-        let changed = |path: &PathBuf| {
-            let data = fs::metadata(path).ok()?;
-            let modified = data.modified().ok()?.duration_since(UNIX_EPOCH).ok()?;
-            Some(FileVersion {
-                bytes: data.len(),
-                modified_since_1970: modified,
-            })
-        };
-        Self(
-            files
-                .into_iter()
-                .map(|it| (it.clone(), changed(&it)))
-                .collect(),
-        )
-    }
-}
-
 /// Brings the optimised modules and their JavaScript in `www/pkg` up to date.
 pub(crate) fn wasm() -> Outcome {
     setup::node_packages()?;
@@ -138,9 +53,14 @@ pub(crate) fn wasm() -> Outcome {
 
 /// Brings `www/pkg` up to date with the modules that `serve` uses.
 pub(crate) fn development_wasm() -> Outcome {
-    let packages = thread::spawn(setup::node_packages);
-    let made = make(&QUICK);
-    made.and(packages.join().expect("it returns its failure"))
+    make(&QUICK)
+}
+
+/// Builds only the core of those modules, and marks the judge as unfinished, since it may be out of date.
+pub(crate) fn development_core() -> Outcome {
+    run(&mut compile(&[&CORE], &QUICK)?)?;
+    let _ = fs::remove_file(fingerprint_file(&JUDGE));
+    finish(&CORE, &QUICK)
 }
 
 /// A WebAssembly module.
@@ -203,9 +123,7 @@ impl Build {
         if self.is_shipped {
             cargo.args(shipped_options()?);
         } else {
-            // Unlike the tests, a page spends much of each frame in the root package.
-            cargo.args(["--config", "profile.dev.package.raftarium.opt-level=1"]);
-            cargo.env("CARGO_INCREMENTAL", "1");
+            cargo.arg("--config").arg(root().join(".cargo/serve.toml"));
         }
         Ok(())
     }
@@ -255,12 +173,15 @@ fn finish(module: &Module, build: &Build) -> Outcome {
     let locks = [
         root().join("Cargo.lock"),
         www().join("package-lock.json"),
-        // This file is an input too, since it defines how the module is processed.
+        // These files are inputs too, since they define how the module is processed.
         root().join("xtask/src/build.rs"),
+        root().join("xtask/xz/main.rs"),
     ];
     let origin = origin_of([raw].into_iter().chain(&locks))?;
     let package = www().join("pkg");
-    let mark = package.join(format!(".{}-made-from", module.name));
+    let mark = fingerprint_file(module);
+    // `serve` may still be at work in another terminal.
+    let _alone = setup::alone(module.package)?;
     if fs::read_to_string(&mark).is_ok_and(|text| text == origin) {
         return Ok(());
     }
@@ -283,6 +204,11 @@ fn finish(module: &Module, build: &Build) -> Outcome {
         pack_core(build)?;
     }
     fs::write(&mark, origin).map_err(|error| Failure::file(&mark, &error))
+}
+
+/// Returns the file that records the inputs of a finished module. `www/packaging/later-judge.mjs` waits for the judge's.
+fn fingerprint_file(module: &Module) -> PathBuf {
+    www().join(format!("pkg/.{}-made-from", module.name))
 }
 
 /// Writes the module with its JavaScript and its types.
@@ -338,21 +264,13 @@ fn same_paths() -> Result<String, Failure> {
 
 /// Writes an xz-compressed copy beside the core, for the scripts that embed the core.
 pub(crate) fn pack_core(build: &Build) -> Outcome {
-    let wasm = &www().join(format!("pkg/{}_bg.wasm", CORE.name));
-    let packed = wasm.with_extension("wasm.xz");
-    let failure = |error: &io::Error| Failure::file(&packed, error);
-    let bytes = fs::read(wasm).map_err(|error| Failure::file(wasm, &error))?;
-    let mut options = XzOptions::with_preset(if build.is_shipped { 9 } else { 0 });
-    // The decompressor supports only CRC32, and the script's own checksum covers all the data anyway.
-    options.set_check_sum_type(CheckType::Crc32);
-    // Wasm instructions are byte-aligned, so tune LZMA for data without four-byte alignment.
-    options.lzma_options.lc = 4;
-    options.lzma_options.pb = 0;
-    options.lzma_options.nice_len = 273;
-    let mut writer = XzWriter::new(Vec::new(), options).map_err(|error| failure(&error))?;
-    writer.write_all(&bytes).map_err(|error| failure(&error))?;
-    let text = writer.finish().map_err(|error| failure(&error))?;
-    fs::write(&packed, text).map_err(|error| failure(&error))
+    let preset = if build.is_shipped { "9" } else { "0" };
+    run(cargo()
+        .args(["run", "--quiet", "--locked", "--package", "xtask-xz"])
+        // In the usual folder, Cargo would wait for the build of the native tests.
+        .arg("--target-dir")
+        .arg(target().join("xz"))
+        .args(["--", preset, &format!("www/pkg/{}_bg.wasm", CORE.name)]))
 }
 
 /// Returns a fingerprint of the files' contents. The hash may change with the compiler's version, which costs
@@ -364,11 +282,4 @@ fn origin_of<'a>(paths: impl IntoIterator<Item = &'a PathBuf>) -> Result<String,
         bytes.hash(&mut hasher);
     }
     Ok(format!("{:016x}", hasher.finish()))
-}
-
-/// True if there is a desktop that could show a browser window. Always false in CI.
-fn has_a_desktop() -> bool {
-    let set = |name| env::var_os(name).is_some_and(|value| !value.is_empty());
-    !set("CI")
-        && (cfg!(any(windows, target_os = "macos")) || set("DISPLAY") || set("WAYLAND_DISPLAY"))
 }

@@ -15,6 +15,7 @@ mod programs;
 mod promises;
 mod scenarios;
 mod score;
+mod serve;
 mod setup;
 mod toolchain;
 
@@ -138,7 +139,7 @@ fn run(command: Option<Command>) -> Outcome {
         process::LANGUAGE.get_or_init(|| language.clone());
     }
     match command {
-        Some(Command::Serve { port, .. }) => build::serve(port),
+        Some(Command::Serve { port, .. }) => serve::serve(port),
         Some(Command::Build { .. }) => build::site(),
         Some(Command::Package { only, target }) => {
             if only != Some(Part::Program) {

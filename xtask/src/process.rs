@@ -8,7 +8,7 @@ use std::fmt;
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitStatus, Stdio};
 use std::sync::OnceLock;
-use std::{env, io};
+use std::{env, fs, io};
 
 use crate::setup;
 
@@ -59,6 +59,20 @@ pub(crate) fn www() -> PathBuf {
     root().join("www")
 }
 
+/// Returns the files in a folder and below it, sorted. A folder that cannot be read counts as empty.
+pub(crate) fn files_below(folder: &Path) -> Vec<PathBuf> {
+    let mut files = Vec::new();
+    for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
+        if entry.file_type().is_ok_and(|kind| kind.is_dir()) {
+            files.extend(files_below(&entry.path()));
+        } else {
+            files.push(entry.path());
+        }
+    }
+    files.sort();
+    files
+}
+
 /// Returns the path that this program was started from. It is read only once, because Linux reports no usable
 /// path after Cargo has replaced the file.
 pub(crate) fn this_program() -> &'static Path {
@@ -77,8 +91,7 @@ pub(crate) fn target() -> PathBuf {
 /// standard input.
 pub(crate) fn command(program: impl AsRef<std::ffi::OsStr>) -> Command {
     let path = env::var_os("PATH").unwrap_or_default();
-    let path =
-        env::join_paths(setup::tool_folders().chain(env::split_paths(&path))).unwrap_or(path);
+    let path = env::join_paths(setup::tool_folders().chain(env::split_paths(&path))).unwrap_or(path);
     let mut command = Command::new(program);
     command
         .current_dir(root())

@@ -231,7 +231,7 @@ pub(crate) fn npm() -> Command {
 }
 
 /// Locks a file until the result is dropped, so that no two checks install the same kind of thing at once.
-fn alone(kind: &str) -> Result<File, Failure> {
+pub(crate) fn alone(kind: &str) -> Result<File, Failure> {
     let path = target().join(format!("{kind}.lock"));
     let lock = File::create(&path).and_then(|file| file.lock().map(|()| file));
     lock.map_err(|error| Failure::file(&path, &error))

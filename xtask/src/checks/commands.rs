@@ -275,6 +275,7 @@ pub(super) fn site() -> Commands {
 /// Builds the page as `site` does, but with the modules of `serve`. It goes into a folder of its own, because users
 /// publish `www/dist`.
 pub(super) fn site_dev() -> Commands {
+    setup::node_packages()?;
     build::development_wasm()?;
     build::pack_core(&build::QUICK)?;
     let mut vite = node_tool("vite");

@@ -8,9 +8,5 @@ export type ModuleName = "judge" | "interpreter";
 
 export async function fetchModule(name: ModuleName): Promise<Response> {
   const judge = new URL("../../../../pkg/judge_bg.wasm", import.meta.url);
-  const response = await fetch({ judge, interpreter }[name]);
-  if (import.meta.env.DEV && response.headers.get("content-type") !== "application/wasm") {
-    throw new Error("`cargo xtask serve` is still building it. Try again in a minute.");
-  }
-  return response;
+  return fetch({ judge, interpreter }[name]);
 }
