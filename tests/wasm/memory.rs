@@ -4,7 +4,7 @@
 //! The default number of events is too small to be convincing. The full test takes a few minutes:
 //!
 //! ```text
-//! EVENTS=10000000 cargo xtask test wasm-chromium
+//! cargo xtask test wide-memory
 //! ```
 
 use js_sys::{ArrayBuffer, WebAssembly};

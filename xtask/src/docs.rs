@@ -9,9 +9,9 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{fs, io};
 
-use crate::process::{Failure, Outcome, command, root, run};
+use crate::process::{Failure, Outcome, command, files_below, root, run};
 use crate::programs::{self, CHROMIUM, NODE, NPM};
-use crate::{build, package, setup};
+use crate::{build, package, tools};
 
 /// The files outside `docs/src` that are checked like the manual's pages.
 const BESIDE_THE_BOOK: &[&str] = &[
@@ -40,7 +40,7 @@ pub(crate) fn pictures() -> Outcome {
 /// Checks the manual, and returns the command that builds it.
 pub(crate) fn commands() -> Result<Command, Failure> {
     check()?;
-    setup::mdbook()?;
+    tools::MDBOOK.provide()?;
     let mut mdbook = command("mdbook");
     mdbook.args(["build", "docs"]);
     // The manual's figures are drawn by this checkout's program, and not by an installed one. mdBook splits the
@@ -57,7 +57,8 @@ pub(crate) fn commands() -> Result<Command, Failure> {
 
 fn check() -> Outcome {
     let pages = root().join("docs/src");
-    let mut files = markdown_in(&pages)?;
+    let mut files = files_below(&pages);
+    files.retain(|file| has_extension(file, "md"));
     files.extend(BESIDE_THE_BOOK.iter().map(|name| root().join(name)));
     let mut faults = links::faults(root(), &pages, &files)?;
     faults.extend(left_out(&pages, &files)?);
@@ -101,18 +102,6 @@ fn left_out(pages: &Path, files: &[PathBuf]) -> Result<Vec<String>, Failure> {
         .filter(|suite| !suites.contains(&format!("`{suite}`")))
         .map(|suite| format!("tests/README.md leaves out {suite}"));
     Ok(unlisted_pages.chain(unlisted_suites).collect())
-}
-
-fn markdown_in(folder: &Path) -> Result<Vec<PathBuf>, Failure> {
-    let mut found = Vec::new();
-    for path in entries(folder)? {
-        if path.is_dir() {
-            found.extend(markdown_in(&path)?);
-        } else if has_extension(&path, "md") {
-            found.push(path);
-        }
-    }
-    Ok(found)
 }
 
 /// Returns the paths in a folder, sorted by name.

@@ -18,6 +18,7 @@ mod score;
 mod serve;
 mod setup;
 mod toolchain;
+mod tools;
 
 use std::process::ExitCode;
 
@@ -77,11 +78,8 @@ enum Command {
         #[arg(long)]
         update: bool,
     },
-    /// Run the first tier of checks, `all` checks, or those named
-    Test {
-        #[arg(value_name = "NAME", value_parser = checks::names())]
-        names: Vec<String>,
-    },
+    /// Run the first tier of checks, `all`, `wide`, the `changed` ones, or those named
+    Test(checks::choice::Options),
     #[command(hide = true)]
     Check(checks::single::Options),
 }
@@ -157,7 +155,7 @@ fn run(command: Option<Command>) -> Outcome {
         Some(Command::Scenarios) => scenarios::add(),
         Some(Command::Score(options)) => score::run(&options),
         Some(Command::Translations { code, update }) => build::translations(code, update),
-        Some(Command::Test { names }) => checks::run(&names),
+        Some(Command::Test(options)) => checks::run(&options),
         Some(Command::Check(_)) | None => {
             print!("{}", parser().render_help());
             Ok(())
@@ -167,7 +165,7 @@ fn run(command: Option<Command>) -> Outcome {
 
 /// The parser of the command line, whose help also lists the checks.
 fn parser() -> clap::Command {
-    Arguments::command().after_help(checks::list())
+    Arguments::command().after_help(checks::choice::list())
 }
 
 #[cfg(test)]
@@ -216,11 +214,11 @@ mod tests {
     }
 
     #[test]
-    fn an_unknown_command_or_check_is_named_in_the_error() {
-        for line in [["xtask", "deploy", "--now"], ["xtask", "test", "deploy"]] {
-            let error = parser().try_get_matches_from(line).unwrap_err();
-            assert!(error.to_string().contains("'deploy'"), "{error}");
-        }
+    fn an_unknown_command_is_named_in_the_error() {
+        let error = parser()
+            .try_get_matches_from(["xtask", "deploy", "--now"])
+            .unwrap_err();
+        assert!(error.to_string().contains("'deploy'"), "{error}");
     }
 
     #[test]

@@ -10,7 +10,7 @@ use std::process::{Command, ExitStatus, Stdio};
 use std::sync::OnceLock;
 use std::{env, fs, io};
 
-use crate::setup;
+use crate::tools;
 
 /// The page's default language, from `--language`. If this is unset, the site follows the browser.
 pub(crate) static LANGUAGE: OnceLock<String> = OnceLock::new();
@@ -91,7 +91,7 @@ pub(crate) fn target() -> PathBuf {
 /// standard input.
 pub(crate) fn command(program: impl AsRef<std::ffi::OsStr>) -> Command {
     let path = env::var_os("PATH").unwrap_or_default();
-    let path = env::join_paths(setup::tool_folders().chain(env::split_paths(&path))).unwrap_or(path);
+    let path = env::join_paths(tools::bin_folders().chain(env::split_paths(&path))).unwrap_or(path);
     let mut command = Command::new(program);
     command
         .current_dir(root())

@@ -7,10 +7,11 @@ use std::{env, fs};
 
 use serde_json::{Value, json};
 
-use crate::build::Build;
-use crate::process::{Failure, cargo, command, node_tool, output_of, root, target, www};
-use crate::programs::{self, CHROMEDRIVER, CHROMIUM, FIREFOX, WEBKIT};
-use crate::{build, package, setup};
+use crate::process::{
+    Failure, Outcome, cargo, command, files_below, node_tool, output_of, root, target, www,
+};
+use crate::programs::{self, CHROMEDRIVER, CHROMIUM, FIREFOX, Program, WEBKIT};
+use crate::{build, package, setup, tools};
 
 pub(super) type Commands = Result<Vec<Command>, Failure>;
 
@@ -22,18 +23,7 @@ const REAL_TIME: &str = "real_time::";
 const VIRTUAL_TIME: [&str; 2] = ["go_test::with_go::", "with_go::virtual_time::"];
 
 /// Skips the tests of memory, which mean nothing unless they run for long.
-const WITHOUT_LONG_RUNS: [&str; 3] = ["--", "--skip", "_keeps_its_budget"];
-
-/// Returns the commands that detect a broken change soonest.
-pub(super) fn quick() -> Commands {
-    let tests = [
-        cargo_with("test --locked --lib --test golden --test runs"),
-        cargo_with("test --locked --test worlds --test simulator -- digests:: scenarios::"),
-        cargo_with("test --locked --test authoring stories::"),
-    ];
-    let first = format()?.into_iter().chain(lint_page()?);
-    Ok(first.chain(tests).collect())
-}
+pub(super) const WITHOUT_LONG_RUNS: [&str; 3] = ["--", "--skip", "_keeps_its_budget"];
 
 // --- formatters, linters and types ---
 
@@ -78,7 +68,7 @@ pub(super) fn lint_go() -> Commands {
 }
 
 pub(super) fn lint_python() -> Commands {
-    let (mut check, mut format) = (setup::ruff()?, setup::ruff()?);
+    let (mut check, mut format) = (tools::ruff()?, tools::ruff()?);
     check.args(["check", "--no-cache"]);
     format.args(["format", "--no-cache", "--check"]);
     Ok(vec![check, format])
@@ -129,13 +119,20 @@ pub(super) fn native() -> Command {
     cargo
 }
 
-/// Leaves out `tests/differential`, which has no pinned seed and would compile another Raft.
-pub(super) fn native_short(cargo_options: &[&str]) -> Command {
-    let mut cargo = native();
-    cargo.args(["--workspace", "--exclude", "differential"]);
-    cargo.args(cargo_options);
-    cargo.args(WITHOUT_LONG_RUNS).env("SEEDS", "few");
-    cargo
+/// Chooses whole test programs, because most take longer to compile than to run.
+pub(super) fn native_short() -> Vec<Command> {
+    let selections = [
+        "--test golden --test replicas --test node --test costs --test simulator",
+        "--test worlds -- campaign:: digests:: node:: timeline::",
+        // xtask has no library, but gives the dependencies the features with which they are already compiled.
+        "--lib --package raftarium-raft --package xtask",
+    ];
+    let tests = selections.map(|selection| {
+        let mut cargo = cargo_with(&format!("test --locked --no-fail-fast {selection}"));
+        cargo.env("SEEDS", "few");
+        cargo
+    });
+    tests.into()
 }
 
 /// Returns the command for the tests in the modules of one language, except those that depend on real time or
@@ -148,11 +145,11 @@ pub(super) fn with_language(modules: &str) -> Command {
 }
 
 pub(super) fn virtual_time() -> Commands {
-    let go = setup::recent_go()?;
+    let go = tools::recent_go()?;
     // The harness of the golden tests takes only one filter.
     let tests = VIRTUAL_TIME.map(|module| {
         let mut cargo = ignored_tests();
-        cargo.arg(module).env(setup::RECENT_GO_VARIABLE, &go);
+        cargo.arg(module).env(tools::RECENT_GO_VARIABLE, &go);
         cargo
     });
     Ok(tests.into())
@@ -217,51 +214,68 @@ pub(super) fn packages() -> Commands {
 
 // --- browsers ---
 
+/// Starts the runner as wasm-pack would, so that the first tier need not install wasm-pack.
 pub(super) fn wasm_short() -> Commands {
-    let mut tests = wasm_in_chromium(&build::QUICK)?;
+    let mut tests = cargo_with("test --locked --target");
+    tests
+        .arg(setup::WASM)
+        .env(
+            "CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER",
+            "wasm-bindgen-test-runner",
+        )
+        .env("CHROMEDRIVER", CHROMEDRIVER.path()?)
+        // The runner would prefer these drivers.
+        .env_remove("GECKODRIVER")
+        .env_remove("SAFARIDRIVER");
+    prepare_wasm_tests(&mut tests, "goog:chromeOptions", &CHROMIUM)?;
+    build::QUICK.configure(&mut tests)?;
     tests.args(WITHOUT_LONG_RUNS);
     Ok(vec![tests])
 }
 
 pub(super) fn wasm_chromium() -> Commands {
-    Ok(vec![wasm_in_chromium(&build::SHIPPED)?])
-}
-
-fn wasm_in_chromium(build: &Build) -> Result<Command, Failure> {
-    // The tests open only local pages.
-    let options = json!({
-        "binary": CHROMIUM.path()?.to_string_lossy(),
-        "args": ["disable-background-networking"],
-    });
     let driver = CHROMEDRIVER.path()?;
-    let browser = ["--chrome", "--chromedriver", &driver.to_string_lossy()];
-    wasm_pack(build, &browser, &json!({ "goog:chromeOptions": options }))
-}
-
-pub(super) fn wasm_firefox() -> Commands {
-    setup::geckodriver()?;
-    let options = json!({ "binary": FIREFOX.path()?.to_string_lossy() });
-    let capabilities = json!({ "moz:firefoxOptions": options });
-    let tests = wasm_pack(&build::SHIPPED, &["--firefox"], &capabilities)?;
+    let mut tests = wasm_pack(&["--chrome", "--chromedriver", &driver.to_string_lossy()])?;
+    prepare_wasm_tests(&mut tests, "goog:chromeOptions", &CHROMIUM)?;
     Ok(vec![tests])
 }
 
-/// Returns the command that runs the wasm tests in a browser, with these `WebDriver` capabilities.
-fn wasm_pack(build: &Build, browser: &[&str], capabilities: &Value) -> Result<Command, Failure> {
-    setup::wasm_target()?;
-    setup::wasm_pack()?;
-    let file = target().join("webdriver.json");
-    fs::write(&file, capabilities.to_string()).map_err(|error| Failure::file(&file, &error))?;
+pub(super) fn wasm_firefox() -> Commands {
+    tools::GECKODRIVER.provide()?;
+    let mut tests = wasm_pack(&["--firefox"])?;
+    prepare_wasm_tests(&mut tests, "moz:firefoxOptions", &FIREFOX)?;
+    Ok(vec![tests])
+}
+
+/// Returns the command that tests the shipped build in a browser.
+fn wasm_pack(browser: &[&str]) -> Result<Command, Failure> {
+    tools::WASM_PACK.provide()?;
     let mut command = command("wasm-pack");
     command
         .args(["test", "--headless", "--mode", "no-install"])
         .args(browser)
-        .args(["--", "--locked"])
-        .current_dir(root().join("tests/wasm"))
-        .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", file)
-        .env("WASM_BINDGEN_TEST_TIMEOUT", "300");
-    build.configure(&mut command)?;
+        .args(["--", "--locked"]);
+    build::SHIPPED.configure(&mut command)?;
     Ok(command)
+}
+
+/// Installs the runner of the wasm tests, and gives it `tests/wasm/webdriver.json` with the browser's path added.
+/// `capability` is the browser's key in that file.
+fn prepare_wasm_tests(tests: &mut Command, capability: &str, browser: &'static Program) -> Outcome {
+    setup::wasm_target()?;
+    tools::TEST_RUNNER.provide()?;
+    let shared = include_str!("../../../tests/wasm/webdriver.json");
+    let shared: Value = serde_json::from_str(shared).expect("it is JSON");
+    let mut options = shared[capability].clone();
+    options["binary"] = json!(browser.path()?.to_string_lossy());
+    // Each browser has its own file, because two checks may run at once.
+    let file = target().join(format!("{}.json", capability.replace(':', "-")));
+    let text = json!({ capability: options }).to_string();
+    fs::write(&file, text).map_err(|error| Failure::file(&file, &error))?;
+    tests
+        .current_dir(root().join("tests/wasm"))
+        .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", file);
+    Ok(())
 }
 
 /// Builds the wasm modules, and returns the command that builds the page into `www/dist`, without the manual.
@@ -295,7 +309,15 @@ pub(super) fn page() -> Commands {
 }
 
 pub(super) fn page_short() -> Commands {
-    let mut tests = playwright(&["--grep-invert", "@all"])?;
+    const TAG: &str = "@journey";
+    let mut tests = playwright(&["--grep", TAG])?;
+    // Playwright would load every file to find the tag, which takes as long as several journeys.
+    for file in files_below(&www().join("tests")) {
+        if fs::read_to_string(&file).is_ok_and(|text| text.contains(TAG)) {
+            let path = file.strip_prefix(www()).expect("it is below that folder");
+            tests.arg(path.to_string_lossy().replace('\\', "/"));
+        }
+    }
     tests.env("RAFTARIUM_FIRST_TIER", "1");
     Ok(vec![tests])
 }
@@ -304,7 +326,7 @@ pub(super) fn page_more() -> Commands {
     Ok(vec![playwright(&["--grep", "@all"])?])
 }
 
-fn playwright(filter: &[&str]) -> Result<Command, Failure> {
+pub(super) fn playwright(filter: &[&str]) -> Result<Command, Failure> {
     let mut playwright = node_tool("playwright");
     playwright
         .arg("test")
@@ -340,7 +362,7 @@ pub(super) fn engines() -> Commands {
 /// Returns the command that tests embedding in a group of documentation systems. The systems are installed in the
 /// target folder, and reused by later runs.
 pub(super) fn embeds(group: &str) -> Result<Command, Failure> {
-    setup::mdbook()?;
+    tools::MDBOOK.provide()?;
     let mut systems = command("node");
     systems
         .arg("tests/embeds/run.mjs")
@@ -365,7 +387,7 @@ fn page_script(path: &str) -> Command {
 }
 
 /// Returns a `cargo` command with the words of `arguments`.
-fn cargo_with(arguments: &str) -> Command {
+pub(super) fn cargo_with(arguments: &str) -> Command {
     let mut command = cargo();
     command.args(arguments.split(' '));
     command

@@ -1,6 +1,12 @@
-//! The checks. Each lane runs its checks in this order, which starts with those that are cheap and informative.
+//! The checks, in the order of the queue. Those that take seconds come first, because they find the commonest
+//! mistakes. Then come the builds and the longest checks, so that no processor is idle at the end.
 
-use super::{Check, Lane, Tier, commands, wine};
+use super::changed::Input::{
+    self, Benchmarks, Cases, CommandLine, EmbedTests, Examples, Go, Libraries, Manual, NativeTests,
+    Page, PageSpecs, PageTestSupport, Python, Rust, WasmTests,
+};
+use super::commands::{self, cargo_with};
+use super::{Check, Tier, wide, wine};
 use crate::programs::{
     CHROMEDRIVER, CHROMIUM, DISPLAY, FIREFOX, GO, MINGW, NODE, NPM, PYTHON, UNZIP, VENV, WEBKIT,
     WINE,
@@ -11,377 +17,470 @@ use crate::{build, docs, package, promises};
 pub(super) const FOR_PINNED_RUST: &[&str] =
     &["format", "lint", "lint-wasm", "doc", "promises", "size"];
 
+const SITE: &[Input] = &[Libraries, Page];
+const SITE_TESTS: &[Input] = &[Libraries, Page, PageTestSupport, Cases];
+const WASM_TESTS: &[Input] = &[Libraries, WasmTests, Cases];
+/// The tests of the program also run the manual's commands.
+const PROGRAM_TESTS: &[Input] = &[Libraries, CommandLine, NativeTests, Examples, Manual];
+const EMBEDS: &[Input] = &[
+    Libraries,
+    CommandLine,
+    Page,
+    Manual,
+    EmbedTests,
+    PageTestSupport,
+    Cases,
+];
+
+/// The values of the fields that most checks leave alone.
+const USUAL: Check = Check {
+    name: "",
+    about: "",
+    tier: Tier::Second,
+    inputs: &[],
+    needs: &[],
+    built_by: &[],
+    after: &[],
+    is_in_real_time: false,
+    commands: || unreachable!("each check has commands"),
+};
+
 pub(super) const CHECKS: &[Check] = &[
-    Check {
-        name: "quick",
-        about: "soon after a change: format, Biome, unit tests, scenarios, stories, digests",
-        tier: Tier::Named,
-        lane: Lane::Compiler,
-        needs: &[&NODE, &NPM],
-        after: &[],
-        commands: commands::quick,
-    },
-    // Cargo runs only one build of a profile at a time. This one goes first, so that the other lane can begin.
+    // Cargo runs only one build of a profile at a time. This short one goes first, so that the browser can begin.
     Check {
         name: "site-dev",
         about: "the page, with the wasm modules of `serve`",
         tier: Tier::First,
-        lane: Lane::Compiler,
         needs: &[&NODE, &NPM],
-        after: &[],
         commands: commands::site_dev,
+        ..USUAL
     },
     Check {
         name: "native-short",
-        about: "native tests: every pinned seed, and fewer random ones",
+        about: "the protocol, the store and the simulator, with fewer random seeds",
         tier: Tier::First,
-        lane: Lane::Compiler,
-        needs: &[],
-        after: &[],
-        commands: || Ok(vec![commands::native_short(&[])]),
+        after: &["site-dev"],
+        commands: || Ok(commands::native_short()),
+        ..USUAL
     },
     Check {
         name: "page-short",
-        about: "page tests as data, and the README's journeys in Chromium",
+        about: "the README's journeys in Chromium",
         tier: Tier::First,
-        lane: Lane::Browser,
         needs: &[&NODE, &CHROMIUM],
-        after: &["site-dev"],
+        built_by: &["site-dev"],
         commands: commands::page_short,
+        ..USUAL
     },
     Check {
         name: "wasm-short",
         about: "wasm tests in headless Chromium, built as for `serve`",
         tier: Tier::First,
-        lane: Lane::Browser,
         needs: &[&CHROMIUM, &CHROMEDRIVER],
-        after: &[],
+        after: &["site-dev"],
         commands: commands::wasm_short,
+        ..USUAL
+    },
+    Check {
+        name: "golden",
+        about: "the golden scripts, which `changed` runs first",
+        tier: Tier::Named,
+        inputs: &[Libraries],
+        commands: || Ok(vec![cargo_with("test --locked --test golden")]),
+        ..USUAL
     },
     Check {
         name: "format",
         about: "rustfmt",
-        tier: Tier::Second,
-        lane: Lane::Compiler,
-        needs: &[],
-        after: &[],
+        inputs: &[Rust],
         commands: commands::format,
+        ..USUAL
     },
     Check {
         name: "lint-page",
         about: "Biome",
-        tier: Tier::Second,
-        lane: Lane::Browser,
+        inputs: &[Page, PageSpecs, PageTestSupport],
         needs: &[&NODE, &NPM],
-        after: &[],
         commands: commands::lint_page,
+        ..USUAL
     },
     Check {
         name: "viewer",
         about: "the committed report is what its sources give",
-        tier: Tier::Second,
-        lane: Lane::Browser,
+        inputs: SITE,
         needs: &[&NODE, &NPM],
-        after: &[],
         commands: || Ok(vec![build::viewer(&["--check"])?]),
-    },
-    Check {
-        name: "native",
-        about: "`cargo test`: the tests that need only Rust",
-        tier: Tier::Second,
-        lane: Lane::Compiler,
-        needs: &[],
-        after: &[],
-        commands: || Ok(vec![commands::native()]),
-    },
-    Check {
-        name: "lint",
-        about: "Clippy, every native target",
-        tier: Tier::Second,
-        lane: Lane::Compiler,
-        needs: &[],
-        after: &[],
-        commands: commands::lint,
-    },
-    Check {
-        name: "site",
-        about: "the wasm modules and the page build",
-        tier: Tier::Second,
-        lane: Lane::Browser,
-        needs: &[&NODE, &NPM],
-        after: &[],
-        commands: commands::site,
-    },
-    Check {
-        name: "types",
-        about: "tsc",
-        tier: Tier::Second,
-        lane: Lane::Browser,
-        needs: &[&NODE],
-        after: &["site"],
-        commands: || Ok(commands::types()),
-    },
-    Check {
-        name: "shipped",
-        about: "the files for embedding build",
-        tier: Tier::Second,
-        lane: Lane::Browser,
-        needs: &[&NODE, &NPM],
-        after: &["site"],
-        commands: || package::package().map(|()| Vec::new()),
-    },
-    Check {
-        name: "lint-wasm",
-        about: "Clippy, the wasm bindings and their tests",
-        tier: Tier::Second,
-        lane: Lane::Browser,
-        needs: &[],
-        after: &[],
-        commands: commands::lint_wasm,
-    },
-    Check {
-        name: "wasm-chromium",
-        about: "wasm tests in headless Chromium",
-        tier: Tier::Second,
-        lane: Lane::Browser,
-        needs: &[&CHROMIUM, &CHROMEDRIVER],
-        after: &[],
-        commands: commands::wasm_chromium,
+        ..USUAL
     },
     Check {
         name: "lint-go",
         about: "gofmt and go vet",
-        tier: Tier::Second,
-        lane: Lane::Compiler,
+        inputs: &[Go],
         needs: &[&GO],
-        after: &[],
         commands: commands::lint_go,
+        ..USUAL
     },
     Check {
         name: "lint-python",
         about: "Ruff",
-        tier: Tier::Second,
-        lane: Lane::Compiler,
+        inputs: &[Python],
         needs: &[&VENV],
-        after: &[],
         commands: commands::lint_python,
+        ..USUAL
+    },
+    // This build would slow down the golden scripts, and replaces the wasm modules of the first tier.
+    Check {
+        name: "site",
+        about: "the wasm modules and the page build",
+        inputs: SITE,
+        needs: &[&NODE, &NPM],
+        after: &["golden", "site-dev", "page-short"],
+        commands: commands::site,
+        ..USUAL
     },
     Check {
-        name: "native-go",
-        about: "native tests that need Go",
-        tier: Tier::Second,
-        lane: Lane::Compiler,
-        needs: &[&GO],
-        after: &[],
-        commands: || Ok(vec![commands::with_language("with_go::")]),
+        name: "native",
+        about: "`cargo test`: the tests that need only Rust",
+        inputs: &[
+            Libraries,
+            CommandLine,
+            NativeTests,
+            Examples,
+            Manual,
+            Benchmarks,
+        ],
+        after: &["golden"],
+        commands: || Ok(vec![commands::native()]),
+        ..USUAL
     },
     Check {
-        name: "native-python",
-        about: "native tests that need Python",
-        tier: Tier::Second,
-        lane: Lane::Compiler,
-        needs: &[&PYTHON],
-        after: &[],
-        commands: || Ok(vec![commands::with_python()]),
-    },
-    Check {
-        name: "native-node",
-        about: "native tests that need Node.js",
-        tier: Tier::Second,
-        lane: Lane::Compiler,
+        name: "types",
+        about: "tsc",
+        inputs: &[Libraries, Page, PageSpecs, PageTestSupport],
         needs: &[&NODE],
-        after: &[],
-        commands: || Ok(vec![commands::with_language("with_node::")]),
+        built_by: &["site"],
+        commands: || Ok(commands::types()),
+        ..USUAL
     },
     Check {
-        name: "bench",
-        about: "every benchmark once, unmeasured",
-        tier: Tier::Second,
-        lane: Lane::Compiler,
-        needs: &[],
-        after: &[],
-        commands: || Ok(vec![commands::bench()]),
-    },
-    Check {
-        name: "doc",
-        about: "the library's documentation, without warnings",
-        tier: Tier::Second,
-        lane: Lane::Compiler,
-        needs: &[],
-        after: &[],
-        commands: || Ok(vec![commands::doc()]),
-    },
-    Check {
-        name: "embeds-python",
-        about: "a cluster in Sphinx, Jupyter, Hugo and pandoc",
-        tier: Tier::Second,
-        lane: Lane::Compiler,
-        needs: &[&NODE, &CHROMIUM, &VENV],
-        after: &["shipped"],
-        commands: || Ok(vec![commands::embeds("python")?]),
-    },
-    // This check is late in its lane, because it can use both processors if the other lane has finished.
-    Check {
-        name: "virtual-time",
-        about: "native tests that need Go 1.26",
-        tier: Tier::Second,
-        lane: Lane::Compiler,
-        needs: &[],
-        after: &[],
-        commands: commands::virtual_time,
-    },
-    Check {
-        name: "wasm-firefox",
-        about: "wasm tests in headless Firefox",
-        tier: Tier::Second,
-        lane: Lane::Browser,
-        needs: &[&FIREFOX],
-        after: &[],
-        commands: commands::wasm_firefox,
-    },
-    Check {
-        name: "page-firefox",
-        about: "the page's smoke test in Firefox",
-        tier: Tier::Second,
-        lane: Lane::Browser,
-        needs: &[&NODE, &FIREFOX],
-        after: &["site"],
-        commands: commands::page_firefox,
-    },
-    Check {
-        name: "page-webkit",
-        about: "the page's smoke test in WebKit",
-        tier: Tier::Second,
-        lane: Lane::Browser,
-        needs: &[&NODE, &WEBKIT, &DISPLAY],
-        after: &["site"],
-        commands: commands::page_webkit,
-    },
-    Check {
-        name: "docs",
-        about: "the manual: its links, the files that it names, mdBook",
-        tier: Tier::Second,
-        lane: Lane::Browser,
-        needs: &[],
-        after: &[],
-        commands: || Ok(vec![docs::commands()?]),
-    },
-    Check {
-        name: "size",
-        about: "first visits and raftarium.js keep their limits",
-        tier: Tier::Second,
-        lane: Lane::Browser,
-        needs: &[&NODE, &CHROMIUM],
-        after: &["shipped"],
-        commands: commands::size,
-    },
-    Check {
-        name: "engines",
-        about: "the same layout in Chromium, Firefox and WebKit",
-        tier: Tier::Second,
-        lane: Lane::Browser,
-        needs: &[&NODE, &CHROMIUM, &FIREFOX, &WEBKIT, &DISPLAY],
-        after: &["shipped"],
-        commands: commands::engines,
-    },
-    // The sites need the native program, and so wait for the builds of the other lane.
-    Check {
-        name: "embeds-node",
-        about: "the npm package, plain pages, Docusaurus and others",
-        tier: Tier::Second,
-        lane: Lane::Browser,
-        needs: &[&NODE, &NPM, &CHROMIUM],
-        after: &["shipped"],
-        commands: || Ok(vec![commands::embeds("node")?]),
-    },
-    Check {
-        name: "embeds",
-        about: "also mdBook and MkDocs, in Chromium and Firefox",
-        tier: Tier::Second,
-        lane: Lane::Browser,
-        needs: &[&NODE, &CHROMIUM, &FIREFOX, &VENV],
-        after: &["embeds-node", "embeds-python"],
-        commands: commands::embeds_in_firefox,
-    },
-    Check {
-        name: "promises",
-        about: "everything public is pinned in tests/promises",
-        tier: Tier::Second,
-        lane: Lane::Compiler,
-        needs: &[&NODE],
-        after: &["shipped"],
-        commands: || promises::check().map(|()| Vec::new()),
+        name: "shipped",
+        about: "the files for embedding build",
+        inputs: SITE,
+        needs: &[&NODE, &NPM],
+        built_by: &["site"],
+        commands: || package::package().map(|()| Vec::new()),
+        ..USUAL
     },
     Check {
         name: "page",
         about: "page tests in Chromium",
-        tier: Tier::Second,
-        lane: Lane::Page,
+        inputs: &[Libraries, Page, PageSpecs, PageTestSupport, Cases, Manual],
         needs: &[&NODE, &CHROMIUM],
-        after: &["site"],
+        built_by: &["site"],
         commands: commands::page,
+        ..USUAL
     },
+    Check {
+        name: "embeds-node",
+        about: "the npm package, plain pages, Docusaurus and others",
+        inputs: EMBEDS,
+        needs: &[&NODE, &NPM, &CHROMIUM],
+        built_by: &["shipped"],
+        commands: || Ok(vec![commands::embeds("node")?]),
+        ..USUAL
+    },
+    Check {
+        name: "virtual-time",
+        about: "native tests that need Go 1.26",
+        inputs: PROGRAM_TESTS,
+        commands: commands::virtual_time,
+        ..USUAL
+    },
+    Check {
+        name: "lint",
+        about: "Clippy, every native target",
+        inputs: &[Rust, Libraries],
+        commands: commands::lint,
+        ..USUAL
+    },
+    Check {
+        name: "wasm-chromium",
+        about: "wasm tests in headless Chromium",
+        inputs: WASM_TESTS,
+        needs: &[&CHROMIUM, &CHROMEDRIVER],
+        commands: commands::wasm_chromium,
+        ..USUAL
+    },
+    Check {
+        name: "embeds-python",
+        about: "a cluster in Sphinx, Jupyter, Hugo and pandoc",
+        inputs: EMBEDS,
+        needs: &[&NODE, &CHROMIUM, &VENV],
+        built_by: &["shipped"],
+        commands: || Ok(vec![commands::embeds("python")?]),
+        ..USUAL
+    },
+    Check {
+        name: "lint-wasm",
+        about: "Clippy, the wasm bindings and their tests",
+        inputs: &[Libraries, WasmTests],
+        commands: commands::lint_wasm,
+        ..USUAL
+    },
+    Check {
+        name: "engines",
+        about: "the same layout in Chromium, Firefox and WebKit",
+        inputs: SITE_TESTS,
+        needs: &[&NODE, &CHROMIUM, &FIREFOX, &WEBKIT, &DISPLAY],
+        built_by: &["shipped"],
+        commands: commands::engines,
+        ..USUAL
+    },
+    Check {
+        name: "embeds",
+        about: "also mdBook and MkDocs, in Chromium and Firefox",
+        inputs: EMBEDS,
+        needs: &[&NODE, &CHROMIUM, &FIREFOX, &VENV],
+        built_by: &["embeds-node", "embeds-python"],
+        commands: commands::embeds_in_firefox,
+        ..USUAL
+    },
+    Check {
+        name: "wasm-firefox",
+        about: "wasm tests in headless Firefox",
+        inputs: WASM_TESTS,
+        needs: &[&FIREFOX],
+        commands: commands::wasm_firefox,
+        ..USUAL
+    },
+    Check {
+        name: "page-firefox",
+        about: "the page's smoke test in Firefox",
+        inputs: SITE_TESTS,
+        needs: &[&NODE, &FIREFOX],
+        built_by: &["site"],
+        commands: commands::page_firefox,
+        ..USUAL
+    },
+    Check {
+        name: "native-python",
+        about: "native tests that need Python",
+        inputs: PROGRAM_TESTS,
+        needs: &[&PYTHON],
+        commands: || Ok(vec![commands::with_python()]),
+        ..USUAL
+    },
+    Check {
+        name: "doc",
+        about: "the library's documentation, without warnings",
+        inputs: &[Rust, Libraries, Manual],
+        commands: || Ok(vec![commands::doc()]),
+        ..USUAL
+    },
+    Check {
+        name: "native-go",
+        about: "native tests that need Go",
+        inputs: PROGRAM_TESTS,
+        needs: &[&GO],
+        commands: || Ok(vec![commands::with_language("with_go::")]),
+        ..USUAL
+    },
+    Check {
+        name: "native-node",
+        about: "native tests that need Node.js",
+        inputs: PROGRAM_TESTS,
+        needs: &[&NODE],
+        commands: || Ok(vec![commands::with_language("with_node::")]),
+        ..USUAL
+    },
+    Check {
+        name: "page-webkit",
+        about: "the page's smoke test in WebKit",
+        inputs: SITE_TESTS,
+        needs: &[&NODE, &WEBKIT, &DISPLAY],
+        built_by: &["site"],
+        commands: commands::page_webkit,
+        ..USUAL
+    },
+    Check {
+        name: "bench",
+        about: "every benchmark once, unmeasured",
+        inputs: &[Libraries, CommandLine, NativeTests, Examples, Benchmarks],
+        commands: || Ok(vec![commands::bench()]),
+        ..USUAL
+    },
+    Check {
+        name: "size",
+        about: "first visits and raftarium.js keep their limits",
+        inputs: SITE_TESTS,
+        needs: &[&NODE, &CHROMIUM],
+        built_by: &["shipped"],
+        commands: commands::size,
+        ..USUAL
+    },
+    Check {
+        name: "promises",
+        about: "everything public is pinned in tests/promises",
+        inputs: &[
+            Libraries,
+            CommandLine,
+            Page,
+            Manual,
+            NativeTests,
+            EmbedTests,
+        ],
+        needs: &[&NODE],
+        built_by: &["shipped"],
+        commands: || promises::check().map(|()| Vec::new()),
+        ..USUAL
+    },
+    // The manual names files of every kind, and lies in the folder that `site` empties.
+    Check {
+        name: "docs",
+        about: "the manual: its links, the files that it names, mdBook",
+        inputs: &[
+            Libraries,
+            CommandLine,
+            Page,
+            Manual,
+            Examples,
+            Benchmarks,
+            NativeTests,
+            WasmTests,
+            PageSpecs,
+            PageTestSupport,
+            EmbedTests,
+        ],
+        after: &["site"],
+        commands: || Ok(vec![docs::commands()?]),
+        ..USUAL
+    },
+    // Two runs of Playwright would share its folder of results.
     Check {
         name: "page-more",
         about: "only the page tests that are tagged @all",
         tier: Tier::Named,
-        lane: Lane::Page,
         needs: &[&NODE, &CHROMIUM],
-        after: &["site"],
+        built_by: &["site"],
+        after: &["page"],
         commands: commands::page_more,
+        ..USUAL
     },
     Check {
-        name: "packages",
-        about: "the program from a wheel, an npm archive and a zip",
-        tier: Tier::Second,
-        lane: Lane::RealTimeLanguages,
-        needs: &[&NODE, &NPM, &VENV, &UNZIP],
-        after: &[],
-        commands: commands::packages,
+        name: "wide-worlds",
+        about: "random clusters, with their causes, explanations and time travel",
+        tier: Tier::Wide,
+        commands: || Ok(vec![wide::native("--test worlds")]),
+        ..USUAL
+    },
+    Check {
+        name: "wide-page",
+        about: "each picture and lesson in every size, and more random calls",
+        tier: Tier::Wide,
+        needs: &[&NODE, &CHROMIUM],
+        built_by: &["site"],
+        after: &["page", "page-more"],
+        commands: wide::page,
+        ..USUAL
+    },
+    Check {
+        name: "wide-authoring",
+        about: "random stories, and larger tables of logs",
+        tier: Tier::Wide,
+        commands: || Ok(vec![wide::authoring()]),
+        ..USUAL
+    },
+    Check {
+        name: "wide-protocol",
+        about: "replicas on a hostile network, and beside those of another Raft",
+        tier: Tier::Wide,
+        commands: || Ok(vec![wide::native("--test replicas --test differential")]),
+        ..USUAL
+    },
+    Check {
+        name: "wide-input",
+        about: "random input, links and classes",
+        tier: Tier::Wide,
+        commands: || Ok(vec![wide::native("--test commands_and_files")]),
+        ..USUAL
+    },
+    Check {
+        name: "wide-memory",
+        about: "ten million events, natively and in Chromium",
+        tier: Tier::Wide,
+        needs: &[&CHROMIUM, &CHROMEDRIVER],
+        after: &["wasm-chromium", "wasm-firefox"],
+        commands: wide::memory,
+        ..USUAL
+    },
+    Check {
+        name: "wide-embeds",
+        about: "a full tour of every site and bundle",
+        tier: Tier::Wide,
+        needs: &[&NODE, &NPM, &CHROMIUM, &VENV],
+        built_by: &["shipped"],
+        after: &["embeds-node", "embeds-python", "embeds"],
+        commands: wide::embeds,
+        ..USUAL
     },
     Check {
         name: "real-time",
         about: "native tests in real time",
-        tier: Tier::Second,
-        lane: Lane::RealTime,
-        needs: &[],
-        after: &[],
+        inputs: PROGRAM_TESTS,
+        is_in_real_time: true,
         commands: || Ok(vec![commands::real_time()]),
-    },
-    Check {
-        name: "real-time-go",
-        about: "native tests in real time that need Go",
-        tier: Tier::Second,
-        lane: Lane::RealTimeLanguages,
-        needs: &[&GO],
-        after: &[],
-        commands: || Ok(vec![commands::in_real_time("with_go::")]),
+        ..USUAL
     },
     Check {
         name: "real-time-python",
         about: "native tests in real time that need Python",
-        tier: Tier::Second,
-        lane: Lane::RealTimeLanguages,
+        inputs: PROGRAM_TESTS,
         needs: &[&PYTHON],
-        after: &[],
+        is_in_real_time: true,
         commands: || Ok(vec![commands::in_real_time("with_python::")]),
+        ..USUAL
+    },
+    Check {
+        name: "real-time-go",
+        about: "native tests in real time that need Go",
+        inputs: PROGRAM_TESTS,
+        needs: &[&GO],
+        is_in_real_time: true,
+        commands: || Ok(vec![commands::in_real_time("with_go::")]),
+        ..USUAL
     },
     Check {
         name: "real-time-node",
         about: "native tests in real time that need Node.js",
-        tier: Tier::Second,
-        lane: Lane::RealTimeLanguages,
+        inputs: PROGRAM_TESTS,
         needs: &[&NODE],
-        after: &[],
+        is_in_real_time: true,
         commands: || Ok(vec![commands::in_real_time("with_node::")]),
+        ..USUAL
+    },
+    Check {
+        name: "packages",
+        about: "the program from a wheel, an npm archive and a zip",
+        inputs: PROGRAM_TESTS,
+        needs: &[&NODE, &NPM, &VENV, &UNZIP],
+        is_in_real_time: true,
+        commands: commands::packages,
+        ..USUAL
     },
     Check {
         name: "windows",
-        about: "native-short and real-time, built for Windows, under Wine",
+        about: "native tests with fewer seeds, built for Windows, under Wine",
         tier: Tier::Named,
-        lane: Lane::RealTime,
         needs: &[&WINE, &MINGW],
-        after: &[],
+        after: &[
+            "real-time",
+            "real-time-python",
+            "real-time-go",
+            "real-time-node",
+            "packages",
+        ],
+        is_in_real_time: true,
         commands: wine::tests,
+        ..USUAL
     },
 ];

@@ -1,68 +1,59 @@
 //! `cargo xtask test`: chooses the checks, runs those that can run, and counts the results.
 
+mod changed;
+pub(crate) mod choice;
 mod commands;
 mod list;
 mod long_lines;
+mod queue;
 pub(crate) mod single;
+mod totals;
+mod wide;
 mod wine;
 
 use std::fmt::Write as _;
+use std::fs;
 use std::process::Command;
-use std::sync::{Condvar, Mutex};
-use std::thread;
 
-use clap::builder::{PossibleValue, PossibleValuesParser};
-
+use self::changed::Input;
+use self::choice::{Choice, Options};
 use self::list::{CHECKS, FOR_PINNED_RUST};
 use crate::process::{Failure, Outcome};
 use crate::programs::{self, Program};
 use crate::toolchain;
 
-/// The name that chooses the second tier, which has every test.
-const ALL: &str = "all";
+const ALL_ADDS: &str = "\
+`cargo xtask test all` adds the judge, the command line, stories, all page tests, more seeds, optimised wasm,
+Firefox and WebKit, embedding in other sites, and the linters.";
 
 struct Check {
     name: &'static str,
     about: &'static str,
     tier: Tier,
-    lane: Lane,
+    /// `changed` runs the check if a file of one of these kinds has changed.
+    inputs: &'static [Input],
     needs: &'static [&'static Program],
-    /// The checks that build the input of this one. They are earlier in the list, and in the first phase.
+    /// The earlier checks that build the input of this one. They are chosen with it, and must pass.
+    built_by: &'static [&'static str],
+    /// The earlier checks that must not run beside this one, if they are chosen.
     after: &'static [&'static str],
+    /// True if the check can fail on a busy machine. Such checks mostly wait, so they run side by side at the end.
+    is_in_real_time: bool,
     /// Does the set-up, and returns the commands to run.
     commands: fn() -> Result<Vec<Command>, Failure>,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Tier {
     /// `cargo xtask test` runs the check, which is a cheaper part of a check of the second tier.
     First,
     /// `cargo xtask test all` runs the check.
     Second,
-    /// The check repeats tests of other checks, and runs only by its name.
+    /// `cargo xtask test wide` runs the check.
+    Wide,
+    /// The check repeats tests of other checks, and is in no tier.
     Named,
 }
-
-/// A sequence of checks that run one after the other.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Lane {
-    Compiler,
-    Browser,
-    Page,
-    RealTime,
-    /// The checks in real time that run replicas in Go, Python or JavaScript.
-    RealTimeLanguages,
-}
-
-/// The lanes of a phase run side by side, and the next phase waits for all of them.
-const PHASES: [&[Lane]; 3] = [
-    // A compiler or a browser often uses only one processor.
-    &[Lane::Compiler, Lane::Browser],
-    // A page plays in real time while its test waits, so other work would make it draw more frames.
-    &[Lane::Page],
-    // These tests can fail on a busy machine, but spend most of their time waiting.
-    &[Lane::RealTime, Lane::RealTimeLanguages],
-];
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Status {
@@ -76,52 +67,19 @@ enum Status {
     Impossible,
 }
 
-#[derive(Clone)]
 struct Finished {
     name: &'static str,
     status: Status,
-}
-
-/// The results so far, which the lanes share.
-#[derive(Default)]
-struct Results {
-    finished: Mutex<Vec<Finished>>,
-    grown: Condvar,
-}
-
-/// Returns a parser for the names that `cargo xtask test` accepts.
-pub(crate) fn names() -> PossibleValuesParser {
-    let checks = CHECKS.iter();
-    let checks = checks.map(|check| PossibleValue::new(check.name).help(check.about));
-    let all = PossibleValue::new(ALL).help("every test and linter");
-    [all].into_iter().chain(checks).into()
-}
-
-/// Returns the names and descriptions of the checks, by tier.
-pub(crate) fn list() -> String {
-    let mut text = String::new();
-    for (tier, heading) in [
-        (Tier::First, "`cargo xtask test` runs:"),
-        (
-            Tier::Second,
-            "\n`cargo xtask test all` runs those tests in full, and all others:",
-        ),
-        (Tier::Named, "\nOnly by name:"),
-    ] {
-        let _ = writeln!(text, "{heading}");
-        for check in CHECKS.iter().filter(|check| check.tier == tier) {
-            let _ = writeln!(text, "  {:<16} {}", check.name, check.about);
-        }
-    }
-    text
 }
 
 /// Runs a tier, or the named checks. A failing check does not stop the others.
 ///
 /// A tier prints one line per check, and shows a check's output only if it failed. Named checks run one after the
 /// other, and print their output as they run.
-pub(crate) fn run(names: &[String]) -> Outcome {
-    let chosen = choose(names);
+pub(crate) fn run(options: &Options) -> Outcome {
+    let choice = Choice::parse(&options.names)?;
+    let chosen = choice.checks()?;
+    choose_seed(&chosen, options.seed)?;
     let possible = chosen.iter().filter(|check| check.is_possible());
     let needs: Vec<_> = possible.flat_map(|check| check.needs).copied().collect();
     let missing = programs::provide(&needs);
@@ -129,18 +87,23 @@ pub(crate) fn run(names: &[String]) -> Outcome {
         println!("{}.", programs::not_found(&missing));
         println!("The checks that need these programs are skipped.\n");
     }
-    let mut finished = if names.is_empty() || names.iter().any(|name| name == ALL) {
-        in_lanes(&chosen, &missing, single::spawn_quietly)
+    let mut finished = if choice.is_by_name() {
+        queue::run(&chosen, &missing, 1, single::spawn_openly)
     } else {
-        let results = Results::default();
-        in_order(&chosen, &missing, &results, single::spawn_openly);
-        results.after(&[])
+        queue::run(&chosen, &missing, queue::WORKERS, single::spawn_quietly)
     };
     if !toolchain::is_pinned() {
         allow_for_another_rust(&mut finished);
     }
     println!("\n{}", counts(&finished));
-    conclusion(&finished, &missing)
+    conclusion(&finished, &missing)?;
+    if choice.tiers == [Tier::First] {
+        println!(
+            "These checks passed {} tests.\n{ALL_ADDS}",
+            passed_tests(&chosen)?
+        );
+    }
+    Ok(())
 }
 
 impl Check {
@@ -163,7 +126,7 @@ impl Check {
             let mut earlier = earlier.iter();
             earlier.any(|check| check.name == name && check.status == Status::Passed)
         };
-        let name = self.after.iter().find(|name| !has_passed(name))?;
+        let name = self.built_by.iter().find(|name| !has_passed(name))?;
         let reason = format!("it needs the check {name}, which did not pass");
         Some(Status::Skipped(reason))
     }
@@ -172,95 +135,43 @@ impl Check {
     fn report(&self, result: &str) {
         println!("{:<16} {} … {result}", self.name, self.about);
     }
-}
 
-impl Results {
-    fn add(&self, check: Finished) {
-        self.finished.lock().expect("no lane panics").push(check);
-        self.grown.notify_all();
-    }
-
-    /// Waits until the named checks have finished, and returns all results so far.
-    fn after(&self, names: &[&str]) -> Vec<Finished> {
-        let is_early = |all: &mut Vec<Finished>| {
-            names
-                .iter()
-                .any(|name| all.iter().all(|check| check.name != *name))
-        };
-        let finished = self
-            .finished
-            .lock()
-            .and_then(|all| self.grown.wait_while(all, is_early));
-        finished.expect("no lane panics").clone()
-    }
-}
-
-/// Returns the checks that the names choose and the checks that they need, in the order of the list.
-fn choose(names: &[String]) -> Vec<&'static Check> {
-    let is_named = |wanted: &str| names.iter().any(|name| name == wanted);
-    let mut chosen: Vec<&Check> = Vec::new();
-    for check in CHECKS.iter().rev() {
-        let is_in_tier = match check.tier {
-            Tier::First => names.is_empty(),
-            Tier::Second => is_named(ALL),
-            Tier::Named => false,
-        };
-        // `all` includes the first tier's tests, whose build would replace its wasm modules.
-        if check.tier == Tier::First && is_named(ALL) {
-            continue;
-        }
-        let is_needed = chosen.iter().any(|later| later.after.contains(&check.name));
-        if is_in_tier || is_needed || is_named(check.name) {
-            chosen.insert(0, check);
-        }
-    }
-    chosen
-}
-
-/// Runs the checks phase by phase. `passes` runs one check.
-fn in_lanes(
-    checks: &[&Check],
-    missing: &[&Program],
-    passes: impl Fn(&Check) -> bool + Sync,
-) -> Vec<Finished> {
-    let results = Results::default();
-    let run_lane = |lane| {
-        let mut checks = checks.to_vec();
-        checks.retain(|check| check.lane == lane);
-        in_order(&checks, missing, &results, &passes);
-    };
-    for lanes in PHASES {
-        thread::scope(|scope| {
-            for &lane in lanes {
-                scope.spawn(move || run_lane(lane));
-            }
-        });
-    }
-    results.after(&[])
-}
-
-/// Runs checks one after the other, and adds their results. A check waits for its input from the other lane.
-fn in_order(
-    checks: &[&Check],
-    missing: &[&Program],
-    results: &Results,
-    passes: impl Fn(&Check) -> bool,
-) {
-    for check in checks {
-        let status = match check.obstacle(missing, &results.after(check.after)) {
-            Some(status) => status,
-            None if passes(check) => Status::Passed,
-            None => Status::Failed,
-        };
-        match &status {
-            Status::Skipped(reason) => check.report(&format!("SKIPPED: {reason}")),
-            Status::Impossible => check.report("skipped: it runs only on Linux"),
+    fn report_if_skipped(&self, status: &Status) {
+        match status {
+            Status::Skipped(reason) => self.report(&format!("SKIPPED: {reason}")),
+            Status::Impossible => self.report("skipped: it runs only on Linux"),
             // The check's own process has printed the line, with its times.
             Status::Passed | Status::Failed | Status::Warned => {}
         }
-        let name = check.name;
-        results.add(Finished { name, status });
     }
+}
+
+/// Fixes and prints the first seed, if one of the checks takes new seeds.
+fn choose_seed(checks: &[&Check], named: Option<u64>) -> Outcome {
+    if let Some(seed) = named {
+        wide::FIRST_SEED.get_or_init(|| seed);
+    }
+    if checks.iter().any(|check| check.tier == Tier::Wide) {
+        let seed = wide::first_seed();
+        println!("The random tests begin at seed {seed}. To repeat them, add --seed {seed}\n");
+    } else if named.is_some() {
+        return Err(Failure::new(
+            "these checks have fixed seeds",
+            "--seed is for `wide` and its parts",
+        ));
+    }
+    Ok(())
+}
+
+/// Returns the number of tests that have passed in checks that ran quietly.
+fn passed_tests(checks: &[&Check]) -> Result<usize, Failure> {
+    let mut count = 0;
+    for check in checks {
+        let path = single::log_of(check);
+        let output = fs::read(&path).map_err(|error| Failure::file(&path, &error))?;
+        count += totals::passed_tests(&String::from_utf8_lossy(&output));
+    }
+    Ok(count)
 }
 
 /// Turns the failures that another version of Rust may have caused into warnings.
@@ -297,6 +208,12 @@ fn conclusion(finished: &[Finished], missing: &[&Program]) -> Outcome {
         return Ok(());
     }
     let mut hint = format!("to run them: cargo xtask test {}", names.join(" "));
+    if CHECKS
+        .iter()
+        .any(|check| check.tier == Tier::Wide && names.contains(&check.name))
+    {
+        let _ = write!(hint, " --seed {}", wide::first_seed());
+    }
     if !missing.is_empty() {
         let _ = write!(hint, "\n{}", programs::not_found(missing));
     }

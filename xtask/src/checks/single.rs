@@ -2,9 +2,10 @@
 
 use std::fs::{self, File};
 use std::io;
+use std::path::PathBuf;
 use std::process::{Command, ExitCode, ExitStatus};
 
-use super::{CHECKS, Check};
+use super::{CHECKS, Check, wide};
 use crate::process::{self, Failure, Outcome, target};
 
 /// The options of the hidden command that `cargo xtask test` starts for each check.
@@ -14,6 +15,9 @@ pub(crate) struct Options {
     /// Show the output of the check's commands only if one fails
     #[arg(long)]
     quiet: bool,
+    /// The first seed of the checks that take new seeds
+    #[arg(long)]
+    seed: u64,
 }
 
 /// Runs a check with its output on the terminal. True if it passes.
@@ -26,9 +30,20 @@ pub(super) fn spawn_quietly(check: &Check) -> bool {
     spawn(check, &["--quiet"])
 }
 
+/// Returns the file with the output of a check that ran quietly.
+pub(super) fn log_of(check: &Check) -> PathBuf {
+    target().join(format!("checks/{}.log", check.name))
+}
+
 fn spawn(check: &Check, options: &[&str]) -> bool {
     let mut xtask = Command::new(process::this_program());
-    let status = xtask.args(["check", check.name]).args(options).status();
+    xtask.args([
+        "check",
+        check.name,
+        "--seed",
+        &wide::first_seed().to_string(),
+    ]);
+    let status = xtask.args(options).status();
     // Status 1 is a failure that the process has reported itself.
     match status {
         Ok(status) if matches!(status.code(), Some(0 | 1)) => return status.success(),
@@ -46,6 +61,7 @@ fn spawn(check: &Check, options: &[&str]) -> bool {
 pub(crate) fn run(options: &Options) -> ExitCode {
     let check = CHECKS.iter().find(|check| check.name == options.name);
     let check = check.expect("only xtask starts this command");
+    wide::FIRST_SEED.get_or_init(|| options.seed);
     let start = std::time::Instant::now();
     let outcome = if options.quiet {
         run_quietly(check)
@@ -77,12 +93,14 @@ fn run_openly(check: &Check) -> Outcome {
 
 fn run_quietly(check: &Check) -> Outcome {
     let commands = (check.commands)()?;
-    let folder = target().join("checks");
-    let path = folder.join(format!("{}.log", check.name));
+    let path = log_of(check);
+    let folder = path.parent().expect("a log is in a folder");
     let failure = |error| Failure::file(&path, &error);
-    let log = fs::create_dir_all(&folder).and_then(|()| File::create(&path));
+    let log = fs::create_dir_all(folder).and_then(|()| File::create(&path));
     let log = log.map_err(failure)?;
     for mut command in commands {
+        // Colours would hide the numbers of tests.
+        command.env_remove("FORCE_COLOR");
         command.stdout(log.try_clone().map_err(failure)?);
         command.stderr(log.try_clone().map_err(failure)?);
         process::outcome(wait_for(&mut command), &command).inspect_err(|_| {

@@ -1,9 +1,22 @@
+use super::choice::{ALL, WIDE};
 use super::*;
 use crate::programs::{CHROMEDRIVER, CHROMIUM, FIREFOX, GO, NODE, NPM};
 
-fn chosen(names: &[&str]) -> Vec<&'static Check> {
-    let names: Vec<String> = names.iter().map(ToString::to_string).collect();
-    choose(&names)
+pub(super) fn chosen(names: &[&str]) -> Vec<&'static Check> {
+    Choice::parse(names).unwrap().checks_for(&[])
+}
+
+fn chosen_by_change(file: &str) -> Vec<&'static str> {
+    let choice = Choice::parse(&["changed"]).unwrap();
+    names_of(&choice.checks_for(&[file.to_owned()]))
+}
+
+fn in_queue(
+    checks: &[&'static Check],
+    missing: &[&Program],
+    passes: impl Fn(&Check) -> bool + Sync,
+) -> Vec<Finished> {
+    queue::run(checks, missing, queue::WORKERS, passes)
 }
 
 fn names_of(checks: &[&Check]) -> Vec<&'static str> {
@@ -20,20 +33,17 @@ fn each_check_has_its_own_name_and_follows_the_checks_that_it_needs() {
     for (position, check) in CHECKS.iter().enumerate() {
         let earlier = |name: &str| CHECKS[..position].iter().find(|it| it.name == name);
         assert!(earlier(check.name).is_none(), "{}", check.name);
-        for name in check.after {
+        for name in [check.built_by, check.after].concat() {
             let needed = earlier(name).unwrap_or_else(|| panic!("{name}"));
-            assert!(
-                PHASES[0].contains(&needed.lane),
-                "{} and {name}",
-                check.name
-            );
+            // Otherwise the two would wait for each other.
+            assert!(check.is_in_real_time || !needed.is_in_real_time, "{name}");
         }
     }
 }
 
 #[test]
 fn earlier_names_of_checks_are_accepted() {
-    let names = "quick format lint-page lint-go lint-python lint lint-wasm native packages bench doc types \
+    let names = "format lint-page lint-go lint-python lint lint-wasm native packages bench doc types \
                  viewer size wasm-chromium wasm-firefox page page-firefox page-webkit docs embeds";
     for name in names.split(' ') {
         assert_eq!(names_of(&chosen(&[name])).last(), Some(&name));
@@ -51,13 +61,13 @@ fn the_first_tier_needs_only_node_and_chromium() {
 }
 
 #[test]
-fn all_chooses_every_check_that_is_not_part_of_another() {
-    let all = names_of(&chosen(&[ALL, "page-short"]));
+fn all_and_wide_choose_every_check_that_is_not_part_of_another() {
+    let all = names_of(&chosen(&[ALL, WIDE, "page-short"]));
     let every = CHECKS.iter().map(|check| check.name);
     let left_out: Vec<&str> = every.filter(|name| !all.contains(name)).collect();
     assert_eq!(
         left_out.join(" "),
-        "quick site-dev native-short page-short wasm-short page-more windows"
+        "site-dev native-short page-short wasm-short golden page-more windows"
     );
 }
 
@@ -65,7 +75,7 @@ fn all_chooses_every_check_that_is_not_part_of_another() {
 fn a_missing_program_skips_only_its_checks_and_fails_the_run() {
     let checks = chosen(&["native", "native-go", "lint-go", "page-firefox"]);
     let missing = [&GO, &FIREFOX];
-    let finished = in_lanes(&checks, &missing, |_| true);
+    let finished = in_queue(&checks, &missing, |_| true);
     assert_eq!(status(&finished, "native"), &Status::Passed);
     assert_eq!(status(&finished, "site"), &Status::Passed);
     let reason = "it needs Go 1.19 or later".to_owned();
@@ -77,7 +87,7 @@ fn a_missing_program_skips_only_its_checks_and_fails_the_run() {
 
 #[test]
 fn without_firefox_the_other_sites_are_tested_after_their_input() {
-    let finished = in_lanes(&chosen(&["embeds"]), &[&FIREFOX], |_| true);
+    let finished = in_queue(&chosen(&["embeds"]), &[&FIREFOX], |_| true);
     let mut names: Vec<&str> = finished.iter().map(|check| check.name).collect();
     // These two run side by side, so either may finish first.
     names[2..4].sort_unstable();
@@ -91,7 +101,7 @@ fn without_firefox_the_other_sites_are_tested_after_their_input() {
 #[test]
 fn a_failed_build_skips_the_checks_of_its_output() {
     let checks = chosen(&["format", "page", "lint-page"]);
-    let finished = in_lanes(&checks, &[], |check| check.name != "site");
+    let finished = in_queue(&checks, &[], |check| check.name != "site");
     assert!(matches!(status(&finished, "page"), Status::Skipped(_)));
     assert_eq!(counts(&finished), "2 passed, 1 failed, 1 skipped");
     assert!(conclusion(&finished, &[]).is_err());
@@ -109,7 +119,7 @@ fn a_check_that_the_system_cannot_have_is_skipped_without_failing_the_run() {
 
 #[test]
 fn with_another_rust_linters_only_warn_and_tests_still_fail() {
-    let mut finished = in_lanes(&chosen(&["format", "lint", "doc"]), &[], |_| false);
+    let mut finished = in_queue(&chosen(&["format", "lint", "doc"]), &[], |_| false);
     assert!(conclusion(&finished, &[]).is_err());
     allow_for_another_rust(&mut finished);
     assert_eq!(
@@ -118,7 +128,7 @@ fn with_another_rust_linters_only_warn_and_tests_still_fail() {
     );
     assert!(conclusion(&finished, &[]).is_ok());
 
-    let mut finished = in_lanes(&chosen(&["native"]), &[], |_| false);
+    let mut finished = in_queue(&chosen(&["native"]), &[], |_| false);
     allow_for_another_rust(&mut finished);
     assert!(conclusion(&finished, &[]).is_err());
 }
@@ -127,16 +137,107 @@ fn with_another_rust_linters_only_warn_and_tests_still_fail() {
 fn no_check_needs_one_that_another_rust_may_fail() {
     for name in FOR_PINNED_RUST {
         assert_eq!(names_of(&chosen(&[name])).last(), Some(name));
-        assert!(CHECKS.iter().all(|check| !check.after.contains(name)));
+        assert!(CHECKS.iter().all(|check| !check.built_by.contains(name)));
     }
 }
 
 #[test]
 fn every_check_runs_and_those_in_real_time_run_last() {
     let checks = chosen(&[ALL]);
-    let finished = in_lanes(&checks, &[], |_| true);
+    let finished = in_queue(&checks, &[], |_| true);
     assert_eq!(finished.len(), checks.len());
     let is_in_real_time =
         |check: &Finished| check.name.starts_with("real-time") || check.name == "packages";
     assert!(finished.iter().map(is_in_real_time).is_sorted());
+}
+
+#[test]
+fn an_unknown_name_is_a_commit_only_after_changed() {
+    let parse = |line: &str| Choice::parse(&line.split(' ').collect::<Vec<_>>());
+    assert_eq!(parse("quick").unwrap(), parse("changed HEAD").unwrap());
+    assert_eq!(parse("quick lint").unwrap(), parse("lint changed").unwrap());
+    assert_ne!(parse("changed main").unwrap(), parse("changed").unwrap());
+    for line in ["deploy", "lint deploy", "changed main deploy"] {
+        let error = parse(line).unwrap_err().to_string();
+        assert!(error.contains("'deploy'"), "{error}");
+    }
+}
+
+#[test]
+fn an_unknown_path_or_a_manifest_chooses_all() {
+    for file in [
+        "new/file.txt",
+        "Cargo.lock",
+        "tests/wasm/Cargo.toml",
+        "xtask/src/build.rs",
+    ] {
+        assert_eq!(chosen_by_change(file), names_of(&chosen(&[ALL])), "{file}");
+    }
+}
+
+#[test]
+fn a_change_of_the_protocol_runs_the_golden_scripts_and_then_every_test() {
+    let names = chosen_by_change("src/raft/protocol/elections.rs");
+    assert_eq!(names[0], "golden");
+    let mut left_out = names_of(&chosen(&[ALL]));
+    left_out.retain(|name| !names.contains(name));
+    assert_eq!(left_out, ["lint-page", "lint-go", "lint-python"]);
+}
+
+#[test]
+fn a_change_chooses_the_checks_that_read_the_file() {
+    for (file, runs, skips) in [
+        (
+            "www/src/app/site/main.ts",
+            "lint-page types page size embeds",
+            "native lint wasm-chromium",
+        ),
+        (
+            "www/src/features/own/judge/runtime.js",
+            "page native-node",
+            "wasm-chromium",
+        ),
+        (
+            "www/tests/time/time.spec.ts",
+            "types site page",
+            "engines embeds",
+        ),
+        (
+            "src/cli/new/go/main.go",
+            "lint-go native-go",
+            "page lint-python",
+        ),
+        (
+            "tests/worlds/digests/mod.rs",
+            "format lint native",
+            "wasm-firefox page",
+        ),
+        (
+            "tests/worlds/digests/table.txt",
+            "native wasm-firefox",
+            "format",
+        ),
+        ("docs/src/judge.md", "docs native real-time", "lint engines"),
+    ] {
+        let names = chosen_by_change(file);
+        for name in runs.split(' ') {
+            assert!(names.contains(&name), "{file} must choose {name}");
+        }
+        for name in skips.split(' ') {
+            assert!(!names.contains(&name), "{file} must not choose {name}");
+        }
+    }
+}
+
+#[test]
+fn a_failed_wide_check_is_repeated_with_its_seed() {
+    let finished = in_queue(&chosen(&["wide-protocol"]), &[], |_| false);
+    let error = conclusion(&finished, &[]).unwrap_err().to_string();
+    let seed = wide::first_seed();
+    assert!(
+        error.ends_with(&format!("test wide-protocol --seed {seed}")),
+        "{error}"
+    );
+    let line = crate::process::line(&wide::native("--test replicas"));
+    assert!(line.contains(&format!("{seed}..")), "{line}");
 }

@@ -5,10 +5,10 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 
-use super::commands::{self, Commands, LANGUAGES};
+use super::commands::{Commands, LANGUAGES, WITHOUT_LONG_RUNS, cargo_with};
 use crate::process::{Failure, Outcome, command, run};
 use crate::programs::{MINGW, WINE};
-use crate::setup;
+use crate::{setup, tools};
 
 /// The target of the releases, `x86_64-pc-windows-msvc`, needs Microsoft's libraries.
 const TARGET: &str = "x86_64-pc-windows-gnu";
@@ -27,13 +27,17 @@ const SKIPPED: &[&str] = &[
     "concurrent_clients_see_a_linearizable_store_while_nodes_are_killed",
 ];
 
-/// Returns the commands for the first tier's native tests, and for the tests in real time that need only Rust.
+/// Returns the commands for the native tests with few seeds, and for the tests in real time that need only Rust.
 pub(super) fn tests() -> Commands {
     setup::compiler_target(TARGET)?;
     set_up()?;
     let wine = WINE.path()?;
     let cargo = |options: &[&str], skipped: &[&str]| -> Command {
-        let mut cargo = commands::native_short(&[&["--target", TARGET], options].concat());
+        // `tests/differential` has no pinned seed, and would compile another Raft.
+        let mut cargo =
+            cargo_with("test --locked --no-fail-fast --workspace --exclude differential");
+        cargo.args(["--target", TARGET]).args(options);
+        cargo.args(WITHOUT_LONG_RUNS).env("SEEDS", "few");
         cargo.envs(variables()).env(RUNNER, &wine);
         let skipped = skipped.iter().chain(SKIPPED);
         cargo.args(skipped.flat_map(|name| ["--skip", name]));
@@ -46,7 +50,7 @@ pub(super) fn tests() -> Commands {
 
 /// Returns the folder with Wine's drive C. It is outside the checkout, because it has a link to `/`.
 fn prefix() -> PathBuf {
-    setup::cargo_home().join("raftarium-tools/wine")
+    tools::folder().join("wine")
 }
 
 fn variables() -> [(&'static str, OsString); 4] {

@@ -1,0 +1,172 @@
+//! `cargo xtask test changed`: finds the files that have changed, and says which kinds of input they are.
+//!
+//! The kinds are coarse, because a needless check costs only time, whereas a missing check hides a fault until CI.
+
+use std::path::Path;
+use std::process::Stdio;
+
+use crate::process::{Failure, command, outcome};
+
+/// A kind of file that checks read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Input {
+    /// The Rust libraries and their texts, which are in the program and in the wasm modules.
+    Libraries,
+    CommandLine,
+    Page,
+    Manual,
+    Examples,
+    Benchmarks,
+    /// The code of native tests.
+    NativeTests,
+    /// The cases and pinned results beside that code. The tests in browsers read them too.
+    Cases,
+    WasmTests,
+    /// The files of `www/tests` that contain Playwright's tests.
+    PageSpecs,
+    /// The other files of `www/tests`, which several checks share.
+    PageTestSupport,
+    EmbedTests,
+    /// Any source file in this language, for the linters.
+    Rust,
+    Go,
+    Python,
+}
+
+/// The beginnings of paths, and the kinds of their files. The first match counts.
+const PLACES: &[(&str, &[Input])] = {
+    use Input::{
+        Benchmarks, CommandLine, EmbedTests, Examples, Libraries, Manual, NativeTests, Page,
+        PageTestSupport, WasmTests,
+    };
+    &[
+        // These files are used far from their folders.
+        ("src/cli/judge/viewer.html", &[CommandLine, Page]),
+        ("src/cli/notes/figure.css", &[CommandLine, Page]),
+        ("src/cli/notes/stepper.js", &[CommandLine, Page]),
+        (
+            "www/src/features/own/judge/runtime.js",
+            &[CommandLine, Page],
+        ),
+        ("www/src/features/own/stages/", &[CommandLine, Page]),
+        ("www/src/features/grading/ready/", &[NativeTests, Page]),
+        ("examples/replica.mjs", &[Examples, Page]),
+        ("examples/store/", &[Examples, Page]),
+        (
+            "tests/promises/rust/pins_in_wasm.rs",
+            &[NativeTests, WasmTests],
+        ),
+        ("tests/worlds/flaws/pins.md", &[Libraries]),
+        ("tests/README.md", &[Manual]),
+        // All other files have the kind of their folder.
+        ("src/history/tests/", &[NativeTests]),
+        ("src/import/tests/", &[NativeTests]),
+        ("src/judge/tests/", &[NativeTests]),
+        ("src/raft/tests/", &[NativeTests]),
+        ("src/sim/tests/", &[NativeTests]),
+        ("src/cli/", &[CommandLine]),
+        ("src/main.rs", &[CommandLine]),
+        ("src/", &[Libraries]),
+        ("tests/wasm/", &[WasmTests]),
+        ("tests/embeds/", &[EmbedTests]),
+        ("tests/", &[NativeTests]),
+        ("www/src/", &[Page]),
+        ("www/index.html", &[Page]),
+        ("www/player.html", &[Page]),
+        ("www/tests/", &[PageTestSupport]),
+        ("examples/", &[Examples]),
+        ("benches/", &[Benchmarks]),
+        ("docs/", &[Manual]),
+        ("README.md", &[Manual]),
+        ("CONTRIBUTING.md", &[Manual]),
+        ("CHANGELOG.md", &[Manual]),
+    ]
+};
+
+/// Returns the kinds of a file, or `None` if any check may depend on the file.
+pub(super) fn kinds_of(path: &str) -> Option<Vec<Input>> {
+    // One manifest can change the features of every package.
+    if path.ends_with("Cargo.toml") {
+        return None;
+    }
+    let (_, kinds) = PLACES.iter().find(|(start, _)| path.starts_with(start))?;
+    let mut kinds = kinds.to_vec();
+    if kinds == [Input::PageTestSupport] && path.ends_with(".spec.ts") {
+        return Some(vec![Input::PageSpecs]);
+    }
+    match path.rsplit('.').next() {
+        Some("rs") => kinds.push(Input::Rust),
+        Some("go" | "mod") => kinds.push(Input::Go),
+        Some("py") => kinds.push(Input::Python),
+        _ if kinds.contains(&Input::NativeTests) => kinds.push(Input::Cases),
+        _ => {}
+    }
+    Some(kinds)
+}
+
+/// Returns the files of a checkout that differ from a commit, also new and deleted ones.
+pub(super) fn files_since(checkout: &Path, commit: &str) -> Result<Vec<String>, Failure> {
+    // A moved file counts in both of its places.
+    let diff = ["diff", "-z", "--name-only", "--no-renames", "--relative"];
+    let mut files = listed_by_git(checkout, &[&diff[..], &[commit, "--"]].concat())?;
+    let untracked = ["ls-files", "-z", "--others", "--exclude-standard"];
+    files.extend(listed_by_git(checkout, &untracked)?);
+    Ok(files)
+}
+
+fn listed_by_git(checkout: &Path, arguments: &[&str]) -> Result<Vec<String>, Failure> {
+    let mut git = command("git");
+    git.args(arguments).current_dir(checkout);
+    let mut list = String::new();
+    let status = git.stderr(Stdio::inherit()).output().map(|output| {
+        list = String::from_utf8_lossy(&output.stdout).into_owned();
+        output.status
+    });
+    outcome(status, &git)?;
+    Ok(list.split_terminator('\0').map(str::to_owned).collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::process::root;
+
+    #[test]
+    fn each_place_exists_and_is_not_hidden_by_an_earlier_one() {
+        for (position, (place, _)) in PLACES.iter().enumerate() {
+            assert!(root().join(place).exists(), "{place}");
+            for (earlier, _) in &PLACES[..position] {
+                assert!(!place.starts_with(earlier), "{place} follows {earlier}");
+            }
+        }
+    }
+
+    #[test]
+    #[cfg(unix)]
+    fn edited_moved_and_new_files_have_changed_but_ignored_ones_have_not() {
+        let checkout = crate::process::target().join("changed-files");
+        let _ = std::fs::remove_dir_all(&checkout);
+        std::fs::create_dir_all(&checkout).unwrap();
+        let shell = |script: &str| {
+            let mut shell = command("sh");
+            // The user's settings, or the variables of a hook, must not reach this repository.
+            shell
+                .env_clear()
+                .env("PATH", std::env::var_os("PATH").unwrap());
+            crate::process::run(shell.args(["-ec", script]).current_dir(&checkout)).unwrap();
+        };
+        shell(
+            "git init -q -b main; git config user.name test; git config user.email test@example.com
+             echo built > .gitignore; echo 1 > edited; echo 2 > moved; echo 3 > same
+             git add .; git commit -qm first; git mv moved there; git commit -qm second",
+        );
+        assert_eq!(files_since(&checkout, "HEAD").unwrap(), [""; 0]);
+        shell("echo 4 > edited; touch built '新 file'");
+        assert_eq!(
+            files_since(&checkout, "HEAD~").unwrap(),
+            ["edited", "moved", "there", "新 file"]
+        );
+        let error = files_since(&checkout, "no-such-commit").unwrap_err();
+        assert!(error.to_string().contains("no-such-commit"), "{error}");
+    }
+}

@@ -1,0 +1,142 @@
+//! The arguments of `cargo xtask test`, and the checks that they choose.
+
+use std::fmt::Write as _;
+
+use super::{CHECKS, Check, Tier, changed, wide};
+use crate::process::{Failure, root};
+
+pub(super) const ALL: &str = "all";
+pub(super) const WIDE: &str = "wide";
+/// The names that choose the checks whose inputs have changed.
+const CHANGED: [&str; 2] = ["changed", "quick"];
+
+#[derive(clap::Args)]
+#[command(after_help = list())]
+pub(crate) struct Options {
+    /// `all`, `wide`, `changed [COMMIT]`, or the names of checks
+    #[arg(value_name = "NAME")]
+    pub(super) names: Vec<String>,
+    /// Begin the random tests of `wide` at this seed instead of a new one
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(..wide::SEEDS_END))]
+    pub(super) seed: Option<u64>,
+}
+
+/// The checks that the user has asked for.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub(super) struct Choice {
+    pub(super) tiers: Vec<Tier>,
+    named: Vec<&'static str>,
+    /// The commit with which `changed` compares the checkout.
+    since: Option<String>,
+}
+
+impl Choice {
+    pub(super) fn parse(names: &[impl AsRef<str>]) -> Result<Self, Failure> {
+        let mut choice = Self::default();
+        if names.is_empty() {
+            choice.tiers.push(Tier::First);
+        }
+        let mut previous = "";
+        for name in names.iter().map(AsRef::as_ref) {
+            if name == ALL {
+                choice.tiers.push(Tier::Second);
+            } else if name == WIDE {
+                choice.tiers.push(Tier::Wide);
+            } else if CHANGED.contains(&name) {
+                choice.since = Some("HEAD".to_owned());
+            } else if let Some(check) = CHECKS.iter().find(|check| check.name == name) {
+                choice.named.push(check.name);
+            } else if CHANGED.contains(&previous) {
+                choice.since = Some(name.to_owned());
+            } else {
+                return Err(Failure::new(
+                    format!("there is no check '{name}'"),
+                    "`cargo xtask test --help` lists the checks",
+                ));
+            }
+            previous = name;
+        }
+        Ok(choice)
+    }
+
+    /// True if the user has named each check, and so wants to see its output.
+    pub(super) fn is_by_name(&self) -> bool {
+        self.tiers.is_empty() && self.since.is_none()
+    }
+
+    /// Returns the chosen checks and those that build their input, in the order of the list.
+    pub(super) fn checks(&self) -> Result<Vec<&'static Check>, Failure> {
+        let Some(commit) = &self.since else {
+            return Ok(self.checks_for(&[]));
+        };
+        if !root()
+            .ancestors()
+            .any(|folder| folder.join(".git").exists())
+        {
+            println!("This folder has no Git history, so every check runs.\n");
+            return Ok(self.checks_for(&["Cargo.toml".to_owned()]));
+        }
+        let files = changed::files_since(root(), commit)?;
+        let checks = self.checks_for(&files);
+        if files.is_empty() {
+            println!(
+                "No file has changed since {commit}. To compare with another commit: cargo xtask test changed COMMIT"
+            );
+        } else if let Some(file) = files.iter().find(|file| changed::kinds_of(file).is_none()) {
+            println!("Any check may depend on {file}, so every check runs.\n");
+        } else {
+            let names: Vec<&str> = checks.iter().map(|check| check.name).collect();
+            println!("The changes since {commit} choose: {}\n", names.join(" "));
+        }
+        Ok(checks)
+    }
+
+    pub(super) fn checks_for(&self, changed_files: &[String]) -> Vec<&'static Check> {
+        let mut chosen: Vec<&Check> = Vec::new();
+        for check in CHECKS.iter().rev() {
+            // `all` includes the first tier's tests.
+            if check.tier == Tier::First && self.tiers.contains(&Tier::Second) {
+                continue;
+            }
+            let is_asked_for = self.tiers.contains(&check.tier) || self.named.contains(&check.name);
+            let is_affected = changed_files.iter().any(|file| is_affected_by(check, file));
+            let is_needed = chosen
+                .iter()
+                .any(|later| later.built_by.contains(&check.name));
+            if is_asked_for || is_affected || is_needed {
+                chosen.insert(0, check);
+            }
+        }
+        chosen
+    }
+}
+
+/// Returns the names and descriptions of the checks, by tier.
+pub(crate) fn list() -> String {
+    let mut text = String::new();
+    for (tier, heading) in [
+        (Tier::First, "`cargo xtask test` runs:"),
+        (
+            Tier::Second,
+            "\n`cargo xtask test all` runs these, and `changed [COMMIT]` those whose inputs have changed:",
+        ),
+        (
+            Tier::Wide,
+            "\n`cargo xtask test wide` runs the cases of which `all` takes a sample, with new seeds:",
+        ),
+        (Tier::Named, "\nParts and variants of those checks:"),
+    ] {
+        let _ = writeln!(text, "{heading}");
+        for check in CHECKS.iter().filter(|check| check.tier == tier) {
+            let _ = writeln!(text, "  {:<16} {}", check.name, check.about);
+        }
+    }
+    text
+}
+
+fn is_affected_by(check: &Check, file: &str) -> bool {
+    match changed::kinds_of(file) {
+        Some(kinds) => kinds.iter().any(|kind| check.inputs.contains(kind)),
+        None => check.tier == Tier::Second,
+    }
+}
