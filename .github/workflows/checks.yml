@@ -11,47 +11,11 @@ jobs:
   checks:
     # A fixed image, because the names of packages and the paths of browsers differ between images.
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
-    env:
-      # AppArmor denies the runner's Chromium its sandbox (actions/runner-images#12096).
-      RAFTARIUM_CHROMIUM: /usr/bin/google-chrome
-      # The driver must match the version of the runner's browser.
-      CHROMEDRIVER: /usr/local/share/chromedriver-linux64/chromedriver
+    timeout-minutes: 150
     steps:
       - uses: actions/checkout@v6
-      - uses: actions/setup-node@v6
-        with:
-          node-version: 22
-          cache: npm
-          cache-dependency-path: www/package-lock.json
-      - uses: actions/setup-python@v6
-        with:
-          python-version: "3.12"
-      # The Go for virtual time. The next one replaces it on the PATH.
-      - uses: actions/setup-go@v6
-        with:
-          go-version: "1.26"
-          cache: false
-      - run: echo "RAFTARIUM_RECENT_GO=$(command -v go)" >> "$GITHUB_ENV"
-      # The oldest Go that the starter and the adapter for MIT's lab support.
-      - uses: actions/setup-go@v6
-        with:
-          go-version: "1.19"
-          cache: false
-      - uses: dtolnay/rust-toolchain@v1
-        with:
-          toolchain: ${{ env.RUST_VERSION }}
-      # Keeps the compiled dependencies, and the tools that xtask builds.
-      - uses: Swatinem/rust-cache@v2
-        with:
-          cache-directories: ~/.cargo/raftarium-tools
-          key: ${{ hashFiles('xtask/src/setup.rs') }}
-      # The runner has Chrome, Firefox and their drivers; Ubuntu's packages would shadow them.
-      - name: Install WebKit's driver, whose package has another name from Ubuntu 26.04 on
-        run: |
-          sudo apt-get update
-          sudo apt-get install --yes webkit2gtk-driver || sudo apt-get install --yes webkitgtk-webdriver
-      - run: cargo xtask test all
+      - uses: ./.github/actions/set-up
+      - run: bash .ci/run
   # The README's command on other systems, and with the Rust that a newcomer installs today.
   first-tier:
     strategy:
@@ -62,7 +26,7 @@ jobs:
           - { runner: windows-2025, driver: chromedriver.exe }
           - { runner: ubuntu-24.04, driver: chromedriver, rust: stable }
     runs-on: ${{ matrix.runner }}
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
@@ -77,7 +41,9 @@ jobs:
       - uses: Swatinem/rust-cache@v2
         with:
           cache-directories: ~/.cargo/raftarium-tools
-          key: ${{ hashFiles('xtask/src/setup.rs') }}
+          key: ${{ hashFiles('xtask/src/tools.rs') }}
+          # Otherwise a first run that fails would compile everything again next time.
+          cache-on-failure: true
       - name: Use the driver that matches the runner's Chrome
         run: echo "CHROMEDRIVER=$CHROMEWEBDRIVER/${{ matrix.driver }}" >> "$GITHUB_ENV"
         shell: bash
@@ -85,3 +51,7 @@ jobs:
         if: runner.os == 'Linux'
         run: echo "RAFTARIUM_CHROMIUM=/usr/bin/google-chrome" >> "$GITHUB_ENV"
       - run: cargo xtask test
+      # The first tier leaves out the command line, which differs most between systems.
+      - run: cargo test --locked --no-fail-fast
+        env:
+          SEEDS: few

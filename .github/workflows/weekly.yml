@@ -1,0 +1,38 @@
+name: Weekly
+on:
+  schedule:
+    - cron: "17 3 * * 1"
+  workflow_dispatch:
+permissions:
+  contents: read
+env:
+  # The `rust-version` of Cargo.toml.
+  RUST_VERSION: "1.95"
+jobs:
+  # The first line of the results has the seed, with which a failure repeats.
+  wide:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 300
+    steps:
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/set-up
+      - run: cargo xtask test wide
+  # Looks for known vulnerabilities in the dependencies of the program and the page. The site generators in
+  # tests/embeds are left out: they read only our own files, and reach no user.
+  audit:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 22
+      - uses: dtolnay/rust-toolchain@v1
+        with:
+          toolchain: ${{ env.RUST_VERSION }}
+      - run: cargo install --locked cargo-audit
+      # Only tests/differential uses protobuf 2, through the crate `raft`, and parses only its own messages.
+      - run: cargo audit --ignore RUSTSEC-2024-0437
+      - run: npm audit
+        if: ${{ !cancelled() }}
+        working-directory: www
