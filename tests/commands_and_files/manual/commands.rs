@@ -26,6 +26,7 @@ const NOT_RUN: &[&str] = &[
     "node ",
     "npx ",
     "rustup ",
+    "wasm-pack test ",
 ];
 
 /// Arguments that would take minutes or leave the result to chance, each with its replacement.
