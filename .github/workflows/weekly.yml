@@ -9,7 +9,7 @@ env:
   # The `rust-version` of Cargo.toml.
   RUST_VERSION: "1.95"
 jobs:
-  # The first line of the results has the seed, with which a failure repeats.
+  # To repeat a failure, use the `--seed` that the command prints.
   wide:
     runs-on: ubuntu-24.04
     timeout-minutes: 300

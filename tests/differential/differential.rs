@@ -9,7 +9,7 @@
 //! bridged, are listed at the top of `theirs`.
 //!
 //! ```text
-//! SEEDS=0..50000 cargo test --release --test differential
+//! cargo xtask test wide-protocol
 //! ```
 
 mod bridge;

@@ -12,11 +12,11 @@ const STATUS_PATH = "/@judge-is-built";
 const POLL_MS = 500;
 
 const NOTICE =
-  "The terminal is still building the judge, which tests your own Raft. Everything else is ready.";
+  "“Your own Raft” must wait: cargo xtask serve is still building the judge. If this takes long, see its output.";
 const STYLE =
   "margin: 0; padding: 0.4rem 1rem; text-align: center; background: #fde68a; color: #1c1917";
 const REMOVE_NOTICE = `
-  while (!(await (await fetch("${STATUS_PATH}")).json())) {
+  while (!(await fetch("${STATUS_PATH}").then((answer) => answer.json(), () => false))) {
     await new Promise((resolve) => setTimeout(resolve, ${POLL_MS}));
   }
   document.getElementById("later-judge").remove();`;

@@ -67,7 +67,7 @@ impl Sources {
     fn now() -> Self {
         let mut files = vec![root().join("Cargo.toml"), root().join("build.rs")];
         files.extend(files_below(&root().join("src")));
-        let changed = |path: &PathBuf| {
+        let version = |path: &PathBuf| {
             let data = fs::metadata(path).ok()?;
             let modified = data.modified().ok()?.duration_since(UNIX_EPOCH).ok()?;
             Some(FileVersion {
@@ -78,7 +78,7 @@ impl Sources {
         Self(
             files
                 .into_iter()
-                .map(|it| (it.clone(), changed(&it)))
+                .map(|it| (it.clone(), version(&it)))
                 .collect(),
         )
     }

@@ -2,7 +2,7 @@
 
 use std::env;
 use std::fs::{self, File};
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::process::{Failure, Outcome, cargo, command, output_of, run, target, www};
@@ -71,7 +71,13 @@ pub(crate) fn npm() -> Command {
 
 /// Locks a file until the result is dropped, so that no two checks install the same kind of thing at once.
 pub(crate) fn alone(kind: &str) -> Result<File, Failure> {
-    let path = target().join(format!("{kind}.lock"));
+    lock(&target(), kind)
+}
+
+/// Locks a file in this folder until the result is dropped.
+pub(crate) fn lock(folder: &Path, name: &str) -> Result<File, Failure> {
+    fs::create_dir_all(folder).map_err(|error| Failure::file(folder, &error))?;
+    let path = folder.join(format!("{name}.lock"));
     let lock = File::create(&path).and_then(|file| file.lock().map(|()| file));
     lock.map_err(|error| Failure::file(&path, &error))
 }

@@ -6,7 +6,7 @@ use std::process::Command;
 use std::{env, fs};
 
 use crate::process::{Failure, Outcome, cargo, command, output_of, run, target};
-use crate::setup::{alone, announce, cargo_home};
+use crate::setup::{announce, cargo_home, lock};
 
 /// A program that is written in Rust.
 pub(crate) struct Tool {
@@ -144,7 +144,11 @@ pub(crate) fn bin_folders() -> impl Iterator<Item = PathBuf> {
 impl Tool {
     /// Installs the tool, unless a suitable version is installed or on the PATH.
     pub(crate) fn provide(&self) -> Outcome {
-        let _alone = alone(self.program)?;
+        if self.is_there() {
+            return Ok(());
+        }
+        // Another check or checkout may be installing the tool.
+        let _alone = lock(&self.folder(), "install")?;
         if self.is_there() || self.install_prebuilt() {
             return Ok(());
         }
@@ -173,8 +177,9 @@ impl Tool {
 
     /// Tries to install the tool from conda-forge. True if the tool then works.
     fn install_prebuilt(&self) -> bool {
-        // conda-forge has only some releases, so it is no source for a tool that needs one exactly.
-        if self.suitable_series.is_empty() {
+        // conda-forge has only some releases, so it is no source for a tool that needs one exactly. Its packages
+        // for Windows have another layout.
+        if self.suitable_series.is_empty() || cfg!(windows) {
             return false;
         }
         let folder = self.prebuilt_folder();

@@ -5,7 +5,7 @@
 //! random. In `fuzz/` a fuzzer chooses them:
 //!
 //! ```text
-//! HOSTILE_SEEDS=0..100000 cargo test --release --test commands_and_files bad_input::
+//! cargo xtask test wide-input
 //! cargo +nightly fuzz run messages -- -max_total_time=300
 //! ```
 

@@ -3,7 +3,7 @@
 //! more of them:
 //!
 //! ```text
-//! SEEDS=1..1001 cargo test --release --test worlds causality::
+//! cargo xtask test wide-worlds
 //! ```
 
 use std::collections::{BTreeMap, BTreeSet};

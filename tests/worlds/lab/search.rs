@@ -68,14 +68,22 @@ const EVENTS_MAX: u64 = 3_000_000;
 
 #[test]
 fn the_search_finds_a_short_run_for_all_flaws_but_four() {
-    for (name, scenario, known) in flawed().filter(|(name, ..)| !NOT_FOUND.contains(name)) {
+    // The searches that find nothing take longest, so only `cargo xtask test wide` makes them.
+    let has_every_case = std::env::var_os("RAFTARIUM_EVERY_CASE").is_some();
+    for (name, scenario, known) in flawed() {
+        let is_findable = !NOT_FOUND.contains(&name);
+        if !is_findable && !has_every_case {
+            continue;
+        }
         let order = in_world(scenario);
         let is_short = |find: &Find| find.interventions.len() <= known;
         let report = search(&order, |report| {
             report.events < EVENTS_MAX && !report.find.as_ref().is_some_and(is_short)
         });
-        let Some(find) = report.unwrap().find else {
-            panic!("{name} is not found");
+        let find = report.unwrap().find;
+        assert_eq!(find.is_some(), is_findable, "{name}");
+        let Some(find) = find else {
+            continue;
         };
         assert!(is_short(&find), "{name}: longer than its demonstration");
         let mut world = replayed(&order, &find);

@@ -2,7 +2,7 @@
 //! reached by seeks in slices, through branches, or from a file. To try more random worlds:
 //!
 //! ```text
-//! SEEDS=1..5001 cargo test --release --test worlds timeline::
+//! cargo xtask test wide-worlds
 //! ```
 
 mod branches;

@@ -2,7 +2,7 @@
 //! demonstration with the flaw on and off. To try more worlds:
 //!
 //! ```text
-//! SEEDS=1..1001 cargo test --release --test worlds why::
+//! cargo xtask test wide-worlds
 //! ```
 
 mod claims;

@@ -3,9 +3,8 @@
 //! The kinds are coarse, because a needless check costs only time, whereas a missing check hides a fault until CI.
 
 use std::path::Path;
-use std::process::Stdio;
 
-use crate::process::{Failure, command, outcome};
+use crate::process::{Failure, command, output_of};
 
 /// A kind of file that checks read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,6 +56,7 @@ const PLACES: &[(&str, &[Input])] = {
             &[NativeTests, WasmTests],
         ),
         ("tests/worlds/flaws/pins.md", &[Libraries]),
+        ("tests/embeds/built/lecture.md", &[EmbedTests, NativeTests]),
         ("tests/README.md", &[Manual]),
         // All other files have the kind of their folder.
         ("src/history/tests/", &[NativeTests]),
@@ -107,23 +107,28 @@ pub(super) fn kinds_of(path: &str) -> Option<Vec<Input>> {
 /// Returns the files of a checkout that differ from a commit, also new and deleted ones.
 pub(super) fn files_since(checkout: &Path, commit: &str) -> Result<Vec<String>, Failure> {
     // A moved file counts in both of its places.
-    let diff = ["diff", "-z", "--name-only", "--no-renames", "--relative"];
-    let mut files = listed_by_git(checkout, &[&diff[..], &[commit, "--"]].concat())?;
+    let diff = [
+        "diff",
+        "-z",
+        "--name-only",
+        "--no-renames",
+        "--relative",
+        commit,
+        "--",
+    ];
     let untracked = ["ls-files", "-z", "--others", "--exclude-standard"];
-    files.extend(listed_by_git(checkout, &untracked)?);
+    let mut files = Vec::new();
+    for arguments in [&diff[..], &untracked[..]] {
+        let list = output_of(command("git").args(arguments).current_dir(checkout));
+        let list = list.ok_or_else(|| {
+            Failure::new(
+                format!("'{commit}' is no check, and Git cannot compare the checkout with it"),
+                format!("`git diff {commit} --` shows why"),
+            )
+        })?;
+        files.extend(list.split_terminator('\0').map(str::to_owned));
+    }
     Ok(files)
-}
-
-fn listed_by_git(checkout: &Path, arguments: &[&str]) -> Result<Vec<String>, Failure> {
-    let mut git = command("git");
-    git.args(arguments).current_dir(checkout);
-    let mut list = String::new();
-    let status = git.stderr(Stdio::inherit()).output().map(|output| {
-        list = String::from_utf8_lossy(&output.stdout).into_owned();
-        output.status
-    });
-    outcome(status, &git)?;
-    Ok(list.split_terminator('\0').map(str::to_owned).collect())
 }
 
 #[cfg(test)]

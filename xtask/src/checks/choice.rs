@@ -22,7 +22,7 @@ pub(crate) struct Options {
 }
 
 /// The checks that the user has asked for.
-#[derive(Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Choice {
     pub(super) tiers: Vec<Tier>,
     named: Vec<&'static str>,
@@ -74,7 +74,9 @@ impl Choice {
             .any(|folder| folder.join(".git").exists())
         {
             println!("This folder has no Git history, so every check runs.\n");
-            return Ok(self.checks_for(&["Cargo.toml".to_owned()]));
+            let mut with_all = self.clone();
+            with_all.tiers.push(Tier::Second);
+            return Ok(with_all.checks_for(&[]));
         }
         let files = changed::files_since(root(), commit)?;
         let checks = self.checks_for(&files);

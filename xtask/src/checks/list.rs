@@ -1,5 +1,5 @@
 //! The checks, in the order of the queue. Those that take seconds come first, because they find the commonest
-//! mistakes. Then come the builds and the longest checks, so that no processor is idle at the end.
+//! mistakes. The builds and the longest checks follow, so that no processor is idle at the end.
 
 use super::changed::Input::{
     self, Benchmarks, Cases, CommandLine, EmbedTests, Examples, Go, Libraries, Manual, NativeTests,
@@ -401,6 +401,7 @@ pub(super) const CHECKS: &[Check] = &[
         name: "wide-input",
         about: "random input, links and classes",
         tier: Tier::Wide,
+        after: &["native"],
         commands: || Ok(vec![wide::native("--test commands_and_files")]),
         ..USUAL
     },
@@ -417,7 +418,7 @@ pub(super) const CHECKS: &[Check] = &[
         name: "wide-embeds",
         about: "a full tour of every site and bundle",
         tier: Tier::Wide,
-        needs: &[&NODE, &NPM, &CHROMIUM, &VENV],
+        needs: &[&NODE, &NPM, &CHROMIUM, &FIREFOX, &VENV],
         built_by: &["shipped"],
         after: &["embeds-node", "embeds-python", "embeds"],
         commands: wide::embeds,

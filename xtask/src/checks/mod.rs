@@ -72,9 +72,9 @@ struct Finished {
     status: Status,
 }
 
-/// Runs a tier, or the named checks. A failing check does not stop the others.
+/// Runs the chosen checks. A failing check does not stop the others.
 ///
-/// A tier prints one line per check, and shows a check's output only if it failed. Named checks run one after the
+/// A tier and `changed` print one line per check, and show a check's output only if it failed. Named checks run one after the
 /// other, and print their output as they run.
 pub(crate) fn run(options: &Options) -> Outcome {
     let choice = Choice::parse(&options.names)?;

@@ -7,8 +7,9 @@ use super::{Check, Finished, Status};
 use crate::programs::Program;
 
 /// The number of checks that run side by side. Most checks use every processor only for a part of their time, and a
-/// second check fills the gaps.
-pub(super) const WORKERS: usize = 2;
+/// second check fills the gaps. On macOS, Cargo copies a program into place instead of linking it, and so could take it
+/// away from another check for a moment.
+pub(super) const WORKERS: usize = if cfg!(target_os = "macos") { 1 } else { 2 };
 
 /// Runs the checks, and returns their results in the order in which they finished. `passes` runs one check.
 pub(super) fn run(

@@ -24,6 +24,7 @@ pub(super) fn first_seed() -> u64 {
 pub(super) fn native(tests: &str) -> Command {
     let mut cargo = cargo_with(&format!("test --locked --no-fail-fast {tests}"));
     cargo.env("SEEDS", format!("{}..", first_seed()));
+    cargo.env("RAFTARIUM_EVERY_CASE", "1");
     cargo
 }
 
@@ -57,6 +58,7 @@ pub(super) fn page() -> Commands {
 
 pub(super) fn embeds() -> Commands {
     let mut groups = vec![commands::embeds("node")?, commands::embeds("python")?];
+    groups.extend(commands::embeds_in_firefox()?);
     for group in &mut groups {
         group.env("RAFTARIUM_EVERY_CASE", "1");
     }
