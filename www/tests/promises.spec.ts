@@ -142,6 +142,14 @@ test("a kept test still finds its bug, and passes without it", async ({ page }) 
   await expect(page.locator(".kept.passed")).toHaveText(/Crash n2, restart n2/);
 });
 
+// Commit 52f66c84 kept this test. A test with an action that cannot be performed does not pass.
+test("a kept test still performs its timeout, faults and requests", async ({ page }) => {
+  await fillStorage(page, "../0.6.0/kept-test.json");
+  await open(page, "disk", solution("disk"));
+  await runTests(page);
+  await expect(page.locator(".kept.passed")).toHaveText(/Time n3 out, drop vote to n1/);
+});
+
 test("notes of version 0.5.0 keep their light script, stories, frame and languages", async ({
   page,
 }) => {
