@@ -2,8 +2,7 @@
 // Each folder beside this file is a small site for one system. The site is copied, given the
 // shipped files, built, and opened. A put must be answered, and no error may be logged.
 // `fences` names a source file that also gets the blocks of `fences.md`, and the page that is made of it.
-// `bothScripts` repeats the visits with the light script, which runs the same code but loads it later. That matters where
-// the site's own scripts replace the page. For static pages, `light` shows it, unless RAFTARIUM_EVERY_CASE is set.
+// `bothScripts` repeats the visits with the light script, which runs the same code but loads it later.
 //
 //     node tests/embeds/run.mjs SHIPPED WORK [SYSTEM or GROUP...]
 //
@@ -128,7 +127,7 @@ const SYSTEMS = {
   },
   mdbook: {
     fences: { source: "src/table.md", page: "table.html" },
-    bothScripts: everyCase,
+    bothScripts: true,
     build(site) {
       put(site, "raftarium.js");
       run(site, "mdbook", "build");
@@ -165,7 +164,7 @@ const SYSTEMS = {
   },
   hugo: {
     fences: { source: "content/logs/index.md", page: "logs/" },
-    bothScripts: everyCase,
+    bothScripts: true,
     needs: "python",
     build(site) {
       put(join(site, "content/logs"), "raftarium.js");
@@ -175,7 +174,7 @@ const SYSTEMS = {
     pages: ["logs/"],
   },
   sphinx: {
-    bothScripts: everyCase,
+    bothScripts: true,
     needs: "python",
     build(site) {
       put(join(site, "_static"), "raftarium.js");
@@ -238,7 +237,7 @@ const SYSTEMS = {
     more: (browser, _, site) => buildsInPandoc(browser, tools, site, pandoc()),
   },
   asciidoctor: {
-    bothScripts: everyCase,
+    bothScripts: true,
     needs: "node",
     build(site) {
       put(site, "raftarium.js");
