@@ -12,9 +12,11 @@ const STATUS_PATH = "/@judge-is-built";
 const POLL_MS = 500;
 
 const NOTICE =
-  "“Your own Raft” must wait: cargo xtask serve is still building the judge. If this takes long, see its output.";
-const STYLE =
-  "margin: 0; padding: 0.4rem 1rem; text-align: center; background: #fde68a; color: #1c1917";
+  "cargo xtask serve is still building the judge, and this page opens when it is done. If that takes long, look for an error in the terminal.";
+/** The other pages need no judge, and their controls must not move when the notice goes. */
+const STYLE = `
+  #later-judge { margin: 0; padding: 0.4rem 1rem; text-align: center; background: #fde68a; color: #1c1917; }
+  body:not([data-face="own"]) #later-judge { display: none; }`;
 const REMOVE_NOTICE = `
   while (!(await fetch("${STATUS_PATH}").then((answer) => answer.json(), () => false))) {
     await new Promise((resolve) => setTimeout(resolve, ${POLL_MS}));
@@ -38,8 +40,9 @@ export function laterJudge(fingerprint = FINGERPRINT) {
     },
     transformIndexHtml() {
       if (isBuilt()) return [];
-      const attrs = { id: "later-judge", role: "status", lang: "en", style: STYLE };
+      const attrs = { id: "later-judge", role: "status", lang: "en" };
       return [
+        { tag: "style", children: STYLE, injectTo: "head" },
         { tag: "p", attrs, children: NOTICE, injectTo: "body-prepend" },
         { tag: "script", attrs: { type: "module" }, children: REMOVE_NOTICE, injectTo: "body" },
       ];
