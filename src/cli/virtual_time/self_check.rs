@@ -5,7 +5,7 @@
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::{Path, PathBuf};
-use std::time::{Duration, SystemTime};
+use std::time::Duration;
 use std::{env, fs, io};
 
 use super::{Machine, Overlay, Program, Report, Unavailable, go};
@@ -43,7 +43,7 @@ fn record_path(overlay: &Overlay) -> Option<PathBuf> {
     overlay.toolchain.hash(&mut digest);
     overlay.files.hash(&mut digest);
     env::var_os("GODEBUG").hash(&mut digest);
-    fs::read(SYSTEM_VERSION).ok().hash(&mut digest);
+    fs::read(SYSTEM_VERSION).ok()?.hash(&mut digest);
     // A rebuilt Go may keep its version. Our own program holds the check and the flags of the build.
     let mut programs = overlay.toolchain.programs()?;
     programs.push(env::current_exe().ok()?);
@@ -53,7 +53,7 @@ fn record_path(overlay: &Overlay) -> Option<PathBuf> {
     Some(cache_folder()?.join(format!("raftarium/go-checks/{:016x}", digest.finish())))
 }
 
-fn size_and_date(file: &Path) -> io::Result<(u64, SystemTime)> {
+fn size_and_date(file: &Path) -> io::Result<impl Hash + use<>> {
     let metadata = fs::metadata(file)?;
     Ok((metadata.len(), metadata.modified()?))
 }

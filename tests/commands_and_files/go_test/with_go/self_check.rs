@@ -4,7 +4,7 @@ use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::thread;
-use std::time::SystemTime;
+use std::time::UNIX_EPOCH;
 
 use super::agreement::real_go;
 use super::{HERE, folder_with, go, go_test, printed, refusal};
@@ -62,7 +62,7 @@ fn only_a_pass_is_remembered_and_only_until_go_or_its_settings_change() {
     assert_is_checked(command(&folder).env("GODEBUG", "randautoseed=0"));
     assert_is_checked(command(&folder).env("GOMODCACHE", folder.join("modules")));
     let mock = File::open(folder.join("go")).unwrap();
-    mock.set_modified(SystemTime::UNIX_EPOCH).unwrap();
+    mock.set_modified(UNIX_EPOCH).unwrap();
     assert_is_checked(&mut command(&folder));
 }
 
