@@ -37,7 +37,7 @@ pub(crate) fn stderr(output: &Output) -> &str {
 pub(crate) fn stderr_without_progress(output: &Output) -> String {
     let lines = stderr(output).split_inclusive('\n');
     lines
-        .filter(|line| !line.starts_with("judging: "))
+        .filter(|line| !line.contains(" runs after "))
         .collect()
 }
 

@@ -51,8 +51,9 @@ fn our_core_passes_every_stage() {
 /// With this seed, a follower applies several intervals of entries in one step.
 #[test]
 fn our_core_keeps_its_log_short_after_a_large_batch() {
+    let folder = tempfile::tempdir().expect("a folder can be made");
     let judged = program::command()
-        .current_dir(env!("CARGO_TARGET_TMPDIR"))
+        .current_dir(&folder)
         .args(["judge", "--stage", "snapshots", "--seed", "198"])
         .args(["--lock-step", "--wait", "60", "--"])
         .arg(example("maelstrom_node"))
