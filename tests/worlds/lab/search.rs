@@ -56,18 +56,13 @@ fn replayed(order: &SearchOrder, find: &Find) -> World {
 }
 
 /// The flaws that the search does not find within [`EVENTS_MAX`] events.
-const NOT_FOUND: [&str; 4] = [
-    "heeds-removed",
-    "newcomers-vote",
-    "refusal-resets-timer",
-    "older-snapshot",
-];
+const NOT_FOUND: [&str; 3] = ["heeds-removed", "newcomers-vote", "older-snapshot"];
 
-/// More than twice as many events as the slowest find takes.
+/// The number of events after which a search is given up.
 const EVENTS_MAX: u64 = 3_000_000;
 
 #[test]
-fn the_search_finds_a_short_run_for_all_flaws_but_four() {
+fn the_search_finds_a_short_run_for_all_flaws_but_three() {
     // The searches that find nothing take longest, so only `cargo xtask test wide` makes them.
     let has_every_case = std::env::var_os("RAFTARIUM_EVERY_CASE").is_some();
     for (name, scenario, known) in flawed() {
