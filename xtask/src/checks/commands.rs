@@ -270,7 +270,8 @@ fn prepare_wasm_tests(tests: &mut Command, capability: &str, browser: &'static P
     options["binary"] = json!(browser.path()?.to_string_lossy());
     // Each browser has its own file, because two checks may run at once.
     let file = target().join(format!("{}.json", capability.replace(':', "-")));
-    let text = json!({ capability: options }).to_string();
+    // A test blocks the page while it runs, and a driver would give up after 30 seconds.
+    let text = json!({ capability: options, "timeouts": shared["timeouts"] }).to_string();
     fs::write(&file, text).map_err(|error| Failure::file(&file, &error))?;
     tests
         .current_dir(root().join("tests/wasm"))
