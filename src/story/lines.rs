@@ -2,6 +2,7 @@
 
 use super::tokens::is_comment;
 
+/// Returns the text with Unix line endings, and without byte order marks and zero-width spaces.
 pub(super) fn normalised(text: &str) -> String {
     text.replace("\r\n", "\n")
         .replace('\r', "\n")
@@ -34,6 +35,7 @@ pub(super) fn without_marker(line: &str) -> &str {
     }
 }
 
+/// Returns a line without the Markdown fence or the HTML tags that were copied with the story.
 fn unwrapped(line: &str) -> &str {
     let mut line = line.trim();
     let begins = |starts: &[&str]| starts.iter().any(|start| line.starts_with(start));
@@ -42,16 +44,24 @@ fn unwrapped(line: &str) -> &str {
     }
     if begins(&["<raft-", "<pre>", "<pre "]) {
         while line.starts_with('<') {
-            let mut is_quoted = false;
-            let tag = line.split_once(|sign| {
-                is_quoted ^= sign == '"';
-                sign == '>' && !is_quoted
-            });
-            line = tag.map_or("", |(_, rest)| rest.trim_start());
+            line = after_tag(line).trim_start();
         }
     }
     for tag in ["</raft-story>", "</code></pre>", "</pre>"] {
         line = line.strip_suffix(tag).unwrap_or(line).trim_end();
     }
     line
+}
+
+/// Returns the text after the tag with which a line begins. An attribute may have a `>` in quotation marks.
+fn after_tag(line: &str) -> &str {
+    let mut is_quoted = false;
+    for (at, sign) in line.char_indices() {
+        match sign {
+            '"' => is_quoted = !is_quoted,
+            '>' if !is_quoted => return &line[at + 1..],
+            _ => {}
+        }
+    }
+    ""
 }

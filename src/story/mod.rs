@@ -3,7 +3,7 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `lines`, `tokens`, `grammar`, `question`, `script` | find the lines, and read a line's words, its statement, and the whole text |
+//! | `lines`, `sections`, `tokens`, `grammar`, `question`, `script` | find the lines, and read a line's words, its statement, and the whole text |
 //! | `attributes` | reads the picture's options in the first line |
 //! | `typing` | completes a line, and finds the word that a typing error stands for |
 //! | `tables` | writes the history and the futures of a table of logs as stories |
@@ -22,6 +22,7 @@ mod painter;
 mod performance;
 mod question;
 mod script;
+mod sections;
 mod tables;
 mod tokens;
 mod typing;
@@ -45,7 +46,6 @@ use crate::figure::{STEPS_MAX, Table, words};
 use crate::link::{LinkError, is_link_of, pack_as, unpack_as};
 use crate::sim::Recording;
 use crate::sim::scenario::Ruled;
-use director::Director;
 use script::Script;
 
 /// The prefix of a link's fragment. The version of the language follows it.
@@ -65,7 +65,7 @@ pub enum Bugs {
 /// Performs a story as far as it can happen.
 pub fn perform(text: &str, bugs: Bugs) -> StoryPerformance {
     let performed = Script::read(text).and_then(|mut script| {
-        let mut performance = Director::new(&script, bugs)?.play(usize::MAX);
+        let mut performance = director::prepare(&script, bugs)?.play(usize::MAX);
         if bugs == Bugs::On {
             doubt_idle_rules(&mut script, &mut performance);
         }
@@ -81,7 +81,7 @@ pub fn perform(text: &str, bugs: Bugs) -> StoryPerformance {
 fn doubt_idle_rules(script: &mut Script, performance: &mut StoryPerformance) {
     for place in 0..script.rules.len().min(RULES_TRIED_MAX) {
         let rule = script.rules.remove(place);
-        if Director::new(script, Bugs::On)
+        if director::prepare(script, Bugs::On)
             .is_ok_and(|mut director| director.play(usize::MAX).is_like(performance))
         {
             let message = sentence!(doubt_idle_rule, name = rule.name.name());
@@ -99,9 +99,9 @@ fn doubt_idle_rules(script: &mut Script, performance: &mut StoryPerformance) {
 /// Fails if the text is not understood, or its table cannot occur.
 pub fn take_over(text: &str, bugs: Bugs, steps: usize) -> Result<Ruled<Recording>, StoryError> {
     let script = Script::read(text)?;
-    let mut director = Director::new(&script, bugs)?;
+    let mut director = director::prepare(&script, bugs)?;
     director.play(steps);
-    Ok(director.release())
+    Ok(director::release(director))
 }
 
 /// Returns the recording of a whole story, or of the run that leads to a table's logs. The text may be a link.
@@ -123,10 +123,10 @@ pub fn recording(text: &str) -> Result<Ruled<Recording>, Text> {
             }
         });
     }
-    let played = perform(text, Bugs::On).error.map_or(Ok(()), Err);
-    played
-        .and_then(|()| take_over(text, Bugs::On, usize::MAX))
-        .map_err(|error| at(error.line, error.text))
+    if let Some(error) = perform(text, Bugs::On).error {
+        return Err(at(error.line, error.text));
+    }
+    take_over(text, Bugs::On, usize::MAX).map_err(|error| at(error.line, error.text))
 }
 
 /// Reads a story without performing it.

@@ -1,5 +1,7 @@
 //! Reads `? CLAIM`, which the author's own wording may follow after a `>` or a colon.
 
+use std::ops::Range;
+
 use raftarium_sentence::{Text, sentence};
 
 use super::grammar::{Claim, Statement, statement};
@@ -11,52 +13,74 @@ const SEPARATORS: [&str; 6] = [" >", "＞", ": ", "：", "? ", "？"];
 /// The number of such signs that are tried. Each try reads the line again.
 const SIGNS_MAX: usize = 20;
 
+/// A claim that the reader is to judge.
 pub(super) struct Question {
     pub(super) claim: Claim,
     /// The claim as it is written.
     pub(super) text: String,
+    /// The author's own words for the question.
     pub(super) wording: Option<String>,
 }
 
 /// Returns the claim and the wording of a line that begins with a question mark.
+///
+/// For `? A leads > Who leads? # yes`, these are `A leads` and `Who leads?`. The comment is dropped, because it may
+/// hold the answer.
 pub(super) fn parts(line: &str) -> Option<(&str, &str)> {
     let rest = line.strip_prefix(MARKS)?;
-    // A comment may hold the answer. A sign within quotation marks is neither a comment nor a separator.
-    let is_outside = |at: usize| tokens(&rest[..at]).is_ok();
-    let separators = rest.char_indices().filter_map(|(at, _)| {
-        let separator = SEPARATORS.iter().find(|it| rest[at..].starts_with(**it))?;
-        Some((at, at + separator.len()))
-    });
-    let separator = separators.take(SIGNS_MAX).find(|&(at, _)| is_outside(at));
-    let (end, start) = separator.unwrap_or((rest.len(), rest.len()));
-    let comments = rest
-        .match_indices(char::is_whitespace)
-        .filter(|&(at, space)| is_comment(&rest[at + space.len()..]));
-    let comment = comments
-        .take(SIGNS_MAX)
-        .map(|(at, _)| at)
-        .find(|&at| at >= end || is_outside(at));
-    let comment = comment.unwrap_or(rest.len());
-    let wording = rest[start.min(comment)..comment].trim_start_matches([' ', '>']);
+    let separator = find_separator(rest).unwrap_or(rest.len()..rest.len());
+    let end = find_comment(rest, separator.start).unwrap_or(rest.len());
+    let claim = &rest[..separator.start.min(end)];
+    let wording = &rest[separator.end.min(end)..end];
     Some((
-        rest[..end.min(comment)].trim().trim_end_matches(MARKS),
-        wording.trim(),
+        claim.trim().trim_end_matches(MARKS),
+        wording.trim_start_matches([' ', '>']).trim(),
     ))
 }
 
 impl Question {
-    /// Returns `None` if the line is no question. A replica's name may begin with a question mark too.
+    /// Returns `None` if the line is no question.
     pub(super) fn read(line: &str, names: &[String]) -> Option<Result<Self, Text>> {
-        let (text, wording) = parts(line).filter(|_| statement(line, names).is_err())?;
-        Some(
-            statement(text, names).and_then(|(statement, _)| match statement {
-                Statement::Claim(claim) => Ok(Self {
-                    claim,
-                    text: printed(text),
-                    wording: (!wording.is_empty()).then(|| printed(wording)),
-                }),
-                _ => Err(sentence!(syntax_question)),
+        let (text, wording) = parts(line)?;
+        // A replica's name may begin with a question mark too.
+        if statement(line, names).is_ok() {
+            return None;
+        }
+        Some(match statement(text, names) {
+            Ok((Statement::Claim(claim), _)) => Ok(Self {
+                claim,
+                text: printed(text),
+                wording: (!wording.is_empty()).then(|| printed(wording)),
             }),
-        )
+            Ok(_) => Err(sentence!(syntax_question)),
+            Err(mistake) => Err(mistake),
+        })
     }
+}
+
+/// Returns the bytes of the sign between the claim and the wording.
+fn find_separator(text: &str) -> Option<Range<usize>> {
+    let signs = text.char_indices().filter_map(|(at, _)| {
+        let sign = SEPARATORS
+            .iter()
+            .find(|sign| text[at..].starts_with(**sign))?;
+        Some(at..at + sign.len())
+    });
+    signs
+        .take(SIGNS_MAX)
+        .find(|sign| is_outside_quotes(text, sign.start))
+}
+
+/// Returns the position of the space before a comment. Quotation marks protect a `#` only within the claim.
+fn find_comment(text: &str, claim_end: usize) -> Option<usize> {
+    text.match_indices(char::is_whitespace)
+        .filter(|&(at, space)| is_comment(&text[at + space.len()..]))
+        .take(SIGNS_MAX)
+        .map(|(at, _)| at)
+        .find(|&at| at >= claim_end || is_outside_quotes(text, at))
+}
+
+/// True if all quotation marks before this position are closed.
+fn is_outside_quotes(text: &str, at: usize) -> bool {
+    tokens(&text[..at]).is_ok()
 }

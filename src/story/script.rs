@@ -1,11 +1,12 @@
-//! Reads the text of a story: its settings, its opening table and its lines.
+//! Reads the text of a story: its settings, its opening table and its lines. `sections` says which line is which.
 
 use raftarium_sentence::{Text, sentence};
 
-use super::grammar::{Delivery, Group, Statement, has_verb, replica, statement};
-use super::lines::{lines, normalised, without_marker};
+use super::grammar::{Delivery, Group, Statement, replica, statement};
+use super::lines::normalised;
 use super::performance::StoryError;
 use super::question::{self, Question};
+use super::sections::{Manner, Sections, Setting, has_story_lines};
 use super::tokens::{Token, caption, in_half_width, quote, tokens};
 use super::typing::{nearest_rule, nearest_setting, nearest_word, suggesting};
 use crate::figure::{Reading, Row, Table, words};
@@ -16,12 +17,13 @@ use crate::sim::scenario::RuleName;
 pub const TEXT_BYTES_MAX: usize = 1024 * 1024;
 const LINES_MAX: usize = 10_000;
 const REPLICAS_MAX: usize = 15;
-const COLONS: [char; 2] = [':', '：'];
 
+/// A story that has been read, but not yet performed.
 #[derive(Default)]
 pub(super) struct Script {
     /// The names of the first members, and then those of the spares.
     pub(super) names: Vec<String>,
+    /// The number of spares.
     pub(super) spares: usize,
     pub(super) table: Option<Table>,
     /// The number of the table's first line.
@@ -42,49 +44,11 @@ pub(super) struct Rule {
     pub(super) line: usize,
 }
 
+/// An event, a claim, a question or a caption.
 pub(super) struct Line {
     pub(super) number: usize,
     pub(super) statement: Statement,
     pub(super) delivery: Delivery,
-}
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Setting {
-    Replicas,
-    Rule,
-    NoOp,
-    Spares,
-    PreVote,
-    CheckQuorum,
-}
-
-/// A way to read a text. Links carry stories, so one that has a literal reading keeps it.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Manner {
-    /// `spares: 1 1` is a log, and `C.` is a name.
-    Literal,
-    /// Lines may be items of a list, and the later settings and verbs name no logs.
-    Liberal,
-}
-
-impl Manner {
-    fn line(self, line: &str) -> &str {
-        match self {
-            Self::Literal => line,
-            Self::Liberal => without_marker(line),
-        }
-    }
-
-    fn setting(self, line: &str) -> Option<(Setting, &str)> {
-        let (setting, value) = setting(line)?;
-        match (self, setting) {
-            (Self::Literal, Setting::Spares | Setting::PreVote | Setting::CheckQuorum) => None,
-            (Self::Liberal, _) if !value.contains(". ") => {
-                Some((setting, value.trim_end_matches(['.', '。'])))
-            }
-            _ => Some((setting, value)),
-        }
-    }
 }
 
 /// True if the text is more than a table of logs.
@@ -99,22 +63,14 @@ pub fn is_story(text: &str) -> bool {
             && Script::read(&text).is_ok()
 }
 
-fn has_story_lines(text: &str, manner: Manner) -> bool {
-    // All lines of a table that is quoted in Markdown look like captions.
-    let has_captions = lines(text).any(|(_, line)| caption(line).is_some());
-    let mut others = lines(text).filter(|(_, line)| caption(line).is_none());
-    others.any(|(_, line)| has_captions || manner.setting(line).is_some() || is_event(line, manner))
-}
-
 impl Script {
     pub(super) fn read(text: &str) -> Result<Self, StoryError> {
         let text = normalised(text);
         if text.len() > TEXT_BYTES_MAX || text.lines().count() > LINES_MAX {
-            return Err(at(1)(sentence!(
-                syntax_too_long,
-                lines = LINES_MAX,
-                bytes = TEXT_BYTES_MAX
-            )));
+            return Err(syntax_error(
+                1,
+                sentence!(syntax_too_long, lines = LINES_MAX, bytes = TEXT_BYTES_MAX),
+            ));
         }
         // A name or a value may hold full-width signs, so they are replaced only in a text that has no other reading.
         let narrow = in_half_width(&text);
@@ -133,71 +89,64 @@ impl Script {
         self.doubts.push(sentence!(error, line, message));
     }
 
+    /// Reads the text in one manner. The names come first, because all other lines need them.
     fn read_exactly(text: &str, manner: Manner) -> Result<Self, StoryError> {
-        // The names come first, because all other lines need them.
         let mut script = Self {
             first_index: 1,
             ..Self::default()
         };
-        let (mut table, mut spares, mut others) = (Vec::new(), Vec::new(), Vec::new());
-        let (mut has_begun, mut has_colons) = (false, false);
-        for (number, line) in lines(text) {
-            let line = manner.line(line);
-            match manner.setting(line) {
-                Some((Setting::Replicas, _)) if !script.names.is_empty() => {
-                    return Err(at(number)(sentence!(syntax_names_again)));
-                }
-                Some((Setting::Replicas, names)) => {
-                    script.read_names(number, names).map_err(at(number))?;
-                }
-                Some((Setting::Spares, names)) => spares.push((number, names)),
-                Some(_) => others.push((number, line)),
-                None if caption(line).is_some() => others.push((number, line)),
-                None => {
-                    // After names with colons, a line without one is a mistyped event, unless it ends like a log.
-                    let is_row = line.contains([':', '：', '|'])
-                        || !line
-                            .split_whitespace()
-                            .skip(1)
-                            .any(|word| word.starts_with(char::is_alphabetic));
-                    has_begun |= is_event(line, manner)
-                        || !is_row && (has_colons || !script.names.is_empty());
-                    has_colons |= line.contains(COLONS);
-                    if has_begun { &mut others } else { &mut table }.push((number, line));
-                }
+        let sections = Sections::of(text, manner);
+        for (number, names) in sections.replicas {
+            if !script.names.is_empty() {
+                return Err(syntax_error(number, sentence!(syntax_names_again)));
             }
+            script
+                .read_names(number, names)
+                .map_err(|mistake| syntax_error(number, mistake))?;
         }
-        script.read_table(&table).map_err(|error| {
-            let setting = table.iter().find_map(|(_, line)| nearest_setting(line));
-            at(error.line)(suggesting(setting, error.text))
+        script.read_table(&sections.table).map_err(|error| {
+            // A mistyped setting looks like a row of the table.
+            let setting = sections
+                .table
+                .iter()
+                .find_map(|(_, line)| nearest_setting(line));
+            syntax_error(error.line, suggesting(setting, error.text))
         })?;
         if script.names.is_empty() {
-            return Err(at(1)(sentence!(syntax_no_names)));
+            return Err(syntax_error(1, sentence!(syntax_no_names)));
         }
         let members = script.names.len();
-        for (number, names) in spares {
-            script.read_names(number, names).map_err(at(number))?;
+        for (number, names) in sections.spares {
+            script
+                .read_names(number, names)
+                .map_err(|mistake| syntax_error(number, mistake))?;
         }
         script.spares = script.names.len() - members;
-        for (number, line) in others {
+        for (number, line) in sections.others {
             script.read_line(number, line, manner).map_err(|mistake| {
                 let line = question::parts(line).map_or(line, |(claim, _)| claim);
-                at(number)(suggesting(nearest_word(line, &script.names), mistake))
+                syntax_error(
+                    number,
+                    suggesting(nearest_word(line, &script.names), mistake),
+                )
             })?;
         }
         // This bug omits the no-op, so the cluster without it has one.
-        script.has_no_ops |= script
-            .rules
-            .iter()
-            .any(|rule| rule.name == RuleName::Flaw(Flaw::NoEntryAtStart));
+        let omits_no_op = RuleName::Flaw(Flaw::NoEntryAtStart);
+        if script.rules.iter().any(|rule| rule.name == omits_no_op) {
+            script.has_no_ops = true;
+        }
         Ok(script)
     }
 
+    /// Adds the names after `replicas:` or `spares:`.
     fn read_names(&mut self, line: usize, text: &str) -> Result<(), Text> {
-        let (words, earlier) = (tokens(text)?, self.names.len());
+        let words = tokens(text)?;
+        let earlier = self.names.len();
         if words.is_empty() || earlier + words.len() > REPLICAS_MAX {
             return Err(sentence!(syntax_replicas, most = REPLICAS_MAX));
         }
+        // `replicas: 3` is a count, but `spares: 4` after `replicas: 1 2 3` is a name.
         if let [word] = &words[..]
             && !word.is_quoted
             && word.text.parse::<usize>().is_ok()
@@ -208,6 +157,7 @@ impl Script {
         {
             return Err(sentence!(syntax_count_for_names));
         }
+        // A word that begins unlike the first name, as in `A B (leader)`, is probably a remark.
         let shape = |word: &Token| {
             [char::is_alphabetic, char::is_numeric].map(|kind| word.text.starts_with(kind))
         };
@@ -232,6 +182,7 @@ impl Script {
         Ok(())
     }
 
+    /// Reads the opening table. Its rows name the replicas, unless `replicas:` has done so.
     fn read_table(&mut self, lines: &[(usize, &str)]) -> Result<(), StoryError> {
         let Some(&(first, first_line)) = lines.first() else {
             return Ok(());
@@ -241,7 +192,8 @@ impl Script {
             && let Some(index) = first_line.to_ascii_lowercase().strip_prefix("first index:")
             && let Ok(index @ 1..=1_000) = index.trim().parse()
         {
-            (self.first_index, self.table_line) = (index, first);
+            self.first_index = index;
+            self.table_line = first;
             return Ok(());
         }
         // Empty lines keep the numbers in errors and doubts those of the story.
@@ -262,17 +214,22 @@ impl Script {
             });
         let Reading { mut table, doubts } = reading.map_err(|error| {
             let mistake = sentence!(syntax_neither, reason = error.text);
-            at(error.line.max(first))(mistake.then(sentence!(syntax_no_timers)))
+            syntax_error(
+                error.line.max(first),
+                mistake.then(sentence!(syntax_no_timers)),
+            )
         })?;
         if let Some(row) = table
             .rows
             .iter()
             .find(|row| !self.names.is_empty() && !self.names.contains(&row.name))
         {
-            return Err(at(first)(
+            return Err(syntax_error(
+                first,
                 sentence!(syntax_unnamed_log, name = row.name).then(sentence!(syntax_no_timers)),
             ));
         }
+        // The rows take the order of `replicas:`, and a replica without a row has an empty log.
         if !self.names.is_empty() {
             let row_of = |name: &String| {
                 let given = table.rows.iter().find(|row| row.name == *name).cloned();
@@ -290,11 +247,13 @@ impl Script {
         let unknown = table.rows.iter().filter(|row| row.log.is_none());
         self.doubts
             .extend(unknown.map(|row| sentence!(unknown_log, name = row.name)));
-        (self.first_index, self.table_line) = (table.first_index, first);
+        self.first_index = table.first_index;
+        self.table_line = first;
         self.table = Some(table);
         Ok(())
     }
 
+    /// Reads a rule, a switch or a statement, once the names are known.
     fn read_line(&mut self, number: usize, line: &str, manner: Manner) -> Result<(), Text> {
         match manner.setting(line) {
             Some((Setting::Rule, value)) => self.read_rules(number, &tokens(value)?)?,
@@ -331,6 +290,7 @@ impl Script {
         Ok(())
     }
 
+    /// Reads the words after `bug:` or `rule:`, such as `votes-twice at B C`.
     fn read_rules(&mut self, line: usize, words: &[Token]) -> Result<(), Text> {
         let (rules, holders) = words.split_at(
             words
@@ -365,44 +325,8 @@ impl Script {
     }
 }
 
-/// Splits a line such as `bug: votes-twice`.
-pub(super) fn setting(line: &str) -> Option<(Setting, &str)> {
-    let (name, value) = line.split_once(COLONS)?;
-    let setting = match &*name.trim().to_ascii_lowercase() {
-        "replicas" | "servers" => Setting::Replicas,
-        "bug" | "bugs" | "rule" | "rules" => Setting::Rule,
-        "no-op" | "no-ops" | "noop" => Setting::NoOp,
-        "spares" | "spare" => Setting::Spares,
-        "pre-vote" | "prevote" | "pre_vote" | "pre vote" => Setting::PreVote,
-        "check-quorum" | "checkquorum" | "check_quorum" | "check quorum" => Setting::CheckQuorum,
-        _ => return None,
-    };
-    Some((setting, value))
-}
-
-/// True if the line has a verb, and that verb is neither in the name of a log nor in one of its commands.
-fn is_event(line: &str, manner: Manner) -> bool {
-    let line = question::parts(line).map_or(line, |(claim, _)| claim);
-    let line = line.split_once(" # ").map_or(line, |(before, _)| before);
-    let (start, log) = line.split_once(COLONS).unwrap_or((line, "none"));
-    let is_log = log
-        .trim()
-        .starts_with(|next: char| next.is_ascii_digit() || next == '?')
-        || log.trim().starts_with("empty");
-    let has_verb = |text: &str| {
-        tokens(text.trim_end_matches(['.', '。']))
-            .is_ok_and(|words| has_verb(&words, manner == Manner::Liberal))
-    };
-    // A colon without a space after it is part of a name, such as `host:80`.
-    if log.starts_with(' ') && tokens(start).is_ok() {
-        !is_log && has_verb(start)
-    } else {
-        !line.starts_with('|') && has_verb(line)
-    }
-}
-
-fn at(line: usize) -> impl Fn(Text) -> StoryError {
-    move |message| StoryError {
+fn syntax_error(line: usize, message: Text) -> StoryError {
+    StoryError {
         is_syntax: true,
         ..StoryError::new(line, message)
     }

@@ -4,7 +4,7 @@ use raftarium_sentence::{Text, sentence};
 use serde::Serialize;
 
 use super::grammar::is_keyword;
-use super::script::setting;
+use super::sections::setting;
 use super::tokens::quote;
 use crate::figure::labels::entries;
 use crate::figure::moves::{Log, Move};
@@ -45,9 +45,13 @@ pub fn of_table(table: &Table, request: RunRequest) -> Result<String, RunError> 
 /// Fails if the logs have no known history, or if the requested future is impossible.
 pub fn lines_of_table(table: &Table, request: RunRequest) -> Result<Vec<WrittenLine>, RunError> {
     let history = table.history()?;
-    let mut writer = Writer {
+    let mut writer = StoryWriter {
         table,
-        names: table.rows.iter().map(|row| word(&row.name)).collect(),
+        names: table
+            .rows
+            .iter()
+            .map(|row| written_name(&row.name))
+            .collect(),
         lines: Vec::new(),
         logs: vec![Log::new(); table.rows.len()],
         term: 0,
@@ -62,7 +66,8 @@ pub fn lines_of_table(table: &Table, request: RunRequest) -> Result<Vec<WrittenL
     Ok(writer.lines)
 }
 
-struct Writer<'a> {
+/// Collects the lines, and follows the logs, the term and the leader that they lead to.
+struct StoryWriter<'a> {
     table: &'a Table,
     /// The names as a story must write them.
     names: Vec<String>,
@@ -72,7 +77,8 @@ struct Writer<'a> {
     leader: Option<usize>,
 }
 
-impl Writer<'_> {
+impl StoryWriter<'_> {
+    /// Writes the run from empty logs to the table, which ends in `term`.
     fn history(&mut self, moves: &[Move], term: u32) {
         let Table {
             rows, first_index, ..
@@ -81,9 +87,10 @@ impl Writer<'_> {
             "replicas: {}",
             self.names.join(" ")
         )));
-        self.lines.extend(
-            (*first_index > 1).then(|| WrittenLine::Code(format!("first index: {first_index}"))),
-        );
+        if *first_index > 1 {
+            self.lines
+                .push(WrittenLine::Code(format!("first index: {first_index}")));
+        }
         for step in moves {
             self.play(step);
         }
@@ -98,6 +105,7 @@ impl Writer<'_> {
                 self.leader = None;
             }
         }
+        // Only a row that is marked as the leader may still lead.
         for (row, given) in rows.iter().enumerate() {
             if given.crashed {
                 self.write(row, "crashes");
@@ -113,6 +121,7 @@ impl Writer<'_> {
         }
     }
 
+    /// Replaces the lines so far by the table itself.
     fn begin_with_table(&mut self) {
         // A replica may have the name of a setting.
         let unmistakable = |line: &str| match line.split_once(':') {
@@ -129,12 +138,14 @@ impl Writer<'_> {
         self.caption(sentence!(caption_given));
     }
 
+    /// Writes the events after the table that demonstrate the answer.
     fn future(&mut self, request: RunRequest, moves: &[Move]) {
         let rows = &self.table.rows;
         match request {
             RunRequest::History {} => {}
             RunRequest::Election { row } => {
-                let (name, term) = (&rows[row].name, self.term + 1);
+                let name = &rows[row].name;
+                let term = self.term + 1;
                 let wins = self.table.wins_next(&self.logs, row);
                 self.campaign(row, if wins { "wins" } else { "loses" }, term);
                 self.caption(if wins {
@@ -150,10 +161,12 @@ impl Writer<'_> {
                 for step in moves {
                     self.play(step);
                 }
+                // The last move's caption gives way to the result.
                 self.lines.pop();
                 self.caption(sentence!(caption_lost, index, name = rows[row].name));
             }
             RunRequest::Repair { row: leader } => {
+                // The leader first appends without sending, so that each follower gets a step of its own.
                 for step in moves.iter().filter(|step| step.appends > 0) {
                     self.play(&Move {
                         sent: Vec::new(),
@@ -179,16 +192,19 @@ impl Writer<'_> {
 
     /// Writes one term, as one step.
     fn play(&mut self, step: &Move) {
-        let (leader, term) = (step.leader, step.term);
+        let leader = step.leader;
+        let term = step.term;
         if term > self.term {
             self.campaign(leader, &format!("wins term {term}"), term);
         }
         let before = self.logs.clone();
         step.apply(&mut self.logs);
-        let (first, last) = (before[leader].len() + 1, self.logs[leader].len());
+        let first = before[leader].len() + 1;
+        let last = self.logs[leader].len();
         let commands: Vec<Option<&str>> = (first..=last)
             .map(|index| self.table.command(index, term))
             .collect();
+        // Neighbouring entries without commands share a line.
         for run in commands.chunk_by(|one, next| one.is_none() && next.is_none()) {
             self.write(
                 leader,
@@ -225,13 +241,15 @@ impl Writer<'_> {
         });
     }
 
+    /// Writes an event with which a replica starts an election in `term`.
     fn campaign(&mut self, row: usize, event: &str, term: u32) {
         // A leader has no election timer.
         if self.leader == Some(row) {
             self.write(row, "reboots");
         }
         self.write(row, event);
-        (self.leader, self.term) = (Some(row), term);
+        self.leader = Some(row);
+        self.term = term;
     }
 
     fn write(&mut self, row: usize, event: &str) {
@@ -244,7 +262,8 @@ impl Writer<'_> {
     }
 }
 
-fn word(name: &str) -> String {
+/// Returns a name as a line must spell it, with quotation marks if it could be misread.
+fn written_name(name: &str) -> String {
     let is_plain = name.chars().all(char::is_alphanumeric) && name.starts_with(char::is_alphabetic);
     if is_plain && !is_keyword(name) {
         name.into()

@@ -23,6 +23,7 @@ const SIGNS: [(&str, &[&str]); 8] = [
     ("|", &["|"]),
 ];
 
+/// A word or a sign of a line.
 pub(super) struct Token {
     pub(super) text: String,
     /// True for a word in quotation marks, which is never a keyword.
@@ -49,6 +50,7 @@ pub(super) fn tokens(mut rest: &str) -> Result<Vec<Token>, Text> {
     let mut tokens: Vec<Token> = Vec::new();
     loop {
         rest = rest.trim_start_matches(is_space);
+        // After `=`, even `#fff` and `and` are values.
         let is_value = tokens.last().is_some_and(|last| last.is("="));
         if rest.is_empty() || is_comment(rest) && !is_value {
             return Ok(tokens);
@@ -66,8 +68,8 @@ pub(super) fn tokens(mut rest: &str) -> Result<Vec<Token>, Text> {
             let end = rest
                 .char_indices()
                 .find(|&(at, next)| is_space(next) || sign_at(&rest[at..]).is_some());
-            let word;
-            (word, rest) = rest.split_at(end.map_or(rest.len(), |(at, _)| at));
+            let (word, after) = rest.split_at(end.map_or(rest.len(), |(at, _)| at));
+            rest = after;
             plain(word)
         };
         if !(1..=CHARACTERS_MAX).contains(&token.text.chars().count())
@@ -91,7 +93,9 @@ pub(super) fn is_comment(text: &str) -> bool {
 pub(super) fn quote(text: &str) -> String {
     let mut quoted = String::from('"');
     for character in text.chars() {
-        quoted.extend((QUOTES.contains(&character) || character == '\\').then_some('\\'));
+        if QUOTES.contains(&character) || character == '\\' {
+            quoted.push('\\');
+        }
         quoted.push(character);
     }
     quoted + "\""
@@ -119,9 +123,12 @@ pub(super) fn in_half_width(text: &str) -> String {
             plain.extend([">", caption]);
             continue;
         }
-        let (mut is_quoted, mut is_escaped) = (false, false);
+        let mut is_quoted = false;
+        let mut is_escaped = false;
         for sign in line.chars() {
-            is_quoted ^= !is_escaped && (QUOTES.contains(&sign) || "‘’«»「」".contains(sign));
+            if !is_escaped && (QUOTES.contains(&sign) || "‘’«»「」".contains(sign)) {
+                is_quoted = !is_quoted;
+            }
             is_escaped = !is_escaped && sign == '\\';
             plain.push(match sign {
                 _ if is_quoted => sign,
@@ -137,6 +144,7 @@ fn is_space(character: char) -> bool {
     character.is_whitespace() || COMMAS.contains(&character)
 }
 
+/// Removes a word in quotation marks from the start of `rest`. A backslash escapes the next character.
 fn take_quoted(rest: &mut &str, quotes: &[char]) -> Result<Token, Text> {
     let mut characters = rest.chars();
     characters.next();
@@ -149,11 +157,11 @@ fn take_quoted(rest: &mut &str, quotes: &[char]) -> Result<Token, Text> {
                 is_quoted: true,
             });
         }
-        text.extend(if character == '\\' {
-            characters.next()
-        } else {
-            Some(character)
-        });
+        if character != '\\' {
+            text.push(character);
+        } else if let Some(escaped) = characters.next() {
+            text.push(escaped);
+        }
     }
     Err(sentence!(syntax_quote))
 }

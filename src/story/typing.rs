@@ -23,54 +23,63 @@ const ENDINGS: [&str; 5] = ["once", "lost", "delayed", "reply lost", "reply dela
 const WORDS_MAX: usize = 40;
 
 /// Returns the ways to continue the last line of a text. Each is that line with one more name or phrase.
+///
+/// In `S1 sends t`, the finished words are `S1 sends`, and the partial word is `t`. The result is `S1 sends to `.
 pub fn completions(text: &str) -> Vec<String> {
     let (earlier, line) = text.rsplit_once('\n').unwrap_or(("", text));
-    let names = &names_in(earlier);
+    let is_question = line.trim_start().starts_with('?');
     let body = line.trim_start().trim_start_matches('?');
-    let is_question = body.len() < line.trim_start().len();
-    let partial = body.rsplit([' ', ',']).next().unwrap_or_default();
-    let typed = &body[..body.len() - partial.len()];
-    let Some(words) = tokens(typed)
-        .ok()
-        .filter(|words| words.len() < WORDS_MAX && !body.contains("# "))
-    else {
+    if body.contains("# ") {
         return Vec::new();
-    };
-    let mut phrases = Vec::new();
-    for pattern in patterns().chain(OTHER_PATTERNS) {
-        let is_claim = || {
-            matches!(
-                statement(&sample(pattern), &["A".into()]),
-                Ok((Statement::Claim(_), _))
-            )
-        };
-        if !is_question || is_claim() {
-            Completer {
-                names,
-                partial,
-                phrases: &mut phrases,
-            }
-            .follow(pattern, &words);
-        }
     }
-    let takes = |ending: &&str| {
-        ending.starts_with(partial)
-            && statement(&format!("{typed}{ending}"), names)
-                .is_ok_and(|(_, delivery)| delivery.once)
-    };
-    phrases.extend(ENDINGS.into_iter().filter(takes).map(String::from));
-    let mut lines = Vec::new();
-    for phrase in phrases {
+    let partial = body.rsplit([' ', ',']).next().unwrap_or_default();
+    let finished = &body[..body.len() - partial.len()];
+    let mut lines: Vec<String> = Vec::new();
+    for phrase in next_phrases(finished, partial, &names_in(earlier), is_question) {
         let longer = format!("{}{phrase}", &line[..line.len() - partial.len()]);
-        if longer.trim_end() != line
-            && lines
-                .iter()
-                .all(|known: &String| known.trim_end() != longer.trim_end())
-        {
+        let is_known = lines
+            .iter()
+            .any(|known| known.trim_end() == longer.trim_end());
+        if longer.trim_end() != line && !is_known {
             lines.push(longer);
         }
     }
     lines
+}
+
+/// Returns the phrases that begin with the partial word, and can follow the finished ones.
+fn next_phrases(finished: &str, partial: &str, names: &[String], only_claims: bool) -> Vec<String> {
+    let words = match tokens(finished) {
+        Ok(words) if words.len() < WORDS_MAX => words,
+        _ => return Vec::new(),
+    };
+    let mut completer = Completer {
+        names,
+        partial,
+        phrases: Vec::new(),
+    };
+    for pattern in patterns().chain(OTHER_PATTERNS) {
+        if !only_claims || is_claim(pattern) {
+            completer.follow(pattern, &words);
+        }
+    }
+    // Endings are in no pattern, so the grammar is asked whether the line takes them.
+    for ending in ENDINGS {
+        if ending.starts_with(partial)
+            && statement(&format!("{finished}{ending}"), names)
+                .is_ok_and(|(_, delivery)| delivery.once)
+        {
+            completer.phrases.push(ending.into());
+        }
+    }
+    completer.phrases
+}
+
+fn is_claim(pattern: &str) -> bool {
+    matches!(
+        statement(&sample(pattern), &["A".into()]),
+        Ok((Statement::Claim(_), _))
+    )
 }
 
 /// Begins the description of a mistake with the word that may be meant.
@@ -96,11 +105,9 @@ pub(super) fn nearest_word(line: &str, names: &[String]) -> Option<String> {
         .filter(|&at| !known.contains(&words[at]))
         .find_map(|at| {
             let mends = |word: &str| {
-                statement(
-                    &[&words[..at], &[word], &words[at + 1..]].concat().join(" "),
-                    names,
-                )
-                .is_ok()
+                let mut mended = words.clone();
+                mended[at] = word;
+                statement(&mended.join(" "), names).is_ok()
             };
             nearest(words[at], &known, &mends)
         })
@@ -173,11 +180,12 @@ fn sample(pattern: &str) -> String {
     required(pattern).map(word).collect::<Vec<_>>().join(" ")
 }
 
+/// Collects the phrases with which the patterns continue a line.
 struct Completer<'a> {
     names: &'a [String],
     /// The unfinished word at the end of the line.
     partial: &'a str,
-    phrases: &'a mut Vec<String>,
+    phrases: Vec<String>,
 }
 
 impl Completer<'_> {
@@ -215,6 +223,7 @@ impl Completer<'_> {
         }
     }
 
+    /// Adds the phrases for a pattern's next item. `after` is the rest of the pattern.
     fn offer(&mut self, item: &str, after: &str) {
         let partial = self.partial.trim_start_matches('"').to_ascii_lowercase();
         let fits =
@@ -230,27 +239,35 @@ impl Completer<'_> {
         };
         match item {
             "@" | "@@" => {
-                let names = self
-                    .names
-                    .iter()
-                    .map(String::as_str)
-                    .chain((item == "@@").then_some("all"));
-                self.phrases.extend(names.filter(fits).map(written));
+                let mut names: Vec<&str> = self.names.iter().map(String::as_str).collect();
+                if item == "@@" {
+                    names.push("all");
+                }
+                self.phrases
+                    .extend(names.into_iter().filter(fits).map(written));
             }
             "!" => self
                 .phrases
                 .extend(rule_names().into_iter().filter(fits).map(written)),
             _ if is_placeholder(item) => {}
-            _ => self.phrases.extend(item.split('/').find(fits).map(|word| {
-                let words = required(after).take_while(|item| !is_placeholder(item));
-                let end = required(after).any(is_placeholder).then_some("");
-                [word]
-                    .into_iter()
-                    .chain(words)
-                    .chain(end)
-                    .collect::<Vec<_>>()
-                    .join(" ")
-            })),
+            _ => {
+                if let Some(keyword) = item.split('/').find(fits) {
+                    self.phrases.push(phrase_from(keyword, after));
+                }
+            }
         }
     }
+}
+
+/// Returns a keyword with those that must follow it, up to the next placeholder: `hands` becomes `hands over to `.
+fn phrase_from(keyword: &str, after: &str) -> String {
+    let mut phrase = keyword.to_owned();
+    for item in required(after) {
+        phrase.push(' ');
+        if is_placeholder(item) {
+            break;
+        }
+        phrase.push_str(item);
+    }
+    phrase
 }

@@ -4,12 +4,13 @@ use std::mem::take;
 
 use raftarium_sentence::{Text, ToText, sentence};
 
-use super::messages::replica_at;
+use super::messages::{receiver, sender};
+use super::state::{REQUESTS_MAX, RequestState, StoryRequest, client_of, command_label, number_of};
 use super::{Director, Outcome};
 use crate::figure::assignment;
 use crate::figure::labels::entries;
 use crate::flaw::Flaw;
-use crate::kv::{Answer, ClientId, Operation};
+use crate::kv::{Answer, Operation};
 use crate::raft::ReplicaId;
 use crate::sim::action::Action;
 use crate::sim::scenario::ReadMode;
@@ -17,426 +18,380 @@ use crate::sim::view::{BodyView, ClientBodyView, Endpoint, EntryView, MessageVie
 use crate::story::MessageFate;
 use crate::story::grammar::Claim;
 
-/// The earlier clients stay free for a reader who takes over.
-const FIRST_CLIENT: usize = 4;
-/// The number of clients that a world allows, without those.
-pub(super) const REQUESTS_MAX: u16 = 998;
 /// The number of waiting requests that a step explains.
 const EXPLAINED_MAX: usize = 3;
 
-pub(super) struct Request {
-    operation: Operation,
-    label: String,
-    /// The replica that was asked last.
+/// Performs `put` and `get`. `reply` is the fate of the answer, whenever that is sent.
+pub(super) fn request(
+    director: &mut Director,
     at: ReplicaId,
-    /// The index of the entry that the replica appended for it, or 0.
-    index: u64,
+    operation: &Operation,
     reply: MessageFate,
-    state: State,
-}
-
-#[derive(PartialEq, Eq)]
-enum State {
-    /// The request only fills a log, and its client is not shown.
-    Unseen,
-    Waiting,
-    /// No answer will come, unless the client retries.
-    Failed,
-    /// The replica has turned the request away, with this sentence.
-    Refused(Text),
-    Answered(Answer),
-}
-
-impl Request {
-    pub(super) fn is_answered(&self) -> bool {
-        matches!(self.state, State::Answered(_))
-    }
-
-    fn is_read(&self) -> bool {
-        matches!(self.operation, Operation::Get { .. }) && self.state != State::Unseen
-    }
-}
-
-impl Director<'_> {
-    pub(super) fn request(
-        &mut self,
-        at: ReplicaId,
-        operation: &Operation,
-        reply: MessageFate,
-    ) -> Outcome {
-        self.running(at)?;
-        let label = label(operation);
-        let sentence = sentence!(client_sends, command = label, name = self.name(at));
-        let message = self.add_client(Request {
+) -> Outcome {
+    director.cluster.running(at)?;
+    let label = command_label(operation);
+    let sentence = sentence!(
+        client_sends,
+        command = label,
+        name = director.cluster.name(at)
+    );
+    let message = add_client(
+        director,
+        StoryRequest {
             operation: operation.clone(),
             label,
             at,
-            index: 0,
+            index: None,
             reply,
-            state: State::Waiting,
-        })?;
-        self.narrate(sentence);
-        self.deliver_request(self.requests.len() - 1, &message, sentence!(label_request))
-    }
+            state: RequestState::Waiting,
+        },
+    )?;
+    director.transcript.narrate(sentence);
+    deliver_request(
+        director,
+        director.requests.all.len() - 1,
+        &message,
+        sentence!(label_request),
+    )
+}
 
-    pub(super) fn append(
-        &mut self,
-        leader: ReplicaId,
-        count: u64,
-        command: Option<&str>,
-    ) -> Outcome {
-        let last = self.leading(leader)?.log().last_index().0;
-        if let Some(to) = self.successor(leader) {
-            return Err(sentence!(
-                is_handing_over,
-                name = self.name(leader),
-                other = self.name(to)
-            ));
-        }
-        if count > 0 {
-            self.narrate(sentence!(
-                appends,
-                name = self.name(leader),
-                entries = entries(last + 1, last + count)
-            ));
-            self.remark(
-                leader,
-                sentence!(label_appends, entries = entries(last + 1, last + count)),
-            );
-        }
-        for index in last + 1..=last + count {
-            let label = command.unwrap_or_default().to_owned();
-            // An entry without an assignment becomes a read through the log, which changes no store.
-            let operation = assignment(&label).unwrap_or(Operation::Get { key: "x".into() });
-            let request = Request {
-                operation,
-                label,
-                at: leader,
-                index,
-                reply: MessageFate::Lost,
-                state: State::Unseen,
-            };
-            let message = self.add_client(request)?.id;
-            self.act(Action::Deliver { message })?;
-        }
-        Ok(())
-    }
-
-    /// Repeats the latest request that has no answer, or the latest one with this operation.
-    pub(super) fn retry(
-        &mut self,
-        at: ReplicaId,
-        operation: Option<&Operation>,
-        reply: MessageFate,
-    ) -> Outcome {
-        self.running(at)?;
-        let is_meant = |request: &Request| {
-            matches!(
-                request.state,
-                State::Waiting | State::Failed | State::Refused(_)
-            ) && operation.is_none_or(|wanted| *wanted == request.operation)
-        };
-        let number = self
-            .requests
-            .iter()
-            .rposition(is_meant)
-            .ok_or_else(|| sentence!(nothing_to_retry))?;
-        let request = &mut self.requests[number];
-        (request.at, request.reply, request.state) = (at, reply, State::Waiting);
-        self.narrate(sentence!(
-            client_retries,
-            command = self.requests[number].label,
-            name = self.name(at)
+/// Performs `appends`, through clients that are not shown.
+pub(super) fn append(
+    director: &mut Director,
+    leader: ReplicaId,
+    count: u64,
+    command: Option<&str>,
+) -> Outcome {
+    let last = director.cluster.leading(leader)?.log().last_index().0;
+    if let Some(to) = director.cluster.successor(leader) {
+        return Err(sentence!(
+            is_handing_over,
+            name = director.cluster.name(leader),
+            other = director.cluster.name(to)
         ));
-        // A client that comes back tries a random replica. All tries but the wanted one are lost.
-        let client = client_of(number);
-        loop {
-            self.act(Action::Leave { client })?;
-            if let [message] = self.act(Action::Return { client })?[..]
-                && replica_at(message.to) == at
-            {
-                return self.deliver_request(number, &message, sentence!(label_retry));
-            }
-        }
     }
-
-    /// Lets the replies to clients travel, each as an event of its own.
-    pub(super) fn answer_clients(&mut self) -> Outcome {
-        for message in take(&mut self.waiting.answers) {
-            let (Endpoint::Client(client), Some(detail)) =
-                (message.to, self.world.message_detail(message.id))
-            else {
-                continue;
-            };
-            let number = number_of(client);
-            let Request {
-                label: command,
-                at,
-                reply,
-                state,
-                ..
-            } = &self.requests[number];
-            if *state != State::Waiting || replica_at(message.from) != *at {
-                continue;
-            }
-            let (name, fate) = (self.name(*at), *reply);
-            let answer = match detail.body {
-                BodyView::Client(ClientBodyView::Answer { answer, .. }) => Some(answer),
-                _ => None,
-            };
-            let (label, sentence) = match &answer {
-                Some(Answer::Value { value: Some(value) }) => (
-                    value.to_text(),
-                    sentence!(answers_value, name, command, value),
-                ),
-                Some(Answer::Value { value: None }) => (
-                    sentence!(label_nothing),
-                    sentence!(answers_nothing, name, command),
-                ),
-                Some(_) => (sentence!(label_ok), sentence!(answers_saved, name, command)),
-                None => (
-                    if self.leads(*at) {
-                        sentence!(label_refused)
-                    } else {
-                        sentence!(label_not_leader)
-                    },
-                    self.turned_away(&self.requests[number]),
-                ),
-            };
-            self.show_as(&message, command.to_text(), label, fate);
-            self.narrate(sentence.clone());
-            self.requests[number].state = if answer.is_some() {
-                State::Failed
-            } else {
-                State::Refused(sentence)
-            };
-            // A redirect is only shown, because the simulator's client would follow it.
-            if fate == MessageFate::Lost {
-                self.narrate(sentence!(answer_lost));
-            } else if let Some(answer) = answer {
-                self.requests[number].state = State::Answered(answer);
-                self.act(Action::Deliver {
-                    message: message.id,
-                })?;
-            }
-            self.end_event();
-        }
-        self.end_event();
-        Ok(())
+    if count > 0 {
+        director.transcript.narrate(sentence!(
+            appends,
+            name = director.cluster.name(leader),
+            entries = entries(last + 1, last + count)
+        ));
+        director.transcript.remark(
+            leader,
+            sentence!(label_appends, entries = entries(last + 1, last + count)),
+        );
     }
-
-    /// Ends the requests that wait at a replica that crashes.
-    pub(super) fn abandon_requests(&mut self, id: ReplicaId) {
-        for request in self
-            .requests
-            .iter_mut()
-            .filter(|request| request.at == id && request.state == State::Waiting)
-        {
-            request.state = State::Failed;
-            self.event
-                .sentences
-                .push(sentence!(gets_no_answer, command = request.label));
-        }
-    }
-
-    pub(super) fn has_waiting_read(&self, id: ReplicaId) -> bool {
-        self.requests
-            .iter()
-            .any(|request| request.at == id && request.state == State::Waiting && request.is_read())
-    }
-
-    /// Names the request that waits, or counts them.
-    pub(super) fn waiting_label(&self) -> Text {
-        let mut waiting = self
-            .requests
-            .iter()
-            .filter(|request| request.state == State::Waiting);
-        match (waiting.next(), waiting.count()) {
-            (None, _) => Text::default(),
-            (Some(request), 0) => sentence!(label_waits, command = request.label),
-            (Some(_), others) => sentence!(label_requests_wait, count = others + 1),
-        }
-    }
-
-    pub(super) fn waiting_requests(&self) -> Vec<Text> {
-        let waiting: Vec<&Request> = self
-            .requests
-            .iter()
-            .filter(|request| request.state == State::Waiting)
-            .collect();
-        let earlier = waiting.len().saturating_sub(EXPLAINED_MAX);
-        let reasons = waiting[earlier..]
-            .iter()
-            .map(|request| self.why_waiting(request));
-        reasons
-            .chain((earlier > 0).then(|| sentence!(requests_wait, count = waiting.len())))
-            .collect()
-    }
-
-    /// Checks a claim about the latest read, and describes that read.
-    pub(super) fn check_read(&self, claim: &Claim) -> (bool, Text) {
-        let Some(read) = self.latest_read() else {
-            return (false, sentence!(no_read));
-        };
-        let (name, command) = (self.name(read.at), &read.label);
-        match &read.state {
-            State::Answered(Answer::Value { value }) => (
-                matches!(claim, Claim::ReadReturns(claimed) if claimed == value),
-                match value {
-                    Some(value) => sentence!(answers_value, name, command, value),
-                    None => sentence!(answers_nothing, name, command),
-                },
-            ),
-            State::Waiting => (matches!(claim, Claim::ReadWaits), self.why_waiting(read)),
-            State::Refused(reason) => (matches!(claim, Claim::ReadRefused), reason.clone()),
-            _ => (false, sentence!(gets_no_answer, command)),
-        }
-    }
-
-    fn latest_read(&self) -> Option<&Request> {
-        self.requests.iter().rfind(|request| request.is_read())
-    }
-
-    /// Returns a key of another request that differs from the latest read's only in its letter case.
-    pub(super) fn misspelt_key(&self) -> Option<&str> {
-        let read = self.latest_read()?.operation.key();
-        let shown = self
-            .requests
-            .iter()
-            .filter(|request| request.state != State::Unseen);
-        shown
-            .map(|request| request.operation.key())
-            .find(|key| *key != read && key.eq_ignore_ascii_case(read))
-    }
-
-    pub(super) fn was_requested(&self, operation: &Operation) -> bool {
-        self.requests
-            .iter()
-            .any(|request| request.operation == *operation)
-    }
-
-    pub(super) fn has_put_before(&self, index: u64) -> bool {
-        self.requests
-            .iter()
-            .any(|request| request.state != State::Unseen && (1..index).contains(&request.index))
-    }
-
-    /// Returns an entry's command as the author wrote it, or the label of its configuration.
-    pub(super) fn command_of(&self, entry: &EntryView) -> Text {
-        if let Some(command) = &entry.command {
-            return self.command_by(command.client).to_text();
-        }
-        let known = self.configuration_labels.iter().rfind(|(at, _)| {
-            entry.membership.is_some() && (at.term, at.index) == (entry.term, entry.index)
-        });
-        known.map_or_else(|| sentence!(label_no_op), |(_, label)| label.clone())
-    }
-
-    pub(super) fn command_by(&self, client: ClientId) -> &str {
-        &self.requests[number_of(client)].label
-    }
-
-    fn add_client(&mut self, request: Request) -> Outcome<MessageView> {
-        if self.requests.len() >= REQUESTS_MAX.into() {
-            return Err(sentence!(too_many_requests, count = REQUESTS_MAX));
-        }
-        let client = client_of(self.requests.len());
-        let operation = request.operation.clone();
-        let fills_log = matches!(operation, Operation::Get { .. }) && !request.is_read();
-        let reads = fills_log.then_some(ReadMode::Log {});
-        self.act(Action::Mislead {
-            client,
-            replica: request.at.into(),
-        })?;
-        self.requests.push(request);
-        Ok(self.act(Action::Request {
-            client: Some(client),
+    for index in last + 1..=last + count {
+        let label = command.unwrap_or_default().to_owned();
+        // An entry without an assignment becomes a read through the log, which changes no store.
+        let operation = assignment(&label).unwrap_or(Operation::Get { key: "x".into() });
+        let request = StoryRequest {
             operation,
-            reads,
-        })?[0])
+            label,
+            at: leader,
+            index: Some(index),
+            reply: MessageFate::Lost,
+            state: RequestState::Unseen,
+        };
+        let message = add_client(director, request)?.id;
+        director.act(Action::Deliver { message })?;
     }
+    Ok(())
+}
 
-    fn deliver_request(&mut self, number: usize, message: &MessageView, title: Text) -> Outcome {
-        let at = replica_at(message.to);
-        let (index, sentences) = (
-            self.running(at)?.log().last_index().0 + 1,
-            self.event.sentences.len(),
-        );
-        self.show_as(
-            message,
-            title,
-            self.requests[number].label.to_text(),
-            MessageFate::Arrives,
-        );
-        self.act(Action::Deliver {
+/// Repeats the latest request that has no answer, or the latest one with this operation.
+pub(super) fn retry(
+    director: &mut Director,
+    at: ReplicaId,
+    operation: Option<&Operation>,
+    reply: MessageFate,
+) -> Outcome {
+    director.cluster.running(at)?;
+    let is_meant = |request: &StoryRequest| {
+        matches!(
+            request.state,
+            RequestState::Waiting | RequestState::Failed | RequestState::Refused(_)
+        ) && operation.is_none_or(|wanted| *wanted == request.operation)
+    };
+    let number = director
+        .requests
+        .all
+        .iter()
+        .rposition(is_meant)
+        .ok_or_else(|| sentence!(nothing_to_retry))?;
+    let request = &mut director.requests.all[number];
+    request.at = at;
+    request.reply = reply;
+    request.state = RequestState::Waiting;
+    director.transcript.narrate(sentence!(
+        client_retries,
+        command = director.requests.all[number].label,
+        name = director.cluster.name(at)
+    ));
+    // A client that comes back tries a random replica. All tries but the wanted one are lost.
+    let client = client_of(number);
+    loop {
+        director.act(Action::Leave { client })?;
+        if let [message] = director.act(Action::Return { client })?[..]
+            && receiver(&message) == at
+        {
+            return deliver_request(director, number, &message, sentence!(label_retry));
+        }
+    }
+}
+
+/// Lets the replies to clients travel, each as an event of its own.
+pub(super) fn answer_clients(director: &mut Director) -> Outcome {
+    for message in take(&mut director.pending.answers) {
+        let Endpoint::Client(client) = message.to else {
+            continue;
+        };
+        let number = number_of(client);
+        let request = &director.requests.all[number];
+        // A client that has retried elsewhere no longer listens to this replica.
+        if request.state == RequestState::Waiting && sender(&message) == request.at {
+            answer_client(director, number, &message)?;
+        }
+    }
+    director.end_event();
+    Ok(())
+}
+
+/// Shows the reply to the request with this number, and records how that request ends.
+fn answer_client(director: &mut Director, number: usize, message: &MessageView) -> Outcome {
+    let Some(detail) = director.cluster.world.message_detail(message.id) else {
+        return Ok(());
+    };
+    let answer = match detail.body {
+        BodyView::Client(ClientBodyView::Answer { answer, .. }) => Some(answer),
+        _ => None,
+    };
+    let request = &director.requests.all[number];
+    let fate = request.reply;
+    let (label, sentence) = describe_answer(director, request, answer.as_ref());
+    director
+        .transcript
+        .show_as(message, request.label.to_text(), label, fate);
+    director.transcript.narrate(sentence.clone());
+    if fate == MessageFate::Lost {
+        director.transcript.narrate(sentence!(answer_lost));
+    }
+    director.requests.all[number].state = match answer {
+        None => RequestState::Refused(sentence),
+        Some(_) if fate == MessageFate::Lost => RequestState::Failed,
+        Some(answer) => RequestState::Answered(answer),
+    };
+    // A redirect is only shown, because the simulator's client would follow it.
+    if director.requests.all[number].is_answered() {
+        director.act(Action::Deliver {
             message: message.id,
         })?;
-        if self.running(at)?.log().last_index().0 == index {
-            self.requests[number].index = index;
-            let sentence = sentence!(
-                appends,
-                name = self.name(at),
-                entries = entries(index, index)
-            );
-            self.event.sentences.insert(sentences, sentence);
-        } else if !self.leads(at) {
-            self.requests[number].index = 0;
-        } else if !self.requests[number].is_read() && self.successor(at).is_none() {
-            self.narrate(sentence!(already_appended, name = self.name(at)));
-        }
-        Ok(())
     }
+    director.end_event();
+    Ok(())
+}
 
-    fn turned_away(&self, request: &Request) -> Text {
-        let (name, command) = (self.name(request.at), &request.label);
-        if let Some(to) = self.successor(request.at) {
-            return sentence!(is_handing_over, name, other = self.name(to));
+/// Returns the label and the sentence for a reply to a client. A reply without an answer is a refusal.
+fn describe_answer(
+    director: &Director,
+    request: &StoryRequest,
+    answer: Option<&Answer>,
+) -> (Text, Text) {
+    let name = director.cluster.name(request.at);
+    let command = &request.label;
+    match answer {
+        Some(Answer::Value { value: Some(value) }) => (
+            value.to_text(),
+            sentence!(answers_value, name, command, value),
+        ),
+        Some(Answer::Value { value: None }) => (
+            sentence!(label_nothing),
+            sentence!(answers_nothing, name, command),
+        ),
+        Some(_) => (sentence!(label_ok), sentence!(answers_saved, name, command)),
+        None if director.cluster.leads(request.at) => {
+            (sentence!(label_refused), turned_away(director, request))
         }
-        match self.trusted_leader(request.at) {
-            _ if request.index > 0 => sentence!(no_longer_leads, name, command),
-            Some(leader) => sentence!(redirects, name, command, other = self.name(leader)),
-            None => sentence!(turns_away, name, command),
-        }
-    }
-
-    fn why_waiting(&self, request: &Request) -> Text {
-        let Request {
-            label: command,
-            at,
-            index,
-            ..
-        } = request;
-        let name = self.name(*at);
-        if request.is_read() {
-            let is_hasty = self
-                .running(*at)
-                .is_ok_and(|leader| leader.flaws().has(Flaw::ReadsTooEarly));
-            return if is_hasty || self.has_own_commit(*at) {
-                sentence!(waits_for_round, command, name)
-            } else {
-                sentence!(waits_for_own_commit, command, name)
-            };
-        }
-        let tally = self.copies(*at, *index);
-        if tally.is_enough() {
-            return sentence!(waits_for_commit, command, name);
-        }
-        let (count, majority) = (tally.count, tally.majority);
-        tally.explained(sentence!(waits_for_copies, command, name, count, majority))
+        None => (sentence!(label_not_leader), turned_away(director, request)),
     }
 }
 
-pub(super) fn client_of(number: usize) -> ClientId {
-    ClientId(u16::try_from(FIRST_CLIENT + number).expect("requests are limited"))
-}
-
-pub(super) fn label(operation: &Operation) -> String {
-    match operation {
-        Operation::Put { key, value } => format!("{key}={value}"),
-        read => format!("get {}", read.key()),
+/// Ends the requests that wait at a replica that crashes.
+pub(super) fn abandon_requests(director: &mut Director, id: ReplicaId) {
+    for request in director
+        .requests
+        .all
+        .iter_mut()
+        .filter(|request| request.at == id && request.state == RequestState::Waiting)
+    {
+        request.state = RequestState::Failed;
+        director
+            .transcript
+            .narrate(sentence!(gets_no_answer, command = request.label));
     }
 }
 
-fn number_of(client: ClientId) -> usize {
-    usize::from(client.0) - FIRST_CLIENT
+/// Explains why the latest requests still wait, and counts them if there are more.
+pub(super) fn waiting_requests(director: &Director) -> Vec<Text> {
+    let waiting: Vec<&StoryRequest> = director
+        .requests
+        .all
+        .iter()
+        .filter(|request| request.state == RequestState::Waiting)
+        .collect();
+    let earlier = waiting.len().saturating_sub(EXPLAINED_MAX);
+    let mut reasons: Vec<Text> = waiting[earlier..]
+        .iter()
+        .map(|request| why_waiting(director, request))
+        .collect();
+    if earlier > 0 {
+        reasons.push(sentence!(requests_wait, count = waiting.len()));
+    }
+    reasons
+}
+
+/// Checks a claim about the latest read, and describes that read.
+pub(super) fn check_read(director: &Director, claim: &Claim) -> (bool, Text) {
+    let Some(read) = director.requests.latest_read() else {
+        return (false, sentence!(no_read));
+    };
+    let name = director.cluster.name(read.at);
+    let command = &read.label;
+    match &read.state {
+        RequestState::Answered(Answer::Value { value }) => (
+            matches!(claim, Claim::ReadReturns(claimed) if claimed == value),
+            match value {
+                Some(value) => sentence!(answers_value, name, command, value),
+                None => sentence!(answers_nothing, name, command),
+            },
+        ),
+        RequestState::Waiting => (
+            matches!(claim, Claim::ReadWaits),
+            why_waiting(director, read),
+        ),
+        RequestState::Refused(reason) => (matches!(claim, Claim::ReadRefused), reason.clone()),
+        _ => (false, sentence!(gets_no_answer, command)),
+    }
+}
+
+/// Returns an entry's command as the author wrote it, or the label of its configuration.
+pub(super) fn command_of(director: &Director, entry: &EntryView) -> Text {
+    if let Some(command) = &entry.command {
+        return director.requests.command_by(command.client).to_text();
+    }
+    let known = director.configuration_labels.iter().rfind(|(at, _)| {
+        entry.membership.is_some() && (at.term, at.index) == (entry.term, entry.index)
+    });
+    known.map_or_else(|| sentence!(label_no_op), |(_, label)| label.clone())
+}
+
+/// Lets a new client send the request, and returns its message.
+fn add_client(director: &mut Director, request: StoryRequest) -> Outcome<MessageView> {
+    if director.requests.all.len() >= REQUESTS_MAX.into() {
+        return Err(sentence!(too_many_requests, count = REQUESTS_MAX));
+    }
+    let client = client_of(director.requests.all.len());
+    let operation = request.operation.clone();
+    let fills_log = matches!(operation, Operation::Get { .. }) && !request.is_read();
+    let reads = fills_log.then_some(ReadMode::Log {});
+    director.act(Action::Mislead {
+        client,
+        replica: request.at.into(),
+    })?;
+    director.requests.all.push(request);
+    Ok(director.act(Action::Request {
+        client: Some(client),
+        operation,
+        reads,
+    })?[0])
+}
+
+/// Delivers a client's message, and says whether the replica appends an entry for it.
+fn deliver_request(
+    director: &mut Director,
+    number: usize,
+    message: &MessageView,
+    title: Text,
+) -> Outcome {
+    let at = receiver(message);
+    let index = director.cluster.running(at)?.log().last_index().0 + 1;
+    let sentences = director.transcript.event.sentences.len();
+    director.transcript.show_as(
+        message,
+        title,
+        director.requests.all[number].label.to_text(),
+        MessageFate::Arrives,
+    );
+    director.act(Action::Deliver {
+        message: message.id,
+    })?;
+    if director.cluster.running(at)?.log().last_index().0 == index {
+        director.requests.all[number].index = Some(index);
+        let sentence = sentence!(
+            appends,
+            name = director.cluster.name(at),
+            entries = entries(index, index)
+        );
+        director
+            .transcript
+            .event
+            .sentences
+            .insert(sentences, sentence);
+    } else if !director.cluster.leads(at) {
+        director.requests.all[number].index = None;
+    } else if !director.requests.all[number].is_read() && director.cluster.successor(at).is_none() {
+        director.transcript.narrate(sentence!(
+            already_appended,
+            name = director.cluster.name(at)
+        ));
+    }
+    Ok(())
+}
+
+/// Explains why a replica refuses a request.
+fn turned_away(director: &Director, request: &StoryRequest) -> Text {
+    let name = director.cluster.name(request.at);
+    let command = &request.label;
+    if let Some(to) = director.cluster.successor(request.at) {
+        return sentence!(is_handing_over, name, other = director.cluster.name(to));
+    }
+    match director.cluster.trusted_leader(request.at) {
+        _ if request.index.is_some() => sentence!(no_longer_leads, name, command),
+        Some(leader) => sentence!(
+            redirects,
+            name,
+            command,
+            other = director.cluster.name(leader)
+        ),
+        None => sentence!(turns_away, name, command),
+    }
+}
+
+/// Explains why a leader has not answered a request yet.
+fn why_waiting(director: &Director, request: &StoryRequest) -> Text {
+    let StoryRequest {
+        label: command,
+        at,
+        index,
+        ..
+    } = request;
+    let name = director.cluster.name(*at);
+    if request.is_read() {
+        let is_hasty = director
+            .cluster
+            .running(*at)
+            .is_ok_and(|leader| leader.flaws().has(Flaw::ReadsTooEarly));
+        return if is_hasty || director.cluster.has_own_commit(*at) {
+            sentence!(waits_for_round, command, name)
+        } else {
+            sentence!(waits_for_own_commit, command, name)
+        };
+    }
+    let tally = director.cluster.copies(*at, index.unwrap_or_default());
+    if tally.is_enough() {
+        return sentence!(waits_for_commit, command, name);
+    }
+    let count = tally.count;
+    let majority = tally.majority;
+    tally.explained(sentence!(waits_for_copies, command, name, count, majority))
 }

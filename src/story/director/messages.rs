@@ -4,10 +4,10 @@ use std::mem::take;
 
 use raftarium_sentence::{Text, sentence};
 
-use super::{Director, Outcome};
-use crate::raft::{Body, Refusal, ReplicaId};
+use super::{Director, Outcome, labels, leadership, reactions};
+use crate::raft::ReplicaId;
 use crate::sim::action::{Action, MessageId};
-use crate::sim::view::{BodyView, Endpoint, MessageKind, MessageView};
+use crate::sim::view::{Endpoint, MessageKind, MessageView};
 use crate::story::MessageFate;
 use crate::story::grammar::{Delivery, Group};
 
@@ -16,7 +16,7 @@ const DELAYED_MAX: usize = 50_000;
 
 /// The messages that a line may still use.
 #[derive(Default)]
-pub(super) struct Waiting {
+pub(super) struct PendingMessages {
     /// The requests of each replica's latest election. `asks` delivers copies of them.
     pub(super) vote_requests: Vec<MessageView>,
     /// The replies to clients that the present line has caused.
@@ -34,7 +34,7 @@ pub(super) struct Waiting {
     undelayed: Vec<MessageId>,
 }
 
-impl Waiting {
+impl PendingMessages {
     /// Lets no later line use the messages of the opening table's history, which delays none.
     pub(super) fn release_all(&mut self) {
         self.vote_requests.clear();
@@ -42,316 +42,230 @@ impl Waiting {
     }
 }
 
-impl Director<'_> {
-    /// Returns the messages for replicas that were sent since the last call, and keeps those for clients.
-    pub(super) fn take_new_messages(&mut self) -> Vec<MessageView> {
-        // The network numbers its messages consecutively.
-        let counters = self.world.counters();
-        let newest = counters.replica_messages + counters.client_messages;
-        let ids = (self.newest_message.0 + 1..=newest).map(MessageId);
-        self.newest_message = MessageId(newest);
-        let mut sent = Vec::new();
-        for detail in ids.filter_map(|id| self.world.message_detail(id)) {
-            self.waiting.undelayed.push(detail.view.id);
-            let sender = (replica_at(detail.view.from), detail.view.term.0);
-            if detail.view.kind == MessageKind::TimeoutNow
-                && self.waiting.handovers.contains(&sender)
-            {
-                self.waiting.timeouts_now.push(detail.view);
-            }
-            match detail.view.to {
-                Endpoint::Replica(_) => sent.push(detail.view),
-                Endpoint::Client(_) => self.waiting.answers.push(detail.view),
-            }
-        }
-        sent
-    }
-
-    /// Returns the receivers of a line. `all` means the members, or the voters, that the sender can reach.
-    pub(super) fn receivers(
-        &self,
-        from: ReplicaId,
-        named: &[ReplicaId],
-        fate: MessageFate,
-        only_voters: bool,
-    ) -> Outcome<Group> {
-        let configuration = self.configuration(from);
-        let is_known = |to| configuration.votes(to) || !only_voters && configuration.contains(to);
-        let mut receivers = self.or_those(named, &|to| {
-            is_known(to) && (fate == MessageFate::Delayed || self.reaches(from, to).is_ok())
-        });
-        receivers.retain(|&to| to != from);
-        if let Some(&to) = receivers.iter().find(|&&to| !is_known(to)) {
-            let (name, other) = (self.name(from), self.name(to));
-            return Err(if only_voters {
-                sentence!(no_voter_there, name, other)
-            } else {
-                sentence!(no_member_there, name, other)
-            });
-        }
-        if fate == MessageFate::Arrives {
-            receivers
-                .iter()
-                .try_for_each(|&to| self.reaches(from, to))?;
-        }
-        Ok(receivers)
-    }
-
-    /// Lets requests travel together, and then their replies. Returns the sentences about the requests' arrival.
-    pub(super) fn exchange(
-        &mut self,
-        requests: &[MessageView],
-        delivery: Delivery,
-    ) -> Outcome<Vec<Text>> {
-        let earlier = self.event.sentences.len();
-        let mut replies = self.travel(requests, delivery.request)?;
-        let mut sentences = self.event.sentences[earlier..].to_vec();
-        self.end_event();
-        let is_cut = |reply: &mut MessageView| {
-            delivery.reply == MessageFate::Arrives
-                && self
-                    .cuts
-                    .contains(&(replica_at(reply.from), replica_at(reply.to)))
-        };
-        let lost: Vec<_> = replies.extract_if(.., is_cut).collect();
-        self.travel(&replies, delivery.reply)?;
-        if !lost.is_empty() {
-            self.end_event();
-            self.travel(&lost, MessageFate::Lost)?;
-            sentences.extend_from_slice(&self.event.sentences);
-        }
-        Ok(sentences)
-    }
-
-    pub(super) fn deliver_delayed(&mut self, at: &[ReplicaId]) -> Outcome {
-        let is_meant =
-            |message: &mut MessageView| at.is_empty() || at.contains(&replica_at(message.to));
-        let messages: Vec<_> = self.waiting.delayed.extract_if(.., is_meant).collect();
-        if messages.is_empty() {
-            return Err(sentence!(nothing_delayed));
-        }
-        self.deliver_late(&messages)
-    }
-
-    pub(super) fn deliver_replies(&mut self) -> Outcome {
-        let mut replies = take(&mut self.waiting.late_replies);
-        replies.extend(
-            self.waiting
-                .delayed
-                .extract_if(.., |message| !is_request(message)),
-        );
-        if replies.is_empty() {
-            return Err(sentence!(no_reply_waits));
-        }
-        self.deliver_late(&replies)
-    }
-
-    /// Drops the messages that no later line can use.
-    pub(super) fn drop_unused(&mut self) -> Outcome {
-        for id in take(&mut self.waiting.undelayed) {
-            let mut usable = self
-                .waiting
-                .vote_requests
-                .iter()
-                .chain(&self.waiting.answers)
-                .chain(&self.waiting.timeouts_now);
-            if usable.any(|message| message.id == id) {
-                self.waiting.undelayed.push(id);
-            } else if self.world.message_detail(id).is_some() {
-                self.act(Action::Drop { message: id })?;
-            }
-        }
-        Ok(())
-    }
-
-    pub(super) fn body(&self, message: &MessageView) -> Option<Body> {
-        match self.world.message_detail(message.id)?.body {
-            BodyView::Raft(body) => Some(body),
-            BodyView::Client(_) => None,
-        }
-    }
-
-    pub(super) fn reaches(&self, from: ReplicaId, to: ReplicaId) -> Outcome {
-        self.running(to)?;
-        if self.cuts.contains(&(from, to)) {
-            return Err(sentence!(
-                is_cut,
-                name = self.name(from),
-                other = self.name(to)
-            ));
-        }
-        if self.side(from) != self.side(to) {
-            return Err(sentence!(
-                is_split,
-                name = self.name(from),
-                other = self.name(to)
-            ));
-        }
-        Ok(())
-    }
-
-    /// Delivers delayed messages. Those of one broadcast arrive together, and all replies are delayed in turn.
-    fn deliver_late(&mut self, messages: &[MessageView]) -> Outcome {
-        let are_together = |one: &MessageView, next: &MessageView| {
-            (one.from, one.kind, one.term) == (next.from, next.kind, next.term)
-                && replica_at(one.to) < replica_at(next.to)
-        };
-        for broadcast in messages.chunk_by(are_together) {
-            self.end_trust(broadcast)?;
-            let mut replies = Vec::new();
-            for message in broadcast {
-                let (from, to) = (replica_at(message.from), replica_at(message.to));
-                self.reaches(from, to)?;
-                let (name, other) = (self.name(from), self.name(to));
-                self.narrate(sentence!(arrives_late, name, other, term = message.term));
-                self.show(message, MessageFate::Arrives).is_late = true;
-                replies.extend(self.deliver(message)?);
-            }
-            self.end_event();
-            for reply in replies {
-                self.show(&reply, MessageFate::Delayed);
-                self.keep_in_flight(&reply);
-                self.waiting.late_replies.push(reply);
-            }
-            self.end_event();
-        }
-        Ok(())
-    }
-
-    fn keep_in_flight(&mut self, message: &MessageView) {
-        if let Ok(place) = self.waiting.undelayed.binary_search(&message.id) {
-            self.waiting.undelayed.remove(place);
-        }
-    }
-
-    /// Gives messages between replicas their fate, and returns the replies.
-    fn travel(&mut self, messages: &[MessageView], fate: MessageFate) -> Outcome<Vec<MessageView>> {
-        let mut replies = Vec::new();
-        for message in messages {
-            self.show(message, fate);
-            let (name, other) = (
-                self.name(replica_at(message.from)),
-                self.name(replica_at(message.to)),
-            );
-            match fate {
-                MessageFate::Arrives => replies.extend(self.deliver(message)?),
-                MessageFate::Lost if !is_request(message) => {
-                    self.narrate(sentence!(reply_lost, name, other));
-                }
-                MessageFate::Lost => self.narrate(sentence!(message_lost, name, other)),
-                MessageFate::Delayed if self.waiting.delayed.len() >= DELAYED_MAX => {
-                    return Err(sentence!(too_many_delayed, count = DELAYED_MAX));
-                }
-                MessageFate::Delayed => {
-                    self.narrate(if is_request(message) {
-                        sentence!(message_delayed, name, other)
-                    } else {
-                        sentence!(reply_delayed, name, other)
-                    });
-                    self.keep_in_flight(message);
-                    self.waiting.delayed.push(*message);
-                }
-            }
-        }
-        Ok(replies)
-    }
-
-    /// Delivers a message, describes the receiver's reaction, and returns its reply.
-    fn deliver(&mut self, message: &MessageView) -> Outcome<Option<MessageView>> {
-        let (from, to) = (replica_at(message.from), replica_at(message.to));
-        let (body, next_index) = (self.body(message), self.next_index(to, from));
-        let base = self.world.disk_of(to).log.base();
-        let sent = self.act(Action::Deliver {
-            message: message.id,
-        })?;
-        let starts_election = self.keep_vote_requests(to, &sent);
-        if starts_election {
-            self.narrate(sentence!(
-                starts_election,
-                name = self.name(to),
-                term = self.term(to)
-            ));
-            self.note_vote(to, self.term(to), to);
-        }
-        let reply = sent.into_iter().find(|sent| !is_request(sent));
-        self.last_shown().reply = reply.map(|reply| reply.id.0);
-        let is_ignored = if is_request(message) {
-            reply.is_none()
-                && !starts_election
-                && !(message.kind == MessageKind::TimeoutNow && self.leads(to))
-        } else {
-            self.term(to) < message.term.0
-        };
-        match (body, &reply) {
-            _ if let Some(refusal) = self.refusal => self.describe_guard(from, to, refusal),
-            (Some(Body::RequestVote { .. }), _)
-                if let Some(decision) = self.vote_decision(message) =>
-            {
-                self.describe_vote(message, decision, reply.is_some());
-            }
-            (Some(Body::InstallSnapshot { .. }), Some(reply))
-                if reply.kind != MessageKind::AppendRejected
-                    && self.world.disk_of(to).log.base() == base =>
-            {
-                self.narrate(sentence!(needs_no_snapshot, name = self.name(to)));
-                self.remark(to, sentence!(label_not_installed));
-            }
-            (Some(request), Some(reply)) => self.describe_rejection(&request, reply),
-            _ if is_ignored && self.world.violation().is_none() => {
-                self.remark(to, sentence!(label_ignored));
-                self.narrate(sentence!(
-                    ignores,
-                    name = self.name(to),
-                    other = self.name(from)
-                ));
-            }
-            _ => {}
-        }
-        if self.leads(to) && self.term(to) < message.term.0 {
-            self.note_stall(
-                sentence!(harm_still_leads, name = self.name(to), term = message.term),
-                to,
-                None,
-            );
-        }
-        if let Some(index) = self
-            .next_index(to, from)
-            .filter(|&index| Some(index) < next_index)
+/// Returns the messages for replicas that were sent since the last call, and keeps those for clients.
+pub(super) fn take_new_messages(director: &mut Director) -> Vec<MessageView> {
+    // The network numbers its messages consecutively.
+    let counters = director.cluster.world.counters();
+    let newest = counters.replica_messages + counters.client_messages;
+    let ids = (director.newest_message.0 + 1..=newest).map(MessageId);
+    director.newest_message = MessageId(newest);
+    let mut sent = Vec::new();
+    for detail in ids.filter_map(|id| director.cluster.world.message_detail(id)) {
+        director.pending.undelayed.push(detail.view.id);
+        if detail.view.kind == MessageKind::TimeoutNow
+            && director
+                .pending
+                .handovers
+                .contains(&(sender(&detail.view), detail.view.term.0))
         {
-            self.narrate(sentence!(
-                lowers_next_index,
-                name = self.name(to),
-                other = self.name(from),
-                index
-            ));
+            director.pending.timeouts_now.push(detail.view);
         }
-        Ok(reply)
+        match detail.view.to {
+            Endpoint::Replica(_) => sent.push(detail.view),
+            Endpoint::Client(_) => director.pending.answers.push(detail.view),
+        }
     }
+    sent
+}
 
-    /// Explains why a replica drops a message that no correct cluster sends.
-    fn describe_guard(&mut self, from: ReplicaId, to: ReplicaId, refusal: Refusal) {
-        let reason = match refusal {
-            Refusal::SecondLeader { known } => {
-                sentence!(guard_second_leader, name = self.name(known))
-            }
-            other => other.text(),
-        };
-        let sentence = sentence!(guard, name = self.name(to), other = self.name(from), reason);
-        self.doubt(&sentence);
-        self.narrate(sentence);
-        self.remark(to, sentence!(label_guard));
+/// Returns the receivers of a line. `all` means the members, or the voters, that the sender can reach.
+pub(super) fn receivers(
+    director: &Director,
+    from: ReplicaId,
+    named: &[ReplicaId],
+    fate: MessageFate,
+    only_voters: bool,
+) -> Outcome<Group> {
+    let configuration = director.cluster.configuration(from);
+    let is_known = |to| configuration.votes(to) || !only_voters && configuration.contains(to);
+    let mut receivers = director.cluster.named_or(named, &|to| {
+        is_known(to) && (fate == MessageFate::Delayed || director.cluster.reaches(from, to).is_ok())
+    });
+    receivers.retain(|&to| to != from);
+    if let Some(&to) = receivers.iter().find(|&&to| !is_known(to)) {
+        let name = director.cluster.name(from);
+        let other = director.cluster.name(to);
+        return Err(if only_voters {
+            sentence!(no_voter_there, name, other)
+        } else {
+            sentence!(no_member_there, name, other)
+        });
+    }
+    if fate == MessageFate::Arrives {
+        receivers
+            .iter()
+            .try_for_each(|&to| director.cluster.reaches(from, to))?;
+    }
+    Ok(receivers)
+}
+
+/// Lets requests travel together, and then their replies. Returns the sentences about the requests' arrival.
+pub(super) fn exchange(
+    director: &mut Director,
+    requests: &[MessageView],
+    delivery: Delivery,
+) -> Outcome<Vec<Text>> {
+    let earlier = director.transcript.event.sentences.len();
+    let mut replies = travel(director, requests, delivery.request)?;
+    let mut sentences = director.transcript.event.sentences[earlier..].to_vec();
+    director.end_event();
+    // A link may be cut in one direction only. Replies over it are lost, in an event of their own.
+    let is_cut = |reply: &mut MessageView| {
+        delivery.reply == MessageFate::Arrives
+            && director
+                .cluster
+                .cuts
+                .contains(&(sender(reply), receiver(reply)))
+    };
+    let lost: Vec<_> = replies.extract_if(.., is_cut).collect();
+    travel(director, &replies, delivery.reply)?;
+    if !lost.is_empty() {
+        director.end_event();
+        travel(director, &lost, MessageFate::Lost)?;
+        sentences.extend_from_slice(&director.transcript.event.sentences);
+    }
+    Ok(sentences)
+}
+
+/// Performs `the delayed message arrives`, for these receivers or for all.
+pub(super) fn deliver_delayed(director: &mut Director, at: &[ReplicaId]) -> Outcome {
+    let is_meant = |message: &mut MessageView| at.is_empty() || at.contains(&receiver(message));
+    let messages: Vec<_> = director.pending.delayed.extract_if(.., is_meant).collect();
+    if messages.is_empty() {
+        return Err(sentence!(nothing_delayed));
+    }
+    deliver_late(director, &messages)
+}
+
+/// Performs `the reply arrives`.
+pub(super) fn deliver_replies(director: &mut Director) -> Outcome {
+    let mut replies = take(&mut director.pending.late_replies);
+    replies.extend(
+        director
+            .pending
+            .delayed
+            .extract_if(.., |message| !is_request(message)),
+    );
+    if replies.is_empty() {
+        return Err(sentence!(no_reply_waits));
+    }
+    deliver_late(director, &replies)
+}
+
+/// Drops the messages that no later line can use.
+pub(super) fn drop_unused(director: &mut Director) -> Outcome {
+    for id in take(&mut director.pending.undelayed) {
+        let mut usable = director
+            .pending
+            .vote_requests
+            .iter()
+            .chain(&director.pending.answers)
+            .chain(&director.pending.timeouts_now);
+        if usable.any(|message| message.id == id) {
+            director.pending.undelayed.push(id);
+        } else if director.cluster.world.message_detail(id).is_some() {
+            director.act(Action::Drop { message: id })?;
+        }
+    }
+    Ok(())
+}
+
+/// Delivers delayed messages. Those of one broadcast arrive together, and all replies are delayed in turn.
+fn deliver_late(director: &mut Director, messages: &[MessageView]) -> Outcome {
+    let are_together = |one: &MessageView, next: &MessageView| {
+        (one.from, one.kind, one.term) == (next.from, next.kind, next.term)
+            && receiver(one) < receiver(next)
+    };
+    for broadcast in messages.chunk_by(are_together) {
+        leadership::end_trust(director, broadcast)?;
+        let mut replies = Vec::new();
+        for message in broadcast {
+            let from = sender(message);
+            let to = receiver(message);
+            director.cluster.reaches(from, to)?;
+            let name = director.cluster.name(from);
+            let other = director.cluster.name(to);
+            director
+                .transcript
+                .narrate(sentence!(arrives_late, name, other, term = message.term));
+            labels::show(director, message, MessageFate::Arrives);
+            director.transcript.last_shown().is_late = true;
+            replies.extend(reactions::deliver(director, message)?);
+        }
+        director.end_event();
+        for reply in replies {
+            labels::show(director, &reply, MessageFate::Delayed);
+            keep_in_flight(director, &reply);
+            director.pending.late_replies.push(reply);
+        }
+        director.end_event();
+    }
+    Ok(())
+}
+
+/// Protects a message from [`drop_unused`].
+fn keep_in_flight(director: &mut Director, message: &MessageView) {
+    if let Ok(place) = director.pending.undelayed.binary_search(&message.id) {
+        director.pending.undelayed.remove(place);
     }
 }
 
-/// Returns the replica at an end of a message, or replica 0 for a client.
-pub(super) fn replica_at(end: Endpoint) -> ReplicaId {
+/// Gives messages between replicas their fate, and returns the replies.
+fn travel(
+    director: &mut Director,
+    messages: &[MessageView],
+    fate: MessageFate,
+) -> Outcome<Vec<MessageView>> {
+    let mut replies = Vec::new();
+    for message in messages {
+        labels::show(director, message, fate);
+        let name = director.cluster.name(sender(message));
+        let other = director.cluster.name(receiver(message));
+        match fate {
+            MessageFate::Arrives => replies.extend(reactions::deliver(director, message)?),
+            MessageFate::Lost if !is_request(message) => {
+                director
+                    .transcript
+                    .narrate(sentence!(reply_lost, name, other));
+            }
+            MessageFate::Lost => director
+                .transcript
+                .narrate(sentence!(message_lost, name, other)),
+            MessageFate::Delayed if director.pending.delayed.len() >= DELAYED_MAX => {
+                return Err(sentence!(too_many_delayed, count = DELAYED_MAX));
+            }
+            MessageFate::Delayed => {
+                director.transcript.narrate(if is_request(message) {
+                    sentence!(message_delayed, name, other)
+                } else {
+                    sentence!(reply_delayed, name, other)
+                });
+                keep_in_flight(director, message);
+                director.pending.delayed.push(*message);
+            }
+        }
+    }
+    Ok(replies)
+}
+
+/// Returns the sender of a message that comes from a replica.
+pub(super) fn sender(message: &MessageView) -> ReplicaId {
+    replica_at(message.from)
+}
+
+/// Returns the receiver of a message that goes to a replica.
+pub(super) fn receiver(message: &MessageView) -> ReplicaId {
+    replica_at(message.to)
+}
+
+fn replica_at(end: Endpoint) -> ReplicaId {
     match end {
         Endpoint::Replica(id) => id,
-        Endpoint::Client(_) => ReplicaId(0),
+        Endpoint::Client(_) => unreachable!("the caller knows that this end is a replica"),
     }
 }
 
-fn is_request(message: &MessageView) -> bool {
+pub(super) fn is_request(message: &MessageView) -> bool {
     use MessageKind::{
         AppendEntries, Heartbeat, InstallSnapshot, RequestPreVote, RequestVote, TimeoutNow,
     };

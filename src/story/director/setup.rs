@@ -2,10 +2,9 @@
 
 use raftarium_sentence::sentence;
 
-use super::clients::{REQUESTS_MAX, client_of};
-use super::messages::Waiting;
-use super::picture::Picture;
-use super::{Director, Outcome};
+use super::messages::PendingMessages;
+use super::state::{Ballots, Cluster, REQUESTS_MAX, Requests, ShownState, Transcript, client_of};
+use super::{Director, Outcome, changes, messages};
 use crate::figure::{RUN_FIRST_INDEX_MAX, RunRequest, STEPS_MAX, Table, words};
 use crate::flaw::Flaw;
 use crate::raft::variant::Variant;
@@ -14,155 +13,146 @@ use crate::sim::scenario::{
     DiskSettings, Latency, Protocol, ReadMode, RuleName, Ruled, Rules, Scenario, SnapshotSettings,
     TimedAction, Workload,
 };
-use crate::sim::{FORMAT, Moment, Recorder, Recording, ShownMoment, World};
+use crate::sim::{FORMAT, Moment, Recording, ShownMoment, World};
 use crate::story::grammar::Statement;
 use crate::story::script::{Line, Rule, Script};
-use crate::story::{
-    Bugs, PerformedEvent, PerformedStep, StoryError, StoryPerformance, StoryRule, of_table,
-};
+use crate::story::{Bugs, StoryError, StoryPerformance, StoryRule, of_table};
 
-impl<'a> Director<'a> {
-    /// Creates a cluster that has the script's table and rules.
-    pub(in crate::story) fn new(script: &'a Script, bugs: Bugs) -> Result<Self, StoryError> {
-        let at_table = |message| StoryError::new(script.table_line, message);
-        let history = script
-            .table
-            .as_ref()
-            .map(history)
-            .transpose()
-            .map_err(at_table)?
-            .unwrap_or_default();
-        let statements = || {
-            history
-                .iter()
-                .chain(&script.lines)
-                .map(|line| &line.statement)
-        };
-        let requests = statements().map(|statement| match statement {
-            Statement::Append { count, .. } => *count,
-            other => matches!(other, Statement::Request { .. }).into(),
-        });
-        let clients = u16::try_from(requests.sum::<u64>())
-            .unwrap_or(u16::MAX)
-            .min(REQUESTS_MAX);
-        let (rules, flaws) = rules(script, bugs);
-        let mut director = Self {
-            script,
-            world: Recorder::new(World::with_rules(scenario(script, clients, bugs), 1, rules)),
-            newest_message: MessageId(0),
-            waiting: Waiting::default(),
-            requests: Vec::new(),
-            votes: vec![Vec::new(); script.names.len()],
-            sides: Vec::new(),
-            cuts: Vec::new(),
-            configuration_labels: Vec::new(),
-            refusal: None,
-            narrates_votes: true,
-            picture: Picture::new(script),
-            is_opening: true,
-            event: PerformedEvent::default(),
-            step: PerformedStep::default(),
-            performance: StoryPerformance::default(),
-        };
-        director.open(&history, &flaws).map_err(at_table)?;
-        director.performance = StoryPerformance {
-            names: script.names.clone(),
-            first_index: script.first_index,
-            has_commands: statements().any(|statement| {
-                matches!(
-                    statement,
-                    Statement::Change(_)
-                        | Statement::Request { .. }
-                        | Statement::Append {
-                            command: Some(_),
-                            ..
-                        }
-                )
-            }),
-            rules: director.described_rules(bugs),
-            doubts: script.doubts.clone(),
-            opening: director.changes(),
-            ..StoryPerformance::default()
-        };
-        Ok(director)
-    }
-
-    /// Lets time begin to pass, and returns the recording.
-    pub(in crate::story) fn release(mut self) -> Ruled<Recording> {
-        self.waiting.vote_requests.clear();
-        // A world that its harm has stopped refuses these actions, and is shown as it is.
-        let _ = self.drop_unused();
-        for number in
-            (0..self.requests.len()).filter(|&number| !self.requests[number].is_answered())
-        {
-            let _ = self.world.apply(Action::Leave {
-                client: client_of(number),
-            });
-        }
-        while self.world.step_until(Rules::LIVE_US) {}
-        let (events, at_us) = (self.world.events(), self.world.now_us());
-        let mut recording = self.world.recording_with_rules();
-        recording.value.format = FORMAT;
-        recording.value.end = Some(Moment { events, at_us });
-        recording.value.shown = Some(ShownMoment {
-            branch: 0,
-            events,
-            at_us,
-            digest: None,
-        });
-        recording
-    }
-
-    /// Returns the settings of the protocol. The opening table is reached without the script's.
-    pub(super) fn protocol(&self) -> Protocol {
-        let plain = self.world.scenario().protocol;
-        if self.is_opening {
-            plain
-        } else {
-            with_settings(plain, self.script)
-        }
-    }
-
-    fn open(&mut self, history: &[Line], flaws: &[Flaw]) -> Outcome {
-        history.iter().try_for_each(|line| self.perform(line))?;
-        self.waiting.release_all();
-        self.world.advance(Rules::STORY_US);
-        self.is_opening = false;
-        let protocol = self.protocol();
-        if protocol != self.world.scenario().protocol {
-            self.act(Action::SetProtocol {
-                replica: None,
-                protocol,
-            })?;
-        }
-        flaws
+/// Creates a cluster that has the script's table and rules.
+pub(in crate::story) fn prepare(script: &Script, bugs: Bugs) -> Result<Director<'_>, StoryError> {
+    let at_table = |message| StoryError::new(script.table_line, message);
+    let history = script
+        .table
+        .as_ref()
+        .map(history)
+        .transpose()
+        .map_err(at_table)?
+        .unwrap_or_default();
+    let statements = || {
+        history
             .iter()
-            .try_for_each(|&flaw| self.act(Action::BreakRule { flaw }).map(drop))
-    }
+            .chain(&script.lines)
+            .map(|line| &line.statement)
+    };
+    // Each request and each appended entry needs a client of its own.
+    let requests = statements().map(|statement| match statement {
+        Statement::Append { count, .. } => *count,
+        Statement::Request { .. } => 1,
+        _ => 0,
+    });
+    let clients = u16::try_from(requests.sum::<u64>())
+        .unwrap_or(u16::MAX)
+        .min(REQUESTS_MAX);
+    let (rules, flaws) = rules(script, bugs);
+    let mut director = Director {
+        script,
+        cluster: Cluster::new(
+            script,
+            World::with_rules(scenario(script, clients, bugs), 1, rules),
+        ),
+        newest_message: MessageId(0),
+        pending: PendingMessages::default(),
+        requests: Requests::default(),
+        ballots: Ballots::default(),
+        configuration_labels: Vec::new(),
+        refusal: None,
+        narrates_votes: true,
+        shown: ShownState::new(script),
+        is_opening: true,
+        transcript: Transcript::default(),
+    };
+    open(&mut director, &history, &flaws).map_err(at_table)?;
+    // The run to the table is set-up, so the performance begins after it.
+    director.transcript.performance = StoryPerformance {
+        names: script.names.clone(),
+        first_index: script.first_index,
+        has_commands: statements().any(|statement| {
+            matches!(
+                statement,
+                Statement::Change(_)
+                    | Statement::Request { .. }
+                    | Statement::Append {
+                        command: Some(_),
+                        ..
+                    }
+            )
+        }),
+        rules: described_rules(&director, bugs),
+        doubts: script.doubts.clone(),
+        opening: changes::since_last_event(&mut director),
+        ..StoryPerformance::default()
+    };
+    Ok(director)
+}
 
-    fn described_rules(&self, bugs: Bugs) -> Vec<StoryRule> {
-        let described = self.script.rules.iter().map(
-            |Rule {
-                 name: rule,
-                 holders,
-                 ..
-             }| {
-                let title = rule.title_text();
-                let text = if holders.is_empty() {
-                    title
-                } else {
-                    sentence!(rule_at, title, names = self.names(holders))
-                };
-                StoryRule {
-                    name: rule.name().into(),
-                    is_bug: rule.is_bug(),
-                    applies: bugs == Bugs::On || !rule.is_bug(),
-                    text,
-                }
-            },
-        );
-        described.collect()
+/// Lets time begin to pass, and returns the recording.
+pub(in crate::story) fn release(mut director: Director) -> Ruled<Recording> {
+    director.pending.vote_requests.clear();
+    // A world that its harm has stopped refuses these actions, and is shown as it is.
+    let _ = messages::drop_unused(&mut director);
+    for number in (0..director.requests.all.len())
+        .filter(|&number| !director.requests.all[number].is_answered())
+    {
+        let _ = director.cluster.world.apply(Action::Leave {
+            client: client_of(number),
+        });
     }
+    while director.cluster.world.step_until(Rules::LIVE_US) {}
+    let events = director.cluster.world.events();
+    let at_us = director.cluster.world.now_us();
+    let mut recording = director.cluster.world.recording_with_rules();
+    recording.value.format = FORMAT;
+    recording.value.end = Some(Moment { events, at_us });
+    recording.value.shown = Some(ShownMoment {
+        branch: 0,
+        events,
+        at_us,
+        digest: None,
+    });
+    recording
+}
+
+/// Performs the history of the table unseen, and then switches the story's settings and flaws on.
+fn open(director: &mut Director, history: &[Line], flaws: &[Flaw]) -> Outcome {
+    history.iter().try_for_each(|line| director.perform(line))?;
+    director.pending.release_all();
+    director.cluster.world.advance(Rules::STORY_US);
+    director.is_opening = false;
+    let protocol = director.protocol();
+    if protocol != director.cluster.world.scenario().protocol {
+        director.act(Action::SetProtocol {
+            replica: None,
+            protocol,
+        })?;
+    }
+    flaws
+        .iter()
+        .try_for_each(|&flaw| director.act(Action::BreakRule { flaw }).map(drop))
+}
+
+/// Returns the labels of the changed rules.
+fn described_rules(director: &Director, bugs: Bugs) -> Vec<StoryRule> {
+    let described = director.script.rules.iter().map(
+        |Rule {
+             name: rule,
+             holders,
+             ..
+         }| {
+            let title = rule.title_text();
+            let text = if holders.is_empty() {
+                title
+            } else {
+                sentence!(rule_at, title, names = director.cluster.names(holders))
+            };
+            StoryRule {
+                name: rule.name().into(),
+                is_bug: rule.is_bug(),
+                applies: bugs == Bugs::On || !rule.is_bug(),
+                text,
+            }
+        },
+    );
+    described.collect()
 }
 
 /// Returns the lines that lead from empty logs to the table.
@@ -186,39 +176,36 @@ fn rules(script: &Script, bugs: Bugs) -> (Rules, Vec<Flaw>) {
         || script.checks_quorum
         || script.has(|it| matches!(it, Statement::Change(_) | Statement::HandOver { .. }));
     let loses_data = script.has(|it| matches!(it, Statement::Lose { .. }));
-    for (is_needed, variant) in [
-        (!script.has_no_ops, Variant::OmitsNoOp),
-        (has_timers, Variant::StopsTimers),
-        (loses_data, Variant::WipesDisks),
-    ] {
-        if is_needed {
-            rules = rules.with(RuleName::Variant(variant), None);
-        }
+    if !script.has_no_ops {
+        rules = rules.with(RuleName::Variant(Variant::OmitsNoOp), None);
     }
+    if has_timers {
+        rules = rules.with(RuleName::Variant(Variant::StopsTimers), None);
+    }
+    if loses_data {
+        rules = rules.with(RuleName::Variant(Variant::WipesDisks), None);
+    }
+
     let mut flaws = Vec::new();
-    for Rule {
-        name: rule,
-        holders,
-        ..
-    } in script
-        .rules
-        .iter()
-        .filter(|rule| bugs == Bugs::On || !rule.name.is_bug())
-    {
-        match (*rule, &holders[..]) {
+    for rule in &script.rules {
+        if bugs == Bugs::Off && rule.name.is_bug() {
+            continue;
+        }
+        match (rule.name, &rule.holders[..]) {
             (RuleName::Flaw(flaw), []) => flaws.push(flaw),
-            (rule, []) => rules = rules.with(rule, None),
-            (rule, _) => {
-                rules = holders
-                    .iter()
-                    .fold(rules, |rules, &id| rules.with(rule, Some(id)));
+            (name, []) => rules = rules.with(name, None),
+            (name, holders) => {
+                for &id in holders {
+                    rules = rules.with(name, Some(id));
+                }
             }
         }
     }
     (rules, flaws)
 }
 
-fn with_settings(protocol: Protocol, script: &Script) -> Protocol {
+/// Adds the story's switches to a protocol.
+pub(super) fn with_settings(protocol: Protocol, script: &Script) -> Protocol {
     Protocol {
         pre_vote: script.has_pre_vote,
         check_quorum: script.checks_quorum,
@@ -226,6 +213,7 @@ fn with_settings(protocol: Protocol, script: &Script) -> Protocol {
     }
 }
 
+/// Returns a cluster in which nothing takes time, and whose timed actions restore the usual settings after the story.
 fn scenario(script: &Script, clients: u16, bugs: Bugs) -> Scenario {
     let usual = Scenario::default();
     let release = [

@@ -214,7 +214,7 @@ pub(super) const FORMS: &[Form] = &[
     (
         "@@ is/are [still] [not] [a] member/members [at @@]",
         |mut found| {
-            found.is_negated ^= true;
+            found.is_negated = !found.is_negated;
             found.seats(Seat::Outside)
         },
     ),

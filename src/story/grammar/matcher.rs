@@ -16,6 +16,9 @@ use crate::story::tokens::Token;
 const NUMBER_MAX: u64 = 9_999;
 
 /// The words that match the placeholders of a pattern, in order.
+///
+/// With the pattern `@ wins [term #] [with @@]`, the line `A wins term 3 with B C` has the groups `[A]` and `[B, C]`,
+/// and the number 3.
 #[derive(Default)]
 pub(super) struct Matches {
     pub(super) groups: Vec<Group>,
@@ -28,6 +31,7 @@ pub(super) struct Matches {
 }
 
 impl Matches {
+    /// Refuses numbers that are too large.
     pub(super) fn checked(self) -> Result<Self, Text> {
         if self.numbers.iter().any(|&number| number > NUMBER_MAX) {
             return Err(sentence!(syntax_number, most = NUMBER_MAX));
@@ -35,10 +39,12 @@ impl Matches {
         Ok(self)
     }
 
+    /// Returns the first replica that the line names.
     pub(super) fn replica(&self) -> ReplicaId {
         self.groups[0][0]
     }
 
+    /// Returns a list of replicas. One that the line omits is empty, and so means `all`.
     pub(super) fn group(&self, place: usize) -> Group {
         self.groups.get(place).cloned().unwrap_or_default()
     }
@@ -47,6 +53,7 @@ impl Matches {
         self.numbers.first().copied()
     }
 
+    /// Returns a put for a key and a value, or a get for a key alone.
     pub(super) fn operation(&self) -> Operation {
         let key = self.words[0].clone();
         match self.words.get(1).cloned() {
@@ -73,6 +80,7 @@ impl Matches {
         }
     }
 
+    /// Returns the change that gives each group after the leader its seat.
     pub(super) fn change(&self, seats: &[Seat]) -> Change {
         let groups = self.groups[1..].iter().cloned();
         Change {
@@ -157,6 +165,7 @@ impl Matches {
     }
 }
 
+/// Compares lines with the patterns, for a story with these names.
 pub(super) struct Matcher<'a> {
     pub(super) names: &'a [String],
     /// True if any word but a keyword passes for a name.
@@ -164,6 +173,7 @@ pub(super) struct Matcher<'a> {
 }
 
 impl Matcher<'_> {
+    /// Returns the matches of the first pattern that fits, and the function that makes its statement.
     pub(super) fn find(&self, words: &[Token]) -> Option<(Matches, Constructor)> {
         FORMS
             .iter()
@@ -173,12 +183,14 @@ impl Matcher<'_> {
     /// Matches the rest of the pattern first, so each placeholder puts its words before the later ones.
     fn matches(&self, pattern: &str, words: &[Token]) -> Option<Matches> {
         let pattern = pattern.trim_start_matches([' ', ']']);
+        // An optional part is tried first with its words, and then without them.
         if let Some(inside) = pattern.strip_prefix('[') {
             return self
                 .matches(inside, words)
                 .or_else(|| self.matches(inside.split_once(']')?.1, words));
         }
         let (item, pattern) = pattern.split_at(pattern.find([' ', ']']).unwrap_or(pattern.len()));
+        // The words and the pattern must end together.
         let Some((first, rest)) = words.split_first() else {
             return item.is_empty().then(Matches::default);
         };
@@ -212,13 +224,15 @@ impl Matcher<'_> {
                 is_negated: true,
                 ..self.matches(pattern, rest)?
             }),
-            _ => first.is(item).then(|| self.matches(pattern, rest))?,
+            _ if first.is(item) => self.matches(pattern, rest),
+            _ => None,
         }
     }
 
     /// Matches up to `count_max` names, and then the pattern.
     fn names_then(&self, count_max: usize, pattern: &str, words: &[Token]) -> Option<Matches> {
-        let (mut group, mut stranger) = (Group::new(), None);
+        let mut group = Group::new();
+        let mut stranger = None;
         for (count, word) in (1..=count_max).zip(words) {
             match find_name(word, self.names) {
                 Some(id) if group.contains(&id) => {}

@@ -45,8 +45,8 @@ const VERBS: [(&str, &[&str]); 16] = [
     ),
 ];
 
-/// The verbs that came later. A table's row may have one as its name, so they count only if it is no row.
-const LATER_VERBS: [(&str, &[&str]); 6] = [
+/// Further verbs. A table's row may have one as its name, so they count only if it is no row.
+const UNRESERVED_VERBS: [(&str, &[&str]); 6] = [
     (
         "adds/removes/replaces/promotes/demotes/changes/cannot",
         &["A adds D", "A removes C", "A adds D E and removes B"],
@@ -64,16 +64,26 @@ const LATER_VERBS: [(&str, &[&str]); 6] = [
     ),
 ];
 
+/// Iterates over the patterns of all statements, in the notation of [`FORMS`].
 pub(super) fn patterns() -> impl Iterator<Item = &'static str> {
     FORMS.iter().map(|(pattern, _)| *pattern)
 }
 
-/// True if the words have a verb of the language.
-pub(super) fn has_verb(words: &[Token], with_later: bool) -> bool {
-    let mut verbs = VERBS
-        .iter()
-        .chain(LATER_VERBS.iter().filter(|_| with_later));
-    verbs.any(|(verbs, _)| words.iter().any(|word| word.is(verbs)))
+/// True if the words have one of the [`VERBS`].
+pub(super) fn has_basic_verb(words: &[Token]) -> bool {
+    VERBS.iter().any(|(verbs, _)| has_any(words, verbs))
+}
+
+/// True if the words have any verb of the language.
+pub(super) fn has_verb(words: &[Token]) -> bool {
+    has_basic_verb(words)
+        || UNRESERVED_VERBS
+            .iter()
+            .any(|(verbs, _)| has_any(words, verbs))
+}
+
+fn has_any(words: &[Token], keywords: &str) -> bool {
+    words.iter().any(|word| word.is(keywords))
 }
 
 /// True if a name would be mistaken for a word of the language.
@@ -86,16 +96,18 @@ pub(super) fn is_keyword(name: &str) -> bool {
 
 /// Reads a line that is neither a caption nor a setting.
 pub(super) fn statement(line: &str, names: &[String]) -> Result<(Statement, Delivery), Text> {
+    // A full stop is dropped, unless it belongs to a name.
     let ends_in_name = names.iter().any(|name| line.ends_with(name));
     let words = tokens(if ends_in_name {
         line
     } else {
         line.trim_end_matches(['.', '。'])
     })?;
-    let mut matcher = Matcher {
+    let matcher = Matcher {
         names,
         accepts_strangers: false,
     };
+    // The whole line is tried first, because a replica may be called `lost`.
     if let Some((found, make)) = matcher.find(&words) {
         return Ok((make(found.checked()?), Delivery::default()));
     }
@@ -105,36 +117,43 @@ pub(super) fn statement(line: &str, names: &[String]) -> Result<(Statement, Deli
     let (rest, delivery) = take_delivery(&words);
     if let Some((found, make)) = matcher.find(rest) {
         let statement = make(found.checked()?);
-        return match statement {
-            Statement::Ask { .. } | Statement::Send { .. } => Ok((statement, delivery)),
-            Statement::HandOver { .. } if delivery.request != MessageFate::Arrives => {
-                Ok((statement, delivery))
-            }
-            Statement::Request { .. } | Statement::Retry { .. }
-                if delivery.request == MessageFate::Arrives
-                    && delivery.reply == MessageFate::Lost =>
-            {
-                Ok((statement, delivery))
-            }
-            _ => Err(sentence!(syntax_delivery)),
-        };
+        if !allows(&statement, delivery) {
+            return Err(sentence!(syntax_delivery));
+        }
+        return Ok((statement, delivery));
     }
     if let Some((found, make)) = matcher.find(&with_plain_links(line, names)?) {
         return Ok((make(found.checked()?), Delivery::default()));
     }
-    // The line is wrong. If it would be right with other names, a name is the likely mistake.
-    matcher.accepts_strangers = true;
-    if let Some(stranger) = matcher.find(rest).and_then(|(found, _)| found.stranger) {
-        let mistake = no_such_replica(&stranger, names);
-        let may_join = words.iter().any(|word| word.is("adds/replaces/changes"));
-        return Err(if may_join {
-            mistake.then(sentence!(syntax_spares))
-        } else {
-            mistake
-        });
+    Err(mistake_in(line, rest, names))
+}
+
+/// True if the statement can have this ending.
+fn allows(statement: &Statement, delivery: Delivery) -> bool {
+    match statement {
+        Statement::Ask { .. } | Statement::Send { .. } => true,
+        Statement::HandOver { .. } => delivery.request != MessageFate::Arrives,
+        Statement::Request { .. } | Statement::Retry { .. } => delivery.reply == MessageFate::Lost,
+        _ => false,
     }
-    let example = example_for(&words).unwrap_or_else(|| sentence!(syntax_examples));
-    Err(sentence!(syntax_unknown, line = excerpt(line), example).then(sentence!(syntax_no_timers)))
+}
+
+/// Describes the likely mistake in a line that matches no pattern.
+fn mistake_in(line: &str, words: &[Token], names: &[String]) -> Text {
+    // If the line would be right with other names, a name is wrong.
+    let lenient = Matcher {
+        names,
+        accepts_strangers: true,
+    };
+    if let Some(stranger) = lenient.find(words).and_then(|(found, _)| found.stranger) {
+        let mistake = no_such_replica(&stranger, names);
+        if has_any(words, "adds/replaces/changes") {
+            return mistake.then(sentence!(syntax_spares));
+        }
+        return mistake;
+    }
+    let example = example_for(words).unwrap_or_else(|| sentence!(syntax_examples));
+    sentence!(syntax_unknown, line = excerpt(line), example).then(sentence!(syntax_no_timers))
 }
 
 /// Returns the words of a line, with `A - B` in place of `A-B`, `A – B` and `A <-> B`.
@@ -175,8 +194,9 @@ fn no_such_replica(name: &str, names: &[String]) -> Text {
     mistake
 }
 
+/// Returns correct lines with the same verb as these words.
 fn example_for(words: &[Token]) -> Option<Text> {
-    let (verbs, examples) = LATER_VERBS
+    let (verbs, examples) = UNRESERVED_VERBS
         .iter()
         .chain(&VERBS)
         .find(|(verbs, _)| words.iter().any(|word| word.is(verbs)))?;
@@ -188,6 +208,7 @@ fn example_for(words: &[Token]) -> Option<Text> {
     })
 }
 
+/// Reads the words after `split`, such as `A B | C`. The last side comes first in the result.
 fn split(words: &[Token], names: &[String]) -> Result<Statement, Text> {
     let mut groups = vec![Group::new()];
     for word in words {
@@ -211,6 +232,7 @@ fn split(words: &[Token], names: &[String]) -> Result<Statement, Text> {
     Ok(Statement::Split(groups))
 }
 
+/// Separates an ending such as `once` or `reply lost` from the words before it.
 fn take_delivery(mut words: &[Token]) -> (&[Token], Delivery) {
     let mut delivery = Delivery::default();
     if let [rest @ .., last] = words
@@ -223,14 +245,21 @@ fn take_delivery(mut words: &[Token]) -> (&[Token], Delivery) {
         };
         delivery.once = true;
         match rest {
-            [rest @ .., noun] if noun.is("reply/replies") => (words, delivery.reply) = (rest, fate),
-            _ => (words, delivery.request) = (rest, fate),
+            [rest @ .., noun] if noun.is("reply/replies") => {
+                words = rest;
+                delivery.reply = fate;
+            }
+            _ => {
+                words = rest;
+                delivery.request = fate;
+            }
         }
     }
     if let [rest @ .., last] = words
         && last.is("once")
     {
-        (words, delivery.once) = (rest, true);
+        words = rest;
+        delivery.once = true;
     }
     (words, delivery)
 }

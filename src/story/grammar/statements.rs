@@ -9,24 +9,29 @@ use crate::story::{MessageFate, Seat};
 /// A list of replicas. It is empty for `all`, whose meaning depends on the state of the cluster.
 pub(in crate::story) type Group = Vec<ReplicaId>;
 
+/// The meaning of a line.
 pub(in crate::story) enum Statement {
     Caption(String),
     Question(Question),
+    /// `A times out 3 times`
     TimeOut {
         replicas: Group,
         term: Option<u64>,
         count: u64,
     },
+    /// `A asks B C`
     Ask {
         candidate: ReplicaId,
         voters: Group,
     },
+    /// `A wins term 2 with B`, or `A loses`
     Elect {
         candidate: ReplicaId,
         voters: Group,
         term: Option<u64>,
         wins: bool,
     },
+    /// `put x=1 at A`, or `get x at A`
     Request {
         at: ReplicaId,
         operation: Operation,
@@ -37,10 +42,12 @@ pub(in crate::story) enum Statement {
         count: u64,
         command: Option<String>,
     },
+    /// `the client retries at B`
     Retry {
         at: ReplicaId,
         operation: Option<Operation>,
     },
+    /// `A sends entry 2 to B`
     Send {
         leader: ReplicaId,
         followers: Group,
@@ -55,7 +62,9 @@ pub(in crate::story) enum Statement {
     Restart(Group),
     Reboot(Group),
     Snapshot(Group),
+    /// `split A | B C`, or `heal`
     Split(Vec<Group>),
+    /// `cut A - B`, or `heal A -> B`
     Links {
         from: Group,
         to: Group,
@@ -68,6 +77,7 @@ pub(in crate::story) enum Statement {
         leader: ReplicaId,
         successor: ReplicaId,
     },
+    /// `A loses its disk`
     Lose {
         replicas: Group,
         loss: Loss,
@@ -99,6 +109,7 @@ pub(in crate::story) enum Loss {
     Entries(u64),
 }
 
+/// A statement about the cluster. `holds` is false if the line has a `not`.
 pub(in crate::story) enum Claim {
     Role {
         replicas: Group,
@@ -107,7 +118,9 @@ pub(in crate::story) enum Claim {
     },
     NotLeading(Group),
     Term(Group, u64),
+    /// `A has 1 1 2`
     Log(Group, Vec<u64>),
+    /// `A stores x=1`
     Stores(Group, String, String),
     EntryCommitted {
         index: u64,
@@ -133,12 +146,17 @@ pub(in crate::story) enum Claim {
         test: ConfigurationTest,
         holds: bool,
     },
+    /// `A cannot add D`
     ChangeRefused(Change),
 }
 
+/// A property of a configuration.
 pub(in crate::story) enum ConfigurationTest {
+    /// `the members are A B`
     Members(Group),
+    /// `the voters are A B`
     Voters(Group),
+    /// `B is a learner`
     Seats(Group, Seat),
     Joint,
 }

@@ -1,0 +1,336 @@
+//! Answers questions about the simulated cluster, with the author's names. Nothing here changes the cluster.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use raftarium_sentence::{Join, Text, sentence};
+
+use crate::raft::{Body, Candidate, Membership, Progress, ProgressState, Replica, ReplicaId, Role};
+use crate::sim::view::{BodyView, MessageView, RoleKind};
+use crate::sim::{Recorder, World};
+use crate::story::director::Outcome;
+use crate::story::grammar::Group;
+use crate::story::script::Script;
+
+/// The simulated world, and the faults of its network as the story has named them.
+pub(crate) struct Cluster<'a> {
+    script: &'a Script,
+    pub(crate) world: Recorder,
+    /// The sides of a split network. Replicas that are in none of them form one more.
+    pub(crate) sides: Vec<Group>,
+    /// The cut links, each from a sender to a receiver.
+    pub(crate) cuts: Vec<(ReplicaId, ReplicaId)>,
+}
+
+/// The state of a count among voters. In a joint configuration, it is that of the half which lacks more.
+#[derive(Default)]
+pub(crate) struct Tally {
+    pub(crate) count: usize,
+    pub(crate) majority: usize,
+    /// A sentence that names the voters, unless all replicas are counted.
+    among: Option<Text>,
+}
+
+impl Tally {
+    pub(crate) fn is_enough(&self) -> bool {
+        self.count >= self.majority
+    }
+
+    /// Adds the names of the counted voters to a sentence about the count.
+    pub(crate) fn explained(self, sentence: Text) -> Text {
+        match self.among {
+            Some(among) => sentence.then(among),
+            None => sentence,
+        }
+    }
+}
+
+impl<'a> Cluster<'a> {
+    pub(crate) fn new(script: &'a Script, world: World) -> Self {
+        Self {
+            script,
+            world: Recorder::new(world),
+            sides: Vec::new(),
+            cuts: Vec::new(),
+        }
+    }
+
+    pub(crate) fn replicas_where(&self, suits: &dyn Fn(ReplicaId) -> bool) -> Group {
+        self.all().filter(|&id| suits(id)).collect()
+    }
+
+    pub(crate) fn name(&self, id: ReplicaId) -> &'a str {
+        &self.script.names[usize::from(id.0) - 1]
+    }
+
+    pub(crate) fn names(&self, ids: &[ReplicaId]) -> Text {
+        Text::list(Join::And, ids.iter().map(|&id| self.name(id)))
+    }
+
+    pub(crate) fn all(&self) -> impl Iterator<Item = ReplicaId> + use<> {
+        self.world.scenario().all_replicas()
+    }
+
+    /// Returns the group or, in place of `all`, the replicas that suit.
+    pub(crate) fn named_or(&self, group: &[ReplicaId], suits: &dyn Fn(ReplicaId) -> bool) -> Group {
+        if group.is_empty() {
+            self.replicas_where(suits)
+        } else {
+            group.to_vec()
+        }
+    }
+
+    pub(crate) fn named_or_running(&self, group: &[ReplicaId]) -> Group {
+        self.named_or(group, &|id| self.running(id).is_ok())
+    }
+
+    pub(crate) fn running(&self, id: ReplicaId) -> Outcome<&Replica> {
+        self.world
+            .running_replica(id)
+            .ok_or_else(|| sentence!(has_crashed, name = self.name(id)))
+    }
+
+    /// Returns the replica, or fails with its role if it does not lead.
+    pub(crate) fn leading(&self, id: ReplicaId) -> Outcome<&Replica> {
+        let replica = self.running(id)?;
+        if self.leads(id) {
+            Ok(replica)
+        } else {
+            Err(sentence!(not_leader, fact = self.role_fact(id)))
+        }
+    }
+
+    pub(crate) fn leads(&self, id: ReplicaId) -> bool {
+        self.world
+            .running_replica(id)
+            .is_some_and(|replica| replica.leadership().is_some())
+    }
+
+    /// Returns a replica's role, unless it has crashed.
+    pub(crate) fn role(&self, id: ReplicaId) -> Option<RoleKind> {
+        Some(match self.world.running_replica(id)?.role() {
+            Role::Follower(_) => RoleKind::Follower,
+            Role::PreCandidate(_) => RoleKind::PreCandidate,
+            Role::Candidate(_) => RoleKind::Candidate,
+            Role::Leader(_) => RoleKind::Leader,
+        })
+    }
+
+    pub(crate) fn term(&self, id: ReplicaId) -> u64 {
+        self.world
+            .running_replica(id)
+            .map_or(self.world.disk_of(id).term, Replica::term)
+            .0
+    }
+
+    /// Returns a replica's commit index; for a crashed one, that before the crash.
+    pub(crate) fn commit_index(&self, id: ReplicaId) -> u64 {
+        self.world
+            .running_replica(id)
+            .map_or(self.world.commit_at_crash(id), Replica::commit_index)
+            .0
+    }
+
+    /// Returns a sentence with a replica's role and term.
+    pub(crate) fn role_fact(&self, id: ReplicaId) -> Text {
+        let name = self.name(id);
+        let term = self.term(id);
+        match self.role(id) {
+            None => sentence!(has_crashed, name),
+            Some(RoleKind::Leader) => sentence!(is_leader, name, term),
+            Some(RoleKind::Follower) => sentence!(is_follower, name, term),
+            Some(RoleKind::PreCandidate) => sentence!(is_pre_candidate, name, term),
+            Some(RoleKind::Candidate) => sentence!(is_candidate, name, term),
+        }
+    }
+
+    /// Returns the lowest replica on the same side of the network.
+    pub(crate) fn side(&self, id: ReplicaId) -> ReplicaId {
+        let place = |id| self.sides.iter().position(|side| side.contains(&id));
+        self.all()
+            .find(|&other| place(other) == place(id))
+            .unwrap_or(id)
+    }
+
+    /// Fails with the reason if a message would not arrive now.
+    pub(crate) fn reaches(&self, from: ReplicaId, to: ReplicaId) -> Outcome {
+        self.running(to)?;
+        if self.cuts.contains(&(from, to)) {
+            return Err(sentence!(
+                is_cut,
+                name = self.name(from),
+                other = self.name(to)
+            ));
+        }
+        if self.side(from) != self.side(to) {
+            return Err(sentence!(
+                is_split,
+                name = self.name(from),
+                other = self.name(to)
+            ));
+        }
+        Ok(())
+    }
+
+    pub(crate) fn body(&self, message: &MessageView) -> Option<Body> {
+        match self.world.message_detail(message.id)?.body {
+            BodyView::Raft(body) => Some(body),
+            BodyView::Client(_) => None,
+        }
+    }
+
+    /// Returns the configuration that a replica uses, or would use after a restart.
+    pub(crate) fn configuration(&self, id: ReplicaId) -> Arc<Membership> {
+        if let Some(replica) = self.world.running_replica(id) {
+            return Arc::clone(replica.membership());
+        }
+        let disk = self.world.disk_of(id);
+        let mut latest = disk.snapshot.as_ref().map(|snapshot| &snapshot.membership);
+        for entry in disk.log.entries_from(disk.log.first_index()) {
+            latest = entry.membership().or(latest);
+        }
+        let founders = (1..=self.world.scenario().replicas).map(ReplicaId);
+        latest
+            .cloned()
+            .unwrap_or_else(|| Arc::new(Membership::of_voters(founders)))
+    }
+
+    /// Returns a sentence with a replica's configuration.
+    pub(crate) fn configuration_fact(&self, id: ReplicaId) -> Text {
+        sentence!(
+            uses_configuration,
+            name = self.name(id),
+            members = self.members(&self.configuration(id))
+        )
+    }
+
+    /// Names the voters and learners of a configuration.
+    pub(crate) fn members(&self, configuration: &Membership) -> Text {
+        let old = self.names(&self.group(&configuration.outgoing));
+        let names = self.names(&self.group(&configuration.voters));
+        let learners = self.names(&self.group(&configuration.learners));
+        let mut parts = vec![if configuration.is_joint() {
+            sentence!(members_joint, old, names)
+        } else {
+            sentence!(members_voters, names, count = configuration.voters.len())
+        }];
+        let count = configuration.learners.len();
+        if count > 0 {
+            parts.push(sentence!(members_learners, names = learners, count));
+        }
+        Text::list(Join::Clauses, parts)
+    }
+
+    pub(crate) fn group(&self, ids: &BTreeSet<ReplicaId>) -> Group {
+        self.replicas_where(&|id| ids.contains(&id))
+    }
+
+    /// Counts the voters of a replica's configuration that agree.
+    pub(crate) fn tally(&self, id: ReplicaId, agrees: &dyn Fn(ReplicaId) -> bool) -> Tally {
+        let configuration = self.configuration(id);
+        let tallies = configuration.halves().map(|half| {
+            let names = self.names(&self.group(half));
+            Tally {
+                count: half.iter().filter(|&&id| agrees(id)).count(),
+                majority: half.len() / 2 + 1,
+                among: if configuration.is_joint() {
+                    Some(sentence!(among_half, names))
+                } else {
+                    (half.len() < self.script.names.len()).then(|| sentence!(among_voters, names))
+                },
+            }
+        });
+        tallies
+            .max_by_key(|tally| tally.majority.saturating_sub(tally.count))
+            .unwrap_or_default()
+    }
+
+    pub(crate) fn candidacy(&self, id: ReplicaId) -> Option<&Candidate> {
+        match self.world.running_replica(id)?.role() {
+            Role::PreCandidate(candidate) | Role::Candidate(candidate) => Some(candidate),
+            _ => None,
+        }
+    }
+
+    pub(crate) fn is_pre_candidate(&self, id: ReplicaId) -> bool {
+        self.role(id) == Some(RoleKind::PreCandidate)
+    }
+
+    /// Returns the number of a replica's votes, if it is a candidate or a pre-candidate.
+    pub(crate) fn votes_of(&self, id: ReplicaId) -> Option<usize> {
+        Some(self.candidacy(id)?.votes.len())
+    }
+
+    /// Returns a sentence about a candidate's votes.
+    pub(crate) fn vote_count(&self, id: ReplicaId) -> Option<Text> {
+        let votes = &self.candidacy(id)?.votes;
+        let tally = self.tally(id, &|voter| votes.contains(&voter));
+        let name = self.name(id);
+        let count = tally.count;
+        let majority = tally.majority;
+        Some(tally.explained(if self.is_pre_candidate(id) {
+            sentence!(pre_vote_tally, name, count, majority)
+        } else {
+            sentence!(tally, name, count, majority)
+        }))
+    }
+
+    pub(crate) fn progress(&self, leader: ReplicaId, follower: ReplicaId) -> Option<&Progress> {
+        self.world
+            .running_replica(leader)?
+            .leadership()?
+            .followers
+            .get(follower)
+    }
+
+    /// Returns `matchIndex` and `nextIndex`.
+    pub(crate) fn indexes(&self, leader: ReplicaId, follower: ReplicaId) -> Option<(u64, u64)> {
+        let progress = self.progress(leader, follower)?;
+        Some((progress.match_index.0, progress.next_index.0))
+    }
+
+    pub(crate) fn next_index(&self, leader: ReplicaId, follower: ReplicaId) -> Option<u64> {
+        Some(self.progress(leader, follower)?.next_index.0)
+    }
+
+    pub(crate) fn needs_snapshot(&self, leader: ReplicaId, follower: ReplicaId) -> bool {
+        self.progress(leader, follower)
+            .is_some_and(|progress| matches!(progress.state, ProgressState::Snapshot { .. }))
+    }
+
+    /// Counts the voters that a leader knows to have an entry.
+    pub(crate) fn copies(&self, leader: ReplicaId, index: u64) -> Tally {
+        self.tally(leader, &|id| {
+            id == leader
+                || self
+                    .indexes(leader, id)
+                    .is_some_and(|(matched, _)| matched >= index)
+        })
+    }
+
+    /// True if the replica leads, and has committed an entry of its term.
+    pub(crate) fn has_own_commit(&self, id: ReplicaId) -> bool {
+        self.leading(id)
+            .is_ok_and(|leader| leader.log().term_at(leader.commit_index()) == Some(leader.term()))
+    }
+
+    pub(crate) fn trusted_leader(&self, id: ReplicaId) -> Option<ReplicaId> {
+        let replica = self.world.running_replica(id)?;
+        let (silence, _) = replica.timer();
+        replica
+            .leader()
+            .filter(|_| silence < self.world.scenario().timing.election_timeout_ticks_min)
+    }
+
+    /// Returns the replica to which a leader is handing over.
+    pub(crate) fn successor(&self, id: ReplicaId) -> Option<ReplicaId> {
+        Some(self.world.running_replica(id)?.leadership()?.transfer?.to)
+    }
+
+    pub(crate) fn reaches_majority(&self, id: ReplicaId) -> bool {
+        self.tally(id, &|other| {
+            self.world.can_talk(id, other) && self.term(other) <= self.term(id)
+        })
+        .is_enough()
+    }
+}

@@ -1,0 +1,15 @@
+//! The parts of the director's state. Each is a type with its own methods, and none of them performs a line.
+
+mod ballots;
+mod cluster;
+mod requests;
+mod shown;
+mod transcript;
+
+pub(super) use ballots::Ballots;
+pub(super) use cluster::Cluster;
+pub(super) use requests::{
+    REQUESTS_MAX, RequestState, Requests, StoryRequest, client_of, command_label, number_of,
+};
+pub(super) use shown::ShownState;
+pub(super) use transcript::Transcript;

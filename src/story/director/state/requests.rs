@@ -1,0 +1,126 @@
+//! Remembers the clients' requests, and how each has ended.
+
+use raftarium_sentence::{Text, sentence};
+
+use crate::kv::{Answer, ClientId, Operation};
+use crate::raft::ReplicaId;
+use crate::story::MessageFate;
+
+/// The earlier clients stay free for a reader who takes over.
+const FIRST_CLIENT: usize = 4;
+/// The number of clients that a world allows, without those.
+pub(crate) const REQUESTS_MAX: u16 = 998;
+
+/// A client's request, or an entry of `appends`.
+pub(crate) struct StoryRequest {
+    pub(crate) operation: Operation,
+    /// The command as the picture shows it.
+    pub(crate) label: String,
+    /// The replica that was asked last.
+    pub(crate) at: ReplicaId,
+    /// The index of the entry that the replica appended for it.
+    pub(crate) index: Option<u64>,
+    /// The fate of the answer.
+    pub(crate) reply: MessageFate,
+    pub(crate) state: RequestState,
+}
+
+#[derive(PartialEq, Eq)]
+pub(crate) enum RequestState {
+    /// The request only fills a log, and its client is not shown.
+    Unseen,
+    Waiting,
+    /// No answer will come, unless the client retries.
+    Failed,
+    /// The replica has turned the request away, with this sentence.
+    Refused(Text),
+    Answered(Answer),
+}
+
+impl StoryRequest {
+    pub(crate) fn is_answered(&self) -> bool {
+        matches!(self.state, RequestState::Answered(_))
+    }
+
+    pub(crate) fn is_read(&self) -> bool {
+        matches!(self.operation, Operation::Get { .. }) && self.state != RequestState::Unseen
+    }
+}
+
+/// The requests of a story.
+#[derive(Default)]
+pub(crate) struct Requests {
+    /// The requests in order. The position of each is its number.
+    pub(crate) all: Vec<StoryRequest>,
+}
+
+impl Requests {
+    pub(crate) fn has_waiting_read(&self, id: ReplicaId) -> bool {
+        self.all.iter().any(|request| {
+            request.at == id && request.state == RequestState::Waiting && request.is_read()
+        })
+    }
+
+    /// Names the request that waits, or counts them.
+    pub(crate) fn waiting_label(&self) -> Text {
+        let mut waiting = self
+            .all
+            .iter()
+            .filter(|request| request.state == RequestState::Waiting);
+        match (waiting.next(), waiting.count()) {
+            (None, _) => Text::default(),
+            (Some(request), 0) => sentence!(label_waits, command = request.label),
+            (Some(_), others) => sentence!(label_requests_wait, count = others + 1),
+        }
+    }
+
+    pub(crate) fn latest_read(&self) -> Option<&StoryRequest> {
+        self.all.iter().rfind(|request| request.is_read())
+    }
+
+    /// Returns a key of another request that differs from the latest read's only in its letter case.
+    pub(crate) fn misspelt_key(&self) -> Option<&str> {
+        let read = self.latest_read()?.operation.key();
+        let shown = self
+            .all
+            .iter()
+            .filter(|request| request.state != RequestState::Unseen);
+        shown
+            .map(|request| request.operation.key())
+            .find(|key| *key != read && key.eq_ignore_ascii_case(read))
+    }
+
+    pub(crate) fn was_requested(&self, operation: &Operation) -> bool {
+        self.all
+            .iter()
+            .any(|request| request.operation == *operation)
+    }
+
+    /// True if a shown client has an entry before this index.
+    pub(crate) fn has_put_before(&self, index: u64) -> bool {
+        self.all.iter().any(|request| {
+            request.state != RequestState::Unseen && request.index.is_some_and(|own| own < index)
+        })
+    }
+
+    pub(crate) fn command_by(&self, client: ClientId) -> &str {
+        &self.all[number_of(client)].label
+    }
+}
+
+/// Returns the client of the request with this number.
+pub(crate) fn client_of(number: usize) -> ClientId {
+    ClientId(u16::try_from(FIRST_CLIENT + number).expect("requests are limited"))
+}
+
+pub(crate) fn number_of(client: ClientId) -> usize {
+    usize::from(client.0) - FIRST_CLIENT
+}
+
+/// Writes an operation as `x=1` or `get x`.
+pub(crate) fn command_label(operation: &Operation) -> String {
+    match operation {
+        Operation::Put { key, value } => format!("{key}={value}"),
+        read => format!("get {}", read.key()),
+    }
+}

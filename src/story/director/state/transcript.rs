@@ -1,0 +1,137 @@
+//! Collects the sentences, messages, harms and doubts of a performance while it is played.
+
+use raftarium_sentence::{Text, sentence};
+
+use crate::raft::{LogIndex, ReplicaId};
+use crate::sim::property::harm::{HarmKind, HarmReport};
+use crate::sim::view::{Endpoint, MessageView};
+use crate::story::{MessageFate, PerformedEvent, PerformedStep, StoryMessage, StoryPerformance};
+
+/// An author reads no more than this, and a mistake may repeat in every line.
+const DOUBTS_MAX: usize = 20;
+
+/// The performance so far.
+#[derive(Default)]
+pub(crate) struct Transcript {
+    /// The event that is being written.
+    pub(crate) event: PerformedEvent,
+    /// The step that is being written, with its finished events.
+    pub(crate) step: PerformedStep,
+    /// The finished steps.
+    pub(crate) performance: StoryPerformance,
+}
+
+impl Transcript {
+    pub(crate) fn narrate(&mut self, sentence: Text) {
+        self.event.sentences.push(sentence);
+    }
+
+    /// Writes a few words beside a replica's lifeline.
+    pub(crate) fn remark(&mut self, id: ReplicaId, words: Text) {
+        self.event.remarks.push((id.0, words));
+    }
+
+    /// Adds any message to the present event.
+    pub(crate) fn show_as(
+        &mut self,
+        message: &MessageView,
+        title: Text,
+        label: Text,
+        fate: MessageFate,
+    ) {
+        self.event.messages.push(StoryMessage {
+            id: message.id.0,
+            from: end_of(message.from),
+            to: end_of(message.to),
+            kind: message.kind,
+            term: message.term.0,
+            title,
+            label,
+            fields: Vec::new(),
+            reply: None,
+            refusal: None,
+            is_late: false,
+            fate,
+        });
+    }
+
+    pub(crate) fn last_shown(&mut self) -> &mut StoryMessage {
+        self.event
+            .messages
+            .last_mut()
+            .expect("a message is shown before it is delivered")
+    }
+
+    /// Notes a doubt about the present line.
+    pub(crate) fn doubt(&mut self, message: &Text) {
+        let doubt = sentence!(error, line = self.event.line, message);
+        let doubts = &mut self.performance.doubts;
+        if doubts.len() < DOUBTS_MAX && !doubts.contains(&doubt) {
+            doubts.push(doubt);
+        }
+    }
+
+    /// Gives the present event this harm, unless it has one that is as grave.
+    pub(crate) fn note_harm(&mut self, harm: HarmReport) {
+        if self
+            .event
+            .harm
+            .as_ref()
+            .is_none_or(|known| gravity(known) < gravity(&harm))
+        {
+            self.event.harm = Some(harm);
+        }
+    }
+
+    /// Notes a bug that breaks no safety property, but prevents progress.
+    pub(crate) fn note_stall(&mut self, text: Text, id: ReplicaId, index: Option<u64>) {
+        let index = index.map(LogIndex);
+        self.note_harm(HarmReport::new(HarmKind::Stalled, text, &[id], index));
+    }
+
+    pub(crate) fn note_broken(&mut self, property: &str, harm: HarmReport) {
+        if !self
+            .performance
+            .broken
+            .iter()
+            .any(|known| known == property)
+        {
+            self.performance.broken.push(property.into());
+        }
+        self.note_harm(harm);
+    }
+
+    /// Removes the lesser harms from the picture. An unsaved vote, for example, is only a step towards two leaders.
+    pub(crate) fn keep_the_gravest(&mut self) {
+        let events = self.performance.steps.iter().flat_map(|step| &step.events);
+        let gravest = events
+            .filter_map(|event| event.harm.as_ref())
+            .map(gravity)
+            .max();
+        for event in self
+            .performance
+            .steps
+            .iter_mut()
+            .flat_map(|step| &mut step.events)
+        {
+            event.harm.take_if(|harm| Some(gravity(harm)) < gravest);
+        }
+    }
+}
+
+/// Ranks a harm: a symptom is lowest, then comes a second vote, and then a broken guarantee of Raft.
+fn gravity(harm: &HarmReport) -> u8 {
+    match harm.kind {
+        HarmKind::Broken | HarmKind::EntryLost | HarmKind::NotOnDisk | HarmKind::Stalled => 0,
+        HarmKind::TwoVotes => 1,
+        _ => 2,
+    }
+}
+
+/// Returns an end of a message as a [`StoryMessage`] numbers it.
+fn end_of(end: Endpoint) -> u16 {
+    match end {
+        Endpoint::Replica(id) => id.0,
+        Endpoint::Client(_) => 0,
+    }
+}
