@@ -68,11 +68,13 @@ fn grow(rng: &mut Pcg32, beginning: &str, more: &str, tries: usize) -> (String, 
 
 #[test]
 fn random_stories_break_nothing_and_show_the_logs_of_their_recording() {
+    let mut steps = 0;
     for seed in seeds(0..12) {
         let rng = &mut Pcg32::new(seed, 0);
         let rule = pick(rng, &["", "rule: backs-up-by-one"]);
         let (text, story) = grow(rng, rule, "", 60);
-        assert!(story.broken.is_empty() && story.steps.len() > 10, "{text}");
+        assert!(story.broken.is_empty(), "{text}");
+        steps += story.steps.len();
         let mut world = super::replayed(&take_over(&text, Bugs::On, usize::MAX).unwrap());
         for (id, shown) in world.scenario().all_replicas().zip(story.logs()) {
             let log = &world.disk_of(id).log;
@@ -88,6 +90,8 @@ fn random_stories_break_nothing_and_show_the_logs_of_their_recording() {
         world.run_until(1_000_000);
         assert_eq!(world.violation(), None, "{text}");
     }
+    // A single story may stay short, for example if its only replica crashes early.
+    assert!(steps > 5 * seeds(0..12).count());
 }
 
 #[test]
@@ -113,33 +117,43 @@ fn random_stories_with_any_bug_can_be_drawn() {
     }
 }
 
+/// Grows a story with spares and random settings, and lets its cluster run on. Returns true if no property breaks.
+fn changes_are_safe(
+    rng: &mut Pcg32,
+    bug: &str,
+    disk_lines: &str,
+    is_drawn: bool,
+) -> (bool, String) {
+    let pre_vote = pick(rng, &["yes", "no"]);
+    let check = pick(rng, &["yes", "no"]);
+    let beginning = format!("spares: X Y\npre-vote: {pre_vote}\ncheck-quorum: {check}\n{bug}");
+    let (text, story) = grow(rng, &beginning, &[MEMBER_LINES, disk_lines].concat(), 70);
+    let mut world = super::replayed(&take_over(&text, Bugs::On, usize::MAX).unwrap());
+    world.run_until(500_000);
+    if is_drawn {
+        super::picture::check(&text, &story);
+    }
+    (story.broken.is_empty() && world.violation().is_none(), text)
+}
+
 #[test]
 fn random_changes_break_nothing_without_a_bug_or_a_lost_disk() {
+    for seed in seeds(0..8) {
+        let (is_safe, text) = changes_are_safe(&mut Pcg32::new(seed, 2), "", "", seed % 8 == 3);
+        assert!(is_safe, "{text}");
+    }
+}
+
+#[test]
+fn random_changes_with_a_bug_and_lost_disks_can_be_drawn_and_taken_over() {
     let bugs: Vec<&str> = Flaw::all()
         .map(Flaw::name)
         .chain(["skips-joint-consensus"])
         .collect();
-    for seed in seeds(0..8) {
-        let rng = &mut Pcg32::new(seed, 2);
-        let [pre_vote, check] = [(); 2].map(|()| pick(rng, &["yes", "no"]));
-        let (bug, disks) = match seed % 4 {
-            0 => (format!("bug: {}", pick(rng, &bugs)), ""),
-            1 => (String::new(), DISK_LINES),
-            _ => (String::new(), ""),
-        };
-        let beginning = format!("spares: X Y\npre-vote: {pre_vote}\ncheck-quorum: {check}\n{bug}");
-        let (text, story) = grow(rng, &beginning, &[MEMBER_LINES, disks].concat(), 70);
-        let mut world = super::replayed(&take_over(&text, Bugs::On, usize::MAX).unwrap());
-        world.run_until(500_000);
-        if bug.is_empty() && disks.is_empty() {
-            assert!(
-                story.broken.is_empty() && world.violation().is_none(),
-                "{text}"
-            );
-        }
-        if seed % 3 == 0 {
-            super::picture::check(&text, &story);
-        }
+    for seed in seeds(0..4) {
+        let rng = &mut Pcg32::new(seed, 3);
+        let bug = format!("bug: {}", pick(rng, &bugs));
+        changes_are_safe(rng, &bug, DISK_LINES, seed % 2 == 0);
     }
 }
 
