@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 #[test]
 fn the_folders_of_the_root_crate_import_downwards() {
     let order = "text svg link adversary course export figure story notes lab lesson grading document entrance wasm";
-    assert_eq!(upward_imports("src", "crate::", order), [""; 0]);
+    assert_eq!(faults_in("src", "crate::", order), [""; 0]);
 }
 
 #[test]
@@ -14,7 +14,7 @@ fn the_modules_of_go_test_import_downwards() {
     let order = "paths contents selection settings excerpt races daemons package runner summary \
                  recording text explanation campaign";
     for prefix in ["super::", "go_test::"] {
-        assert_eq!(upward_imports("src/cli/go_test", prefix, order), [""; 0]);
+        assert_eq!(faults_in("src/cli/go_test", prefix, order), [""; 0]);
     }
 }
 
@@ -24,15 +24,26 @@ fn the_modules_of_the_grader_import_downwards() {
                  matching folders class student copies marker questions gradebook sheet watch \
                  replacing";
     for prefix in ["super::", "grading::"] {
-        assert_eq!(upward_imports("src/grading", prefix, order), [""; 0]);
+        assert_eq!(faults_in("src/grading", prefix, order), [""; 0]);
     }
 }
 
-/// Returns each place where a module names one that follows it in `order`.
-fn upward_imports(folder: &str, prefix: &str, order: &str) -> Vec<String> {
+#[test]
+fn a_module_that_is_missing_from_the_order_is_a_fault() {
+    let faults = faults_in("src/cli/go", "super::", "tokens code");
+    assert_eq!(faults, ["packages has no place in the order"]);
+}
+
+/// Returns each module that `order` lacks, and each place where a module names one that follows it in `order`.
+fn faults_in(folder: &str, prefix: &str, order: &str) -> Vec<String> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join(folder);
     let order: Vec<&str> = order.split(' ').collect();
     let mut found = Vec::new();
+    for module in modules_of(&folder) {
+        if !order.contains(&module.as_str()) {
+            found.push(format!("{module} has no place in the order"));
+        }
+    }
     for (level, module) in order.iter().enumerate() {
         for file in files_of(&folder.join(module)) {
             let source = fs::read_to_string(&file).expect("the module exists");
@@ -46,6 +57,19 @@ fn upward_imports(folder: &str, prefix: &str, order: &str) -> Vec<String> {
         }
     }
     found
+}
+
+/// Returns the modules that a folder's `lib.rs` or `mod.rs` declares, apart from its tests.
+fn modules_of(folder: &Path) -> Vec<String> {
+    let root = fs::read_to_string(folder.join("lib.rs"))
+        .or_else(|_| fs::read_to_string(folder.join("mod.rs")))
+        .expect("the folder is a module");
+    root.lines()
+        .filter(|line| line.starts_with("mod ") || line.starts_with("pub"))
+        .filter_map(|line| line.split_once("mod ")?.1.strip_suffix(';'))
+        .filter(|name| *name != "tests")
+        .map(str::to_owned)
+        .collect()
 }
 
 /// Returns the first name of a path, or of each path in braces.
