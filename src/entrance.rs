@@ -99,19 +99,6 @@ impl InputKind {
         }
     }
 
-    /// True for the JSON files that hold a person's work, and that no command writes.
-    pub fn is_irreplaceable(self) -> bool {
-        matches!(
-            self,
-            Self::Lesson
-                | Self::Exercise
-                | Self::TestFile
-                | Self::Homework
-                | Self::Answers
-                | Self::Progress
-        )
-    }
-
     fn of_object(text: &str) -> Option<Self> {
         let fields = signs(text).ok()?;
         let has = |name| fields.contains(&name);

@@ -12,7 +12,7 @@ use raftarium::link::{LeftOut, Shared, SharedView};
 use serde::Serialize;
 
 use super::input::Input;
-use super::output::Output;
+use super::output::{Force, Output};
 use super::picture::Appearance;
 use super::{CliError, Exit, link, write_json};
 
@@ -26,6 +26,8 @@ pub(super) struct Options {
     /// Draw the table as SVG, into this file or to the standard output.
     #[arg(long, group = "format", value_name = "OUT", num_args = 0..=1, default_missing_value = "-")]
     svg: Option<PathBuf>,
+    #[command(flatten)]
+    force: Force,
     /// Leave the answers out of the picture, as for an exam.
     #[arg(long, requires = "svg", conflicts_with_all = ["json", "link"])]
     no_answers: bool,
@@ -58,7 +60,7 @@ struct DescribedDoubt<'a> {
 pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliError> {
     let mut input = Input::open(&options.file, &[InputKind::Table])?;
     let file = &input.name();
-    let output = Output::for_svg(options.svg.as_deref(), &options.file)?;
+    let output = Output::for_svg(options.svg.as_deref(), &options.file, options.force)?;
     let text = input.figure_text(TEXT_BYTES_MAX)?;
     let Reading { table, doubts } = &text
         .parse::<Reading>()

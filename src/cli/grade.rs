@@ -6,12 +6,12 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use raftarium::entrance::InputKind;
-use raftarium::grading::{self, Grading, GradingOptions, ReplacedFile, ResultsFormat};
+use raftarium::grading::{self, Grading, GradingOptions, ResultsFormat};
 use raftarium::lesson::Lesson;
 use raftarium::sim::scenario::ScenarioError;
 
 use super::input::Input;
-use super::output::{Existing, Output};
+use super::output::{Existing, Force, Output};
 use super::{CliError, Exit, files};
 
 #[derive(Args)]
@@ -53,6 +53,8 @@ pub(super) struct Options {
     /// Write the output to this file, in UTF-8.
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
+    #[command(flatten)]
+    force: Force,
 }
 
 pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliError> {
@@ -99,12 +101,12 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     let format = grading.format(options.csv, options.json);
     let may_replace = |old: &Existing| {
         let text = |path: &PathBuf| path.to_string_lossy().into_owned();
-        let (path, read_as) = (text(&old.path), old.read_as.iter().map(text).collect());
-        grading.may_replace(format, &ReplacedFile { path, read_as }, &old.bytes)
+        let read_as: Vec<String> = old.read_as.iter().map(text).collect();
+        grading.may_replace(format, &read_as, &old.bytes)
     };
     let output = options.out.as_ref();
     let output = output
-        .map(|file| Output::checked_by(file, &read.paths, may_replace))
+        .map(|file| Output::checked_by(file, &read.paths, options.force, may_replace))
         .transpose()?;
     let sheet = grading.finish().map_err(faulty)?;
 

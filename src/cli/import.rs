@@ -14,7 +14,7 @@ use raftarium::judge::run::{Clock, FaultKind, Lost, Outcome, Reign, Role};
 
 use super::input::Input;
 use super::judge::report;
-use super::output::{Existing, Format, Output};
+use super::output::{Existing, Force, Format, Output, is_dash};
 use super::{CliError, Exit, files, signals, write_json};
 
 /// The maximum number of files and folders inside the named folders. More are an error.
@@ -33,6 +33,8 @@ pub(super) struct Options {
     /// Where to write the report [default: raftarium-report.html, and none with --json].
     #[arg(long, value_name = "FILE")]
     report: Option<PathBuf>,
+    #[command(flatten)]
+    force: Force,
     /// The initial value of every key, such as 0 or '""'. A JSON object gives one for each key [default: the
     /// value that the history states, or else null].
     #[arg(long, value_name = "VALUE", allow_negative_numbers = true)]
@@ -40,6 +42,13 @@ pub(super) struct Options {
     /// Print the whole run as JSON.
     #[arg(long)]
     json: bool,
+}
+
+impl Options {
+    /// True if an output file goes to the standard output.
+    pub(super) fn prints_file(&self) -> bool {
+        self.report.as_deref().is_some_and(is_dash)
+    }
 }
 
 pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliError> {
@@ -52,13 +61,14 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     let may_replace = |old: &Existing| {
         let is_named =
             options.report.is_some() && old.read_as.iter().any(|path| options.paths.contains(path));
-        if !is_named && (old.bytes.is_empty() && !old.read_as.is_empty() || old.is_report()) {
+        let is_skipped = old.bytes.is_empty() || Format::Report.describes(&old.bytes);
+        if old.is_input() && !is_named && is_skipped {
             return Ok(());
         }
         Format::Report.may_replace(old)
     };
     let output = report
-        .map(|file| Output::checked_by(file, &paths, may_replace))
+        .map(|file| Output::checked_by(file, &paths, options.force, may_replace))
         .transpose()?;
     signals::fail_without_memory()?;
     let initial = options.initial.clone();
@@ -81,7 +91,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
         run.note("--initial VALUE sets another initial value.");
     }
     if let Some(output) = output {
-        output.write(&report::html(&run))?;
+        output.write(report::html(&run))?;
     }
     if options.json {
         write_json(&run, out)?;

@@ -9,6 +9,7 @@ use clap::{Args, Command, FromArgMatches, ValueEnum};
 
 use crate::cli::judge::{self, report};
 use crate::cli::judge::{interval_seconds, quoted};
+use crate::cli::output::Force;
 use crate::cli::{CliError, Exit, number_in};
 
 const CLIENTS_MAX: usize = 64;
@@ -62,6 +63,8 @@ pub(super) struct Options {
     /// Write the report to this file, even if all runs pass.
     #[arg(long, value_name = "FILE")]
     report: Option<PathBuf>,
+    #[command(flatten)]
+    force: Force,
     /// Print the summary as one JSON value.
     #[arg(long)]
     json: bool,
@@ -155,6 +158,7 @@ impl Options {
         let interval = self.nemesis_interval.filter(|_| !self.nemesis.is_empty());
         words.extend(interval.map(|seconds| format!("--interval {seconds}")));
         words.extend(self.json.then(|| "--json".into()));
+        words.extend(self.force.is_given().then(|| "--force".into()));
         let words = words.iter().flat_map(|words| words.split(' '));
         let mut arguments: Vec<OsString> = words.map(OsString::from).collect();
         let usual = self.log_stderr.then(|| report::USUAL_NAME.into());

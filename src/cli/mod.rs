@@ -117,6 +117,18 @@ enum Command {
     Man,
 }
 
+impl Command {
+    /// True if the user gave `-` for an output file of a command that also prints a summary.
+    fn prints_file(&self) -> bool {
+        match self {
+            Self::Import(options) => options.prints_file(),
+            Self::Replay(options) => options.prints_file(),
+            Self::Shrink(options) => options.prints_file(),
+            _ => false,
+        }
+    }
+}
+
 /// The result of a subcommand that ended without an error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Exit {
@@ -205,7 +217,7 @@ const CLOSED_PIPE_STATUS: u8 = 141;
 
 /// Runs the subcommand that the arguments of the process name.
 pub(crate) fn main() -> ExitCode {
-    let mut out = io::BufWriter::new(io::stdout().lock());
+    let mut out: io::BufWriter<Box<dyn Write>> = io::BufWriter::new(Box::new(io::stdout().lock()));
     if let Some(format) = notes::pandoc::format() {
         return status(notes::pandoc::run(&format, &mut out), out.flush()).into();
     }
@@ -216,6 +228,10 @@ pub(crate) fn main() -> ExitCode {
         // Clap returns the help and the version as errors too.
         Err(text) => return status(Ok(Exit::Clean), text.print()).into(),
     };
+    // A file on the standard output must stay readable, so the command's other lines make way.
+    if command.prints_file() {
+        out = io::BufWriter::new(Box::new(io::stderr()));
+    }
     let done = match command {
         Command::Run(options) => run::run(&options, &mut out),
         Command::Scenarios => scenarios::run(&mut out),

@@ -11,7 +11,7 @@ use raftarium::text::{action, seconds};
 use raftarium_input::plain::counted;
 
 use super::notices::Explained;
-use super::output::{Format, Output};
+use super::output::{Force, Format, Output, is_dash};
 use super::source::Source;
 use super::{CliError, Exit, breaks, differs, print_damage, write_json};
 
@@ -25,9 +25,18 @@ pub(super) struct Options {
     /// Print one JSON value per line. The last one is the verdict.
     #[arg(long)]
     json: bool,
-    /// Write the run to this file.
+    /// Write the run to this file. `-` is the standard output.
     #[arg(long, value_name = "FILE")]
     save: Option<PathBuf>,
+    #[command(flatten)]
+    force: Force,
+}
+
+impl Options {
+    /// True if an output file goes to the standard output.
+    pub(super) fn prints_file(&self) -> bool {
+        self.save.as_deref().is_some_and(is_dash)
+    }
 }
 
 pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliError> {
@@ -35,6 +44,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
         options.save.as_deref(),
         Format::Case,
         options.source.inputs(),
+        options.force,
     )?;
     let Ruled { value: case, rules } = options.source.case()?;
     let carried = case
@@ -42,7 +52,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
         .map_err(|error| options.source.error(error))?;
     let (case, carried) = carried.map_or((case, None), |(case, carried)| (case, Some(carried)));
     if let Some(save) = save {
-        save.write(&rules.json_of(&case))?;
+        save.write(rules.json_of(&case))?;
     }
     let mut printed = Ok(());
     // A recording stores a digest of the world for each intervention, and one for the moment that it shows.

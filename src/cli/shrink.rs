@@ -9,7 +9,7 @@ use raftarium::sim::scenario::{Ruled, Rules, Scenario};
 use raftarium_input::plain::counted;
 use serde_json::{Value as Json, json};
 
-use super::output::{Format, Output};
+use super::output::{Force, Format, Output, is_dash};
 use super::source::Source;
 use super::{COUNT_MAX, CliError, Exit, number_in, write_json};
 
@@ -32,15 +32,29 @@ pub(super) struct Options {
     /// Write the run and its final checks to this file, for `replay`.
     #[arg(long, value_name = "FILE")]
     save: Option<PathBuf>,
+    #[command(flatten)]
+    force: Force,
     /// Print everything as one JSON value.
     #[arg(long)]
     json: bool,
 }
 
+impl Options {
+    /// True if an output file goes to the standard output.
+    pub(super) fn prints_file(&self) -> bool {
+        self.out.iter().chain(&self.save).any(|file| is_dash(file))
+    }
+}
+
 pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliError> {
     let inputs = options.source.inputs();
-    let case_file = Output::optional(options.save.as_deref(), Format::Case, inputs)?;
-    let scenario_file = Output::optional(options.out.as_deref(), Format::Run, inputs)?;
+    let case_file = Output::optional(options.save.as_deref(), Format::Case, inputs, options.force)?;
+    let scenario_file = Output::optional(
+        options.out.as_deref(),
+        Format::Scenario,
+        inputs,
+        options.force,
+    )?;
     if let (Some(one), Some(other)) = (&case_file, &scenario_file) {
         one.keep_apart(other)?;
     }
@@ -77,7 +91,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     let scenario = (scenario_file, smallest_in_json(&shrunk, &rules));
     let written = [case, scenario]
         .into_iter()
-        .map(|(file, json)| file.map_or(Ok(()), |file| file.write(&format!("{json:#}\n"))));
+        .map(|(file, json)| file.map_or(Ok(()), |file| file.write(format!("{json:#}\n"))));
     let written: Vec<Result<(), CliError>> = written.collect();
     // If a file could not be written, print the result so that it is not lost.
     let shows = options.out.is_none() || written.iter().any(Result::is_err);

@@ -11,7 +11,7 @@ use raftarium_sentence::Text;
 use serde_json::{Value, json};
 
 use super::input::Input;
-use super::output::Output;
+use super::output::{Force, Output};
 use super::picture::{Appearance, checked};
 use super::{CliError, Exit, link, write_json};
 
@@ -25,6 +25,8 @@ pub(super) struct Options {
     /// Draw the steps as SVG, into this file or to the standard output.
     #[arg(long, group = "format", value_name = "OUT", num_args = 0..=1, default_missing_value = "-")]
     svg: Option<PathBuf>,
+    #[command(flatten)]
+    force: Force,
     /// Draw only one step, such as 2, or some, such as 2-4.
     #[arg(long, value_name = "STEPS", value_parser = checked("range"), requires = "svg", conflicts_with_all = ["json", "link"])]
     range: Option<String>,
@@ -50,7 +52,7 @@ pub(super) struct Options {
 pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliError> {
     let mut input = Input::open(&options.file, &[InputKind::Story, InputKind::Table])?;
     let file = &input.name();
-    let output = Output::for_svg(options.svg.as_deref(), &options.file)?;
+    let output = Output::for_svg(options.svg.as_deref(), &options.file, options.force)?;
     let text = input.figure_text(TEXT_BYTES_MAX)?;
     let performance = story::perform(&text, Bugs::On);
     if options.json {

@@ -17,7 +17,7 @@ use serde::{Deserialize, Serialize};
 
 use super::flaws::{flaw, flaw_and_rules};
 use super::input::Input;
-use super::output::{Format, Output};
+use super::output::{self, Force, Format, Output};
 use super::{COUNT_MAX, CliError, Exit, files, number_in, seeds, signals, work, write_json};
 
 /// The longest summary that is read, in bytes.
@@ -45,6 +45,8 @@ pub(super) struct Options {
     /// Save the first ten failing runs in this folder, for `replay`.
     #[arg(long, value_name = "FOLDER")]
     save: Option<PathBuf>,
+    #[command(flatten)]
+    force: Force,
     /// Print the summary as one JSON value, which `--merge` can read.
     #[arg(long)]
     json: bool,
@@ -128,6 +130,7 @@ fn campaign(
     let start = std::time::Instant::now();
     let interrupted = signals::finish_early()?;
     if let Some(folder) = &options.save {
+        output::refuse_dash("--save", Some(folder))?;
         // Create the folder first, so that a long campaign is not wasted.
         files::make_folder(folder)?;
     }
@@ -172,7 +175,7 @@ fn campaign(
                 }
                 let folder = options.save.as_ref();
                 let folder = folder.filter(|_| campaign.failures.len() <= SAVED_MAX);
-                let saved = folder.map(|folder| save(&result.case, options.flaw, seed, folder));
+                let saved = folder.map(|folder| save(&result.case, options, seed, folder));
                 if let Some(Err(error)) = saved {
                     progress.suspend(|| eprintln!("raftarium: {error}"));
                     unsaved.get_or_insert(error);
@@ -216,21 +219,22 @@ fn merged(files: &[PathBuf]) -> Result<Summary, CliError> {
     Ok(sum)
 }
 
-fn save(case: &Case, flaw: Option<RuleName>, seed: u64, folder: &Path) -> Result<(), CliError> {
+fn save(case: &Case, options: &Options, seed: u64, folder: &Path) -> Result<(), CliError> {
     // Few runs depend on a fix. The others are saved without the fixes, because `Case::from_json` reads no rules.
     let ending = |rules| {
         case.replay_with_rules(rules, |_| {})
             .ok()
             .map(|(_, world)| world.digest())
     };
-    let [(_, plain), (_, fixes)] = [false, true].map(|fixes| flaw_and_rules(flaw, fixes));
+    let [(_, plain), (_, fixes)] = [false, true].map(|fixes| flaw_and_rules(options.flaw, fixes));
     let rules = if ending(&plain) == ending(&fixes) {
         &plain
     } else {
         &fixes
     };
     let text = rules.json_of(case);
-    Output::new(&folder.join(format!("seed-{seed}.json")), Format::Case, &[])?.write(&text)
+    let file = folder.join(format!("seed-{seed}.json"));
+    Output::new(&file, Format::Case, &[], options.force)?.write(&text)
 }
 
 fn print_summary(summary: &Summary, out: &mut impl Write) -> Result<(), CliError> {

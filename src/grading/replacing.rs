@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 use super::class::Source;
 use super::columns::{Columns, TableKind};
-use super::files::{extension, normalised, plain_text};
+use super::files::{normalised, plain_text};
 use super::gradebook::{NEW_COLUMNS, Target};
 use super::points::Points;
 use super::sheet::{RESULT_COLUMNS, summary};
@@ -29,15 +29,6 @@ pub enum ResultsFormat {
     Json,
 }
 
-/// The file that the results would replace.
-#[derive(Debug)]
-pub struct ReplacedFile {
-    /// The path after following symbolic links.
-    pub path: String,
-    /// The paths under which the command reads this file.
-    pub read_as: Vec<String>,
-}
-
 impl Grading {
     /// Returns the format that the options and the flags `--csv` and `--json` ask for.
     pub fn format(&self, is_csv: bool, is_json: bool) -> ResultsFormat {
@@ -52,22 +43,27 @@ impl Grading {
         }
     }
 
-    /// Checks that the results may replace a file with these bytes. Call this after [`prepare`](Self::prepare).
+    /// Checks that the results may replace a file with these bytes, which the command reads under the paths `read_as`.
+    /// Call this after [`prepare`](Self::prepare).
     ///
     /// # Errors
     /// Returns the reason why the file must stay.
     pub fn may_replace(
         &self,
         format: ResultsFormat,
-        file: &ReplacedFile,
+        read_as: &[String],
         bytes: &[u8],
     ) -> Result<(), String> {
         // A workbook or an archive has no text here, since the results are never of its kind.
         let text = plain_text(bytes).unwrap_or_default();
         let held = intact_codes(&text);
-        let paths: Vec<String> = file.read_as.iter().map(|path| normalised(path)).collect();
+        let paths: Vec<String> = read_as.iter().map(|path| normalised(path)).collect();
         let is_table = matches!(format, ResultsFormat::Csv | ResultsFormat::Gradebook);
-        let table = Table::read(&lines::split(&text)).filter(|_| is_table);
+        let table = if is_table && !looks_like_json(&text) {
+            Table::read(&lines::split(&text))
+        } else {
+            None
+        };
         let is_results = has_own_layout(&text, !held.is_empty());
         let target = Target::new(&self.class, self.replayer.exercise(), &self.options)
             .map_err(|error| error.fault)?;
@@ -75,12 +71,19 @@ impl Grading {
         let adds_column = target.column.is_none();
         let is_filled = table.as_ref().is_some_and(|table| {
             let column = table.column(&target.heading);
-            column.is_some_and(|column| adds_column || is_graded(table, column))
+            column.is_some_and(|column| {
+                is_graded(table, column) || adds_column && has_only_points(table, column)
+            })
         });
         let main = self.class.main();
         let added = main
             .zip(table.as_ref())
             .and_then(|(main, table)| added_columns(table, &main.table));
+        // Few students may have had points so far.
+        let is_same_class = match (&table, main, target.column) {
+            (Some(table), Some(main), Some(column)) => differs_only_in(column, table, &main.table),
+            _ => false,
+        };
         let is_allowed = if paths.is_empty() {
             // An earlier grading may have given its column another heading, or none.
             is_results
@@ -90,7 +93,7 @@ impl Grading {
                     && table
                         .as_ref()
                         .is_some_and(|table| is_graded(table, table.width - 1))
-                || held.is_empty() && format.extensions().contains(&&*extension(&file.path))
+                || held.is_empty() && is_same_class
         } else {
             let is_extended = format == ResultsFormat::Gradebook
                 && !text.is_empty()
@@ -104,7 +107,7 @@ impl Grading {
             (true, ..) => return Ok(()),
             (_, false, _) => "the output would replace this file, which holds students' codes",
             (_, _, false) => "the output would replace this input",
-            _ => "the results would replace this file of another kind",
+            _ => "the output would replace this file, which does not hold earlier results",
         };
         Err(reason.into())
     }
@@ -119,16 +122,6 @@ impl Grading {
     }
 }
 
-impl ResultsFormat {
-    fn extensions(self) -> &'static [&'static str] {
-        match self {
-            Self::Text => &["txt"],
-            Self::Csv | Self::Gradebook => &["csv", "tsv"],
-            Self::Json => &["json"],
-        }
-    }
-}
-
 /// True if the table that gets the points is a class list without answers, and was read from one of these paths.
 fn is_list_in(main: &Source, paths: &[String]) -> bool {
     let is_source = |path: &String| {
@@ -140,8 +133,9 @@ fn is_list_in(main: &Source, paths: &[String]) -> bool {
 
 /// True if a text has a layout that only the results have, unlike a teacher's table with points.
 fn has_own_layout(text: &str, has_codes: bool) -> bool {
-    if text.trim_start().starts_with('{') {
-        return text.contains("\"points_max\":");
+    if looks_like_json(text) {
+        let fields = [r#""own_seed":"#, r#""points_max":"#, r#""students":"#];
+        return fields.iter().all(|field| text.contains(field));
     }
     let heading = text.lines().next().unwrap_or_default();
     let last = text.lines().next_back().unwrap_or_default();
@@ -153,6 +147,26 @@ fn has_own_layout(text: &str, has_codes: bool) -> bool {
         || heading.contains(&NEW_COLUMNS.join(","))
         || !has_codes
             && matches!(numbers[..], [solved, all] if last == summary(solved, all).trim_end())
+}
+
+fn looks_like_json(text: &str) -> bool {
+    text.trim_start().starts_with(['{', '['])
+}
+
+/// True if each student's cell in a column is empty or holds points.
+fn has_only_points(table: &Table, column: usize) -> bool {
+    let mut cells = table.students().map(|row| row.cell(column));
+    cells.all(|cell| cell.is_empty() || Points::parse(cell).is_some())
+}
+
+/// True if a table begins with the rows of the main one, apart from the cells of one column.
+fn differs_only_in(column: usize, table: &Table, main: &Table) -> bool {
+    let mut pairs = table.rows.iter().zip(&main.rows);
+    table.width == main.width
+        && table.rows.len() >= main.rows.len()
+        && pairs.all(|(row, original)| {
+            (0..main.width).all(|other| other == column || row.cell(other) == original.cell(other))
+        })
 }
 
 /// True if at least half of the students have points in a column. In a form, only those with a code count.

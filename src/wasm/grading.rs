@@ -3,8 +3,7 @@
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
-use crate::entrance::InputKind;
-use crate::grading::{self, Grading, GradingReport, ReplacedFile, Sheet};
+use crate::grading::{self, Grading, GradingReport, Sheet};
 use crate::lesson::Lesson;
 use crate::wasm::error::{argument_error, scenario_error};
 use crate::wasm::values::{give, take};
@@ -68,22 +67,19 @@ impl ClassGrading {
 
     /// Returns the reason why the results must not replace a file, if there is one. Call this after `prepare`.
     #[wasm_bindgen(js_name = reasonToKeep)]
+    #[allow(
+        clippy::needless_pass_by_value,
+        reason = "the bindings can't borrow a list of strings"
+    )]
     pub fn reason_to_keep(
         &self,
-        path: String,
         bytes: &[u8],
         read_as: Vec<String>,
         is_csv: bool,
         is_json: bool,
     ) -> Option<String> {
-        if InputKind::of(&String::from_utf8_lossy(bytes)).is_some_and(InputKind::is_irreplaceable) {
-            return Some("the output would replace this file of another kind".into());
-        }
-        let (file, format) = (
-            ReplacedFile { path, read_as },
-            self.0.format(is_csv, is_json),
-        );
-        self.0.may_replace(format, &file, bytes).err()
+        let format = self.0.format(is_csv, is_json);
+        self.0.may_replace(format, &read_as, bytes).err()
     }
 
     /// Replays one code, and returns the number of codes that are left.

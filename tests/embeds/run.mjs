@@ -25,6 +25,7 @@ import { isAFigure } from "./figure.mjs";
 import { explainsThePolicy, useInstruments, usePlots } from "./instruments.mjs";
 import { LANGUAGE_FILE, showsChinese, usesLanguageFile } from "./languages.mjs";
 import { showsLessons } from "./lessons.mjs";
+import { guardsOutputs } from "./outputs.mjs";
 import { checkPromisedExports } from "./promised-exports.mjs";
 import { checkRecipes } from "./recipes.mjs";
 import { serve } from "./serve.mjs";
@@ -467,12 +468,7 @@ function gradesCodes(site) {
   const filled = command("grade", "class", "--exercise", join(cases, "own-number.json"), "--points", "10", "--into", "Grade");
   assert.equal(filled, readFileSync(join(cases, "moodle-worksheet.csv"), "utf8").replaceAll(",,10.00,", ",10,10.00,"));
 
-  const codes = readFileSync(join(folder, "codes.txt"), "utf8");
-  const gradeInto = (/** @type {string} */ out) => spawnSync("node", [program, ...grade.slice(2), "--out", out], { cwd: folder }).status;
-  const outputs = ["./codes.txt", "exercise.json", "class/worksheet.csv", "results", "results"];
-  assert.deepEqual(outputs.map(gradeInto), [2, 2, 2, 1, 1]);
-  assert.equal(readFileSync(join(folder, "codes.txt"), "utf8"), codes);
-  assert.equal(readFileSync(join(folder, "results"), "utf8"), stdout);
+  guardsOutputs(program, join(site, "outputs"));
 }
 
 /** Returns an installation error that names the registry. */

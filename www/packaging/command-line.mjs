@@ -35,6 +35,7 @@ Usage: ${USAGE}
   --csv            Print a table as comma-separated values.
   --json           Print the results as JSON.
   --out FILE       Write the output to this file, in UTF-8.
+  --force          Let the output replace a file that Raftarium did not write. Inputs stay protected.
   -h, --help       Print this help.
   -V, --version    Print the version.
 
@@ -136,6 +137,7 @@ function options() {
         canvas: flag,
         csv: flag,
         json: flag,
+        force: flag,
         help: { ...flag, short: "h" },
         version: { ...flag, short: "V" },
       },
@@ -149,7 +151,7 @@ async function grade(
   /** @type {string[]} */ files,
   /** @type {ReturnType<typeof options>["values"]} */ values,
 ) {
-  const { exercise, csv, json, out, ...choices } = values;
+  const { exercise, csv, json, out, force, ...choices } = values;
   if (files.length === 0 || exercise === undefined) fail(`usage: ${USAGE}`);
   if (csv && json) fail("--csv and --json can't be used together");
   if (choices.into !== undefined && choices.points === undefined) fail("--into needs --points");
@@ -163,9 +165,11 @@ async function grade(
   for (const file of files) add(grading, file);
   about(files[0], () => grading.prepare(choices));
   const reasonToKeep = (/** @type {string} */ target, /** @type {string[]} */ readAs) =>
-    grading.reasonToKeep(target, read(target), readAs, csv === true, json === true);
+    grading.reasonToKeep(read(target), readAs, csv === true, json === true);
   const save =
-    out === undefined ? undefined : about(out, () => outputTo(out, inputs, reasonToKeep));
+    out === undefined || out === "-"
+      ? undefined
+      : about(out, () => outputTo(out, inputs, force === true, reasonToKeep));
   const results = about(files[0], () => grading.finish());
 
   const report = results.report();

@@ -20,6 +20,9 @@ import {
 import { dirname, join, resolve } from "node:path";
 import { pid } from "node:process";
 
+const STDIN = 0;
+const STDOUT = 1;
+const STDERR = 2;
 /** The names of the process's own open files, and of Windows' devices and pipes. */
 const STREAM = /^(\/dev\/(stdout$|stderr$|fd\/)|\/proc\/self\/fd\/|\\\\\.\\)/;
 /** These errors mean that the folder allows no temporary file, or that the file is a mount point. */
@@ -27,26 +30,38 @@ const NO_RENAME = ["EACCES", "EPERM", "EROFS", "EBUSY", "EXDEV"];
 
 /**
  * Checks that a file can be written, and returns the function that writes it. If the file is one of
- * `inputs` or is not empty, `reasonToKeep` decides.
+ * `inputs` or is not empty, `reasonToKeep` decides. `isForced` overrules it, except for an input.
  * @param {string} file
  * @param {string[]} inputs
+ * @param {boolean} isForced
  * @param {(target: string, readAs: string[]) => string | undefined} reasonToKeep
  * @returns {(text: string) => void}
  */
-export function outputTo(file, inputs, reasonToKeep) {
+export function outputTo(file, inputs, isForced, reasonToKeep) {
   const old = statSync(file, { bigint: true, throwIfNoEntry: false });
   if (old?.isDirectory()) throw new Error("this is a folder, not a file");
-  const isSame = (/** @type {string} */ input) => {
-    const own = input === "-" ? fstatSync(0, { bigint: true }) : statSync(input, { bigint: true });
+  const isSame = (/** @type {string | number} */ other) => {
+    const own =
+      typeof other === "number"
+        ? fstatSync(other, { bigint: true })
+        : statSync(other, { bigint: true });
     return own.dev === old?.dev && own.ino === old.ino;
   };
-  const readAs = old?.isFile() ? inputs.filter(isSame) : [];
+  const readAs = old?.isFile()
+    ? inputs.filter((input) => isSame(input === "-" ? STDIN : input))
+    : [];
   if (readAs.length === 0 && (STREAM.test(file) || (old && !old.isFile()))) {
-    return (text) => appendFileSync(file, text);
+    // A second opening of a redirected output would have its own position, so later lines would overwrite it.
+    const redirected = old?.isFile() ? [STDOUT, STDERR].find(isSame) : undefined;
+    return (text) => appendFileSync(redirected ?? file, text);
   }
   const target = targetOf(file);
-  const reason = old && (old.size > 0 || readAs.length > 0) && reasonToKeep(target, readAs);
-  if (reason) throw new Error(`${reason}; give the output another name`);
+  const isInput = readAs.length > 0;
+  if (isInput || (old && old.size > 0 && !isForced)) {
+    const reason = reasonToKeep(target, readAs);
+    const advice = `give the output another name${isInput ? "" : ", or add --force"}`;
+    if (reason) throw new Error(`${reason}; ${advice}`);
+  }
   try {
     accessSync(old ? target : dirname(target), constants.W_OK);
   } catch ({ code }) {

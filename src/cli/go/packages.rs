@@ -60,6 +60,30 @@ pub(in crate::cli) fn find(
     }
 }
 
+/// Returns the files that Go may read to build a package at or below `path`: those of its whole module.
+pub(in crate::cli) fn sources(path: &Path) -> Vec<PathBuf> {
+    let path = fs::canonicalize(path).unwrap_or_default();
+    let module = path
+        .ancestors()
+        .find(|folder| folder.join("go.mod").is_file());
+    let is_source = |file: &PathBuf| {
+        file.extension().is_some_and(|extension| extension == "go")
+            || file.ends_with("go.mod")
+            || file.ends_with("go.sum")
+    };
+    let mut folders = VecDeque::from([module.unwrap_or(&path).to_owned()]);
+    let mut sources = Vec::new();
+    for _ in 0..FOLDERS_MAX {
+        let Some(folder) = folders.pop_front() else {
+            break;
+        };
+        folders.extend(subfolders(&folder));
+        let entries = fs::read_dir(&folder).into_iter().flatten().flatten();
+        sources.extend(entries.map(|entry| entry.path()).filter(is_source));
+    }
+    sources
+}
+
 /// Returns the folders in a folder, without links, hidden folders and other people's code.
 fn subfolders(folder: &Path) -> impl Iterator<Item = PathBuf> {
     let entries = fs::read_dir(folder).into_iter().flatten().flatten();

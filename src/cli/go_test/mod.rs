@@ -32,8 +32,9 @@ use std::time::Duration;
 
 use clap::Args;
 
+use super::go::packages;
 use super::judge::quoted;
-use super::output::{Format, Output};
+use super::output::{self, Force, Format, Output};
 use super::virtual_time::{self, Machine, Overlay, PROCESSOR_SECONDS};
 use super::{CliError, Exit, SEED_MAX, number_in, seeds, signals, write_json};
 use campaign::Campaign;
@@ -91,6 +92,8 @@ pub(super) struct Options {
     /// runs, in raftarium-report.html].
     #[arg(long, value_name = "FILE")]
     report: Option<PathBuf>,
+    #[command(flatten)]
+    force: Force,
     /// Print the results as one JSON object. With --seed, the tests' output goes to the standard error.
     #[arg(long)]
     json: bool,
@@ -100,8 +103,15 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     let folder =
         package::find(&options.folder).map_err(|cause| CliError::file(&options.folder, cause))?;
     let stop = signals::interrupt()?;
-    // A package has no input of a report's kind.
-    Output::optional(options.report.as_deref(), Format::Report, &[])?;
+    if let Some(file) = &options.report {
+        output::refuse_dash("--report", Some(file))?;
+        Output::new(
+            file,
+            Format::Report,
+            &packages::sources(&folder),
+            options.force,
+        )?;
+    }
     let (builder, mut campaign) = match prepare(options, &folder, &stop) {
         Err(_) if signals::was_interrupted() => return Ok(Exit::Cut),
         prepared => prepared.map_err(|cause| CliError::file(&folder, cause))?,
@@ -133,6 +143,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
         campaign.runner,
         &campaign.tests,
         report,
+        options.force,
     );
     if report.is_some() && summary.report.is_none() {
         eprintln!(

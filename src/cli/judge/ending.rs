@@ -35,7 +35,7 @@ pub(super) fn conclude(
 pub(super) fn write_report(run: &Run, options: &Options) -> Option<String> {
     let usual = run.failure.as_ref().map(|_| Path::new(report::USUAL_NAME));
     let file = options.report.as_deref().or(usual)?;
-    let written =
-        report::write(run, file).map_err(|error| eprintln!("raftarium: no report: {error}"));
+    let written = report::write(run, file, options.force)
+        .map_err(|error| eprintln!("raftarium: no report: {error}"));
     written.ok().map(|()| file.display().to_string())
 }

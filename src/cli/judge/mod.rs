@@ -27,7 +27,8 @@ mod summary;
 
 use std::io::Write;
 
-use super::output::{Format, Output};
+use super::go::packages;
+use super::output::{self, Format, Output};
 use super::terminal::Text;
 use super::{CliError, Exit, signals, write_json};
 use campaign::{Judged, judge};
@@ -73,10 +74,31 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
 
 /// Refuses an output that would replace the program, a test file or the other output.
 fn check_outputs(options: &Options) -> Result<(), CliError> {
+    output::refuse_dash("--report", options.report.as_deref())?;
+    output::refuse_dash("--gradescope", options.gradescope.as_deref())?;
     let mut inputs = program::files(&options.program);
     inputs.extend_from_slice(&options.course.files);
-    let report = Output::optional(options.report.as_deref(), Format::Report, &inputs)?;
-    let results = Output::optional(options.gradescope.as_deref(), Format::Gradescope, &inputs)?;
+    if matches!(options.course.protocol, Protocol::Mit) {
+        inputs.extend(
+            options
+                .course
+                .files
+                .iter()
+                .flat_map(|lab| packages::sources(lab)),
+        );
+    }
+    let report = Output::optional(
+        options.report.as_deref(),
+        Format::Report,
+        &inputs,
+        options.force,
+    )?;
+    let results = Output::optional(
+        options.gradescope.as_deref(),
+        Format::Gradescope,
+        &inputs,
+        options.force,
+    )?;
     match (report, results) {
         (Some(report), Some(results)) => report.keep_apart(&results),
         _ => Ok(()),

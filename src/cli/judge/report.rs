@@ -5,7 +5,7 @@ use std::path::Path;
 use raftarium::judge::Run;
 
 use crate::cli::CliError;
-use crate::cli::output::{Format, Output};
+use crate::cli::output::{Force, Format, Output};
 
 pub(in crate::cli) const USUAL_NAME: &str = "raftarium-report.html";
 /// The report's HTML template. `cargo xtask viewer` builds it from `www/src/features/report`. It is committed, so that
@@ -15,8 +15,8 @@ const VIEWER: &str = include_str!("viewer.html");
 const NO_RUN: &str = r#"{"judged_run":0}"#;
 
 /// Writes a report whose name may be a default. A name that the user gave was compared with the inputs at the start.
-pub(in crate::cli) fn write(run: &Run, file: &Path) -> Result<(), CliError> {
-    Output::new(file, Format::Report, &[])?.write(&html(run))
+pub(in crate::cli) fn write(run: &Run, file: &Path, force: Force) -> Result<(), CliError> {
+    Output::new(file, Format::Report, &[], force)?.write(html(run))
 }
 
 pub(in crate::cli) fn html(run: &Run) -> String {

@@ -9,7 +9,7 @@ use clap::{Args, ValueEnum};
 use raftarium::judge::stages::Stage;
 
 use super::judge::quoted;
-use super::output::Output;
+use super::output::{Force, Output};
 use super::{CliError, Exit, files};
 
 #[derive(Args)]
@@ -184,7 +184,9 @@ fn write_all(folder: &Path, all: &[StarterFile]) -> Result<(), CliError> {
         return Err(CliError::file(path, cause));
     }
     for (count, (path, file)) in paths.iter().zip(all).enumerate() {
-        let output = Output::checked_by(path, &[], |_| Err("it exists already".into()));
+        let output = Output::checked_by(path, &[], Force::default(), |_| {
+            Err("it exists already".into())
+        });
         if let Err(error) = output.and_then(|output| output.write(file.text)) {
             for path in &paths[..count] {
                 let _ = fs::remove_file(path);

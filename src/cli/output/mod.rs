@@ -1,49 +1,61 @@
 //! Writes the files that the user asks for. Only an [`Output`] can write, and making one checks that nothing would
 //! be destroyed. A command therefore makes its outputs before its work.
 
+mod format;
 mod replace;
+mod stream;
 
-use std::fs::{self, File};
-use std::io::Read as _;
+use std::fs::{self, File, Permissions};
+use std::io::{Cursor, ErrorKind, Read, Seek};
 use std::path::{Path, PathBuf};
 
-use raftarium::entrance::InputKind;
 use same_file::Handle;
-use serde_json::Value;
 
 use super::{CliError, files};
+pub(super) use format::Format;
+pub(super) use stream::is_dash;
 
 /// This many bytes of an existing file are read to find its kind. No recording that we can open is longer.
 const READ_BYTES_MAX: u64 = 64 << 20;
 
-/// The kind of file that a command writes.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Format {
-    Svg,
-    Report,
-    /// A scenario or a recording.
-    Run,
-    /// A run with its end and its failure.
-    Case,
-    Gradescope,
+// The flag `--force`, which every command with an output file has. Clap would print a doc comment in their help.
+#[derive(clap::Args, Clone, Copy, Debug, Default)]
+pub(super) struct Force {
+    /// Let an output replace a file that Raftarium did not write. Inputs stay protected.
+    #[arg(long)]
+    force: bool,
+}
+
+impl Force {
+    pub(super) fn is_given(self) -> bool {
+        self.force
+    }
 }
 
 /// The file that an output would replace.
 pub(super) struct Existing {
-    /// The path after following symbolic links, whose names say nothing about the file.
-    pub(super) path: PathBuf,
     pub(super) bytes: Vec<u8>,
     /// The command's inputs that are this file.
     pub(super) read_as: Vec<PathBuf>,
 }
 
 /// A file that may be written.
-pub(super) struct Output(PathBuf);
+pub(super) struct Output {
+    /// The path as the user gave it.
+    name: PathBuf,
+    /// The path that is replaced, or `None` for a stream.
+    target: Option<PathBuf>,
+}
 
 impl Output {
-    /// Checks that a file of this format can be written, and replaces neither an input nor a file of another kind.
-    pub(super) fn new(file: &Path, format: Format, inputs: &[PathBuf]) -> Result<Self, CliError> {
-        Self::checked_by(file, inputs, |old| format.may_replace(old))
+    /// Checks that a file can be written, and replaces neither an input nor a file that lacks this format.
+    pub(super) fn new(
+        file: &Path,
+        format: Format,
+        inputs: &[PathBuf],
+        force: Force,
+    ) -> Result<Self, CliError> {
+        Self::checked_by(file, inputs, force, |old| format.may_replace(old))
     }
 
     /// Returns the output for an option that may be absent.
@@ -51,140 +63,145 @@ impl Output {
         file: Option<&Path>,
         format: Format,
         inputs: &[PathBuf],
+        force: Force,
     ) -> Result<Option<Self>, CliError> {
-        file.map(|file| Self::new(file, format, inputs)).transpose()
+        file.map(|file| Self::new(file, format, inputs, force))
+            .transpose()
     }
 
     /// Returns the output for `--svg`, unless the picture goes to the standard output.
-    pub(super) fn for_svg(file: Option<&Path>, input: &Path) -> Result<Option<Self>, CliError> {
-        let file = file.filter(|file| file.as_os_str() != "-");
-        Self::optional(file, Format::Svg, &[input.to_owned()])
+    pub(super) fn for_svg(
+        file: Option<&Path>,
+        input: &Path,
+        force: Force,
+    ) -> Result<Option<Self>, CliError> {
+        let file = file.filter(|file| !is_dash(file));
+        Self::optional(file, Format::Svg, &[input.to_owned()], force)
     }
 
-    /// Checks that a file can be written. If it is an input or is not empty, `may_replace` decides.
+    /// Checks that a file can be written. If it is an input or is not empty, `may_replace` decides. `--force`
+    /// overrules a refusal, except for an input.
     pub(super) fn checked_by(
         file: &Path,
         inputs: &[PathBuf],
+        force: Force,
         may_replace: impl FnOnce(&Existing) -> Result<(), String>,
     ) -> Result<Self, CliError> {
-        if let Some(old) = Existing::at(file, inputs) {
-            may_replace(&old).map_err(|reason| refusal(file, &reason))?;
-            // The extension `json` is shared by too many kinds to speak for these.
-            if old.kind().is_some_and(InputKind::is_irreplaceable) {
-                return Err(refusal(
-                    file,
-                    "the output would replace this file of another kind",
-                ));
+        if let Some(old) = Existing::at(file, inputs)
+            && let Err(reason) = may_replace(&old)
+        {
+            if old.is_input() {
+                return Err(refusal(file, &reason));
+            }
+            if !force.is_given() {
+                let advice = "give the output another name, or add --force";
+                return Err(CliError::file(file, format!("{reason}; {advice}")));
             }
         }
+        let name = file.to_owned();
+        if stream::is_stream(file) {
+            return Ok(Self { name, target: None });
+        }
         replace::try_out(file).map_err(|error| CliError::file(file, files::unwritten(&error)))?;
-        Ok(Self(file.to_owned()))
+        let target = Some(replace::target(file));
+        Ok(Self { name, target })
+    }
+
+    /// Returns the output for a file in a copy of notes, which the caller has compared with the copy's manifest. A
+    /// symbolic link is replaced, because writing through it would change a file outside the copy.
+    pub(super) fn in_copy(file: &Path) -> Result<Self, CliError> {
+        if file.is_dir() {
+            let error = files::unwritten(&ErrorKind::IsADirectory.into());
+            return Err(CliError::file(file, error));
+        }
+        Ok(Self {
+            name: file.to_owned(),
+            target: Some(file.to_owned()),
+        })
     }
 
     /// Fails if another output of the same command would replace this one.
     pub(super) fn keep_apart(&self, other: &Self) -> Result<(), CliError> {
-        if !replace::is_stream(&self.0) && replace::target(&self.0) == replace::target(&other.0) {
-            return Err(refusal(&self.0, "two outputs would go into this one file"));
+        if self.target.is_some() && self.target == other.target {
+            return Err(refusal(
+                &self.name,
+                "two outputs would go into this one file",
+            ));
         }
         Ok(())
     }
 
     /// Writes the file. If that fails, an existing file keeps its contents.
-    pub(super) fn write(&self, text: &str) -> Result<(), CliError> {
-        replace::write(&self.0, text.as_bytes())
-            .map_err(|error| CliError::file(&self.0, files::unwritten(&error)))
+    pub(super) fn write(&self, contents: impl AsRef<[u8]>) -> Result<(), CliError> {
+        self.fill(&mut Cursor::new(contents.as_ref()), None)
+    }
+
+    /// Like [`write`](Self::write), with the contents and the permissions of a file of any size.
+    pub(super) fn copy_from(&self, source: &Path) -> Result<(), CliError> {
+        let unread = |error| CliError::file(source, files::unread(&error));
+        let mut contents = File::open(source).map_err(unread)?;
+        let permissions = contents.metadata().map_err(unread)?.permissions();
+        self.fill(&mut contents, Some(permissions))
+    }
+
+    fn fill(
+        &self,
+        contents: &mut (impl Read + Seek),
+        permissions: Option<Permissions>,
+    ) -> Result<(), CliError> {
+        let written = match &self.target {
+            Some(target) => replace::write(target, contents, permissions),
+            None => stream::append(&self.name, contents),
+        };
+        match written {
+            Ok(()) => Ok(()),
+            // A closed pipe then has the same status as for all other printed text.
+            Err(error) if is_dash(&self.name) => Err(CliError::Output(error)),
+            Err(error) => Err(CliError::file(&self.name, files::unwritten(&error))),
+        }
     }
 }
 
-impl Format {
-    pub(super) fn may_replace(self, old: &Existing) -> Result<(), String> {
-        let is_saved_again = self == Self::Case && old.kind() == Some(InputKind::Case);
-        if !old.read_as.is_empty() && !is_saved_again {
-            return Err("the output would replace this input".into());
-        }
-        let text = files::decoded(&old.bytes);
-        let (name, extensions): (_, &[&str]) = match self {
-            Self::Svg => ("an SVG picture", &["svg"]),
-            Self::Report => ("a report in HTML", &["html", "htm"]),
-            Self::Run | Self::Case => ("a run in JSON", &["json"]),
-            Self::Gradescope => ("results in JSON", &["json"]),
-        };
-        let extension = old.path.extension().unwrap_or_default();
-        let is_same_kind = extensions
-            .iter()
-            .any(|own| extension.eq_ignore_ascii_case(own))
-            || match self {
-                Self::Svg => is_svg(&text),
-                Self::Report => old.is_report(),
-                Self::Run | Self::Case => matches!(
-                    old.kind(),
-                    Some(InputKind::Scenario | InputKind::Recording | InputKind::Case)
-                ),
-                Self::Gradescope => text
-                    .parse()
-                    .is_ok_and(|json: Value| json["score"].is_number()),
-            };
-        if is_same_kind {
-            return Ok(());
-        }
-        Err(format!(
-            "the output is {name}, and would replace this file of another kind"
-        ))
+/// Refuses `-` for an option that writes several files, or one file several times, or names it in the results.
+pub(super) fn refuse_dash(option: &str, file: Option<&Path>) -> Result<(), CliError> {
+    if file.is_some_and(is_dash) {
+        let cause = "this output cannot be printed; give a name instead of -";
+        return Err(CliError::option(option, cause));
     }
+    Ok(())
 }
 
 impl Existing {
-    pub(super) fn is_report(&self) -> bool {
-        self.bytes.starts_with(b"<") && self.kind() == Some(InputKind::Report)
-    }
-
-    fn kind(&self) -> Option<InputKind> {
-        InputKind::of(&files::decoded(&self.bytes))
+    pub(super) fn is_input(&self) -> bool {
+        !self.read_as.is_empty()
     }
 
     /// Returns `None` if writing to `file` can destroy nothing.
     fn at(file: &Path, inputs: &[PathBuf]) -> Option<Self> {
+        if is_dash(file) {
+            return None;
+        }
         let metadata = fs::metadata(file).ok().filter(fs::Metadata::is_file)?;
         let own = Handle::from_path(file).ok();
         let is_same = |input: &&PathBuf| own.is_some() && handle(input) == own;
         let read_as: Vec<PathBuf> = inputs.iter().filter(is_same).cloned().collect();
-        if read_as.is_empty() && (metadata.len() == 0 || replace::is_stream(file)) {
+        if read_as.is_empty() && (metadata.len() == 0 || stream::is_stream(file)) {
             return None;
         }
-        // Only its extension can speak for a file that is not readable.
+        // A file that is not readable has no bytes here, and so none of our formats.
         let mut bytes = Vec::new();
         let _ = File::open(file).and_then(|old| old.take(READ_BYTES_MAX).read_to_end(&mut bytes));
-        Some(Self {
-            path: replace::target(file),
-            bytes,
-            read_as,
-        })
+        Some(Self { bytes, read_as })
     }
 }
 
 /// Returns the identity of an input, which is the same under every spelling and link.
 fn handle(input: &Path) -> Option<Handle> {
-    if input.as_os_str() == "-" {
+    if is_dash(input) {
         return Handle::stdin().ok();
     }
     // Opening a named pipe would wait for a writer.
     input.is_file().then(|| Handle::from_path(input).ok())?
-}
-
-/// True if the text is XML whose root is `svg`. Notes that merely contain a picture don't count.
-fn is_svg(text: &str) -> bool {
-    use quick_xml::events::Event;
-    let mut reader = quick_xml::Reader::from_str(text);
-    reader.config_mut().trim_text(true);
-    loop {
-        match reader.read_event() {
-            Ok(Event::Decl(_) | Event::DocType(_) | Event::Comment(_) | Event::PI(_)) => {}
-            Ok(Event::Start(root)) => {
-                return root.name().as_ref() == b"svg" && text.trim_end().ends_with("</svg>");
-            }
-            _ => return false,
-        }
-    }
 }
 
 fn refusal(file: &Path, reason: &str) -> CliError {

@@ -1,36 +1,17 @@
 //! Replaces a file completely, or leaves it unchanged.
 
-use std::fs::{self, File, Metadata};
-use std::io::{self, ErrorKind, Seek as _, Write as _};
+use std::fs::{self, File, Metadata, Permissions};
+use std::io::{self, ErrorKind, Read, Seek, Write as _};
 use std::iter;
-use std::path::{self, Component, Path, PathBuf, Prefix};
+use std::path::{self, Path, PathBuf};
 
 use tempfile::{Builder, NamedTempFile};
 
 /// The number of symbolic links in a row that Linux follows.
 const LINKS_MAX: usize = 40;
 
-/// True for a device, a pipe, or a name of one of the process's open files. These are only appended to.
-pub(super) fn is_stream(file: &Path) -> bool {
-    links(file).any(|name| names_stream(&name))
-        || fs::metadata(file).is_ok_and(|there| !there.is_file() && !there.is_dir())
-}
-
-fn names_stream(file: &Path) -> bool {
-    let path = path::absolute(file).unwrap_or_default();
-    // Windows turns `NUL` into `\\.\NUL`, and has its pipes there too.
-    let is_windows_device = matches!(
-        path.components().next(),
-        Some(Component::Prefix(prefix)) if matches!(prefix.kind(), Prefix::DeviceNS(_))
-    );
-    let is_among = |path: &Path, names: [&str; 2]| names.map(Path::new).contains(&path);
-    is_windows_device
-        || is_among(&path, ["/dev/stdout", "/dev/stderr"])
-        || (path.parent()).is_some_and(|folder| is_among(folder, ["/dev/fd", "/proc/self/fd"]))
-}
-
 /// Iterates over a path and the symbolic links that it leads through.
-fn links(file: &Path) -> impl Iterator<Item = PathBuf> {
+pub(super) fn links(file: &Path) -> impl Iterator<Item = PathBuf> {
     let next = |path: &PathBuf| Some(folder_of(path).join(fs::read_link(path).ok()?));
     iter::successors(Some(file.to_owned()), next).take(LINKS_MAX)
 }
@@ -46,9 +27,6 @@ pub(super) fn target(file: &Path) -> PathBuf {
 
 /// Checks that a file can be written, without changing it.
 pub(super) fn try_out(file: &Path) -> io::Result<()> {
-    if is_stream(file) {
-        return Ok(());
-    }
     if file.is_dir()
         || file
             .to_string_lossy()
@@ -64,56 +42,72 @@ pub(super) fn try_out(file: &Path) -> io::Result<()> {
     }
 }
 
-pub(super) fn write(file: &Path, bytes: &[u8]) -> io::Result<()> {
-    if is_stream(file) {
-        return File::options()
-            .write(true)
-            .append(cfg!(unix))
-            .open(file)?
-            .write_all(bytes);
-    }
-    let target = target(file);
-    by_renaming(&target, bytes).or_else(|error| match error.kind() {
-        // The folder allows no temporary file, or the file is a mount point.
+/// Replaces the file or the symbolic link at `target`. Without `permissions`, an existing file keeps its own.
+pub(super) fn write(
+    target: &Path,
+    contents: &mut (impl Read + Seek),
+    permissions: Option<Permissions>,
+) -> io::Result<()> {
+    let old = fs::symlink_metadata(target).ok().filter(Metadata::is_file);
+    let Err(error) = by_renaming(target, old.as_ref(), contents, permissions) else {
+        return Ok(());
+    };
+    // The folder allows no temporary file, the file is a mount point, or it would lose its owner.
+    let forbids_renaming = matches!(
+        error.kind(),
         ErrorKind::PermissionDenied
-        | ErrorKind::ReadOnlyFilesystem
-        | ErrorKind::ResourceBusy
-        | ErrorKind::CrossesDevices
-            if target.exists() =>
-        {
-            in_place(&target, bytes)
-        }
-        _ => Err(error),
-    })
+            | ErrorKind::ReadOnlyFilesystem
+            | ErrorKind::ResourceBusy
+            | ErrorKind::CrossesDevices
+    );
+    if forbids_renaming && old.is_some() {
+        contents.rewind()?;
+        return in_place(target, contents);
+    }
+    Err(error)
 }
 
-fn by_renaming(target: &Path, bytes: &[u8]) -> io::Result<()> {
+fn by_renaming(
+    target: &Path,
+    old: Option<&Metadata>,
+    contents: &mut impl Read,
+    permissions: Option<Permissions>,
+) -> io::Result<()> {
     let (mut new, path) = beside(target)?.into_parts();
-    if let Ok(old) = fs::metadata(target) {
-        keep_owner(&path, &old);
-        new.set_permissions(old.permissions())?;
+    // A copy of notes may replace a file that can't be written in place, whose owner then has to change.
+    if let Some(old) = old
+        && !keep_owner(&new, old)
+        && try_out(target).is_ok()
+    {
+        return Err(ErrorKind::PermissionDenied.into());
     }
-    new.write_all(bytes)?;
-    new.sync_all()?;
+    if let Some(permissions) = permissions.or(old.map(Metadata::permissions)) {
+        new.set_permissions(permissions)?;
+    }
+    io::copy(contents, &mut new)?;
+    // Waiting for the disk protects the old contents in a power cut. It would slow down a thousand new pictures.
+    if old.is_some() {
+        new.sync_all()?;
+    }
     drop(new);
     Ok(path.persist(target)?)
 }
 
 /// Overwrites a file without truncating it first. The old contents so keep their room on a full disk, and are put
 /// back after a failure.
-fn in_place(target: &Path, bytes: &[u8]) -> io::Result<()> {
+fn in_place(target: &Path, contents: &mut impl Read) -> io::Result<()> {
     let old = fs::read(target);
     let mut file = File::options().write(true).open(target)?;
-    let written = file.write_all(bytes);
-    if written.is_ok() {
-        return file.set_len(bytes.len() as u64);
-    }
+    let error = match io::copy(contents, &mut file) {
+        Ok(length) => return file.set_len(length),
+        Err(error) => error,
+    };
     if let Ok(old) = old {
         file.set_len(old.len() as u64)?;
         file.rewind()?;
         file.write_all(&old)?;
     }
-    written
+    Err(error)
 }
 
 /// Creates a temporary file in the target's folder, with the permissions of an ordinary new file.
@@ -129,12 +123,42 @@ fn folder_of(file: &Path) -> &Path {
     folder.unwrap_or(Path::new("."))
 }
 
-/// Gives `file` the owner and group of `other`, if the process is permitted to.
+/// Gives the new file the owner and group of the old one. Returns false if the process is not permitted to.
 #[cfg(unix)]
-fn keep_owner(file: &Path, other: &Metadata) {
-    use std::os::unix::fs::{MetadataExt as _, chown};
-    let _ = chown(file, Some(other.uid()), Some(other.gid()));
+fn keep_owner(new: &File, old: &Metadata) -> bool {
+    use std::os::unix::fs::{MetadataExt as _, fchown};
+    // Some file systems refuse even a change to the same owner.
+    let has_same_owner = |new: Metadata| new.uid() == old.uid() && new.gid() == old.gid();
+    new.metadata().is_ok_and(has_same_owner)
+        || fchown(new, Some(old.uid()), Some(old.gid())).is_ok()
 }
 
 #[cfg(not(unix))]
-fn keep_owner(_: &Path, _: &Metadata) {}
+fn keep_owner(_: &File, _: &Metadata) -> bool {
+    true
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    struct Failing;
+
+    impl Read for Failing {
+        fn read(&mut self, _: &mut [u8]) -> io::Result<usize> {
+            Err(ErrorKind::StorageFull.into())
+        }
+    }
+
+    #[test]
+    fn a_file_is_overwritten_in_place_completely_or_not_at_all() {
+        let folder = tempfile::tempdir().unwrap();
+        let file = folder.path().join("file");
+        fs::write(&file, "the old text").unwrap();
+        let mut interrupted = "a text that is longer".as_bytes().chain(Failing);
+        assert!(in_place(&file, &mut interrupted).is_err());
+        assert_eq!(fs::read_to_string(&file).unwrap(), "the old text");
+        in_place(&file, &mut "short".as_bytes()).unwrap();
+        assert_eq!(fs::read_to_string(&file).unwrap(), "short");
+    }
+}

@@ -457,7 +457,7 @@ fn is_system_file(path: &str) -> bool {
 }
 
 /// Returns the extension of a path in lower case, or an empty text.
-pub(super) fn extension(path: &str) -> String {
+fn extension(path: &str) -> String {
     let rest = &path[without_extension(path).len()..];
     rest.trim_start_matches('.').to_ascii_lowercase()
 }

@@ -1,7 +1,8 @@
 //! Tests that an output file is either written completely or left unchanged.
 
 use std::fs::{self, Permissions};
-use std::os::unix::fs::{PermissionsExt as _, symlink};
+use std::os::unix::fs::{MetadataExt as _, PermissionsExt as _, chown, symlink};
+use std::os::unix::process::CommandExt as _;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::thread::sleep;
@@ -34,7 +35,7 @@ fn a_file_is_replaced_whole_or_stays() {
     fs::write(&file, "{}").expect("it can be written");
     fs::set_permissions(&file, Permissions::from_mode(0o640)).expect("it is ours");
     symlink("mine.json", &link).expect("a link can be made");
-    let save = "trap '' XFSZ; ulimit -f 2; exec \"$0\" replay --seed 20 --save \"$1\"";
+    let save = "trap '' XFSZ; ulimit -f 2; exec \"$0\" replay --seed 20 --force --save \"$1\"";
     let full = Command::new("sh")
         .args(["-c", save, program::PATH, text(&link)])
         .output()
@@ -43,7 +44,7 @@ fn a_file_is_replaced_whole_or_stays() {
     assert_eq!(fs::read_to_string(&file).expect("it is there"), "{}");
     assert_eq!(names(&folder), ["link.json", "mine.json"]);
 
-    let saved = raftarium(&["replay", "--seed", "20", "--save", text(&link)]);
+    let saved = raftarium(&["replay", "--seed", "20", "--force", "--save", text(&link)]);
     assert_eq!(saved.status.code(), Some(0), "{}", stderr(&saved));
     assert!(link.is_symlink());
     let mode = fs::metadata(&file)
@@ -60,6 +61,37 @@ fn a_file_is_replaced_whole_or_stays() {
         stderr(&printed)
     );
     assert!(stdout(&printed).ends_with("nothing is wrong\n"));
+}
+
+/// Only root can set up two users, so this test checks nothing for others.
+#[test]
+fn a_file_of_a_colleague_keeps_its_owner_and_group() {
+    const COLLEAGUE: u32 = 61_001;
+    const USER: u32 = 61_002;
+    const GROUP: u32 = 61_003;
+    let folder = tempfile::tempdir().expect("a folder can be made");
+    let file = folder.path().join("shared.json");
+    fs::write(&file, "").expect("it can be written");
+    if chown(&file, Some(COLLEAGUE), Some(GROUP)).is_err() {
+        return;
+    }
+    fs::set_permissions(&file, Permissions::from_mode(0o660)).expect("we are root");
+    fs::set_permissions(&folder, Permissions::from_mode(0o777)).expect("we are root");
+    // The user may not reach the checkout. If this process made the copy, other tests' children could hold it open.
+    let program = folder.path().join("raftarium");
+    let copied = Command::new("install")
+        .args([program::PATH, text(&program)])
+        .status();
+    assert!(copied.expect("it starts").success());
+    for user in [USER, 0] {
+        let mut replay = Command::new(&program);
+        replay.args(["replay", "--seed", "20", "--save", text(&file)]);
+        let saved = replay.uid(user).gid(GROUP).output().expect("it starts");
+        assert!(saved.status.success(), "{saved:?}");
+        let new = fs::metadata(&file).expect("it is there");
+        assert_eq!((new.uid(), new.gid()), (COLLEAGUE, GROUP));
+        assert!(new.len() > 2048);
+    }
 }
 
 #[test]

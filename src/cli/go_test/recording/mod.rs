@@ -20,6 +20,7 @@ use super::runner::Runner;
 use super::selection::Selected;
 use super::summary::{Diagnosis, EXAMPLES_MAX, Example, Row, Summary, Written};
 use crate::cli::judge::report;
+use crate::cli::output::Force;
 use crate::cli::virtual_time::{Event, Report, Stop};
 use crate::cli::{signals, work};
 
@@ -72,6 +73,7 @@ pub(super) fn explain(
     mut runner: Runner,
     tests: &[Selected],
     file: Option<&Path>,
+    force: Force,
 ) {
     let network = hooks::network_of_raft(&builder.overlay.files, &runner.folder);
     summary.is_raft = network.is_some();
@@ -122,7 +124,7 @@ pub(super) fn explain(
     if let Some((test, run)) = best {
         let file = file.unwrap_or(Path::new(report::USUAL_NAME));
         // A read-only folder must not hide the verdict.
-        match report::write(&run, file) {
+        match report::write(&run, file, force) {
             Ok(()) => {
                 summary.report = Some(Written {
                     file: file.display().to_string(),

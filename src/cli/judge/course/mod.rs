@@ -318,7 +318,7 @@ impl Judged {
         self.failures.extend(Failing::of(&run));
         self.first_run = options.twice.then(|| run.clone());
         if is_reported {
-            report::write(&run, &self.report_path)?;
+            report::write(&run, &self.report_path, options.force)?;
             self.report = Some(self.report_path.clone());
         }
         Ok(())

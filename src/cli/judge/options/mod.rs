@@ -20,6 +20,7 @@ use raftarium::judge::{Allowed, Required, Settings};
 
 use super::adapter::Adapter;
 use super::program::{quoted, setup};
+use crate::cli::output::Force;
 use crate::cli::{CliError, SEED_MAX, number_in, seeds, work};
 pub(super) use protocol::Protocol;
 pub(super) use stage::Choice;
@@ -80,6 +81,8 @@ pub(in crate::cli) struct Options {
     /// Write the report to this file, even if all runs pass [default: raftarium-report.html, if a run fails].
     #[arg(long, value_name = "FILE")]
     pub(super) report: Option<PathBuf>,
+    #[command(flatten)]
+    pub(super) force: Force,
     /// Number of runs at a time [default: two per core, fewer if the replicas keep the cores busy].
     #[arg(long, value_name = "N", value_parser = number_in(1..=64usize))]
     pub(super) threads: Option<usize>,

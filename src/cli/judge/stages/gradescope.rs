@@ -30,7 +30,8 @@ fn save(ladder: &Ladder, options: &Options, output: &str) -> Result<(), CliError
     let Some(file) = &options.gradescope else {
         return Ok(());
     };
-    Output::new(file, Format::Gradescope, &[])?.write(&format!("{:#}\n", results(ladder, output)))
+    Output::new(file, Format::Gradescope, &[], options.force)?
+        .write(format!("{:#}\n", results(ladder, output)))
 }
 
 fn results(ladder: &Ladder, output: &str) -> Value {

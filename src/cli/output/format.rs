@@ -1,0 +1,116 @@
+//! Recognises the files that an option writes, in this version or an earlier one. Only the contents count, because
+//! users' own files have the same extensions.
+
+use quick_xml::events::Event;
+use raftarium::entrance::InputKind;
+use serde_json::Value;
+
+use super::Existing;
+use crate::cli::files;
+
+/// The root of each of our pictures begins with these attributes. A drawing program that saves one reorders them.
+const SVG_ATTRIBUTES: [&str; 7] = [
+    "xmlns",
+    "viewBox",
+    "width",
+    "height",
+    "font-family",
+    "font-size",
+    "role",
+];
+/// The beginning of the element that holds a report's run, up to the number of its edition.
+const REPORT_RUN: &str = r#"<script type="application/json" id="raftarium-run">{"judged_run":"#;
+/// The fields of a recording from `shrink`. A recording from the page has more, such as its branches.
+const SHRUNK_FIELDS: [&str; 4] = ["behaviour", "seed", "scenario", "interventions"];
+
+/// The kind of file that a command writes.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(in crate::cli) enum Format {
+    Svg,
+    Report,
+    /// A scenario, or the short recording that `shrink` writes if no scenario can express a failure.
+    Scenario,
+    /// A run with its end and its failure.
+    Case,
+    Gradescope,
+}
+
+impl Format {
+    /// Checks that an output of this format may replace a file, and otherwise returns the reason.
+    pub(in crate::cli) fn may_replace(self, old: &Existing) -> Result<(), String> {
+        let is_ours = self.describes(&old.bytes);
+        let is_saved_again = self == Self::Case && is_ours;
+        if old.is_input() && !is_saved_again {
+            return Err("the output would replace this input".into());
+        }
+        if is_ours {
+            return Ok(());
+        }
+        let name = match self {
+            Self::Svg => "a picture that Raftarium drew",
+            Self::Report => "a report that Raftarium wrote",
+            Self::Scenario => "a scenario",
+            Self::Case => "a run that --save wrote",
+            Self::Gradescope => "a result that --gradescope wrote",
+        };
+        Err(format!(
+            "the output would replace this file, which is not {name}"
+        ))
+    }
+
+    /// True if a file with these bytes has this format.
+    pub(in crate::cli) fn describes(self, bytes: &[u8]) -> bool {
+        let text = files::decoded(bytes);
+        let json = || text.parse::<Value>().unwrap_or_default();
+        match self {
+            Self::Svg => is_our_picture(&text),
+            Self::Report => is_report(&text),
+            Self::Scenario => {
+                InputKind::of(&text) == Some(InputKind::Scenario) || is_shrunk_recording(&json())
+            }
+            Self::Case => is_case(&json()),
+            Self::Gradescope => is_gradescope_result(&json()),
+        }
+    }
+}
+
+fn is_our_picture(text: &str) -> bool {
+    let text = text.trim();
+    let Ok(Event::Start(root)) = quick_xml::Reader::from_str(text).read_event() else {
+        return false;
+    };
+    let attributes = root.attributes().flatten().take(SVG_ATTRIBUTES.len());
+    let names = attributes.map(|attribute| attribute.key.into_inner());
+    // Notes may begin with a pasted picture, and continue after it.
+    names.eq(SVG_ATTRIBUTES.map(str::as_bytes)) && text.ends_with("</svg>")
+}
+
+fn is_report(text: &str) -> bool {
+    // The edition is 0 in the template without a run, which the site's own page may contain.
+    let mut editions = text.split(REPORT_RUN).skip(1);
+    text.starts_with("<!doctype html>") && editions.any(|edition| !edition.starts_with('0'))
+}
+
+fn is_shrunk_recording(json: &Value) -> bool {
+    let Some(fields) = json.as_object() else {
+        return false;
+    };
+    is_recording(json)
+        && fields
+            .keys()
+            .all(|name| SHRUNK_FIELDS.contains(&name.as_str()))
+}
+
+fn is_recording(json: &Value) -> bool {
+    json["scenario"].is_object() && json["seed"].is_number()
+}
+
+fn is_case(json: &Value) -> bool {
+    is_recording(&json["recording"]) && json["end"]["events"].is_number()
+}
+
+/// Other autograders write a score and tests too, but rarely ask for plain text in all three places.
+fn is_gradescope_result(json: &Value) -> bool {
+    let formats = ["output_format", "test_output_format", "test_name_format"];
+    json["score"].is_number() && formats.into_iter().all(|name| json[name] == "text")
+}
