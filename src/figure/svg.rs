@@ -5,7 +5,7 @@ use super::labels::{fate_label, highest_term};
 use super::table::{Entry, Row, Table};
 use super::words;
 use crate::svg::log::{
-    CELL_HEIGHT, CELL_PADDING, CellStyle, LogPainter, SWATCH, TERM_FONT, swatch,
+    CELL_HEIGHT, CELL_PADDING, CellSizes, CellStyle, LogPainter, SWATCH, TERM_FONT, swatch,
 };
 use crate::svg::typeset::Font;
 use crate::svg::{Colours, Svg, Translate, times};
@@ -102,6 +102,7 @@ pub(super) fn log_painter<'a>(table: &Table, colours: &'a Colours) -> (LogPainte
     let names = table.rows.iter().map(|row| NAME.width(&row.name) + GAP);
     let painter = LogPainter {
         colours,
+        sizes: &CellSizes::READING,
         left: MARGIN + names.fold(CELL_HEIGHT, i32::max) + GAP,
         cell_width: CELL_HEIGHT.max(widths.fold(index_width, i32::max) + CELL_PADDING),
     };

@@ -4,12 +4,41 @@ use super::typeset::Font;
 use super::{Colours, Svg, times};
 
 pub(crate) const CELL_HEIGHT: i32 = 30;
-pub(crate) const CELL_GAP: i32 = 3;
-/// The room beside a cell's widest text, on both sides together.
 pub(crate) const CELL_PADDING: i32 = 6;
 pub(crate) const TERM_FONT: Font = Font::of(12).bold();
 /// The side of a cell in a legend.
 pub(crate) const SWATCH: i32 = 14;
+
+/// The type and the spacing of cells. Baselines count from a cell's top.
+#[derive(Clone, Copy)]
+pub(crate) struct CellSizes {
+    pub(crate) height: i32,
+    /// The room between neighbours.
+    pub(crate) gap: i32,
+    /// The room beside a cell's widest text, on both sides together.
+    pub(crate) padding: i32,
+    pub(crate) term_font: Font,
+    /// The font of commands and other labels.
+    pub(crate) label_font: Font,
+    /// The baseline of a term without a command.
+    pub(crate) lone_term_baseline: i32,
+    pub(crate) term_baseline: i32,
+    pub(crate) command_baseline: i32,
+}
+
+impl CellSizes {
+    /// The sizes for a picture amid text.
+    pub(crate) const READING: Self = Self {
+        height: CELL_HEIGHT,
+        gap: 3,
+        padding: CELL_PADDING,
+        term_font: TERM_FONT,
+        label_font: Font::SMALL,
+        lone_term_baseline: 19,
+        term_baseline: 13,
+        command_baseline: 26,
+    };
+}
 
 /// The look of an entry. All looks differ in grey too.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -26,19 +55,20 @@ pub(crate) enum CellStyle {
 #[derive(Clone, Copy)]
 pub(crate) struct LogPainter<'a> {
     pub(crate) colours: &'a Colours,
+    pub(crate) sizes: &'a CellSizes,
     pub(crate) left: i32,
     pub(crate) cell_width: i32,
 }
 
 impl LogPainter<'_> {
     pub(crate) fn left_of(&self, column: usize) -> i32 {
-        self.left + times(column, self.cell_width + CELL_GAP)
+        self.left + times(column, self.cell_width + self.sizes.gap)
     }
 
     /// Writes an index or another remark in the middle of a column.
     pub(crate) fn label(&self, svg: &mut Svg, column: usize, y: i32, words: &str) {
         let middle = self.left_of(column) + self.cell_width / 2;
-        svg.text(middle, y, Font::SMALL, words)
+        svg.text(middle, y, self.sizes.label_font, words)
             .centred()
             .fill(&self.colours.muted);
     }
@@ -51,27 +81,35 @@ impl LogPainter<'_> {
         (term, command): (u64, &str),
         style: CellStyle,
     ) {
-        let (x, colours) = (self.left_of(column), self.colours);
-        cell(
-            svg,
-            colours,
-            [x, top, self.cell_width, CELL_HEIGHT],
-            term,
-            style,
-        );
+        let x = self.left_of(column);
+        let colours = self.colours;
+        self.cell(svg, x, top, self.sizes.height, term, style);
         let ink = match style {
             CellStyle::Solid => &colours.term(term).ink,
             CellStyle::Snapshot => &colours.ground,
             CellStyle::Dashed | CellStyle::Pale | CellStyle::StruckOut => &colours.ink,
         };
         let middle = x + self.cell_width / 2;
-        let baseline = top + if command.is_empty() { 19 } else { 13 };
-        svg.text(middle, baseline, TERM_FONT, &term.to_string())
-            .centred()
-            .fill(ink);
+        let baseline = if command.is_empty() {
+            self.sizes.lone_term_baseline
+        } else {
+            self.sizes.term_baseline
+        };
+        svg.text(
+            middle,
+            top + baseline,
+            self.sizes.term_font,
+            &term.to_string(),
+        )
+        .centred()
+        .fill(ink);
         if !command.is_empty() {
-            let command = Font::SMALL.fit(command, self.cell_width - CELL_PADDING);
-            svg.text(middle, top + 26, Font::SMALL, &command)
+            let command = self
+                .sizes
+                .label_font
+                .fit(command, self.cell_width - self.sizes.padding);
+            let y = top + self.sizes.command_baseline;
+            svg.text(middle, y, self.sizes.label_font, &command)
                 .centred()
                 .fill(ink);
         }
@@ -83,40 +121,47 @@ impl LogPainter<'_> {
             self.left_of(column) - 1,
             top - 1,
             self.cell_width + 2,
-            CELL_HEIGHT + 2,
+            self.sizes.height + 2,
         )
         .set("rx", 6)
         .fill("none")
         .stroke(&self.colours.danger, 3);
     }
+
+    /// Draws an empty square cell in the first column, for a legend.
+    pub(crate) fn swatch(&self, svg: &mut Svg, top: i32, style: CellStyle) {
+        self.cell(svg, self.left, top, self.cell_width, 1, style);
+    }
+
+    fn cell(&self, svg: &mut Svg, x: i32, y: i32, height: i32, term: u64, style: CellStyle) {
+        let width = self.cell_width;
+        if style == CellStyle::Snapshot {
+            svg.rect(x - 2, y, width + self.sizes.gap, height)
+                .fill(&self.colours.muted);
+            return;
+        }
+        let term = self.colours.term(term);
+        let is_dashed = style == CellStyle::Dashed;
+        svg.rect(x, y, width, height)
+            .set("rx", height / 6)
+            .fill(&term.fill)
+            .set_if(style != CellStyle::Solid, "fill-opacity", "0.16")
+            .set_if(is_dashed, "stroke", &term.edge)
+            .set_if(is_dashed, "stroke-dasharray", "4 2");
+        if style == CellStyle::StruckOut {
+            svg.line((x + 2, y + height - 2), (x + width - 2, y + 2))
+                .stroke(&self.colours.danger, "1.5");
+        }
+    }
 }
 
-/// Draws a small empty cell for a legend.
-pub(crate) fn swatch(svg: &mut Svg, colours: &Colours, x: i32, top: i32, style: CellStyle) {
-    cell(svg, colours, [x, top, SWATCH, SWATCH], 1, style);
-}
-
-fn cell(
-    svg: &mut Svg,
-    colours: &Colours,
-    [x, y, width, height]: [i32; 4],
-    term: u64,
-    style: CellStyle,
-) {
-    if style == CellStyle::Snapshot {
-        svg.rect(x - 2, y, width + CELL_GAP, height)
-            .fill(&colours.muted);
-        return;
-    }
-    let (term, is_dashed) = (colours.term(term), style == CellStyle::Dashed);
-    svg.rect(x, y, width, height)
-        .set("rx", height / 6)
-        .fill(&term.fill)
-        .set_if(style != CellStyle::Solid, "fill-opacity", "0.16")
-        .set_if(is_dashed, "stroke", &term.edge)
-        .set_if(is_dashed, "stroke-dasharray", "4 2");
-    if style == CellStyle::StruckOut {
-        svg.line((x + 2, y + height - 2), (x + width - 2, y + 2))
-            .stroke(&colours.danger, "1.5");
-    }
+/// Draws a small empty cell for a table's legend.
+pub(crate) fn swatch(svg: &mut Svg, colours: &Colours, left: i32, top: i32, style: CellStyle) {
+    let painter = LogPainter {
+        colours,
+        sizes: &CellSizes::READING,
+        left,
+        cell_width: SWATCH,
+    };
+    painter.swatch(svg, top, style);
 }

@@ -197,6 +197,11 @@ pub(crate) fn fitting(room: i32, length: i32) -> usize {
     usize::try_from(room / length).unwrap_or(0)
 }
 
+/// Returns the length of each of this many items that share the room. A count of 0 is treated as 1.
+pub(crate) fn share(room: i32, count: usize) -> i32 {
+    room / i32::try_from(count.max(1)).unwrap_or(i32::MAX)
+}
+
 /// Escapes a text for XML content or a double-quoted attribute.
 fn escaped(text: &str) -> String {
     let mut markup = String::with_capacity(text.len());

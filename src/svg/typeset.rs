@@ -55,6 +55,17 @@ impl Font {
         advances.fold(99, i32::saturating_add) / 100
     }
 
+    /// Returns the width of the widest text, or 0 if there is none.
+    pub(crate) fn widest(self, texts: &[String]) -> i32 {
+        texts.iter().map(|text| self.width(text)).max().unwrap_or(0)
+    }
+
+    /// Returns the baseline that centres a line on the height `middle`. Capitals are about 3/4 of the size high.
+    pub(crate) fn baseline(self, middle: i32) -> i32 {
+        let capital_height = self.size * 3 / 4;
+        middle + (capital_height + 1) / 2
+    }
+
     /// Shortens a text that is too wide. The middle goes, because names and commands often differ only at their ends.
     pub(crate) fn fit(self, text: &str, width: i32) -> String {
         if self.width(text) <= width {

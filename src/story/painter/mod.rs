@@ -1,87 +1,61 @@
 //! Draws a performance as SVG. Each replica is a lifeline that ends in its role, its log and its store.
 //!
-//! | module | job |
-//! |---|---|
-//! | `options` | the author's choices |
-//! | `columns` | groups the events into columns, and finds their labels |
-//! | `lifelines`, `links`, `marks` | measure and draw columns |
-//! | `rows` | follows the replicas through the steps, and chooses the indexes that a long log shows |
-//! | `state` | measures and draws roles, logs and stores |
-//! | `caption`, `legend` | the texts around a picture |
-//! | `unanswered` | hides the answers to a step's questions |
-//! | `paper` | arranges these parts for files and print, where a long step wraps |
-//! | `screen` | arranges them for the page, where a long step scrolls and plays |
+//! The painter works in three steps, with plain data between them. Each step's `mod.rs` has a worked example.
 //!
-//! Each text has a place of its own, and a column is as wide as its texts need. So no texts overlap, and none shrinks.
+//! | step | decides | from | result |
+//! |---|---|---|---|
+//! | [`content`] | what is shown | the performance and the language | columns, rows, sentences and the legend's keys |
+//! | [`layout`] | where it goes | those, the width and the [`Sizes`] | a [`drawing`]: shapes with coordinates |
+//! | [`markup`] | how it looks | the drawing and the colours | SVG |
+//!
+//! Two modules run these steps: [`paper`] for files and print, and [`screen`] for a page. They tell the first step how
+//! much fits, such as the number of cells in a log, so that it need not describe all of a long story for each picture.
+//! [`unanswered`] hides the answers to a step's questions.
+//!
+//! # Adding a sign to the lifelines
+//!
+//! 1. In `content/signs.rs`, add a variant to `Sign`, and its condition to `on_lifeline`.
+//! 2. In `markup/signs.rs`, draw it. The layout already makes room for it.
+//! 3. In `content/legend.rs`, give it a key in `explain_signs`. The key's words go into `src/text/en/narration.json`.
+//! 4. Look at it with `cargo run -- story FILE --svg out.svg`, and test it in `tests/authoring/stories/picture.rs`.
+//!
+//! A sign on an entry needs a field in `ShownEntry` and a place in `layout/state.rs`, as `is_new` has.
 
-mod caption;
-mod columns;
-mod legend;
-mod lifelines;
-mod links;
-mod marks;
+mod content;
+mod drawing;
+mod layout;
+mod markup;
 mod options;
 mod paper;
-mod rows;
 mod screen;
-mod state;
+mod sizes;
 mod unanswered;
 
 use std::ops::Range;
 
-use raftarium_sentence::{Text, sentence};
+use raftarium_sentence::Text;
 
 pub use options::{PictureOptions, StoryView};
 pub use screen::{ScreenPictures, ScreenQuestion, ScreenStep, UnansweredStep};
 
 use super::StoryPerformance;
-use crate::svg::typeset::Font;
-use crate::svg::{Colours, Svg, Translate, times};
-use columns::Timeline;
-use lifelines::{LEAD, Lettering};
-use state::StateLayout;
+use crate::svg::Translate;
+use content::Source;
+use content::legend::{LegendKey, LegendScope};
+use content::outline::{FixedLabels, Outline};
+use layout::grid::Grid;
+use layout::strip::Strip;
+use markup::Theme;
+use sizes::Sizes;
 
-const MARGIN: i32 = 10;
-/// The distance between lifelines.
-const ROW: i32 = 44;
-/// The room for the two lines above a column.
-const HEADING: i32 = 32;
-const CLIENT_ROW: i32 = 28;
-/// The distance between lines of small text.
-const LINE: i32 = 14;
-const NAME: Font = Font::of(13).bold();
-/// If the logs leave the lifelines less room than this, they go below them.
-const LIFELINES_WIDTH_MIN: i32 = 280;
-const ELECTIONS_WIDTH_MIN: i32 = 200;
 /// The greatest product of columns and replicas in one picture. A larger picture shows only the logs.
 const CROSSINGS_MAX: usize = 10_000;
 
-/// The place of the roles, logs and stores.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Arrangement {
-    Beside,
-    Below,
-    /// There are no lifelines.
-    Alone,
-}
-
-/// A story with the measures that all its steps share, so that nothing moves from step to step.
+/// A story that is measured, and ready to be drawn.
 pub struct Painter<'a> {
-    story: &'a StoryPerformance,
+    source: Source<'a>,
     options: &'a PictureOptions,
-    colours: &'a Colours,
-    translate: Translate<'a>,
-    width: i32,
-    timeline: Timeline<'a>,
-    has_client: bool,
-    /// The width of the names, with the margin before them.
-    names_width: i32,
-    arrangement: Arrangement,
-    state: StateLayout,
-    /// True while a question keeps the commits secret.
-    hides_commits: bool,
-    /// The sentence about the lines of the last step whose results a question keeps secret.
-    pending: Option<&'a Text>,
+    grid: Grid,
 }
 
 impl<'a> Painter<'a> {
@@ -91,177 +65,107 @@ impl<'a> Painter<'a> {
         options: &'a PictureOptions,
         translate: Translate<'a>,
     ) -> Self {
+        let source = Source::new(story, translate);
         let width = options
             .width
             .clamp(PictureOptions::WIDTH_MIN, PictureOptions::WIDTH_MAX);
-        let timeline = Timeline::of(story);
-        let has_client = timeline
-            .columns
-            .iter()
-            .any(|column| column.client_message().is_some());
-        let client_width = if has_client {
-            Font::SMALL.width(&translate(&sentence!(label_client)))
-        } else {
-            0
-        };
-        let name_width = story
-            .names
-            .iter()
-            .map(|name| NAME.width(name))
-            .fold(client_width, i32::max);
-        let mut painter = Self {
-            story,
+        // A screen shows one step at a time. `paper` decides again, for all its steps together.
+        let longest_step = source.timeline.steps.iter().map(Range::len).max();
+        let has_lifelines = shows_lifelines(story, options, longest_step.unwrap_or(0));
+        let outline = Outline::of(&source);
+        let labels = FixedLabels::of(&source);
+        let grid = Grid::new(&Sizes::READING, width, &outline, labels, has_lifelines);
+        Self {
+            source,
             options,
-            colours: &options.colours,
-            translate,
-            width,
-            timeline,
-            has_client,
-            names_width: MARGIN + name_width.min(width / 5).min(130) + 6,
-            arrangement: Arrangement::Alone,
-            state: StateLayout::default(),
-            hides_commits: false,
-            pending: None,
-        };
-        let longest = painter
-            .timeline
-            .steps
-            .iter()
-            .map(ExactSizeIterator::len)
-            .max();
-        painter.arrange(longest.unwrap_or(0));
-        painter
-    }
-
-    /// Chooses the arrangement for pictures that have up to this many columns.
-    fn arrange(&mut self, columns: usize) {
-        let needed = StateLayout::needed(self);
-        let room = self.width - self.names_width;
-        // Roles alone are not worth a block of their own.
-        let least = if needed.cells == 0 {
-            ELECTIONS_WIDTH_MIN
-        } else {
-            LIFELINES_WIDTH_MIN
-        };
-        let beside = needed.within(room - least);
-        let is_too_large = columns * self.story.names.len() > CROSSINGS_MAX;
-        (self.arrangement, self.state) = if is_too_large || self.options.view == StoryView::Logs {
-            (Arrangement::Alone, needed.stacked().within(room))
-        } else if beside.shows_enough_of(&needed) && beside.width() <= room - least {
-            (Arrangement::Beside, beside)
-        } else {
-            (Arrangement::Below, needed.stacked().within(room))
-        };
-    }
-
-    fn has_questions(&self) -> bool {
-        self.story
-            .steps
-            .iter()
-            .any(|step| !step.questions.is_empty())
-    }
-
-    fn words(&self, text: &Text) -> String {
-        match text {
-            Text::Plain(text) => text.clone(),
-            _ => (self.translate)(text),
+            grid,
         }
     }
 
-    /// Returns the positions of the steps that the author has chosen.
+    /// Returns one SVG file with the chosen steps, the legend and any error.
+    ///
+    /// # Errors
+    /// Fails if the story has none of the chosen steps, or if the file would be too large.
+    pub fn file(self) -> Result<String, Text> {
+        paper::one_file(self)
+    }
+
+    /// Returns the panels of [`Self::file`] as pictures of their own, so that pages can break between them. There is one
+    /// for each chosen step. A last one has the legend and any error, unless there is neither.
+    ///
+    /// # Errors
+    /// Fails as [`Self::file`] does.
+    pub fn panels(self) -> Result<Vec<String>, Text> {
+        paper::file_per_panel(self)
+    }
+
+    /// Returns the markup for a page.
+    pub fn screen(&self) -> ScreenPictures {
+        screen::pictures(self)
+    }
+
+    /// Returns the words below each chosen step's panel, for readers who can't see it.
+    pub(crate) fn alternative_texts(&self) -> Vec<Text> {
+        content::descriptions::of_panels(&self.source, self.chosen_steps(), self.options.answers)
+    }
+
+    /// Returns the legend of this many steps from the first, as HTML.
+    pub(crate) fn inline_legend(&self, step_count: usize) -> String {
+        screen::legend(self, step_count)
+    }
+
+    /// Returns the steps that the author has chosen, counted from 0.
     fn chosen_steps(&self) -> Range<usize> {
-        let count = self.story.steps.len();
+        let count = self.source.story.steps.len();
         let (first, last) = self.options.range.unwrap_or((1, count));
-        let chosen = first.saturating_sub(1).min(last).min(count)..last.min(count);
-        // A later step would give the answer away.
-        let stops =
-            |&step: &usize| !self.options.answers && !self.story.steps[step].questions.is_empty();
-        chosen.start
-            ..chosen
-                .clone()
-                .find(stops)
-                .map_or(chosen.end, |step| step + 1)
-    }
-
-    /// Returns the room for lifelines that end at the margin.
-    fn full_room(&self) -> i32 {
-        self.width - self.names_width - MARGIN
-    }
-
-    /// Returns the room for the lifelines at the end of a step.
-    fn last_room(&self) -> i32 {
-        match self.arrangement {
-            Arrangement::Beside => self.width - self.names_width - self.state.width(),
-            Arrangement::Below | Arrangement::Alone => self.full_room(),
+        let end = last.min(count);
+        let start = first.saturating_sub(1).min(end);
+        // A step after an open question would give the answer away.
+        match (start..end).find(|&step| self.has_open_question(step)) {
+            Some(asking) => start..asking + 1,
+            None => start..end,
         }
     }
 
-    /// Returns the height of a lifeline. The client is 0.
-    fn y_of(&self, id: u16) -> i32 {
-        match id {
-            0 => HEADING + CLIENT_ROW / 2,
-            _ => self.rows_top() + i32::from(id) * ROW - ROW / 2,
+    /// True if a step has a question, and the author hides the answers.
+    fn has_open_question(&self, step: usize) -> bool {
+        !self.options.answers && !self.source.story.steps[step].questions.is_empty()
+    }
+
+    /// Measures the columns of a step, if the picture has lifelines.
+    fn strip(&self, step: usize) -> Option<Strip> {
+        if !self.grid.has_lifelines() {
+            return None;
         }
+        let columns = content::column::of_step(&self.source, step);
+        let past = content::column::before_step(&self.source, step);
+        Some(Strip::new(&self.grid, columns, past))
     }
 
-    fn rows_top(&self) -> i32 {
-        HEADING + if self.has_client { CLIENT_ROW } else { 0 }
-    }
-
-    fn lifelines_height(&self) -> i32 {
-        self.rows_top() + times(self.story.names.len(), ROW) + 8
-    }
-
-    /// Measures the columns of a step.
-    fn measured(&self, step: usize) -> Vec<Lettering> {
-        self.timeline.steps[step]
-            .clone()
-            .map(|column| self.lettering(column))
-            .collect()
-    }
-
-    /// Measures as many columns before a step as fit into the room beside its own.
-    fn earlier(&self, step: usize, own: &[Lettering]) -> Vec<Lettering> {
-        let mut room = self.last_room() - width_of(own);
-        let backwards = (0..self.timeline.steps[step].start)
-            .rev()
-            .map(|column| self.lettering(column));
-        let fits = |column: &Lettering| {
-            room -= column.width;
-            room >= 0
+    /// Returns the keys to the pictures of some steps, which either play or are at rest.
+    fn legend_keys(&self, steps: Range<usize>, plays: bool) -> Vec<LegendKey> {
+        if steps.is_empty() {
+            return Vec::new();
+        }
+        let first_strip = self.strip(steps.start);
+        let scope = LegendScope {
+            steps,
+            has_lifelines: self.grid.has_lifelines(),
+            earlier_columns: first_strip.map_or(0, |strip| strip.earlier_count()),
+            plays,
         };
-        let mut earlier: Vec<_> = backwards.take_while(fits).collect();
-        earlier.reverse();
-        earlier
+        content::legend::keys(&self.source, &scope)
     }
 
-    /// Draws the names at the start of the lifelines.
-    fn names(&self) -> Svg {
-        let mut svg = Svg::default();
-        if self.has_client {
-            let client = Font::SMALL.fit(
-                &self.words(&sentence!(label_client)),
-                self.names_width - MARGIN,
-            );
-            svg.text(MARGIN, self.y_of(0) + 4, Font::SMALL, &client)
-                .fill(&self.colours.muted);
-        }
-        for (id, name) in (1..).zip(&self.story.names) {
-            self.name(&mut svg, name, self.y_of(id));
-        }
-        svg
-    }
-
-    fn name(&self, svg: &mut Svg, name: &str, middle: i32) {
-        let lines = NAME.two_lines(name, self.names_width - MARGIN - 6);
-        let first = middle + 13 - times(lines.len(), 8);
-        for (line, y) in lines.iter().zip([first, first + 16]) {
-            svg.text(MARGIN, y, NAME, line).fill(&self.colours.ink);
+    fn theme(&self) -> Theme<'_> {
+        Theme {
+            colours: &self.options.colours,
+            cell: &self.grid.sizes.cell,
         }
     }
 }
 
-/// Returns the width of lifelines with these columns.
-fn width_of(columns: &[Lettering]) -> i32 {
-    LEAD + columns.iter().map(|column| column.width).sum::<i32>()
+/// True if the author wants lifelines, and a picture with this many columns is not too large for them.
+fn shows_lifelines(story: &StoryPerformance, options: &PictureOptions, columns: usize) -> bool {
+    options.view == StoryView::Lifelines && columns * story.names.len() <= CROSSINGS_MAX
 }

@@ -1,4 +1,4 @@
-//! Arranges a story for a page, where the stepper plays it.
+//! Runs the painter's three steps for a page, where the stepper plays the result.
 //!
 //! A step's picture is HTML: `div.picture` holds `svg.names`, `div.lifelines` with an `svg` that may scroll, and
 //! `svg.state`. The picture's second class is `beside`, `below` or `alone`, for the place of the state. Sizes are in
@@ -8,19 +8,11 @@
 //! `data-from <= n < data-until`, where a missing bound is open. Hidden groups have `display="none"`. Each column is a
 //! `g.exchange`. It begins with a `desc.sentence`, a `desc.fields` for each different message, and a `rect.area`.
 
-use raftarium_sentence::{Join, Text, sentence};
 use serde::Serialize;
 
-use super::lifelines::Lettering;
-use super::rows::{self, Row};
-use super::state::{role_label, store_lines};
-use super::{Arrangement, Painter};
-use crate::story::{StoryEntry, StoryMessage};
-use crate::svg::Svg;
-use crate::svg::typeset::Font;
-
-/// The number of a log's last entries that a screen reader hears.
-const SPOKEN_MAX: usize = 20;
+use super::content::logs::Logs;
+use super::markup::wrappers::ScreenLifelines;
+use super::{Painter, content, layout, markup};
 
 /// A story as markup for a page. The author's texts are escaped in all HTML.
 #[derive(Debug, Serialize)]
@@ -76,280 +68,90 @@ pub struct UnansweredStep {
     pub narration: Vec<String>,
 }
 
-impl Painter<'_> {
-    /// Returns the markup for a page.
-    pub fn screen(&self) -> ScreenPictures {
-        let mut steps: Vec<_> = (0..self.story.steps.len())
-            .map(|position| self.undrawn(position))
-            .collect();
-        self.each_step(&mut |position, rows| {
-            let step = &mut steps[position];
-            self.draw_step(step, position, rows);
-            if !step.questions.is_empty() {
-                step.unanswered = Some(self.unanswered(position..position + 1, |painter| {
-                    painter.unanswered_step(position)
-                }));
-            }
-        });
-        ScreenPictures {
-            steps,
-            legend: self.inline_legend(self.story.steps.len()),
-        }
-    }
-
-    fn undrawn(&self, position: usize) -> ScreenStep {
-        let step = &self.story.steps[position];
-        let warnings = step
-            .harm()
-            .map(|harm| harm.text.clone())
-            .into_iter()
-            .chain(self.scattered_sides(position))
-            .chain(self.pending.cloned());
-        let questions = step.questions.iter().map(|question| ScreenQuestion {
-            prompt: self.prompt(question).html(),
-            answer: question.answer,
-            explanation: self.words(&question.explanation()),
-        });
-        ScreenStep {
-            caption: self.caption(position, "").html(),
-            warning: self.words(&Text::list(Join::Sentences, warnings)),
-            picture: String::new(),
-            columns: self.playing_columns(position),
-            description: String::new(),
-            questions: questions.collect(),
-            unanswered: None,
-        }
-    }
-
-    fn draw_step(&self, step: &mut ScreenStep, position: usize, rows: &mut [Row]) {
-        step.picture = self.picture(position, rows).into_markup();
-        let described = rows.iter().map(|row| self.described(row));
-        step.description = self.words(&Text::list(Join::Sentences, described));
-    }
-
-    fn unanswered_step(&self, position: usize) -> UnansweredStep {
-        let mut step = ScreenStep {
-            questions: Vec::new(),
-            ..self.undrawn(position)
-        };
-        self.each_step(&mut |position, rows| self.draw_step(&mut step, position, rows));
-        let events = self.story.steps[position]
-            .events
-            .iter()
-            .filter(|event| !event.sentences.is_empty());
-        UnansweredStep {
-            step: Box::new(step),
-            legend: self.inline_legend(self.story.steps.len()),
-            narration: events
-                .map(|event| self.words(&Text::list(Join::Sentences, &event.sentences)))
-                .collect(),
-        }
-    }
-
-    /// Returns the legend of this many steps from the first.
-    pub(crate) fn inline_legend(&self, steps: usize) -> String {
-        let (legend, height) = self.legend(0..steps, false);
-        inline("legend", (self.width, height), legend).into_markup()
-    }
-
-    fn playing_columns(&self, position: usize) -> usize {
-        if self.arrangement == Arrangement::Alone {
-            0
-        } else {
-            self.timeline.steps[position].len()
-        }
-    }
-
-    fn picture(&self, position: usize, rows: &mut [Row]) -> Svg {
-        let (mut parts, height) = (Svg::default(), self.lifelines_height());
-        if self.arrangement != Arrangement::Alone {
-            let columns = self.measured(position);
-            let range = &self.timeline.steps[position];
-            let (mut svg, mut x) = self.history(range.start, &self.earlier(position, &columns));
-            for (played, column) in (1..).zip(&columns) {
-                let exchange = svg
-                    .group(self.details(column))
-                    .containing(self.column(column));
-                exchange
-                    .set("class", "exchange")
-                    .set("data-from", played)
-                    .at(x, 0);
-                x += column.width;
-            }
-            let width = x.max(self.last_room());
-            svg.group(self.stretch(range.end, [x, width]))
-                .set("data-from", columns.len());
-            parts.append(inline("names", (self.names_width, height), self.names()));
-            parts
-                .element("div")
-                .set("class", "lifelines")
-                .containing(inline("columns", (width, height), svg));
-        }
-        parts.append(inline(
-            "state",
-            self.state_size(),
-            self.changing_state(position, rows),
-        ));
-        let class = match self.arrangement {
-            Arrangement::Beside => "picture beside",
-            Arrangement::Below => "picture below",
-            Arrangement::Alone => "picture alone",
-        };
-        let mut picture = Svg::default();
-        picture.element("div").set("class", class).containing(parts);
-        picture
-    }
-
-    /// Draws each version that a row has during the step, and applies the step.
-    fn changing_state(&self, position: usize, rows: &mut [Row]) -> Svg {
-        let (step, range) = (&self.story.steps[position], &self.timeline.steps[position]);
-        let places = self.shown_places(step, rows);
-        let (mut svg, count) = (self.state_headings(&places), self.playing_columns(position));
-        let mut passing = |content, from: usize, until: usize| {
-            svg.group(content)
-                .set("data-from", from)
-                .set("data-until", until)
-                .set("display", "none");
-        };
-        let (mut since, mut harmed) = (vec![0; rows.len()], 0);
-        for (played, at) in (1..).zip(range.clone()) {
-            let events = self.timeline.columns[at].events;
-            if played <= count {
-                passing(
-                    self.state_surroundings(&self.timeline.moments[at]),
-                    played - 1,
-                    played,
-                );
-                for (row, since) in rows.iter().zip(&mut since) {
-                    if events
-                        .iter()
-                        .flat_map(|event| &event.changes)
-                        .any(|change| change.id == row.state.id)
-                    {
-                        passing(self.state_row(row, &places), *since, played);
-                        *since = played;
-                    }
-                }
-                if events.iter().any(|event| event.harm.is_some()) {
-                    harmed = played;
-                }
-            }
-            rows::apply(rows, events);
-        }
-        svg.group(self.state_surroundings(&self.timeline.moments[range.end]))
-            .set("data-from", count);
-        for (row, since) in rows.iter().zip(since) {
-            svg.group(self.state_row(row, &places))
-                .set("class", "replica")
-                .set("data-from", since);
-        }
-        if let Some(harm) = step.harm() {
-            svg.group(self.state_harm(harm, &places))
-                .set("data-from", harmed);
-        }
-        svg
-    }
-
-    /// Writes a column's sentences and the fields of its messages, and the area that shows them.
-    fn details(&self, lettering: &Lettering) -> Svg {
-        let (mut svg, column) = (Svg::default(), &self.timeline.columns[lettering.position]);
-        let mut describe = |class, words: &str| {
-            let mut content = Svg::default();
-            content.characters(words);
-            svg.element("desc").set("class", class).containing(content);
-        };
-        let sentences = column.events.iter().flat_map(|event| &event.sentences);
-        describe(
-            "sentence",
-            &self.words(&Text::list(Join::Sentences, sentences)),
-        );
-        for messages in [column.messages, column.replies] {
-            let alike = messages.chunk_by(|one, next| one.fields == next.fields);
-            for messages in alike.filter(|messages| !messages[0].fields.is_empty()) {
-                describe("fields", &self.fields(messages));
+pub(super) fn pictures(painter: &Painter) -> ScreenPictures {
+    let story = painter.source.story;
+    let chosen = painter.chosen_steps();
+    let mut logs = Logs::before(story, chosen.start);
+    let mut steps = Vec::new();
+    for step in 0..story.steps.len() {
+        let mut shown = without_picture(painter, step);
+        if chosen.contains(&step) {
+            add_picture(&mut shown, painter, step, &mut logs);
+            if !shown.questions.is_empty() {
+                let draw = |hiding: &Painter| unanswered_step(hiding, step);
+                shown.unanswered = Some(painter.unanswered(step..step + 1, draw));
             }
         }
-        svg.rect(0, 1, lettering.width, self.lifelines_height() - 2)
-            .set("class", "area")
-            .set("rx", 6)
-            .set("pointer-events", "all")
-            .fill("none");
-        svg
+        steps.push(shown);
     }
-
-    /// Writes messages with equal fields as one line, such as `B, C → A: reply(term=1, success=true)`.
-    fn fields(&self, messages: &[StoryMessage]) -> String {
-        let names = |end: fn(&StoryMessage) -> u16| {
-            let mut names: Vec<&str> = messages
-                .iter()
-                .map(|it| &*self.story.names[usize::from(end(it)) - 1])
-                .collect();
-            names.dedup();
-            names.join(", ")
-        };
-        let fields: Vec<_> = messages[0]
-            .fields
-            .iter()
-            .map(|(name, value)| format!("{name}={value}"))
-            .collect();
-        let (from, to, title) = (
-            names(|it| it.from),
-            names(|it| it.to),
-            self.words(&messages[0].title),
-        );
-        format!("{from} → {to}: {title}({})", fields.join(", "))
-    }
-
-    fn described(&self, Row { state, .. }: &Row) -> Text {
-        let (name, (role, _)) = (
-            &self.story.names[usize::from(state.id) - 1],
-            role_label(state),
-        );
-        let mut facts = vec![role, sentence!(label_term, term = state.term)];
-        facts.extend(self.voters(state));
-        facts.extend(state.votes.map(|count| sentence!(label_votes, count)));
-        facts.extend(
-            (state.snapshot > 0).then(|| sentence!(label_snapshot_through, index = state.snapshot)),
-        );
-        let skipped = (self.story.first_index - 1).max(state.length().saturating_sub(SPOKEN_MAX));
-        if state.length() > skipped {
-            let entry = |StoryEntry { term, command }: &StoryEntry| {
-                if command.is_empty() {
-                    sentence!(label_term, term)
-                } else {
-                    sentence!(spoken_entry, term, command)
-                }
-            };
-            let entries = Text::list(Join::Items, state.appended[skipped..].iter().map(entry));
-            facts.push(sentence!(spoken_log, first = skipped + 1, entries));
-            facts.extend(
-                (!self.hides_commits).then(|| sentence!(spoken_commit, index = state.commit)),
-            );
-        }
-        if state.keys > 0 {
-            facts.push(sentence!(
-                spoken_store,
-                values = store_lines(state, state.store.len()).join(", ")
-            ));
-        }
-        sentence!(
-            spoken_replica,
-            name,
-            facts = Text::list(Join::Clauses, facts)
-        )
+    ScreenPictures {
+        steps,
+        legend: legend(painter, story.steps.len()),
     }
 }
 
-/// Wraps a drawing in an `svg` element whose size follows the page's font.
-fn inline(class: &str, (width, height): (i32, i32), drawing: Svg) -> Svg {
-    let em = |pixels: i32| format!("{}.{:04}em", pixels / 16, pixels % 16 * 625);
-    let (mut svg, mut content) = (Svg::default(), Svg::default());
-    content.group(drawing).set("font-size", Font::SMALL.size);
-    svg.element("svg")
-        .set("class", class)
-        .set("viewBox", format_args!("0 0 {width} {height}"))
-        .set("width", em(width))
-        .set("height", em(height))
-        .containing(content);
-    svg
+/// Returns the legend of this many steps from the first, as HTML.
+pub(super) fn legend(painter: &Painter, step_count: usize) -> String {
+    let plays = true;
+    let keys = painter.legend_keys(0..step_count, plays);
+    let legend = layout::legend::place(&painter.grid, &keys);
+    markup::wrappers::inline("legend", &legend, painter.theme()).into_markup()
+}
+
+/// Returns the parts that a step has even outside the chosen range.
+fn without_picture(painter: &Painter, step: usize) -> ScreenStep {
+    let source = &painter.source;
+    let asked = &source.story.steps[step].questions;
+    let questions = asked.iter().map(|question| ScreenQuestion {
+        prompt: markup::text::html(&content::prose::prompt(source, question)),
+        answer: question.answer,
+        explanation: source.words(&question.explanation()),
+    });
+    let columns = if painter.grid.has_lifelines() {
+        source.timeline.steps[step].len()
+    } else {
+        0
+    };
+    ScreenStep {
+        caption: markup::text::html(&content::prose::caption(source, step, "")),
+        warning: content::prose::warning_paragraph(source, step),
+        picture: String::new(),
+        columns,
+        description: String::new(),
+        questions: questions.collect(),
+        unanswered: None,
+    }
+}
+
+/// Adds the picture and its description. It moves `logs` from the start of the step to its end.
+fn add_picture(shown: &mut ScreenStep, painter: &Painter, step: usize, logs: &mut Logs) {
+    let Painter { source, grid, .. } = painter;
+    // Without lifelines, there are no columns to play.
+    let block = if grid.has_lifelines() {
+        content::state::playing(source, step, logs, grid.slot_count())
+    } else {
+        content::state::at_rest(source, step, logs, grid.slot_count())
+    };
+    let state = layout::state::playing(grid, &block);
+    let lifelines = painter.strip(step).map(|strip| ScreenLifelines {
+        names: layout::names::place(grid),
+        columns: strip.playing(grid, content::descriptions::of_columns(source, step)),
+    });
+    let theme = painter.theme();
+    shown.picture = markup::wrappers::picture(grid.arrangement, lifelines.as_ref(), &state, theme);
+    shown.description = content::descriptions::of_state(source, logs);
+}
+
+/// Draws a step with a painter that hides its answers.
+fn unanswered_step(painter: &Painter, step: usize) -> UnansweredStep {
+    let mut shown = without_picture(painter, step);
+    // The questions hold their answers, so only the complete step has them.
+    shown.questions.clear();
+    let mut logs = Logs::before(painter.source.story, step);
+    add_picture(&mut shown, painter, step, &mut logs);
+    UnansweredStep {
+        step: Box::new(shown),
+        legend: legend(painter, step + 1),
+        narration: content::descriptions::of_events(&painter.source, step),
+    }
 }

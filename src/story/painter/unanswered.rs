@@ -6,7 +6,7 @@ use std::ops::Range;
 
 use raftarium_sentence::{Join, Text, ToText, sentence};
 
-use super::columns::Timeline;
+use super::content::Source;
 use super::{Painter, PictureOptions};
 use crate::sim::view::MessageKind;
 use crate::story::{MessageFate, PerformedEvent, QuestionSubject, ReplicaChange, StoryPerformance};
@@ -16,21 +16,22 @@ impl Painter<'_> {
     pub(super) fn unanswered<T>(&self, steps: Range<usize>, draw: impl FnOnce(&Painter) -> T) -> T {
         let position = steps.end - 1;
         let asks = |subject| {
-            self.story.steps[position]
+            self.source.story.steps[position]
                 .questions
                 .iter()
                 .any(|it| it.subject == subject)
         };
         let hides_commits = asks(QuestionSubject::Commit) || asks(QuestionSubject::Knowledge);
         let mut pending = None;
-        let mut story = self.story.clone();
+        let mut story = self.source.story.clone();
         story.steps.truncate(position + 1);
         story.error = None;
         if hides_commits {
             hide_commits(&mut story, asks(QuestionSubject::Knowledge));
         }
         if asks(QuestionSubject::State) {
-            let before = &self.timeline.moments[self.timeline.steps[position].start];
+            let timeline = &self.source.timeline;
+            let before = timeline.before(timeline.steps[position].start);
             let mut replicas: Vec<_> = before.replicas.iter().copied().cloned().collect();
             replicas
                 .iter_mut()
@@ -44,12 +45,13 @@ impl Painter<'_> {
             ..self.options.clone()
         };
         draw(&Painter {
-            story: &story,
+            source: Source {
+                hides_commits,
+                pending,
+                ..Source::new(&story, self.source.translate)
+            },
             options: &options,
-            timeline: Timeline::of(&story),
-            hides_commits,
-            pending: pending.as_ref(),
-            ..*self
+            grid: self.grid.clone(),
         })
     }
 }

@@ -1,0 +1,243 @@
+//! Turns an exchange into the contents of a column: a heading, arrows, and an annotation for each lifeline.
+
+use raftarium_sentence::{Text, sentence};
+
+use super::network::{self, CutLink};
+use super::notes::{self, Note};
+use super::signs::{self, Sign};
+use super::timeline::{CLIENT, ClusterState, Exchange, track_of};
+use super::{Source, row_of};
+use crate::sim::view::RoleKind;
+use crate::story::{MessageFate, Seat, StoryMessage};
+
+/// A column shows no more cut links than this. The text under the picture names all.
+const CUTS_MAX: usize = 12;
+
+/// The lifelines of one step.
+pub(crate) struct StepColumns {
+    pub columns: Vec<Column>,
+    /// The lines at the end of the step. A step without columns has them too.
+    pub end: CrossSection,
+}
+
+/// Everything that the picture shows of one exchange.
+pub(crate) struct Column {
+    /// The first line of the heading, such as `AppendEntries`. It may be empty.
+    pub title: String,
+    /// The second line, such as `entry 1`. It may be empty.
+    pub label: String,
+    pub before: CrossSection,
+    pub after: CrossSection,
+    /// True if a message begins to wait on a track.
+    pub begins_delay: bool,
+    /// The client's request, or the answer to it. A column that has one has no other arrows.
+    pub client_arrow: Option<ClientArrow>,
+    pub arrows: Vec<Arrow>,
+    /// The links that are cut in this column.
+    pub cuts: Vec<CutLink>,
+    /// The annotation of each row.
+    pub annotations: Vec<Annotation>,
+}
+
+/// The horizontal lines that cross the border between two columns.
+pub(crate) struct CrossSection {
+    pub client_waits: bool,
+    /// The lifeline of each row.
+    pub lifelines: Vec<Lifeline>,
+    /// The rows that have the wall of a split above them.
+    pub walls: Vec<usize>,
+    /// The rows that have the track of a delayed message above them.
+    pub tracks: Vec<usize>,
+}
+
+/// The facts that decide a lifeline's colour, width and dashes.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Lifeline {
+    /// The role, unless the replica has crashed.
+    pub role: Option<RoleKind>,
+    pub seat: Seat,
+    pub term: u64,
+}
+
+/// A message from one row to another.
+pub(crate) struct Arrow {
+    pub message_id: u64,
+    pub from: usize,
+    pub to: usize,
+    pub fate: MessageFate,
+    /// True if an earlier column has delayed the message.
+    pub is_late: bool,
+    /// The track on which the message waits, if it is delayed or late.
+    pub track: usize,
+    /// The receiver's tick or cross, if it replies.
+    pub verdict: Option<Sign>,
+    /// The reply for which the verdict stands. A lost or delayed reply has an arrow of its own instead.
+    pub reply_id: Option<u64>,
+}
+
+/// A message between the client and a row.
+pub(crate) struct ClientArrow {
+    pub message_id: u64,
+    pub row: usize,
+    /// True for a request, and false for an answer.
+    pub is_request: bool,
+    pub is_lost: bool,
+    /// The contents, such as `x=1` or `OK`.
+    pub label: String,
+}
+
+/// The signs and words that a column adds to one lifeline.
+pub(crate) struct Annotation {
+    /// The sign at the point where the lifeline stops or starts again.
+    pub crash_or_restart: Option<Sign>,
+    /// The term, if it is new or the replica has restarted.
+    pub term: Option<u64>,
+    pub signs: Vec<Sign>,
+    pub notes: Vec<Note>,
+}
+
+pub(crate) fn of_step(source: &Source, step: usize) -> StepColumns {
+    let columns = source.timeline.steps[step].clone();
+    StepColumns {
+        columns: columns.map(|column| describe(source, column)).collect(),
+        end: cross_section(source.timeline.after_step(step)),
+    }
+}
+
+/// Iterates backwards over the columns before a step. A story may have thousands, of which the layout takes a few.
+pub(crate) fn before_step(source: &Source, step: usize) -> impl Iterator<Item = Column> {
+    let earlier = 0..source.timeline.steps[step].start;
+    earlier.rev().map(|column| describe(source, column))
+}
+
+fn describe(source: &Source, column: usize) -> Column {
+    let exchange = &source.timeline.exchanges[column];
+    let before = source.timeline.before(column);
+    let after = source.timeline.after(column);
+    let [title, label] = match exchange.messages.first() {
+        Some(first) => message_heading(exchange, first),
+        None => network_heading(before, after, &source.story.names),
+    };
+    let client_message = exchange.client_message();
+    let between_replicas = if client_message.is_some() {
+        &[]
+    } else {
+        exchange.messages
+    };
+    let mut cuts = network::cut_links(after, Some(before));
+    cuts.truncate(CUTS_MAX);
+    let ids = after.replicas.iter().map(|replica| replica.id);
+    Column {
+        title: source.words(&title),
+        label: source.words(&label),
+        before: cross_section(before),
+        after: cross_section(after),
+        begins_delay: before.delayed < after.delayed,
+        client_arrow: client_message.map(|message| client_arrow(source, message)),
+        arrows: between_replicas
+            .iter()
+            .map(|message| arrow(exchange, message))
+            .collect(),
+        cuts,
+        annotations: ids.map(|id| annotation(source, column, id)).collect(),
+    }
+}
+
+/// Returns the title and the label above messages. The client's labels, and labels that differ, go beside their arrows.
+fn message_heading(exchange: &Exchange, first: &StoryMessage) -> [Text; 2] {
+    if exchange.client_message().is_none() && exchange.has_one_label() {
+        [first.title.clone(), first.label.clone()]
+    } else {
+        [first.title.clone(), Text::default()]
+    }
+}
+
+/// Returns the title and the label above a change to the network. Both are empty if there is no change.
+fn network_heading(before: &ClusterState, after: &ClusterState, names: &[String]) -> [Text; 2] {
+    let sides = network::list_sides(after, names);
+    if sides != network::list_sides(before, names) {
+        return match sides {
+            Some(sides) if network::has_scattered_sides(after) => [sentence!(label_split), sides],
+            Some(_) => [sentence!(label_network), sentence!(label_splits)],
+            None => [sentence!(label_network), sentence!(label_heals)],
+        };
+    }
+    let cut = network::cut_links(after, Some(before));
+    let healed = network::cut_links(before, Some(after));
+    if let Some(links) = network::list_links(&cut, names) {
+        [sentence!(label_cut), links]
+    } else if let Some(links) = network::list_links(&healed, names) {
+        [sentence!(label_heals), links]
+    } else {
+        [Text::default(), Text::default()]
+    }
+}
+
+fn cross_section(state: &ClusterState) -> CrossSection {
+    let lifelines = state.replicas.iter().map(|replica| Lifeline {
+        role: replica.role,
+        seat: replica.seat(),
+        term: replica.term,
+    });
+    let all_tracks = 0..state.delayed.len();
+    CrossSection {
+        client_waits: state.waiting.is_some(),
+        lifelines: lifelines.collect(),
+        walls: network::walls(state),
+        tracks: all_tracks
+            .filter(|&track| state.delayed[track] > 0)
+            .collect(),
+    }
+}
+
+fn arrow(exchange: &Exchange, message: &StoryMessage) -> Arrow {
+    let verdict = match message.reply {
+        None => None,
+        Some(_) if message.refusal.is_some() => Some(Sign::Refusal),
+        Some(_) => Some(Sign::Acceptance),
+    };
+    let prompt_reply = exchange
+        .replies
+        .iter()
+        .find(|reply| message.reply == Some(reply.id));
+    Arrow {
+        message_id: message.id,
+        from: row_of(message.from),
+        to: row_of(message.to),
+        fate: message.fate,
+        is_late: message.is_late,
+        track: track_of(message),
+        verdict,
+        reply_id: prompt_reply.map(|reply| reply.id),
+    }
+}
+
+fn client_arrow(source: &Source, message: &StoryMessage) -> ClientArrow {
+    let is_request = message.from == CLIENT;
+    let replica = if is_request { message.to } else { message.from };
+    ClientArrow {
+        message_id: message.id,
+        row: row_of(replica),
+        is_request,
+        is_lost: message.fate == MessageFate::Lost,
+        label: source.words(&message.label),
+    }
+}
+
+fn annotation(source: &Source, column: usize, id: u16) -> Annotation {
+    let before = source.timeline.before(column).replica(id);
+    let after = source.timeline.after(column).replica(id);
+    let crash_or_restart = match (before.role, after.role) {
+        (Some(_), None) => Some(Sign::Crash),
+        (None, Some(_)) => Some(Sign::Restart),
+        _ => None,
+    };
+    let has_new_term = after.role.is_some() && after.term != before.term;
+    let recovers_term = crash_or_restart == Some(Sign::Restart) && after.term > 0;
+    Annotation {
+        crash_or_restart,
+        term: (has_new_term || recovers_term).then_some(after.term),
+        signs: signs::on_lifeline(&source.timeline, column, id),
+        notes: notes::on_lifeline(source, column, id),
+    }
+}

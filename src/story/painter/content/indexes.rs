@@ -1,0 +1,133 @@
+//! Chooses the indexes that a step shows, if the logs are too long for the picture.
+//!
+//! The important indexes come first, and their neighbours fill the remaining slots. With seven slots, 90 entries and
+//! a change at index 40, the logs show:
+//!
+//! ```text
+//! …  39  40  41  …  89  90
+//! ```
+
+use std::ops::Range;
+
+use super::logs::Logs;
+use super::{Source, row_of};
+use crate::sim::property::harm::HarmReport;
+
+/// The place of one cell in every log.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Slot {
+    Index(usize),
+    /// Two or more omitted indexes, from this one on.
+    Gap {
+        first: usize,
+    },
+}
+
+/// Fills at most `slot_count` slots for a step. `logs` are the logs before the step.
+pub(super) fn of_step(source: &Source, step: usize, logs: &Logs, slot_count: usize) -> Vec<Slot> {
+    let step = &source.story.steps[step];
+    let mut lengths: Vec<usize> = logs.rows.iter().map(|log| log.replica.length()).collect();
+    let mut longest = lengths.iter().copied().max().unwrap_or(0);
+    let mut first_changes = vec![None; lengths.len()];
+    for change in step.events.iter().flat_map(|event| &event.changes) {
+        let row = row_of(change.id);
+        let changes_log = change.kept < lengths[row] || !change.appended.is_empty();
+        if changes_log && first_changes[row].is_none() {
+            first_changes[row] = Some(change.kept + 1);
+        }
+        lengths[row] = change.length();
+        longest = longest.max(change.length());
+    }
+    // While the logs are short, the empty slots have their indexes too.
+    let last = longest.max(source.hidden_entries() + slot_count);
+
+    // In order of importance: the harmed entry, the last index, each log's first change, and each log's end.
+    let mut important = Vec::new();
+    important.extend(step.harm().and_then(harmed_index));
+    important.push(last);
+    important.extend(first_changes.into_iter().flatten());
+    important.extend(lengths);
+    choose(source.story.first_index..last + 1, &important, slot_count)
+}
+
+/// Takes the important indexes, then those at a distance of 1 from them, and so on, until the slots are full.
+fn choose(all: Range<usize>, important: &[usize], slot_count: usize) -> Vec<Slot> {
+    if all.len() <= slot_count {
+        return all.map(Slot::Index).collect();
+    }
+    let mut chosen = Vec::new();
+    for index in by_distance(important, slot_count) {
+        if !all.contains(&index) || chosen.contains(&index) {
+            continue;
+        }
+        let place = chosen.partition_point(|&other| other < index);
+        chosen.insert(place, index);
+        let needed = with_gaps(&all, &chosen).len();
+        if needed == slot_count {
+            break;
+        }
+        // An index that divides a gap costs two slots. A later one may cost only one, and still fit.
+        if needed > slot_count {
+            chosen.remove(place);
+        }
+    }
+    with_gaps(&all, &chosen)
+}
+
+/// Lists the indexes that are nearer than `reach` to an important one, the nearest first.
+fn by_distance(important: &[usize], reach: usize) -> Vec<usize> {
+    let mut indexes = Vec::new();
+    for distance in 0..reach {
+        for &index in important {
+            // An empty log ends at index 0, and is best seen at index 1.
+            let centre = index.max(1);
+            indexes.push(centre.saturating_sub(distance));
+            indexes.push(centre + distance);
+        }
+    }
+    indexes
+}
+
+/// Returns the slots for some sorted indexes, and for the gaps around them.
+fn with_gaps(all: &Range<usize>, chosen: &[usize]) -> Vec<Slot> {
+    let mut slots = Vec::new();
+    let mut next = all.start;
+    for &index in chosen {
+        slots.extend(slot_for_omitted(next..index));
+        slots.push(Slot::Index(index));
+        next = index + 1;
+    }
+    slots.extend(slot_for_omitted(next..all.end));
+    slots
+}
+
+fn slot_for_omitted(omitted: Range<usize>) -> Option<Slot> {
+    match omitted.len() {
+        0 => None,
+        // A gap would take as much room as the index itself.
+        1 => Some(Slot::Index(omitted.start)),
+        _ => Some(Slot::Gap {
+            first: omitted.start,
+        }),
+    }
+}
+
+/// Returns the index of the entry that a harm concerns.
+pub(super) fn harmed_index(harm: &HarmReport) -> Option<usize> {
+    usize::try_from(harm.index?).ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::Slot::{Gap, Index};
+
+    #[test]
+    fn neighbours_fill_the_slots_around_the_important_indexes() {
+        let slots = super::choose(1..91, &[90, 40], 7);
+        assert_eq!(
+            slots[..4],
+            [Gap { first: 1 }, Index(39), Index(40), Index(41)]
+        );
+        assert_eq!(slots[4..], [Gap { first: 42 }, Index(89), Index(90)]);
+    }
+}

@@ -1,0 +1,255 @@
+//! Chooses the keys of the legend. It explains only what the pictures show, so an election has no key for entries.
+
+use std::ops::Range;
+
+use raftarium_sentence::{Text, sentence};
+
+use super::column::Lifeline;
+use super::signs::{self, Sign};
+use super::timeline::{ClusterState, StoryTimeline};
+use super::{Source, network, replica};
+use crate::raft::Membership;
+use crate::sim::view::RoleKind::{self, Candidate, Follower, Leader, PreCandidate};
+use crate::story::{MessageFate, ReplicaChange, Seat};
+use crate::svg::log::CellStyle;
+
+/// The pictures that a legend explains.
+pub(crate) struct LegendScope {
+    /// The steps. There is at least one.
+    pub steps: Range<usize>,
+    pub has_lifelines: bool,
+    /// The number of faded columns before the first step.
+    pub earlier_columns: usize,
+    /// True if the steps play, so that the reader also sees the logs in the middle of a step.
+    pub plays: bool,
+}
+
+/// A sample with its meaning.
+pub(crate) struct LegendKey {
+    pub sample: Sample,
+    pub words: String,
+}
+
+/// A piece of a picture that the legend explains.
+#[derive(Clone, Copy)]
+pub(crate) enum Sample {
+    Sign(Sign),
+    Lifeline(Lifeline),
+    Term,
+    Delay,
+    Wall,
+    Cell(CellStyle),
+    NewEntry,
+    /// Characters in the text of a configuration.
+    Notation(&'static str),
+}
+
+/// Collects the keys, and translates them.
+struct KeyList<'a> {
+    source: &'a Source<'a>,
+    keys: Vec<LegendKey>,
+}
+
+impl KeyList<'_> {
+    fn add(&mut self, sample: Sample, meaning: &Text) {
+        let words = self.source.words(meaning);
+        self.keys.push(LegendKey { sample, words });
+    }
+
+    fn add_lifeline(&mut self, role: Option<RoleKind>, seat: Seat) {
+        let lifeline = Lifeline {
+            role,
+            seat,
+            term: 1,
+        };
+        self.add(Sample::Lifeline(lifeline), &replica::role_name(role, seat));
+    }
+}
+
+/// Returns the keys in the order in which they are shown.
+pub(crate) fn keys(source: &Source, scope: &LegendScope) -> Vec<LegendKey> {
+    let timeline = &source.timeline;
+    let start = timeline.steps[scope.steps.start].start;
+    let end = timeline.steps[scope.steps.end - 1].end;
+    let mut list = KeyList {
+        source,
+        keys: Vec::new(),
+    };
+
+    if scope.has_lifelines {
+        let first = start - scope.earlier_columns;
+        explain_lifelines(&mut list, &replicas_in(&timeline.states[first..=end]));
+        explain_messages(&mut list, timeline, first..end);
+        explain_signs(&mut list, timeline, first..end);
+    }
+
+    // Logs at rest show only the end of each step. Lifelines show every wall, even at rest.
+    let all_states: Vec<&ClusterState> = timeline.states[start..=end].iter().collect();
+    let end_states: Vec<&ClusterState> = scope
+        .steps
+        .clone()
+        .map(|step| timeline.after_step(step))
+        .collect();
+    let log_states = if scope.plays {
+        &all_states
+    } else {
+        &end_states
+    };
+    let wall_states = if scope.has_lifelines {
+        &all_states
+    } else {
+        log_states
+    };
+    if wall_states.iter().copied().any(network::is_split) {
+        list.add(Sample::Wall, &sentence!(label_split));
+    }
+    explain_cells(&mut list, &replicas_in(log_states.iter().copied()));
+    // The configurations of earlier steps are still in the logs.
+    explain_configurations(&mut list, &replicas_in(&timeline.states[..=end]));
+    explain_log_changes(&mut list, timeline, start..end);
+    list.keys
+}
+
+/// Returns every version of every replica in these states.
+fn replicas_in<'a>(
+    states: impl IntoIterator<Item = &'a ClusterState<'a>>,
+) -> Vec<&'a ReplicaChange> {
+    let mut replicas = Vec::new();
+    for state in states {
+        replicas.extend_from_slice(&state.replicas);
+    }
+    replicas
+}
+
+fn explain_lifelines(list: &mut KeyList, replicas: &[&ReplicaChange]) {
+    for role in [Leader, Candidate, PreCandidate] {
+        if replicas.iter().any(|replica| replica.role == Some(role)) {
+            list.add_lifeline(Some(role), Seat::Voter);
+        }
+    }
+    for seat in [Seat::Learner, Seat::Outside] {
+        if replicas.iter().any(|replica| replica.seat() == seat) {
+            list.add_lifeline(Some(Follower), seat);
+        }
+    }
+    if replicas.iter().any(|replica| replica.role.is_none()) {
+        list.add_lifeline(None, Seat::Voter);
+    }
+    if replicas.iter().any(|replica| !replica.cut_to.is_empty()) {
+        list.add(Sample::Sign(Sign::Cut), &sentence!(label_cut));
+    }
+    if replicas.iter().any(|replica| replica.term > 0) {
+        list.add(Sample::Term, &sentence!(legend_term));
+    }
+}
+
+fn explain_messages(list: &mut KeyList, timeline: &StoryTimeline, columns: Range<usize>) {
+    let exchanges = &timeline.exchanges[columns.clone()];
+    let messages = || exchanges.iter().flat_map(|exchange| exchange.messages);
+    if messages().any(|message| message.reply.is_some() && message.refusal.is_none()) {
+        list.add(Sample::Sign(Sign::Acceptance), &sentence!(legend_yes));
+    }
+    if messages().any(|message| message.refusal.is_some()) {
+        list.add(Sample::Sign(Sign::Refusal), &sentence!(legend_no));
+    }
+    if messages().any(|message| message.fate == MessageFate::Lost) {
+        list.add(Sample::Sign(Sign::Loss), &sentence!(label_lost));
+    }
+    // A message that was delayed before these columns still has its track in them.
+    let states = &timeline.states[columns.start..=columns.end];
+    if states
+        .iter()
+        .flat_map(|state| &state.delayed)
+        .any(|&count| count > 0)
+    {
+        list.add(Sample::Delay, &sentence!(legend_delayed));
+    }
+}
+
+/// Explains the signs that [`signs::on_lifeline`] puts into these columns.
+fn explain_signs(list: &mut KeyList, timeline: &StoryTimeline, columns: Range<usize>) {
+    let mut shown = Vec::new();
+    for column in columns {
+        for replica in &timeline.after(column).replicas {
+            shown.extend(signs::on_lifeline(timeline, column, replica.id));
+        }
+        // A harm that names no replica has its key too.
+        if timeline.exchanges[column].has_harm() {
+            shown.push(Sign::Harm);
+        }
+    }
+    if shown.contains(&Sign::Harm) {
+        list.add(Sample::Sign(Sign::Harm), &sentence!(legend_harm));
+    }
+}
+
+fn explain_cells(list: &mut KeyList, replicas: &[&ReplicaChange]) {
+    let hides_commits = list.source.hides_commits;
+    let hidden = list.source.hidden_entries() as u64;
+    let mut has_committed = false;
+    let mut has_uncommitted = false;
+    let mut has_snapshot = false;
+    for replica in replicas {
+        has_committed |= replica.commit > replica.snapshot.max(hidden);
+        has_uncommitted |= replica.length() as u64 > replica.commit.max(hidden);
+        has_snapshot |= replica.snapshot > hidden;
+    }
+    if has_committed {
+        list.add(Sample::Cell(CellStyle::Solid), &sentence!(legend_committed));
+    }
+    if has_uncommitted && !hides_commits {
+        list.add(
+            Sample::Cell(CellStyle::Dashed),
+            &sentence!(legend_uncommitted),
+        );
+    }
+    if has_snapshot {
+        list.add(
+            Sample::Cell(CellStyle::Snapshot),
+            &sentence!(legend_snapshot),
+        );
+    }
+    if hides_commits {
+        list.add(Sample::Cell(CellStyle::Pale), &sentence!(legend_hidden));
+    }
+}
+
+fn explain_configurations(list: &mut KeyList, replicas: &[&ReplicaChange]) {
+    let configurations = || {
+        replicas
+            .iter()
+            .filter_map(|replica| replica.configuration.as_deref())
+    };
+    let Some(first) = configurations().next() else {
+        return;
+    };
+    if configurations().any(|other| other != first) {
+        list.add(Sample::Notation("+−"), &sentence!(legend_change));
+    }
+    if configurations().any(|configuration| !configuration.learners.is_empty()) {
+        list.add(Sample::Notation("( )"), &sentence!(label_learner));
+    }
+    if configurations().any(Membership::is_joint) {
+        list.add(Sample::Notation("&"), &sentence!(legend_joint));
+    }
+}
+
+fn explain_log_changes(list: &mut KeyList, timeline: &StoryTimeline, columns: Range<usize>) {
+    let mut adds = false;
+    let mut deletes = false;
+    for column in columns {
+        for change in timeline.exchanges[column].changes() {
+            adds |= !change.appended.is_empty();
+            deletes |= change.kept < timeline.before(column).replica(change.id).length();
+        }
+    }
+    if adds {
+        list.add(Sample::NewEntry, &sentence!(legend_new));
+    }
+    if deletes {
+        list.add(
+            Sample::Cell(CellStyle::StruckOut),
+            &sentence!(legend_deleted),
+        );
+    }
+}

@@ -1,0 +1,85 @@
+//! Rebuilds the complete logs from the events, which hold only differences.
+//!
+//! A picture also shows what its step has done to a log. If the step turns the terms `1 2 2` into `1 3`, then entry 2
+//! is new, and the old entries 2 and 3 are deleted. The next step forgets both facts.
+
+use super::row_of;
+use crate::story::{PerformedEvent, ReplicaChange, StoryEntry, StoryPerformance};
+
+/// All replicas with their complete logs. One value moves forward through the steps, so a long story takes linear time.
+pub(crate) struct Logs {
+    pub(super) rows: Vec<TrackedLog>,
+}
+
+/// A replica, with what the present step has done to its log.
+pub(super) struct TrackedLog {
+    /// The replica's state, in which `appended` is the whole log.
+    pub replica: ReplicaChange,
+    /// The number of entries at the start of the log that the step has not touched.
+    untouched: usize,
+    deleted: Vec<DeletedEntry>,
+}
+
+struct DeletedEntry {
+    index: usize,
+    entry: StoryEntry,
+}
+
+impl Logs {
+    /// Returns the logs at the start of a step.
+    pub(crate) fn before(story: &StoryPerformance, step: usize) -> Self {
+        let mut replicas = story.opening.clone();
+        for earlier in &story.steps[..step] {
+            earlier.apply_to(&mut replicas);
+        }
+        let rows = replicas.into_iter().map(|replica| TrackedLog {
+            untouched: replica.length(),
+            replica,
+            deleted: Vec::new(),
+        });
+        Self {
+            rows: rows.collect(),
+        }
+    }
+
+    /// Forgets which entries the previous step has added and deleted.
+    pub(super) fn begin_step(&mut self) {
+        for log in &mut self.rows {
+            log.untouched = log.replica.length();
+            log.deleted.clear();
+        }
+    }
+
+    pub(super) fn apply(&mut self, events: &[PerformedEvent]) {
+        for change in events.iter().flat_map(|event| &event.changes) {
+            self.rows[row_of(change.id)].apply(change);
+        }
+    }
+}
+
+impl TrackedLog {
+    pub(super) fn entry(&self, index: usize) -> Option<&StoryEntry> {
+        self.replica.appended.get(index - 1)
+    }
+
+    /// True if the step has added the entry at this index.
+    pub(super) fn is_new(&self, index: usize) -> bool {
+        self.untouched < index && index <= self.replica.length()
+    }
+
+    /// Returns the first entry that the step has deleted at an index, unless that entry is back.
+    pub(super) fn deleted_entry(&self, index: usize) -> Option<&StoryEntry> {
+        let deleted = self.deleted.iter().find(|deleted| deleted.index == index)?;
+        let is_back = self.entry(index) == Some(&deleted.entry);
+        if is_back { None } else { Some(&deleted.entry) }
+    }
+
+    fn apply(&mut self, change: &ReplicaChange) {
+        let removed = self.replica.appended.drain(change.kept..);
+        for (index, entry) in (change.kept + 1..).zip(removed) {
+            self.deleted.push(DeletedEntry { index, entry });
+        }
+        self.untouched = self.untouched.min(change.kept);
+        change.apply_to(&mut self.replica);
+    }
+}

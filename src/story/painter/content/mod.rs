@@ -1,0 +1,103 @@
+//! The painter's first step decides what is shown. Its results are plain data in the reader's language, without pixels
+//! or colours.
+//!
+//! Suppose that the leader A has one new entry, and the story goes on with `A sends to B, once`. The director reports
+//! two events: the request arrives, and the reply arrives. A reader sees them as one exchange, so they become one
+//! [`Column`]:
+//!
+//! ```text
+//! title:        "AppendEntries"
+//! label:        "entry 1"
+//! arrows:       one from row 0 to row 1, which arrives and is accepted
+//! annotations:  the note "commit 1" in row 0, and nothing in row 1
+//! ```
+//!
+//! The step ends with a [`StateBlock`]. Only A knows of the commit yet, so the two cells differ:
+//!
+//! ```text
+//! row 0:  "leader",   "term 1", a solid cell
+//! row 1:  "follower", "term 1", a dashed cell, which is new
+//! ```
+//!
+//! A *row* is a replica's position in the picture, from 0. Steps and columns count from 0 too.
+//!
+//! | module | result |
+//! |---|---|
+//! | `timeline` | the events in exchanges, and the cluster between them. The other modules read this |
+//! | `outline` | the texts of all steps, for which the layout reserves room |
+//! | `column`, with `notes`, `signs` and `network` | the contents of one column |
+//! | `state`, with `logs`, `indexes` and `replica` | the roles, logs and stores |
+//! | `prose`, with `styled` | captions, warnings and questions |
+//! | `descriptions` | the texts for tooltips and screen readers |
+//! | `legend` | the keys to the signs that occur |
+//!
+//! [`Column`]: column::Column
+//! [`StateBlock`]: state::StateBlock
+
+pub(super) mod column;
+pub(super) mod descriptions;
+mod indexes;
+pub(super) mod legend;
+pub(super) mod logs;
+pub(super) mod network;
+pub(super) mod notes;
+pub(super) mod outline;
+pub(super) mod prose;
+pub(super) mod replica;
+pub(super) mod signs;
+pub(super) mod state;
+pub(super) mod styled;
+mod timeline;
+
+use raftarium_sentence::Text;
+
+use crate::story::StoryPerformance;
+use crate::svg::Translate;
+use timeline::StoryTimeline;
+
+/// The input of the first step: a performance, and the reader's language.
+pub(crate) struct Source<'a> {
+    pub story: &'a StoryPerformance,
+    pub timeline: StoryTimeline<'a>,
+    pub translate: Translate<'a>,
+    /// True while a question keeps the commits secret.
+    pub hides_commits: bool,
+    /// The sentence about the lines of the last step whose results a question keeps secret.
+    pub pending: Option<Text>,
+}
+
+impl<'a> Source<'a> {
+    /// Returns a source that keeps nothing secret.
+    pub(crate) fn new(story: &'a StoryPerformance, translate: Translate<'a>) -> Self {
+        Self {
+            story,
+            timeline: StoryTimeline::of(story),
+            translate,
+            hides_commits: false,
+            pending: None,
+        }
+    }
+
+    /// Returns a text in the reader's language. The author's own words stay unchanged.
+    pub(crate) fn words(&self, text: &Text) -> String {
+        match text {
+            Text::Plain(words) => words.clone(),
+            _ => (self.translate)(text),
+        }
+    }
+
+    /// Returns the number of entries before the first index that the author shows.
+    fn hidden_entries(&self) -> usize {
+        self.story.first_index.saturating_sub(1)
+    }
+
+    /// Returns the author's name for a replica.
+    fn name(&self, id: u16) -> &'a str {
+        &self.story.names[row_of(id)]
+    }
+}
+
+/// Returns the row of the replica with this ID. IDs count from 1.
+fn row_of(id: u16) -> usize {
+    usize::from(id) - 1
+}

@@ -1,0 +1,201 @@
+//! Chooses the few words beside a lifeline, such as `timeout`, `lost` or `commit 2`.
+
+use raftarium_sentence::{Text, sentence};
+
+use super::Source;
+use super::timeline::{CLIENT, Exchange};
+use crate::sim::view::RoleKind::{Candidate, Follower, Leader, PreCandidate};
+use crate::story::{MessageFate, PerformedEvent, ReplicaChange, StoryMessage};
+
+/// A few words beside a lifeline.
+#[derive(Clone)]
+pub(crate) struct Note {
+    pub words: String,
+    pub tone: Tone,
+}
+
+/// The kind of news in a note, which decides its colour and its weight.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Tone {
+    Plain,
+    Success,
+    Fault,
+}
+
+/// Collects the notes of one lifeline, and translates them.
+struct NoteList<'a> {
+    source: &'a Source<'a>,
+    notes: Vec<Note>,
+    latest: Option<Text>,
+}
+
+impl NoteList<'_> {
+    /// Adds a note, unless it repeats the one before.
+    fn add(&mut self, tone: Tone, text: Text) {
+        if self.latest.as_ref() != Some(&text) {
+            let words = self.source.words(&text);
+            self.notes.push(Note { words, tone });
+            self.latest = Some(text);
+        }
+    }
+}
+
+/// Returns a replica's notes in a column: first those about its messages, then those about their effects.
+pub(super) fn on_lifeline(source: &Source, column: usize, id: u16) -> Vec<Note> {
+    let exchange = &source.timeline.exchanges[column];
+    let mut list = NoteList {
+        source,
+        notes: Vec::new(),
+        latest: None,
+    };
+    if !exchange.has_one_label() {
+        note_own_label(&mut list, exchange, id);
+    }
+    if let Some(message) = exchange
+        .messages
+        .iter()
+        .find(|message| noted_at(message) == id)
+    {
+        note_fate(&mut list, message);
+        note_refusal(&mut list, exchange, message);
+    }
+    let mut before = source.timeline.before(column).replica(id);
+    for event in exchange.events {
+        if let Some(after) = event.changes.iter().find(|change| change.id == id) {
+            note_commit(&mut list, before, after);
+            note_role(&mut list, before, after, event);
+            note_log(&mut list, before, after);
+            before = after;
+        }
+        for (replica, remark) in &event.remarks {
+            if *replica == id {
+                list.add(Tone::Plain, remark.clone());
+            }
+        }
+    }
+    list.notes
+}
+
+/// Returns the replica that gets the notes about a message. The client's line has no room for notes.
+fn noted_at(message: &StoryMessage) -> u16 {
+    if message.to == CLIENT {
+        message.from
+    } else {
+        message.to
+    }
+}
+
+/// Labels one of several different messages, at the end where their arrows are apart.
+fn note_own_label(list: &mut NoteList, exchange: &Exchange, id: u16) {
+    let messages = exchange.messages;
+    let first = &messages[0];
+    let has_one_sender = messages.iter().all(|message| message.from == first.from);
+    let own = if has_one_sender {
+        messages.iter().find(|message| message.to == id)
+    } else {
+        messages.iter().find(|message| message.from == id)
+    };
+    let Some(own) = own else { return };
+    // The heading has the first message's title, so a message of another kind must give its own.
+    let text = if own.title == first.title {
+        &own.label
+    } else {
+        &own.title
+    };
+    list.add(Tone::Plain, text.clone());
+}
+
+fn note_fate(list: &mut NoteList, message: &StoryMessage) {
+    match message.fate {
+        MessageFate::Lost => list.add(Tone::Fault, sentence!(label_lost)),
+        MessageFate::Delayed => list.add(Tone::Plain, sentence!(label_delayed)),
+        // The start of a late arrow may be far to the left, or in another step.
+        MessageFate::Arrives if message.is_late => {
+            let name = list.source.name(message.from);
+            list.add(
+                Tone::Plain,
+                sentence!(label_late, name, term = message.term),
+            );
+        }
+        MessageFate::Arrives => {}
+    }
+}
+
+/// Gives the reason for a refusal, unless the nearest refusal above has the same reason.
+fn note_refusal(list: &mut NoteList, exchange: &Exchange, message: &StoryMessage) {
+    let Some(reason) = &message.refusal else {
+        return;
+    };
+    let nearest_above = exchange
+        .messages
+        .iter()
+        .filter(|other| other.to < noted_at(message) && other.refusal.is_some())
+        .max_by_key(|other| other.to);
+    if nearest_above.is_none_or(|other| other.refusal != message.refusal) {
+        list.add(Tone::Plain, reason.clone());
+    }
+}
+
+/// Notes a leader's commit. A follower only learns of a commit, and its log shows that.
+fn note_commit(list: &mut NoteList, before: &ReplicaChange, after: &ReplicaChange) {
+    // The earlier role counts, because a removed leader commits and steps down in one event.
+    let acts_as_leader = before.role == Some(Leader) && after.term == before.term;
+    if acts_as_leader && after.commit > before.commit {
+        list.add(Tone::Success, sentence!(label_commit, index = after.commit));
+    }
+}
+
+/// Notes a new role, or else a candidate's new votes.
+fn note_role(
+    list: &mut NoteList,
+    before: &ReplicaChange,
+    after: &ReplicaChange,
+    event: &PerformedEvent,
+) {
+    match (before.role, after.role) {
+        (Some(_), None) => list.add(Tone::Fault, sentence!(label_crash)),
+        (None, Some(_)) => list.add(Tone::Plain, sentence!(label_restart)),
+        (Some(Leader), Some(Follower)) => list.add(Tone::Plain, sentence!(label_steps_down)),
+        (Some(Follower | PreCandidate | Candidate), Some(Leader)) => {
+            list.add(Tone::Success, sentence!(label_elected));
+        }
+        (_, Some(Candidate)) if after.term > before.term => {
+            // A message starts the election after a pre-vote or a hand-over. Otherwise each term took a timeout.
+            let count = after.term - before.term;
+            let text = if !event.messages.is_empty() {
+                sentence!(label_candidate)
+            } else if count == 1 {
+                sentence!(label_timeout)
+            } else {
+                sentence!(label_timeouts, count)
+            };
+            list.add(Tone::Plain, text);
+        }
+        (_, Some(PreCandidate)) => {}
+        _ => {
+            if let Some(count) = after.votes
+                && after.votes > before.votes
+            {
+                list.add(Tone::Plain, sentence!(label_votes, count));
+            }
+        }
+    }
+}
+
+/// Notes deleted entries and a new snapshot.
+fn note_log(list: &mut NoteList, before: &ReplicaChange, after: &ReplicaChange) {
+    if after.kept < before.length() {
+        let first = after.kept + 1;
+        let last = before.length();
+        let indexes = if first == last {
+            first.to_string()
+        } else {
+            format!("{first}–{last}")
+        };
+        list.add(Tone::Fault, sentence!(label_deletes, indexes));
+    }
+    if after.snapshot != before.snapshot && after.snapshot > 0 {
+        let index = after.snapshot;
+        list.add(Tone::Plain, sentence!(label_snapshot_through, index));
+    }
+}

@@ -1,0 +1,141 @@
+//! Chooses the sentences around a picture: the changed rules, the caption, the warnings and the questions.
+
+use raftarium_sentence::{Join, Text, sentence};
+
+use super::styled::{StyledText, TextStyle};
+use super::{Source, network};
+use crate::story::StoryQuestion;
+
+/// The number of sentences that stand in for a missing caption. The picture shows the rest.
+const CAPTION_SENTENCES_MAX: usize = 3;
+
+/// The sentences of a step's panel, from top to bottom. The picture follows the rules.
+pub(crate) struct PanelProse {
+    pub rules: Vec<RuleNote>,
+    pub caption: StyledText,
+    pub warnings: Vec<String>,
+    /// The sentence about the lines whose results a question keeps secret.
+    pub pending: Option<String>,
+    pub questions: Vec<PrintedQuestion>,
+}
+
+/// The sentence about a `bug:` or a `rule:`.
+pub(crate) struct RuleNote {
+    pub words: String,
+    pub is_active_bug: bool,
+}
+
+pub(crate) struct PrintedQuestion {
+    pub prompt: StyledText,
+    /// The answer with its reason, if answers are shown.
+    pub answer: Option<String>,
+}
+
+/// Returns the sentences of a step's panel. `prefix` begins the caption, and is a number such as `2. `, or empty.
+pub(crate) fn of_panel(
+    source: &Source,
+    step: usize,
+    prefix: &str,
+    shows_answers: bool,
+) -> PanelProse {
+    let questions = &source.story.steps[step].questions;
+    let rules = source.story.rules.iter().map(|rule| RuleNote {
+        words: source.words(&rule.note()),
+        is_active_bug: rule.is_bug && rule.applies,
+    });
+    let printed = questions.iter().map(|question| PrintedQuestion {
+        prompt: prompt(source, question),
+        answer: shows_answers.then(|| source.words(&question.explanation())),
+    });
+    let pending = match &source.pending {
+        Some(text) if !questions.is_empty() => Some(source.words(text)),
+        _ => None,
+    };
+    PanelProse {
+        rules: rules.collect(),
+        caption: caption(source, step, prefix),
+        warnings: warnings(source, step)
+            .iter()
+            .map(|text| source.words(text))
+            .collect(),
+        pending,
+        questions: printed.collect(),
+    }
+}
+
+/// Returns the author's caption after a prefix. Without one, the sentences about the step's last line serve, unless
+/// they might answer a question.
+pub(crate) fn caption(source: &Source, step: usize, prefix: &str) -> StyledText {
+    let step = &source.story.steps[step];
+    let mut caption = StyledText::default();
+    caption.push_literal(prefix, TextStyle::default());
+    if let Some(written) = &step.caption {
+        caption.push_markdown(written);
+    } else if step.questions.is_empty() {
+        let last_line = step.events.last().map(|event| event.line);
+        let events = step
+            .events
+            .iter()
+            .filter(|event| Some(event.line) == last_line);
+        let sentences = events.flat_map(|event| &event.sentences);
+        let text = Text::list(Join::Sentences, sentences.take(CAPTION_SENTENCES_MAX));
+        caption.push_literal(&source.words(&text), TextStyle::default());
+    }
+    caption
+}
+
+/// Returns the author's wording of a question, or else its claim.
+pub(crate) fn prompt(source: &Source, question: &StoryQuestion) -> StyledText {
+    let mut prompt = StyledText::default();
+    if let Some(wording) = &question.wording {
+        prompt.push_markdown(wording);
+    } else {
+        let plain = TextStyle::default();
+        let strong = TextStyle {
+            is_strong: true,
+            ..plain
+        };
+        prompt.push_literal(&source.words(&sentence!(question)), plain);
+        prompt.push_literal(" ", plain);
+        prompt.push_literal(&question.claim, strong);
+    }
+    prompt
+}
+
+/// Returns a step's warnings and the pending sentence as one paragraph, for a screen.
+pub(crate) fn warning_paragraph(source: &Source, step: usize) -> String {
+    let mut sentences = warnings(source, step);
+    sentences.extend(source.pending.clone());
+    source.words(&Text::list(Join::Sentences, sentences))
+}
+
+/// Returns the reason why the story stops early, if it does.
+pub(crate) fn error(source: &Source) -> Option<String> {
+    let error = source.story.error.as_ref()?;
+    Some(source.words(&sentence!(error, line = error.line, message = error.text)))
+}
+
+fn warnings(source: &Source, step: usize) -> Vec<Text> {
+    let mut warnings = Vec::new();
+    if let Some(harm) = source.story.steps[step].harm() {
+        warnings.push(harm.text.clone());
+    }
+    warnings.extend(network_warning(source, step));
+    warnings
+}
+
+/// Names the faults of the network at the end of a step that walls cannot show: scattered sides, and cut links.
+fn network_warning(source: &Source, step: usize) -> Option<Text> {
+    let state = source.timeline.after_step(step);
+    let names = &source.story.names;
+    let mut sentences = Vec::new();
+    if network::has_scattered_sides(state)
+        && let Some(sides) = network::list_sides(state, names)
+    {
+        sentences.push(sentence!(sides_now, sides));
+    }
+    if let Some(links) = network::list_links(&network::cut_links(state, None), names) {
+        sentences.push(sentence!(cuts_now, links));
+    }
+    sentences.into_iter().reduce(Text::then)
+}

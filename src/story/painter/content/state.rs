@@ -1,0 +1,248 @@
+//! Describes the block of roles, logs and stores in which the lifelines end.
+//!
+//! On a screen, the block changes while the step plays, so it holds each version of a row with its period. If the
+//! second of three columns changes B, then B's old row is visible from 0 until 2, and its new row from 2 on.
+
+use raftarium_sentence::sentence;
+
+use super::indexes::{self, Slot};
+use super::logs::{Logs, TrackedLog};
+use super::replica::{self, RoleLabel, StoreLabel, VotersLabel};
+use super::timeline::ClusterState;
+use super::{Source, network, row_of};
+use crate::sim::property::harm::HarmReport;
+use crate::story::StoryEntry;
+use crate::svg::log::CellStyle;
+
+/// The roles, logs and stores of one step.
+pub(crate) struct StateBlock {
+    /// The heading of each slot of the logs: an index, or `…`.
+    pub indexes: Vec<String>,
+    /// The parts, from back to front.
+    pub parts: Vec<TimedPart>,
+}
+
+pub(crate) struct TimedPart {
+    pub part: StatePart,
+    pub period: Period,
+}
+
+/// The time during which something is visible, counted in the columns of its step that have played.
+#[derive(Clone, Copy)]
+pub(crate) struct Period {
+    pub from: usize,
+    /// The end, or `None` for something that remains.
+    pub until: Option<usize>,
+}
+
+pub(crate) enum StatePart {
+    /// The words about waiting requests, and the rows that have the wall of a split above them.
+    Surroundings {
+        waiting: Option<String>,
+        walls: Vec<usize>,
+    },
+    Replica(StateRow),
+    /// A frame in each of these rows: around the harmed entry's slot, or else around the role.
+    Harm {
+        rows: Vec<usize>,
+        slot: Option<usize>,
+    },
+}
+
+/// One version of a replica.
+pub(crate) struct StateRow {
+    pub row: usize,
+    pub role: RoleLabel,
+    /// The label of the term, such as `term 2`.
+    pub term: String,
+    pub voters: Option<VotersLabel>,
+    /// The contents of each slot.
+    pub cells: Vec<LogCell>,
+    pub store: Option<StoreLabel>,
+}
+
+pub(crate) enum LogCell {
+    /// The log ends before this slot.
+    Empty,
+    /// The log has entries here, for which there is no room.
+    Omitted,
+    Entry(ShownEntry),
+}
+
+pub(crate) struct ShownEntry {
+    pub term: u64,
+    pub command: String,
+    pub style: CellStyle,
+    /// True if this step has added the entry.
+    pub is_new: bool,
+    /// The command, or else the term, of the entry that it has replaced in this step.
+    pub replaced: Option<String>,
+}
+
+/// Returns the block at the end of a step. It moves `logs` from the start of the step to its end.
+pub(crate) fn at_rest(
+    source: &Source,
+    step: usize,
+    logs: &mut Logs,
+    slot_count: usize,
+) -> StateBlock {
+    logs.begin_step();
+    let slots = indexes::of_step(source, step, logs, slot_count);
+    let mut block = StateBlock::with_headings(&slots);
+    logs.apply(&source.story.steps[step].events);
+    block.add(
+        surroundings(source, source.timeline.after_step(step)),
+        0,
+        None,
+    );
+    for log in &logs.rows {
+        block.add(replica_row(source, log, &slots), 0, None);
+    }
+    if let Some(harm) = source.story.steps[step].harm() {
+        block.add(harm_frames(harm, &slots), 0, None);
+    }
+    block
+}
+
+/// Returns the block with all its versions during a step. It moves `logs` from the start of the step to its end.
+pub(crate) fn playing(
+    source: &Source,
+    step: usize,
+    logs: &mut Logs,
+    slot_count: usize,
+) -> StateBlock {
+    logs.begin_step();
+    let timeline = &source.timeline;
+    let slots = indexes::of_step(source, step, logs, slot_count);
+    let mut block = StateBlock::with_headings(&slots);
+    let mut row_since = vec![0; logs.rows.len()];
+    let mut harm_since = 0;
+
+    // Each column ends the present version of the rows that it changes.
+    for (played, column) in (1..).zip(timeline.steps[step].clone()) {
+        let exchange = &timeline.exchanges[column];
+        block.add(
+            surroundings(source, timeline.before(column)),
+            played - 1,
+            Some(played),
+        );
+        for (row, log) in logs.rows.iter().enumerate() {
+            if exchange.changes().any(|change| change.id == log.replica.id) {
+                block.add(
+                    replica_row(source, log, &slots),
+                    row_since[row],
+                    Some(played),
+                );
+                row_since[row] = played;
+            }
+        }
+        if exchange.has_harm() {
+            harm_since = played;
+        }
+        logs.apply(exchange.events);
+    }
+
+    // The last versions remain.
+    let end = timeline.steps[step].len();
+    block.add(surroundings(source, timeline.after_step(step)), end, None);
+    for (log, since) in logs.rows.iter().zip(row_since) {
+        block.add(replica_row(source, log, &slots), since, None);
+    }
+    if let Some(harm) = source.story.steps[step].harm() {
+        block.add(harm_frames(harm, &slots), harm_since, None);
+    }
+    block
+}
+
+impl StateBlock {
+    fn with_headings(slots: &[Slot]) -> Self {
+        let indexes = slots.iter().map(|slot| match slot {
+            Slot::Index(index) => index.to_string(),
+            Slot::Gap { .. } => "…".into(),
+        });
+        Self {
+            indexes: indexes.collect(),
+            parts: Vec::new(),
+        }
+    }
+
+    fn add(&mut self, part: StatePart, from: usize, until: Option<usize>) {
+        let period = Period { from, until };
+        self.parts.push(TimedPart { part, period });
+    }
+}
+
+fn surroundings(source: &Source, state: &ClusterState) -> StatePart {
+    StatePart::Surroundings {
+        waiting: state.waiting.map(|text| source.words(text)),
+        walls: network::walls(state),
+    }
+}
+
+fn harm_frames(harm: &HarmReport, slots: &[Slot]) -> StatePart {
+    let harmed = indexes::harmed_index(harm).map(Slot::Index);
+    StatePart::Harm {
+        rows: harm.replicas.iter().copied().map(row_of).collect(),
+        slot: slots.iter().position(|&slot| Some(slot) == harmed),
+    }
+}
+
+fn replica_row(source: &Source, log: &TrackedLog, slots: &[Slot]) -> StatePart {
+    let replica = &log.replica;
+    let cells = slots.iter().map(|&slot| match slot {
+        Slot::Index(index) => cell(source, log, index),
+        Slot::Gap { first } if first <= replica.length() => LogCell::Omitted,
+        Slot::Gap { .. } => LogCell::Empty,
+    });
+    StatePart::Replica(StateRow {
+        row: row_of(replica.id),
+        role: RoleLabel::of(source, replica),
+        term: source.words(&sentence!(label_term, term = replica.term)),
+        voters: VotersLabel::of(source, replica),
+        cells: cells.collect(),
+        store: StoreLabel::of(replica),
+    })
+}
+
+fn cell(source: &Source, log: &TrackedLog, index: usize) -> LogCell {
+    match (log.entry(index), log.deleted_entry(index)) {
+        (Some(entry), deleted) => LogCell::Entry(ShownEntry {
+            term: entry.term,
+            command: replica::command(source, entry),
+            style: style(source, log, index as u64),
+            is_new: log.is_new(index),
+            replaced: deleted.map(|old| command_or_term(source, old)),
+        }),
+        // A deleted entry without a successor keeps its slot for this step.
+        (None, Some(deleted)) => LogCell::Entry(ShownEntry {
+            term: deleted.term,
+            command: replica::command(source, deleted),
+            style: CellStyle::StruckOut,
+            is_new: false,
+            replaced: None,
+        }),
+        (None, None) => LogCell::Empty,
+    }
+}
+
+fn style(source: &Source, log: &TrackedLog, index: u64) -> CellStyle {
+    if index <= log.replica.snapshot {
+        CellStyle::Snapshot
+    } else if source.hides_commits {
+        CellStyle::Pale
+    } else if index <= log.replica.commit {
+        CellStyle::Solid
+    } else {
+        CellStyle::Dashed
+    }
+}
+
+/// Names a replaced entry. It hangs under its successor, where only one line fits.
+fn command_or_term(source: &Source, entry: &StoryEntry) -> String {
+    let command = replica::command(source, entry);
+    if command.is_empty() {
+        entry.term.to_string()
+    } else {
+        command
+    }
+}

@@ -1,0 +1,155 @@
+//! Reads the code and the emphasis in a caption, which are written as in Markdown. All other markup stays text.
+//!
+//! In `**not** 2*f`, the two pairs of stars are *delimiters*, and make `not` strong. The last star follows a digit, so
+//! it opens nothing, and is shown.
+//!
+//! A Markdown library would be larger than the painter, and every reader would download it.
+
+use std::ops::Range;
+
+/// A text in which each character has a style.
+#[derive(Default)]
+pub(crate) struct StyledText {
+    pub characters: Vec<char>,
+    /// The style of each character.
+    pub styles: Vec<TextStyle>,
+}
+
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) struct TextStyle {
+    pub is_code: bool,
+    pub is_strong: bool,
+    pub is_emphasised: bool,
+}
+
+/// Neighbouring characters that have one style.
+pub(crate) struct StyledRun {
+    pub words: String,
+    pub style: TextStyle,
+}
+
+impl StyledText {
+    /// Returns the text without its styles.
+    pub(crate) fn plain(&self) -> String {
+        self.characters.iter().collect()
+    }
+
+    /// Divides a part of the text wherever its style changes.
+    pub(crate) fn runs(&self, part: Range<usize>) -> Vec<StyledRun> {
+        let mut runs: Vec<StyledRun> = Vec::new();
+        for at in part {
+            let character = self.characters[at];
+            let style = self.styles[at];
+            match runs.last_mut() {
+                Some(run) if run.style == style => run.words.push(character),
+                _ => runs.push(StyledRun {
+                    words: character.into(),
+                    style,
+                }),
+            }
+        }
+        runs
+    }
+
+    /// Appends words exactly as they are written.
+    pub(super) fn push_literal(&mut self, words: &str, style: TextStyle) {
+        let characters: Vec<char> = words.chars().collect();
+        self.push(&characters, style);
+    }
+
+    /// Appends the author's words, and turns their delimiters into styles.
+    pub(super) fn push_markdown(&mut self, words: &str) {
+        let characters: Vec<char> = words.chars().collect();
+        self.read(&characters, TextStyle::default());
+    }
+
+    fn push(&mut self, characters: &[char], style: TextStyle) {
+        self.characters.extend(characters);
+        self.styles.resize(self.characters.len(), style);
+    }
+
+    /// Reads a caption, or the inside of a span that has this style.
+    fn read(&mut self, text: &[char], style: TextStyle) {
+        // A delimiter that was not closed once is not searched for again, so the time stays linear.
+        let mut unclosed = Vec::new();
+        let mut at = 0;
+        while at < text.len() {
+            if let ['\\', escaped @ ('`' | '*' | '_'), ..] = text[at..] {
+                self.push(&[escaped], style);
+                at += 2;
+                continue;
+            }
+            let token = token_at(text, at);
+            let inner_style = style.inside(token);
+            let opens = inner_style != style && can_open(text, at) && !unclosed.contains(&token);
+            at += token.len();
+            if !opens {
+                self.push(token, style);
+            } else if let Some(end) = find_closing(text, token, at) {
+                // Delimiters mean nothing inside code.
+                if inner_style.is_code {
+                    self.push(&text[at..end], inner_style);
+                } else {
+                    self.read(&text[at..end], inner_style);
+                }
+                at = end + token.len();
+            } else {
+                unclosed.push(token);
+                self.push(token, style);
+            }
+        }
+    }
+}
+
+impl TextStyle {
+    /// Returns the style between two such tokens. It is unchanged if the token is no delimiter.
+    fn inside(mut self, token: &[char]) -> Self {
+        match (token[0], token.len()) {
+            ('`', 1..=3) => self.is_code = true,
+            ('*' | '_', 1) => self.is_emphasised = true,
+            ('*' | '_', 2) => self.is_strong = true,
+            ('*' | '_', 3) => {
+                self.is_emphasised = true;
+                self.is_strong = true;
+            }
+            _ => {}
+        }
+        self
+    }
+}
+
+/// Returns the character at a position with its repetitions, such as `**`.
+fn token_at(text: &[char], at: usize) -> &[char] {
+    text[at..].chunk_by(char::eq).next().unwrap_or_default()
+}
+
+/// True if the delimiter at this position can open a span.
+fn can_open(text: &[char], at: usize) -> bool {
+    let delimiter = token_at(text, at);
+    let outside = text[..at].last();
+    let inside = text.get(at + delimiter.len());
+    can_bound(delimiter, inside, outside)
+}
+
+/// Returns the position of the delimiter that closes a span, whose inside begins at `start`.
+fn find_closing(text: &[char], delimiter: &[char], start: usize) -> Option<usize> {
+    let mut at = start;
+    while at < text.len() {
+        let token = token_at(text, at);
+        let inside = text[..at].last();
+        let outside = text.get(at + token.len());
+        if token == delimiter && can_bound(delimiter, inside, outside) {
+            return Some(at);
+        }
+        at += token.len();
+    }
+    None
+}
+
+/// True if a delimiter with these neighbours can bound a span. Those in `a * b` and `next_index` cannot.
+fn can_bound(delimiter: &[char], inside: Option<&char>, outside: Option<&char>) -> bool {
+    let is_code = delimiter[0] == '`';
+    let touches_span = inside.is_some_and(|&next| !next.is_whitespace() && next != '\\');
+    let is_within_word = outside.is_some_and(char::is_ascii_alphanumeric);
+    is_code || (touches_span && !is_within_word)
+}

@@ -1,0 +1,77 @@
+//! Places the keys of the legend from left to right, in as many lines as they need.
+
+use super::grid::Grid;
+use super::lines;
+use crate::story::painter::content::legend::{LegendKey, Sample};
+use crate::story::painter::content::signs::Sign;
+use crate::story::painter::drawing::{
+    BoxKind, Drawing, Ink, LineKind, Pen, Point, Rect, Route, Shape, SizedDrawing, point,
+};
+use crate::story::painter::sizes::Sizes;
+use crate::svg::log::CellStyle;
+
+/// Returns the legend. Without keys, its height is 0.
+pub(crate) fn place(grid: &Grid, keys: &[LegendKey]) -> SizedDrawing {
+    let sizes = &grid.sizes;
+    let font = sizes.label.font;
+    let indent = sizes.sample_width + sizes.small_gap;
+    let mut drawing = Drawing::default();
+    let mut x = sizes.margin;
+    let mut height = if keys.is_empty() {
+        0
+    } else {
+        sizes.legend_line_height
+    };
+    for key in keys {
+        let words = font.fit(&key.words, grid.width - 2 * sizes.margin - indent);
+        let key_width = indent + font.width(&words);
+        if x + key_width > grid.width - sizes.margin {
+            x = sizes.margin;
+            height += sizes.legend_line_height;
+        }
+        let y = height - sizes.legend_line_height / 2;
+        add_sample(&mut drawing, sizes, key.sample, point(x, y));
+        let at = point(x + indent, font.baseline(y));
+        drawing.label(at, font, Ink::Muted, &words);
+        x += key_width + sizes.margin;
+    }
+    SizedDrawing {
+        drawing,
+        width: grid.width,
+        height,
+    }
+}
+
+/// Adds a sample. `start` is the middle of its left edge.
+fn add_sample(drawing: &mut Drawing, sizes: &Sizes, sample: Sample, start: Point) {
+    let length = sizes.sample_width;
+    let span = start.x..start.x + length;
+    let centre = point(start.x + length / 2, start.y);
+    let inset = sizes.tiny_gap;
+    let side = length - 2 * inset;
+    let square = Rect {
+        left: start.x + inset,
+        top: start.y - side / 2,
+        width: side,
+        height: side,
+    };
+    match sample {
+        Sample::Sign(sign) => drawing.sign(sign, centre),
+        Sample::Lifeline(lifeline) => {
+            drawing.horizontal(LineKind::Lifeline(lifeline), span, start.y)
+        }
+        Sample::Wall => drawing.horizontal(LineKind::Wall, span, start.y),
+        Sample::Delay => drawing.shaft(start, Route::Rightwards { length }, Pen::Delay),
+        Sample::Term => lines::add_term(drawing, sizes, point(square.left, start.y), 1),
+        Sample::Cell(style) => drawing.add(Shape::Box(BoxKind::Swatch(style), square)),
+        Sample::NewEntry => {
+            drawing.add(Shape::Box(BoxKind::Swatch(CellStyle::Dashed), square));
+            drawing.sign(Sign::Dot, point(square.right() - inset, square.top + inset));
+        }
+        Sample::Notation(characters) => {
+            let font = sizes.label.font;
+            let at = point(centre.x, font.baseline(centre.y));
+            drawing.centred_label(at, font, Ink::Normal, characters);
+        }
+    }
+}

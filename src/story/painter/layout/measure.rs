@@ -1,0 +1,181 @@
+//! Fits a column's texts into their room, and finds the column's width. The column's left edge is at 0.
+//!
+//! ```text
+//!            steps down        the notes: one line above the lifeline, and one below
+//! ━━━━━━━▸✓──[3]──⚠──────      the verdict at `turn_x`, then the term, then the signs
+//!            deletes 2
+//! ```
+
+use super::grid::Grid;
+use super::lines::term_width;
+use crate::story::painter::content::column::{Annotation, Column};
+use crate::story::painter::content::notes::{Note, Tone};
+use crate::story::painter::drawing::{DASH_PERIOD, DISC_RADIUS};
+use crate::story::painter::sizes::Sizes;
+use crate::svg::times;
+use crate::svg::typeset::Font;
+
+/// A column whose texts fit. Each of its annotations has at most two notes, one for each line.
+pub(super) struct MeasuredColumn {
+    pub content: Column,
+    pub width: i32,
+    /// The place where the events take effect, and the lifelines change their look.
+    pub turn_x: i32,
+}
+
+impl MeasuredColumn {
+    pub(super) fn new(grid: &Grid, mut content: Column) -> Self {
+        let sizes = &grid.sizes;
+        // Any column must fit beside the state, even after the gap and the rounding below.
+        let width_max = sizes
+            .column
+            .width_max
+            .min(grid.last_room() - sizes.column.lead_width);
+        let room = width_max - sizes.small_gap - DASH_PERIOD;
+
+        shorten_heading(sizes, &mut content, room);
+        let width = width_without_annotations(sizes, &content);
+        let turn_x = if content.client_arrow.is_some() {
+            (width + sizes.tiny_gap) / 2
+        } else if content.arrows.is_empty() {
+            sizes.small_gap
+        } else {
+            sizes.column.received_x
+        };
+        let mut column = Self {
+            content,
+            width,
+            turn_x,
+        };
+        for row in 0..grid.row_count() {
+            column.fit_annotation(sizes, row, room);
+        }
+        // With a whole number of dashes, a lifeline continues evenly in the next column.
+        column.width = round_up(column.width + sizes.small_gap, DASH_PERIOD);
+        column
+    }
+
+    /// Returns the left edge of a row's notes, which keeps them clear of the arrows.
+    pub(super) fn notes_x(&self, sizes: &Sizes, row: usize) -> i32 {
+        let arrows = &self.content.arrows;
+        if self.content.client_arrow.is_some() {
+            self.turn_x + sizes.large_gap
+        } else if arrows.is_empty() {
+            sizes.tiny_gap
+        } else if arrows
+            .iter()
+            .all(|arrow| arrow.from == row && !arrow.is_late)
+        {
+            // A fan of arrows is still narrow beside its sender.
+            sizes.column.sender_notes_x
+        } else {
+            sizes.column.receiver_notes_x
+        }
+    }
+
+    /// Returns the left edge of a new term.
+    pub(super) fn term_x(&self, sizes: &Sizes) -> i32 {
+        self.turn_x + DISC_RADIUS + sizes.small_gap
+    }
+
+    /// Returns the left edge of an annotation's signs.
+    pub(super) fn signs_x(&self, sizes: &Sizes, annotation: &Annotation) -> i32 {
+        self.term_x(sizes) + annotation.term.map_or(0, |term| term_width(sizes, term))
+    }
+
+    /// Puts a row's notes into two lines, and widens the column for them and for the row's signs.
+    fn fit_annotation(&mut self, sizes: &Sizes, row: usize, room: i32) {
+        let annotation = &self.content.annotations[row];
+        let signs_width = times(annotation.signs.len(), sizes.column.sign_width);
+        self.width = self
+            .width
+            .max(self.signs_x(sizes, annotation) + signs_width);
+
+        let left = self.notes_x(sizes, row);
+        let lines = match &annotation.notes[..] {
+            [only] => wrap_note(sizes, only, room - left),
+            notes => join_notes(sizes, notes, room - left),
+        };
+        for line in &lines {
+            let right = left + note_font(sizes, line.tone).width(&line.words);
+            self.width = self.width.max(right);
+        }
+        self.content.annotations[row].notes = lines;
+    }
+}
+
+pub(super) fn note_font(sizes: &Sizes, tone: Tone) -> Font {
+    if tone == Tone::Success {
+        sizes.label.font.bold()
+    } else {
+        sizes.label.font
+    }
+}
+
+/// Returns the width of the box around the client's request or answer.
+pub(super) fn request_width(sizes: &Sizes, label: &str) -> i32 {
+    sizes.label.font.bold().width(label) + 2 * sizes.gap
+}
+
+/// Shortens the texts above the lifelines: the title, the label, and the client's words.
+fn shorten_heading(sizes: &Sizes, column: &mut Column, room: i32) {
+    let bold = sizes.label.font.bold();
+    let room = room.min(sizes.column.heading_width_max);
+    column.title = bold.fit(&column.title, room);
+    column.label = bold.fit(&column.label, room);
+    if let Some(arrow) = &mut column.client_arrow {
+        arrow.label = bold.fit(&arrow.label, sizes.column.request_width_max);
+    }
+}
+
+fn width_without_annotations(sizes: &Sizes, column: &Column) -> i32 {
+    let font = sizes.label.font;
+    let mut widest = font
+        .width(&column.title)
+        .max(font.bold().width(&column.label));
+    if let Some(arrow) = &column.client_arrow {
+        widest = widest.max(request_width(sizes, &arrow.label));
+    }
+    let cuts = times(column.cuts.len(), sizes.column.cut_width);
+    cuts.max(sizes.tiny_gap + widest)
+}
+
+/// Leaves a short note in one line, and breaks a long one into two.
+fn wrap_note(sizes: &Sizes, note: &Note, room: i32) -> Vec<Note> {
+    let tone = note.tone;
+    let font = note_font(sizes, tone);
+    if font.width(&note.words) <= sizes.column.note_width.min(room) {
+        return vec![note.clone()];
+    }
+    // The narrowest width that breaks no word gives the most even lines.
+    let fits = |width| {
+        let keeps_words = note.words.split(' ').all(|word| font.width(word) <= width);
+        keeps_words && font.wrap(&note.words, width).len() <= 2
+    };
+    let mut width = sizes.column.note_width / 2;
+    while width < room && !fits(width) {
+        width += DASH_PERIOD;
+    }
+    let lines = font.two_lines(&note.words, width.min(room));
+    lines
+        .into_iter()
+        .map(|words| Note { words, tone })
+        .collect()
+}
+
+/// Gives the last note the second line, and joins all others in the first.
+fn join_notes(sizes: &Sizes, notes: &[Note], room: i32) -> Vec<Note> {
+    let mut lines = notes.to_vec();
+    while lines.len() > 2 {
+        let second = lines.remove(1);
+        lines[0].words = format!("{} · {}", lines[0].words, second.words);
+    }
+    for line in &mut lines {
+        line.words = note_font(sizes, line.tone).fit(&line.words, room);
+    }
+    lines
+}
+
+fn round_up(length: i32, unit: i32) -> i32 {
+    (length + unit - 1) / unit * unit
+}

@@ -1,0 +1,205 @@
+//! Stacks the parts of a panel for paper, and arranges panels on a sheet.
+//!
+//! A step's panel has, from the top: the changed rules, the lifelines, the state, the caption, the warnings and the
+//! questions. It repeats the rules and has its own background, so it stays true and legible when it is cut out.
+
+use super::grid::{Arrangement, Grid};
+use super::state;
+use super::strip::Strip;
+use crate::story::painter::content::prose::PanelProse;
+use crate::story::painter::content::state::StateBlock;
+use crate::story::painter::content::styled::StyledText;
+use crate::story::painter::drawing::{
+    BoxKind, Drawing, GroupKind, Ink, Lettering, Point, Rect, Shape, SizedDrawing, point,
+};
+use crate::story::painter::sizes::Sizes;
+use crate::svg::typeset::{Font, line_ranges};
+use crate::svg::{fitting, share};
+
+/// The width of a character of code, in hundredths of the font's size.
+const CODE_ADVANCE: i32 = 61;
+
+/// Returns the width of the panel of each of this many steps. Panels without lifelines share a line evenly.
+pub(crate) fn step_width(grid: &Grid, step_count: usize) -> i32 {
+    if grid.has_lifelines() {
+        return grid.width;
+    }
+    // Each panel is counted with the gap after it, so the room includes a gap after the last.
+    let gap = grid.sizes.large_gap;
+    let room = grid.width + gap;
+    let needed = state::width(grid).max(grid.sizes.panel_width_min) + gap;
+    share(room, fitting(room, needed).min(step_count)) - gap
+}
+
+/// Returns the panel of a step. It has a strip if the grid has lifelines.
+pub(crate) fn of_step(
+    grid: &Grid,
+    width: i32,
+    strip: Option<&Strip>,
+    block: &StateBlock,
+    prose: &PanelProse,
+) -> SizedDrawing {
+    let mut panel = PanelStack::new(&grid.sizes, width);
+    for rule in &prose.rules {
+        let ink = if rule.is_active_bug {
+            Ink::Danger
+        } else {
+            Ink::Muted
+        };
+        panel.add_remark(&rule.words, ink);
+    }
+
+    if let Some(strip) = strip {
+        panel.bottom = strip.add_bands(&mut panel.drawing, grid, panel.bottom);
+    }
+    let state = state::still(grid, block);
+    if grid.arrangement == Arrangement::Beside {
+        // The last band has left this corner free.
+        let origin = point(width - state.width, panel.bottom - state.height);
+        panel
+            .drawing
+            .group_at(origin, GroupKind::Plain, state.drawing);
+    } else {
+        panel.add_block(GroupKind::Plain, state);
+    }
+
+    // The questions come last, because they ask about everything above them.
+    panel.add_styled(&prose.caption, Ink::Normal);
+    for warning in &prose.warnings {
+        panel.add_remark(warning, Ink::Danger);
+    }
+    if let Some(pending) = &prose.pending {
+        panel.add_remark(pending, Ink::Muted);
+    }
+    for question in &prose.questions {
+        panel.add_styled(&question.prompt, Ink::Accent);
+        if let Some(answer) = &question.answer {
+            panel.add_remark(answer, Ink::Normal);
+        }
+    }
+    panel.finish(grid.sizes.large_gap)
+}
+
+/// Returns the panel after the steps, with the legend and any error.
+pub(crate) fn closing(grid: &Grid, legend: SizedDrawing, error: Option<&str>) -> SizedDrawing {
+    let mut panel = PanelStack::new(&grid.sizes, grid.width);
+    panel.add_block(GroupKind::Legend, legend);
+    if let Some(error) = error {
+        panel.add_remark(error, Ink::Danger);
+    }
+    panel.finish(grid.sizes.small_gap)
+}
+
+/// Finds the places of panels in one file. They run from left to right, and wrap as words do.
+#[derive(Default)]
+pub(crate) struct PanelFlow {
+    /// The place to the right of the latest panel, if there is one.
+    next: Option<Point>,
+    /// The height of all panels so far.
+    pub height: i32,
+}
+
+impl PanelFlow {
+    /// Returns the panel in its place.
+    pub(crate) fn place(&mut self, grid: &Grid, panel: SizedDrawing) -> Drawing {
+        let gap = grid.sizes.large_gap;
+        let origin = match self.next {
+            None => point(0, 0),
+            Some(next) if next.x + panel.width <= grid.width => next,
+            Some(_) => point(0, self.height + gap),
+        };
+        self.next = Some(point(origin.x + panel.width + gap, origin.y));
+        self.height = self.height.max(origin.y + panel.height);
+        let mut drawing = Drawing::default();
+        drawing.group_at(origin, GroupKind::Panel, panel.drawing);
+        drawing
+    }
+}
+
+/// A panel that grows downwards.
+struct PanelStack<'a> {
+    sizes: &'a Sizes,
+    width: i32,
+    drawing: Drawing,
+    /// The bottom of the parts so far.
+    bottom: i32,
+}
+
+impl<'a> PanelStack<'a> {
+    fn new(sizes: &'a Sizes, width: i32) -> Self {
+        Self {
+            sizes,
+            width,
+            drawing: Drawing::default(),
+            bottom: sizes.small_gap,
+        }
+    }
+
+    fn add_block(&mut self, kind: GroupKind, block: SizedDrawing) {
+        let origin = point(0, self.bottom);
+        self.drawing.group_at(origin, kind, block.drawing);
+        self.bottom += block.height;
+    }
+
+    /// Adds a paragraph in small type.
+    fn add_remark(&mut self, words: &str, ink: Ink) {
+        let sizes = self.sizes;
+        let font = sizes.remark.font;
+        for line in font.wrap(words, self.width - 2 * sizes.margin) {
+            let at = point(sizes.margin, self.bottom + sizes.tiny_gap + font.size);
+            self.drawing.label(at, font, ink, &line);
+            self.bottom += sizes.remark.line_height;
+        }
+    }
+
+    /// Adds a caption or a question.
+    fn add_styled(&mut self, text: &StyledText, ink: Ink) {
+        let sizes = self.sizes;
+        let font = sizes.caption.font;
+        let advance = |at| styled_advance(font, text, at);
+        for line in line_ranges(&text.characters, &advance, self.width - 2 * sizes.margin) {
+            self.bottom += sizes.caption.line_height;
+            let lettering = Lettering {
+                at: point(sizes.margin, self.bottom),
+                is_centred: false,
+                font,
+                ink,
+            };
+            self.drawing
+                .add(Shape::StyledLine(lettering, text.runs(line)));
+        }
+        self.bottom += sizes.small_gap;
+    }
+
+    /// Puts the background behind the parts, with this much room below them.
+    fn finish(self, padding: i32) -> SizedDrawing {
+        let width = self.width;
+        let height = self.bottom + padding;
+        let background = Rect {
+            left: 0,
+            top: 0,
+            width,
+            height,
+        };
+        let mut drawing = Drawing::default();
+        drawing.add(Shape::Box(BoxKind::Panel, background));
+        drawing.append(self.drawing);
+        SizedDrawing {
+            drawing,
+            width,
+            height,
+        }
+    }
+}
+
+/// Returns the width of the character at a position, in hundredths of a pixel.
+fn styled_advance(font: Font, text: &StyledText, at: usize) -> i32 {
+    let style = text.styles[at];
+    let font = if style.is_strong { font.bold() } else { font };
+    let advance = font.advance(text.characters[at]);
+    if style.is_code {
+        advance.max(CODE_ADVANCE * font.size)
+    } else {
+        advance
+    }
+}

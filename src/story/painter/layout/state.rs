@@ -1,0 +1,335 @@
+//! Places the block of roles, logs and stores.
+//!
+//! Beside the lifelines, each row is level with its lifeline. In the other arrangements, the block has the names too,
+//! its rows are as close as their contents allow, and a configuration goes under its row:
+//!
+//! ```text
+//!     y=2 waits
+//!        index   1     2     store
+//! A   leader   ┌ 1 ┐ ┌ 1 ┐  ┌─────┐
+//!     term 1   └x=1┘ └y=2┘  └ x=1 ┘
+//!     voters: A B C
+//! ```
+
+use super::grid::{Arrangement, Grid};
+use super::names;
+use super::state_widths::role_font;
+use crate::story::painter::content::replica::{StoreLabel, VotersLabel};
+use crate::story::painter::content::signs::Sign;
+use crate::story::painter::content::state::{
+    LogCell, ShownEntry, StateBlock, StatePart, StateRow, TimedPart,
+};
+use crate::story::painter::drawing::{
+    BoxKind, Drawing, GroupKind, Ink, LineKind, Rect, Shape, SizedDrawing, point,
+};
+use crate::story::painter::sizes::Sizes;
+use crate::svg::times;
+
+/// The distance from a new entry's corner to the centre of its dot, along each edge.
+const DOT_INSET: i32 = 3;
+
+/// Returns a block at rest, for paper.
+pub(super) fn still(grid: &Grid, block: &StateBlock) -> SizedDrawing {
+    let mut drawing = headings(grid, &block.indexes);
+    for timed in &block.parts {
+        drawing.append(place_part(grid, &timed.part));
+    }
+    with_size(grid, drawing)
+}
+
+/// Returns a block for a screen, where each part is a group that the page can show and hide.
+pub(crate) fn playing(grid: &Grid, block: &StateBlock) -> SizedDrawing {
+    let mut drawing = headings(grid, &block.indexes);
+    for TimedPart { part, period } in &block.parts {
+        let kind = match part {
+            StatePart::Replica(_) if period.until.is_none() => GroupKind::Replica(*period),
+            _ => GroupKind::Timed(*period),
+        };
+        drawing.group(kind, place_part(grid, part));
+    }
+    with_size(grid, drawing)
+}
+
+/// Returns the width of the block, with any names.
+pub(super) fn width(grid: &Grid) -> i32 {
+    let rows = role_left(grid) + grid.state.total(&grid.sizes);
+    if has_voter_lines(grid) {
+        let voters = role_left(grid) + grid.state.voters_line;
+        rows.max(voters.min(grid.width))
+    } else {
+        rows
+    }
+}
+
+fn with_size(grid: &Grid, drawing: Drawing) -> SizedDrawing {
+    let height = if grid.arrangement == Arrangement::Beside {
+        grid.strip_height()
+    } else {
+        row_top(grid, grid.row_count()) + grid.sizes.tiny_gap
+    };
+    SizedDrawing {
+        drawing,
+        width: width(grid),
+        height,
+    }
+}
+
+/// Returns the texts that stay the same during a step: the headings, and any names.
+fn headings(grid: &Grid, indexes: &[String]) -> Drawing {
+    let sizes = &grid.sizes;
+    let font = sizes.label.font;
+    let y = headings_baseline(grid);
+    let mut drawing = Drawing::default();
+    for (slot, index) in indexes.iter().enumerate() {
+        let x = cell_rect(grid, 0, slot).centre().x;
+        drawing.centred_label(point(x, y), font, Ink::Muted, index);
+    }
+    // There is room for only one heading to the left of the indexes.
+    if grid.state.voters_column > 0 {
+        let at = point(grid.state.role, y);
+        drawing.label(at, font, Ink::Muted, &grid.labels.voters);
+    } else if !indexes.is_empty() {
+        let words = font.fit(&grid.labels.index, grid.state.role - sizes.gap);
+        let x = cell_rect(grid, 0, 0).left - sizes.tiny_gap - font.width(&words);
+        drawing.label(point(x, y), font, Ink::Muted, &words);
+    }
+    if grid.state.store > 0 {
+        let words = font.fit(&grid.labels.store, grid.state.store);
+        let x = store_rect(grid, 0).centre().x;
+        drawing.centred_label(point(x, y), font, Ink::Muted, &words);
+    }
+    if grid.arrangement != Arrangement::Beside {
+        for row in 0..grid.row_count() {
+            names::add_name(&mut drawing, grid, row, row_middle(grid, row));
+        }
+    }
+    drawing
+}
+
+fn place_part(grid: &Grid, part: &StatePart) -> Drawing {
+    let mut drawing = Drawing::default();
+    match part {
+        StatePart::Surroundings { waiting, walls } => {
+            if let Some(words) = waiting {
+                add_waiting(&mut drawing, grid, words);
+            }
+            // Lifelines have walls of their own.
+            if !grid.has_lifelines() {
+                add_walls(&mut drawing, grid, walls);
+            }
+        }
+        StatePart::Replica(replica) => {
+            add_role(&mut drawing, grid, replica);
+            if let Some(voters) = &replica.voters {
+                add_voters(&mut drawing, grid, replica.row, voters);
+            }
+            add_log(&mut drawing, grid, replica);
+            if let Some(store) = &replica.store {
+                add_store(&mut drawing, grid, replica.row, store);
+            }
+        }
+        StatePart::Harm { rows, slot } => {
+            for &row in rows {
+                let rect = match *slot {
+                    Some(slot) => cell_rect(grid, row, slot),
+                    None => role_rect(grid, row),
+                };
+                drawing.add(Shape::Box(BoxKind::Alarm, rect));
+            }
+        }
+    }
+    drawing
+}
+
+fn add_waiting(drawing: &mut Drawing, grid: &Grid, words: &str) {
+    let sizes = &grid.sizes;
+    let font = sizes.label.font.bold();
+    let room = grid.state.total(sizes) - sizes.gap - sizes.tiny_gap;
+    let y = headings_baseline(grid) - sizes.label.line_height;
+    let at = point(text_left(grid), y);
+    drawing.label(at, font, Ink::Muted, &font.fit(words, room));
+}
+
+fn add_walls(drawing: &mut Drawing, grid: &Grid, rows: &[usize]) {
+    let margin = grid.sizes.margin;
+    for &row in rows {
+        let y = row_top(grid, row) - grid.sizes.gap / 2;
+        drawing.horizontal(LineKind::Wall, margin..width(grid) - margin, y);
+    }
+}
+
+/// Adds the role, and the term below it.
+fn add_role(drawing: &mut Drawing, grid: &Grid, replica: &StateRow) {
+    let sizes = &grid.sizes;
+    let x = text_left(grid);
+    let [upper, lower] = two_baselines(grid, replica.row);
+    let role = &replica.role;
+    let has_crashed = role.kind.is_none();
+    let ink = if has_crashed {
+        Ink::Danger
+    } else {
+        Ink::Normal
+    };
+    drawing.label(point(x, upper), role_font(sizes, role), ink, &role.words);
+    drawing.label(point(x, lower), sizes.label.font, Ink::Muted, &replica.term);
+}
+
+fn add_voters(drawing: &mut Drawing, grid: &Grid, row: usize, voters: &VotersLabel) {
+    let sizes = &grid.sizes;
+    let font = sizes.label.font;
+    if has_voter_lines(grid) {
+        let at = point(text_left(grid), row_top(grid, row + 1) - 2 * sizes.gap);
+        let words = font.fit(&voters.sentence, grid.width - sizes.margin - at.x);
+        drawing.label(at, font, Ink::Muted, &words);
+    } else {
+        for (words, y) in voters.lines.iter().zip(two_baselines(grid, row)) {
+            drawing.label(point(grid.state.role, y), font, Ink::Normal, words);
+        }
+    }
+}
+
+fn add_log(drawing: &mut Drawing, grid: &Grid, replica: &StateRow) {
+    let font = grid.sizes.label.font;
+    for (slot, cell) in replica.cells.iter().enumerate() {
+        let rect = cell_rect(grid, replica.row, slot);
+        match cell {
+            LogCell::Empty => {}
+            LogCell::Omitted => {
+                // Dots lie on the baseline, so they are raised towards the middle.
+                let at = point(rect.centre().x, font.baseline(rect.centre().y) - 1);
+                drawing.centred_label(at, font, Ink::Muted, "…");
+            }
+            LogCell::Entry(entry) => add_entry(drawing, &grid.sizes, rect, entry),
+        }
+    }
+}
+
+fn add_entry(drawing: &mut Drawing, sizes: &Sizes, rect: Rect, entry: &ShownEntry) {
+    drawing.add(Shape::Entry {
+        rect,
+        term: entry.term,
+        command: entry.command.clone(),
+        style: entry.style,
+    });
+    if entry.is_new {
+        let corner = point(rect.right() - DOT_INSET, rect.top + DOT_INSET);
+        drawing.sign(Sign::Dot, corner);
+    }
+    // A replaced entry hangs under its successor, and is struck out.
+    if let Some(replaced) = &entry.replaced {
+        let font = sizes.label.font;
+        let y = rect.top + rect.height + sizes.label.line_height - sizes.small_gap;
+        let words = font.fit(replaced, rect.width);
+        drawing.centred_label(point(rect.centre().x, y), font, Ink::Danger, &words);
+        let rise = sizes.label.line_height / 2;
+        drawing.add(Shape::Hairline {
+            from: point(rect.left + sizes.tiny_gap, y),
+            to: point(rect.right() - sizes.tiny_gap, y - rise),
+            ink: Ink::Danger,
+        });
+    }
+}
+
+fn add_store(drawing: &mut Drawing, grid: &Grid, row: usize, store: &StoreLabel) {
+    let label = grid.sizes.label;
+    let rect = store_rect(grid, row);
+    let room = rect.width - grid.sizes.state.store_padding;
+    // Pairs are left out until the rest fits. A second and last pair stays, because `+1` would take its line anyway.
+    let least = if store.keys == 2 { 2 } else { 1 };
+    let mut count = store.pairs.len().max(least);
+    while count > least && label.font.widest(&store.lines(count)) > room {
+        count -= 1;
+    }
+    drawing.add(Shape::Box(BoxKind::Store, rect));
+    let centre = rect.centre();
+    let lines = store.lines(count);
+    for (line, words) in lines.iter().enumerate() {
+        let at = point(centre.x, label.baseline(centre.y, line, lines.len()));
+        drawing.centred_label(at, label.font, Ink::Normal, &label.font.fit(words, room));
+    }
+}
+
+/// True if each row has its configuration in a line below it.
+fn has_voter_lines(grid: &Grid) -> bool {
+    grid.state.voters_line > 0 && grid.arrangement != Arrangement::Beside
+}
+
+/// Returns the left edge of the room for roles, which follows any names.
+fn role_left(grid: &Grid) -> i32 {
+    if grid.arrangement == Arrangement::Beside {
+        0
+    } else {
+        grid.names_width
+    }
+}
+
+fn text_left(grid: &Grid) -> i32 {
+    role_left(grid) + grid.sizes.gap
+}
+
+fn headings_baseline(grid: &Grid) -> i32 {
+    row_top(grid, 0) - grid.sizes.gap
+}
+
+/// Returns the top of a row's cells.
+fn row_top(grid: &Grid, row: usize) -> i32 {
+    let sizes = &grid.sizes;
+    if grid.arrangement == Arrangement::Beside {
+        return grid.lifeline_y(row) - sizes.cell.height / 2;
+    }
+    // The indexes take one line above the rows, and the client's waiting requests another.
+    let line_height = sizes.label.line_height;
+    let headings_height = if grid.has_client {
+        2 * line_height
+    } else if grid.slot_count() > 0 {
+        line_height
+    } else {
+        0
+    };
+    let mut row_height = if grid.has_deletions {
+        sizes.row_height
+    } else {
+        sizes.cell.height + sizes.gap
+    };
+    if has_voter_lines(grid) {
+        row_height += line_height * 3 / 2;
+    }
+    sizes.gap + headings_height + times(row, row_height)
+}
+
+fn row_middle(grid: &Grid, row: usize) -> i32 {
+    row_top(grid, row) + grid.sizes.cell.height / 2
+}
+
+fn two_baselines(grid: &Grid, row: usize) -> [i32; 2] {
+    [0, 1].map(|line| grid.sizes.label.baseline(row_middle(grid, row), line, 2))
+}
+
+/// Returns the box around a row's role and term.
+fn role_rect(grid: &Grid, row: usize) -> Rect {
+    Rect {
+        left: role_left(grid) + grid.sizes.gap / 2,
+        top: row_top(grid, row),
+        width: grid.state.role - grid.sizes.large_gap,
+        height: grid.sizes.cell.height,
+    }
+}
+
+fn cell_rect(grid: &Grid, row: usize, slot: usize) -> Rect {
+    let log_left = role_left(grid) + grid.state.role + grid.state.voters_column;
+    Rect {
+        left: log_left + times(slot, grid.state.cell + grid.sizes.cell.gap),
+        top: row_top(grid, row),
+        width: grid.state.cell,
+        height: grid.sizes.cell.height,
+    }
+}
+
+fn store_rect(grid: &Grid, row: usize) -> Rect {
+    let after_log = cell_rect(grid, row, grid.slot_count());
+    Rect {
+        left: after_log.left + grid.sizes.gap,
+        width: grid.state.store,
+        ..after_log
+    }
+}

@@ -1,0 +1,158 @@
+//! Divides the width of the state among its parts.
+//!
+//! ```text
+//! │ role    │ voters_column │ cell │ cell │ cell │ store │
+//!   leader    A B C            1      1      2     x=1
+//!   term 2    & A B D         x=1    y=2    x=3    y=2
+//! ```
+
+use crate::sim::view::RoleKind;
+use crate::story::painter::content::outline::{FixedLabels, Outline};
+use crate::story::painter::content::replica::RoleLabel;
+use crate::story::painter::sizes::Sizes;
+use crate::svg::typeset::Font;
+use crate::svg::{fitting, share, times};
+
+/// Beside the lifelines, a long log must show at least this many cells.
+const SLOTS_ENOUGH: usize = 12;
+/// Commands are shortened only as far as is needed to show this many cells.
+const SLOTS_WORTH_SHORTENING: usize = 4;
+
+/// The widths of the parts of a row. A part that the story does not need has the width 0.
+#[derive(Clone, Copy)]
+pub(super) struct StateWidths {
+    pub role: i32,
+    /// The width of the configurations in a column of their own, beside the lifelines.
+    pub voters_column: i32,
+    /// Their width in a line under each row, in the other arrangements.
+    pub voters_line: i32,
+    /// The number of cells in a log.
+    pub slot_count: usize,
+    pub cell: i32,
+    /// The width below which a term or an index would not fit into its cell.
+    cell_min: i32,
+    pub store: i32,
+}
+
+impl StateWidths {
+    /// Returns the widths that show every state of the story.
+    pub(super) fn ideal(sizes: &Sizes, outline: &Outline, labels: &FixedLabels) -> Self {
+        let font = sizes.label.font;
+        // The role and the term are written one above the other.
+        let mut widest_role = font.width(&outline.highest_term_label);
+        for role in &outline.roles {
+            widest_role = widest_role.max(role_font(sizes, role).width(&role.words));
+        }
+
+        // The arrangement is not chosen yet, so the configurations are measured in both forms.
+        let mut voters_column = 0;
+        let mut voters_line = 0;
+        for voters in &outline.configurations {
+            if !voters.lines.is_empty() {
+                let widest = font.widest(&voters.lines).max(font.width(&labels.voters));
+                voters_column = voters_column.max(widest + 2 * sizes.gap);
+            }
+            voters_line = voters_line.max(sizes.gap + font.width(&voters.sentence) + sizes.margin);
+        }
+
+        let for_commands = sizes.cell.label_font.widest(&outline.commands) + sizes.cell.padding;
+        let cell = for_commands.clamp(sizes.state.cell_width, sizes.state.cell_width_max);
+        let cell_min = least_cell_width(sizes, outline);
+        Self {
+            role: widest_role + 2 * sizes.gap,
+            voters_column,
+            voters_line,
+            slot_count: outline.index_count,
+            cell: cell.max(cell_min),
+            cell_min,
+            store: ideal_store_width(sizes, outline, labels),
+        }
+    }
+
+    pub(super) fn without_voters_column(mut self) -> Self {
+        self.voters_column = 0;
+        self
+    }
+
+    /// Returns widths for this much room. It narrows the store, then the cells, and at last omits entries.
+    pub(super) fn squeezed(mut self, sizes: &Sizes, room: i32) -> Self {
+        if self.total(sizes) <= room {
+            return self;
+        }
+        let room_for_store = (room / 4).max(sizes.state.store_width_min);
+        self.store = self.store.min(room_for_store);
+
+        let room_for_log = room - self.total_without_log(sizes);
+        let wanted_slots = if self.has_bare_cells(sizes) {
+            self.slot_count
+        } else {
+            self.slot_count.min(SLOTS_WORTH_SHORTENING)
+        };
+        let room_for_cell = share(room_for_log, wanted_slots) - sizes.cell.gap;
+        self.cell = room_for_cell.clamp(self.cell_min, self.cell);
+
+        let fitting_slots = fitting(room_for_log, self.cell + sizes.cell.gap);
+        self.slot_count = self.slot_count.min(fitting_slots.max(1));
+        self
+    }
+
+    /// True if these widths shorten no text that the ideal ones show, and keep enough entries.
+    pub(super) fn shows_enough_of(&self, sizes: &Sizes, ideal: &Self) -> bool {
+        let keeps_commands = self.cell == ideal.cell || ideal.has_bare_cells(sizes);
+        let keeps_entries = self.slot_count >= ideal.slot_count.min(SLOTS_ENOUGH);
+        keeps_commands && keeps_entries && self.store == ideal.store
+    }
+
+    /// Returns the width of a row, with the margin after it.
+    pub(super) fn total(&self, sizes: &Sizes) -> i32 {
+        self.total_without_log(sizes) + times(self.slot_count, self.cell + sizes.cell.gap)
+    }
+
+    fn total_without_log(&self, sizes: &Sizes) -> i32 {
+        let store = if self.store > 0 {
+            sizes.gap + self.store
+        } else {
+            0
+        };
+        self.role + self.voters_column + store + sizes.margin
+    }
+
+    /// True if the cells are narrower than they are high. Such a cell has only a term, and loses nothing by shrinking.
+    fn has_bare_cells(&self, sizes: &Sizes) -> bool {
+        self.cell < sizes.cell.height
+    }
+}
+
+pub(super) fn role_font(sizes: &Sizes, role: &RoleLabel) -> Font {
+    if role.kind == Some(RoleKind::Leader) {
+        sizes.label.font.bold()
+    } else {
+        sizes.label.font
+    }
+}
+
+fn least_cell_width(sizes: &Sizes, outline: &Outline) -> i32 {
+    let for_term = sizes
+        .cell
+        .term_font
+        .width(&outline.highest_term.to_string())
+        + sizes.cell.padding;
+    let for_index = sizes.label.font.width(&outline.last_index.to_string()) + sizes.tiny_gap;
+    let least = if outline.commands.iter().all(String::is_empty) {
+        sizes.state.bare_cell_width_min
+    } else {
+        sizes.state.command_cell_width_min
+    };
+    least.max(for_term).max(for_index)
+}
+
+fn ideal_store_width(sizes: &Sizes, outline: &Outline, labels: &FixedLabels) -> i32 {
+    if !outline.has_stores {
+        return 0;
+    }
+    let font = sizes.label.font;
+    let widest = font
+        .widest(&outline.store_lines)
+        .max(font.width(&labels.store));
+    (widest + sizes.state.store_padding).min(sizes.state.store_width_max)
+}

@@ -1,0 +1,196 @@
+//! Joins the columns of a step into a strip.
+//!
+//! A short step fills its spare room with the faded end of the earlier steps. A long one scrolls on a screen. On
+//! paper it wraps into *bands*, as a musical score does, and only the last band has the state beside it:
+//!
+//! ```text
+//! names │ column 1 │ column 2 │ column 3 │ column 4
+//! ───────────────────────────────── continued below
+//! names │ column 5 │ column 6 │ state
+//! ```
+
+use std::ops::Range;
+
+use super::grid::Grid;
+use super::measure::MeasuredColumn;
+use super::{column, lines, names};
+use crate::story::painter::content::column::{Column, CrossSection, StepColumns};
+use crate::story::painter::content::descriptions::ColumnDetails;
+use crate::story::painter::content::state::Period;
+use crate::story::painter::drawing::{
+    BoxKind, Drawing, GroupKind, Ink, Rect, Shape, SizedDrawing, point,
+};
+
+/// The measured columns of a step's picture.
+pub(crate) struct Strip {
+    /// The columns of earlier steps that fit in too. A strip that wraps has none.
+    earlier: Vec<MeasuredColumn>,
+    own: Vec<MeasuredColumn>,
+    end: CrossSection,
+}
+
+impl Strip {
+    /// Measures a step. `past` yields the columns before the step, the latest first.
+    pub(crate) fn new(grid: &Grid, step: StepColumns, past: impl Iterator<Item = Column>) -> Self {
+        let measure = |column| MeasuredColumn::new(grid, column);
+        let own: Vec<MeasuredColumn> = step.columns.into_iter().map(measure).collect();
+        let mut room = grid.last_room() - width_with_lead(grid, &own);
+        let mut earlier = Vec::new();
+        for column in past.map(measure) {
+            if column.width > room {
+                break;
+            }
+            room -= column.width;
+            earlier.push(column);
+        }
+        earlier.reverse();
+        Self {
+            earlier,
+            own,
+            end: step.end,
+        }
+    }
+
+    pub(crate) fn earlier_count(&self) -> usize {
+        self.earlier.len()
+    }
+
+    /// Returns the strip in one piece, whose columns appear one by one. `details` has an item for each of them.
+    pub(crate) fn playing(&self, grid: &Grid, details: Vec<ColumnDetails>) -> SizedDrawing {
+        let height = grid.strip_height();
+        let mut drawing = self.opening(grid, 0);
+        let mut x = width_with_lead(grid, &self.earlier);
+        let mut period = Period {
+            from: 0,
+            until: None,
+        };
+        for (column, details) in self.own.iter().zip(details) {
+            // The page outlines the area, which therefore stays a pixel inside the picture.
+            let area = Rect {
+                left: 0,
+                top: 1,
+                width: column.width,
+                height: height - 2,
+            };
+            let mut exchange = Drawing::default();
+            exchange.add(Shape::Details(details));
+            exchange.add(Shape::Box(BoxKind::PointerArea, area));
+            exchange.append(column::place(grid, column));
+            period.from += 1;
+            drawing.group_at(point(x, 0), GroupKind::Exchange(period), exchange);
+            x += column.width;
+        }
+        // The rest of the lifelines appears with the last column.
+        let width = x.max(grid.last_room());
+        let rest = lines::empty_stretch(grid, &self.end, x..width);
+        drawing.group(GroupKind::Timed(period), rest);
+        SizedDrawing {
+            drawing,
+            width,
+            height,
+        }
+    }
+
+    /// Adds the strip in bands, each with the names, from `top` downwards. Returns the bottom of the last band.
+    pub(super) fn add_bands(&self, drawing: &mut Drawing, grid: &Grid, top: i32) -> i32 {
+        let mut y = top;
+        for columns in self.bands(grid) {
+            let is_last = columns.end == self.own.len();
+            let width = if is_last {
+                grid.last_room()
+            } else {
+                grid.full_room()
+            };
+            let band = self.band(grid, columns, width);
+            drawing.group_at(point(0, y), GroupKind::Plain, names::place(grid).drawing);
+            drawing.group_at(point(grid.names_width, y), GroupKind::Plain, band);
+            y += grid.strip_height();
+            if !is_last {
+                add_continuation(drawing, grid, y + grid.sizes.tiny_gap);
+                y += grid.sizes.large_gap;
+            }
+        }
+        y
+    }
+
+    /// Divides the step's columns into bands. A step without columns has one empty band.
+    fn bands(&self, grid: &Grid) -> Vec<Range<usize>> {
+        let mut bands = Vec::new();
+        let mut start = 0;
+        loop {
+            let rest = &self.own[start..];
+            if rest.len() <= 1 || count_fitting(grid, rest, grid.last_room()) == rest.len() {
+                bands.push(start..self.own.len());
+                return bands;
+            }
+            // Each band takes at least one column, and leaves at least one to lead up to the state.
+            let count = count_fitting(grid, rest, grid.full_room()).clamp(1, rest.len() - 1);
+            bands.push(start..start + count);
+            start += count;
+        }
+    }
+
+    fn band(&self, grid: &Grid, columns: Range<usize>, width: i32) -> Drawing {
+        let mut drawing = self.opening(grid, columns.start);
+        let left = width_with_lead(grid, &self.earlier);
+        let end = self.lines_before(columns.end);
+        let right = add_columns(&mut drawing, grid, &self.own[columns], left);
+        drawing.append(lines::empty_stretch(grid, end, right..width));
+        drawing
+    }
+
+    /// Returns everything to the left of a band's first column: the lead, and any earlier columns.
+    fn opening(&self, grid: &Grid, first_column: usize) -> Drawing {
+        let Some(earliest) = self.earlier.first() else {
+            return lines::lead(grid, self.lines_before(first_column));
+        };
+        let mut past = lines::lead(grid, &earliest.content.before);
+        add_columns(&mut past, grid, &self.earlier, grid.sizes.column.lead_width);
+        let mut drawing = Drawing::default();
+        drawing.group(GroupKind::Earlier, past);
+        drawing
+    }
+
+    /// Returns the lines before one of the step's columns, or those after the last.
+    fn lines_before(&self, column: usize) -> &CrossSection {
+        match self.own.get(column) {
+            Some(column) => &column.content.before,
+            None => &self.end,
+        }
+    }
+}
+
+fn width_with_lead(grid: &Grid, columns: &[MeasuredColumn]) -> i32 {
+    grid.sizes.column.lead_width + columns.iter().map(|column| column.width).sum::<i32>()
+}
+
+/// Counts the leading columns that fit into a band of this width.
+fn count_fitting(grid: &Grid, columns: &[MeasuredColumn], room: i32) -> usize {
+    (1..=columns.len())
+        .take_while(|&count| width_with_lead(grid, &columns[..count]) <= room)
+        .count()
+}
+
+/// Adds columns side by side, and returns their right edge.
+fn add_columns(drawing: &mut Drawing, grid: &Grid, columns: &[MeasuredColumn], left: i32) -> i32 {
+    let mut x = left;
+    for column in columns {
+        drawing.group_at(point(x, 0), GroupKind::Plain, column::place(grid, column));
+        x += column.width;
+    }
+    x
+}
+
+/// Adds the line between two bands, which ends in the words `continued below`.
+fn add_continuation(drawing: &mut Drawing, grid: &Grid, y: i32) {
+    let sizes = &grid.sizes;
+    let font = sizes.label.font;
+    let words = &grid.labels.continues;
+    let words_x = grid.width - sizes.margin - font.width(words);
+    drawing.add(Shape::Hairline {
+        from: point(sizes.margin, y),
+        to: point(words_x - sizes.large_gap, y),
+        ink: Ink::Faint,
+    });
+    drawing.label(point(words_x, font.baseline(y)), font, Ink::Muted, words);
+}

@@ -1,0 +1,78 @@
+//! Writes the elements around drawings: the root of a file, or the HTML that `painter/screen.rs` describes.
+
+use super::{Theme, write};
+use crate::story::painter::drawing::SizedDrawing;
+use crate::story::painter::layout::grid::Arrangement;
+use crate::svg::Svg;
+use crate::svg::typeset::Font;
+
+const PIXELS_PER_EM: i32 = 16;
+
+/// The lifelines of a step on a screen. The names are apart, so that they stay while the columns scroll.
+pub(crate) struct ScreenLifelines {
+    pub names: SizedDrawing,
+    pub columns: SizedDrawing,
+}
+
+/// Returns a complete SVG file.
+pub(crate) fn file(content: Svg, width: i32, height: i32, title: &str, language: &str) -> String {
+    let mut file = Svg::default();
+    file.root(width, height)
+        .in_language(language)
+        .titled(title)
+        .containing(content);
+    file.into_file()
+}
+
+/// Returns a step's picture as HTML.
+pub(crate) fn picture(
+    arrangement: Arrangement,
+    lifelines: Option<&ScreenLifelines>,
+    state: &SizedDrawing,
+    theme: Theme,
+) -> String {
+    let mut parts = Svg::default();
+    if let Some(lifelines) = lifelines {
+        parts.append(inline("names", &lifelines.names, theme));
+        parts
+            .element("div")
+            .set("class", "lifelines")
+            .containing(inline("columns", &lifelines.columns, theme));
+    }
+    parts.append(inline("state", state, theme));
+    let class = match arrangement {
+        Arrangement::Beside => "picture beside",
+        Arrangement::Below => "picture below",
+        Arrangement::Alone => "picture alone",
+    };
+    let mut picture = Svg::default();
+    picture.element("div").set("class", class).containing(parts);
+    picture.into_markup()
+}
+
+/// Wraps a drawing in an `svg` element whose size follows the page's font.
+pub(crate) fn inline(class: &str, part: &SizedDrawing, theme: Theme) -> Svg {
+    // `Svg::text` omits the usual size of type. On the `svg` element itself, that size would change the `em`.
+    let mut content = Svg::default();
+    content
+        .group(write(&part.drawing, theme))
+        .set("font-size", Font::SMALL.size);
+    let mut svg = Svg::default();
+    svg.element("svg")
+        .set("class", class)
+        .set(
+            "viewBox",
+            format_args!("0 0 {} {}", part.width, part.height),
+        )
+        .set("width", in_em(part.width))
+        .set("height", in_em(part.height))
+        .containing(content);
+    svg
+}
+
+/// Writes a length such as `1.5000em`. Four decimals hold any sixteenth exactly.
+fn in_em(pixels: i32) -> String {
+    let whole = pixels / PIXELS_PER_EM;
+    let decimals = pixels % PIXELS_PER_EM * 10_000 / PIXELS_PER_EM;
+    format!("{whole}.{decimals:04}em")
+}
