@@ -107,9 +107,18 @@ test("in Chinese the titles are translated, and links to English pages say so", 
   await expect(page).toHaveTitle(/^实验室 · /);
 });
 
-test("a control that disappears hands the focus on, and the header's menu is short", async ({
-  page,
-}) => {
+test("the header's menu is so short that a phone shows all of it", async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 640 });
+  await openScreen(page);
+  await page.getByLabel("Settings of the page").click();
+  const controls = page.locator("header details :is(a, button, input, select):visible");
+  await expect(controls).not.toHaveCount(0);
+  for (const control of await controls.all()) {
+    await expect(control).toBeInViewport({ ratio: 1 });
+  }
+});
+
+test("a control that disappears hands the focus on", async ({ page }) => {
   const cluster = await openScreen(page);
   await expect(page.getByRole("link", { name: "Manual" })).toBeInViewport();
   await page.getByRole("link", { name: "Try it with five" }).press("Enter");
@@ -117,9 +126,6 @@ test("a control that disappears hands the focus on, and the header's menu is sho
 
   await page.setViewportSize({ width: 360, height: 640 });
   await page.getByLabel("Settings of the page").click();
-  await expect(page.locator("header details :is(a, button, input, select):visible")).toHaveCount(
-    12,
-  );
   await page.getByRole("link", { name: "Laboratory" }).click();
   await cluster.evaluate((element) => element.setAttribute("scenario", "no-such-scenario"));
   await cluster.locator(".banner button").last().press("Enter");

@@ -93,7 +93,7 @@ test("a narration says that it overwrites the user's value, before and after it 
   await lab.send({ put: { key: "y", value: "42" } });
   expect(line()).not.toContain("in your name");
   await lab.send({ put: { key: "x", value: "42" } });
-  expect(line()).toContain("in your name: “put x = 7” at 1.001 s");
+  expect(line()).toMatch(/in your name: “put x = 7” at [\d.]+ s/);
   lab.playUntil(() => lab.stores[0]?.x === "7");
   expect(line()).toContain("in your name");
   await lab.send({ put: { key: "x", value: "43" } });

@@ -147,9 +147,7 @@ test("a step plays in order, pauses and skips, and the arrow keys stay in the st
   await expect(page).toHaveTitle("");
 });
 
-test("a block's options apply to the screen and the file, and a story of 2,000 steps plays", async ({
-  page,
-}) => {
+test("a block's options apply to the screen and the file", async ({ page }) => {
   const story = await notes(
     page,
     `<pre class="raft-story"># range=2-3 step=3 width=5in theme=dark view=logs\n${FAULTS}</pre>`,
@@ -160,12 +158,18 @@ test("a block's options apply to the screen and the file, and a story of 2,000 s
     await story.evaluate((story: RaftStory) => [story.next(), story.previous(), story.previous()]),
   ).toEqual([false, true, false]);
   const file = await story.evaluate((story: RaftStory) => story.svg());
-  expect(file).toMatch(/^<svg[^>]* width="480".*#171e27.*Its entry is slow/);
+  expect(file).toMatch(/^<svg[^>]* width="480".*Its entry is slow/);
   expect(file).not.toMatch(/A request waits|AppendEntries/);
-  await story.evaluate((story: RaftStory) => {
-    story.text = `replicas: a b\n${"a crashes\na restarts\n".repeat(1000)}`;
-    Object.assign(story, { range: undefined, view: undefined, step: 1999 });
+  const lightFile = await story.evaluate((story: RaftStory) => {
+    story.theme = "light";
+    return story.svg();
   });
+  expect(lightFile).not.toBe(file);
+});
+
+test("a story of 2,000 steps plays", async ({ page }) => {
+  const text = `replicas: a b\n${"a crashes\na restarts\n".repeat(1000)}`;
+  const story = await notes(page, `<raft-story step="1999">${text}</raft-story>`);
   await button(story, "Next").click();
   await expect(story).toHaveJSProperty("step", 2000);
   await expect(story.locator(".exchange")).toContainText("restart");
