@@ -7,7 +7,6 @@ use std::path::PathBuf;
 use clap::Args;
 use raftarium::entrance::InputKind;
 use raftarium::story::{self, Bugs, Painter, StoryPerformance, TEXT_BYTES_MAX};
-use raftarium_sentence::Text;
 use serde_json::{Value, json};
 
 use super::input::Input;
@@ -118,7 +117,7 @@ fn report(performance: &StoryPerformance) -> Value {
         "first_index": performance.first_index.max(1),
         "broken": performance.broken,
         "error": error,
-        "doubts": performance.doubts.iter().map(Text::english).collect::<Vec<_>>(),
+        "doubts": performance.doubts.iter().map(story::StoryDoubt::english).collect::<Vec<_>>(),
     })
 }
 

@@ -10,6 +10,7 @@
 //! | module | job |
 //! |---|---|
 //! | `table`, `parse` | the [`Table`] and its text |
+//! | [`first_line`] | the options in the first line of a table or a story |
 //! | `moves` | the rules of a move |
 //! | `obstacle` | the reasons why logs cannot occur, and the checks that need no search |
 //! | `past` | the bounded search for moves that end in the logs |
@@ -28,6 +29,7 @@
 //! watch all of it. Replicas are identified by their row, from 0. Row 0 is replica 1 in a recording.
 
 mod answers;
+pub mod first_line;
 mod future;
 pub(crate) mod inline;
 pub(crate) mod labels;

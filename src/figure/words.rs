@@ -38,10 +38,15 @@ pub struct Sentences {
     pub assumptions: Vec<String>,
 }
 
-/// Says which reading was taken, and how to write the other.
+/// Names a doubt's line before its [reading](doubted_reading).
 pub fn doubt(doubt: &Doubt) -> Text {
+    sentence!(doubt, line = doubt.line, reading = doubted_reading(doubt))
+}
+
+/// Says which reading was taken, and how to write the other.
+pub fn doubted_reading(doubt: &Doubt) -> Text {
     let text = &doubt.text;
-    let reading = match doubt.kind {
+    match doubt.kind {
         DoubtKind::NoRuler => sentence!(doubt_no_ruler, text),
         DoubtKind::Ruler => sentence!(doubt_ruler),
         DoubtKind::FromZero => sentence!(doubt_from_zero),
@@ -60,8 +65,13 @@ pub fn doubt(doubt: &Doubt) -> Text {
         DoubtKind::FormerLeader => sentence!(doubt_former_leader, text),
         DoubtKind::Comment => sentence!(doubt_comment),
         DoubtKind::CommentedRuler => sentence!(doubt_commented_ruler),
-    };
-    sentence!(doubt, line = doubt.line, reading)
+        DoubtKind::NoOption => sentence!(
+            doubt_no_option,
+            text,
+            options = super::first_line::synopsis()
+        ),
+        DoubtKind::LateOptions => sentence!(doubt_late_options),
+    }
 }
 
 /// Says why there is no run.

@@ -1,13 +1,15 @@
-//! Reads one story or table, and lists what its author should know.
-
-use std::ops::Range;
+//! One story or table. A caller checks it, asks for one kind of drawing, and then reports its findings.
 
 use raftarium_sentence::Text;
 use serde::Serialize;
 
-use super::options::Options;
+use super::image::{self, Image};
+use super::options::AnswerMode;
+use super::{
+    BlockFinding, BlockOptions, Html, Locale, Severity, figure_html, story_html, table_html,
+};
 use crate::figure::{Answers, Reading, STEPS_MAX, Table, words};
-use crate::story::{self, Bugs, StoryPerformance};
+use crate::story::{self, Bugs, PictureOptions, StoryPerformance, StoryView};
 use crate::text::printable::one_line;
 
 /// The language of a block.
@@ -37,62 +39,20 @@ impl BlockKind {
     }
 }
 
-/// The weight of a finding, from the lightest.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub enum Severity {
-    /// A line may not mean what it says.
-    Doubt,
-    /// The block is drawn, but perhaps not as its author expects.
-    Warning,
-    /// A line cannot happen, or a claim is false.
-    Failure,
-    /// The text is not understood, or cannot be drawn.
-    Invalid,
-}
-
-impl Severity {
-    /// True if the finding fails a build.
-    pub fn is_error(self) -> bool {
-        self >= Self::Failure
-    }
-
-    /// Returns the word that precedes the message.
-    pub fn label(self) -> &'static str {
-        match self {
-            Self::Doubt => "doubt",
-            Self::Warning => "warning",
-            Self::Failure | Self::Invalid => "error",
-        }
-    }
-}
-
-/// An error, a warning or a doubt.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Finding {
-    /// The line of the block's text, from 1. It is 0 for the block as a whole.
-    pub line: usize,
-    /// Its weight.
-    pub severity: Severity,
-    /// One line of English.
-    pub message: String,
-}
-
-pub(super) enum Content {
-    Story(Box<StoryPerformance>),
-    Table(Table, Box<Answers>),
-    /// The text has an error, which is among the findings.
-    Faulty,
-}
-
 /// A story or a table that has been checked.
 pub struct Block<'a> {
-    pub(super) kind: BlockKind,
-    pub(super) text: &'a str,
-    pub(super) options: Options,
-    pub(super) content: Content,
-    /// The findings so far. Drawing may add one.
-    pub findings: Vec<Finding>,
+    kind: BlockKind,
+    text: &'a str,
+    options: BlockOptions,
+    /// Absent if the text has an error. The block is then not drawn.
+    content: Option<BlockContent>,
+    /// The findings so far, in the order of their lines. Drawing may add more.
+    pub findings: Vec<BlockFinding>,
+}
+
+enum BlockContent {
+    Story(Box<StoryPerformance>),
+    Table(Table, Box<Answers>),
 }
 
 impl<'a> Block<'a> {
@@ -101,149 +61,177 @@ impl<'a> Block<'a> {
         let mut block = Self {
             kind,
             text,
-            options: Options::default(),
-            content: Content::Faulty,
+            options: BlockOptions::read(text, attributes),
+            content: None,
             findings: Vec::new(),
         };
-        let of_the_tag = attributes.iter().map(|(name, value)| (&**name, &**value));
-        for (name, value) in story::all_attributes(text).into_iter().chain(of_the_tag) {
-            if let Err(advice) = block.options.set(name, value) {
-                block.note(
-                    0,
-                    Severity::Warning,
-                    &format!("{name}={value} is ignored: {advice}."),
-                );
-            }
-        }
-        let content = match kind {
+        block.content = match kind {
             BlockKind::Story => block.check_story(),
             BlockKind::Table => block.check_table(),
         };
-        if !block.findings.iter().any(|it| it.severity.is_error()) {
-            block.content = content;
+        for warning in block.options.warnings.clone() {
+            block.note(None, Severity::Warning, &warning);
         }
         block
     }
 
     /// Returns the language that the block names, as `find` resolves it. An unknown one gets a warning.
     pub fn language<T>(&mut self, find: impl FnOnce(&str) -> Option<T>) -> Option<T> {
-        let code = self.options.language.clone()?;
-        let language = find(&code);
+        let code = self.options.language.as_ref()?;
+        let language = find(code);
         if language.is_none() {
-            self.note(
-                0,
-                Severity::Warning,
-                &format!("lang={code} is ignored: there is no such translation."),
-            );
+            let message = format!("lang={code} is ignored: there is no such translation.");
+            self.note(None, Severity::Warning, &message);
         }
         language
     }
 
     /// Shows all answers, as for a sheet of solutions.
     pub fn reveal_answers(&mut self) {
-        self.options.reveal_answers();
+        self.options.answers = AnswerMode::Shown;
     }
 
-    /// Adds a finding.
-    pub fn note(&mut self, line: usize, severity: Severity, message: &str) {
-        let place = self
-            .findings
-            .partition_point(|earlier| earlier.line <= line);
-        self.findings.insert(
-            place,
-            Finding {
-                line,
-                severity,
-                message: one_line(message),
-            },
-        );
+    /// Adds a finding about a line, or else about the whole block.
+    pub fn note(&mut self, line: Option<usize>, severity: Severity, message: &str) {
+        let finding = BlockFinding {
+            line,
+            severity,
+            message: one_line(message),
+        };
+        let position = self.findings.partition_point(|other| other.line <= line);
+        self.findings.insert(position, finding);
     }
 
-    /// Returns a drawing, or notes why there is none.
-    pub(super) fn or_noted<T>(&mut self, drawing: Result<T, Text>) -> Option<T> {
-        drawing
-            .map_err(|reason| self.note(0, Severity::Invalid, &reason.english()))
-            .ok()
+    /// Draws the block for a page. `script` is the address of the light script, if the author serves it.
+    pub fn html(&mut self, locale: Locale, script: Option<&str>) -> Option<Html> {
+        let drawing = match self.content.as_ref()? {
+            BlockContent::Story(story) => {
+                let drawing = story_html::draw(story, self.text, &self.options, locale);
+                self.note_if_failed(drawing)?
+            }
+            BlockContent::Table(table, answers) => {
+                table_html::draw(table, answers, &self.options, locale)
+            }
+        };
+        Some(figure_html::wrap(
+            drawing,
+            self.kind,
+            self.text,
+            &self.options,
+            locale,
+            script,
+        ))
     }
 
-    /// Returns the positions of the steps in the author's range.
-    pub(super) fn steps_in(&self, story: &StoryPerformance) -> Range<usize> {
-        let count = story.steps.len();
-        self.options
-            .picture
-            .range
-            .map_or(0..count, |(first, last)| first - 1..last.min(count))
+    /// Draws one picture, which turns dark on a dark page unless the author has chosen a theme.
+    pub fn image(&mut self, locale: Locale) -> Option<Image> {
+        let mut options = self.options.for_painter(self.options.picture.width, locale);
+        if self.options.theme.is_some() {
+            return self.whole_image(&options, locale);
+        }
+        options.colours = image::exchangeable_colours();
+        self.whole_image(&options, locale)
+            .map(Image::with_dark_style)
     }
 
-    fn check_story(&mut self) -> Content {
+    /// Draws a picture for each step, so that pages can break between them. The author's own width wins.
+    pub fn panels(&mut self, default_width: i32, locale: Locale) -> Option<Vec<Image>> {
+        let width = self.options.width.unwrap_or(default_width);
+        let options = self.options.for_painter(width, locale);
+        match self.content.as_ref()? {
+            BlockContent::Story(story) if options.view == StoryView::Lifelines => {
+                let images = image::of_each_step(story, &options, locale);
+                self.warn_of_omitted_steps();
+                self.note_if_failed(images)
+            }
+            // A table has no steps, and those of the view `logs` lie side by side.
+            _ => Some(vec![self.whole_image(&options, locale)?]),
+        }
+    }
+
+    fn check_story(&mut self) -> Option<BlockContent> {
         let mut story = story::perform(self.text, Bugs::On);
         for doubt in &story.doubts {
-            self.note_doubt(doubt);
+            self.note(doubt.line, Severity::Doubt, &doubt.message.english());
         }
-        match (&story.error, self.options.has("stops")) {
-            (Some(error), _) if error.is_syntax => {
-                self.note(error.line, Severity::Invalid, &error.message);
+        match &story.error {
+            Some(error) if error.is_syntax => {
+                self.note(Some(error.line), Severity::Invalid, &error.message);
+                return None;
             }
-            (Some(error), false) => self.note(error.line, Severity::Failure, &error.message),
-            (None, true) => self.note(
-                0,
-                Severity::Failure,
-                "The story is marked `stops`, but plays to its end.",
-            ),
-            (Some(_), true) | (None, false) => {
-                let range = &mut self.options.picture.range;
-                if let Some((first, _)) = range.take_if(|(first, _)| *first > story.steps.len()) {
-                    self.note(
-                        0,
-                        Severity::Warning,
-                        &format!("The range is ignored: there is no step {first}."),
-                    );
-                }
+            Some(error) if !self.options.must_stop => {
+                self.note(Some(error.line), Severity::Failure, &error.message);
+                return None;
             }
+            None if self.options.must_stop => {
+                let message = "The story is marked `stops`, but plays to its end.";
+                self.note(None, Severity::Failure, message);
+                return None;
+            }
+            _ => {}
         }
+        self.options.check_range(story.steps.len());
         // A range that ends earlier must not give the stop away.
-        if self.steps_in(&story).end < story.steps.len() {
+        if self.options.shown_steps(story.steps.len()).end < story.steps.len() {
             story.error = None;
         }
-        Content::Story(Box::new(story))
+        Some(BlockContent::Story(Box::new(story)))
     }
 
-    fn check_table(&mut self) -> Content {
+    fn check_table(&mut self) -> Option<BlockContent> {
         let Reading { table, doubts } = match self.text.parse::<Reading>() {
             Ok(reading) => reading,
             Err(error) => {
-                self.note(error.line, Severity::Invalid, &error.reason);
-                return Content::Faulty;
+                self.note(Some(error.line), Severity::Invalid, &error.reason);
+                return None;
             }
         };
         for doubt in &doubts {
-            self.note_doubt(&words::doubt(doubt));
+            let message = words::doubted_reading(doubt).english();
+            self.note(Some(doubt.line), Severity::Doubt, &message);
         }
         let answers = table.answers(STEPS_MAX);
-        // Quizzes have impossible logs on purpose.
+        // This is no error, because quizzes have impossible logs on purpose.
         if answers.occurs != Some(true) {
-            self.note(
-                0,
-                Severity::Warning,
-                &words::occurs(&table, &answers).english(),
-            );
+            let message = words::occurs(&table, &answers).english();
+            self.note(None, Severity::Warning, &message);
         }
-        Content::Table(table, Box::new(answers))
+        Some(BlockContent::Table(table, Box::new(answers)))
     }
 
-    /// A doubt about one line has two arguments: the line in the block, which the caller renumbers, and the message.
-    fn note_doubt(&mut self, doubt: &Text) {
-        if let Text::Sentence(template, values) = doubt
-            && let (Some(Text::Plain(line)), [_, message]) =
-                (template.value(values, "line"), &values[..])
-        {
-            self.note(
-                line.parse().unwrap_or(0),
-                Severity::Doubt,
-                &message.english(),
-            );
-        } else {
-            self.note(0, Severity::Doubt, &doubt.english());
+    fn whole_image(&mut self, options: &PictureOptions, locale: Locale) -> Option<Image> {
+        let image = match self.content.as_ref()? {
+            BlockContent::Story(story) => image::of_story(story, options, locale),
+            BlockContent::Table(table, answers) => {
+                Ok(image::of_table(table, answers, options, locale))
+            }
+        };
+        self.warn_of_omitted_steps();
+        self.note_if_failed(image)
+    }
+
+    /// A picture without answers ends at its first question. Warns if that leaves out any step.
+    fn warn_of_omitted_steps(&mut self) {
+        let Some(BlockContent::Story(story)) = &self.content else {
+            return;
+        };
+        if self.options.shows_answers() {
+            return;
         }
+        let steps = &story.steps[self.options.shown_steps(story.steps.len())];
+        if let Some(asking) = steps.iter().position(|step| !step.questions.is_empty())
+            && asking + 1 < steps.len()
+        {
+            let message = "The picture ends at this question. For the later steps, begin the block with `# answers`.";
+            self.note(Some(steps[asking].last_line), Severity::Warning, message);
+        }
+    }
+
+    /// Returns a drawing, or notes why there is none.
+    fn note_if_failed<T>(&mut self, drawing: Result<T, Text>) -> Option<T> {
+        if let Err(reason) = &drawing {
+            self.note(None, Severity::Invalid, &reason.english());
+        }
+        drawing.ok()
     }
 }

@@ -1,126 +1,118 @@
-//! Draws a block as one line of HTML, which needs no wasm and can be read without scripts.
+//! Writes HTML. In this folder a `String` is raw text and an [`Html`] is markup, so the compiler refuses text that has
+//! not been escaped.
 //!
-//! The elements are `div`s and `span`s with classes that begin with `raft-`, because a host styles paragraphs, figures
-//! and common class names. The outermost keeps the block's text, from which the script can make a live tag.
+//! For example, `Element::new("p").class("note").containing(Html::text("a < b"))` gives
+//! `<p class="note">a &#60; b</p>`. Markup has no line breaks, so that it can be a part of a list in Markdown.
 
 use std::fmt::Write as _;
+use std::ops::{Add, AddAssign};
 
-use raftarium_sentence::{Text, sentence};
-
-use super::block::Content;
-use super::{Block, Locale, story_html, table_html};
-use crate::svg::Colours;
 use crate::text::printable::one_line;
 
-/// The width of a picture in a column of notes. `figure.css.ts` has both widths in `em`.
-pub(super) const WIDE: i32 = 688;
-/// The width of a picture on a phone.
-pub(super) const NARROW: i32 = 328;
+/// Markup in which all text is escaped. `+` joins two pieces.
+#[derive(Clone, Debug, Default)]
+pub struct Html(String);
 
-impl Block<'_> {
-    /// Returns the figure. `script` is the address of the light script, if the author serves it.
-    pub fn html(&mut self, locale: Locale, script: Option<&str>) -> Option<String> {
-        let content = match &self.content {
-            Content::Faulty => return None,
-            Content::Story(story) => story_html::draw(self, story, locale),
-            Content::Table(table, answers) => {
-                Ok(table_html::draw(&self.options, table, answers, locale))
-            }
-        };
-        let content = self.or_noted(content)?;
-        let (options, mut html) = (&self.options, String::from("<div"));
-        for (name, value) in [
-            // MathJax 2 and 3 would take parts of a caption for formulas.
-            (
-                "class",
-                Some("raft-figure tex2jax_ignore mathjax_ignore".into()),
-            ),
-            ("id", options.id.clone()),
-            ("lang", Some(locale.code.into())),
-            (
-                "style",
-                options.width.map(|width| format!("max-width:{width}px")),
-            ),
-            ("data-raft-theme", options.theme.clone()),
-            (
-                "data-answers",
-                options.shows_answers().then(|| "shown".into()),
-            ),
-            ("data-tag", Some(self.kind.tag().into())),
-            ("data-text", Some(self.text.into())),
-            (
-                "data-failed",
-                Some((locale.translate)(&sentence!(not_loaded))),
-            ),
-        ] {
-            if let Some(value) = value {
-                write!(html, " {name}=\"{}\"", escaped(&value)).expect("it is a string");
-            }
+impl Html {
+    /// Returns the markup, to be written into a page.
+    pub fn into_markup(self) -> String {
+        self.0
+    }
+
+    /// Escapes raw text, and makes it one line.
+    pub(super) fn text(text: &str) -> Self {
+        Self(escaped(&one_line(text)))
+    }
+
+    /// Accepts a picture or a caption from a painter, which has escaped the author's text itself.
+    pub(super) fn from_painter(markup: &str) -> Self {
+        Self(markup.into())
+    }
+
+    /// Also escapes the signs that begin a template or a formula, because a generator may expand those after us.
+    pub(super) fn safe_from_templates(self) -> Self {
+        Self(self.0.replace('{', "&#123;").replace('$', "&#36;"))
+    }
+}
+
+impl AddAssign for Html {
+    fn add_assign(&mut self, next: Self) {
+        self.0.push_str(&next.0);
+    }
+}
+
+impl Add for Html {
+    type Output = Self;
+
+    fn add(mut self, next: Self) -> Self {
+        self += next;
+        self
+    }
+}
+
+/// An element that can still get attributes.
+pub(super) struct Element {
+    name: &'static str,
+    /// The attributes so far, each after a space.
+    attributes: Html,
+}
+
+impl Element {
+    pub(super) fn new(name: &'static str) -> Self {
+        Self {
+            name,
+            attributes: Html::default(),
         }
-        // Generators correct a relative link when they move a page, as mdBook does for printing.
-        let link = script.map(|address| {
-            format!(
-                "<a class=\"raft-script\" href=\"{}\" hidden></a>",
-                escaped(address)
-            )
-        });
-        html.extend([
-            ">",
-            &link.unwrap_or_default(),
-            &div("raft-box", &content),
-            "</div>",
-        ]);
-        // Templates and formulas may be expanded after us. Only the author's own text has these signs.
-        Some(html.replace('{', "&#123;").replace('$', "&#36;"))
+    }
+
+    /// Adds an attribute, whose value is raw text.
+    pub(super) fn set(mut self, name: &'static str, value: &str) -> Self {
+        self.attributes += Html(format!(" {name}=\"{}\"", escaped(value)));
+        self
+    }
+
+    pub(super) fn class(self, class: &str) -> Self {
+        self.set("class", class)
+    }
+
+    /// Completes the element with its content and its end tag.
+    pub(super) fn containing(self, content: Html) -> Html {
+        let start = Html(format!("<{}{}>", self.name, self.attributes.0));
+        let end = Html(format!("</{}>", self.name));
+        start + content + end
+    }
+
+    /// Completes an element that has no end tag, such as `img`.
+    pub(super) fn self_closing(self) -> Html {
+        Html(format!("<{}{} />", self.name, self.attributes.0))
     }
 }
 
-impl Locale<'_> {
-    pub(super) fn html(self, text: &Text) -> String {
-        plain(&(self.translate)(text))
+/// Wraps content in a `div`. Empty content gets none, because its margins would take room.
+pub(super) fn div(class: &str, content: Html) -> Html {
+    if content.0.is_empty() {
+        return content;
     }
-
-    pub(super) fn button(self, action: &str, label: &Text) -> String {
-        format!(
-            "<button type=\"button\" data-do=\"{action}\">{}</button>",
-            self.html(label)
-        )
-    }
+    Element::new("div").class(class).containing(content)
 }
 
-/// Returns nothing for empty content.
-pub(super) fn div(class: &str, html: &str) -> String {
-    if html.is_empty() {
-        return String::new();
-    }
-    format!("<div class=\"{class}\">{html}</div>")
+/// Hides content until the reader clicks on its summary. This needs no script.
+pub(super) fn details(summary: Html, content: Html) -> Html {
+    let summary = Element::new("summary").containing(summary);
+    Element::new("details").containing(summary + content)
 }
 
-/// Returns words as one line of HTML.
-pub(super) fn plain(words: &str) -> String {
-    escaped(&one_line(words))
-}
-
-/// Escapes a text for HTML or a double-quoted attribute. The result is one line, even if the text has several.
-pub fn escaped(text: &str) -> String {
-    let mut html = String::with_capacity(text.len());
+/// Escapes a text for an element or a double-quoted attribute.
+fn escaped(text: &str) -> String {
+    let mut markup = String::with_capacity(text.len());
     for character in text.chars() {
         match character {
             '&' | '<' | '>' | '"' | '{' | '\n' | '\t' => {
-                write!(html, "&#{};", u32::from(character)).expect("it is a string");
+                write!(markup, "&#{};", u32::from(character)).expect("it is a string");
             }
             _ if character.is_control() => {}
-            _ => html.push(character),
+            _ => markup.push(character),
         }
     }
-    html
-}
-
-/// Returns colours that follow the page's theme, through the variables of `figure.css.ts`.
-pub(super) fn page_colours() -> Colours {
-    let mut colours = Colours::of(false);
-    for (name, colour) in colours.themed() {
-        *colour = format!("var(--_{name})");
-    }
-    colours
+    markup
 }

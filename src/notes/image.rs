@@ -4,12 +4,11 @@ use std::fmt::Write as _;
 
 use raftarium_sentence::{Join, Text, sentence};
 
-use super::block::Content;
-use super::{Block, Locale, Severity};
+use super::Locale;
+use super::html::{Element, Html};
 use crate::figure::{self, Answers, Table, words};
-use crate::story::{Painter, PictureOptions, StoryPerformance, StoryView};
+use crate::story::{Painter, PictureOptions, StoryPerformance};
 use crate::svg::Colours;
-use crate::text::printable::one_line;
 
 /// A picture for a host that runs no scripts.
 pub struct Image {
@@ -19,128 +18,113 @@ pub struct Image {
     pub alt: String,
 }
 
-impl Block<'_> {
-    /// Returns one picture, which turns dark on a dark page unless the author has chosen a theme.
-    pub fn image(&mut self, locale: Locale) -> Option<Image> {
-        let mut options = self
-            .options
-            .at_width(self.options.picture.width, locale.code);
-        let style = self
-            .options
-            .theme
-            .is_none()
-            .then(|| dark_style(&mut options.colours));
-        let mut image = self.images(&options, locale, false)?.pop()?;
-        let root_end = image.svg.rfind("</")?;
-        image.svg.insert_str(root_end, &style.unwrap_or_default());
-        Some(image)
+impl Image {
+    /// Returns the element that shows the picture, once it is saved at this address.
+    pub fn html(&self, address: &str) -> Html {
+        Element::new("img")
+            .set("src", address)
+            .set("alt", &self.alt)
+            .self_closing()
     }
 
-    /// Returns a picture for each step, so that pages can break between them. The author's own width wins.
-    pub fn panels(&mut self, width: i32, locale: Locale) -> Option<Vec<Image>> {
-        let options = self
-            .options
-            .at_width(self.options.width.unwrap_or(width), locale.code);
-        // Compact panels share their rows.
-        self.images(&options, locale, options.view == StoryView::Lifelines)
-    }
-
-    fn images(
-        &mut self,
-        options: &PictureOptions,
-        locale: Locale,
-        is_divided: bool,
-    ) -> Option<Vec<Image>> {
-        let story = match &self.content {
-            Content::Faulty => return None,
-            Content::Table(table, answers) => {
-                return Some(vec![table_image(table, answers, options, locale)]);
+    /// Makes a picture in [`exchangeable_colours`] turn dark on a dark page.
+    ///
+    /// Each colour gets rules such as `[fill='#ffffff']{fill:#0f141a}`. Programs without media queries, such as
+    /// converters to PDF, keep the light colours.
+    pub(super) fn with_dark_style(mut self) -> Self {
+        let mut light_colours = exchangeable_colours();
+        let mut dark_colours = Colours::of(true);
+        let mut rules = String::new();
+        for ((_, light), (_, dark)) in light_colours.themed().zip(dark_colours.themed()) {
+            for paint in ["fill", "stroke"] {
+                write!(rules, "[{paint}='{light}']{{{paint}:{dark}}}").expect("it is a string");
             }
-            Content::Story(story) => story,
-        };
-        let images = story_images(story, options, locale, is_divided);
-        let mut before_the_last = story.steps[self.steps_in(story)].iter().rev().skip(1);
-        if let Some(step) =
-            before_the_last.rfind(|step| !options.answers && !step.questions.is_empty())
-        {
-            let message = "The picture ends at this question. For the later steps, begin the block with `# answers`.";
-            self.note(step.last_line, Severity::Warning, message);
         }
-        self.or_noted(images)
+        let style =
+            format!("<style>@media screen and (prefers-color-scheme:dark){{{rules}}}</style>");
+        let end_tag = self.svg.rfind("</svg>").expect("every SVG file ends so");
+        self.svg.insert_str(end_tag, &style);
+        self
     }
 }
 
-fn story_images(
+/// Returns the light colours, spelled so that a style sheet can exchange them for the dark ones.
+pub(super) fn exchangeable_colours() -> Colours {
+    let mut colours = Colours::of(false);
+    // A term's outline may have the same light colour as its area, but only the outline changes in the dark. So the
+    // outline is spelled `#0072B2` and the area `#0072b2`, which a selector can distinguish.
+    for term in &mut colours.terms {
+        term.edge.make_ascii_uppercase();
+    }
+    colours
+}
+
+/// Draws a story as one picture, or says why it can't.
+pub(super) fn of_story(
     story: &StoryPerformance,
     options: &PictureOptions,
     locale: Locale,
-    is_divided: bool,
+) -> Result<Image, Text> {
+    let painter = Painter::new(story, options, locale.translate);
+    let mut texts = painter.alternative_texts();
+    if let Some(error) = &story.error {
+        texts.push(sentence!(stops, reason = error.text));
+    }
+    let steps = Text::list(Join::Sentences, texts);
+    Ok(Image {
+        svg: painter.file()?,
+        alt: locale.plain(&sentence!(story_told, steps)),
+    })
+}
+
+/// Draws a picture for each step. One more has the legend, and any reason why the story stops.
+pub(super) fn of_each_step(
+    story: &StoryPerformance,
+    options: &PictureOptions,
+    locale: Locale,
 ) -> Result<Vec<Image>, Text> {
     let painter = Painter::new(story, options, locale.translate);
     let mut texts = painter.alternative_texts();
-    let stop = story
-        .error
-        .as_ref()
-        .map(|error| sentence!(stops, reason = error.text));
-    let image = |svg, text: &Text| Image {
-        svg,
-        alt: one_line(&(locale.translate)(text)),
-    };
-    if is_divided {
-        texts.push(stop.unwrap_or_else(|| sentence!(legend)));
-        let panels = painter.panels()?.into_iter().zip(&texts);
-        return Ok(panels.map(|(svg, text)| image(svg, text)).collect());
+    texts.push(match &story.error {
+        Some(error) => sentence!(stops, reason = error.text),
+        None => sentence!(legend),
+    });
+    let mut images = Vec::new();
+    for (svg, text) in painter.panels()?.into_iter().zip(&texts) {
+        let alt = locale.plain(text);
+        images.push(Image { svg, alt });
     }
-    let steps = Text::list(Join::Sentences, texts.into_iter().chain(stop));
-    Ok(vec![image(painter.file()?, &sentence!(story_told, steps))])
+    Ok(images)
 }
 
-fn table_image(
+/// Draws a table, with its answers if the options ask for them.
+pub(super) fn of_table(
     table: &Table,
     answers: &Answers,
     options: &PictureOptions,
     locale: Locale,
 ) -> Image {
-    let answers = options.answers.then_some(answers);
-    // The last paragraph has only the assumptions.
-    let findings = answers
-        .into_iter()
-        .flat_map(|it| words::paragraphs(table, it).into_iter().take(3));
+    let mut description = logs_in_words(table);
+    let mut shown_answers = None;
+    if options.answers {
+        let [findings @ .., _assumptions] = words::paragraphs(table, answers);
+        description = description.then(Text::list(Join::Sentences, findings));
+        shown_answers = Some(answers);
+    }
     Image {
         svg: figure::svg(
             table,
-            answers,
+            shown_answers,
             &options.colours,
             locale.code,
             locale.translate,
         ),
-        alt: one_line(&(locale.translate)(
-            &described(table).then(Text::list(Join::Sentences, findings)),
-        )),
+        alt: locale.plain(&description),
     }
 }
 
-/// Returns a table's logs as a sentence.
-pub(super) fn described(table: &Table) -> Text {
-    sentence!(
-        table_told,
-        logs = Text::list(Join::Clauses, table.to_string().lines())
-    )
-}
-
-/// Returns a style sheet that exchanges each of these light colours for its dark one. Programs without media
-/// queries, such as converters to PDF, keep the light ones.
-fn dark_style(light: &mut Colours) -> String {
-    // A term's line may have the light colour of its area, which stays the same in the dark. Selectors
-    // distinguish the two by their case.
-    for term in &mut light.terms {
-        term.edge.make_ascii_uppercase();
-    }
-    let mut rules = String::new();
-    for ((_, light), (_, dark)) in light.themed().zip(Colours::of(true).themed()) {
-        for paint in ["fill", "stroke"] {
-            write!(rules, "[{paint}='{light}']{{{paint}:{dark}}}").expect("it is a string");
-        }
-    }
-    format!("<style>@media screen and (prefers-color-scheme:dark){{{rules}}}</style>")
+/// Returns a table's logs as a sentence, for readers who can't see them.
+pub(super) fn logs_in_words(table: &Table) -> Text {
+    let logs = Text::list(Join::Clauses, table.to_string().lines());
+    sentence!(table_told, logs)
 }

@@ -4,9 +4,14 @@
 //! | module | job |
 //! |---|---|
 //! | `options` | the author's choices for one block |
-//! | `block` | reads a [`Block`], and lists its errors and doubts |
+//! | `block`, `finding` | check a [`Block`], and list its errors and doubts |
 //! | `image` | draws it as SVG files with alternative text |
-//! | `html`, `story_html`, `table_html` | draw it as HTML, which `www/src/app/notes/` styles and plays |
+//! | `figure_html`, `story_html`, `table_html` | draw it as HTML, which `www/src/app/notes/` styles and plays |
+//! | `frames` | lists what the reader of a built story sees, from press to press |
+//! | [`controls`] | a story's buttons and questions |
+//! | `html` | the type of markup, which escapes all text |
+//!
+//! `<raft-story>` gets its options, controls and legends from here too.
 //!
 //! The callers find the blocks. So no parser of Markdown or HTML enters a wasm module.
 
@@ -14,17 +19,27 @@
 include!(concat!(env!("OUT_DIR"), "/notes.rs"));
 
 mod block;
+pub mod controls;
+mod figure_html;
+mod finding;
+mod frames;
 mod html;
 mod image;
 mod options;
 mod story_html;
 mod table_html;
 
-pub use block::{Block, BlockKind, Finding, Severity};
-pub use html::escaped;
+pub use block::{Block, BlockKind};
+pub use finding::{BlockFinding, Severity};
+pub use frames::legend_before;
+pub use html::Html;
 pub use image::Image;
+pub use options::BlockOptions;
+
+use raftarium_sentence::Text;
 
 use crate::svg::Translate;
+use crate::text::printable::one_line;
 
 /// At this width the smallest text keeps 7 pt, even if the page shrinks the picture to 15 cm.
 pub const PAPER_WIDTH: i32 = 660;
@@ -36,4 +51,16 @@ pub struct Locale<'a> {
     pub code: &'a str,
     /// The function that writes this language.
     pub translate: Translate<'a>,
+}
+
+impl Locale<'_> {
+    /// Translates a text into one line of plain text.
+    fn plain(self, text: &Text) -> String {
+        one_line(&(self.translate)(text))
+    }
+
+    /// Translates a text, and escapes it.
+    fn html(self, text: &Text) -> Html {
+        Html::text(&(self.translate)(text))
+    }
 }

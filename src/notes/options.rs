@@ -1,23 +1,108 @@
 //! The choices that an author makes in a block's first line, or with the attributes of a tag.
 
-use crate::story::{ATTRIBUTE_FLAGS, PictureOptions};
+use std::ops::Range;
 
+use super::Locale;
+use crate::figure::first_line;
+use crate::story::PictureOptions;
+
+/// The options of one block. `docs/src/notes.md` explains them to authors.
 #[derive(Default)]
-pub(super) struct Options {
-    pub(super) picture: PictureOptions,
-    pub(super) width: Option<i32>,
-    pub(super) theme: Option<String>,
-    pub(super) language: Option<String>,
+pub struct BlockOptions {
+    /// The options that the painter knows, with its defaults where the author has chosen nothing.
+    pub picture: PictureOptions,
+    /// The width in pixels, if the author has chosen one.
+    pub width: Option<i32>,
+    /// `light` or `dark`. By default, a figure follows its page.
+    pub theme: Option<String>,
+    /// The code of a language. By default, a figure follows its page.
+    pub language: Option<String>,
+    /// The step that a page shows first, from 1.
+    pub step: Option<usize>,
+    /// An English sentence for each option that is ignored.
+    pub warnings: Vec<String>,
+    /// The figure's `id` in its page.
     pub(super) id: Option<String>,
-    /// The step that a page shows first.
-    pub(super) step: Option<usize>,
-    flags: Vec<String>,
+    pub(super) answers: AnswerMode,
+    /// True if readers may change a table's terms.
+    pub(super) is_editable: bool,
+    /// True if a story is meant to end at a line that cannot happen.
+    pub(super) must_stop: bool,
 }
 
-impl Options {
-    /// Sets an option, or says which values it takes. A tag's other attributes, such as `class`, are ignored.
-    pub(super) fn set(&mut self, name: &str, value: &str) -> Result<(), &'static str> {
+/// The way in which a reader gets the answers.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(super) enum AnswerMode {
+    /// A story asks first, and a table shows only its logs.
+    #[default]
+    Hidden,
+    /// The answers are shown without asking.
+    Shown,
+    /// A table asks first too.
+    Quiz,
+}
+
+impl BlockOptions {
+    /// Reads a text's first line, and then the attributes of its tag. The last valid value of an option counts.
+    pub fn read(text: &str, attributes: &[(String, String)]) -> Self {
+        let mut written = first_line::options(text);
+        for (name, value) in attributes {
+            written.push((name, value.trim()));
+        }
+        let mut options = Self::default();
+        for (name, value) in written {
+            if let Err(advice) = options.set(name, value) {
+                let warning = format!("{name}={value} is ignored: {advice}.");
+                options.warnings.push(warning);
+            }
+        }
+        options
+    }
+
+    /// Ignores a range that begins after the end of a story with this many steps.
+    pub fn check_range(&mut self, step_count: usize) {
+        if let Some((first, _)) = self.picture.range
+            && first > step_count
+        {
+            self.picture.range = None;
+            let warning = format!("The range is ignored: there is no step {first}.");
+            self.warnings.push(warning);
+        }
+    }
+
+    /// Returns the positions, from 0, of the steps in the author's range. The range must have been checked.
+    pub fn shown_steps(&self, step_count: usize) -> Range<usize> {
+        match self.picture.range {
+            Some((first, last)) => first - 1..last.min(step_count),
+            None => 0..step_count,
+        }
+    }
+
+    /// True if the reader gets the answers without being asked first.
+    pub fn shows_answers(&self) -> bool {
+        self.answers == AnswerMode::Shown
+    }
+
+    /// Returns the options for one picture of the block.
+    pub(super) fn for_painter(&self, width: i32, locale: Locale) -> PictureOptions {
+        PictureOptions {
+            width,
+            answers: self.shows_answers(),
+            language: locale.code.into(),
+            ..self.picture.clone()
+        }
+    }
+
+    /// Sets an option, or says which values it takes.
+    fn set(&mut self, name: &str, value: &str) -> Result<(), &'static str> {
         match name {
+            // `quiz` wins over `answers`, in either order.
+            "answers" if self.answers != AnswerMode::Quiz => self.answers = AnswerMode::Shown,
+            "quiz" => self.answers = AnswerMode::Quiz,
+            "editable" => self.is_editable = true,
+            "stops" => self.must_stop = true,
+            // Templates write an empty attribute for a choice that was not made.
+            _ if value.is_empty() => {}
             "range" | "view" => self.picture.set(name, value)?,
             "width" => {
                 self.picture.set(name, value)?;
@@ -29,33 +114,13 @@ impl Options {
             }
             "lang" => self.language = Some(value.into()),
             "id" => self.id = Some(value.into()),
-            "step" => self.step = Some(value.parse().map_err(|_| "write the number of a step")?),
-            _ if ATTRIBUTE_FLAGS.contains(&name) => self.flags.push(name.into()),
+            "step" => match value.parse() {
+                Ok(0) | Err(_) => return Err("write the number of a step"),
+                Ok(step) => self.step = Some(step),
+            },
+            // A tag has other attributes too, such as `class`.
             _ => {}
         }
         Ok(())
-    }
-
-    pub(super) fn has(&self, flag: &str) -> bool {
-        self.flags.iter().any(|own| own == flag)
-    }
-
-    /// True if the reader gets the answers without being asked first.
-    pub(super) fn shows_answers(&self) -> bool {
-        self.has("answers") && !self.has("quiz")
-    }
-
-    pub(super) fn reveal_answers(&mut self) {
-        self.flags.retain(|flag| flag != "quiz");
-        self.flags.push("answers".into());
-    }
-
-    pub(super) fn at_width(&self, width: i32, language: &str) -> PictureOptions {
-        PictureOptions {
-            width,
-            answers: self.shows_answers(),
-            language: language.into(),
-            ..self.picture.clone()
-        }
     }
 }

@@ -1,249 +1,154 @@
-//! Draws a story for a built page.
+//! Draws a story for a built page, where `www/src/app/notes/story.ts` steps through it.
 //!
-//! The story is a list of frames, each with its picture at two widths and all its words. A step with questions has
-//! two: one of the class `raft-asking`, which gives nothing away, and one with the answers. Paper has panels of its
-//! own, because a long step scrolls on a screen and wraps on paper.
+//! ```text
+//! .raft-screen
+//!     .raft-rule        one for each changed rule
+//!     .raft-frames
+//!         .raft-frame   a picture at two widths, and its words; only .raft-current is visible
+//!     .raft-controls
+//! .raft-paper           a panel for each step, because a long step scrolls on a screen but wraps on paper
+//! ```
 
-use raftarium_sentence::{Join, Text, sentence};
+use raftarium_sentence::{Text, sentence};
 
-use super::html::{NARROW, WIDE, div, page_colours, plain};
-use super::{Block, Locale, PAPER_WIDTH};
-use crate::story::{
-    Painter, PerformedStep, PictureOptions, ScreenQuestion, ScreenStep, StoryPerformance,
-};
+use super::figure_html::{NARROW, WIDE};
+use super::frames::{StoryFrame, frames};
+use super::html::{Element, Html, details, div};
+use super::{BlockOptions, Locale, PAPER_WIDTH, controls};
+use crate::story::{Painter, StoryPerformance};
 
 /// Each step adds some tens of kilobytes to its page.
 const STEPS_MAX: usize = 200;
 
-/// One stop of the stepper. Each pair has the wide and the narrow version.
-struct Frame<'a> {
-    number: usize,
-    drawn: [&'a ScreenStep; 2],
-    legends: [String; 2],
-    questions: &'a [ScreenQuestion],
-    is_asking: bool,
-    narration: Text,
-}
-
+/// Draws the story that was performed from `text`, or says why it can't.
 pub(super) fn draw(
-    block: &Block,
     story: &StoryPerformance,
+    text: &str,
+    options: &BlockOptions,
     locale: Locale,
-) -> Result<String, Text> {
-    let (options, steps) = (&block.options, block.steps_in(story));
-    let stop = story.error.as_ref().map(|error| {
-        let line = block
-            .text
-            .lines()
-            .nth(error.line.saturating_sub(1))
-            .unwrap_or_default();
-        let reason = locale.html(&sentence!(stops, reason = error.text));
-        div("raft-stop", &(div("raft-line", &plain(line)) + &reason))
-    });
-    let stop = stop.unwrap_or_default();
+) -> Result<Html, Text> {
+    let steps = options.shown_steps(story.steps.len());
     if steps.is_empty() {
-        return Ok(stop);
+        return Ok(reason_for_stop(story, text, locale));
     }
     if steps.len() > STEPS_MAX {
         return Err(sentence!(too_many_steps, most = STEPS_MAX));
     }
-    let widths = [WIDE, NARROW].map(|width| PictureOptions {
-        answers: true,
-        colours: page_colours(),
-        ..options.at_width(width, locale.code)
-    });
-    let painters = widths
-        .each_ref()
-        .map(|options| Painter::new(story, options, locale.translate));
-    let screens = painters.each_ref().map(Painter::screen);
-    let (mut frames, mut legends) = (Vec::new(), screens.each_ref().map(|it| it.legend.clone()));
-    for position in steps.clone().rev() {
-        let drawn = screens.each_ref().map(|screen| &screen.steps[position]);
-        let (number, questions) = (position + 1, &drawn[0].questions[..]);
-        let narration = narration_of(&story.steps[position]);
-        frames.push(Frame {
-            number,
-            drawn,
-            legends: legends.clone(),
-            questions,
-            is_asking: false,
-            narration,
-        });
-        if let [Some(wide), Some(narrow)] = drawn.map(|step| &step.unanswered)
-            && !options.shows_answers()
-        {
-            frames.push(Frame {
-                number,
-                drawn: [&wide.step, &narrow.step],
-                legends: [wide.legend.clone(), narrow.legend.clone()],
-                questions,
-                is_asking: true,
-                narration: Text::list(Join::Sentences, &wide.narration),
-            });
-            // The whole legend would show the earlier frames what happens here and later.
-            legends = painters
-                .each_ref()
-                .map(|painter| painter.inline_legend(position));
+    Ok(screen(story, text, options, locale) + paper(story, options, locale)?)
+}
+
+fn screen(story: &StoryPerformance, text: &str, options: &BlockOptions, locale: Locale) -> Html {
+    // These lists differ only in their pictures and legends.
+    let wide = frames(story, options, WIDE, locale);
+    let narrow = frames(story, options, NARROW, locale);
+    let last_step = options.shown_steps(story.steps.len()).end;
+    let opening_step = options.step.unwrap_or(1).min(last_step);
+    let current = wide.partition_point(|frame| frame.number < opening_step);
+
+    let mut all_frames = Html::default();
+    for (position, frame) in wide.iter().enumerate() {
+        let mut words = words(frame, last_step, locale);
+        if position + 1 == wide.len() {
+            words += reason_for_stop(story, text, locale);
         }
+        let content = div("raft-wide", picture(frame))
+            + div("raft-narrow", picture(&narrow[position]))
+            + div("raft-words", words)
+            + usually_hidden(frame, locale);
+        all_frames += frame_element(frame, position == current).containing(content);
     }
-    frames.reverse();
-    let first_step = options.step.unwrap_or(1).min(steps.end);
-    let current = frames.partition_point(|frame| frame.number < first_step);
-    let drawn = frames.iter().enumerate().map(|(place, frame)| {
-        let ending = if place + 1 == frames.len() { &stop } else { "" };
-        frame.html(place == current, steps.end, ending, locale)
-    });
-    let rules = story.rules.iter().map(|rule| {
-        div(
-            if rule.is_bug {
-                "raft-rule raft-bad"
-            } else {
-                "raft-rule"
-            },
-            &locale.html(&rule.note()),
-        )
-    });
-    let screen = [
-        rules.collect(),
-        div("raft-frames", &drawn.collect::<String>()),
-        controls(&frames, locale),
-    ]
-    .concat();
-
-    let on_paper = options.at_width(
-        options.width.unwrap_or(PAPER_WIDTH).min(PAPER_WIDTH),
-        locale.code,
-    );
-    let panels = Painter::new(story, &on_paper, locale.translate).panels()?;
-    Ok(format!(
-        "<div class=\"raft-screen\" role=\"group\" tabindex=\"-1\" data-motion=\"ended\" aria-label=\"{}\">{screen}</div>{}",
-        locale.html(&sentence!(story)),
-        div(
-            "raft-paper",
-            &panels
-                .iter()
-                .map(|panel| panel.trim_end())
-                .collect::<String>()
-        ),
-    ))
+    let content =
+        changed_rules(story, locale) + div("raft-frames", all_frames) + buttons(&wide, locale);
+    Element::new("div")
+        .class("raft-screen")
+        .set("role", "group")
+        // A click gives the story the focus, and so the arrow keys.
+        .set("tabindex", "-1")
+        .set("data-motion", "ended")
+        .set("aria-label", &locale.plain(&sentence!(story)))
+        .containing(content)
 }
 
-fn narration_of(step: &PerformedStep) -> Text {
-    let told = step.events.iter().flat_map(|event| {
-        event
-            .sentences
-            .iter()
-            .chain(event.harm.as_ref().map(|harm| &harm.text))
-    });
-    Text::list(Join::Sentences, told.chain(&step.waiting))
+fn paper(story: &StoryPerformance, options: &BlockOptions, locale: Locale) -> Result<Html, Text> {
+    let width = options.width.unwrap_or(PAPER_WIDTH).min(PAPER_WIDTH);
+    let picture = options.for_painter(width, locale);
+    let mut panels = Html::default();
+    for panel in Painter::new(story, &picture, locale.translate).panels()? {
+        panels += Html::from_painter(panel.trim_end());
+    }
+    Ok(div("raft-paper", panels))
 }
 
-fn controls(frames: &[Frame], locale: Locale) -> String {
-    let tools = locale.button("narration", &sentence!(narration))
-        + &locale.button("live", &sentence!(take_over));
-    let mut moves = Vec::new();
-    if frames.iter().any(|frame| frame.drawn[0].columns > 0) {
-        let labels = [
-            ("ended", sentence!(again)),
-            ("playing", sentence!(pause)),
-            ("paused", sentence!(resume)),
-        ];
-        let labels = labels.map(|(motion, label)| {
-            format!(
-                "<span data-while=\"{motion}\">{}</span>",
-                locale.html(&label)
-            )
-        });
-        moves.push(format!(
-            "<button type=\"button\" data-do=\"play\">{}</button>",
-            labels.concat()
-        ));
+fn frame_element(frame: &StoryFrame, is_current: bool) -> Element {
+    let mut class = String::from("raft-frame");
+    if frame.is_asking {
+        class += " raft-asking";
+    }
+    if is_current {
+        class += " raft-current";
+    }
+    Element::new("div")
+        .class(&class)
+        .set("data-step", &frame.number.to_string())
+}
+
+fn picture(frame: &StoryFrame) -> Html {
+    Html::from_painter(&frame.step.picture) + frame.legend.clone()
+}
+
+/// Returns the words below a frame's picture.
+fn words(frame: &StoryFrame, last_step: usize, locale: Locale) -> Html {
+    let count = sentence!(step, step = frame.number, steps = last_step);
+    div("raft-count", locale.html(&count))
+        + div("raft-caption", Html::from_painter(&frame.step.caption))
+        + div("raft-warning", Html::text(&frame.step.warning))
+        + frame.questions.clone()
+}
+
+/// Returns the parts of a frame that appear only on request, to a screen reader, or without scripts.
+fn usually_hidden(frame: &StoryFrame, locale: Locale) -> Html {
+    let mut html = div("raft-narration", locale.html(&frame.narration));
+    html += div("raft-unseen", Html::text(&frame.step.description));
+    if frame.is_asking {
+        // Without scripts, the style sheet hides the later frames until this is open.
+        html += details(locale.html(&sentence!(show_answers)), Html::default());
+    }
+    html
+}
+
+/// Quotes the line that cannot happen, with the reason. Returns nothing if the story plays to its end.
+fn reason_for_stop(story: &StoryPerformance, text: &str, locale: Locale) -> Html {
+    let Some(error) = &story.error else {
+        return Html::default();
+    };
+    let line = text.lines().nth(error.line.saturating_sub(1));
+    let quotation = div("raft-line", Html::text(line.unwrap_or_default()));
+    let reason = locale.html(&sentence!(stops, reason = error.text));
+    div("raft-stop", quotation + reason)
+}
+
+fn changed_rules(story: &StoryPerformance, locale: Locale) -> Html {
+    let mut html = Html::default();
+    for rule in &story.rules {
+        let class = if rule.is_bug {
+            "raft-rule raft-bad"
+        } else {
+            "raft-rule"
+        };
+        html += div(class, locale.html(&rule.note()));
+    }
+    html
+}
+
+/// Returns the row of buttons, without those that would do nothing in this story.
+fn buttons(frames: &[StoryFrame], locale: Locale) -> Html {
+    let mut moves = Html::default();
+    if frames.iter().any(|frame| frame.step.columns > 0) {
+        moves += controls::playback(locale);
     }
     if frames.len() > 1 {
-        moves.push(
-            locale.button("back", &sentence!(back)) + &locale.button("next", &sentence!(next)),
-        );
+        moves += controls::back_and_next(locale);
     }
-    div(
-        "raft-controls",
-        &(div("raft-tools", &tools) + &div("raft-moves", &moves.concat())),
-    )
-}
-
-impl Frame<'_> {
-    fn html(&self, is_current: bool, steps: usize, ending: &str, locale: Locale) -> String {
-        let (step, number) = (self.drawn[0], self.number);
-        let picture =
-            |class, at: usize| div(class, &(self.drawn[at].picture.clone() + &self.legends[at]));
-        let words = [
-            div(
-                "raft-count",
-                &locale.html(&sentence!(step, step = number, steps)),
-            ),
-            div("raft-caption", &step.caption),
-            div("raft-warning", &plain(&step.warning)),
-            self.questions
-                .iter()
-                .map(|question| self.question(question, locale))
-                .collect(),
-            ending.into(),
-        ];
-        let mut parts = vec![
-            picture("raft-wide", 0),
-            picture("raft-narrow", 1),
-            div("raft-words", &words.concat()),
-            div("raft-narration", &locale.html(&self.narration)),
-            div("raft-unseen", &plain(&step.description)),
-        ];
-        if self.is_asking {
-            // Without scripts, the style sheet hides the later frames until this is open.
-            parts.push(format!(
-                "<details><summary>{}</summary></details>",
-                locale.html(&sentence!(show_answers))
-            ));
-        }
-        let asking = if self.is_asking { " raft-asking" } else { "" };
-        let current = if is_current { " raft-current" } else { "" };
-        format!(
-            "<div class=\"raft-frame{asking}{current}\" data-step=\"{number}\">{}</div>",
-            parts.concat()
-        )
-    }
-
-    fn question(&self, question: &ScreenQuestion, locale: Locale) -> String {
-        let below = if self.is_asking {
-            let choices = [
-                ("yes", sentence!(yes)),
-                ("no", sentence!(no)),
-                ("skip", sentence!(skip)),
-            ];
-            div(
-                "raft-choices",
-                &choices
-                    .map(|(guess, label)| locale.button(guess, &label))
-                    .concat(),
-            )
-        } else {
-            let verdicts = [("yes", true), ("no", false)].map(|(guess, value)| {
-                let (class, text) = if value == question.answer {
-                    ("raft-good", sentence!(correct))
-                } else {
-                    ("raft-bad", sentence!(wrong))
-                };
-                format!(
-                    "<span class=\"{class}\" data-after=\"{guess}\">{}</span>",
-                    locale.html(&text)
-                )
-            });
-            format!(
-                "{} <span class=\"raft-verdict\">{}</span>",
-                plain(&question.explanation),
-                verdicts.concat()
-            )
-        };
-        format!(
-            "<fieldset class=\"raft-question\"><legend>{}</legend>{below}</fieldset>",
-            question.prompt
-        )
-    }
+    let tools = div("raft-tools", controls::tools(locale));
+    div("raft-controls", tools + div("raft-moves", moves))
 }

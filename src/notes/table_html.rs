@@ -2,83 +2,81 @@
 
 use raftarium_sentence::{Join, Text, sentence};
 
-use super::Locale;
-use super::html::{NARROW, WIDE, div, page_colours};
-use super::image::described;
-use super::options::Options;
+use super::figure_html::{NARROW, WIDE, page_colours};
+use super::html::{Element, Html, details, div};
+use super::image::logs_in_words;
+use super::options::AnswerMode;
+use super::{BlockOptions, Locale, controls};
 use crate::figure::{Answers, Table, inline, words};
 
-pub(super) fn draw(options: &Options, table: &Table, answers: &Answers, locale: Locale) -> String {
-    let (content, action) = if options.has("quiz") {
-        let questions = div("raft-question", &locale.html(&sentence!(quiz)));
-        let answers = folded(
-            &sentence!(show_answers),
-            &answered(table, answers, locale),
-            locale,
-        );
-        (
-            rows(table, None, locale) + &div("raft-words", &questions) + &answers,
-            sentence!(take_quiz),
-        )
-    } else if options.shows_answers() {
-        (answered(table, answers, locale), sentence!(show_runs))
-    } else {
-        (rows(table, None, locale), sentence!(show_runs))
+/// Draws the table, and the button that replaces it by a live `<raft-logs>`.
+pub(super) fn draw(
+    table: &Table,
+    answers: &Answers,
+    options: &BlockOptions,
+    locale: Locale,
+) -> Html {
+    let content = match options.answers {
+        AnswerMode::Hidden => rows(table, None, locale),
+        AnswerMode::Shown => answered(table, answers, locale),
+        AnswerMode::Quiz => quiz(table, answers, locale),
     };
-    let action = if options.has("editable") && !options.has("quiz") {
+    let label = if options.answers == AnswerMode::Quiz {
+        sentence!(take_quiz)
+    } else if options.is_editable {
         sentence!(edit)
     } else {
-        action
+        sentence!(show_runs)
     };
-    content
-        + &div(
-            "raft-controls",
-            &div("raft-tools", &locale.button("live", &action)),
-        )
+    let button = controls::button("live").containing(locale.html(&label));
+    content + div("raft-controls", div("raft-tools", button))
 }
 
-fn answered(table: &Table, answers: &Answers, locale: Locale) -> String {
-    let keys = inline::keys(answers, &page_colours()).into_iter();
-    let keys: String = keys
-        .map(|(swatch, label)| div("raft-key", &(swatch + &locale.html(&label))))
-        .collect();
-    let [findings @ .., assumptions] = words::paragraphs(table, answers);
-    let findings = findings.map(|finding| div("raft-finding", &locale.html(&finding)));
-    [
-        rows(table, Some(answers), locale),
-        div("raft-keys", &keys),
-        div("raft-words", &findings.concat()),
-        folded(
-            &sentence!(assumptions),
-            &div("raft-finding", &locale.html(&assumptions)),
-            locale,
-        ),
-    ]
-    .concat()
+/// Draws the bare rows and the questions. The answers are folded away below them.
+fn quiz(table: &Table, answers: &Answers, locale: Locale) -> Html {
+    let questions = div("raft-question", locale.html(&sentence!(quiz)));
+    let solution = details(
+        locale.html(&sentence!(show_answers)),
+        answered(table, answers, locale),
+    );
+    rows(table, None, locale) + div("raft-words", questions) + solution
 }
 
-fn rows(table: &Table, answers: Option<&Answers>, locale: Locale) -> String {
-    let ballots = answers
-        .into_iter()
-        .flat_map(|answers| answers.ballots.iter().enumerate());
-    let ballots = ballots.map(|(row, votes)| words::ballot(table, row, votes));
-    let label = locale.html(&described(table).then(Text::list(Join::Sentences, ballots)));
-    let pictures = [("raft-wide", WIDE), ("raft-narrow", NARROW)].map(|(class, room)| {
-        div(
-            class,
-            &inline::rows(table, answers, room, &page_colours(), locale.translate),
-        )
-    });
-    // A long table scrolls, also by keyboard.
-    format!(
-        "<div class=\"raft-rows\" role=\"img\" tabindex=\"0\" aria-label=\"{label}\">{}</div>",
-        pictures.concat()
-    )
+/// Draws the rows with the answers' marks, the legend of those marks, and the answers in words.
+fn answered(table: &Table, answers: &Answers, locale: Locale) -> Html {
+    let mut legend = Html::default();
+    for (swatch, label) in inline::keys(answers, &page_colours()) {
+        legend += div(
+            "raft-key",
+            Html::from_painter(&swatch) + locale.html(&label),
+        );
+    }
+    let [occurs, winners, fates, assumptions] =
+        words::paragraphs(table, answers).map(|text| div("raft-finding", locale.html(&text)));
+    rows(table, Some(answers), locale)
+        + div("raft-keys", legend)
+        + div("raft-words", occurs + winners + fates)
+        + details(locale.html(&sentence!(assumptions)), assumptions)
 }
 
-fn folded(summary: &Text, html: &str, locale: Locale) -> String {
-    format!(
-        "<details><summary>{}</summary>{html}</details>",
-        locale.html(summary)
-    )
+/// Draws the rows at both widths, with one description for screen readers.
+fn rows(table: &Table, answers: Option<&Answers>, locale: Locale) -> Html {
+    let mut description = vec![logs_in_words(table)];
+    if let Some(answers) = answers {
+        for (row, votes) in answers.ballots.iter().enumerate() {
+            description.push(words::ballot(table, row, votes));
+        }
+    }
+    let description = Text::list(Join::Sentences, description);
+    let picture = |width| {
+        let svg = inline::rows(table, answers, width, &page_colours(), locale.translate);
+        Html::from_painter(&svg)
+    };
+    Element::new("div")
+        .class("raft-rows")
+        .set("role", "img")
+        // A long table scrolls, also by keyboard.
+        .set("tabindex", "0")
+        .set("aria-label", &locale.plain(&description))
+        .containing(div("raft-wide", picture(WIDE)) + div("raft-narrow", picture(NARROW)))
 }

@@ -1,55 +1,20 @@
-//! Reads the options in the first line of a story or a table, such as `# range=2-4 theme=dark`.
+//! Reads the values of a picture's options, such as the `2-4` of `range=2-4`. A block's first line, a tag's attributes
+//! and the command line's flags all take the same values.
 
 use super::{PictureOptions, StoryView};
+use crate::figure::first_line;
 use crate::svg::Colours;
 
-/// The attributes that have no value.
-pub(crate) const ATTRIBUTE_FLAGS: [&str; 4] = ["answers", "editable", "quiz", "stops"];
-/// The other attributes that only a page uses.
-const OF_THE_PAGE: [&str; 2] = ["id", "step"];
+/// The options of a first line that apply to an SVG file.
 const OF_A_PICTURE: [&str; 5] = ["range", "width", "theme", "view", "lang"];
-/// The CSS pixels in each unit of a width.
-const UNITS: [(&str, f64); 6] = [
-    ("px", 1.0),
-    ("pt", 96.0 / 72.0),
-    ("mm", 96.0 / 25.4),
-    ("cm", 96.0 / 2.54),
-    ("in", 96.0),
-    ("", 1.0),
-];
+/// CSS fixes this ratio.
+const PIXELS_PER_INCH: f64 = 96.0;
 
-/// Returns the names and values of the picture's options.
+/// Returns the names and values of the picture's options in a text's first line.
 pub fn attributes(text: &str) -> Vec<(&str, &str)> {
-    let mut all = all_attributes(text);
-    all.retain(|(name, _)| OF_A_PICTURE.contains(name));
-    all
-}
-
-/// Returns the names and values of all attributes. A first line that has any other word is only a comment.
-pub(crate) fn all_attributes(text: &str) -> Vec<(&str, &str)> {
-    let first = text
-        .trim_start_matches('\u{feff}')
-        .trim_start()
-        .lines()
-        .next();
-    let words = first
-        .and_then(|line| line.strip_prefix('#'))
-        .unwrap_or_default()
-        .split([' ', ',']);
-    let pairs = words
-        .filter(|word| !word.is_empty())
-        .map(|word| word.split_once('=').unwrap_or((word, "")));
-    pairs
-        .map(|(name, value)| {
-            let is_known = if value.is_empty() {
-                ATTRIBUTE_FLAGS.contains(&name)
-            } else {
-                OF_THE_PAGE.contains(&name) || OF_A_PICTURE.contains(&name)
-            };
-            is_known.then(|| (name, value.trim_matches('"')))
-        })
-        .collect::<Option<_>>()
-        .unwrap_or_default()
+    let mut options = first_line::options(text);
+    options.retain(|(name, _)| OF_A_PICTURE.contains(name));
+    options
 }
 
 impl PictureOptions {
@@ -60,12 +25,12 @@ impl PictureOptions {
     pub fn set(&mut self, name: &str, value: &str) -> Result<(), &'static str> {
         match (name, value) {
             ("range", _) => {
-                self.range =
-                    Some(range(value).ok_or("write a step, such as 2, or steps, such as 2-4")?);
+                let advice = "write a step, such as 2, or steps, such as 2-4";
+                self.range = Some(range(value).ok_or(advice)?);
             }
             ("width", _) => {
-                self.width = pixels(value)
-                    .ok_or("write 280 to 4000 pixels, or such a length in pt, mm, cm or in")?;
+                let advice = "write 280 to 4000 pixels, or such a length in pt, mm, cm or in";
+                self.width = width_in_pixels(value).ok_or(advice)?;
             }
             ("theme", "light" | "dark") => self.colours = Colours::of(value == "dark"),
             ("theme", _) => return Err("write light or dark"),
@@ -78,21 +43,31 @@ impl PictureOptions {
     }
 }
 
+/// Reads `2-4` or `2`, and returns the first and the last step.
 fn range(text: &str) -> Option<(usize, usize)> {
     let (first, last) = text.split_once('-').unwrap_or((text, text));
-    let (first, last) = (first.parse().ok()?, last.parse().ok()?);
-    (1..=last).contains(&first).then_some((first, last))
+    let first = first.parse().ok()?;
+    let last = last.parse().ok()?;
+    (1 <= first && first <= last).then_some((first, last))
 }
 
+/// Reads a length such as `600` or `12.5cm`, if a picture can be that wide.
 #[expect(
     clippy::cast_possible_truncation,
     reason = "the cast saturates, and the result is checked"
 )]
-fn pixels(text: &str) -> Option<i32> {
-    let in_unit =
-        |(unit, pixels): (&str, f64)| Some(text.strip_suffix(unit)?.parse::<f64>().ok()? * pixels);
-    let width = UNITS.into_iter().find_map(in_unit)?.round() as i32;
-    (PictureOptions::WIDTH_MIN..=PictureOptions::WIDTH_MAX)
-        .contains(&width)
-        .then_some(width)
+fn width_in_pixels(text: &str) -> Option<i32> {
+    let number = text.trim_end_matches(|sign: char| sign.is_ascii_alphabetic());
+    let pixels_per_unit = match &text[number.len()..] {
+        "" | "px" => 1.0,
+        "pt" => PIXELS_PER_INCH / 72.0,
+        "mm" => PIXELS_PER_INCH / 25.4,
+        "cm" => PIXELS_PER_INCH / 2.54,
+        "in" => PIXELS_PER_INCH,
+        _ => return None,
+    };
+    let number: f64 = number.parse().ok()?;
+    let width = (number * pixels_per_unit).round() as i32;
+    let allowed = PictureOptions::WIDTH_MIN..=PictureOptions::WIDTH_MAX;
+    allowed.contains(&width).then_some(width)
 }

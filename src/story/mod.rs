@@ -4,11 +4,11 @@
 //! | module | job |
 //! |---|---|
 //! | `lines`, `sections`, `tokens`, `grammar`, `question`, `script` | find the lines, and read a line's words, its statement, and the whole text |
-//! | `attributes` | reads the picture's options in the first line |
+//! | `attributes` | reads the values of the picture's options |
 //! | `typing` | completes a line, and finds the word that a typing error stands for |
 //! | `tables` | writes the history and the futures of a table of logs as stories |
 //! | `director` | performs statements as ordinary actions on a world, which the checkers watch |
-//! | `performance` | the result, as data |
+//! | `performance`, `doubt` | the result, as data |
 //! | `painter` | draws a performance as SVG, for the page, for paper and for files |
 
 // The submodules use the macro that this defines.
@@ -16,6 +16,7 @@ include!(concat!(env!("OUT_DIR"), "/narration.rs"));
 
 mod attributes;
 mod director;
+mod doubt;
 mod grammar;
 mod lines;
 mod painter;
@@ -28,7 +29,7 @@ mod tokens;
 mod typing;
 
 pub use attributes::attributes;
-pub(crate) use attributes::{ATTRIBUTE_FLAGS, all_attributes};
+pub use doubt::StoryDoubt;
 pub use painter::{
     Painter, PictureOptions, ScreenPictures, ScreenQuestion, ScreenStep, StoryView, UnansweredStep,
 };
@@ -42,7 +43,7 @@ pub use typing::completions;
 
 use raftarium_sentence::{Text, sentence};
 
-use crate::figure::{STEPS_MAX, Table, words};
+use crate::figure::{STEPS_MAX, Table, first_line, words};
 use crate::link::{LinkError, is_link_of, pack_as, unpack_as};
 use crate::sim::Recording;
 use crate::sim::scenario::Ruled;
@@ -69,6 +70,9 @@ pub fn perform(text: &str, bugs: Bugs) -> StoryPerformance {
         if bugs == Bugs::On {
             doubt_idle_rules(&mut script, &mut performance);
         }
+        if let Some(doubt) = first_line::doubt(text) {
+            performance.doubts.insert(0, StoryDoubt::from(&doubt));
+        }
         Ok(performance)
     });
     performed.unwrap_or_else(|error| StoryPerformance {
@@ -85,9 +89,7 @@ fn doubt_idle_rules(script: &mut Script, performance: &mut StoryPerformance) {
             .is_ok_and(|mut director| director.play(usize::MAX).is_like(performance))
         {
             let message = sentence!(doubt_idle_rule, name = rule.name.name());
-            performance
-                .doubts
-                .push(sentence!(error, line = rule.line, message));
+            performance.doubts.push(StoryDoubt::at(rule.line, message));
         }
         script.rules.insert(place, rule);
     }

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use raftarium_sentence::{Text, sentence};
 use serde::Serialize;
 
+use super::StoryDoubt;
 use crate::raft::{Membership, ReplicaId};
 use crate::sim::property::harm::HarmReport;
 use crate::sim::view::{MessageKind, RoleKind};
@@ -23,8 +24,9 @@ pub struct StoryPerformance {
     pub has_commands: bool,
     /// The changed rules that the text names, even if its bugs are switched off.
     pub rules: Vec<StoryRule>,
-    /// The doubts about lines that may not mean what they say, as sentences.
-    pub doubts: Vec<Text>,
+    /// The doubts about lines that may not mean what they say.
+    #[cfg_attr(target_family = "wasm", tsify(type = "Text[]"))]
+    pub doubts: Vec<StoryDoubt>,
     /// All replicas before the first step.
     #[serde(skip)]
     pub opening: Vec<ReplicaChange>,
@@ -331,7 +333,7 @@ impl StoryPerformance {
         self.rules
             .iter()
             .map(StoryRule::note)
-            .chain(self.doubts.clone())
+            .chain(self.doubts.iter().map(StoryDoubt::text))
             .collect()
     }
 

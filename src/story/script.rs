@@ -2,6 +2,7 @@
 
 use raftarium_sentence::{Text, sentence};
 
+use super::doubt::StoryDoubt;
 use super::grammar::{Delivery, Group, Statement, replica, statement};
 use super::lines::normalised;
 use super::performance::StoryError;
@@ -9,7 +10,7 @@ use super::question::{self, Question};
 use super::sections::{Manner, Sections, Setting, has_story_lines};
 use super::tokens::{Token, caption, in_half_width, quote, tokens};
 use super::typing::{nearest_rule, nearest_setting, nearest_word, suggesting};
-use crate::figure::{Reading, Row, Table, words};
+use crate::figure::{Reading, Row, Table};
 use crate::flaw::Flaw;
 use crate::sim::scenario::RuleName;
 
@@ -28,7 +29,7 @@ pub(super) struct Script {
     pub(super) table: Option<Table>,
     /// The number of the table's first line.
     pub(super) table_line: usize,
-    pub(super) doubts: Vec<Text>,
+    pub(super) doubts: Vec<StoryDoubt>,
     pub(super) first_index: usize,
     pub(super) rules: Vec<Rule>,
     pub(super) has_no_ops: bool,
@@ -86,7 +87,7 @@ impl Script {
     }
 
     fn doubt(&mut self, line: usize, message: &Text) {
-        self.doubts.push(sentence!(error, line, message));
+        self.doubts.push(StoryDoubt::at(line, message.clone()));
     }
 
     /// Reads the text in one manner. The names come first, because all other lines need them.
@@ -243,10 +244,12 @@ impl Script {
             table.rows = self.names.iter().map(row_of).collect();
         }
         self.names = table.rows.iter().map(|row| row.name.clone()).collect();
-        self.doubts.extend(doubts.iter().map(words::doubt));
+        self.doubts.extend(doubts.iter().map(StoryDoubt::from));
         let unknown = table.rows.iter().filter(|row| row.log.is_none());
-        self.doubts
-            .extend(unknown.map(|row| sentence!(unknown_log, name = row.name)));
+        self.doubts.extend(unknown.map(|row| StoryDoubt {
+            line: None,
+            message: sentence!(unknown_log, name = row.name),
+        }));
         self.first_index = table.first_index;
         self.table_line = first;
         self.table = Some(table);

@@ -83,7 +83,7 @@ export async function presentsBuiltStory(browser, tools, site, plugin) {
   );
   await visit(site, browser, tools, async (page) => {
     await page.locator(".raft-steps").waitFor({ state: "attached" });
-    for (const shown of [".raft-current.raft-asking", ".raft-current:has(.raft-verdict)", ".raft-current[data-step='3']", "#after.present"]) {
+    for (const shown of [".raft-current.raft-asking", ".raft-current:has(.raft-answer)", ".raft-current[data-step='3']", "#after.present"]) {
       await page.keyboard.press("PageDown");
       await page.locator(shown).waitFor();
     }
@@ -118,7 +118,7 @@ async function steps(page, screenshot) {
   await press("Next");
   assert.doesNotMatch(await story.ariaSnapshot(), /Yes\.|outlives/, "nothing gives the answer away");
   await press("No");
-  assert.match(await words(), /Yes\..*Your guess was wrong\.$/s);
+  assert.match(await words(), /\nNot quite\. Yes\.[^\n]*$/);
   // A book would turn its page at this key.
   await page.keyboard.press("ArrowRight");
   assert.equal(await words(), "Step 3 of 3\nThe entry outlives its leader.");

@@ -2,122 +2,165 @@
 
 use std::collections::BTreeSet;
 use std::fs::{self, File};
-use std::io::{self, BufRead, BufReader, ErrorKind};
+use std::io::BufReader;
 use std::path::{Path, PathBuf};
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
-use xxhash_rust::xxh64::Xxh64;
 
-use super::sources::{MANIFEST, Source, manifest_in, unread};
+use super::manifest::{Checksums, CopyManifest, MANIFEST};
+use super::sources::{NotesFile, unread};
+use crate::cli::output::{Force, Output};
 use crate::cli::{CliError, files};
 
 const ESCAPED_IN_ADDRESS: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.');
 
-/// The files to write, with their paths in the copy.
+/// The files to write. They are collected first, because an error in any block means that none is written.
 #[derive(Default)]
-pub(super) struct NotesCopy<'a>(Vec<(PathBuf, Contents<'a>)>);
+pub(super) struct NotesCopy {
+    files: Vec<CopiedFile>,
+}
 
-enum Contents<'a> {
-    SameAs(&'a Path),
+struct CopiedFile {
+    /// The path within the copy.
+    relative: PathBuf,
+    contents: CopiedContents,
+}
+
+enum CopiedContents {
+    SameAs(PathBuf),
     New(Vec<u8>),
 }
 
-impl<'a> NotesCopy<'a> {
-    pub(super) fn keep(&mut self, source: &'a Source) {
-        self.0
-            .push((source.relative.clone(), Contents::SameAs(&source.path)));
+impl NotesCopy {
+    /// Adds a file that has no blocks.
+    pub(super) fn add_unchanged(&mut self, source: &NotesFile) {
+        self.files.push(CopiedFile {
+            relative: source.relative.clone(),
+            contents: CopiedContents::SameAs(source.path.clone()),
+        });
     }
 
-    pub(super) fn add_page(&mut self, source: &Source, bytes: Vec<u8>) {
-        self.0.push((source.relative.clone(), Contents::New(bytes)));
+    /// Adds a page whose blocks have been replaced.
+    pub(super) fn add_page(&mut self, source: &NotesFile, bytes: Vec<u8>) {
+        self.files.push(CopiedFile {
+            relative: source.relative.clone(),
+            contents: CopiedContents::New(bytes),
+        });
     }
 
     /// Puts a picture beside its page, and returns its address there.
-    pub(super) fn add_image(&mut self, page: &Source, number: usize, svg: String) -> String {
+    pub(super) fn add_image(&mut self, page: &NotesFile, number: usize, svg: &str) -> String {
+        let page_name = page.relative.file_name().unwrap_or_default();
         // Jekyll publishes no file whose name begins with `_`, as that of a page may.
-        let name = page
-            .relative
-            .file_name()
-            .unwrap_or_default()
-            .to_string_lossy();
-        let name = format!("raft-{name}-{number}.svg");
-        self.0.push((
-            page.relative.with_file_name(&name),
-            Contents::New(svg.into()),
-        ));
+        let name = format!("raft-{}-{number}.svg", page_name.display());
+        self.files.push(CopiedFile {
+            relative: page.relative.with_file_name(&name),
+            contents: CopiedContents::New(svg.into()),
+        });
         format!("./{}", utf8_percent_encode(&name, ESCAPED_IN_ADDRESS))
     }
 
     /// Checks all files before it writes the first. A file that is already right is left alone.
-    pub(super) fn write(&self, folder: &Path, sources: &[Source]) -> Result<(), CliError> {
-        let list = folder.join(MANIFEST);
-        let mut manifest = manifest_in(folder);
-        let originals: BTreeSet<_> = sources
-            .iter()
-            .flat_map(|it| fs::canonicalize(&it.path))
-            .collect();
-        let (mut changed, mut seen) = (Vec::new(), BTreeSet::new());
-        for (relative, contents) in &self.0 {
-            let (file, new) = (folder.join(relative), contents.checksum()?);
-            let written =
-                manifest.insert(relative.to_string_lossy().replace('\\', "/"), new.clone());
-            let old = file
-                .exists()
-                .then(|| Contents::SameAs(&file).checksum())
-                .transpose()?;
-            let refusal = if !seen.insert(relative) {
-                "a picture would get the name of this file of the notes; rename that file"
-            } else if fs::canonicalize(&file).is_ok_and(|file| originals.contains(&file)) {
-                "the copy would replace its own source; give --out another folder"
-            } else if old == Some(new) {
-                continue;
-            } else if old.is_some() && old != written {
-                "this file is not as an earlier copy left it, and would be replaced; remove it, or give --out another folder"
-            } else {
-                changed.push((file, contents));
-                continue;
-            };
-            return Err(CliError::file(&file, refusal));
+    pub(super) fn write(
+        &self,
+        folder: &Path,
+        sources: &[NotesFile],
+        force: Force,
+    ) -> Result<(), CliError> {
+        self.check_names(folder, sources)?;
+        let mut manifest = CopyManifest::of(folder);
+        let mut outdated = Vec::new();
+        for file in &self.files {
+            let target = folder.join(&file.relative);
+            let new = file.checksums()?;
+            if let Some(old) = checksums_of_existing(&target)? {
+                if old.exact == new.exact {
+                    manifest.record(&file.relative, &new);
+                    continue;
+                }
+                let is_ours = manifest.lists(&file.relative, &old)
+                    || old.without_returns == new.without_returns;
+                if !is_ours && !force.is_given() {
+                    let reason = "this file is not as an earlier copy left it, and would be replaced; give --out another folder, or add --force";
+                    return Err(CliError::file(&target, reason));
+                }
+            }
+            outdated.push((file, new));
         }
-        let manifest =
-            Contents::New(serde_json::to_vec_pretty(&manifest).expect("it has only strings"));
-        for (file, contents) in changed.into_iter().chain([(list, &manifest)]) {
-            files::make_folder(file.parent().unwrap_or(folder))?;
-            contents
-                .write(&file)
-                .map_err(|error| CliError::file(&file, files::unwritten(&error)))?;
+
+        for (file, checksums) in outdated {
+            if let Err(error) = file.write_into(folder) {
+                // The next run must recognise the files that were written. The first error is the one to report.
+                let _ = save(&manifest, folder);
+                return Err(error);
+            }
+            manifest.record(&file.relative, &checksums);
+        }
+        save(&manifest, folder)
+    }
+
+    /// Fails if a file would replace another of the copy, or a source. `--force` allows neither.
+    fn check_names(&self, folder: &Path, sources: &[NotesFile]) -> Result<(), CliError> {
+        let originals: BTreeSet<PathBuf> = sources
+            .iter()
+            .filter_map(|source| fs::canonicalize(&source.path).ok())
+            .collect();
+        let mut names = BTreeSet::new();
+        for file in &self.files {
+            let target = folder.join(&file.relative);
+            if !names.insert(&file.relative) {
+                let reason =
+                    "a picture would get the name of this file of the notes; rename that file";
+                return Err(CliError::file(&target, reason));
+            }
+            if fs::canonicalize(&target).is_ok_and(|path| originals.contains(&path)) {
+                let reason = "the copy would replace its own source; give --out another folder";
+                return Err(CliError::file(&target, reason));
+            }
         }
         Ok(())
     }
 }
 
-impl Contents<'_> {
-    fn checksum(&self) -> Result<String, CliError> {
-        match self {
-            Self::New(bytes) => Ok(checksum(&bytes[..])?),
-            Self::SameAs(path) => File::open(path)
-                .and_then(|file| checksum(BufReader::new(file)))
-                .map_err(|error| unread(path, &error)),
+impl CopiedFile {
+    fn checksums(&self) -> Result<Checksums, CliError> {
+        match &self.contents {
+            CopiedContents::New(bytes) => Ok(Checksums::of(bytes.as_slice())?),
+            CopiedContents::SameAs(source) => checksums_of_file(source),
         }
     }
 
-    fn write(&self, file: &Path) -> io::Result<()> {
-        // Writing through a link would change another file.
-        match (fs::remove_file(file), self) {
-            (Err(error), _) if error.kind() != ErrorKind::NotFound => Err(error),
-            (_, Self::New(bytes)) => fs::write(file, bytes),
-            (_, Self::SameAs(path)) => fs::copy(path, file).map(drop),
+    /// Writes the file. If that fails, an earlier version keeps its contents.
+    fn write_into(&self, folder: &Path) -> Result<(), CliError> {
+        let target = folder.join(&self.relative);
+        files::make_folder(target.parent().unwrap_or(folder))?;
+        let output = Output::in_copy(&target)?;
+        match &self.contents {
+            CopiedContents::New(bytes) => output.write(bytes),
+            CopiedContents::SameAs(source) => output.copy_from(source),
         }
     }
 }
 
-/// Reads in pieces, because notes may include videos.
-fn checksum(mut reader: impl BufRead) -> io::Result<String> {
-    let mut hash = Xxh64::new(0);
-    while let piece @ [_, ..] = reader.fill_buf()? {
-        hash.update(piece);
-        let length = piece.len();
-        reader.consume(length);
+fn save(manifest: &CopyManifest, folder: &Path) -> Result<(), CliError> {
+    Output::in_copy(&folder.join(MANIFEST))?.write(manifest.to_json())
+}
+
+/// Returns nothing if the file is missing or empty, and so has nothing to lose.
+fn checksums_of_existing(path: &Path) -> Result<Option<Checksums>, CliError> {
+    match fs::metadata(path) {
+        Ok(existing) if !existing.is_file() => {
+            let reason =
+                "this is no ordinary file, but the copy needs its name; give --out another folder";
+            Err(CliError::file(path, reason))
+        }
+        Ok(existing) if existing.len() > 0 => Ok(Some(checksums_of_file(path)?)),
+        _ => Ok(None),
     }
-    Ok(format!("{:016x}", hash.digest()))
+}
+
+fn checksums_of_file(path: &Path) -> Result<Checksums, CliError> {
+    File::open(path)
+        .and_then(|file| Checksums::of(BufReader::new(file)))
+        .map_err(|error| unread(path, &error))
 }

@@ -1,177 +1,149 @@
-//! Finds the tags and the marked code blocks in HTML. It reads their text as the page does, in `fences.ts` and
-//! `written.ts`.
+//! Finds the stories and tables in HTML, as the page does in `fences.ts`. They have three forms:
+//!
+//! | form | example |
+//! |---|---|
+//! | a tag | `<raft-story>…</raft-story>` |
+//! | a code block | `<pre class="raft-story">…</pre>`, or `<pre><code class="language-raft-story">…</code></pre>` |
+//! | a generator's frame around one | `<div class="highlight-raft-story"><b>Title</b><pre>…</pre></div>` |
 
-use html5gum::{DefaultEmitter, StartTag, Token, Tokenizer};
 use raftarium::notes::BlockKind;
 
-use super::page::{Found, Lines, Page};
+use super::html_text::{recover, without_additions};
+use super::html_tokens::{HtmlKind, HtmlToken, StartTag, read_content, tokens};
+use super::page::{BlockLines, FoundBlock, LineIndex, NotesPage};
 
-/// The elements whose text is no part of a block.
-const IGNORED: [&str; 6] = ["button", "script", "style", "svg", "noscript", "caption"];
-const ON_LINES_OF_THEIR_OWN: [&str; 8] =
-    ["p", "div", "pre", "li", "table", "tr", "blockquote", "br"];
-
-pub(super) fn read(text: String) -> Page {
-    let (blocks, language) = blocks_in(text.as_bytes(), &Lines::of(&text));
-    Page {
-        text,
-        blocks,
-        language,
+pub(super) fn read(text: String) -> NotesPage {
+    NotesPage {
+        blocks: blocks_in(text.as_bytes(), &LineIndex::of(&text)),
+        language: language_of(text.as_bytes()),
         warnings: Vec::new(),
         is_markdown: false,
+        text,
     }
 }
 
-/// Returns the blocks, and the page's language.
-pub(super) fn blocks_in(html: &[u8], lines: &Lines) -> (Vec<Found>, Option<String>) {
-    let mut emitter = DefaultEmitter::<usize>::new_with_span();
-    // The contents of scripts and text areas are then text.
-    emitter.naively_switch_states(true);
-    let mut tokens = Tokenizer::new_with_emitter(html, emitter).flatten();
-    let (mut blocks, mut language, mut open_pre) = (Vec::new(), None, None);
-    while let Some(token) = tokens.next() {
-        let tag = match token {
-            Token::StartTag(tag) => tag,
-            Token::EndTag(tag) if text_of(&tag.name) == "pre" => {
-                open_pre = None;
+pub(super) fn blocks_in(html: &[u8], index: &LineIndex) -> Vec<FoundBlock> {
+    let mut blocks = Vec::new();
+    // The offset of the `pre` around the current token. A marked `code` is replaced together with its `pre`.
+    let mut pre_start = None;
+    let mut rest = tokens(html);
+    while let Some(token) = rest.next() {
+        let tag = match token.kind {
+            HtmlKind::Start(tag) if !tag.is_self_closing => tag,
+            HtmlKind::End(name) if name == "pre" => {
+                pre_start = None;
                 continue;
             }
             _ => continue,
         };
-        let (name, start) = (text_of(&tag.name), tag.span.start);
-        let opening = match &*name {
-            "html" => {
-                language = attribute(&tag, "lang");
-                None
-            }
-            "pre" | "div" => {
-                open_pre = (name == "pre").then_some(start);
-                mark_of(&tag).map(|kind| (kind, &*name, start))
-            }
-            "code" => mark_of(&tag)
-                .zip(open_pre)
-                .map(|(kind, start)| (kind, "pre", start)),
-            _ => BlockKind::named(&name)
-                .filter(|_| !tag.self_closing)
-                .map(|kind| (kind, &*name, start)),
-        };
-        let Some((kind, outer, start)) = opening else {
+        if tag.name == "pre" {
+            pre_start = Some(token.range.start);
+        }
+        let Some(kind) = kind_of(&tag) else {
             continue;
         };
-        open_pre = None;
-        let mut content = Content {
-            text: String::new(),
-            lines: vec![lines.at(start)],
-            prefix: "",
+        let (outermost, start) = match (tag.name.as_str(), pre_start.take()) {
+            ("code", Some(start)) => ("pre", start),
+            // Code within a sentence is no block.
+            ("code", None) => continue,
+            (name, _) => (name, token.range.start),
         };
-        let end = content.read(outer, &mut tokens, lines);
-        let attributes = tag.attributes.iter().filter(|_| name == kind.tag());
+        let content = read_content(outermost, &mut rest);
+        let written = recover(&authors_part(&tag, content.tokens), index);
         // A script may fill an empty tag.
-        if !content.text.is_empty() {
-            blocks.push(Found {
-                kind,
-                text: content.text,
-                attributes: attributes
-                    .map(|(name, value)| (text_of(name), text_of(value)))
-                    .collect(),
-                range: start..end.unwrap_or(tag.span.end),
-                lines: content.lines,
-                is_fenced: false,
-                flaw: end.is_none().then_some("This tag is never closed."),
-            });
+        if written.text.is_empty() {
+            continue;
+        }
+        let mut attributes = Vec::new();
+        if tag.name == kind.tag() {
+            attributes.extend(tag.attributes);
+        }
+        blocks.push(FoundBlock {
+            kind,
+            text: written.text,
+            attributes,
+            range: start..content.end.unwrap_or(token.range.end),
+            lines: BlockLines {
+                opening: Some(index.line_at(start)),
+                of_text: written.lines,
+            },
+            is_fenced: false,
+            error: content.end.is_none().then_some("This tag is never closed."),
+        });
+    }
+    blocks
+}
+
+/// Returns the kind of block that a tag's name or one of its classes gives.
+fn kind_of(tag: &StartTag) -> Option<BlockKind> {
+    if let Some(kind) = BlockKind::named(&tag.name) {
+        return Some(kind);
+    }
+    let is_code = tag.name == "pre" || tag.name == "code";
+    tag.classes().find_map(|class| match class.split_once('-') {
+        Some(("language" | "highlight", name)) => BlockKind::named(name),
+        _ if is_code => BlockKind::named(class),
+        _ => None,
+    })
+}
+
+/// Returns the part of a block's content that its author wrote. Generators put titles and line numbers around it.
+fn authors_part(marked: &StartTag, content: Vec<HtmlToken>) -> Vec<HtmlToken> {
+    let content = without_additions(content);
+    if BlockKind::named(&marked.name).is_some() {
+        return content;
+    }
+    match marked.name.as_str() {
+        "code" => read_content("code", &mut content.into_iter()).tokens,
+        "pre" => code_in_pre(content),
+        _ => {
+            // A frame may have another `pre` for its line numbers, which has no `code`.
+            let mut pres = contents_of_each("pre", content);
+            if pres.is_empty() {
+                return Vec::new();
+            }
+            let with_code = pres.iter().position(|pre| has_code(pre));
+            code_in_pre(pres.remove(with_code.unwrap_or(0)))
         }
     }
-    (blocks, language)
 }
 
-/// Returns the kind that the class of a code block, or of a generator's frame around it, names.
-fn mark_of(tag: &StartTag<usize>) -> Option<BlockKind> {
-    let is_frame = text_of(&tag.name) == "div";
-    attribute(tag, "class")?
-        .split_whitespace()
-        .find_map(|class| {
-            let name = ["language-", "highlight-"]
-                .iter()
-                .find_map(|prefix| class.strip_prefix(prefix));
-            BlockKind::named(name.or((!is_frame).then_some(class))?)
-        })
+/// Returns the content of the first `code` in a `pre`, or else all of it.
+fn code_in_pre(pre: Vec<HtmlToken>) -> Vec<HtmlToken> {
+    if has_code(&pre) {
+        contents_of_each("code", pre).remove(0)
+    } else {
+        pre
+    }
 }
 
-fn attribute(tag: &StartTag<usize>, name: &str) -> Option<String> {
-    tag.attributes
-        .get(name.as_bytes())
-        .map(|value| text_of(value))
+fn has_code(tokens: &[HtmlToken]) -> bool {
+    tokens.iter().any(|token| opens(token, "code"))
 }
 
-fn text_of(bytes: &[u8]) -> String {
-    String::from_utf8_lossy(bytes).into_owned()
-}
-
-/// The text of an element, with the page's line for each of its own. It has no empty lines.
-struct Content {
-    text: String,
-    lines: Vec<usize>,
-    /// The sign that Markdown has turned into the element around the next line.
-    prefix: &'static str,
-}
-
-impl Content {
-    /// Reads up to the end tag of `outer`, and returns the place after it.
-    fn read(
-        &mut self,
-        outer: &str,
-        tokens: &mut impl Iterator<Item = Token<usize>>,
-        lines: &Lines,
-    ) -> Option<usize> {
-        // A generator's frame may have a title and line numbers around its code.
-        let (mut depth, mut is_in_code, mut is_in_row) = (1, outer != "div", false);
-        loop {
-            let (name, opens, end) = match tokens.next()? {
-                Token::StartTag(tag) => (text_of(&tag.name), true, tag.span.end),
-                Token::EndTag(tag) => (text_of(&tag.name), false, tag.span.end),
-                Token::String(text) if is_in_code => {
-                    let words = text_of(&text).replace('\n', if is_in_row { " " } else { "\n" });
-                    self.push(&words, lines.at(text.span.start));
-                    continue;
-                }
-                _ => continue,
-            };
-            if name == outer {
-                depth += if opens { 1 } else { -1 };
-            }
-            match (&*name, opens) {
-                _ if depth == 0 => return Some(end),
-                (_, true) if IGNORED.contains(&&*name) => {
-                    tokens.find(
-                        |token| matches!(token, Token::EndTag(tag) if text_of(&tag.name) == name),
-                    )?;
-                }
-                ("pre", _) if outer == "div" => is_in_code = opens,
-                ("blockquote", true) => self.prefix = "> ",
-                ("h1" | "h2" | "h3" | "h4" | "h5" | "h6", true) => self.prefix = "# ",
-                ("td" | "th", true) | ("tr", false) if is_in_code => {
-                    self.push(" | ", lines.at(end));
-                    is_in_row = opens;
-                }
-                ("thead", false) => self.push("|-|\n", lines.at(end)),
-                _ => {}
-            }
-            if ON_LINES_OF_THEIR_OWN.contains(&&*name) {
-                self.push("\n", lines.at(end));
-            }
+/// Returns the content of each element with this name.
+fn contents_of_each(name: &str, tokens: Vec<HtmlToken>) -> Vec<Vec<HtmlToken>> {
+    let mut contents = Vec::new();
+    let mut rest = tokens.into_iter();
+    while let Some(token) = rest.next() {
+        if opens(&token, name) {
+            contents.push(read_content(name, &mut rest).tokens);
         }
     }
+    contents
+}
 
-    fn push(&mut self, words: &str, first_line: usize) {
-        for (line, piece) in (first_line..).zip(words.split_inclusive('\n')) {
-            if self.text.is_empty() || self.text.ends_with('\n') {
-                if piece.trim().is_empty() {
-                    continue;
-                }
-                self.lines.push(line);
-                self.text += std::mem::take(&mut self.prefix);
-            }
-            self.text += piece;
+fn opens(token: &HtmlToken, name: &str) -> bool {
+    matches!(&token.kind, HtmlKind::Start(tag) if tag.name == name)
+}
+
+fn language_of(html: &[u8]) -> Option<String> {
+    for token in tokens(html) {
+        if let HtmlKind::Start(tag) = token.kind
+            && tag.name == "html"
+        {
+            return tag.attributes.get("lang").cloned();
         }
     }
+    None
 }

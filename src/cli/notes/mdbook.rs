@@ -1,109 +1,134 @@
 //! `raftarium notes --mdbook`: a preprocessor, which gets the book as JSON and returns it with figures.
+//!
+//! The input is `[context, book]`. The context has the settings of `book.toml`. The book has a list of items such as
+//! `{"Chapter": {"path": "a.md", "content": "…", "sub_items": […]}}`. It stays untyped JSON, so that the fields of any
+//! version of mdBook pass through.
 
-use std::io::{self, Write};
+use std::io::{self, IsTerminal as _, Write};
 use std::path::{Path, PathBuf};
 
 use raftarium::text::translation::Language;
 use serde_json::Value;
 
-use super::origins::Origins;
-use super::report::{Report, Settings};
-use super::{data_address, markdown, with_assets};
+use super::assets::{PageAssets, data_address};
+use super::markdown;
+use super::origins::BlockOrigins;
+use super::report::{NotesReport, PageSettings};
 use crate::cli::{CliError, Exit, write_json};
 
 pub(super) fn run(arguments: &[PathBuf], out: &mut impl Write) -> Result<Exit, CliError> {
     // mdBook first asks whether its renderer is supported. All are.
-    if matches!(arguments, [question, _] if question == Path::new("supports")) {
+    if matches!(arguments, [question, _renderer] if question == Path::new("supports")) {
         return Ok(Exit::Clean);
     }
-    let input = Some(io::stdin()).filter(|input| !io::IsTerminal::is_terminal(input));
-    let Some((context, mut book)) =
-        input.and_then(|input| serde_json::from_reader::<_, (Value, Value)>(input.lock()).ok())
-    else {
+    let Some((context, mut book)) = read_input() else {
         let reason = "--mdbook takes a book from mdBook; `raftarium notes --help` shows the lines for book.toml";
         return Err(CliError::option("the standard input", reason));
     };
-    let mut report = Report::default();
-    // mdBook 0.4 has the second name.
-    for name in ["items", "sections"] {
-        draw_chapters(book.get_mut(name), &context, &mut report);
-    }
-    report.print_findings(&mut io::stderr())?;
+    let mut preprocessor = Preprocessor::new(&context);
+    preprocessor.draw_items(book.get_mut("items"));
+    // mdBook 0.4 has this name for the list.
+    preprocessor.draw_items(book.get_mut("sections"));
+    preprocessor.report.print_findings(&mut io::stderr())?;
     write_json(&book, out)?;
-    report.exit()
+    preprocessor.report.exit()
 }
 
-fn draw_chapters(items: Option<&mut Value>, context: &Value, report: &mut Report) {
-    let items = items.and_then(Value::as_array_mut).into_iter().flatten();
-    for chapter in items.filter_map(|item| item.get_mut("Chapter")) {
-        if let Some(content) = drawn(chapter, context, report) {
-            chapter["content"] = content.into();
-        }
-        draw_chapters(chapter.get_mut("sub_items"), context, report);
+/// Returns the context and the book. A user who has typed the command should not be left waiting.
+fn read_input() -> Option<(Value, Value)> {
+    if io::stdin().is_terminal() {
+        return None;
     }
+    serde_json::from_reader(io::stdin().lock()).ok()
 }
 
-/// Returns a chapter's text with figures. Its tags are checked too, but stay, because scripts may use them.
-fn drawn(chapter: &Value, context: &Value, report: &mut Report) -> Option<String> {
-    let (book, own) = (
-        &context["config"]["book"],
-        &context["config"]["preprocessor"]["raftarium"],
-    );
-    let path = chapter["path"].as_str()?;
-    let file = Path::new(book["src"].as_str().unwrap_or("src"))
-        .join(chapter["source_path"].as_str().unwrap_or(path));
-    let settings = Settings {
-        language: book["language"]
-            .as_str()
-            .and_then(Language::find)
-            .unwrap_or_default(),
-        shows_answers: own["answers"] == true,
-    };
-    let script = own["script"]
-        .as_str()
-        .map(|address| seen_from(path, address));
-    let mut origins = Origins::of(&Path::new(context["root"].as_str().unwrap_or(".")).join(&file));
-    let (file, page) = (
-        file.to_string_lossy(),
-        markdown::read(chapter["content"].as_str()?.into()),
-    );
-    for &(line, message) in &page.warnings {
-        report.warn(&file, line, message);
-    }
-    let mut is_first = true;
-    Some(page.replaced(|found| {
-        let located = origins.as_mut().and_then(|origins| origins.locate(found));
-        let remark = if origins.is_some() && located.is_none() {
-            " with its includes"
-        } else {
-            ""
-        };
-        report.check(
-            &format!("{file}{remark}"),
-            located.as_ref().unwrap_or(found),
-            settings,
-            |block, locale| {
-                if !found.is_fenced {
-                    None
-                } else if context["renderer"] == "html" {
-                    Some(with_assets(
-                        &block.html(locale, script.as_deref())?,
-                        &mut is_first,
-                    ))
-                } else {
-                    let image = block.image(locale)?;
-                    Some(found.image(&image.alt, &data_address(&image.svg)))
-                }
+struct Preprocessor<'a> {
+    /// The folder of `book.toml`.
+    root: &'a Path,
+    /// The folder of the chapters, within the root.
+    source_folder: &'a Path,
+    /// The address of the light script, if the author serves it.
+    script: Option<&'a str>,
+    /// False for a renderer such as EPUB, which gets still pictures.
+    renders_html: bool,
+    settings: PageSettings,
+    report: NotesReport,
+}
+
+impl<'a> Preprocessor<'a> {
+    fn new(context: &'a Value) -> Self {
+        let book = &context["config"]["book"];
+        let ours = &context["config"]["preprocessor"]["raftarium"];
+        let language = book["language"].as_str().and_then(Language::find);
+        Self {
+            root: Path::new(context["root"].as_str().unwrap_or(".")),
+            source_folder: Path::new(book["src"].as_str().unwrap_or("src")),
+            script: ours["script"].as_str(),
+            renders_html: context["renderer"] == "html",
+            settings: PageSettings {
+                language: language.unwrap_or_default(),
+                shows_answers: ours["answers"] == true,
             },
-        )
-    }))
+            report: NotesReport::default(),
+        }
+    }
+
+    /// Draws the figures of each chapter in a list, and of its subchapters.
+    fn draw_items(&mut self, items: Option<&mut Value>) {
+        let Some(Value::Array(items)) = items else {
+            return;
+        };
+        for chapter in items.iter_mut().filter_map(|item| item.get_mut("Chapter")) {
+            if let Some(content) = self.content_with_figures(chapter) {
+                chapter["content"] = content.into();
+            }
+            self.draw_items(chapter.get_mut("sub_items"));
+        }
+    }
+
+    /// Returns a chapter's new text. A draft has no path and no text.
+    fn content_with_figures(&mut self, chapter: &Value) -> Option<String> {
+        let path = chapter["path"].as_str()?;
+        // The paths differ for `README.md`, which mdBook renames to `index.md`.
+        let source_path = chapter["source_path"].as_str().unwrap_or(path);
+        let file = self.source_folder.join(source_path);
+        let page = markdown::read(chapter["content"].as_str()?.into());
+        self.report.warn_of_fences(&file.to_string_lossy(), &page);
+
+        let script = self.script.map(|address| seen_from(path, address));
+        let mut origins = BlockOrigins::of(&self.root.join(&file));
+        let mut assets = PageAssets::default();
+        Some(page.replaced(|found| {
+            let mut found = found.clone();
+            let mut name = file.display().to_string();
+            if let Some(origins) = &mut origins {
+                match origins.take_lines(&found) {
+                    Some(lines) => found.lines = lines,
+                    None => name += " with its includes",
+                }
+            }
+            let report = &mut self.report;
+            if !found.is_fenced {
+                // A tag stays in the page, because the author's scripts may use it.
+                report.check(&name, &found, self.settings);
+                None
+            } else if self.renders_html {
+                let figure = report.html(&name, &found, self.settings, script.as_deref())?;
+                Some(assets.attach_to(figure))
+            } else {
+                let image = report.image(&name, &found, self.settings)?;
+                Some(found.image_markup(&image, &data_address(&image.svg)))
+            }
+        }))
+    }
 }
 
-/// Converts an address that is relative to the book into one for a chapter.
+/// Converts an address that is relative to the book into one for a chapter: `a.js` is `../a.js` for `week/one.md`.
 fn seen_from(chapter: &str, address: &str) -> String {
     if address.starts_with('/') || address.contains("://") {
         return address.into();
     }
     let names = Path::new(chapter).iter().filter(|name| *name != ".");
-    "../".repeat(names.count().saturating_sub(1)) + address
+    let folder_count = names.count().saturating_sub(1);
+    "../".repeat(folder_count) + address
 }

@@ -2,18 +2,30 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `page`, `markdown`, `html` | find a page's blocks, and replace them |
-//! | `report` | checks each block, and collects the findings |
-//! | `sources`, `copy` | read the author's files, and write their copy |
-//! | `mdbook`, `pandoc`, `origins` | the adapters for those generators |
+//! | `sources`, `encoding` | list and read the author's files |
+//! | `markdown`, `fences`, `front_matter` | find the blocks in Markdown |
+//! | `html`, `html_tokens`, `html_text` | find the blocks in HTML |
+//! | `page` | holds a page's blocks, and replaces them |
+//! | `report` | checks and draws each block, and collects the findings |
+//! | `copy`, `manifest` | write the copy for `--out` |
+//! | `mdbook`, `pandoc`, `pandoc_nodes` | the adapters for those generators |
+//! | `assets`, `origins` | serve both adapters |
 
+mod assets;
 mod copy;
+mod encoding;
+mod fences;
+mod front_matter;
 mod html;
+mod html_text;
+mod html_tokens;
+mod manifest;
 mod markdown;
 mod mdbook;
 mod origins;
 mod page;
 pub(super) mod pandoc;
+mod pandoc_nodes;
 mod report;
 mod sources;
 
@@ -23,9 +35,11 @@ use std::path::PathBuf;
 use clap::Args;
 use raftarium::text::translation::Language;
 
+use super::output::Force;
 use super::{CliError, Exit, picture};
 use copy::NotesCopy;
-use report::{Report, Settings};
+use report::{NotesReport, PageSettings};
+use sources::NotesFile;
 
 #[derive(Args)]
 pub(super) struct Options {
@@ -44,6 +58,8 @@ pub(super) struct Options {
     /// The pictures' language, unless a page or a block names its own [default: en].
     #[arg(long, value_name = "CODE", value_parser = picture::language, requires = "out")]
     lang: Option<Language>,
+    #[command(flatten)]
+    force: Force,
     /// Act as a preprocessor of mdBook.
     #[arg(long, conflicts_with_all = ["json", "out"])]
     mdbook: bool,
@@ -54,84 +70,75 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
         return mdbook::run(&options.paths, out);
     }
     let sources = sources::list(&options.paths)?;
-    let (mut report, mut copy) = (Report::default(), NotesCopy::default());
+    let mut report = NotesReport::default();
+    let mut copy = NotesCopy::default();
     for source in &sources {
-        let (file, read) = (source.path.display().to_string(), source.read()?);
-        for &(line, message) in read.iter().flat_map(|(page, _)| &page.warnings) {
-            report.warn(&file, line, message);
-        }
-        let Some((page, encoding)) = read.filter(|(page, _)| !page.blocks.is_empty()) else {
-            copy.keep(source);
-            continue;
-        };
-        let language = page
-            .language
-            .as_deref()
-            .and_then(Language::find)
-            .or(options.lang);
-        let settings = Settings {
-            language: language.unwrap_or_default(),
-            shows_answers: options.answers,
-        };
-        let mut count = 0;
-        let text = page.replaced(|found| {
-            let image = report.check(&file, found, settings, |block, locale| {
-                options.out.as_ref().and_then(|_| block.image(locale))
-            })?;
-            count += 1;
-            let address = copy.add_image(source, count, image.svg);
-            Some(encoding.adapt(&found.image(&image.alt, &address)))
-        });
-        copy.add_page(source, encoding.encode(&text));
+        check_file(source, options, &mut report, &mut copy)?;
     }
     if options.json {
         super::write_json(&report, out)?;
     } else {
         report.print_findings(out)?;
     }
-    if report.is_empty() {
+    // A check that found nothing must not look like a pass.
+    if !report.has_blocks() {
         let reason = "no story or table was found; they are code blocks marked `raft-story` or `raft-logs`, or tags of those names";
         let paths: Vec<_> = options
             .paths
             .iter()
-            .map(|path| path.display().to_string())
+            .map(|path| path.to_string_lossy())
             .collect();
         return Err(CliError::option(&paths.join(", "), reason));
     }
     let mut summary = report.summary();
-    match &options.out {
-        Some(folder) if matches!(report.exit(), Ok(Exit::Clean)) => {
-            copy.write(folder, &sources)?;
+    if let Some(folder) = &options.out {
+        if report.error_count() == 0 {
+            copy.write(folder, &sources, options.force)?;
             summary = format!("{summary} The copy is in {}.", folder.display());
+        } else {
+            summary += " No copy was written.";
         }
-        Some(_) => summary += " No copy was written.",
-        None => {}
     }
+    // The standard output must stay valid JSON.
     if !options.json {
         writeln!(out, "{summary}")?;
     }
     report.exit()
 }
 
-/// Wraps a figure for a generator. The first of a page brings the style and the stepper, which `cargo xtask viewer`
-/// builds from `www/src/app/notes`.
-fn with_assets(figure: &str, is_first: &mut bool) -> String {
-    if !std::mem::take(is_first) {
-        return figure.into();
+/// Checks a file's blocks. With `--out`, also adds the file and its pictures to the copy.
+fn check_file(
+    source: &NotesFile,
+    options: &Options,
+    report: &mut NotesReport,
+    copy: &mut NotesCopy,
+) -> Result<(), CliError> {
+    let Some((page, encoding)) = source.read()? else {
+        copy.add_unchanged(source);
+        return Ok(());
+    };
+    let name = source.path.to_string_lossy();
+    report.warn_of_fences(&name, &page);
+    let own_language = page.language.as_deref().and_then(Language::find);
+    let settings = PageSettings {
+        language: own_language.or(options.lang).unwrap_or_default(),
+        shows_answers: options.answers,
+    };
+    if options.out.is_none() {
+        for found in &page.blocks {
+            report.check(&name, found, settings);
+        }
+    } else if page.blocks.is_empty() {
+        copy.add_unchanged(source);
+    } else {
+        let mut image_count = 0;
+        let text = page.replaced(|found| {
+            let image = report.image(&name, found, settings)?;
+            image_count += 1;
+            let address = copy.add_image(source, image_count, &image.svg);
+            Some(encoding.adapt(found.image_markup(&image, &address)))
+        });
+        copy.add_page(source, encoding.encode(&text));
     }
-    let (style, script) = (include_str!("figure.css"), include_str!("stepper.js"));
-    format!(
-        "<div><style>{}</style>{figure}<script>{}</script></div>",
-        style.trim_end(),
-        script.trim_end()
-    )
-}
-
-/// Returns an address that holds the picture itself.
-fn data_address(svg: &str) -> String {
-    use base64ct::{Base64, Encoding as _};
-    format!(
-        "data:image/svg+xml;base64,{}",
-        Base64::encode_string(svg.as_bytes())
-    )
+    Ok(())
 }

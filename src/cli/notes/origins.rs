@@ -1,35 +1,38 @@
-//! Finds a generator's blocks in the author's file, because the generator passes no lines, or those after includes.
+//! Finds a generator's blocks in the author's file, so that a finding can name its line there. Quarto passes no lines,
+//! and mdBook passes a chapter after it has included other files.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::fs;
 use std::path::Path;
 
 use super::markdown;
-use super::page::Found;
+use super::page::{BlockLines, FoundBlock};
 
-/// The lines of each block in a file, by the block's words. Generators change white space.
-#[derive(Default)]
-pub(super) struct Origins(BTreeMap<String, VecDeque<Vec<usize>>>);
+/// The places of the blocks in one file.
+pub(super) struct BlockOrigins {
+    /// Equal blocks share a queue, in the order of the file.
+    by_text: BTreeMap<String, VecDeque<BlockLines>>,
+}
 
-impl Origins {
+impl BlockOrigins {
+    /// Returns nothing if the file cannot be read.
     pub(super) fn of(file: &Path) -> Option<Self> {
-        let mut origins = Self::default();
-        for found in markdown::read(fs::read_to_string(file).ok()?).blocks {
-            origins
-                .0
-                .entry(found.text.split_whitespace().collect())
-                .or_default()
-                .push_back(found.lines);
+        let page = markdown::read(fs::read_to_string(file).ok()?);
+        let mut by_text: BTreeMap<String, VecDeque<BlockLines>> = BTreeMap::new();
+        for block in page.blocks {
+            let queue = by_text.entry(key_of(&block)).or_default();
+            queue.push_back(block.lines);
         }
-        Some(origins)
+        Some(Self { by_text })
     }
 
-    /// Returns the block with its lines in the file, unless it comes from elsewhere.
-    pub(super) fn locate(&mut self, found: &Found) -> Option<Found> {
-        let words: String = found.text.split_whitespace().collect();
-        Some(Found {
-            lines: self.0.get_mut(&words)?.pop_front()?,
-            ..found.clone()
-        })
+    /// Returns the lines of the file's next block with this text, unless the block comes from another file.
+    pub(super) fn take_lines(&mut self, block: &FoundBlock) -> Option<BlockLines> {
+        self.by_text.get_mut(&key_of(block))?.pop_front()
     }
+}
+
+/// Returns a block's text without white space, which generators change.
+fn key_of(block: &FoundBlock) -> String {
+    block.text.split_whitespace().collect()
 }

@@ -3,116 +3,146 @@
 use std::fmt::Write as _;
 use std::ops::Range;
 
-use raftarium::notes::{BlockKind, escaped};
+use raftarium::notes::{BlockKind, Image};
 
-pub(super) struct Page {
+/// A file of Markdown or HTML that has been searched.
+pub(super) struct NotesPage {
     pub(super) text: String,
     /// The blocks in the order of the text. They don't overlap.
-    pub(super) blocks: Vec<Found>,
-    /// The lines and the messages for blocks that seem to be mistyped.
-    pub(super) warnings: Vec<(usize, &'static str)>,
+    pub(super) blocks: Vec<FoundBlock>,
+    pub(super) warnings: Vec<FenceWarning>,
     pub(super) is_markdown: bool,
     /// The language in the front matter, or of the element `html`.
     pub(super) language: Option<String>,
 }
 
+/// A warning about a code block whose fence seems to be mistyped.
+pub(super) struct FenceWarning {
+    pub(super) line: usize,
+    pub(super) message: &'static str,
+}
+
 /// A story or a table in a page.
 #[derive(Clone)]
-pub(super) struct Found {
+pub(super) struct FoundBlock {
     pub(super) kind: BlockKind,
     pub(super) text: String,
+    /// The names and values of a tag's attributes.
     pub(super) attributes: Vec<(String, String)>,
     /// The bytes of the page, with the fences or the tags.
     pub(super) range: Range<usize>,
-    /// The page's line in which the block opens, and then its line for each line of the text.
-    pub(super) lines: Vec<usize>,
-    /// False for HTML.
+    pub(super) lines: BlockLines,
+    /// True for a code block of Markdown, and false for HTML.
     pub(super) is_fenced: bool,
     /// The reason why the block cannot be read.
-    pub(super) flaw: Option<&'static str>,
+    pub(super) error: Option<&'static str>,
 }
 
-impl Found {
-    /// Returns a code block whose opening fence is in this line.
-    pub(super) fn fenced(kind: BlockKind, text: String, range: Range<usize>, line: usize) -> Self {
-        let lines = (line..=line + text.lines().count()).collect();
+/// The lines of a page in which a block is written.
+#[derive(Clone)]
+pub(super) struct BlockLines {
+    /// The line of the opening fence or tag. pandoc may not supply it.
+    pub(super) opening: Option<usize>,
+    /// The page's line for each line of the block's text.
+    pub(super) of_text: Vec<usize>,
+}
+
+impl BlockLines {
+    /// Converts a line of the block's text, from 1, to a line of the page. A line after the end counts as the last.
+    pub(super) fn in_page(&self, line: usize) -> Option<usize> {
+        let position = line.min(self.of_text.len()).checked_sub(1)?;
+        Some(self.of_text[position])
+    }
+}
+
+impl FoundBlock {
+    /// Returns a code block. If the line of its opening fence is unknown, its text keeps its own line numbers.
+    pub(super) fn fenced(
+        kind: BlockKind,
+        text: String,
+        range: Range<usize>,
+        opening: Option<usize>,
+    ) -> Self {
+        let first_line = opening.map_or(1, |line| line + 1);
+        let of_text = (first_line..first_line + text.lines().count()).collect();
         Self {
             kind,
             text,
             attributes: Vec::new(),
             range,
-            lines,
+            lines: BlockLines { opening, of_text },
             is_fenced: true,
-            flaw: None,
+            error: None,
         }
     }
 
-    /// Converts a line of the block, or 0 for its opening, to a line of the page.
-    pub(super) fn line(&self, own: usize) -> usize {
-        self.lines[own.min(self.lines.len() - 1)]
-    }
-
-    /// Returns the markup of an image, in the language in which the block is written.
-    pub(super) fn image(&self, alt: &str, address: &str) -> String {
+    /// Returns the markup of an image: Markdown in place of a code block, and HTML in place of a tag.
+    pub(super) fn image_markup(&self, image: &Image, address: &str) -> String {
         if !self.is_fenced {
-            return format!("<img src=\"{address}\" alt=\"{}\" />", escaped(alt));
+            return image.html(address).into_markup();
         }
         // Not every dialect allows a backslash before each of these, but all know numeric references.
-        let text = with_references(alt, |sign| "\\[]<>&{}*_`$|~^@\"".contains(sign));
-        format!("![{text}]({address})")
+        let alt = with_references(&image.alt, |sign| "\\[]<>&{}*_`$|~^@\"".contains(sign));
+        format!("![{alt}]({address})")
     }
 }
 
-impl Page {
+impl NotesPage {
     /// Returns the text with a line in place of each block for which `replace` returns one.
-    pub(super) fn replaced(&self, mut replace: impl FnMut(&Found) -> Option<String>) -> String {
-        let (mut text, mut done) = (String::new(), 0);
-        for found in &self.blocks {
-            if let Some(line) = replace(found) {
-                let is_pre = self.is_markdown && self.text[found.range.start..].starts_with("<pre");
-                let [before, after] = if found.is_fenced || is_pre {
-                    self.empty_lines_around(&found.range)
-                } else {
-                    Default::default()
-                };
-                text.extend([&self.text[done..found.range.start], &before, &line, &after]);
-                done = found.range.end;
+    pub(super) fn replaced(
+        &self,
+        mut replace: impl FnMut(&FoundBlock) -> Option<String>,
+    ) -> String {
+        let mut text = String::new();
+        let mut copied_until = 0;
+        for block in &self.blocks {
+            let Some(mut line) = replace(block) else {
+                continue;
+            };
+            let is_pre = self.text[block.range.start..].starts_with("<pre");
+            if self.is_markdown && (block.is_fenced || is_pre) {
+                line = self.kept_apart(line, &block.range);
             }
+            text += &self.text[copied_until..block.range.start];
+            text += &line;
+            copied_until = block.range.end;
         }
-        text + &self.text[done..]
+        text + &self.text[copied_until..]
     }
 
-    /// A code block may touch the lines around it, but its replacement would join them. Returns the text that keeps it
-    /// apart, and within its list or quotation.
-    fn empty_lines_around(&self, block: &Range<usize>) -> [String; 2] {
-        let ending = if self.text[block.clone()].contains("\r\n") {
-            "\r\n"
-        } else {
-            "\n"
-        };
-        let mut above = self.text[..block.start]
-            .trim_start_matches('\u{feff}')
-            .rsplit('\n');
-        let markers = above.next().unwrap_or_default();
-        let is_prefix = |sign: char| sign == '>' || sign.is_ascii_whitespace();
-        let prefix = markers.replace(|sign| !is_prefix(sign), " ");
-        let has_text = |line: &str| !line.chars().all(is_prefix);
-        let touches_above = !has_text(markers) && above.next().is_some_and(has_text);
-        let touches_below = self.text[block.end..]
-            .split('\n')
-            .nth(1)
-            .is_some_and(has_text);
-        [
-            (touches_above, &*prefix),
-            (touches_below, prefix.trim_end()),
-        ]
-        .map(|(touches, prefix)| {
-            if touches {
-                [ending, prefix].concat()
-            } else {
-                String::new()
-            }
-        })
+    /// Adds the empty lines that keep a replacement from joining the paragraphs around it. A code block needs none.
+    /// The new lines stay within the block's list or quotation:
+    ///
+    /// ```text
+    /// > Text                    > Text
+    /// > ~~~raft-logs            >
+    /// > a: 1          becomes   > ![…](…)
+    /// > ~~~                     >
+    /// > More                    > More
+    /// ```
+    fn kept_apart(&self, mut replacement: String, block: &Range<usize>) -> String {
+        let is_indent = |sign: char| sign == '>' || sign.is_ascii_whitespace();
+        let has_text = |line: &str| !line.chars().all(is_indent);
+        let has_crlf = self.text[block.clone()].contains("\r\n");
+        let line_end = if has_crlf { "\r\n" } else { "\n" };
+
+        let before = self.text[..block.start].trim_start_matches('\u{feff}');
+        let mut lines_upwards = before.rsplit('\n');
+        // The start of the fence's own line, such as `> ` or `2. `.
+        let markers = lines_upwards.next().unwrap_or_default();
+        let line_above = lines_upwards.next().unwrap_or_default();
+        let line_below = self.text[block.end..].split('\n').nth(1);
+
+        let indent = markers.replace(|sign| !is_indent(sign), " ");
+        let begins_list_item = has_text(markers);
+        if has_text(line_above) && !begins_list_item {
+            replacement = format!("{line_end}{indent}{replacement}");
+        }
+        if line_below.is_some_and(has_text) {
+            replacement += line_end;
+            replacement += indent.trim_end();
+        }
+        replacement
     }
 }
 
@@ -129,16 +159,20 @@ pub(super) fn with_references(text: &str, is_chosen: impl Fn(char) -> bool) -> S
     markup
 }
 
-/// The places of a text's line feeds.
-pub(super) struct Lines(Vec<usize>);
+/// Converts the parsers' byte offsets to line numbers.
+pub(super) struct LineIndex {
+    /// The offset of each `\n`.
+    line_feeds: Vec<usize>,
+}
 
-impl Lines {
+impl LineIndex {
     pub(super) fn of(text: &str) -> Self {
-        Self(text.match_indices('\n').map(|(at, _)| at).collect())
+        let line_feeds = text.match_indices('\n').map(|(offset, _)| offset).collect();
+        Self { line_feeds }
     }
 
     /// Returns the line of a byte, from 1.
-    pub(super) fn at(&self, byte: usize) -> usize {
-        self.0.partition_point(|&feed| feed < byte) + 1
+    pub(super) fn line_at(&self, offset: usize) -> usize {
+        self.line_feeds.partition_point(|&feed| feed < offset) + 1
     }
 }

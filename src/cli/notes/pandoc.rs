@@ -1,18 +1,20 @@
 //! `pandoc --filter raftarium`: a filter, which gets the document as JSON and returns it with figures.
 
+use std::env;
 use std::io::{self, Write};
 use std::path::Path;
-use std::{env, fs};
 
-use raftarium::notes::{BlockKind, Image, PAPER_WIDTH};
+use raftarium::notes::PAPER_WIDTH;
 use raftarium::text::translation::Language;
-use serde_json::{Value, json};
+use serde_json::Value;
 use xxhash_rust::xxh64::xxh64;
 
-use super::origins::Origins;
-use super::page::Found;
-use super::report::{Report, Settings};
-use super::{data_address, with_assets};
+use super::assets::{PageAssets, data_address};
+use super::origins::BlockOrigins;
+use super::page::FoundBlock;
+use super::pandoc_nodes::{self as nodes, MarkedCode};
+use super::report::{NotesReport, PageSettings};
+use crate::cli::output::Output;
 use crate::cli::{CliError, Exit, files, write_json};
 
 /// The formats whose result is one page that may run scripts.
@@ -26,7 +28,9 @@ const QUARTO_PICTURES: &str = "raftarium_files";
 
 /// Returns the output format, if pandoc has started the program as a filter. pandoc passes no other argument.
 pub(in crate::cli) fn format() -> Option<String> {
-    env::var_os("PANDOC_VERSION").and(env::var_os("PANDOC_READER_OPTIONS"))?;
+    if env::var_os("PANDOC_VERSION").is_none() || env::var_os("PANDOC_READER_OPTIONS").is_none() {
+        return None;
+    }
     let mut arguments = env::args_os().skip(1);
     let format = arguments.next()?.into_string().ok()?;
     arguments.next().is_none().then_some(format)
@@ -35,147 +39,138 @@ pub(in crate::cli) fn format() -> Option<String> {
 pub(in crate::cli) fn run(format: &str, out: &mut impl Write) -> Result<Exit, CliError> {
     let mut document: Value = serde_json::from_reader(io::stdin().lock())
         .map_err(|error| CliError::option("pandoc's document", error))?;
-    let meta = &document["meta"];
-    let quarto_file = env::var("QUARTO_DOCUMENT_FILE").ok();
-    let source = env::var_os("QUARTO_DOCUMENT_PATH").zip(quarto_file.as_ref());
-    let is_article = format == "latex" && quarto_file.is_none();
-    let mut filter = Filter {
-        width: if is_article {
-            ARTICLE_WIDTH
-        } else {
-            PAPER_WIDTH
-        },
-        origins: source
-            .and_then(|(folder, file)| Origins::of(&Path::new(&folder).join(file)))
-            .unwrap_or_default(),
-        quarto_file,
-        files: Vec::new(),
-        is_page: PAGES.contains(&format),
-        settings: Settings {
-            language: text_of(&meta["lang"])
-                .and_then(Language::find)
-                .unwrap_or_default(),
-            shows_answers: meta["raftarium-answers"]["c"] == true,
-        },
-        script: text_of(&meta["raftarium-script"]).map(String::from),
-        count: 0,
-        is_first: true,
-        report: Report::default(),
-    };
+    let mut filter = PandocFilter::new(format, &document["meta"]);
     if let Some(blocks) = document.get_mut("blocks") {
-        filter.walk(blocks);
+        filter.walk(blocks)?;
     }
     filter.report.print_findings(&mut io::stderr())?;
-    for (file, svg) in &filter.files {
-        files::make_folder(Path::new(QUARTO_PICTURES))?;
-        fs::write(file, svg).map_err(|error| CliError::option(file, files::unwritten(&error)))?;
-    }
     write_json(&document, out)?;
     filter.report.exit()
 }
 
-/// Reads one word of metadata, from the command line or from the front matter.
-fn text_of(value: &Value) -> Option<&str> {
-    value["c"].as_str().or(value["c"][0]["c"].as_str())
-}
-
-struct Filter {
-    /// The name of the document, which only Quarto supplies.
-    quarto_file: Option<String>,
-    origins: Origins,
-    /// The pictures to write, by their paths. A name is the hash of its contents.
-    files: Vec<(String, String)>,
+struct PandocFilter {
+    /// Present if Quarto has started pandoc.
+    quarto: Option<QuartoDocument>,
+    /// True if the format takes figures with steps. Any other gets pictures.
     is_page: bool,
+    /// The width of those pictures.
     width: i32,
-    settings: Settings,
+    settings: PageSettings,
+    /// The address of the light script, if the author serves it.
     script: Option<String>,
-    count: usize,
-    is_first: bool,
-    report: Report,
+    /// The number of our blocks so far.
+    block_count: usize,
+    assets: PageAssets,
+    report: NotesReport,
 }
 
-impl Filter {
-    fn walk(&mut self, node: &mut Value) {
-        if let Some(figure) = self.figure(node) {
-            *node = figure;
-        } else if opens_tag(node) {
-            let message = "The filter neither checks nor draws a tag. Write a code block, or use `raftarium notes`.";
-            self.report.warn(
-                self.quarto_file.as_deref().unwrap_or("the document"),
-                0,
-                message,
-            );
-        } else if let Value::Array(items) = node {
-            for item in items {
-                self.walk(item);
-            }
-        } else if let Some(content) = node.get_mut("c") {
-            self.walk(content);
+/// The author's file, which Quarto names although pandoc does not.
+struct QuartoDocument {
+    name: String,
+    origins: Option<BlockOrigins>,
+}
+
+impl QuartoDocument {
+    fn from_environment() -> Option<Self> {
+        let name = env::var("QUARTO_DOCUMENT_FILE").ok()?;
+        let origins = env::var_os("QUARTO_DOCUMENT_PATH")
+            .and_then(|folder| BlockOrigins::of(&Path::new(&folder).join(&name)));
+        Some(Self { name, origins })
+    }
+}
+
+impl PandocFilter {
+    fn new(format: &str, metadata: &Value) -> Self {
+        let quarto = QuartoDocument::from_environment();
+        let is_article = format == "latex" && quarto.is_none();
+        let language = nodes::metadata_word(&metadata["lang"]).and_then(Language::find);
+        Self {
+            quarto,
+            is_page: PAGES.contains(&format),
+            width: if is_article {
+                ARTICLE_WIDTH
+            } else {
+                PAPER_WIDTH
+            },
+            settings: PageSettings {
+                language: language.unwrap_or_default(),
+                shows_answers: metadata["raftarium-answers"]["c"] == true,
+            },
+            script: nodes::metadata_word(&metadata["raftarium-script"]).map(String::from),
+            block_count: 0,
+            assets: PageAssets::default(),
+            report: NotesReport::default(),
         }
     }
 
-    fn figure(&mut self, node: &Value) -> Option<Value> {
-        let content = (node["t"] == "CodeBlock").then(|| &node["c"])?;
-        let ([id, classes, pairs], text) = (&content[0].as_array()?[..], content[1].as_str()?)
-        else {
-            return None;
-        };
-        let kind = classes
-            .as_array()?
-            .iter()
-            .find_map(|class| BlockKind::named(class.as_str()?))?;
-        self.count += 1;
-        let (file, line) = place_in(pairs).unwrap_or_else(|| (format!("block {}", self.count), 0));
-        let found = Found::fenced(kind, format!("{text}\n"), 0..0, line);
-        let (file, found) = self
-            .quarto_file
-            .clone()
-            .zip(self.origins.locate(&found))
-            .unwrap_or((file, found));
-        let (report, script) = (&mut self.report, self.script.as_deref());
-        let blocks = if self.is_page {
-            let html = report.check(&file, &found, self.settings, |block, locale| {
-                block.html(locale, script)
-            })?;
-            vec![json!({ "t": "RawBlock", "c": ["html", with_assets(&html, &mut self.is_first)] })]
-        } else {
-            let images = report.check(&file, &found, self.settings, |block, locale| {
-                block.panels(self.width, locale)
-            })?;
-            images
-                .into_iter()
-                .map(|image| self.paragraph(image))
-                .collect()
-        };
-        Some(json!({ "t": "Div", "c": [[id, [], []], blocks] }))
+    /// Replaces our code blocks in a node or a list of nodes, at any depth.
+    fn walk(&mut self, node: &mut Value) -> Result<(), CliError> {
+        if let Some(code) = nodes::marked_code(node) {
+            self.block_count += 1;
+            let figure = self.draw(&code)?;
+            if !figure.is_empty() {
+                *node = nodes::div(&code.id, &figure);
+            }
+        } else if nodes::opens_tag(node) {
+            let file = self.quarto.as_ref().map_or("the document", |it| &it.name);
+            let message = "The filter neither checks nor draws a tag. Write a code block, or use `raftarium notes`.";
+            self.report.warn(file, None, message);
+        } else if let Value::Array(items) = node {
+            for item in items {
+                self.walk(item)?;
+            }
+        } else if let Some(content) = node.get_mut("c") {
+            self.walk(content)?;
+        }
+        Ok(())
     }
 
-    /// pandoc itself escapes the alternative text for its format.
-    fn paragraph(&mut self, Image { svg, alt }: Image) -> Value {
-        let address = if self.quarto_file.is_some() {
-            let file = format!("{QUARTO_PICTURES}/{:016x}.svg", xxh64(svg.as_bytes(), 0));
-            self.files.push((file.clone(), svg));
-            file
-        } else {
-            data_address(&svg)
-        };
-        let alt = json!([{ "t": "Str", "c": alt }]);
-        json!({ "t": "Para", "c": [{ "t": "Image", "c": [["", [], []], alt, [address, ""]] }] })
+    /// Returns the nodes of a block's figure. A block with an error has none.
+    fn draw(&mut self, code: &MarkedCode) -> Result<Vec<Value>, CliError> {
+        let (file, found) = self.locate(code);
+        let mut figure = Vec::new();
+        if self.is_page {
+            let script = self.script.as_deref();
+            if let Some(html) = self.report.html(&file, &found, self.settings, script) {
+                figure.push(nodes::raw_html(&self.assets.attach_to(html)));
+            }
+        } else if let Some(images) = self.report.panels(&file, &found, self.settings, self.width) {
+            for image in images {
+                let address = if self.quarto.is_some() {
+                    save_for_quarto(&image.svg)?
+                } else {
+                    data_address(&image.svg)
+                };
+                figure.push(nodes::image(&image.alt, &address));
+            }
+        }
+        Ok(figure)
+    }
+
+    /// Returns the name of a block's file, and the block with its lines there. If neither Quarto nor pandoc says where
+    /// the block is, its number serves as the name.
+    fn locate(&mut self, code: &MarkedCode) -> (String, FoundBlock) {
+        let opening = code.position.as_ref().map(|position| position.line);
+        // The filter replaces nodes, and so needs no range of bytes.
+        let mut found = FoundBlock::fenced(code.kind, code.text.clone(), 0..0, opening);
+        if let Some(quarto) = &mut self.quarto
+            && let Some(origins) = &mut quarto.origins
+            && let Some(lines) = origins.take_lines(&found)
+        {
+            found.lines = lines;
+            return (quarto.name.clone(), found);
+        }
+        match &code.position {
+            Some(position) => (position.file.clone(), found),
+            None => (format!("block {}", self.block_count), found),
+        }
     }
 }
 
-fn opens_tag(node: &Value) -> bool {
-    let html = node["c"][1].as_str().filter(|_| node["c"][0] == "html");
-    html.is_some_and(|html| html.contains("<raft-story") || html.contains("<raft-logs"))
-}
-
-/// Reads a place such as `notes.md@7:1-12:1`, which only the extension `sourcepos` supplies.
-fn place_in(pairs: &Value) -> Option<(String, usize)> {
-    let place = pairs
-        .as_array()?
-        .iter()
-        .find(|pair| pair[0] == "data-pos")?[1]
-        .as_str()?;
-    let (file, span) = place.rsplit_once('@').unwrap_or(("-", place));
-    Some((file.into(), span.split(':').next()?.parse().ok()?))
+/// Writes a picture, and returns its path. The name is a hash of the picture, so it replaces no other file.
+fn save_for_quarto(svg: &str) -> Result<String, CliError> {
+    let file = format!("{QUARTO_PICTURES}/{:016x}.svg", xxh64(svg.as_bytes(), 0));
+    files::make_folder(Path::new(QUARTO_PICTURES))?;
+    Output::in_copy(Path::new(&file))?.write(svg)?;
+    Ok(file)
 }

@@ -1,24 +1,27 @@
-//! Checks each block, and collects the findings with their places.
+//! Checks and draws each block, and collects the findings with their places. The command and every adapter go through
+//! here.
 
 use std::io::{self, Write};
 
-use raftarium::notes::{Block, BlockKind, Locale, Severity};
+use raftarium::notes::{Block, BlockFinding, BlockKind, Html, Image, Locale, Severity};
 use raftarium::text::translation::Language;
 use raftarium_input::plain::{counted, echo};
-use serde::Serialize;
+use serde::{Serialize, Serializer};
 
-use super::page::Found;
+use super::page::{FoundBlock, NotesPage};
 use crate::cli::{CliError, Exit};
 
 /// The choices for all blocks of a page.
 #[derive(Clone, Copy)]
-pub(super) struct Settings {
+pub(super) struct PageSettings {
+    /// The language of the blocks that name none.
     pub(super) language: Language,
     pub(super) shows_answers: bool,
 }
 
+/// The blocks and findings of all pages, as `--json` prints them.
 #[derive(Default, Serialize)]
-pub(super) struct Report {
+pub(super) struct NotesReport {
     blocks: Vec<CheckedBlock>,
     findings: Vec<PlacedFinding>,
 }
@@ -26,109 +29,99 @@ pub(super) struct Report {
 #[derive(Serialize)]
 struct CheckedBlock {
     file: String,
-    line: usize,
+    line: Option<usize>,
     kind: BlockKind,
 }
 
 #[derive(Serialize)]
 struct PlacedFinding {
     file: String,
-    line: usize,
-    #[serde(rename = "severity")]
-    label: &'static str,
-    #[serde(skip)]
+    /// The line in the file. Only pandoc may leave it unknown.
+    line: Option<usize>,
+    #[serde(serialize_with = "as_label")]
     severity: Severity,
     message: String,
     /// The line as it is written, unless the finding concerns the whole block.
     text: Option<String>,
 }
 
-impl Report {
-    /// Checks a block, and returns what `draw` makes of it. The command and every adapter go through here.
-    pub(super) fn check<T>(
-        &mut self,
-        file: &str,
-        found: &Found,
-        settings: Settings,
-        draw: impl FnOnce(&mut Block, Locale) -> Option<T>,
-    ) -> Option<T> {
-        let mut block = Block::check(found.kind, &found.text, &found.attributes);
-        if let Some(flaw) = found.flaw {
-            // Whatever else was found would follow from this.
-            block.findings.clear();
-            block.note(0, Severity::Invalid, flaw);
-        }
-        if settings.shows_answers {
-            block.reveal_answers();
-        }
-        let language = block.language(Language::find).unwrap_or(settings.language);
-        let drawing = draw(
-            &mut block,
-            Locale {
-                code: language.code,
-                translate: &|text| language.words(text),
-            },
-        );
-        self.blocks.push(CheckedBlock {
-            file: file.into(),
-            line: found.line(0),
-            kind: found.kind,
-        });
-        self.findings
-            .extend(block.findings.into_iter().map(|finding| {
-                PlacedFinding {
-                    file: file.into(),
-                    line: found.line(finding.line),
-                    label: finding.severity.label(),
-                    severity: finding.severity,
-                    message: finding.message,
-                    text: finding
-                        .line
-                        .checked_sub(1)
-                        .and_then(|before| Some(found.text.lines().nth(before)?.trim().into())),
-                }
-            }));
-        drawing
+impl NotesReport {
+    /// Checks a block without drawing it.
+    pub(super) fn check(&mut self, file: &str, found: &FoundBlock, settings: PageSettings) {
+        self.check_and_draw(file, found, settings, |_, _| ());
     }
 
-    pub(super) fn warn(&mut self, file: &str, line: usize, message: &str) {
-        let severity = Severity::Warning;
+    /// Checks a block, and draws it as one picture unless it has an error.
+    pub(super) fn image(
+        &mut self,
+        file: &str,
+        found: &FoundBlock,
+        settings: PageSettings,
+    ) -> Option<Image> {
+        self.check_and_draw(file, found, settings, Block::image)
+    }
+
+    /// Checks a block, and draws a picture for each step unless it has an error.
+    pub(super) fn panels(
+        &mut self,
+        file: &str,
+        found: &FoundBlock,
+        settings: PageSettings,
+        width: i32,
+    ) -> Option<Vec<Image>> {
+        self.check_and_draw(file, found, settings, |block, locale| {
+            block.panels(width, locale)
+        })
+    }
+
+    /// Checks a block, and draws it for a page unless it has an error.
+    pub(super) fn html(
+        &mut self,
+        file: &str,
+        found: &FoundBlock,
+        settings: PageSettings,
+        script: Option<&str>,
+    ) -> Option<Html> {
+        self.check_and_draw(file, found, settings, |block, locale| {
+            block.html(locale, script)
+        })
+    }
+
+    /// Adds the warnings about a page's mistyped fences.
+    pub(super) fn warn_of_fences(&mut self, file: &str, page: &NotesPage) {
+        for warning in &page.warnings {
+            self.warn(file, Some(warning.line), warning.message);
+        }
+    }
+
+    /// Adds a warning that belongs to no block.
+    pub(super) fn warn(&mut self, file: &str, line: Option<usize>, message: &str) {
         self.findings.push(PlacedFinding {
             file: file.into(),
             line,
-            label: severity.label(),
-            severity,
+            severity: Severity::Warning,
             message: message.into(),
             text: None,
         });
     }
 
-    pub(super) fn is_empty(&self) -> bool {
-        self.blocks.is_empty()
+    pub(super) fn has_blocks(&self) -> bool {
+        !self.blocks.is_empty()
     }
 
+    pub(super) fn error_count(&self) -> usize {
+        self.count(Severity::Failure) + self.count(Severity::Invalid)
+    }
+
+    /// Prints each finding as a compiler does, so that editors can go to its line.
     pub(super) fn print_findings(&self, out: &mut impl Write) -> io::Result<()> {
-        for PlacedFinding {
-            file,
-            line,
-            label,
-            message,
-            text,
-            ..
-        } in &self.findings
-        {
-            // pandoc gives the opening of a block no line.
-            let line = if *line == 0 {
-                String::new()
-            } else {
-                format!(":{line}")
-            };
-            writeln!(
-                out,
-                "{}{line}: {label}: {message}",
-                file.replace(char::is_control, " ")
-            )?;
-            if let Some(text) = text {
+        for finding in &self.findings {
+            write!(out, "{}", finding.file.replace(char::is_control, " "))?;
+            if let Some(line) = finding.line {
+                write!(out, ":{line}")?;
+            }
+            writeln!(out, ": {}: {}", finding.severity.label(), finding.message)?;
+            if let Some(text) = &finding.text {
                 writeln!(out, "    {}", echo(text))?;
             }
         }
@@ -136,34 +129,88 @@ impl Report {
     }
 
     pub(super) fn summary(&self) -> String {
-        let findings = [Severity::Failure, Severity::Warning, Severity::Doubt]
-            .map(Severity::label)
-            .map(|label| {
-                counted(
-                    self.findings.iter().filter(|it| it.label == label).count(),
-                    label,
-                )
-            });
-        format!(
-            "Checked {}: {}.",
-            counted(self.blocks.len(), "block"),
-            findings.join(", ")
-        )
+        let blocks = counted(self.blocks.len(), "block");
+        let errors = counted(self.error_count(), "error");
+        let warnings = counted(self.count(Severity::Warning), "warning");
+        let doubts = counted(self.count(Severity::Doubt), "doubt");
+        format!("Checked {blocks}: {errors}, {warnings}, {doubts}.")
     }
 
     /// Returns the status that `story` has for the worst block.
     pub(super) fn exit(&self) -> Result<Exit, CliError> {
-        let first = |severity| {
-            self.findings
-                .iter()
-                .find(|finding| finding.severity == severity)
-        };
-        match first(Severity::Invalid) {
-            Some(finding) => Err(CliError::option(
-                &echo(&finding.file),
-                "a block cannot be read or drawn",
-            )),
-            None => Ok(Exit::clean_if(first(Severity::Failure).is_none())),
+        for finding in &self.findings {
+            if finding.severity == Severity::Invalid {
+                let reason = "a block cannot be read or drawn";
+                return Err(CliError::option(&echo(&finding.file), reason));
+            }
         }
+        Ok(Exit::clean_if(self.error_count() == 0))
     }
+
+    /// Records a block's findings after `draw` has run, because drawing may add some.
+    fn check_and_draw<'a, T>(
+        &mut self,
+        file: &str,
+        found: &'a FoundBlock,
+        settings: PageSettings,
+        draw: impl FnOnce(&mut Block<'a>, Locale) -> T,
+    ) -> T {
+        let mut block = Block::check(found.kind, &found.text, &found.attributes);
+        if let Some(error) = found.error {
+            // Any other finding would only follow from this one.
+            block.findings.clear();
+            block.note(None, Severity::Invalid, error);
+        }
+        if settings.shows_answers {
+            block.reveal_answers();
+        }
+        let language = block.language(Language::find).unwrap_or(settings.language);
+        let locale = Locale {
+            code: language.code,
+            translate: &|text| language.words(text),
+        };
+        let drawing = draw(&mut block, locale);
+
+        self.blocks.push(CheckedBlock {
+            file: file.into(),
+            line: found.lines.opening,
+            kind: found.kind,
+        });
+        for finding in block.findings {
+            self.findings.push(placed(finding, file, found));
+        }
+        drawing
+    }
+
+    fn count(&self, severity: Severity) -> usize {
+        let findings = self.findings.iter();
+        findings.filter(|it| it.severity == severity).count()
+    }
+}
+
+/// Gives a finding its line in the file. A finding about the whole block gets the line of the opening.
+fn placed(finding: BlockFinding, file: &str, found: &FoundBlock) -> PlacedFinding {
+    let mut line = found.lines.opening;
+    let mut text = None;
+    if let Some(in_block) = finding.line
+        && let Some(in_page) = found.lines.in_page(in_block)
+    {
+        line = Some(in_page);
+        text = found.text.lines().nth(in_block - 1);
+    }
+    PlacedFinding {
+        file: file.into(),
+        line,
+        severity: finding.severity,
+        message: finding.message,
+        text: text.map(|text| text.trim().into()),
+    }
+}
+
+#[expect(
+    clippy::trivially_copy_pass_by_ref,
+    reason = "serde passes a reference"
+)]
+fn as_label<S: Serializer>(severity: &Severity, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(severity.label())
 }

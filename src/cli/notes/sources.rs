@@ -5,15 +5,14 @@ use std::fs;
 use std::io::{self, ErrorKind};
 use std::path::{Path, PathBuf};
 
-use encoding_rs::{UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 use walkdir::{DirEntry, WalkDir};
 
-use super::page::{Page, with_references};
+use super::encoding::PageEncoding;
+use super::manifest::{CopyManifest, MANIFEST};
+use super::page::NotesPage;
 use super::{html, markdown};
 use crate::cli::{CliError, files};
 
-/// The file in which a copy lists what was written into it.
-pub(super) const MANIFEST: &str = ".raftarium-notes";
 const PAGE_BYTES_MAX: u64 = 256 << 20;
 const MARKDOWN: [&str; 7] = ["md", "markdown", "mdown", "mkd", "mdx", "qmd", "rmd"];
 const HTML: [&str; 3] = ["html", "htm", "xhtml"];
@@ -22,163 +21,136 @@ const SKIPPED: [&str; 5] = [".git", ".hg", ".jj", ".svn", "node_modules"];
 /// A folder with one of these files is a cache, or an environment of Python.
 const SKIPPED_WITH: [&str; 2] = ["CACHEDIR.TAG", "pyvenv.cfg"];
 
-pub(super) struct Source {
+/// One of the author's files: a page, or anything else that the copy needs.
+pub(super) struct NotesFile {
     /// The path as the author would write it.
     pub(super) path: PathBuf,
     /// The path in the copy, which begins at the nearest folder that holds all sources.
     pub(super) relative: PathBuf,
 }
 
-/// Returns each file once, in the order of the paths' names. The files of earlier copies are left out.
-pub(super) fn list(paths: &[PathBuf]) -> Result<Vec<Source>, CliError> {
-    let mut copied = BTreeSet::new();
-    let (mut found, mut base) = (BTreeMap::new(), None::<PathBuf>);
-    for path in paths {
-        let is_folder = fs::metadata(path)
-            .map_err(|error| unread(path, &error))?
-            .is_dir();
-        if !is_folder && reader_for(path).is_none() {
-            let reason = "this is not Markdown or HTML, by its name; for a file with one story or table, use `story` or `figure`";
-            return Err(CliError::file(path, reason));
+impl NotesFile {
+    /// Reads a page, and finds its blocks. Returns nothing for a file that is no page.
+    pub(super) fn read(&self) -> Result<Option<(NotesPage, PageEncoding)>, CliError> {
+        let Some(read_page) = reader_for(&self.path) else {
+            return Ok(None);
+        };
+        if fs::metadata(&self.path).is_ok_and(|file| file.len() > PAGE_BYTES_MAX) {
+            let reason = format!("a page may have at most {} MiB", PAGE_BYTES_MAX >> 20);
+            return Err(CliError::file(&self.path, reason));
         }
-        let folder = path.parent().filter(|_| !is_folder).unwrap_or(path);
-        let whole =
-            fs::canonicalize(Path::new(".").join(folder)).map_err(|error| unread(path, &error))?;
-        let entries = WalkDir::new(path).follow_links(true).into_iter();
-        for entry in entries.filter_entry(|entry| !is_skipped(entry)) {
-            match entry {
-                Ok(entry) if entry.file_type().is_dir() && entry.depth() > 0 => {
-                    copied.extend(
-                        manifest_in(entry.path())
-                            .keys()
-                            .map(|name| entry.path().join(name)),
-                    );
-                }
-                Ok(entry) if entry.file_type().is_file() && !copied.contains(entry.path()) => {
-                    let inner = entry
-                        .path()
-                        .strip_prefix(folder)
-                        .expect("the walk began there");
-                    found
-                        .entry(whole.join(inner))
-                        .or_insert_with(|| entry.into_path());
-                }
-                // A link that leads nowhere or in a circle hides no notes. Emacs makes the first kind for its locks.
-                Err(error) => {
-                    if let Some(cause) = error
-                        .io_error()
-                        .filter(|it| it.kind() != ErrorKind::NotFound)
-                    {
-                        return Err(unread(error.path().unwrap_or(path), cause));
-                    }
-                }
-                Ok(_) => {}
+        let bytes = fs::read(&self.path).map_err(|error| unread(&self.path, &error))?;
+        let encoding = PageEncoding::of(&bytes);
+        let Some(text) = encoding.decode(&bytes) else {
+            return Err(CliError::file(&self.path, "this text in UTF-16 is damaged"));
+        };
+        let mut page = read_page(text);
+        for block in &mut page.blocks {
+            if encoding == PageEncoding::Unknown && !page.text[block.range.clone()].is_ascii() {
+                let reason =
+                    "The encoding of this block's characters is unknown. Save the file as UTF-8.";
+                block.error = Some(reason);
             }
         }
-        let common = whole
-            .ancestors()
-            .find(|folder| base.as_ref().is_none_or(|base| base.starts_with(folder)));
-        base = Some(
-            common
-                .ok_or_else(|| CliError::file(path, "all notes must be on one drive"))?
-                .into(),
-        );
+        Ok(Some((page, encoding)))
     }
-    let depth = base.unwrap_or_default().components().count();
-    Ok(found
-        .into_iter()
-        .map(|(whole, path)| Source {
-            path,
-            relative: whole.components().skip(depth).collect(),
-        })
-        .collect())
 }
 
-/// Returns the checksum of each file that copies have written into a folder, by its path there.
-pub(super) fn manifest_in(folder: &Path) -> BTreeMap<String, String> {
-    serde_json::from_slice(&fs::read(folder.join(MANIFEST)).unwrap_or_default()).unwrap_or_default()
-}
-
-fn is_skipped(entry: &DirEntry) -> bool {
-    let is_generated = || {
-        SKIPPED_WITH
-            .iter()
-            .any(|mark| entry.path().join(mark).exists())
-    };
-    let name = entry.file_name();
-    entry.depth() > 0
-        && (name == MANIFEST
-            || SKIPPED.iter().any(|it| name == *it)
-            || entry.file_type().is_dir() && is_generated())
-}
-
-fn reader_for(path: &Path) -> Option<fn(String) -> Page> {
-    let extension = path.extension()?.to_str()?.to_ascii_lowercase();
-    if MARKDOWN.contains(&&*extension) {
-        return Some(markdown::read);
+/// Returns each file that the arguments name or contain, once and in the order of the paths.
+///
+/// For example, `course/one/a.md` and `course/two` have the base `course`. So the copy has `one/a.md` and `two/…`.
+pub(super) fn list(arguments: &[PathBuf]) -> Result<Vec<NotesFile>, CliError> {
+    let mut by_absolute_path = BTreeMap::new();
+    let mut base: Option<PathBuf> = None;
+    let mut earlier_copies = BTreeSet::new();
+    for argument in arguments {
+        let folder = folder_of(argument)?;
+        // The folder of a bare name is empty, and must be spelled `.` here.
+        let absolute = fs::canonicalize(Path::new(".").join(folder))
+            .map_err(|error| unread(argument, &error))?;
+        for path in walk(argument, &mut earlier_copies)? {
+            let inner = path.strip_prefix(folder).expect("the walk began there");
+            by_absolute_path.entry(absolute.join(inner)).or_insert(path);
+        }
+        let so_far = base.as_ref().unwrap_or(&absolute);
+        let Some(common) = absolute.ancestors().find(|it| so_far.starts_with(it)) else {
+            return Err(CliError::file(argument, "all notes must be on one drive"));
+        };
+        base = Some(common.into());
     }
-    HTML.contains(&&*extension).then_some(html::read)
+    let base = base.unwrap_or_default();
+    let mut files = Vec::new();
+    for (absolute, path) in by_absolute_path {
+        let relative = absolute
+            .strip_prefix(&base)
+            .expect("it holds all files")
+            .into();
+        files.push(NotesFile { path, relative });
+    }
+    Ok(files)
 }
 
+/// Returns the error for a file that cannot be read.
 pub(super) fn unread(path: &Path, error: &io::Error) -> CliError {
     CliError::file(path, files::unread(error))
 }
 
-impl Source {
-    /// Returns nothing for a file that is no page.
-    pub(super) fn read(&self) -> Result<Option<(Page, Encoding)>, CliError> {
-        let Some(read) = reader_for(&self.path) else {
-            return Ok(None);
-        };
-        if fs::metadata(&self.path).is_ok_and(|file| file.len() > PAGE_BYTES_MAX) {
-            return Err(CliError::file(
-                &self.path,
-                format!("a page may have at most {} MiB", PAGE_BYTES_MAX >> 20),
-            ));
-        }
-        let bytes = fs::read(&self.path).map_err(|error| unread(&self.path, &error))?;
-        let marked = encoding_rs::Encoding::for_bom(&bytes).map_or(UTF_8, |(encoding, _)| encoding);
-        if let Some(text) = marked.decode_without_bom_handling_and_without_replacement(&bytes) {
-            return Ok(Some((read(text.into_owned()), Encoding(marked))));
-        }
-        if marked != UTF_8 {
-            return Err(CliError::file(&self.path, "this text in UTF-16 is damaged"));
-        }
-        // This encoding has a character for every byte, so the text around the blocks survives in any older encoding.
-        let mut page = read(
-            WINDOWS_1252
-                .decode_without_bom_handling(&bytes)
-                .0
-                .into_owned(),
-        );
-        for found in page
-            .blocks
-            .iter_mut()
-            .filter(|found| !page.text[found.range.clone()].is_ascii())
-        {
-            found.flaw =
-                Some("The encoding of this block's characters is unknown. Save the file as UTF-8.");
-        }
-        Ok(Some((page, Encoding(WINDOWS_1252))))
+/// Returns a folder itself, or the folder of a page. Any other argument is an error.
+fn folder_of(argument: &Path) -> Result<&Path, CliError> {
+    let metadata = fs::metadata(argument).map_err(|error| unread(argument, &error))?;
+    if metadata.is_dir() {
+        return Ok(argument);
     }
+    if reader_for(argument).is_none() {
+        let reason = "this is not Markdown or HTML, by its name; for a file with one story or table, use `story` or `figure`";
+        return Err(CliError::file(argument, reason));
+    }
+    Ok(argument.parent().unwrap_or(argument))
 }
 
-/// The encoding in which a page was read. Its byte order mark is a part of its text.
-pub(super) struct Encoding(&'static encoding_rs::Encoding);
-
-impl Encoding {
-    /// Prepares new markup for the page. If the page's real encoding is unknown, only ASCII is safe.
-    pub(super) fn adapt(&self, markup: &str) -> String {
-        with_references(markup, |sign| self.0 == WINDOWS_1252 && !sign.is_ascii())
-    }
-
-    pub(super) fn encode(&self, text: &str) -> Vec<u8> {
-        if self.0 == UTF_16LE {
-            text.encode_utf16().flat_map(u16::to_le_bytes).collect()
-        } else if self.0 == UTF_16BE {
-            text.encode_utf16().flat_map(u16::to_be_bytes).collect()
-        } else {
-            self.0.encode(text).0.into_owned()
+/// Returns the files below a path. A copy may lie inside the notes; its files go into `earlier_copies` instead.
+fn walk(root: &Path, earlier_copies: &mut BTreeSet<PathBuf>) -> Result<Vec<PathBuf>, CliError> {
+    let mut files = Vec::new();
+    let entries = WalkDir::new(root).follow_links(true).into_iter();
+    for entry in entries.filter_entry(|entry| entry.path() == root || !belongs_to_tool(entry)) {
+        let entry = match entry {
+            Ok(entry) => entry,
+            Err(error) => match error.io_error() {
+                Some(cause) if cause.kind() != ErrorKind::NotFound => {
+                    return Err(unread(error.path().unwrap_or(root), cause));
+                }
+                // A link that leads nowhere or in a circle hides no notes. Emacs makes the first kind for its locks.
+                _ => continue,
+            },
+        };
+        let path = entry.path();
+        if entry.file_type().is_dir() && path != root {
+            // The walk reaches a folder before its files.
+            earlier_copies.extend(CopyManifest::of(path).files().map(|file| path.join(file)));
+        } else if entry.file_type().is_file() && !earlier_copies.contains(path) {
+            files.push(path.into());
         }
+    }
+    Ok(files)
+}
+
+fn belongs_to_tool(entry: &DirEntry) -> bool {
+    let name = entry.file_name();
+    if name == MANIFEST || SKIPPED.iter().any(|skipped| name == *skipped) {
+        return true;
+    }
+    let has_file = |file: &&str| entry.path().join(file).exists();
+    entry.file_type().is_dir() && SKIPPED_WITH.iter().any(has_file)
+}
+
+/// Chooses the reader of a page by its extension.
+fn reader_for(path: &Path) -> Option<fn(String) -> NotesPage> {
+    let extension = path.extension()?.to_str()?.to_ascii_lowercase();
+    if MARKDOWN.contains(&extension.as_str()) {
+        Some(markdown::read)
+    } else if HTML.contains(&extension.as_str()) {
+        Some(html::read)
+    } else {
+        None
     }
 }

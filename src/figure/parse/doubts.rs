@@ -57,6 +57,10 @@ pub enum DoubtKind {
     Comment,
     /// A comment is no ruler.
     CommentedRuler,
+    /// A word is no option, so the first line is only a comment.
+    NoOption,
+    /// Options below the first line are only a comment.
+    LateOptions,
 }
 
 /// True for a comment such as `# 10 11 12`, whose sign may be the name of a ruler.

@@ -152,6 +152,9 @@ impl FromStr for Reading {
                 }
             }
         }
+        if let Ok(reading) = &mut result {
+            reading.doubts.extend(super::first_line::doubt(&text));
+        }
         result
     }
 }

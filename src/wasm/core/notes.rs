@@ -1,7 +1,7 @@
 //! The blocks of course notes, for the plugin of markdown-it. The player leaves this out.
 
 use js_sys::Function;
-use raftarium::notes::{Block, BlockKind, Locale};
+use raftarium::notes::{Block, BlockKind, Html, Locale};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
@@ -15,6 +15,7 @@ struct Built {
 
 #[derive(Serialize)]
 struct Finding {
+    /// The distance from the opening fence, in lines.
     line: usize,
     label: &'static str,
     message: String,
@@ -46,12 +47,12 @@ pub fn build_block(
     };
     let html = block.html(locale, Some(script).filter(|address| !address.is_empty()));
     let findings = block.findings.into_iter().map(|finding| Finding {
-        line: finding.line,
+        line: finding.line.unwrap_or(0),
         label: finding.severity.label(),
         message: finding.message,
     });
     Ok(serde_wasm_bindgen::to_value(&Built {
-        html,
+        html: html.map(Html::into_markup),
         findings: findings.collect(),
     })?)
 }

@@ -4,9 +4,11 @@ use js_sys::{Error, Function, Reflect};
 use raftarium::entrance::InputKind;
 use raftarium::figure::{Table, words};
 use raftarium::link::LinkError;
-use raftarium::story::{self, Bugs, Painter, PictureOptions};
+use raftarium::notes::{BlockOptions, Locale, PAPER_WIDTH, controls, legend_before};
+use raftarium::story::{self, Bugs, Painter, PictureOptions, ScreenStep, StoryView};
 use raftarium::svg::Colours;
 use raftarium_sentence::Text;
+use serde::Serialize;
 use serde_wasm_bindgen::to_value;
 use wasm_bindgen::prelude::*;
 
@@ -43,21 +45,137 @@ pub fn perform_story(text: &str, is_mended: bool) -> Result<JsValue, JsError> {
     Ok(to_value(&story::perform(text, bugs(is_mended)))?)
 }
 
+#[wasm_bindgen(typescript_custom_section)]
+const TYPES: &str = r#"
+export interface StoryOptions {
+    range?: [number, number] | undefined;
+    width?: number | undefined;
+    step?: number | undefined;
+    theme?: "light" | "dark" | undefined;
+    language?: string | undefined;
+    view: StoryView;
+    answers: boolean;
+    warnings: string[];
+}
+export interface PlayerMarkup extends ScreenPictures {
+    asked: string[];
+    answered: string[];
+    playback: string;
+    back_and_next: string;
+    tools: string;
+}
+"#;
+
+/// The parts of [`BlockOptions`] that the tag uses. The range lies within the story.
+#[derive(Serialize)]
+struct StoryOptions {
+    range: Option<(usize, usize)>,
+    width: Option<i32>,
+    step: Option<usize>,
+    theme: Option<String>,
+    language: Option<String>,
+    view: &'static str,
+    answers: bool,
+    warnings: Vec<String>,
+}
+
+/// The pictures of a story, and its [`controls`] as HTML. `asked` and `answered` have an item for each step.
+#[derive(Serialize)]
+struct PlayerMarkup {
+    steps: Vec<ScreenStep>,
+    legend: String,
+    asked: Vec<String>,
+    answered: Vec<String>,
+    playback: String,
+    back_and_next: String,
+    tools: String,
+}
+
+/// Reads the options of a story with this many steps, from its first line and its tag's attributes.
+///
+/// # Errors
+/// If the result can't be passed to JavaScript.
+#[wasm_bindgen(js_name = storyOptions, unchecked_return_type = "StoryOptions")]
+pub fn story_options(
+    text: &str,
+    step_count: usize,
+    names: Vec<String>,
+    values: Vec<String>,
+) -> Result<JsValue, JsError> {
+    let attributes: Vec<_> = names.into_iter().zip(values).collect();
+    let mut options = BlockOptions::read(text, &attributes);
+    options.check_range(step_count);
+    let shown = options.shown_steps(step_count);
+    Ok(to_value(&StoryOptions {
+        range: options
+            .picture
+            .range
+            .is_some()
+            .then_some((shown.start + 1, shown.end)),
+        view: match options.picture.view {
+            StoryView::Lifelines => "lifelines",
+            StoryView::Logs => "logs",
+        },
+        answers: options.shows_answers(),
+        width: options.width,
+        step: options.step,
+        theme: options.theme,
+        language: options.language,
+        warnings: options.warnings,
+    })?)
+}
+
 /// Returns the markup with which the page plays a story.
 ///
 /// # Errors
 /// If the options are malformed.
-#[wasm_bindgen(js_name = storyOnScreen, unchecked_return_type = "ScreenPictures")]
+#[wasm_bindgen(js_name = storyOnScreen, unchecked_return_type = "PlayerMarkup")]
 pub fn story_on_screen(
     text: &str,
     is_mended: bool,
     #[wasm_bindgen(unchecked_param_type = "PictureOptions")] options: &JsValue,
     #[wasm_bindgen(unchecked_param_type = "(text: Text) => string")] translate: &Function,
 ) -> Result<JsValue, JsError> {
-    let pictures = painted(text, is_mended, &take(options)?, translate, |painter| {
+    let options: PictureOptions = take(options)?;
+    let pictures = painted(text, is_mended, &options, translate, |painter| {
         Ok(painter.screen())
     })?;
-    Ok(to_value(&pictures)?)
+    let locale = Locale {
+        code: &options.language,
+        translate: &|text| translated(translate, text),
+    };
+    let mut asked = Vec::new();
+    let mut answered = Vec::new();
+    for step in &pictures.steps {
+        asked.push(controls::asked(&step.questions, locale).into_markup());
+        answered.push(controls::answered(&step.questions, locale).into_markup());
+    }
+    Ok(to_value(&PlayerMarkup {
+        steps: pictures.steps,
+        legend: pictures.legend,
+        asked,
+        answered,
+        playback: controls::playback(locale).into_markup(),
+        back_and_next: controls::back_and_next(locale).into_markup(),
+        tools: controls::tools(locale).into_markup(),
+    })?)
+}
+
+/// Returns the legend for the steps before an open question, whose step has this position from 0.
+///
+/// # Errors
+/// If the options are malformed.
+#[wasm_bindgen(js_name = storyLegendBefore)]
+pub fn story_legend_before(
+    text: &str,
+    is_mended: bool,
+    #[wasm_bindgen(unchecked_param_type = "PictureOptions")] options: &JsValue,
+    #[wasm_bindgen(unchecked_param_type = "(text: Text) => string")] translate: &Function,
+    position: usize,
+) -> Result<String, JsError> {
+    painted(text, is_mended, &take(options)?, translate, |painter| {
+        Ok(legend_before(&painter, position).into_markup())
+    })
 }
 
 /// Returns an SVG picture of each step with its caption, and one of the legend.
@@ -72,7 +190,8 @@ pub fn story_panels(
     #[wasm_bindgen(unchecked_param_type = "(text: Text) => string")] translate: &Function,
     is_dark: bool,
 ) -> Result<Vec<String>, JsError> {
-    let options = on_paper(options, is_dark)?;
+    let mut options = on_paper(options, is_dark)?;
+    options.width = options.width.min(PAPER_WIDTH);
     painted(text, is_mended, &options, translate, |painter| {
         painter.panels()
     })
@@ -109,7 +228,7 @@ fn painted<T>(
     is_mended: bool,
     options: &PictureOptions,
     translate: &Function,
-    draw: fn(Painter) -> Result<T, Text>,
+    draw: impl FnOnce(Painter) -> Result<T, Text>,
 ) -> Result<T, JsError> {
     let story = story::perform(text, bugs(is_mended));
     let translate = |text: &Text| translated(translate, text);

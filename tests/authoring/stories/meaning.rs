@@ -1,6 +1,6 @@
 //! No line passes while it means something else, and a story that has played keeps its meaning.
 
-use raftarium_sentence::Text;
+use raftarium::story::StoryDoubt;
 
 use super::{played, refused, sentences};
 
@@ -42,7 +42,7 @@ fn a_line_that_may_mean_something_else_has_a_doubt() {
         ),
     ] {
         let story = played(&format!("replicas: A B C{rest}"));
-        let doubts: Vec<_> = story.doubts.iter().map(Text::english).collect();
+        let doubts: Vec<_> = story.doubts.iter().map(StoryDoubt::english).collect();
         assert!(
             doubts.len() == 1 && doubts[0].contains(expected),
             "{rest}: {doubts:?}"

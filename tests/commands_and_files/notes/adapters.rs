@@ -76,6 +76,54 @@ fn a_story_that_is_meant_to_stop_shows_its_line_and_the_reason() {
     }
 }
 
+/// Returns the frames of a built story, each from its further classes on.
+fn frames(text: &str) -> Vec<String> {
+    let (html, _) = chapter("html", &story(text));
+    let (_, frames) = html.split_once("<div class=\"raft-frames\">").unwrap();
+    let (frames, _) = frames.split_once("<div class=\"raft-controls\">").unwrap();
+    frames
+        .split("<div class=\"raft-frame")
+        .skip(1)
+        .map(String::from)
+        .collect()
+}
+
+#[test]
+fn a_built_story_asks_before_it_answers_and_opens_at_the_chosen_step() {
+    let text = format!("# step=2\n{STORY}A crashes\n> Two.\n? B leads\nA restarts\n> Three.\n");
+    let frames = frames(&text);
+    let openings: Vec<_> = frames
+        .iter()
+        .map(|frame| frame.split_once('>').unwrap().0)
+        .collect();
+    assert_eq!(
+        openings,
+        [
+            "\" data-step=\"1\"",
+            " raft-asking raft-current\" data-step=\"2\"",
+            "\" data-step=\"2\"",
+            "\" data-step=\"3\""
+        ]
+    );
+    assert!(frames[0].contains("Step 1 of 3") && !frames[0].contains("crashed"));
+    assert!(frames[1].contains("data-do=\"yes\"") && !frames[1].contains("raft-answer"));
+    assert!(frames[2].contains("data-after=\"no\"><span class=\"raft-good\">Correct."));
+    assert!(frames[2].contains("data-after=\"yes\"><span class=\"raft-bad\">Not quite."));
+}
+
+#[test]
+fn a_built_story_has_only_the_buttons_that_do_something() {
+    let has_buttons = |text: &str| {
+        let (html, _) = chapter("html", &story(text));
+        ["play", "next", "narration"].map(|action| html.contains(&format!("data-do=\"{action}\"")))
+    };
+    assert_eq!(has_buttons(STORY), [true, false, true]);
+    assert_eq!(
+        has_buttons(&format!("# view=logs\n{STORY}A crashes\n")),
+        [false, true, true]
+    );
+}
+
 #[test]
 fn a_page_refuses_too_many_steps() {
     let (_, output) = chapter(

@@ -37,12 +37,21 @@ fn doubts_impossible_logs_and_bad_options_do_not_fail() {
     );
     let mistyped = format!("```raft-log\n```\n```raft-story\n{STORY}");
     assert_eq!(findings("a.md", mistyped, 0), ["1 warning", "3 warning"]);
-    for option in ["range=7", "width=3", "lang=xx", "theme=pink"] {
+    for option in ["range=7", "width=3", "lang=xx", "theme=pink", "step=0"] {
         assert_eq!(
             findings("a.md", story(&format!("# {option}\n{STORY}")), 0),
             ["1 warning"]
         );
     }
+}
+
+#[test]
+fn a_mistyped_option_of_a_story_or_a_table_gets_one_doubt_at_its_line() {
+    let first = "# rnage=1 theme=dark\n";
+    let page = story(&format!("{first}{TABLE}a wins\n")) + &table(&format!("{first}{TABLE}"));
+    assert_eq!(findings("a.md", &page, 0), ["2 doubt", "9 doubt"]);
+    let output = Notes::with("a.md", page).run("a.md", 0);
+    assert!(stdout(&output).starts_with("a.md:2: doubt: “rnage=1” is not an option"));
 }
 
 #[test]
@@ -106,7 +115,7 @@ fn blocks_count_however_they_are_written() {
 }
 
 #[test]
-fn html_is_read_as_the_page_reads_it() {
+fn a_finding_in_html_has_its_line_in_the_file() {
     let text = "replicas: A B C\nA wins\nA -&gt; B\nB is leader\n";
     for html in [
         format!("<RAFT-STORY\n>{text}</RAFT-STORY>"),

@@ -184,3 +184,57 @@ fn only_unchanged_files_of_an_earlier_copy_are_replaced() {
     assert!(stdout(&notes.run("a.md wrong.md --out new", 1)).ends_with("No copy was written.\n"));
     assert_eq!(files_in(notes.0.path()), before);
 }
+
+#[test]
+fn a_copy_is_still_ours_after_git_has_changed_its_line_ends() {
+    for (written, checked_out) in [("\n", "\r\n"), ("\r\n", "\n")] {
+        let notes = copied(story(STORY).replace('\n', written));
+        for file in ["out/a.md", "out/raft-a.md-1.svg", "out/.raftarium-notes"] {
+            notes.write(file, notes.read(file).replace(written, checked_out));
+        }
+        notes.write("a.md", table(TABLE));
+        notes.run("a.md --out out", 0);
+        assert!(notes.read("out/a.md").contains("a: 1 1 2"));
+    }
+}
+
+#[test]
+fn an_empty_file_is_replaced_and_force_replaces_an_edited_one_but_no_source() {
+    let notes = copied(story(STORY));
+    for (contents, arguments) in [("", "a.md --out out"), ("Mine", "a.md --out out --force")] {
+        notes.write("out/a.md", contents);
+        notes.run(arguments, 0);
+        assert_eq!(notes.read("out/a.md").trim_end(), IMAGE);
+    }
+    notes.run("a.md --out . --force", 2);
+    assert_eq!(notes.read("a.md"), story(STORY));
+}
+
+#[cfg(unix)]
+#[test]
+fn a_failed_write_keeps_the_old_picture_and_the_next_run_succeeds() {
+    let notes = Notes::with("b.md", story(STORY));
+    notes.write("a.txt", "first");
+    notes.run(". --out out", 0);
+    let picture = notes.read("out/raft-b.md-1.svg");
+
+    // The limit allows the small file, and then refuses the picture.
+    notes.write("a.txt", "second");
+    notes.write("b.md", story(QUESTIONS));
+    let limited = std::process::Command::new("sh")
+        .args([
+            "-c",
+            "trap '' XFSZ; ulimit -f 2; exec \"$0\" notes . --out out",
+        ])
+        .arg(crate::program::command().get_program())
+        .current_dir(&notes.0)
+        .output()
+        .unwrap();
+    assert_eq!(limited.status.code(), Some(2));
+    assert_eq!(notes.read("out/a.txt"), "second");
+    assert_eq!(notes.read("out/raft-b.md-1.svg"), picture);
+
+    notes.write("a.txt", "third");
+    notes.run(". --out out", 0);
+    assert_ne!(notes.read("out/raft-b.md-1.svg"), picture);
+}

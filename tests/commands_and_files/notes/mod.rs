@@ -3,6 +3,7 @@
 mod adapters;
 mod checking;
 mod copies;
+mod shared_cases;
 
 use std::fs;
 use std::process::Output;

@@ -21,7 +21,7 @@ const PAGES = [
   ["#teachers.ready", "Ready exercises", "raft-ready button"],
   ["#teachers.exercise", "Make an exercise", "raft-teachers a.button"],
   ["#teachers.exam", "Exam results", "raft-class p"],
-  ["#story", "Write a story", ".take-over"],
+  ["#story", "Write a story", "[data-do=live]"],
   ["#own", "Your own Raft", "raft-own .room a"],
   ["#own.stage.store", "Workbench", ".cm-content"],
   ["#own.report", "Report", "raft-report canvas"],

@@ -98,7 +98,7 @@ test("the switch keeps the lesson, the run and the text, and leaves no old sente
   const broken = editor.locator('option[value*="bug: vote-not-persisted"]');
   await editor.locator("#choices").selectOption(await broken.getAttribute("value"));
   await editor.locator("raft-story .bar button").click();
-  await editor.locator(".take-over").click();
+  await editor.locator("[data-do=live]").click();
   const live = editor.locator("raft-cluster");
   await ready(live);
   await call(live, (element) => element.step());
@@ -140,7 +140,7 @@ test("each figure of a page has its own language, and a table downloads only its
   const [following, english] = [page.locator("#page"), page.locator("#en")];
   for (const group of [english, following]) {
     await call(group.locator("raft-cluster"), (element) => element.put("x", "1"));
-    await group.locator("raft-story .take-over").waitFor();
+    await group.locator("raft-story [data-do=live]").waitFor();
   }
   await following.locator("raft-logs [aria-expanded]").first().dblclick();
   for (const group of [english, following]) {

@@ -6,7 +6,7 @@ import { performStory, takeOverStory } from "../../pkg/raftarium.js";
 import { ENGLISH } from "../../src/base/text/language.js";
 import { worded } from "../../src/base/text/say.js";
 import { translatedExample } from "../../src/features/authoring/story/editor/captions.js";
-import { optionsOf } from "../../src/features/authoring/story/options.js";
+import { DEFAULT_OPTIONS, optionsOf } from "../../src/features/authoring/story/options.js";
 import { screenOf, svgFileOf } from "../../src/features/authoring/story/pictures.js";
 import { changedRules } from "../../src/features/authoring/story/take-over.js";
 import { THEME } from "../geometry/pictures.js";
@@ -68,8 +68,9 @@ test("a finished step keeps its RPCs and its refusal, and an election has no emp
 });
 
 test("the first line gives the options, and a bad value is ignored with a warning", () => {
-  expect(optionsOf("# range=2-4 width=12cm view=logs theme=dark step=3\n", 5)).toEqual({
-    range: [2, 4],
+  perform(FAULTS);
+  expect(optionsOf("# range=2-9 width=12cm view=logs theme=dark step=3\n", 5)).toEqual({
+    range: [2, 5],
     width: 454,
     view: "logs",
     theme: "dark",
@@ -81,8 +82,8 @@ test("the first line gives the options, and a bad value is ignored with a warnin
     " ",
   )) {
     expect(optionsOf(`# ${bad}\n`, 5)).toEqual({
-      answers: false,
-      warnings: [expect.stringContaining(bad.replace("=", '="'))],
+      ...DEFAULT_OPTIONS,
+      warnings: [expect.stringContaining(bad.replace(/=.*/, ""))],
     });
   }
 });

@@ -46,7 +46,11 @@ test("nothing gives an answer away before the last guess, and the height stays",
   ]);
   expect(files.map((file) => SPOILERS.test(file))).toEqual([false, true]);
   await button(story, "Yes").last().press("Enter");
-  await expect(story.locator(".answer")).toHaveText([/^Correct\. Yes/, /^Not quite\. No/]);
+  await expect(story.locator(".raft-answer:visible")).toHaveText([
+    /^Correct\. Yes/,
+    /^Not quite\. No/,
+  ]);
+  await expect(story.locator("[aria-live]")).toHaveText(/Correct\. Yes.*Not quite\. No/);
   await expect(button(story, "Next")).toBeFocused();
   heights.push(await height(story));
   await page.keyboard.press("ArrowRight");
@@ -62,14 +66,14 @@ test("a jump skips a question, another rule asks again, and `answers` does not a
   const text = `${example("figure-8-with-the-bug").replace("safe?", "safe?\n? entry 2 is committed")}S1 restarts`;
   const story = await notes(page, `<raft-story step="5">${text}</raft-story>`);
   await button(story, "Back").click();
-  await expect(story.locator(".answer")).toHaveText(/^Yes/);
+  await expect(story.locator(".raft-answer:visible")).toHaveText(/^Yes/);
   await expect(story.getByRole("alert")).toHaveCount(1);
   await button(story, "Next").click();
   await button(story, "Switch the rule back on").click();
   await expect(button(story, "Skip")).toBeVisible();
   await expect(story.getByRole("alert")).toHaveCount(0);
   await story.evaluate((story) => story.toggleAttribute("answers"));
-  await expect(story.locator(".answer")).toHaveText(/^No/);
+  await expect(story.locator(".raft-answer:visible")).toHaveText(/^No/);
 });
 
 test("a deck has a fragment for the answers, which hides them again on the way back", async ({
@@ -84,9 +88,9 @@ test("a deck has a fragment for the answers, which hides them again on the way b
     fragments.nth(at).evaluate(({ classList }) => classList.toggle("visible"));
   await expect(fragments).toHaveCount(3);
   await toggle(0);
-  await expect(story.locator(".choices")).toHaveCount(2);
+  await expect(story.locator(".raft-choices")).toHaveCount(2);
   await toggle(1);
-  await expect(story.locator(".answer")).toHaveCount(2);
+  await expect(story.locator(".raft-answer:visible")).toHaveCount(2);
   await toggle(1);
   await button(story, "No").first().click();
   await button(story, "Skip").last().click();

@@ -1,11 +1,13 @@
 //! Collects the sentences, messages, harms and doubts of a performance while it is played.
 
-use raftarium_sentence::{Text, sentence};
+use raftarium_sentence::Text;
 
 use crate::raft::{LogIndex, ReplicaId};
 use crate::sim::property::harm::{HarmKind, HarmReport};
 use crate::sim::view::{Endpoint, MessageView};
-use crate::story::{MessageFate, PerformedEvent, PerformedStep, StoryMessage, StoryPerformance};
+use crate::story::{
+    MessageFate, PerformedEvent, PerformedStep, StoryDoubt, StoryMessage, StoryPerformance,
+};
 
 /// An author reads no more than this, and a mistake may repeat in every line.
 const DOUBTS_MAX: usize = 20;
@@ -64,7 +66,7 @@ impl Transcript {
 
     /// Notes a doubt about the present line.
     pub(crate) fn doubt(&mut self, message: &Text) {
-        let doubt = sentence!(error, line = self.event.line, message);
+        let doubt = StoryDoubt::at(self.event.line, message.clone());
         let doubts = &mut self.performance.doubts;
         if doubts.len() < DOUBTS_MAX && !doubts.contains(&doubt) {
             doubts.push(doubt);

@@ -6,7 +6,8 @@
  * figure with the block. All state is in the page, because slide decks and routers copy their HTML.
  */
 import { css, unsafeCSS } from "lit";
-import { attributesIn, DISPLACED, writtenIn } from "../../features/authoring/logs/written.js";
+import { attributesIn } from "../../features/authoring/first-line.js";
+import { DISPLACED, writtenIn } from "../../features/authoring/logs/written.js";
 
 const TAGS = ["raft-story", "raft-logs"];
 
@@ -57,7 +58,9 @@ export function drawFences(): void {
       const pre = marked.closest("pre, marp-pre");
       const block = pre ?? marked;
       const code =
-        block.querySelector(":is(pre, marp-pre) code") ?? pre ?? block.querySelector("pre");
+        block.querySelector(":is(pre, marp-pre) code:not(.linenos *)") ??
+        pre ??
+        block.querySelector("pre:not(.linenos *)");
       // An editor would save the figure as a part of its user's text.
       if (code && !marked.parentElement?.closest(`${mark}, ${TAGS}`) && !marked.isContentEditable) {
         stale.delete(figureIn(block, tag, writtenIn(code)));

@@ -11,7 +11,7 @@ import { CODES, DEFAULT_CODE, FILES } from "../../base/languages/language-files.
 import { inLanguageOf, watchLanguage } from "../../base/languages/languages.js";
 import { matching, runLanguageFile } from "../../base/languages/translations.js";
 import { catchLostFocus } from "../../cluster/ui/focus.js";
-import { attributesIn } from "../../features/authoring/logs/written.js";
+import { attributesIn } from "../../features/authoring/first-line.js";
 import type { RaftStory } from "../../features/authoring/story/raft-story.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
 

@@ -2,41 +2,36 @@
  * The style of built figures. It gives a figure its final size before the script runs, so nothing moves. The doubled
  * class wins over a host's rules.
  */
+import { colourVariables } from "../../cluster/ui/styles/colours.css.js";
+import { controlsStyle } from "../../features/authoring/story/controls.css.js";
 import { stepperStyle } from "../../features/authoring/story/stepper.css.js";
+import { defaultTheme } from "../../picture/canvas/palette.js";
 
 /** A slide has room for one frame, also on paper. */
 const IN_NOTES = "&:not(.reveal *, [data-marpit-svg] *)";
 
+/** The outline colour of each term, which the tag reads from the same theme. */
+const termEdges = defaultTheme("light").terms.map(({ edge }, at) => {
+  const dark = defaultTheme("dark").terms[at]?.edge;
+  return `--_edge${at + 1}: light-dark(${edge}, ${dark});`;
+});
+
 export const figureStyle = `
 .raft-figure.raft-figure {
-  --_ground: var(--raft-ground, light-dark(#ffffff, #0f141a));
-  --_surface: var(--raft-surface, light-dark(#ffffff, #19212b));
-  --_panel: var(--raft-ground, var(--raft-surface, light-dark(#f4f5f8, #171e27)));
-  --_backdrop: var(--_panel);
-  --_ink: var(--raft-ink, light-dark(#161b22, #e9eef4));
-  --_muted: var(--raft-muted, light-dark(#57606a, #9aa7b4));
-  --_line: var(--raft-line, light-dark(#d5dae1, #2c3743));
-  --_accent: var(--raft-accent, light-dark(#5b3fd6, #a594ff));
-  --_danger: var(--raft-danger, light-dark(#c4162a, #ff6b73));
-  --_success: var(--raft-success, light-dark(#15803d, #4cc974));
-  --_edge1: light-dark(#0072b2, #2b8fcc);
-  --_edge2: light-dark(#bd8200, #e69f00);
-  --_edge3: light-dark(#007d5b, #1fa07c);
-  --_edge4: light-dark(#bf6c9a, #cc79a7);
-  --_edge5: light-dark(#4193c2, #56b4e9);
-  --_edge6: light-dark(#b84f00, #d5691a);
-  --_edge7: light-dark(#969026, #f0e442);
-  --_tint: color-mix(in srgb, var(--_accent) 12%, transparent);
-  --_mono: var(--raft-mono, ui-monospace, Menlo, Consolas, monospace);
+  ${colourVariables}
+  ${termEdges.join("")}
+  --_backdrop: var(--raft-ground, var(--_panel));
+  --_target: 2.3em;
   container: raft-figure / inline-size;
   width: 100%;
   max-width: 48.375em;
   margin: 1em auto;
-  font: medium/1.45 var(--raft-font, system-ui, sans-serif);
+  font: medium/1.45 var(--_font);
   text-align: start;
   letter-spacing: normal;
   overflow-wrap: anywhere;
 
+  @media (pointer: coarse) { & { --_target: 44px; } }
   &[data-raft-scheme=light] { color-scheme: light; }
   &[data-raft-scheme=dark] { color-scheme: dark; }
   &[data-raft-theme=light] { color-scheme: light !important; }
@@ -50,8 +45,11 @@ export const figureStyle = `
   svg { max-width: none; direction: ltr; }
   :focus-visible { outline: 2px solid var(--_accent); outline-offset: 1px; }
   ${stepperStyle}
+  ${controlsStyle}
 
   .raft-box {
+    /* Labels cover lines with this colour, so it must be exactly the background. */
+    --_panel: var(--_backdrop);
     position: relative;
     display: flow-root;
     border-radius: 1em;
@@ -74,7 +72,7 @@ export const figureStyle = `
   /* A long step begins scrolled to its end, where the stepper will put it. */
   &:not([data-started]) .lifelines { display: flex; flex-direction: row-reverse; }
   .picture .columns { flex: none; margin: 0 auto 0 0; }
-  .legend { display: block; margin-bottom: 0.375em; }
+  .legend { margin-bottom: 0.375em; }
 
   .raft-rows { overflow-x: auto; border-radius: inherit; }
   .raft-rows svg {
@@ -96,50 +94,22 @@ export const figureStyle = `
   .raft-count { color: var(--_muted); font-size: 0.75em; }
   .raft-caption { font-weight: 500; unicode-bidi: plaintext; }
   .raft-warning { font-size: 0.875em; font-weight: 600; }
-  .raft-bad, .raft-warning, .raft-line { color: var(--_danger); }
-  .raft-good { color: var(--_success); }
+  .raft-warning, .raft-line { color: var(--_danger); }
   .raft-asking .raft-warning { color: var(--_muted); }
   .raft-screen:not([data-motion=ended]) .raft-warning { visibility: hidden; }
-  code { padding-inline: 0.2em; border-radius: 0.25em; background: var(--_tint); }
-  code, .raft-line { font: 0.9em var(--_mono); }
-  legend { float: left; width: 100%; padding: 0; }
-  .raft-question, .raft-stop { min-width: 0; margin: 0.5em 0; padding: 0 0.75em; border: 0; border-inline-start: 3px solid var(--_accent); font-size: 0.9375em; }
-  .raft-stop { border-color: var(--_danger); }
+  .raft-line { font: 0.9em var(--_mono); }
+  .raft-stop { margin: 0.5em 0; padding: 0 0.75em; border-inline-start: 3px solid var(--_danger); font-size: 0.9375em; }
   .raft-narration { margin: 0 0.86em 0.75em; color: var(--_muted); font-size: 0.875em; }
 
-  /* Alternative labels lie on top of one another, so they keep the room of the longest. */
-  .raft-verdict, [data-do=play] { display: inline-grid; align-items: center; }
-  [data-after], [data-while] { grid-area: 1 / 1; visibility: hidden; }
-  .raft-verdict { font-weight: 700; }
-  [data-guess=yes] [data-after=yes], [data-guess=no] [data-after=no], [data-motion=ended] [data-while=ended],
-  [data-motion=playing] [data-while=playing], [data-motion=paused] [data-while=paused] { visibility: inherit; }
-
+  .raft-controls, .raft-tools, .raft-moves { display: flex; flex-wrap: wrap; align-items: center; gap: 0.375em; }
   .raft-controls, .raft-choices { display: none; }
-  .raft-controls, .raft-choices, .raft-tools, .raft-moves { flex-wrap: wrap; align-items: center; gap: 0.375em; }
   .raft-controls { padding: 0 0.75em 0.625em 0.25em; }
-  .raft-choices { clear: both; padding-top: 0.25em; }
-  .raft-tools, .raft-moves { display: flex; }
+  .raft-question, .raft-moves { font-size: 0.875em; }
+  .raft-tools { font-size: 0.8125em; }
+  /* A table has only one button, which would look like a remark in grey. */
+  .raft-tools > :only-child { color: var(--_accent); }
   .raft-moves { margin-inline-start: auto; }
-  button {
-    min-height: 2.3em;
-    padding: 0 1em;
-    border: 1px solid var(--_muted);
-    border-radius: 0.6em;
-    background: var(--_surface);
-    color: inherit;
-    font: inherit;
-    font-size: 0.875em;
-    font-weight: 600;
-    cursor: pointer;
-    @media (pointer: coarse) { min-height: 44px; }
-  }
-  .raft-tools button, [data-do=play] { padding-inline: 0.6em; border: 0; background: none; color: var(--_accent); font-size: 0.8125em; font-weight: 400; }
-  [data-do=next], [aria-pressed=true] { border-color: transparent; background: var(--_accent); color: light-dark(#ffffff, #14102b); }
-  [aria-disabled=true] { opacity: 0.45; cursor: default; }
   &:not([data-offers-tag], :has(> .raft-script)) [data-do=live] { display: none; }
-  @media (prefers-reduced-motion: reduce) {
-    [data-do=play] { display: none; }
-  }
   .raft-unseen { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
 
   /* Without scripts the frames follow one another, up to the first open question. */

@@ -1,7 +1,7 @@
 /** Replaces a built figure by its tag when the reader needs a cluster, and fetches the light script for that. */
 import { focusRegion } from "../../cluster/ui/focus.js";
+import { attributesIn } from "../../features/authoring/first-line.js";
 import { followLinks } from "../../features/authoring/logs/links.js";
-import { attributesIn } from "../../features/authoring/logs/written.js";
 import type { RaftStory } from "../../features/authoring/story/raft-story.js";
 import type { BuiltStory } from "./story.js";
 

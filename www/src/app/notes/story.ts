@@ -1,16 +1,24 @@
 /** Steps through the frames of a built story, which `src/notes/story_html.rs` describes. */
+import {
+  buttonIn,
+  pressButton,
+  questionsIn,
+  type StoryActions,
+  showControls,
+  showGuesses,
+} from "../../features/authoring/story/controls.js";
+import { type Guess, Guesses } from "../../features/authoring/story/guesses.js";
 import { Stepper, stepByArrows } from "../../features/authoring/story/stepper.js";
 
-export class BuiltStory {
+export class BuiltStory implements StoryActions {
   /** Called when another frame is shown. */
   changed = () => {};
 
   readonly #screen: HTMLElement;
   readonly #frames: readonly HTMLElement[];
   readonly #spoken = Object.assign(document.createElement("div"), { className: "raft-unseen" });
-  readonly #stepper = new Stepper(() => {
-    this.#screen.dataset.motion = this.#stepper.motion;
-  });
+  readonly #stepper: Stepper = new Stepper(() => this.#showState());
+  readonly #guesses = new Guesses();
   #at: number;
 
   constructor(screen: HTMLElement, signal: AbortSignal) {
@@ -23,8 +31,9 @@ export class BuiltStory {
     }
     this.#spoken.setAttribute("aria-live", "polite");
     screen.append(this.#spoken);
-    this.#button("narration")?.setAttribute("aria-expanded", "false");
-    screen.addEventListener("click", (event) => this.#press(event), { signal });
+    screen.addEventListener("click", (event) => pressButton(event, this, this.#stepper), {
+      signal,
+    });
     screen.addEventListener("keydown", (event) => stepByArrows(event, (by) => this.move(by)), {
       signal,
     });
@@ -48,22 +57,21 @@ export class BuiltStory {
   }
 
   set step(step: number) {
-    const [old, frame] = [this.#frames[this.#at], this.#frames[step - 1]];
+    const old = this.#frames[this.#at];
+    const frame = this.#frames[step - 1];
     if (!frame || frame === old) {
       return;
     }
     // A hidden frame would take the focus with it.
     if (old?.matches(":focus-within")) {
-      this.#button("next")?.focus({ preventScroll: true });
+      buttonIn(this.#screen, "next")?.focus({ preventScroll: true });
     }
     this.#stepper.finish();
     this.#at = step - 1;
     old?.classList.remove("raft-current");
     frame.classList.add("raft-current");
     if (frame.matches(".raft-asking")) {
-      for (const at of this.#questions(0).keys()) {
-        this.#record(at, "");
-      }
+      this.#guesses.askAgainFrom(this.number);
     }
     this.#attach();
     this.#spoken.textContent = frame.querySelector<HTMLElement>(".raft-words")?.innerText ?? "";
@@ -89,49 +97,38 @@ export class BuiltStory {
     return this.step !== step;
   }
 
-  #press({ target }: Event): void {
-    const button = (target as Element).closest("button");
-    const action = button?.dataset.do;
-    if (action === "next" || action === "back") {
-      this.move(action === "next" ? 1 : -1);
-    } else if (action === "play") {
-      this.#stepper[this.#stepper.motion === "playing" ? "pause" : "play"]();
-    } else if (action === "narration") {
-      button?.setAttribute("aria-expanded", String(this.#screen.classList.toggle("raft-narrated")));
-    } else if (action && button?.closest(".raft-choices")) {
-      const questions = this.#questions(0);
-      this.#record(
-        questions.findIndex((question) => question.contains(button)),
-        action,
-      );
-      if (questions.every((question) => question.querySelector("[aria-pressed=true]"))) {
-        this.next();
-      }
+  guess(question: number, guess: Guess): void {
+    this.#guesses.give(this.number, question, guess);
+    const step = { number: this.number, questions: questionsIn(this.#frames[this.#at]) };
+    if (this.#guesses.firstOpen([step])) {
+      this.#showState();
+    } else {
+      this.next();
     }
   }
 
-  /** Marks the chosen button in this frame, and the verdict in the next. */
-  #record(question: number, guess: string): void {
-    for (const button of this.#questions(0)[question]?.querySelectorAll("button") ?? []) {
-      button.setAttribute("aria-pressed", String(button.dataset.do === guess));
-    }
-    this.#questions(1)[question]?.setAttribute("data-guess", guess);
-  }
-
-  #questions(framesAhead: number): Element[] {
-    return [...(this.#frames[this.#at + framesAhead]?.querySelectorAll(".raft-question") ?? [])];
+  toggleNarration(): void {
+    this.#screen.classList.toggle("raft-narrated");
+    this.#showState();
   }
 
   /** Gives the stepper the picture that the style sheet has chosen. */
   #attach(): void {
     const pictures = this.#frames[this.#at]?.querySelectorAll<HTMLElement>(".picture") ?? [];
     this.#stepper.attach([...pictures].find((picture) => picture.offsetWidth > 0) ?? null);
-    // A button with `disabled` would lose the focus at either end.
-    this.#button("back")?.setAttribute("aria-disabled", String(this.step === 1));
-    this.#button("next")?.setAttribute("aria-disabled", String(this.step === this.steps));
+    this.#showState();
   }
 
-  #button(action: string) {
-    return this.#screen.querySelector<HTMLElement>(`[data-do=${action}]`);
+  #showState(): void {
+    showControls(this.#screen, {
+      motion: this.#stepper.motion,
+      hasPrevious: this.step > 1,
+      hasNext: this.step < this.steps,
+      showsNarration: this.#screen.matches(".raft-narrated"),
+    });
+    const frame = this.#frames[this.#at];
+    if (frame) {
+      showGuesses(frame, (question) => this.#guesses.at(this.number, question));
+    }
   }
 }

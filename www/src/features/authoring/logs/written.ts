@@ -1,6 +1,10 @@
-/** Recovers the text that an author wrote inside the tag, from the HTML that a site generator made of it. */
+/**
+ * Recovers the text that an author wrote inside the tag, from the HTML that a site generator made of it.
+ * `src/cli/notes/html_text.rs` does the same. Both are tested with `tests/commands_and_files/notes/html.json`.
+ */
 
-const BLOCKS = "p, div, pre, li, table, blockquote";
+const HEADINGS = "h1, h2, h3, h4, h5, h6";
+const BLOCKS = `p, div, pre, li, table, blockquote, ${HEADINGS}`;
 /** Generators and `fences.ts` add these to code blocks and headings. An author may add a picture for readers without scripts. */
 const IGNORED = "button, script, style, svg, noscript, caption, .linenos, [data-raft-fence]";
 
@@ -40,12 +44,14 @@ function textOf(element: Element): string {
     return element.nextSibling?.textContent?.startsWith("\n") ? "" : "\n";
   }
   if (element.matches("tr")) {
-    const cells = [...element.children].map((cell) => childrenOf(cell).trim());
+    const cells = [...element.children].map((cell) =>
+      childrenOf(cell).trim().replaceAll("\n", " "),
+    );
     return `| ${cells.join(" | ")} |\n${element.matches("thead > tr") ? "|-|\n" : ""}`;
   }
   // Markdown takes a comment for a heading, and the terms between two gaps for emphasis.
   const text = childrenOf(element);
-  if (element.matches("h1, h2, h3, h4, h5, h6")) {
+  if (element.matches(HEADINGS)) {
     return `# ${text}\n`;
   }
   // It also takes a story's caption for a quotation.
@@ -57,18 +63,4 @@ function textOf(element: Element): string {
 
 function ended(text: string): string {
   return /(^|\n)$/.test(text) ? text : `${text}\n`;
-}
-
-/** A code block's line of attributes. Most generators drop the words after a fence's language, and some reject them. */
-export const ATTRIBUTES =
-  /^\s*#((?:[ ,]*(?:answers|editable|quiz|stops|(?:id|theme|lang|step|range|width|view)=[^\s,]+(?![^\s,])))+) *\r?\n/;
-
-export function attributesIn(text: string): Map<string, string> {
-  const written = ATTRIBUTES.exec(text)?.[1]?.match(/[^ ,]+/g) ?? [];
-  return new Map(
-    written.map((attribute) => {
-      const [name = "", value = ""] = attribute.replaceAll('"', "").split("=");
-      return [name, value];
-    }),
-  );
 }

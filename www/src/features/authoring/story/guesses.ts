@@ -1,6 +1,6 @@
 /** A reader's progress through a story's questions. This file imports nothing, so that a page can use it alone. */
 
-export type Guess = boolean | "skipped";
+export type Guess = "yes" | "no" | "skip";
 
 interface Asking {
   /** The step's number in the whole story. */
@@ -14,7 +14,7 @@ export class Guesses {
   #passed = 0;
 
   at(step: number, question: number): Guess | undefined {
-    return this.#given.get(step)?.[question] ?? (step <= this.#passed ? "skipped" : undefined);
+    return this.#given.get(step)?.[question] ?? (step <= this.#passed ? "skip" : undefined);
   }
 
   give(step: number, question: number, guess: Guess): void {

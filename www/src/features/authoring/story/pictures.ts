@@ -2,6 +2,8 @@
 import {
   type Colours,
   type PictureOptions,
+  type StoryOptions,
+  storyLegendBefore,
   storyOnScreen,
   storyPanels,
   storySvg,
@@ -10,48 +12,35 @@ import {
 import { currentLanguage } from "../../../base/text/language.js";
 import { translated, worded } from "../../../base/text/say.js";
 import type { Theme } from "../../../picture/canvas/palette.js";
-import type { StoryOptions } from "./options.js";
-
-/** At this width the smallest text keeps 7 pt, even if the page shrinks the picture to 15 cm. */
-const PAPER_WIDTH = 660;
 
 type Options = Partial<StoryOptions>;
 
 export function screenOf(text: string, isMended: boolean, options: Options, theme: Theme) {
-  return storyOnScreen(
-    text,
-    isMended,
-    // The screen gets both versions of a step with questions.
-    { ...forCore(options), answers: true, colours: coloursOf(theme) },
-    translate,
-  );
+  return storyOnScreen(text, isMended, forScreen(options, theme), translate);
 }
 
-/** Returns the legend of the lines before this one. The whole legend would show what happens later. */
+/** Returns the legend of the steps before this one. The whole legend would show what happens later. */
 export function legendBefore(
-  line: number,
+  step: number,
   text: string,
   isMended: boolean,
   options: Options,
   theme: Theme,
 ): string {
-  const earlier = text.split("\n", line - 1).join("\n");
-  return screenOf(earlier, isMended, { ...options, range: [1, 1] }, theme).legend;
+  return storyLegendBefore(text, isMended, forScreen(options, theme), translate, step - 1);
 }
 
 export function panelsOf(text: string, isMended: boolean, options: Options): string[] {
-  const width = Math.min(options.width ?? PAPER_WIDTH, PAPER_WIDTH);
-  return storyPanels(
-    text,
-    isMended,
-    forCore({ ...options, width }),
-    translate,
-    options.theme === "dark",
-  );
+  return storyPanels(text, isMended, forCore(options), translate, options.theme === "dark");
 }
 
 export function svgFileOf(text: string, isMended: boolean, options: Options): string {
   return storySvg(text, isMended, forCore(options), translate, options.theme === "dark");
+}
+
+/** The screen gets both versions of a step with questions. */
+function forScreen(options: Options, theme: Theme): PictureOptions {
+  return { ...forCore(options), answers: true, colours: coloursOf(theme) };
 }
 
 function forCore({ range, width, view = "lifelines", answers = true }: Options): PictureOptions {

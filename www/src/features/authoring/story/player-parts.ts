@@ -5,31 +5,17 @@ import words from "../../../../../src/text/en/story-player.json" with { type: "j
 import type { StoryPerformance } from "../../../../pkg/raftarium.js";
 import { say, worded } from "../../../base/text/say.js";
 import { space } from "../../../base/text/spacing.js";
-import { pauseIcon, playIcon, restartIcon, stepIcon } from "../../../cluster/ui/icons.js";
 import { paragraph } from "./step-list.js";
-import type { Stepper } from "./stepper.js";
 
 export function ruleBars({ rules }: StoryPerformance, isMended: boolean, toggle: () => void) {
   const [bugs, variants] = [true, false].map((isBug) =>
     paragraph(rules.flatMap((rule) => (rule.is_bug === isBug ? rule.text : []))),
   );
   const label = isMended
-    ? html`<strong class="good">${words.mended}</strong> <s>${bugs}</s>`
-    : html`<strong class="bad">${words.broken}</strong>${space()}${bugs}`;
+    ? html`<strong class="raft-good">${words.mended}</strong> <s>${bugs}</s>`
+    : html`<strong class="raft-bad">${words.broken}</strong>${space()}${bugs}`;
   return html`${bugs ? html`<div class="bar"><p>${label}</p><button @click=${toggle}>${isMended ? words.break : words.mend}</button></div>` : nothing}
     ${variants ? html`<div class="bar"><p><strong>${words.variant}</strong>${space()}${variants}</p></div>` : nothing}`;
-}
-
-export function transport(stepper: Stepper) {
-  const { label, icon } = {
-    playing: { label: words.pause, icon: pauseIcon },
-    paused: { label: words.resume, icon: playIcon },
-    ended: { label: words.again, icon: restartIcon },
-  }[stepper.motion];
-  const toggle = () => (stepper.motion === "playing" ? stepper.pause() : stepper.play());
-  return html`<button class="quiet" title=${label} aria-label=${label} @click=${toggle}>${icon}</button>
-    <button class="quiet" title=${words.skip} aria-label=${words.skip} aria-disabled=${stepper.motion === "ended"}
-      @click=${() => stepper.finish()}>${stepIcon}</button>`;
 }
 
 /** The error shows at every step, so that an author cannot miss it. With the rule back on, it is no mistake. */
@@ -43,7 +29,7 @@ export function errorRemark(
   }
   return html`<div class="remark" role="alert">
     <p>
-      <strong class=${isMended ? "good" : "bad"}>${say(words.line, { line: error.line })}</strong>
+      <strong class=${isMended ? "raft-good" : "raft-bad"}>${say(words.line, { line: error.line })}</strong>
       <span class="mono">${text?.split("\n")[error.line - 1]}</span>
     </p>
     <p>${worded(error.text)}${space()}<span class="muted">${steps.length > 0 ? words.stops : nothing}</span></p>

@@ -15,12 +15,6 @@ export const playerStyle = css`
     border-radius: inherit;
     background: var(--_backdrop);
   }
-  .good {
-    color: var(--_success);
-  }
-  .bad {
-    color: var(--_danger);
-  }
   .bar, .captions, .controls, .remark {
     margin-inline: 0.75rem;
     padding-block: 0.75rem;
@@ -55,10 +49,6 @@ export const playerStyle = css`
     /* The picture is at least 17.5 em wide, and is scaled down in less room. */
     font-size: min(1rem, 100cqw / 17.5);
   }
-  .legend {
-    display: block;
-    max-width: 100%;
-  }
   .captions, .legends {
     display: grid;
     padding-block-end: 0;
@@ -78,34 +68,6 @@ export const playerStyle = css`
     font-size: 0.9375rem;
     font-weight: 400;
   }
-  .question, .choices {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 0.25rem 0.5rem;
-  }
-  .question {
-    margin-block: 0.5rem 0.375rem;
-    padding-inline-start: 0.75rem;
-    border-inline-start: 3px solid var(--_accent);
-  }
-  .prompt {
-    width: 100%;
-    font-size: 1rem;
-  }
-  .choices button {
-    min-width: 4rem;
-  }
-  .choices [aria-pressed="true"] {
-    border: 2px solid var(--_accent);
-    background: var(--_tint);
-  }
-  code {
-    padding-inline: 0.2em;
-    border-radius: 0.25em;
-    background: var(--_tint);
-    font: 0.9em var(--_mono);
-  }
   .warning, .heading {
     font-weight: 600;
   }
@@ -122,19 +84,11 @@ export const playerStyle = css`
   .narration li {
     padding-block: 0.375rem;
   }
-  .narration [aria-current], .tools button[aria-expanded="true"] {
+  .narration [aria-current] {
     color: var(--_ink);
   }
   .controls {
     justify-content: end;
-  }
-  .controls > button {
-    gap: 0.25rem;
-    font-weight: 650;
-  }
-  .controls > button[aria-disabled="true"] {
-    opacity: 0.45;
-    cursor: default;
   }
   .numbers {
     flex: 1 1 10rem;
@@ -193,11 +147,6 @@ export const playerStyle = css`
     .tools p {
       order: 1;
       width: 100%;
-    }
-  }
-  @media (prefers-reduced-motion: reduce) {
-    .controls > .quiet {
-      display: none;
     }
   }
   @media (forced-colors: active) {

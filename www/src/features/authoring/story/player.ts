@@ -5,14 +5,19 @@ import { live } from "lit/directives/live.js";
 import { unsafeHTML } from "lit/directives/unsafe-html.js";
 import logs from "../../../../../src/text/en/logs.json" with { type: "json" };
 import words from "../../../../../src/text/en/story-player.json" with { type: "json" };
-import { performStory, type StoryPerformance, takeOverStory } from "../../../../pkg/raftarium.js";
+import {
+  type PlayerMarkup,
+  performStory,
+  type StoryPerformance,
+  takeOverStory,
+} from "../../../../pkg/raftarium.js";
 import { inLanguageOf } from "../../../base/languages/languages.js";
 import { say } from "../../../base/text/say.js";
 import { errorText } from "../../../base/wasm/errors.js";
 import { enterCore, loadCore } from "../../../base/wasm/load.js";
 import { definePart } from "../../../cluster/ui/define.js";
 import { download } from "../../../cluster/ui/files/download.js";
-import { backIcon, nextIcon } from "../../../cluster/ui/icons.js";
+import { backIcon } from "../../../cluster/ui/icons.js";
 import { keepArrowKeys } from "../../../cluster/ui/keys.js";
 import { Printout } from "../../../cluster/ui/printout.js";
 import { shared } from "../../../cluster/ui/styles/shared.css.js";
@@ -20,14 +25,23 @@ import type { Controller } from "../../../model/core/controller.js";
 import { OWN_REM } from "../../../picture/canvas/pixels.js";
 import { themeAt } from "../../../picture/canvas/still.js";
 import { reportDoubts } from "../doubts.js";
+import { controlsStyle } from "./controls.css.js";
+import {
+  buttonIn,
+  pressButton,
+  type StoryActions,
+  showControls,
+  showGuesses,
+  spokenQuestions,
+} from "./controls.js";
 import { type Guess, Guesses, type Stop, stopsOf } from "./guesses.js";
 import { PROSE } from "./lines.js";
-import { optionsOf, WIDTH } from "./options.js";
+import { DEFAULT_OPTIONS, optionsOf } from "./options.js";
 import { legendBefore, panelsOf, screenOf, svgFileOf } from "./pictures.js";
 import { playerStyle } from "./player.css.js";
-import { errorRemark, ruleBars, transport } from "./player-parts.js";
-import { questions, reserveRoom, spokenQuestions } from "./questions.js";
+import { errorRemark, ruleBars } from "./player-parts.js";
 import type { RaftStepDetail, RaftStory } from "./raft-story.js";
+import { reserveRoom } from "./room.js";
 import { captions, narration, spoken } from "./step-list.js";
 import { stepperStyle } from "./stepper.css.js";
 import { Stepper, stepByArrows } from "./stepper.js";
@@ -48,15 +62,17 @@ export async function definePlayer(): Promise<void> {
   definePart("raft-story-player", StoryPlayer);
 }
 
-export class StoryPlayer extends LitElement {
-  static override styles = [shared, unsafeCSS(stepperStyle), playerStyle];
+export class StoryPlayer extends LitElement implements StoryActions {
+  static override styles = [shared, unsafeCSS(stepperStyle), unsafeCSS(controlsStyle), playerStyle];
 
   readonly languagePart = "all";
   #text: string | undefined;
   /** True while the reader has switched the broken rules back on. */
   #isMended = false;
   #story: StoryPerformance | undefined;
-  #options = optionsOf("", 0);
+  #options = DEFAULT_OPTIONS;
+  /** The core's buttons, which arrive with the pictures. */
+  #markup: PlayerMarkup | undefined;
   /** The steps in the author's range, until they must be drawn again. Only those near the current one have a picture. */
   #drawn: readonly Step[] = [];
   #isDrawn = false;
@@ -158,6 +174,19 @@ export class StoryPlayer extends LitElement {
     return exists;
   }
 
+  guess(question: number, guess: Guess): void {
+    this.#guesses.give(this.step, question, guess);
+    this.#rest();
+    if (this.openStep !== this.step) {
+      this.#announce();
+    }
+  }
+
+  toggleNarration(): void {
+    this.#showsNarration = !this.#showsNarration;
+    this.requestUpdate();
+  }
+
   svg(answers = !this.#open): string {
     const options = { ...this.#options, answers };
     return this.#callCore((text, isMended) => svgFileOf(text, isMended, options)) ?? "";
@@ -187,7 +216,7 @@ export class StoryPlayer extends LitElement {
   }
 
   override focus(): void {
-    (this.#find(".primary") ?? this.#find(".story"))?.focus({ preventScroll: true });
+    (buttonIn(this.renderRoot, "next") ?? this.#find(".story"))?.focus({ preventScroll: true });
   }
 
   override connectedCallback(): void {
@@ -212,7 +241,7 @@ export class StoryPlayer extends LitElement {
     if (open && open.number > this.step) {
       open.earlierLegend ??= this.#callCore((text, isMended) =>
         legendBefore(
-          open.performed.first_line,
+          open.number,
           text,
           isMended,
           { ...this.#options, width: this.#width },
@@ -221,7 +250,7 @@ export class StoryPlayer extends LitElement {
       );
     }
     // The focused choice is about to disappear.
-    if (open?.number !== this.step && this.#find(".choices :focus")) {
+    if (open?.number !== this.step && this.#find(".raft-choices :focus")) {
       this.focus();
     }
   }
@@ -232,6 +261,7 @@ export class StoryPlayer extends LitElement {
       reserveRoom(this.renderRoot, this.#drawn);
     }
     this.#stepper.attach(this.#find(".picture"));
+    this.#showState();
     const state = this.#find(".state");
     state?.setAttribute("role", "img");
     state?.setAttribute("aria-label", this.#current?.drawn.description ?? "");
@@ -249,23 +279,19 @@ export class StoryPlayer extends LitElement {
     const save = (answers?: boolean) => {
       this.#status = this.save(answers);
     };
-    const toggle = () => {
-      this.#showsNarration = !this.#showsNarration;
-      this.requestUpdate();
-    };
+    const click = (event: Event) => pressButton(event, this, this.#stepper);
     // The reason for an error may give an answer away.
     const error = story && !this.#open ? errorRemark(story, this.#text, this.#isMended) : nothing;
     // Safari does not focus a clicked button, but the nearest element around it that has a `tabindex`.
     return html`${story && this.#recording ? this.#cluster(story, this.#recording) : nothing}
-      <div class="story" tabindex="-1" role="group" aria-label=${words.story} ?hidden=${this.#recording} @keydown=${press}>
+      <div class="story" tabindex="-1" role="group" aria-label=${words.story} ?hidden=${this.#recording} @keydown=${press} @click=${click}>
         <div class="figure">
           ${story && ruleBars(story, this.#isMended, () => this.#switchRules())} ${step && this.#stage(step)}
           ${error}
         </div>
         <div class="tools">
           <p role="status">${this.#status || (step ? words.real : "")}</p>
-          <button class="quiet" ?hidden=${!step} aria-expanded=${this.#showsNarration} @click=${toggle}>${words.narration}</button>
-          <button class="quiet take-over" ?hidden=${!step} @click=${() => this.takeOver(true)}>${words.take_over}</button>
+          ${step && unsafeHTML(this.#markup?.tools)}
           <button class="quiet" ?hidden=${!step} @click=${() => save()}>${logs.save}</button>
           ${this.#firstAsking ? html`<button class="quiet" aria-label=${logs.save_bare_about} @click=${() => save(false)}>${logs.save_bare}</button>` : nothing}
         </div>
@@ -277,18 +303,36 @@ export class StoryPlayer extends LitElement {
   #stage(step: Step) {
     const [first, last] = this.range;
     const legend = this.#open && !step.isOpen ? this.#open.earlierLegend : step.legend;
-    const guessed = (question: number) => this.#guesses.at(step.number, question);
-    // A button with `disabled` would lose the focus at either end.
-    const moves = html`<button aria-disabled=${this.step === first} @click=${() => this.move(-1)}>${backIcon}${words.back}</button>
-      <button class="primary" aria-disabled=${this.step === last && !step.isOpen} @click=${() => this.move(1)}>${words.next}${nextIcon}</button>`;
     return html`<div class="drawing">${unsafeHTML(step.drawn.picture)}<div class="legends" aria-hidden="true">${unsafeHTML(legend)}</div></div>
-      ${captions(this.#known, step, this.#stepper.motion === "ended", questions(step, guessed, this.#guess))}
+      ${captions(this.#known, step, this.#stepper.motion === "ended")}
       <div class="controls">
         ${first < last ? html`<div class="numbers">${this.#numbers()}</div>` : nothing}
-        ${this.#drawn.some(({ drawn }) => drawn.columns > 0) ? transport(this.#stepper) : nothing}
-        ${first < last ? moves : nothing}
-        <p class="unseen" aria-live="polite">${say(words.step_spoken, { step: this.step, steps: this.steps, text: spoken(step.performed) })}${spokenQuestions(step, guessed)}</p>
+        ${this.#drawn.some(({ drawn }) => drawn.columns > 0) ? unsafeHTML(this.#markup?.playback) : nothing}
+        ${first < last ? unsafeHTML(this.#markup?.back_and_next) : nothing}
+        <p class="unseen" aria-live="polite">${say(words.step_spoken, { step: this.step, steps: this.steps, text: spoken(step.performed) })} <span class="spoken"></span></p>
       </div>`;
+  }
+
+  /** Brings the core's markup in line with the player. */
+  #showState(): void {
+    const story = this.#find(".story");
+    const spoken = this.#find(".spoken");
+    if (!story || !spoken) {
+      return;
+    }
+    const [first, last] = this.range;
+    showControls(story, {
+      motion: this.#stepper.motion,
+      hasPrevious: this.step > first,
+      hasNext: this.step < last || this.openStep === this.step,
+      showsNarration: this.#showsNarration,
+    });
+    showGuesses(story, (question) => this.#guesses.at(this.step, question));
+    // A screen reader would repeat a text that is set again.
+    const text = spokenQuestions(story);
+    if (spoken.textContent !== text) {
+      spoken.textContent = text;
+    }
   }
 
   #numbers() {
@@ -362,14 +406,6 @@ export class StoryPlayer extends LitElement {
     return this.#known[this.step - this.range[0]];
   }
 
-  readonly #guess = (question: number, guess: Guess): void => {
-    this.#guesses.give(this.step, question, guess);
-    this.#rest();
-    if (this.openStep !== this.step) {
-      this.#announce();
-    }
-  };
-
   /** Reveals the current step's answers. Returns false if none was hidden. */
   #skipQuestions(): boolean {
     const isOpen = this.openStep === this.step;
@@ -402,15 +438,21 @@ export class StoryPlayer extends LitElement {
 
   #applyOptions(): void {
     const known = this.#options.warnings;
-    this.#options = optionsOf(this.#text ?? "", this.steps, this.#tag);
-    const { warnings, theme = "", width, lang } = this.#options;
-    for (const warning of warnings.filter((warning) => !known.includes(warning))) {
-      console.warn(warning);
+    // If the story could not be performed, the status must keep the reason.
+    const options = this.#story && this.#callCore((text) => optionsOf(text, this.steps, this.#tag));
+    this.#options = options ?? DEFAULT_OPTIONS;
+    const { warnings, theme = "", width, language } = this.#options;
+    // A code block has each option twice: in its first line, and on its tag.
+    for (const warning of new Set(warnings)) {
+      if (!known.includes(warning)) {
+        console.warn(`<raft-story> ${warning}`);
+      }
     }
     this.style.colorScheme = theme;
     this.style.maxWidth = width ? `${width}px` : "";
-    if (lang) {
-      this.lang = lang;
+    // The tag's own language is inherited.
+    if (language && !this.#tag?.hasAttribute("lang")) {
+      this.lang = language;
     } else {
       this.removeAttribute("lang");
     }
@@ -440,6 +482,7 @@ export class StoryPlayer extends LitElement {
     const screen = this.#callCore((text, isMended) =>
       screenOf(text, isMended, options, themeAt(this)),
     );
+    this.#markup = screen;
     this.#drawn = screen ? stepsOf(this.#story?.steps ?? [], screen).slice(first - 1, last) : [];
   }
 
@@ -474,7 +517,7 @@ export class StoryPlayer extends LitElement {
     }
     // The pressed button disappears, so the focus moves to the one that undoes it.
     await this.updateComplete;
-    this.#find(isLive ? ".live button" : ".take-over")?.focus();
+    this.#find(isLive ? ".live button" : "[data-do=live]")?.focus();
   }
 
   #drawPanels(): void {
@@ -498,7 +541,7 @@ export class StoryPlayer extends LitElement {
 
   #measure(): void {
     const rem = Number.parseFloat(getComputedStyle(this).getPropertyValue(OWN_REM)) || REM;
-    const width = Math.max(WIDTH.least, Math.floor((REM * this.clientWidth) / rem));
+    const width = Math.floor((REM * this.clientWidth) / rem);
     if (this.clientWidth > 0 && width !== this.#width) {
       this.#width = width;
       this.#redraw();

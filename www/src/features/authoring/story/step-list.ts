@@ -9,23 +9,18 @@ import { joined, worded } from "../../../base/text/say.js";
 import type { Step } from "./steps.js";
 
 /** The captions lie on top of one another and only the current one shows, so they keep the height of the longest. */
-export function captions(
-  steps: readonly Step[],
-  current: Step,
-  hasEnded: boolean,
-  questions: unknown,
-) {
+export function captions(steps: readonly Step[], current: Step, hasEnded: boolean) {
   const others = () =>
     steps.filter((step) => step !== current).map((step) => html`<div>${caption(step)}</div>`);
   return html`<div class="captions ${hasEnded ? "" : "early"}">
-    <div class="current">${caption(current)}${questions}</div>
+    <div class="current">${caption(current)}${unsafeHTML(current.questionsHtml)}</div>
     ${guard([current, steps.at(-1)], others)}
   </div>`;
 }
 
 export function caption({ performed, drawn, isOpen }: Step) {
   return html`<p class="caption ${performed.caption ? "" : "narrated"}" dir="auto">${unsafeHTML(drawn.caption)}</p>
-    <p class="warning ${isOpen ? "muted" : "bad"}">${drawn.warning}</p>`;
+    <p class="warning ${isOpen ? "muted" : "raft-bad"}">${drawn.warning}</p>`;
 }
 
 /** Lists all sentences. Screen readers find the list even while it is closed. */

@@ -1,7 +1,7 @@
 /** Joins a story's steps with their pictures, before and after the reader has answered. */
 import type {
   PerformedStep,
-  ScreenPictures,
+  PlayerMarkup,
   ScreenQuestion,
   ScreenStep,
 } from "../../../../pkg/raftarium.js";
@@ -13,6 +13,8 @@ export interface Step {
   readonly drawn: ScreenStep;
   readonly legend: string;
   readonly questions: readonly ScreenQuestion[];
+  /** The questions with their answers, or with the buttons for a guess. */
+  readonly questionsHtml: string;
   /** True for the version that hides the answers. */
   readonly isOpen?: boolean;
   /** That version, if the step has questions and a picture. */
@@ -23,15 +25,22 @@ export interface Step {
 
 export function stepsOf(
   story: readonly PerformedStep[],
-  { steps, legend }: ScreenPictures,
+  { steps, legend, asked, answered }: PlayerMarkup,
 ): Step[] {
   return steps.flatMap((drawn, at) => {
     const performed = story[at];
     if (!performed) {
       return [];
     }
-    const step = { number: at + 1, performed, drawn, legend, questions: drawn.questions };
-    return { ...step, unanswered: withoutAnswers(step) };
+    const step = {
+      number: at + 1,
+      performed,
+      drawn,
+      legend,
+      questions: drawn.questions,
+      questionsHtml: answered[at] ?? "",
+    };
+    return { ...step, unanswered: withoutAnswers(step, asked[at] ?? "") };
   });
 }
 
@@ -40,7 +49,7 @@ export function knownSteps(steps: readonly Step[], open: Step | undefined): read
   return open ? steps.slice(0, steps.indexOf(open)).concat(open.unanswered ?? []) : steps;
 }
 
-function withoutAnswers(step: Step): Step | undefined {
+function withoutAnswers(step: Step, questionsHtml: string): Step | undefined {
   if (!step.drawn.unanswered) {
     return undefined;
   }
@@ -51,6 +60,7 @@ function withoutAnswers(step: Step): Step | undefined {
     performed: { ...step.performed, events, waiting: [] },
     drawn,
     legend,
+    questionsHtml,
     isOpen: true,
   };
 }

@@ -21,11 +21,11 @@ import { download } from "../../../../cluster/ui/files/download.js";
 import { shared } from "../../../../cluster/ui/styles/shared.css.js";
 import type { Controller } from "../../../../model/core/controller.js";
 import { asSvgText } from "../../../../picture/canvas/still.js";
+import { attributesIn } from "../../first-line.js";
 import type { Given } from "../../logs/given.js";
 import { filePicture } from "../../logs/picture.js";
 import { RaftLogs } from "../../logs/raft-logs.js";
 import { clusterOf } from "../../logs/to-cluster.js";
-import { ATTRIBUTES } from "../../logs/written.js";
 import { QUESTION } from "../lines.js";
 import { type RaftStepDetail, RaftStory } from "../raft-story.js";
 import { Completions } from "./completions.js";
@@ -225,7 +225,10 @@ export class RaftEditor extends LitElement {
     const shown = this.#shown(text);
     if (this.form === "block") {
       return {
-        value: fencedBlock(tag, steps || ATTRIBUTES.test(text) ? shown : `# answers\n${text}`),
+        value: fencedBlock(
+          tag,
+          steps || attributesIn(text).size > 0 ? shown : `# answers\n${text}`,
+        ),
       };
     }
     if (this.form === "tag") {

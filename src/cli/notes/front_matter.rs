@@ -1,0 +1,46 @@
+//! Reads the settings at the top of a Markdown file: YAML between lines of `---`, or TOML between lines of `+++`.
+//!
+//! The parser of Markdown has an option for this, but it would also skip a slide between two rules.
+
+/// Returns the offset after the byte order mark and the front matter. Both may be absent.
+pub(super) fn body_start(text: &str) -> usize {
+    let unmarked = text.trim_start_matches('\u{feff}');
+    let mark_length = text.len() - unmarked.len();
+    mark_length + length_in(unmarked).unwrap_or(0)
+}
+
+/// Returns the code in a line such as `lang: "zh-CN"` or `lang = 'de'`.
+pub(super) fn language(front_matter: &str) -> Option<String> {
+    for line in front_matter.lines() {
+        if let Some((name, value)) = line.split_once([':', '='])
+            && name.trim_end() == "lang"
+        {
+            // A comment may follow.
+            let code = value.split_whitespace().next()?;
+            return Some(code.trim_matches(['"', '\'']).into());
+        }
+    }
+    None
+}
+
+/// Returns the number of bytes of front matter with which a text begins.
+fn length_in(text: &str) -> Option<usize> {
+    let mut lines = text.split_inclusive('\n');
+    let opening = lines.next()?;
+    let delimiter = opening.trim_end();
+    if delimiter != "---" && delimiter != "+++" {
+        return None;
+    }
+    let mut length = opening.len();
+    for line in lines {
+        // Neither YAML nor TOML has a line that begins with a fence.
+        if line.starts_with(['`', '~']) {
+            return None;
+        }
+        length += line.len();
+        if line.trim_end() == delimiter || line.trim_end() == "..." {
+            return Some(length);
+        }
+    }
+    None
+}

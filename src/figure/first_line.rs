@@ -1,0 +1,113 @@
+//! Finds the options in the first line of a table or a story, such as `# answers range=2-4`.
+//!
+//! That line is a comment, and often a title. So it gives options only if each of its words is one. The page needs
+//! them before wasm loads, and has a copy of [`options`] in `first-line.ts`. Both are tested with
+//! `tests/commands_and_files/notes/first-lines.json`.
+
+use super::{Doubt, DoubtKind};
+
+/// The options that are a single word.
+const FLAGS: [&str; 4] = ["answers", "editable", "quiz", "stops"];
+/// The options that are written as `name=value`.
+const WITH_VALUE: [&str; 7] = ["id", "lang", "range", "step", "theme", "view", "width"];
+
+/// Returns the name and the value of each option. The value of a flag is empty.
+pub fn options(text: &str) -> Vec<(&str, &str)> {
+    match opening_comments(text).first() {
+        Some((_, comment)) => options_in(comment).unwrap_or_default(),
+        None => Vec::new(),
+    }
+}
+
+/// Returns a doubt if a comment at the top seems to be meant as options, but gives none.
+pub fn doubt(text: &str) -> Option<Doubt> {
+    for (position, (line, comment)) in opening_comments(text).into_iter().enumerate() {
+        let is_first = position == 0;
+        let (kind, word) = match options_in(comment) {
+            Err(word) if is_first && resembles_options(comment) => (DoubtKind::NoOption, word),
+            Ok(options) if !is_first && !options.is_empty() => (DoubtKind::LateOptions, ""),
+            _ => continue,
+        };
+        return Some(Doubt {
+            line,
+            kind,
+            text: word.into(),
+        });
+    }
+    None
+}
+
+/// Lists all options for an author.
+pub(super) fn synopsis() -> String {
+    format!("{}, {}=…", FLAGS.join(", "), WITH_VALUE.join("=…, "))
+}
+
+/// Returns the comments before any other text, without their `#` and with the numbers of their lines.
+fn opening_comments(text: &str) -> Vec<(usize, &str)> {
+    let mut comments = Vec::new();
+    for (number, line) in (1..).zip(text.trim_start_matches('\u{feff}').lines()) {
+        let line = line.trim();
+        if let Some(comment) = line.strip_prefix('#') {
+            comments.push((number, comment));
+        } else if !line.is_empty() {
+            break;
+        }
+    }
+    comments
+}
+
+/// Returns a comment's options, or the first word that is none.
+fn options_in(comment: &str) -> Result<Vec<(&str, &str)>, &str> {
+    let mut options = Vec::new();
+    for word in words(comment, ",") {
+        let (name, value) = word.split_once('=').unwrap_or((word, ""));
+        let known: &[&str] = if value.is_empty() {
+            &FLAGS
+        } else {
+            &WITH_VALUE
+        };
+        if !known.contains(&name) {
+            return Err(word);
+        }
+        options.push((name, value.trim_matches('"')));
+    }
+    Ok(options)
+}
+
+/// Distinguishes mistyped options from a title.
+///
+/// Titles use the options' names too, as in “The leader stops”. So all words must resemble options, as in `anwsers` or
+/// `theme: dark`. Titles rarely have a `=`, so with one a third of the words is enough, as in `Figure 8 range=2`.
+fn resembles_options(comment: &str) -> bool {
+    let spaced = comment.replace('=', " = ");
+    let mut rest = words(&spaced, ",;:#，；：").peekable();
+    let mut count = 0;
+    let mut similar = 0;
+    while let Some(word) = rest.next() {
+        let has_value = rest.next_if_eq(&"=").is_some() || WITH_VALUE.contains(&word);
+        if has_value {
+            // The value does not count as a word.
+            rest.next();
+        }
+        count += 1;
+        if resembles_any(word, &FLAGS) || (has_value && resembles_any(word, &WITH_VALUE)) {
+            similar += 1;
+        }
+    }
+    let is_enough = similar == count || (comment.contains('=') && 3 * similar >= count);
+    similar > 0 && is_enough
+}
+
+/// Allows other capitals, or else one slip for every four letters of the option's name. Both at once would also
+/// match the title “Steps”.
+fn resembles_any(word: &str, names: &[&str]) -> bool {
+    names.iter().any(|name| {
+        word.eq_ignore_ascii_case(name) || strsim::osa_distance(word, name) <= name.len() / 4
+    })
+}
+
+/// Splits a text at white space and at each of the separators.
+fn words<'a>(text: &'a str, separators: &'static str) -> impl Iterator<Item = &'a str> {
+    text.split(move |sign: char| sign.is_whitespace() || separators.contains(sign))
+        .filter(|word| !word.is_empty())
+}

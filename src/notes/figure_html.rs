@@ -1,0 +1,68 @@
+//! The parts that stories and tables have in common on a built page: the outermost element, the widths and the colours.
+//!
+//! A figure needs no wasm, and can be read without scripts. Its elements are mostly `div`s with classes that begin
+//! with `raft-`, because a host styles paragraphs, figures and common class names.
+
+use raftarium_sentence::sentence;
+
+use super::html::{Element, Html, div};
+use super::{BlockKind, BlockOptions, Locale};
+use crate::svg::Colours;
+
+/// The width of a picture in a column of notes. A figure holds its pictures at both widths, and `figure.css.ts` shows
+/// the one that fits.
+pub(super) const WIDE: i32 = 688;
+/// The width of a picture on a phone.
+pub(super) const NARROW: i32 = 328;
+
+/// Puts the drawing of a block into the figure's outermost element. `text` is the block as its author wrote it.
+pub(super) fn wrap(
+    drawing: Html,
+    kind: BlockKind,
+    text: &str,
+    options: &BlockOptions,
+    locale: Locale,
+    script: Option<&str>,
+) -> Html {
+    // MathJax 2 and 3 would take parts of a caption for formulas.
+    let mut figure = Element::new("div").class("raft-figure tex2jax_ignore mathjax_ignore");
+    if let Some(id) = &options.id {
+        figure = figure.set("id", id);
+    }
+    figure = figure.set("lang", locale.code);
+    if let Some(width) = options.width {
+        figure = figure.set("style", &format!("max-width:{width}px"));
+    }
+    if let Some(theme) = &options.theme {
+        figure = figure.set("data-raft-theme", theme);
+    }
+    // The rest serves `live.ts`, which replaces the figure by its tag when the reader needs a cluster.
+    if options.shows_answers() {
+        figure = figure.set("data-answers", "shown");
+    }
+    let link = script.map(script_link).unwrap_or_default();
+    figure
+        .set("data-tag", kind.tag())
+        .set("data-text", text)
+        .set("data-failed", &locale.plain(&sentence!(not_loaded)))
+        .containing(link + div("raft-box", drawing))
+        .safe_from_templates()
+}
+
+/// Returns colours that follow the page's theme, through the variables of `figure.css.ts`.
+pub(super) fn page_colours() -> Colours {
+    let mut colours = Colours::of(false);
+    for (name, colour) in colours.themed() {
+        *colour = format!("var(--_{name})");
+    }
+    colours
+}
+
+/// Keeps the script's address in a link, which generators correct when they move a page, as mdBook does for printing.
+fn script_link(address: &str) -> Html {
+    Element::new("a")
+        .class("raft-script")
+        .set("href", address)
+        .set("hidden", "")
+        .containing(Html::default())
+}

@@ -1,0 +1,25 @@
+/**
+ * Finds the options in a block's first line, before wasm has loaded. Most generators drop the words after a fence's
+ * language, so the options are a comment such as `# answers range=2-4`.
+ *
+ * The core's reading in `src/figure/first_line.rs` counts, and only the core reads the values. Both readers are tested
+ * with `tests/commands_and_files/notes/first-lines.json`.
+ */
+
+const FLAGS = ["answers", "editable", "quiz", "stops"];
+const WITH_VALUE = ["id", "lang", "range", "step", "theme", "view", "width"];
+
+/** Returns the options as a tag's attributes. A line that has any other word is only a comment. */
+export function attributesIn(text: string): Map<string, string> {
+  const comment = /^\s*#([^\n]*)/.exec(text)?.[1] ?? "";
+  const attributes = new Map<string, string>();
+  for (const word of comment.match(/[^\s,]+/g) ?? []) {
+    const [name = ""] = word.split("=");
+    const value = word.slice(name.length + 1);
+    if (!(value ? WITH_VALUE : FLAGS).includes(name)) {
+      return new Map();
+    }
+    attributes.set(name, value.replaceAll(/^"+|"+$/g, ""));
+  }
+  return attributes;
+}

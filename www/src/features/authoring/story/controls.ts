@@ -1,0 +1,95 @@
+/**
+ * Makes a story's buttons and questions work, in both `<raft-story>` and built notes. `src/notes/controls.rs` writes
+ * their markup with all its words, and `controls.css.ts` has their style.
+ */
+import type { Guess } from "./guesses.js";
+import type { Motion, Stepper } from "./stepper.js";
+
+/** The actions that each player performs in its own way. */
+export interface StoryActions {
+  move(by: 1 | -1): unknown;
+  /** `question` is the position among the step's questions, from 0. */
+  guess(question: number, guess: Guess): void;
+  toggleNarration(): void;
+  /** A built story has none, because `live.ts` must first load the tag. */
+  takeOver?(isLive: true): unknown;
+}
+
+export interface ControlsState {
+  readonly motion: Motion;
+  readonly hasPrevious: boolean;
+  readonly hasNext: boolean;
+  readonly showsNarration: boolean;
+}
+
+/** Handles a click anywhere in a story. */
+export function pressButton({ target }: Event, story: StoryActions, stepper: Stepper): void {
+  const button = (target as Element).closest("button");
+  const action = button?.dataset.do;
+  switch (action) {
+    case "back":
+    case "next":
+      story.move(action === "next" ? 1 : -1);
+      break;
+    case "play":
+      if (stepper.motion === "playing") {
+        stepper.pause();
+      } else {
+        stepper.play();
+      }
+      break;
+    case "finish":
+      stepper.finish();
+      break;
+    case "narration":
+      story.toggleNarration();
+      break;
+    case "live":
+      story.takeOver?.(true);
+      break;
+    case "yes":
+    case "no":
+    case "skip": {
+      const questions = questionsIn(button?.closest(".raft-question")?.parentElement);
+      const position = questions.findIndex((question) => question.contains(button));
+      story.guess(position, action);
+    }
+  }
+}
+
+export function buttonIn(root: ParentNode, action: string): HTMLElement | null {
+  return root.querySelector(`[data-do=${action}]`);
+}
+
+export function showControls(story: HTMLElement, state: ControlsState): void {
+  story.dataset.motion = state.motion;
+  // A button with `disabled` would lose the focus.
+  buttonIn(story, "back")?.setAttribute("aria-disabled", String(!state.hasPrevious));
+  buttonIn(story, "next")?.setAttribute("aria-disabled", String(!state.hasNext));
+  buttonIn(story, "finish")?.setAttribute("aria-disabled", String(state.motion === "ended"));
+  buttonIn(story, "narration")?.setAttribute("aria-expanded", String(state.showsNarration));
+}
+
+/** Marks the chosen button of each open question, and chooses the verdict of each answered one. */
+export function showGuesses(step: Element, guessAt: (question: number) => Guess | undefined): void {
+  for (const [position, question] of questionsIn(step).entries()) {
+    const guess = guessAt(position);
+    question.dataset.guess = guess ?? "skip";
+    for (const button of question.querySelectorAll("button")) {
+      button.setAttribute("aria-pressed", String(button.dataset.do === guess));
+    }
+  }
+}
+
+/** Returns a step's answers, or else its prompts, for a screen reader. */
+export function spokenQuestions(step: Element): string {
+  const spoken = questionsIn(step).map((question) => {
+    const answer = question.querySelector(`[data-after=${question.dataset.guess}]`);
+    return (answer ?? question.querySelector("legend"))?.textContent;
+  });
+  return spoken.join(" ");
+}
+
+export function questionsIn(step: Element | null | undefined): HTMLElement[] {
+  return [...(step?.querySelectorAll<HTMLElement>(".raft-question") ?? [])];
+}
