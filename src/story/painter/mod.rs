@@ -169,3 +169,6 @@ impl<'a> Painter<'a> {
 fn shows_lifelines(story: &StoryPerformance, options: &PictureOptions, columns: usize) -> bool {
     options.view == StoryView::Lifelines && columns * story.names.len() <= CROSSINGS_MAX
 }
+
+#[cfg(test)]
+mod tests;

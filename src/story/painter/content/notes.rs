@@ -186,11 +186,11 @@ fn note_role(
 fn note_log(list: &mut NoteList, before: &ReplicaChange, after: &ReplicaChange) {
     if after.kept < before.length() {
         let first = after.kept + 1;
-        let last = before.length();
-        let indexes = if first == last {
+        let through = before.length();
+        let indexes = if first == through {
             first.to_string()
         } else {
-            format!("{first}–{last}")
+            format!("{first}–{through}")
         };
         list.add(Tone::Fault, sentence!(label_deletes, indexes));
     }

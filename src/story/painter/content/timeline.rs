@@ -180,7 +180,7 @@ fn completes(next: &PerformedEvent, first: &PerformedEvent) -> bool {
     next.line == first.line && next.messages.iter().all(is_prompt_reply)
 }
 
-/// Counts the leading events that can share a column, as those of `A crashes; B restarts` do. They occur at different
+/// Counts the leading events that can share a column, as `A crashes` and `B restarts` do. They occur at different
 /// replicas, with no message between them, so their order does not matter.
 fn count_concurrent(events: &[PerformedEvent], before: &ClusterState) -> usize {
     let mut busy = Vec::new();

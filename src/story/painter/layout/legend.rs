@@ -58,7 +58,7 @@ fn add_sample(drawing: &mut Drawing, sizes: &Sizes, sample: Sample, start: Point
     match sample {
         Sample::Sign(sign) => drawing.sign(sign, centre),
         Sample::Lifeline(lifeline) => {
-            drawing.horizontal(LineKind::Lifeline(lifeline), span, start.y)
+            drawing.horizontal(LineKind::Lifeline(lifeline), span, start.y);
         }
         Sample::Wall => drawing.horizontal(LineKind::Wall, span, start.y),
         Sample::Delay => drawing.shaft(start, Route::Rightwards { length }, Pen::Delay),

@@ -36,7 +36,7 @@ impl MeasuredColumn {
         shorten_heading(sizes, &mut content, room);
         let width = width_without_annotations(sizes, &content);
         let turn_x = if content.client_arrow.is_some() {
-            (width + sizes.tiny_gap) / 2
+            i32::midpoint(sizes.tiny_gap, width)
         } else if content.arrows.is_empty() {
             sizes.small_gap
         } else {
