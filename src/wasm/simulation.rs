@@ -263,11 +263,13 @@ impl Simulation {
             let text = json_text(reads, "reads", Action::JSON_BYTES_MAX)?;
             scenario::from_json(&text).map_err(|error| action_error(error.within("reads")))?
         };
+        // ANCHOR: request
         self.enter(Action::Request {
             client: Some(client),
             operation,
             reads,
         })?;
+        // ANCHOR_END: request
         let sequence = self.world().last_sequence(client);
         Ok(js_number(sequence.unwrap_or_default()))
     }

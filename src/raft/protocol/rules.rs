@@ -214,6 +214,7 @@ pub fn decide_commit(
     // win their votes, and overwrite it (Figure 8). Once that majority holds an entry of the current term, no
     // such candidate wins, and all entries before it are safe too.
     let counts_older = flaws.has(Flaw::CommitsOlderTerm); // flaw
+    // ANCHOR: commit
     if term != current && !counts_older {
         return CommitDecision::OlderTerm {
             index: to,
@@ -222,6 +223,7 @@ pub fn decide_commit(
         };
     }
     CommitDecision::Advanced { to }
+    // ANCHOR_END: commit
 }
 
 /// The state on which the start of an election depends.

@@ -316,6 +316,7 @@ impl Clients {
             let reads = request.reads.unwrap_or(default);
             is_read && matches!(reads, ReadMode::ReadIndex { followers: true })
         });
+        // ANCHOR: send
         let to = client.send(any);
         if let Some(request) = client.current() {
             let body = Body::Request {
@@ -324,6 +325,7 @@ impl Clients {
             };
             out.packet(id, to, body);
         }
+        // ANCHOR_END: send
     }
 
     // --- the workload ---

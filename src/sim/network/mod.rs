@@ -172,10 +172,12 @@ impl Network {
             Fate::Arrives
         };
         let id = self.next_id(from, to);
+        // ANCHOR: schedule
         let (due_us, event) = match fate {
             Fate::Arrives => (arrive_us, Event::Deliver(id)),
             Fate::Lost { at_us, .. } => (at_us, Event::Drop(id)),
         };
+        // ANCHOR_END: schedule
         let packet = Packet {
             id,
             from,

@@ -217,9 +217,11 @@ impl Server {
         if let Some(snapshot) = &restore {
             self.restore(snapshot, out);
         }
+        // ANCHOR: apply
         for entry in &pending.committed {
             self.apply_entry(entry, out);
         }
+        // ANCHOR_END: apply
         for &ready in &pending.effects.reads {
             self.read_is_ready(ready, out);
         }

@@ -102,10 +102,12 @@ impl Server {
         {
             return;
         }
+        // ANCHOR: propose
         let entry = Logged::encode_parts(now_us, &request.command);
         let Some(mut pending) = self.think(Input::Propose(entry), None, now_us, out) else {
             return;
         };
+        // ANCHOR_END: propose
         let reply = match pending.effects.proposal {
             Some(ProposalDecision::Appended(position)) => {
                 if let Some(volatile) = self.running_mut() {

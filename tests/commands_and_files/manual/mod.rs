@@ -2,6 +2,7 @@
 
 #[cfg(unix)]
 mod commands;
+mod quotes;
 mod reference;
 
 use std::path::Path;

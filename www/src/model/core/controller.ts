@@ -539,9 +539,11 @@ export class Controller extends Store {
   async #request(operation: Operation, reads: ReadMode | undefined): Promise<Answer> {
     try {
       const run = this.session.world();
+      // ANCHOR: request
       const sequence = run.call("request", operation, PERSON, reads);
       this.loop?.resync();
       return run.answerTo(sequence);
+      // ANCHOR_END: request
     } catch (error) {
       this.session.recoverFrom(error);
       throw error;

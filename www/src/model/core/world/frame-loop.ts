@@ -294,6 +294,7 @@ function proceedSingly(world: Simulation, untilUs: number, mostEvents: number): 
 
 /** Runs the next event, if one is due by `untilUs`. */
 function proceed(world: Simulation, untilUs: number): Due {
+  // ANCHOR: proceed
   const due = world.nextDue(untilUs);
   if (due === Due.Tick) {
     world.tick(world.dueSubject() ?? 0);
@@ -302,5 +303,6 @@ function proceed(world: Simulation, untilUs: number): Due {
   } else if (due === Due.Other) {
     world.proceed();
   }
+  // ANCHOR_END: proceed
   return due;
 }

@@ -424,11 +424,13 @@ export class RunningWorld {
   /** Resolves the pending requests that are answered by these notices. */
   #answer(notices: readonly Notice[]): void {
     for (const { what } of notices) {
+      // ANCHOR: answer
       if ("answered" in what && what.answered.client === PERSON) {
         const { sequence, answer } = what.answered;
         this.#pending.get(sequence)?.resolve(answer);
         this.#pending.delete(sequence);
       }
+      // ANCHOR_END: answer
     }
   }
 
