@@ -90,6 +90,28 @@ fn each_task_of_the_course_is_graded() {
     assert!(longest < 4_000, "{longest}");
 }
 
+/// The task's sentences must hold for this solution too, and not only for a term without a leader.
+#[test]
+fn a_log_can_skip_a_term_that_had_a_leader() {
+    let mut parts = course().into_iter().flat_map(|chapter| chapter.lessons);
+    let part = parts.find(|(_, part)| part.title == "A term that leaves no entry");
+    let (_, exercise) = part.expect("it is in lesson 3");
+    let time_out = |replica: u16| {
+        Action::from_json(&format!(r#"{{"time_out": {{"replica": {replica}}}}}"#))
+            .expect("it is one")
+    };
+    // R3 votes for R2, and starts its own election before R2's no-op arrives.
+    let code = code(&exercise, &[(300_000, time_out(2)), (316_000, time_out(3))]);
+    assert!(
+        grade(&exercise, &code)
+            .expect("it is an exercise")
+            .solved
+            .is_ok()
+    );
+    let happened = task(&exercise).happened.as_deref().expect("it has one");
+    assert!(happened.contains("never arrived or were replaced"));
+}
+
 #[test]
 fn a_code_that_does_not_solve_it_is_told_why() {
     let exercise = Lesson::from_json(MAJORITY).expect("it is valid");
