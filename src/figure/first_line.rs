@@ -24,7 +24,7 @@ pub fn doubt(text: &str) -> Option<Doubt> {
     for (position, (line, comment)) in opening_comments(text).into_iter().enumerate() {
         let is_first = position == 0;
         let (kind, word) = match options_in(comment) {
-            Err(word) if is_first && resembles_options(comment) => (DoubtKind::NoOption, word),
+            Err(word) if is_first && is_meant_as_options(comment) => (DoubtKind::NoOption, word),
             Ok(options) if !is_first && !options.is_empty() => (DoubtKind::LateOptions, ""),
             _ => continue,
         };
@@ -74,13 +74,25 @@ fn options_in(comment: &str) -> Result<Vec<(&str, &str)>, &str> {
     Ok(options)
 }
 
-/// Distinguishes mistyped options from a title.
+/// Distinguishes options that are mistyped, or share their line with a remark, from a title.
+fn is_meant_as_options(comment: &str) -> bool {
+    // Chinese keyboards type the wide sign.
+    let comment = comment.replace('＝', "=");
+    // A title may well name the `id=7` of a client, but hardly a `width=600`.
+    let has_valid_option = words(&comment, ",")
+        .filter_map(|word| word.split_once('='))
+        .any(|(name, _)| name != "id" && WITH_VALUE.contains(&name));
+    let before_remark = comment.split('#').find(|part| !part.trim().is_empty());
+    has_valid_option || before_remark.is_some_and(resembles_options)
+}
+
+/// True if enough of a comment's words resemble options.
 ///
 /// Titles use the options' names too, as in “The leader stops”. So all words must resemble options, as in `anwsers` or
-/// `theme: dark`. Titles rarely have a `=`, so with one a third of the words is enough, as in `Figure 8 range=2`.
+/// `theme: dark`. Titles rarely have a `=`, so with one a third of the words is enough, as in `Figure 8 rnage=2`.
 fn resembles_options(comment: &str) -> bool {
     let spaced = comment.replace('=', " = ");
-    let mut rest = words(&spaced, ",;:#，；：").peekable();
+    let mut rest = words(&spaced, ",;:，；：").peekable();
     let mut count = 0;
     let mut similar = 0;
     while let Some(word) = rest.next() {
@@ -94,12 +106,22 @@ fn resembles_options(comment: &str) -> bool {
             similar += 1;
         }
     }
-    let is_enough = similar == count || (comment.contains('=') && 3 * similar >= count);
+    let is_enough = if comment.contains('=') {
+        3 * similar >= count
+    } else {
+        similar == count && !begins_like_a_title(comment)
+    };
     similar > 0 && is_enough
 }
 
+/// True for “Quiz”, but for neither `quiz` nor `QUIZ`.
+fn begins_like_a_title(comment: &str) -> bool {
+    let mut letters = comment.trim_start().chars();
+    letters.next().is_some_and(char::is_uppercase) && letters.next().is_some_and(char::is_lowercase)
+}
+
 /// Allows other capitals, or else one slip for every four letters of the option's name. Both at once would also
-/// match the title “Steps”.
+/// match the title “STEPS”.
 fn resembles_any(word: &str, names: &[&str]) -> bool {
     names.iter().any(|name| {
         word.eq_ignore_ascii_case(name) || strsim::osa_distance(word, name) <= name.len() / 4
