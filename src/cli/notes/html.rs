@@ -29,7 +29,12 @@ pub(super) fn blocks_in(html: &[u8], index: &LineIndex) -> Vec<FoundBlock> {
     let mut rest = tokens(html);
     while let Some(token) = rest.next() {
         let tag = match token.kind {
-            HtmlKind::Start(tag) if !tag.is_self_closing => tag,
+            // A browser ignores the slash in `<pre/>`, but MDX and Vue take `<raft-story/>` for an empty tag.
+            HtmlKind::Start(tag)
+                if !tag.is_self_closing || BlockKind::named(&tag.name).is_none() =>
+            {
+                tag
+            }
             HtmlKind::End(name) if name == "pre" => {
                 pre_start = None;
                 continue;
