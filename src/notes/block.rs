@@ -207,7 +207,9 @@ impl<'a> Block<'a> {
             }
         };
         self.warn_of_omitted_steps();
-        self.note_if_failed(image)
+        let mut image = self.note_if_failed(image)?;
+        image.id.clone_from(&self.options.id);
+        Some(image)
     }
 
     /// A picture without answers ends at its first question. Warns if that leaves out any step.

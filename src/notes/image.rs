@@ -16,15 +16,29 @@ pub struct Image {
     pub svg: String,
     /// One line of plain text for readers who can't see it.
     pub alt: String,
+    /// The `id` by which links in its page refer to the picture.
+    pub(super) id: Option<String>,
 }
 
 impl Image {
     /// Returns the element that shows the picture, once it is saved at this address.
     pub fn html(&self, address: &str) -> Html {
-        Element::new("img")
+        let mut image = Element::new("img");
+        if let Some(id) = &self.id {
+            image = image.set("id", id);
+        }
+        image
             .set("src", address)
             .set("alt", &self.alt)
             .self_closing()
+    }
+
+    /// Returns the target for links to the picture, if it has an `id`. An image in Markdown can't carry one itself.
+    pub fn anchor(&self) -> Html {
+        match &self.id {
+            Some(id) => Element::new("a").set("id", id).containing(Html::default()),
+            None => Html::default(),
+        }
     }
 
     /// Makes a picture in [`exchangeable_colours`] turn dark on a dark page.
@@ -74,6 +88,7 @@ pub(super) fn of_story(
     Ok(Image {
         svg: painter.file()?,
         alt: locale.plain(&sentence!(story_told, steps)),
+        id: None,
     })
 }
 
@@ -92,7 +107,7 @@ pub(super) fn of_each_step(
     let mut images = Vec::new();
     for (svg, text) in painter.panels()?.into_iter().zip(&texts) {
         let alt = locale.plain(text);
-        images.push(Image { svg, alt });
+        images.push(Image { svg, alt, id: None });
     }
     Ok(images)
 }
@@ -120,6 +135,7 @@ pub(super) fn of_table(
             locale.translate,
         ),
         alt: locale.plain(&description),
+        id: None,
     }
 }
 

@@ -35,7 +35,7 @@ use std::path::PathBuf;
 use clap::Args;
 use raftarium::text::translation::Language;
 
-use super::output::Force;
+use super::output::{self, Force};
 use super::{CliError, Exit, picture};
 use copy::NotesCopy;
 use report::{NotesReport, PageSettings};
@@ -69,6 +69,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     if options.mdbook {
         return mdbook::run(&options.paths, out);
     }
+    output::refuse_dash("--out", options.out.as_deref())?;
     let sources = sources::list(&options.paths)?;
     let mut report = NotesReport::default();
     let mut copy = NotesCopy::default();

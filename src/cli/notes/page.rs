@@ -83,7 +83,8 @@ impl FoundBlock {
         }
         // Not every dialect allows a backslash before each of these, but all know numeric references.
         let alt = with_references(&image.alt, |sign| "\\[]<>&{}*_`$|~^@\"".contains(sign));
-        format!("![{alt}]({address})")
+        let anchor = image.anchor().into_markup();
+        format!("{anchor}![{alt}]({address})")
     }
 }
 

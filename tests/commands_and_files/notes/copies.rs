@@ -186,6 +186,29 @@ fn only_unchanged_files_of_an_earlier_copy_are_replaced() {
 }
 
 #[test]
+fn a_picture_keeps_the_id_of_its_block_or_tag() {
+    let notes = Notes::with("a.md", table(&format!("# id=a<b\n{TABLE}")));
+    notes.write(
+        "b.html",
+        format!("<raft-story id=first>{STORY}</raft-story>"),
+    );
+    notes.run(". --out out", 0);
+    assert!(
+        notes
+            .read("out/a.md")
+            .starts_with(r#"<a id="a&#60;b"></a>!["#)
+    );
+    assert!(notes.read("out/b.html").starts_with(r#"<img id="first" "#));
+}
+
+#[test]
+fn a_dash_names_no_folder() {
+    let notes = Notes::with("a.md", table(TABLE));
+    notes.run("a.md --out -", 2);
+    assert!(!notes.0.path().join("-").exists());
+}
+
+#[test]
 fn a_copy_is_still_ours_after_git_has_changed_its_line_ends() {
     for (written, checked_out) in [("\n", "\r\n"), ("\r\n", "\n")] {
         let notes = copied(story(STORY).replace('\n', written));
