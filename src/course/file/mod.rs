@@ -37,7 +37,7 @@ pub struct TestFile {
     /// the default limits and no grades.
     pub tests: Tests,
     /// A top-level copy of the setting of the same name in `tests`. The course's own files put it here,
-    /// although the course's simulator ignores it here. It is used only if `tests` does not set it.
+    /// but the course's simulator ignores it here, and so does Raftarium.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub maximum_get_generation_fail_fraction: Option<Decimal>,
     /// Remarks for the file's author about fields that were ignored, or interpreted differently from the
@@ -134,12 +134,10 @@ impl EventKind {
 }
 
 impl TestFile {
-    /// Returns the share of gets that may have no key to read. The value in `tests` is used first, then the
-    /// top-level value, then the default of a tenth.
+    /// Returns the share of gets that may have no key to read: the value in `tests`, or else a tenth.
     pub fn get_generation_fail_max(&self) -> Decimal {
         self.tests
             .maximum_get_generation_fail_fraction
-            .or(self.maximum_get_generation_fail_fraction)
             .unwrap_or(Decimal::of_millionths(100_000))
     }
 
@@ -236,12 +234,12 @@ mod tests {
     }
 
     #[test]
-    fn a_field_that_is_misplaced_in_real_files_counts_and_gets_a_remark() {
+    fn a_field_that_is_misplaced_in_real_files_is_ignored_as_in_the_course() {
         let field = r#""maximum_get_generation_fail_fraction": 0.3"#;
         let outside = LEAST.replacen('{', &format!("{{{field},"), 1);
         let file = TestFile::from_json(&outside).expect("it is accepted there");
-        assert_eq!(file.get_generation_fail_max().to_string(), "0.3");
-        assert!(file.remarks[0].contains("Raftarium uses it"));
+        assert_eq!(file.get_generation_fail_max().to_string(), "0.1");
+        assert!(file.remarks.is_empty());
         let twice = outside.replacen(
             r#""tests": {"#,
             r#""tests": {"maximum_get_generation_fail_fraction": 0.2,"#,

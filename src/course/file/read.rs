@@ -17,7 +17,7 @@ const REQUESTS_MAX: u64 = 10_000;
 const EVENTS_MAX: usize = 1_000;
 const PACKETS_MAX: u64 = 1_000_000;
 
-/// The name of the field that limits the share of gets without a key. It may be inside or outside `tests`.
+/// The name of the field that limits the share of gets without a key. It counts only inside `tests`.
 const GETS_NOT_MADE: &str = "maximum_get_generation_fail_fraction";
 /// The largest seed. A world's seed must be an integer that JavaScript represents exactly.
 pub(super) const SEED_MAX: u64 = (1 << 53) - 1;
@@ -99,14 +99,13 @@ fn read(tree: Tree, remarks: &mut Remarks) -> Result<TestFile, ScenarioError> {
 
 /// Adds remarks on misplaced fields, and on events scheduled after the end of the run.
 fn remark_on_places(file: &TestFile, events: &[WrittenEvent], remarks: &mut Remarks) {
-    if file.maximum_get_generation_fail_fraction.is_some() {
-        let inside = file.tests.maximum_get_generation_fail_fraction;
-        remarks.add(if inside.is_some() {
-            "maximum_get_generation_fail_fraction appears in two places: the one in tests counts"
-        } else {
-            "maximum_get_generation_fail_fraction is outside tests: the course's simulator ignores it \
-             there, but Raftarium uses it"
-        });
+    // Five of the course's own files have the field only outside `tests`. A student can't mend that, and gets no remark.
+    if file.maximum_get_generation_fail_fraction.is_some()
+        && file.tests.maximum_get_generation_fail_fraction.is_some()
+    {
+        remarks.add(format!(
+            "{GETS_NOT_MADE} appears in two places: the one in tests counts"
+        ));
     }
     for (number, WrittenEvent { event, time }) in events.iter().enumerate() {
         if !file.happens(event) {

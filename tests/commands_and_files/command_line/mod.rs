@@ -315,7 +315,6 @@ fn a_test_file_of_the_course_is_run_and_graded() {
     assert!(table.contains("course-good  2 of 2"), "{table}");
     // A first tier of 0 can't be reached.
     assert!(table.contains("  0 full  "), "{table}");
-    assert!(table.contains("Raftarium uses it"), "{table}");
     let run = raftarium(&["run", good, "--until", "8"]);
     assert_eq!(run.status.code(), Some(0), "{}", stderr(&run));
 
