@@ -15,17 +15,24 @@ const FIGURES: [Figure; 4] = [
 
 /// Formats the rows in aligned columns, with each row's remarks below it.
 pub fn text(rows: &[Row]) -> String {
-    let table = columns(rows, printed);
+    let table = columns(rows, printed, Cell::to_string);
     let widths = widths(&table);
-    let mut text = String::new();
-    line(&table[0], &widths, &mut text);
+    let mut text = line(&table[0], &widths) + "\n";
     for (cells, row) in table[1..].iter().zip(rows) {
-        line(cells, &widths, &mut text);
+        let _ = writeln!(text, "{}", line(cells, &widths));
         for remark in &row.remarks {
             let _ = writeln!(text, "{:1$}  {2}", "", widths[0], printed(remark));
         }
     }
     text
+}
+
+/// Returns the header and one line for each row, in aligned columns and without remarks. `cell` formats the figures.
+#[doc(hidden)]
+pub fn lines(rows: &[Row], cell: fn(&Cell) -> String) -> Vec<String> {
+    let table = columns(rows, printed, cell);
+    let widths = widths(&table);
+    table.iter().map(|cells| line(cells, &widths)).collect()
 }
 
 /// Formats the rows as a Markdown table, followed by a list of the remarks.
@@ -34,7 +41,7 @@ pub fn markdown(rows: &[Row]) -> String {
     let mut text = String::new();
     // Markdown splits a table into cells before it parses code spans, and removes these backslashes again.
     let file = |name: &str| marked_down(name).replace('|', "\\|");
-    for (number, cells) in columns(rows, file).iter().enumerate() {
+    for (number, cells) in columns(rows, file, Cell::to_string).iter().enumerate() {
         let _ = writeln!(text, "| {} |", cells.join(" | "));
         if number == 0 {
             let _ = writeln!(text, "|{}", "---|".repeat(cells.len()));
@@ -97,8 +104,12 @@ fn shows_settings(rows: &[Row]) -> bool {
     !rows.iter().all(is_default)
 }
 
-/// Returns the cells of the header and of each row. `file` formats the file names.
-fn columns(rows: &[Row], file: impl Fn(&str) -> String) -> Vec<Vec<String>> {
+/// Returns the cells of the header and of each row. `file` formats the file names, and `cell` the figures.
+fn columns(
+    rows: &[Row],
+    file: impl Fn(&str) -> String,
+    cell: fn(&Cell) -> String,
+) -> Vec<Vec<String>> {
     let with_settings = shows_settings(rows);
     let first = |file: &str, settings: &str, passed: &str| {
         let settings = with_settings.then_some(settings);
@@ -111,7 +122,7 @@ fn columns(rows: &[Row], file: impl Fn(&str) -> String) -> Vec<Vec<String>> {
     for row in rows {
         let mut line = first(&file(&row.file), &row.settings, &row.passed_text());
         let figures = (0..FIGURES.len()).map(|place| row.cells.get(place));
-        line.extend(figures.map(|it| it.map_or_else(String::new, Cell::to_string)));
+        line.extend(figures.map(|it| it.map_or_else(String::new, cell)));
         table.push(line);
     }
     table
@@ -123,12 +134,12 @@ fn widths(table: &[Vec<String>]) -> Vec<usize> {
     (0..table[0].len()).map(widest).collect()
 }
 
-fn line(cells: &[String], widths: &[usize], text: &mut String) {
+fn line(cells: &[String], widths: &[usize]) -> String {
     let mut line = String::new();
     for (cell, width) in cells.iter().zip(widths) {
         let _ = write!(line, "{cell:width$}  ");
     }
-    let _ = writeln!(text, "{}", line.trim_end());
+    line.trim_end().to_owned()
 }
 
 /// Escapes a text for Markdown. Replaces unprintable characters and trims the text, and then puts it in a

@@ -209,8 +209,8 @@ impl Tally {
         if self.wrong > 0 {
             faults.push(Fault::WrongValues { gets: self.wrong });
         }
-        // If no put was sent, there is nothing to store.
-        if self.stored == 0 && self.puts > 0 {
+        // The course also fails a run that a packet storm ends before its first put.
+        if self.stored == 0 && file.requests > 0 {
             faults.push(Fault::NothingStored);
         }
         let tests = &file.tests;
@@ -477,6 +477,16 @@ mod tests {
             total_msgs: 250,
             ..Tally::default()
         };
-        assert_eq!(idle.faults(&file(), 0), []);
+        assert_eq!(
+            idle.faults(
+                &TestFile {
+                    requests: 0,
+                    ..file()
+                },
+                0
+            ),
+            []
+        );
+        assert_eq!(idle.faults(&file(), 0), [Fault::NothingStored]);
     }
 }

@@ -2,13 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use raftarium::judge::failure::{Cause, Failure, Kind};
+use raftarium::judge::failure::{Cause, Clue, CourseClue, Failure, Kind};
 use raftarium::judge::run::Clock;
 use raftarium::judge::stages::named::Test;
 use raftarium::judge::wording::{Setup, possibilities};
 use raftarium::judge::{Run, seconds, short, traceback};
 use serde::Serialize;
 
+use super::excerpt::Excerpt;
 use crate::cli::terminal::{BAD, LABEL, Text};
 
 /// The number of different lines of a replica's standard error that are kept for a failure.
@@ -20,7 +21,7 @@ const REASONS: [&str; 4] = ["panic", "fatal error:", "Exception", "Error:"];
 /// The most further seeds that are named beside an explained one.
 const SEEDS_MAX: usize = 4;
 
-/// A run that failed.
+/// A run that failed, or that passed with a warning.
 #[derive(Serialize)]
 pub(super) struct Failing {
     pub(super) seed: u64,
@@ -41,6 +42,12 @@ pub(super) struct Failing {
     rule_broke: bool,
     #[serde(skip)]
     clock: Clock,
+    /// The messages that the clues cite, by the index of the clue. Only the networks course has them.
+    #[serde(skip)]
+    excerpts: BTreeMap<usize, Excerpt>,
+    /// The notes of a failed run of the networks course, which its table omits.
+    #[serde(skip)]
+    notes: Vec<String>,
 }
 
 /// Returns the key by which failures are explained: those nearest to their cause first, and then the shortest.
@@ -84,7 +91,35 @@ pub(super) fn print_all(failures: &[Failing], subject: &str, lines: usize, text:
 
 impl Failing {
     pub(super) fn of(run: &Run) -> Option<Self> {
-        let failure = run.failure.clone()?;
+        Some(Self::new(run, run.failure.clone()?))
+    }
+
+    pub(super) fn of_warning(run: &Run) -> Option<Self> {
+        Some(Self::new(run, run.warning.clone()?))
+    }
+
+    /// True if the clue cites a message that its own sentence does not contain.
+    pub(super) fn is_quoted(clue: &Clue) -> bool {
+        clue.citation().is_some()
+            && !matches!(clue, Clue::Course(CourseClue::LastMessage { .. }, _))
+    }
+
+    fn new(run: &Run, failure: Failure) -> Self {
+        let is_course = failure.audience.setup == Setup::NetworksCourse;
+        let mut excerpts = BTreeMap::new();
+        for (place, clue) in failure.clues.iter().enumerate() {
+            if is_course
+                && Self::is_quoted(clue)
+                && let Some(citation) = clue.citation()
+            {
+                excerpts.insert(place, Excerpt::of(run, citation));
+            }
+        }
+        let notes = if is_course && run.failure.is_some() {
+            run.notes.clone()
+        } else {
+            Vec::new()
+        };
         let blamed = run
             .nodes
             .iter()
@@ -99,7 +134,9 @@ impl Failing {
         let different = found
             .into_iter()
             .filter(|traceback| errors.insert(traceback.error.clone()));
-        Some(Self {
+        Self {
+            excerpts,
+            notes,
             tracebacks: different
                 .map(|it| (run.nodes[it.node].clone(), it.lines))
                 .collect(),
@@ -110,7 +147,7 @@ impl Failing {
             clock: run.clock,
             test: run.test.as_ref().map(|test| test.name),
             failure,
-        })
+        }
     }
 
     /// True if both failures have the same likely cause and, for crashes, the same frames.
@@ -121,11 +158,11 @@ impl Failing {
             lines.split_last().map(|(_, frames)| frames)
         });
         self.failure.shares_cause(&other.failure)
-            && self.failure.causes == other.failure.causes
+            && self.failure.causes.first() == other.failure.causes.first()
             && (self.failure.kind != Kind::Ended || own_frames == other_frames)
     }
 
-    pub(super) fn heading(&self, subject: &str, others: &BTreeSet<u64>, text: &Text) -> String {
+    fn heading(&self, subject: &str, others: &BTreeSet<u64>, text: &Text) -> String {
         let fails = text.paint(BAD, &format!("{subject}seed {} fails", self.seed));
         let clock = if self.clock == Clock::Virtual {
             " of simulated time"
@@ -194,28 +231,44 @@ impl Failing {
             text.wrap(4, &format!("  {label} {}", step.text));
         }
         let end = self.advice(text);
-        let note = |hint: &String| {
-            let mut part = text.part();
-            part.wrap(4, &format!("  {} {hint}", text.paint(LABEL, "note:")));
-            part
-        };
+        let last_line = last_line.saturating_sub(end.height());
+        self.print_evidence(last_line, text);
+        // The last lines of a run are far from the moment that an excerpt shows.
+        if self.excerpts.is_empty() || !self.tracebacks.is_empty() {
+            self.print_logs(last_line, text);
+        }
+        text.append(end);
+    }
+
+    /// Prints the operations and the notes. Those that say least are left out once the text has `last_line` lines.
+    fn print_evidence(&self, last_line: usize, text: &mut Text) {
+        let label = text.paint(LABEL, "note:");
         let mut operations = text.part();
-        for line in &failure.operations {
+        for line in &self.failure.operations {
             operations.wrap(6, &format!("    {line}"));
         }
-        let hints = failure.hints();
-        let evidence: Vec<Text> = [operations]
-            .into_iter()
-            .chain(hints.iter().map(note))
-            .collect();
-        for (place, part) in evidence.into_iter().enumerate() {
-            // The first hint is the most telling, so it is always shown.
-            if place == 1 || text.height() + part.height() + end.height() <= last_line {
+        if text.height() + operations.height() <= last_line {
+            text.append(operations);
+        }
+        let first_quoted = self.excerpts.keys().next().copied();
+        for (place, hint) in self.failure.hints().iter().enumerate() {
+            let mut part = text.part();
+            part.wrap(4, &format!("  {label} {hint}"));
+            let is_first_quoted = first_quoted == Some(place);
+            if let Some(excerpt) = self.excerpts.get(&place) {
+                excerpt.add_message(&mut part);
+                if is_first_quoted {
+                    excerpt.add_prints(&mut part);
+                }
+            }
+            // The first hint and the first message are the most telling, so they are always shown.
+            if place == 0 || is_first_quoted || text.height() + part.height() <= last_line {
                 text.append(part);
             }
         }
-        self.print_logs(last_line.saturating_sub(end.height()), text);
-        text.append(end);
+        for note in &self.notes {
+            text.wrap(4, &format!("  {label} {note}"));
+        }
     }
 
     fn advice(&self, text: &Text) -> Text {
@@ -235,7 +288,7 @@ impl Failing {
         part
     }
 
-    pub(super) fn print_command(&self, text: &mut Text) {
+    fn print_command(&self, text: &mut Text) {
         let label = text.paint(LABEL, "to run it again:");
         text.line(&format!("  {label} {}", self.again));
     }

@@ -12,6 +12,7 @@ mod adapter;
 mod campaign;
 mod course;
 mod ending;
+mod excerpt;
 mod failing;
 mod findings;
 mod mit;

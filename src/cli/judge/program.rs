@@ -1,13 +1,17 @@
 //! The command that starts a replica, as a shell spells it.
 
 use std::ffi::OsString;
-use std::io::{self, ErrorKind};
+use std::fs::File;
+use std::io::{self, ErrorKind, Read};
 use std::path::{Path, PathBuf};
 
 use raftarium::judge::wording::{Language, Setup};
 
 use super::processes::system;
 use crate::cli::{CliError, files};
+
+/// The length of the beginning of a script that is read.
+const SCRIPT_BYTES_MAX: u64 = 1_000;
 
 /// Returns a command as a line for a shell, with quotes where they are needed.
 pub(in crate::cli) fn quoted(command: &[OsString]) -> String {
@@ -34,6 +38,37 @@ pub(in crate::cli) fn unquoted(program: &[OsString]) -> Option<Vec<OsString>> {
     (words.len() > 1 && !Path::new(first).exists()).then(|| [&words, rest].concat())
 }
 
+/// Returns the beginning of a file that starts with `#!`.
+pub(super) fn script_beginning(path: &Path) -> Option<String> {
+    // Opening a named pipe would wait for its writer.
+    if !path.is_file() {
+        return None;
+    }
+    let mut bytes = Vec::new();
+    File::open(path)
+        .ok()?
+        .take(SCRIPT_BYTES_MAX)
+        .read_to_end(&mut bytes)
+        .ok()?;
+    bytes
+        .starts_with(b"#!")
+        .then(|| String::from_utf8_lossy(&bytes).into_owned())
+}
+
+/// Refuses a script that Unix can't start, because it takes a carriage return for a part of the interpreter's name.
+pub(super) fn check_line_endings(program: &[OsString]) -> Result<(), CliError> {
+    let file = Path::new(&program[0]);
+    let beginning = script_beginning(file).unwrap_or_default();
+    let first_line = beginning.split('\n').next().unwrap_or_default();
+    // `env -S` reads the carriage return as a space.
+    if cfg!(unix) && first_line.ends_with('\r') && !first_line.contains("env -S") {
+        let cause = "it has Windows line endings (CRLF), so the system cannot start the interpreter in its first line. \
+                     Save it with Unix line endings (LF), in your editor or with dos2unix";
+        return Err(CliError::file(file, cause));
+    }
+    Ok(())
+}
+
 /// Returns an error that explains why the program could not be started.
 pub(super) fn unstartable(program: &[OsString], error: &io::Error) -> CliError {
     /// Windows' `ERROR_BAD_EXE_FORMAT`, whose own text is “%1 is not a valid Win32 application”.
@@ -45,6 +80,9 @@ pub(super) fn unstartable(program: &[OsString], error: &io::Error) -> CliError {
             "there is no such program; if this is a command with arguments, write it without quotes: {words}"
         );
         return CliError::file(file, advice);
+    }
+    if let Err(error) = check_line_endings(program) {
+        return error;
     }
     let here = Path::new(".").join(file);
     let is_here = here.is_file() || system::with_extension(here.as_os_str()).is_some();

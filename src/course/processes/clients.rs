@@ -6,6 +6,7 @@ use serde_json::json;
 use xxhash_rust::xxh64::xxh64;
 
 use super::datagram::{BROADCAST, Datagram};
+use super::journeys::Journey;
 use super::{Command, Simulator};
 use crate::history;
 use crate::judge::run::{Operation, Outcome};
@@ -16,13 +17,16 @@ use crate::raft::ReplicaId;
 /// The maximum number of attempts per request that a report keeps. A redirected request is resent again and
 /// again while there is no leader, which would crowd out everything else.
 pub(super) const SENDINGS_SHOWN: u32 = 8;
+/// The first letter and the length of each `MID`.
+pub(super) const MID_PREFIX: char = 'R';
+pub(super) const MID_BYTES: usize = 16;
 
 #[derive(Default)]
 pub(super) struct Requests {
     /// All requests in the order sent, with the same indexes as the run's operations.
     pub(super) all: Vec<Request>,
     /// The indexes of the requests that await an answer, by `MID`.
-    open: BTreeMap<String, usize>,
+    pub(super) open: BTreeMap<String, usize>,
     /// The ids that were answered `ok`.
     completed: BTreeSet<String>,
     /// For each key, the index in `all` of the put that was acknowledged last.
@@ -42,6 +46,14 @@ pub(super) struct Request {
     pub(super) sendings: u32,
     /// The time at which the request was last sent.
     pub(super) sent_us: u64,
+    pub(super) journey: Journey,
+}
+
+impl Request {
+    /// Returns the `type` of the request's message.
+    pub(super) fn kind(&self) -> &'static str {
+        if self.value.is_some() { "put" } else { "get" }
+    }
 }
 
 /// Abbreviates a key or a value to a prefix that is long enough to identify it and to search a log for it.
@@ -78,7 +90,7 @@ impl Simulator {
         let last = last.and_then(|&put| self.requests.all[put].value.as_ref());
         let value = (!is_get).then(|| self.digits(last.unwrap_or(&key)));
         if let Some(value) = &value {
-            self.values.add(value);
+            self.values.add(value, self.requests.all.len());
         }
         self.recorder.run.operations.push(Operation {
             client: self.lives.len() + turn.client,
@@ -103,6 +115,7 @@ impl Simulator {
             value,
             sendings: 0,
             sent_us: 0,
+            journey: Journey::default(),
         });
         self.send(self.requests.all.len() - 1);
     }
@@ -118,12 +131,8 @@ impl Simulator {
         request.sent_us = self.now_us;
         let (from, to) = (self.lives.len() + request.client, usize::from(target.0));
         let is_leader = self.clients.leader(request.client) == Some(target);
-        let kind = if request.value.is_some() {
-            "put"
-        } else {
-            "get"
-        };
-        let mid = format!("R{place:05}S{:09}", request.sendings);
+        let kind = request.kind();
+        let mid = format!("{MID_PREFIX}{place:05}S{:09}", request.sendings);
         let mut message = json!({
             "src": self.ids[from],
             "dst": self.ids[to],
@@ -136,9 +145,12 @@ impl Simulator {
             message["value"] = value.as_str().into();
         }
         let text = message.to_string();
-        if request.sendings <= SENDINGS_SHOWN {
-            self.record(from, to, kind, &text, None);
-        }
+        let recorded = if request.sendings <= SENDINGS_SHOWN {
+            self.record(from, to, kind, &text, None)
+        } else {
+            None
+        };
+        self.requests.all[place].journey.attempt = self.attempt_at(to, recorded);
         self.requests.open.insert(mid, place);
         self.recorder.run.operations[place].node = Some(to);
         self.commands.push(Command::Send(to, text));
@@ -158,11 +170,21 @@ impl Simulator {
             .mid
             .as_ref()
             .and_then(|mid| self.requests.open.remove(mid));
-        if kind == "ok" || place.is_none_or(|it| self.requests.all[it].sendings <= SENDINGS_SHOWN) {
-            self.record(from, lane, kind, text, None);
-        }
+        let is_news = |place: usize| {
+            let request = &self.requests.all[place];
+            request.sendings <= SENDINGS_SHOWN
+                || !request
+                    .journey
+                    .refusals
+                    .contains_key(&self.refusal_of(from, answer))
+        };
+        let recorded = if kind == "ok" || place.is_none_or(is_news) {
+            self.record(from, lane, kind, text, None)
+        } else {
+            None
+        };
         let mid = answer.mid.as_ref().ok_or("an answer without `MID`")?;
-        if !["ok", "fail", "redirect"].contains(&kind) {
+        if !answer.is_answer() {
             return Err("an answer whose `type` is not ok, fail or redirect".into());
         }
         // The course counts a second answer as a harmless duplicate only after an `ok`.
@@ -184,6 +206,7 @@ impl Simulator {
             .or_default() += 1;
         self.clients
             .hear(client, self.replica(&answer.leader).map(id_of));
+        self.follow_answer(place, from, answer, recorded);
         if kind == "ok" {
             self.requests.completed.insert(mid.clone());
             return self.complete(place, from, answer.value.as_deref());

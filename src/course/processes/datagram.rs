@@ -18,6 +18,11 @@ pub(super) struct Datagram {
 }
 
 impl Datagram {
+    /// True if the type is one that a client accepts.
+    pub(super) fn is_answer(&self) -> bool {
+        matches!(&*self.kind, "ok" | "fail" | "redirect")
+    }
+
     /// Parses a datagram. The error text continues the sentence "0001 sent …".
     pub(super) fn read(bytes: &[u8]) -> Result<Self, String> {
         let text = str::from_utf8(bytes).map_err(|_| "a datagram that is not UTF-8")?;

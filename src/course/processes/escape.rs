@@ -40,7 +40,10 @@ pub enum EscapeKind {
     Process,
     Signal,
     ProcessorTime,
+    OtherClock,
     Kqueue,
+    EpollMode,
+    SocketCall,
     Device,
     File,
     Rename,
@@ -105,13 +108,16 @@ impl fmt::Display for EscapeKind {
             Self::Signal => "uses a signal as a timer",
             Self::ProcessorTime => "reads its processor time",
             Self::Kqueue => "waits with kqueue",
+            Self::OtherClock => "uses a clock that the judge cannot replace",
+            Self::EpollMode => "uses EPOLLET or EPOLLONESHOT",
+            Self::SocketCall => "uses a socket's method or flag that the judge cannot replace",
             Self::Device => "reads random numbers from a device",
             Self::File => "both reads and writes a file that all runs share",
             Self::Rename => "replaces a file that all runs share",
             Self::Descriptor => "copies a socket or uses it as a file",
             Self::FixedPort => "binds a port other than 0",
             Self::OtherSocket => {
-                "uses a socket for something other than UDP to the simulator's port"
+                "uses a socket for something other than UDP to the simulator's port on 127.0.0.1"
             }
             Self::UnixSocket => "uses a Unix socket",
         })

@@ -28,6 +28,20 @@ const DELAY_US_MIN: u64 = 100;
 const DELAY_US_MAX: u64 = 500;
 /// The least time between two datagrams of one replica.
 const GAP_US: u64 = 20;
+/// The virtual time between two reports of progress.
+const PROGRESS_US: u64 = 1_000_000;
+
+const NOTE_POLLS: &str = "The replica often waits for 1 ms or less, and each wait costs real time. A longer timeout, \
+    such as the time until its next timer, would make the runs faster.";
+
+/// The progress of a run.
+#[derive(Clone, Copy, Debug)]
+pub struct Pace {
+    /// The virtual time that the run has reached.
+    pub now_us: u64,
+    /// True if a replica slows the run down with many short waits.
+    pub polls: bool,
+}
 
 /// The reason why a run has not reached its end.
 enum Stop {
@@ -38,6 +52,10 @@ enum Stop {
 /// A line from the shim.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
+#[expect(
+    clippy::struct_excessive_bools,
+    reason = "each is a field of the shim's JSON"
+)]
 struct Written {
     /// True if a process is about to read the first line.
     #[serde(default)]
@@ -49,6 +67,9 @@ struct Written {
     #[serde(default)]
     done: bool,
     wake_us: Option<u64>,
+    /// True if the replica has made many short waits.
+    #[serde(default)]
+    polls: bool,
     escape: Option<EscapeKind>,
     /// The last datagram that an exiting replica read, if it leaves later ones unread.
     unread_after: Option<String>,
@@ -73,14 +94,19 @@ struct Driver<'a, N> {
     in_flight: BTreeMap<(u64, usize), Vec<u8>>,
     random: Pcg32,
     now_us: u64,
+    polls: bool,
 }
 
-/// Performs a run. Returns `None` if it was cancelled.
+/// Performs a run, and passes its progress to `watch` now and then. Returns `None` if it was cancelled.
 ///
 /// # Errors
 ///
 /// Fails if a replica does something that virtual time can't follow.
-pub fn run(mut simulator: Simulator, nodes: &mut impl Nodes) -> Result<Option<Verdict>, Escape> {
+pub fn run(
+    mut simulator: Simulator,
+    nodes: &mut impl Nodes,
+    watch: &dyn Fn(Pace),
+) -> Result<Option<Verdict>, Escape> {
     simulator.recorder.run.clock = Clock::Virtual;
     let mut random = Pcg32::fork(simulator.seed, "course lock-step", 0);
     let start = |node| {
@@ -97,10 +123,18 @@ pub fn run(mut simulator: Simulator, nodes: &mut impl Nodes) -> Result<Option<Ve
         in_flight: BTreeMap::new(),
         random,
         now_us: 0,
+        polls: false,
     };
     let mut result = Ok(());
     while result.is_ok() && !driver.simulator.is_over() && driver.nodes.go_on() {
+        let before_us = driver.now_us;
         result = driver.advance();
+        if driver.now_us / PROGRESS_US > before_us / PROGRESS_US {
+            watch(Pace {
+                now_us: driver.now_us,
+                polls: driver.polls,
+            });
+        }
     }
     match result {
         _ if !driver.nodes.go_on() => Ok(None),
@@ -193,6 +227,10 @@ impl<N: Nodes> Driver<'_, N> {
         let replica = &mut self.replicas[node];
         replica.has_shim |= written.started;
         replica.wake_us = written.wake_us;
+        if written.polls {
+            self.polls = true;
+            self.simulator.recorder.run.note(NOTE_POLLS);
+        }
         if written.unread_after.is_some() {
             self.simulator.unread_after = written.unread_after;
         }

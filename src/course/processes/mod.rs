@@ -15,14 +15,18 @@
 //!   0.1 s of silence. Requests are therefore sent in bursts, which a leader can replicate with fewer
 //!   messages. In [virtual time](lock_step) a print does not count, so that adding one changes nothing.
 
+mod claims;
 mod clients;
 mod datagram;
 mod escape;
+mod journeys;
 pub mod lock_step;
 mod notes;
 mod retries;
+mod shortfalls;
 #[cfg(test)]
 mod tests;
+mod unanswered;
 mod values;
 mod verdict;
 
@@ -36,18 +40,16 @@ use crate::judge::failure::{Cause, Kind, Problem, Seconds, Symptom};
 use crate::judge::run::{Clock, Failure, FaultKind, Lost, Message};
 use crate::judge::{Recorder, Said, seconds, short};
 use crate::rng::Pcg32;
+use claims::Claims;
 use clients::Requests;
 use datagram::{BROADCAST, Datagram};
 pub use escape::{Escape, EscapeKind};
 use retries::Retries;
-use values::Values;
+use values::{Receipt, Values};
 pub use verdict::Verdict;
 
 /// The course's simulator sleeps this long if no replica wakes it.
 const SLEEP_US: u64 = 100_000;
-
-const NOTE_BEFORE_HELLO: &str = "A message was sent to a replica that had not said `hello` yet. The course's \
-    simulator counts that replica as dead, and fails the run. Send `hello` first, and wait before the first election.";
 
 /// An input to the simulator. Replicas are numbered from 0.
 #[derive(Clone, Copy)]
@@ -103,6 +105,9 @@ pub struct Simulator {
     requests: Requests,
     retries: Retries,
     values: Values,
+    claims: Claims,
+    /// The index of the first message to a replica that had not said `hello`.
+    before_hello: Option<usize>,
     /// The last datagram that a crashed replica read, if it is known to have left later ones unread. The text is
     /// empty if it read none.
     unread_after: Option<String>,
@@ -147,6 +152,8 @@ impl Simulator {
             requests: Requests::default(),
             retries: Retries::default(),
             values: Values::default(),
+            claims: Claims::default(),
+            before_hello: None,
             unread_after: None,
             faults: Pcg32::fork(seed, "course faults", 0),
             drops: Pcg32::fork(seed, "course drops", 0),
@@ -159,6 +166,13 @@ impl Simulator {
     /// The ids of the replicas.
     pub fn replicas(&self) -> &[String] {
         &self.ids[..self.lives.len()]
+    }
+
+    /// Returns the seed of a replica's string hashes. Python draws another in each process, and reads 0 as none.
+    pub fn hash_seed(&self, node: usize) -> u32 {
+        Pcg32::fork(self.seed, "course hashes", node as u64)
+            .next_u32()
+            .max(1)
     }
 
     /// Returns the time at which the simulator next needs [`Input::Clock`].
@@ -308,8 +322,8 @@ impl Simulator {
             self.leader = self.replica(&datagram.leader);
         }
         if src == Some(from) {
-            self.values
-                .claim(from, datagram.leader == datagram.src, self.now_us);
+            self.claims
+                .record(from, datagram.leader == datagram.src, self.now_us);
         }
         let replicas = self.lives.len();
         let receivers = match self.lane(&datagram.dst) {
@@ -320,32 +334,64 @@ impl Simulator {
             }
             None => return Err("a message whose `dst` is neither a replica nor a client".into()),
         };
-        let mut reached = Vec::new();
-        for to in receivers {
-            self.tally.total_msgs += 1;
-            let lost = if self.is_inside(src) != self.is_inside(Some(to)) {
+        // A broadcast in a client's name reaches every replica, but the course counts it like any other.
+        self.tally.total_msgs += receivers.len().min(replicas - 1) as u64;
+        self.deliver(from, &receivers, datagram, text);
+        Ok(())
+    }
+
+    /// Passes a datagram to each receiver for which it is not lost, and follows the values and requests in it.
+    fn deliver(&mut self, from: usize, receivers: &[usize], datagram: &Datagram, text: &str) {
+        let src = self.replica(&datagram.src);
+        let mut receipts = Vec::new();
+        let mut first_message = None;
+        for &to in receivers {
+            let lost = if self.is_cut(src, to) {
                 Some(Lost::Cut)
             } else if self.file.drops.ratio().draw(&mut self.drops) {
                 Some(Lost::Dropped)
             } else {
                 (self.lives[to] != Life::Running).then_some(Lost::Down)
             };
-            self.record(from, to, &datagram.kind, text, lost);
+            let message = self.record(from, to, &datagram.kind, text, lost);
+            first_message = first_message.or(message);
             if lost.is_none() {
                 self.commands.push(Command::Send(to, text.to_owned()));
-                reached.push(to);
+                receipts.push(Receipt {
+                    node: to,
+                    at_us: self.now_us,
+                    message,
+                });
             } else if lost == Some(Lost::Down) && self.lives[to] == Life::Starting {
-                self.recorder.run.note(NOTE_BEFORE_HELLO);
+                self.before_hello = self.before_hello.or(message);
             }
         }
-        self.values.follow(from, text, &reached, self.now_us);
-        Ok(())
+        let is_from_leader = self.claims.leads_since_us(from).is_some();
+        let puts = self.values.follow(text, &receipts, is_from_leader);
+        self.follow_requests(from, datagram, text, &puts, first_message);
     }
 
-    fn record(&mut self, from: usize, to: usize, kind: &str, text: &str, lost: Option<Lost>) {
+    /// True if the partition stops a message. The course stops it if exactly one of its replicas is in the majority,
+    /// and so also if such a replica sends to itself.
+    fn is_cut(&self, src: Option<usize>, to: usize) -> bool {
+        if src == Some(to) {
+            return self.partition.is_some() && self.is_inside(src);
+        }
+        self.is_inside(src) != self.is_inside(Some(to))
+    }
+
+    /// Adds a message to the run, and returns its index if there was room for it.
+    fn record(
+        &mut self,
+        from: usize,
+        to: usize,
+        kind: &str,
+        text: &str,
+        lost: Option<Lost>,
+    ) -> Option<usize> {
         let sent = Message::new(from, to, self.now_us, &short(kind), text);
         let message = sent.arriving(lost.is_none().then_some(self.now_us));
-        self.recorder.message(Message { lost, ..message });
+        self.recorder.message(Message { lost, ..message })
     }
 
     // --- events ---

@@ -1,12 +1,10 @@
-//! Adds evidence to a finished run: about a crash, a packet storm, or a long outage.
+//! Adds evidence to a finished run: about a crash, a packet storm, or the messages that clues cite.
 
 use std::collections::BTreeMap;
-use std::mem;
-use std::ops::Range;
 
-use crate::judge::failure::{Cause, Clue, CourseClue, Kind, Seconds};
-use crate::judge::run::{Clock, Failure, Run};
-use crate::judge::{inferred, seconds, short, traceback};
+use crate::judge::failure::{Cause, Citation, Clue, CourseClue, Kind, Seconds};
+use crate::judge::run::{Clock, Failure, Message, Run, Step};
+use crate::judge::{short, traceback};
 
 /// The words for `EMSGSIZE` on Unix, in Node.js and on Windows, in lower case.
 const TOO_LONG: [&str; 3] = [
@@ -16,8 +14,6 @@ const TOO_LONG: [&str; 3] = [
 ];
 /// The number of a process's last lines that are searched for its error.
 const LAST_LINES: usize = 30;
-/// A put that waits this long has waited for more than one slow election.
-const OUTAGE_US_MIN: u64 = 4_000_000;
 
 const NOTE_STILL_CLOCK: &str = "Computing takes no virtual time, so two readings of a clock can be equal. If the \
     replica divided by their difference, allow for 0, or judge it without --lock-step.";
@@ -58,7 +54,7 @@ pub(super) fn explain_crash(run: &mut Run, unread_after: Option<&str>) {
     } else if lacks_socket_file && failure.is_at_start {
         failure.causes = vec![Cause::UnixSockets];
     }
-    let mut arrived = run.messages.iter().filter(|message| message.lost.is_none());
+    let mut messages = run.messages.iter();
     if let Some(text) = unread_after {
         run.notes.push(match text {
             "" => "The replica ended before it had read any message.".into(),
@@ -67,11 +63,18 @@ pub(super) fn explain_crash(run: &mut Run, unread_after: Option<&str>) {
                 short(text)
             ),
         });
-    } else if let Some(last) = arrived.rfind(|message| Some(message.to) == node) {
-        let (at, text) = (Seconds(last.sent_us), short(&last.text));
+    } else if let Some(node) = node
+        && let Some(message) =
+            messages.rposition(|message| message.to == node && message.lost.is_none())
+    {
+        let last = &run.messages[message];
+        let clue = CourseClue::LastMessage {
+            at: Seconds(last.sent_us),
+            text: short(&last.text),
+        };
         failure
             .clues
-            .push(Clue::Course(CourseClue::LastMessage { at, text }));
+            .push(Clue::Course(clue, Some(Citation { message, node })));
     }
 }
 
@@ -90,57 +93,36 @@ pub(super) fn describe_storm(run: &mut Run) {
     }
 }
 
-/// Describes the longest outage of a run that did not fail by it. An outage costs the grade, and may lead to a crash.
-pub(super) fn describe_outage(run: &mut Run) {
-    let Some(Range { start, end }) = longest_outage(run) else {
-        return;
-    };
-    // Leave out the leader that ended the outage, unless it led for much of that time.
-    let elected_us = run
-        .reigns()
-        .into_iter()
-        .map(|reign| reign.state.at_us)
-        .rfind(|&us| us <= end);
-    let until_us = elected_us
-        .filter(|&us| us > start.midpoint(end))
-        .map_or(end, |us| us - 1);
-    // The diagnosis writes into a failure.
-    let own = run.failure.replace(Failure::default());
-    inferred::diagnose(run, start, until_us);
-    let mut sentences = mem::replace(&mut run.failure, own)
-        .unwrap_or_default()
-        .hints();
-    sentences.insert(
-        0,
-        format!(
-            "No put was acknowledged from {} to {}.",
-            seconds(start),
-            seconds(end)
-        ),
-    );
-    run.notes.insert(0, sentences.join(" "));
-}
-
-/// Returns the longest time from a put to the next acknowledgement of any put, if clients kept sending puts.
-fn longest_outage(run: &Run) -> Option<Range<u64>> {
-    let puts = run
-        .operations
-        .iter()
-        .filter(|operation| !operation.is_read());
-    let mut acknowledged_us: Vec<u64> = puts.clone().filter_map(|put| put.ended_us).collect();
-    acknowledged_us.sort_unstable();
-    let end_of = |called_us: u64| {
-        let next = acknowledged_us.partition_point(|&us| us < called_us);
-        acknowledged_us.get(next).copied().unwrap_or(run.end_us)
-    };
-    let waits: Vec<Range<u64>> = puts
-        .map(|put| put.called_us..end_of(put.called_us))
-        .collect();
-    let outages = waits
-        .chunk_by(|one, other| one.end == other.end)
-        .filter(|waits| waits.len() > 1);
-    let longest = outages
-        .map(|waits| waits[0].clone())
-        .max_by_key(|wait| wait.end - wait.start);
-    longest.filter(|wait| wait.end - wait.start >= OUTAGE_US_MIN)
+/// Gives each message that a clue cites a step, in the lane of the replica whose prints matter.
+pub(super) fn add_cited_steps(failure: &mut Failure, messages: &[Message], ids: &[String]) {
+    for Citation { message, node } in failure.clues.iter().filter_map(Clue::citation) {
+        if let Some(step) = failure
+            .steps
+            .iter_mut()
+            .find(|step| step.message == Some(message))
+        {
+            step.lane = Some(node);
+            continue;
+        }
+        let Message {
+            from,
+            to,
+            sent_us,
+            ref kind,
+            lost,
+            ..
+        } = messages[message];
+        let text = if node == from || lost.is_some() {
+            format!("{} sent `{kind}` to {}", ids[from], ids[to])
+        } else {
+            format!("{} got `{kind}` from {}", ids[to], ids[from])
+        };
+        // The failure itself remains the last step.
+        let earlier = &failure.steps[..failure.steps.len().saturating_sub(1)];
+        let place = earlier.partition_point(|step| step.at_us <= sent_us);
+        failure.steps.insert(
+            place,
+            Step::new(sent_us, Some(node), text).citing(Some(message)),
+        );
+    }
 }

@@ -8,7 +8,7 @@ use std::collections::VecDeque;
 use crate::judge::run::Clock;
 
 /// A request that has been sent this often is in a loop.
-const LOOP_SENDINGS: u32 = 8;
+pub(super) const LOOP_SENDINGS: u32 = 8;
 /// The time between two retries of requests that are in a loop.
 const INTERVAL_US: u64 = 2_000;
 /// In real time, a run has this many such retries without delay. Each redirect counts for the median latency, and this

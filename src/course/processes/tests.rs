@@ -1,5 +1,7 @@
 //! Tests the course's rules, with closures as replicas and a simulated clock.
 
+mod requests;
+
 use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
@@ -79,7 +81,7 @@ fn with(mut message: Value, name: &str, value: impl Into<Value>) -> Value {
 #[test]
 fn fails_and_second_answers_are_counted_and_pass() {
     let mut sendings = 0;
-    let Verdict { run, outcome } = run(&json!({}), |request, answer| {
+    let Verdict { run, outcome, .. } = run(&json!({}), |request, answer| {
         assert_eq!(
             ["MID", "key"].map(|it| request[it].as_str().unwrap().len()),
             [16, 32]
@@ -172,7 +174,7 @@ fn a_datagram_is_what_python_reads_as_one_object() {
 #[test]
 fn silence_leads_to_the_first_request() {
     let failure = failure(|_, _| Vec::new());
-    assert_eq!(failure.what, "nothing was stored");
+    assert_eq!(failure.what, "no put was acknowledged");
     assert!(failure.operations[0].ends_with("did not answer"));
     assert!(failure.hints()[1].starts_with("No election started"));
 }
@@ -186,13 +188,7 @@ fn a_request_that_is_now_and_then_ignored_is_not_blamed_on_elections() {
         Vec::from_iter((count % 3 > 0 || request["type"] == "put").then_some(answer))
     });
     let failure = verdict.run.failure.unwrap();
-    assert!(failure.hints().is_empty(), "{:?}", failure.hints());
-    assert!(
-        failure
-            .check()
-            .unwrap()
-            .starts_with("Every request needs an answer")
-    );
+    assert_eq!(failure.causes, [Cause::LeaderDropsRequests]);
 }
 
 #[test]
@@ -281,7 +277,19 @@ fn the_leader_is_whom_the_majority_named_last() {
 }
 
 #[test]
-fn drops_spare_the_clients_and_a_storm_ends_a_run_without_failing_it() {
+fn messages_to_oneself_and_in_a_clients_name_are_treated_as_in_the_course() {
+    let events = json!([{ "type": "part_easy", "time": 1 }]);
+    let simulator = &mut simulator(&json!({ "requests": 0, "events": events }));
+    let forwarded = br#"{"src":"0015","dst":"FFFF","leader":"0003","type":"put"}"#;
+    assert_eq!(simulator.step(0, Input::Datagram(3, forwarded)).len(), 5);
+    assert_eq!(simulator.tally.total_msgs, 4);
+    assert_eq!(say(simulator, 3, "0003", "0003", "vote").len(), 1);
+    simulator.step(1_100_000, Input::Clock);
+    assert_eq!(say(simulator, 3, "0003", "0003", "vote"), []);
+}
+
+#[test]
+fn drops_spare_the_clients_and_a_storm_before_any_put_fails_the_run() {
     let lossy = json!({ "drops": 1, "max_packets": 8 });
     assert_eq!(
         run(&lossy, |_, it| vec![it])
@@ -296,7 +304,10 @@ fn drops_spare_the_clients_and_a_storm_ends_a_run_without_failing_it() {
         assert_eq!(say(&mut simulator, 0, BROADCAST, BROADCAST, "beat"), []);
         assert_eq!(simulator.is_over(), is_over);
     }
-    assert_eq!(simulator.verdict().run.failure, None);
+    assert_eq!(
+        simulator.verdict().run.failure.unwrap().causes,
+        [Cause::Flood]
+    );
 }
 
 #[test]

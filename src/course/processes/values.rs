@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{DefaultHasher, Hasher};
 
 use super::Simulator;
-use crate::judge::failure::{Cause, CourseClue, Length, Names, Seconds};
+use crate::judge::failure::{Cause, Citation, Clue, CourseClue, Length, Names, Seconds};
 
 /// The length of a key and of a value.
 pub(super) const DIGITS: usize = 32;
@@ -21,51 +21,57 @@ pub(super) struct Values {
     trails: Vec<Trail>,
     /// The hashes of the fields that are long enough to hide a value, from the datagrams that show none.
     long_fields: BTreeSet<u64>,
-    /// The time since which each replica has named itself as the leader.
-    leads_since_us: BTreeMap<usize, u64>,
 }
 
 #[derive(Default)]
 struct Trail {
+    /// The index of the latest request that puts the value.
+    put: usize,
     is_sent: bool,
     /// The number of long fields that are older than the value, and so can't hide it.
     older_fields: usize,
     /// The replicas that got the value from a leader.
     followers: BTreeSet<usize>,
-    /// The time at which each replica first got the value from another.
-    received_us: BTreeMap<usize, u64>,
+    /// The first datagram in which each replica got the value from another.
+    receipts: BTreeMap<usize, Receipt>,
+}
+
+/// The arrival of a datagram at a replica.
+#[derive(Clone, Copy)]
+pub(super) struct Receipt {
+    pub(super) node: usize,
+    pub(super) at_us: u64,
+    /// The index of the message in the run, if it was recorded.
+    pub(super) message: Option<usize>,
 }
 
 /// The facts about a value, and the mistakes that they point to.
 #[derive(Default)]
 pub(super) struct Explanation {
-    pub(super) clues: Vec<CourseClue>,
+    pub(super) clues: Vec<Clue>,
     pub(super) causes: Vec<Cause>,
 }
 
 impl Values {
-    pub(super) fn add(&mut self, value: &str) {
-        self.places.entry(value.into()).or_insert_with(|| {
+    pub(super) fn add(&mut self, value: &str, put: usize) {
+        let place = *self.places.entry(value.into()).or_insert_with(|| {
             self.trails.push(Trail {
                 older_fields: self.long_fields.len(),
                 ..Trail::default()
             });
             self.trails.len() - 1
         });
+        self.trails[place].put = put;
     }
 
-    /// Records whether a replica's latest message names that replica as the leader.
-    pub(super) fn claim(&mut self, node: usize, leads: bool, now_us: u64) {
-        if leads {
-            self.leads_since_us.entry(node).or_insert(now_us);
-        } else {
-            self.leads_since_us.remove(&node);
-        }
-    }
-
-    /// Records a datagram between replicas, which has reached these receivers.
-    pub(super) fn follow(&mut self, from: usize, text: &str, receivers: &[usize], now_us: u64) {
-        let mut has_value = false;
+    /// Records a datagram between replicas. Returns the indexes of the puts whose values it contains.
+    pub(super) fn follow(
+        &mut self,
+        text: &str,
+        receipts: &[Receipt],
+        is_from_leader: bool,
+    ) -> Vec<usize> {
+        let mut puts = Vec::new();
         let words = text
             .as_bytes()
             .split(|byte| !matches!(byte, b'0'..=b'9' | b'a'..=b'f'));
@@ -74,29 +80,32 @@ impl Values {
                 continue;
             };
             let trail = &mut self.trails[place];
-            (trail.is_sent, has_value) = (true, true);
-            if self.leads_since_us.contains_key(&from) {
-                trail.followers.extend(receivers);
-            }
-            for &node in receivers {
-                trail.received_us.entry(node).or_insert(now_us);
+            trail.is_sent = true;
+            puts.push(trail.put);
+            for &receipt in receipts {
+                trail.receipts.entry(receipt.node).or_insert(receipt);
+                if is_from_leader {
+                    trail.followers.insert(receipt.node);
+                }
             }
         }
         // The text between two quotes is a string, or else it may be an array of bytes.
         let is_long = |part: &str| {
             part.len() > DIGITS && part.bytes().filter(u8::is_ascii_alphanumeric).count() > DIGITS
         };
-        if !has_value {
+        if puts.is_empty() {
             for field in text.split('"').filter(|part| is_long(part)) {
                 let mut hasher = DefaultHasher::new();
                 hasher.write(field.as_bytes());
                 self.long_fields.insert(hasher.finish());
             }
         }
+        puts
     }
 
     /// True if a field may hide this value, and neither it nor most others were seen in entries.
-    fn may_hide(&self, trail: &Trail) -> bool {
+    pub(super) fn may_hide(&self, value: &str) -> bool {
+        let trail = &self.trails[self.places[value.as_bytes()]];
         // A value that a follower sent, or that reached only one replica, may be in a forwarded request or answer.
         let is_in_entry = |trail: &Trail| trail.followers.len() > 1;
         let in_entries = self
@@ -111,9 +120,9 @@ impl Values {
 }
 
 impl Explanation {
-    fn of(clue: CourseClue, causes: &[Cause]) -> Self {
+    fn of(clue: CourseClue, citation: Option<Citation>, causes: &[Cause]) -> Self {
         Self {
-            clues: vec![clue],
+            clues: vec![Clue::Course(clue, citation)],
             causes: causes.into(),
         }
     }
@@ -131,9 +140,9 @@ impl Simulator {
             let has_it = |&node: &usize| {
                 node == leader
                     || trail
-                        .received_us
+                        .receipts
                         .get(&node)
-                        .is_some_and(|&us| us <= until_us)
+                        .is_some_and(|receipt| receipt.at_us <= until_us)
             };
             (0..all)
                 .filter(has_it)
@@ -141,22 +150,29 @@ impl Simulator {
                 .collect()
         };
         let holders = holders_at(acknowledged_us);
+        let answer = self.requests.all[put].journey.answer;
+        let ok = answer.map(|message| Citation {
+            message,
+            node: leader,
+        });
         // An early `ok` explains nothing if the value reached this replica after all, so the order matters.
         Some(if by == leader {
             Explanation::of(
                 CourseClue::AcknowledgedItself { node },
+                ok,
                 &[Cause::PutNotApplied],
             )
-        } else if values.may_hide(trail) {
-            Explanation::of(CourseClue::ValuesEncoded, &[])
+        } else if values.may_hide(value) {
+            Explanation::of(CourseClue::ValuesEncoded, None, &[])
         } else if values.trails.iter().all(|trail| !trail.is_sent) {
-            Explanation::of(CourseClue::NoValueSent, &[Cause::ValuesNotSent])
+            Explanation::of(CourseClue::NoValueSent, ok, &[Cause::ValuesNotSent])
         } else if !trail.is_sent {
-            Explanation::of(CourseClue::ValueNotSent, &[Cause::AnswersEarly])
-        } else if let Some(&at_us) = trail.received_us.get(&by) {
+            Explanation::of(CourseClue::ValueNotSent, ok, &[Cause::AnswersEarly])
+        } else if let Some(&Receipt { at_us, message, .. }) = trail.receipts.get(&by) {
             let (at, before) = (Seconds(at_us), Length(self.now_us - at_us));
             let causes = self.why_unapplied(by, leader, acknowledged_us.max(at_us));
-            Explanation::of(CourseClue::Received { node, at, before }, causes)
+            let citation = message.map(|message| Citation { message, node: by });
+            Explanation::of(CourseClue::Received { node, at, before }, citation, causes)
         } else {
             let clue = CourseClue::NeverReceived {
                 node,
@@ -165,12 +181,16 @@ impl Simulator {
             if holders.0.len() * 2 > all {
                 return Some(Explanation::of(
                     clue,
+                    None,
                     self.why_answering(by, acknowledged_us),
                 ));
             }
             let node = self.ids[leader].clone();
             Explanation {
-                clues: vec![CourseClue::AcknowledgedEarly { node, holders, all }, clue],
+                clues: vec![
+                    Clue::Course(CourseClue::AcknowledgedEarly { node, holders, all }, ok),
+                    Clue::Course(clue, None),
+                ],
                 causes: vec![Cause::AnswersEarly],
             }
         })
@@ -188,9 +208,9 @@ impl Simulator {
                 && operation.answered_by == Some(by)
                 && operation.ended_us > Some(since_us)
         });
-        match self.values.leads_since_us.get(&by) {
+        match self.claims.leads_since_us(by) {
             _ if has_heard_of_commit || has_committed => &[Cause::EntriesNotApplied],
-            Some(&led_us) if led_us > since_us => {
+            Some(led_us) if led_us > since_us => {
                 &[Cause::ReadBeforeApply, Cause::EntriesNotApplied]
             }
             _ => &[Cause::ReadWithoutMajority],
@@ -202,12 +222,12 @@ impl Simulator {
         let cut_us = self
             .partition
             .map(|place| self.recorder.run.faults[place].from_us);
-        match self.values.leads_since_us.get(&by) {
-            Some(&led_us) if !self.is_inside(Some(by)) && Some(led_us) > cut_us => {
+        match self.claims.leads_since_us(by) {
+            Some(led_us) if !self.is_inside(Some(by)) && Some(led_us) > cut_us => {
                 &[Cause::VotesMiscounted]
             }
             // The datagrams do not show whether the majority kept what it got.
-            Some(&led_us) if led_us > acknowledged_us => {
+            Some(led_us) if led_us > acknowledged_us => {
                 &[Cause::VotesForOlderLog, Cause::AnswersEarly]
             }
             _ => &[Cause::ReadWithoutMajority],

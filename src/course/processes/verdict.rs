@@ -1,17 +1,22 @@
 //! The verdict on a run: its figures, and a sentence that describes any failure.
 
-use std::ops::Range;
+use std::mem;
 
 use super::clients::{SENDINGS_SHOWN, brief};
 use super::values::{DIGITS, Explanation};
-use super::{Life, Simulator, notes};
+use super::{Simulator, notes};
 use crate::course::outcome::{Fault, Outcome, exceeds};
-use crate::judge::failure::{
-    Absent, Cause, Clue, Criterion, Doubt, Kind, Mismatch, Names, Seconds, Symptom,
-};
-use crate::judge::run::{Failure, FaultKind, Role, Run, State, Step};
+use crate::judge::failure::{Absent, Cause, Doubt, Kind, Mismatch, Names, Seconds, Symptom};
+use crate::judge::run::{Clock, Failure, FaultKind, Role, Run, State, Step};
 use crate::judge::wording::Setup;
-use crate::judge::{inferred, seconds, short};
+use crate::judge::{Recorder, inferred, seconds, short, traceback};
+
+const NOTE_BEFORE_HELLO: &str = "A message was sent to a replica that had not said `hello` yet. The course's \
+    simulator counts that replica as dead, and fails the run. Send `hello` first, and wait before the first election.";
+const NOTE_SLOWED: &str = "Requests were answered with `fail` again and again. The judge slowed this loop down, so \
+    the course would count more failures.";
+const NOTE_MISPLACED_LIMIT: &str =
+    "The file has another limit outside `tests`, where the course's simulator ignores it.";
 
 /// The result of running a test file against real processes.
 #[derive(Clone, Debug)]
@@ -21,33 +26,52 @@ pub struct Verdict {
     pub run: Run,
     /// The run's figures and grades, or `None` if a failure cut it short. Elections are not counted.
     pub outcome: Option<Outcome>,
+    /// A note on the messages that the record omits, which only the reader of a report needs.
+    pub omission: Option<String>,
 }
 
 impl Simulator {
     /// The verdict on a run that [is over](Self::is_over).
     pub fn verdict(mut self) -> Verdict {
         let outcome = self.recorder.run.failure.is_none().then(|| self.outcome());
-        if let Some(outcome) = outcome.as_ref().filter(|it| !it.passed()) {
-            self.recorder
-                .fail(None, self.now_us, self.too_little(&outcome.faults));
-        }
-        let unread_after = self.unread_after.take();
         let mut run = self.finish();
-        let lacks_answers =
-            |outcome: &Outcome| !matches!(outcome.faults[..], [] | [Fault::TooFewMessages { .. }]);
-        if let Some(outage_us) =
-            outage(&run).filter(|_| outcome.as_ref().is_some_and(lacks_answers))
+        let fault = outcome.as_ref().and_then(|outcome| outcome.faults.first());
+        if let Some(fault) = fault {
+            run.failure = Some(self.shortfall(&run, fault));
+        }
+        if matches!(fault, Some(Fault::GetsNotMade { .. }))
+            && self.file.maximum_get_generation_fail_fraction.is_some()
         {
-            inferred::diagnose(&mut run, outage_us.start, outage_us.end);
-        } else {
-            notes::describe_outage(&mut run);
+            run.note(NOTE_MISPLACED_LIMIT);
         }
-        crate::judge::traceback::mention(&mut run);
-        notes::explain_crash(&mut run, unread_after.as_deref());
-        if let Some(failure) = &mut run.failure {
-            failure.audience.setup = Setup::NetworksCourse;
+        if let Some(message) = self.before_hello {
+            // In real time, a busy machine may have started the receiver late.
+            if run.clock == Clock::Virtual && run.failure.is_none() {
+                run.failure = Some(self.early_message(&run, message));
+            } else {
+                run.note(NOTE_BEFORE_HELLO);
+            }
         }
-        Verdict { run, outcome }
+        if run.failure.is_none() {
+            run.warning = self.warning(&run);
+        } else if matches!(fault, None | Some(Fault::TooFewMessages { .. }))
+            && let Some(outage) = self.long_outage(&run)
+        {
+            // An outage may have led to this failure, for example by making a message too long.
+            run.notes
+                .insert(0, format!("{}. {}", outage.what, outage.hints().join(" ")));
+        }
+        traceback::mention(&mut run);
+        notes::explain_crash(&mut run, self.unread_after.as_deref());
+        if let Some(problem) = run.failure.as_mut().or(run.warning.as_mut()) {
+            problem.audience.setup = Setup::NetworksCourse;
+            notes::add_cited_steps(problem, &run.messages, &self.ids);
+        }
+        Verdict {
+            run,
+            outcome,
+            omission: self.omission(),
+        }
     }
 
     /// Ends a run that can't go on, and leaves it undecided.
@@ -55,35 +79,41 @@ impl Simulator {
         self.now_us = now_us;
         let mut run = self.finish();
         run.leave_undecided(doubt);
-        Verdict { run, outcome: None }
+        Verdict {
+            run,
+            outcome: None,
+            omission: self.omission(),
+        }
     }
 
-    /// Returns the record of the run, with the replicas' roles.
-    fn finish(self) -> Run {
-        let mut run = self.recorder.finish(self.now_us);
+    /// Takes the record of the run, and adds the replicas' roles.
+    fn finish(&mut self) -> Run {
+        let recorder = mem::replace(&mut self.recorder, Recorder::new(Vec::new(), Vec::new()));
+        let mut run = recorder.finish(self.now_us);
         run.seed = Some(self.seed);
         if self.file.is_storm(self.tally.total_msgs) {
             notes::describe_storm(&mut run);
         }
-        if self
-            .requests
-            .all
-            .iter()
-            .any(|request| request.sendings > SENDINGS_SHOWN)
-        {
-            let slowed = if self.retries.were_delayed && self.tally.failed > 0 {
-                " The judge slowed this loop down, so the course would count more `fail` answers."
-            } else {
-                ""
-            };
-            run.note(&format!(
-                "Requests were redirected or failed again and again; a report shows the first \
-                 {SENDINGS_SHOWN} attempts of each.{slowed}"
-            ));
+        if self.retries.were_delayed && self.tally.failed > 0 {
+            run.note(NOTE_SLOWED);
         }
         depose_killed(&mut run);
         inferred::read(&mut run);
         run
+    }
+
+    fn omission(&self) -> Option<String> {
+        let has_loop = self
+            .requests
+            .all
+            .iter()
+            .any(|request| request.sendings > SENDINGS_SHOWN);
+        has_loop.then(|| {
+            format!(
+                "Requests were redirected or failed again and again. This report shows the first \
+                 {SENDINGS_SHOWN} attempts of each, and each new kind of answer."
+            )
+        })
     }
 
     fn outcome(&self) -> Outcome {
@@ -117,36 +147,6 @@ impl Simulator {
                 .filter(|_| tally.stored > 0),
             grades: tally.grades(&self.file),
             tally,
-        }
-    }
-
-    /// Builds the failure for counts that fall short of the file's criteria. If answers are missing, it
-    /// points to the first unanswered request.
-    fn too_little(&self, faults: &[Fault]) -> Failure {
-        let (criterion, cause) = match faults[0] {
-            Fault::NothingStored => (Criterion::Stored, Cause::RequestsUnanswered),
-            Fault::TooFewMessages { .. } => (Criterion::Messages, Cause::TooFewMessages),
-            Fault::GetsNotMade { .. } => (Criterion::FirstPuts, Cause::FirstPutsLate),
-            _ => (Criterion::Answers, Cause::RequestsUnanswered),
-        };
-        let lacks_answers = cause != Cause::TooFewMessages;
-        let is_storm = self.file.is_storm(self.tally.total_msgs);
-        let mut operations = self.recorder.run.operations.iter();
-        // Skip requests to a replica that was later killed, because they explain little.
-        let first = operations.position(|it| {
-            it.ended_us.is_none()
-                && it
-                    .node
-                    .is_some_and(|node| self.lives[node] == Life::Running)
-        });
-        let steps = Vec::from_iter(first.filter(|_| lacks_answers).map(|it| self.step_of(it)));
-        let figures = faults[0].to_string();
-        Failure {
-            misses_deadline: !is_storm,
-            operations: steps.iter().map(line).collect(),
-            steps,
-            causes: vec![if is_storm { Cause::Flood } else { cause }],
-            ..Failure::of(Kind::Test, Symptom::MissedCriterion { criterion, figures })
         }
     }
 
@@ -184,8 +184,11 @@ impl Simulator {
             None => self.follow_value(put, by).unwrap_or_default(),
         };
         let mut contradicting: Vec<usize> = source.into_iter().chain([put, get]).collect();
-        contradicting.sort_by_key(|&it| self.step_of(it).at_us);
-        let mut steps: Vec<Step> = contradicting.iter().map(|&it| self.step_of(it)).collect();
+        contradicting.sort_by_key(|&it| self.step_of(run, it).at_us);
+        let mut steps: Vec<Step> = contradicting
+            .iter()
+            .map(|&it| self.step_of(run, it))
+            .collect();
         let operations = steps.iter().map(line).collect();
         // Find a fault that may explain the old value: the replica that answered the get was cut off from the
         // majority, or the replica that acknowledged the put was killed.
@@ -226,15 +229,15 @@ impl Simulator {
             operations,
             contradicting,
             steps,
-            clues: clues.into_iter().map(Clue::Course).collect(),
+            clues,
             causes,
             ..Failure::of(Kind::Test, symptom)
         }
     }
 
     /// Describes an operation as a step at the time of its answer, or of its call if it has no answer.
-    fn step_of(&self, place: usize) -> Step {
-        let it = &self.recorder.run.operations[place];
+    pub(super) fn step_of(&self, run: &Run, place: usize) -> Step {
+        let it = &run.operations[place];
         let receiver = it.node.map_or("nobody", |node| &self.ids[node]);
         let outcome = match (it.answered_by, self.requests.all[place].sendings) {
             (Some(node), _) => format!("{} answered {}", self.ids[node], it.answer),
@@ -246,6 +249,7 @@ impl Simulator {
         let (client, key, asked) = (&self.ids[it.client], &it.key, &it.asked);
         let text = format!("Client {client}, key {key}, {asked}: {outcome}");
         Step::new(it.ended_us.unwrap_or(it.called_us), Some(it.client), text)
+            .citing(self.requests.all[place].journey.answer)
     }
 }
 
@@ -276,32 +280,7 @@ fn depose_killed(run: &mut Run) {
     }
 }
 
-/// Looks for an outage: an interval without any acknowledged put, in which more than half of all unanswered
-/// requests were made. Returns it in microseconds, or `None` if the unanswered requests are spread over the
-/// run.
-fn outage(run: &Run) -> Option<Range<u64>> {
-    let puts = run
-        .operations
-        .iter()
-        .filter(|operation| !operation.is_read());
-    let acknowledged = puts.filter_map(|operation| operation.ended_us);
-    let mut times: Vec<u64> = acknowledged.chain([0, run.end_us + 1]).collect();
-    times.sort_unstable();
-    let mut unanswered = vec![0; times.len()];
-    for operation in run
-        .operations
-        .iter()
-        .filter(|operation| operation.ended_us.is_none())
-    {
-        unanswered[times.partition_point(|&us| us <= operation.called_us)] += 1;
-    }
-    let (place, most) = unanswered
-        .iter()
-        .enumerate()
-        .max_by_key(|&(_, count)| count)?;
-    (most * 2 > unanswered.iter().sum()).then(|| times[place - 1]..times[place].min(run.end_us))
-}
-
-fn line(step: &Step) -> String {
+/// Returns a step as a line of a failure's `operations`.
+pub(super) fn line(step: &Step) -> String {
     format!("{}  {}", seconds(step.at_us), step.text)
 }

@@ -336,6 +336,12 @@ impl Step {
         Self::new(at_us, lane, event.to_text().english())
     }
 
+    /// Returns the step with the message that it is about.
+    #[must_use]
+    pub fn citing(self, message: Option<usize>) -> Self {
+        Self { message, ..self }
+    }
+
     /// Returns a step at this time, in this lane.
     pub fn new(at_us: u64, lane: Option<usize>, text: String) -> Self {
         Self {

@@ -79,6 +79,9 @@ pub struct Run {
     /// The failure, if the run failed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub failure: Option<Failure>,
+    /// A serious problem of a run that passed, such as a lasting outage.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub warning: Option<Failure>,
     /// True if the run neither passed nor failed, for example because the answers were too many to check.
     pub undecided: bool,
     /// The reason why the run is undecided, as sentences without the last full stop. It is `None` if the answers were

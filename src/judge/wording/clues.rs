@@ -10,12 +10,14 @@ use crate::seconds;
 pub(super) fn sentence(clue: &Clue, audience: Audience) -> String {
     match clue {
         Clue::Fact(text)
+        | Clue::OfMessage(text, _)
+        | Clue::NoLeader(text)
         | Clue::LastMessage(text)
         | Clue::NoWrite(text)
         | Clue::AppendsAnswered(text)
         | Clue::NeverShrank(text) => text.english(),
         Clue::Warning(warning) => warning.to_string(),
-        Clue::Course(clue) => clue.to_string(),
+        Clue::Course(clue, _) => clue.to_string(),
         Clue::CauseUnknown => {
             "The cause is unknown: this run does not point to a particular mistake.".into()
         }

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::data::failure::CourseClue;
+use crate::data::failure::{CourseClue, Fate, NamedLeader};
 
 impl fmt::Display for CourseClue {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -37,6 +37,95 @@ impl fmt::Display for CourseClue {
             Self::LastMessage { at, text } => {
                 write!(out, "The last message to it, at {at}, was {text}")
             }
+            Self::Unanswered {
+                count,
+                all,
+                fate,
+                node,
+                at,
+            } => write!(
+                out,
+                "For {count} of {all} waiting requests, {fate}. One of them was at {node} at {at}."
+            ),
+            Self::CameWhileBusy { count } => write!(
+                out,
+                "{count} of them arrived while the leader was working on another request, which it \
+                 did answer."
+            ),
+            Self::FirstAcknowledged { at } => {
+                write!(out, "The first put was acknowledged at {at}.")
+            }
+            Self::BeforeHello { from, to, at } => {
+                write!(
+                    out,
+                    "{from} sent a message to {to} at {at}, but {to} had not said `hello` yet."
+                )
+            }
+        }
+    }
+}
+
+/// Continues the sentence “For 5 of 7 waiting requests, …”.
+impl fmt::Display for Fate {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::TypeIgnored { kind } => write!(
+                out,
+                "nothing followed: no replica ever reacted to a {kind}, not even with a redirect"
+            ),
+            Self::IgnoredByLeader => out.write_str(
+                "the leader got the request, but neither answered it nor sent it to a follower",
+            ),
+            Self::IgnoredByOther => out.write_str(
+                "a replica that did not name itself as the leader got the request, and never \
+                 redirected it",
+            ),
+            Self::Untraceable => out.write_str(
+                "the leader got the request. Entries seem to travel encoded, so the judge cannot \
+                 tell whether it was replicated",
+            ),
+            Self::CutOff => out.write_str(
+                "a replica that was cut off from the majority got the request, and kept it",
+            ),
+            Self::Failed => out.write_str("the answer was `fail`, again and again"),
+            Self::Redirected(leader) => {
+                write!(out, "the client was redirected again and again, {leader}")
+            }
+            Self::Forwarded => out.write_str(
+                "the request was passed to another replica, and no message mentions it after that",
+            ),
+            Self::Replicated => {
+                out.write_str("the leader sent the request to its followers, but never answered")
+            }
+            Self::Skipped => out.write_str(
+                "the leader sent the request to its followers, and then answered only later ones",
+            ),
+            Self::LeaderDeposed => out.write_str(
+                "the leader got the request, stopped leading soon afterwards, and never answered",
+            ),
+            Self::Misaddressed { to_itself } => {
+                let receiver = if *to_itself {
+                    "itself"
+                } else {
+                    "another replica"
+                };
+                write!(
+                    out,
+                    "a replica sent the answer, with the right `MID`, to {receiver} instead of the \
+                     client"
+                )
+            }
+        }
+    }
+}
+
+impl fmt::Display for NamedLeader {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Unknown => out.write_str("without a replica in the field `leader`"),
+            Self::Sender => out.write_str("to the same replica that sent the redirect"),
+            Self::Killed(node) => write!(out, "to {node}, which had been killed"),
+            Self::Running(node) => write!(out, "to {node}, which did not serve it either"),
         }
     }
 }

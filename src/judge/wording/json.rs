@@ -19,6 +19,9 @@ struct Worded<'a> {
     steps: &'a [Step],
     #[serde(skip_serializing_if = "Vec::is_empty")]
     hints: Vec<String>,
+    /// The index of each hint's message among the run's messages.
+    #[serde(skip_serializing_if = "has_no_message")]
+    hint_messages: Vec<Option<usize>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     check: Option<String>,
     /// The ids of the causes that `check` describes.
@@ -39,6 +42,11 @@ impl Serialize for Failure {
             contradicting: &self.contradicting,
             steps: &self.steps,
             hints: self.hints(),
+            hint_messages: self
+                .clues
+                .iter()
+                .map(|clue| Some(clue.citation()?.message))
+                .collect(),
             check: self.check(),
             causes: self
                 .named_causes()
@@ -49,6 +57,10 @@ impl Serialize for Failure {
         };
         worded.serialize(serializer)
     }
+}
+
+fn has_no_message(messages: &[Option<usize>]) -> bool {
+    messages.iter().all(Option::is_none)
 }
 
 /// A finding as reports and `--json` have it.

@@ -105,10 +105,15 @@ impl Titled for Symptom {
 impl fmt::Display for Criterion {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
+            Self::Hello => write!(out, "A message came before its receiver's `hello`"),
+            Self::Leader => write!(out, "No leader was elected"),
             Self::Stored => write!(out, "Nothing was stored"),
             Self::Messages => write!(out, "Too few messages between the replicas"),
             Self::FirstPuts => write!(out, "The first puts took too long"),
             Self::Answers => write!(out, "Too few requests were answered"),
+            Self::Availability => write!(out, "The cluster had a long outage"),
+            Self::StableLeader => write!(out, "There were many elections without a fault"),
+            Self::AllAnswers => write!(out, "Many requests were never answered"),
         }
     }
 }

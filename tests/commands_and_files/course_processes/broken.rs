@@ -89,6 +89,18 @@ fn bad_arguments_and_files_are_no_verdict() {
     );
 }
 
+#[test]
+fn windows_line_endings_are_named() {
+    let mut command = command("crlf", &["--lock-step"]);
+    let script = "#!/usr/bin/env python3\r\npass\r\n";
+    fs::write(folder("crlf").join("replica"), script).expect("it can be written");
+    let said = said(command.arg("./replica"), 2);
+    assert!(
+        said.contains("Windows line endings") && !said.contains("real time"),
+        "{said}"
+    );
+}
+
 mod with_python {
     use super::*;
 
@@ -127,7 +139,7 @@ while True:
             &said,
             &[
                 "got nothing for key",
-                "judge --protocol course --seed 7 two.json -- python3 -c '",
+                "judge --protocol course --seed 7 one.json -- python3 -c '",
                 "one   NO",
             ],
         );
@@ -190,7 +202,7 @@ while True:
             );
             has(
                 &said,
-                &["nothing was stored", "the run ended at 20000 messages"],
+                &["no put was acknowledged", "the run ended at 20000 messages"],
             );
         }
     }

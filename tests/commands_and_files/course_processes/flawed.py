@@ -50,6 +50,10 @@ while True:
         continue
     message = json.loads(udp.recv(65535))
     kind, src = message["type"], message["src"]
+    if "echo" in flaws:
+        print("got", kind, "of term", message.get("term"))
+    if "no-put" in flaws and kind == "put":
+        continue
     ignores_votes = "votes" in flaws or "slow-votes" in flaws and 3 < time.time() - born < 10
     if kind in ("get", "put") and leader != me:
         send(src, "redirect", MID=message["MID"])
@@ -71,7 +75,9 @@ while True:
         if len(votes) > len(peers) / 2:
             leader, due = me, 0
     elif kind == "append_entries" and message["term"] >= term:
-        term, leader, due = message["term"], src, later()
+        term, leader = message["term"], src
+        if "restless" not in flaws:
+            due = later()
         for entry in message["entries"]:
             store.update({} if "no-apply" in flaws else entry)
             send(src, "append_response", term=term, success=True, put=message["put"])

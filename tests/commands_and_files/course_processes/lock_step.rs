@@ -60,6 +60,8 @@ fn another_language_gets_the_command_for_real_time_and_no_verdict() {
 }
 
 mod with_python {
+    use std::collections::BTreeSet;
+
     use super::*;
 
     const HERE: &str = concat!(
@@ -90,9 +92,18 @@ mod with_python {
     #[ignore = "needs Python"]
     fn prints_change_nothing_and_appear_at_their_virtual_times() {
         let [quiet, loud] = ["none", "prints"].map(|flaw| {
-            let parts = ["one yes", " full ", "ms ", "latency gets no grade"];
+            let parts = [
+                "one yes",
+                " full credit ",
+                "--seeds 20",
+                "ms ",
+                "latency gets no grade",
+            ];
             let said = says(&mut flawed(flaw, "--report run.html"), 0, &parts);
-            assert!(!said.contains("ms bonus"), "{said}");
+            assert!(
+                !said.contains("ms bonus") && !said.contains("attempts"),
+                "{said}"
+            );
             run_in(&folder(&format!("flaw-{flaw}")).join("run.html"))
         });
         assert!(quiet["messages"] == loud["messages"]);
@@ -118,8 +129,7 @@ mod with_python {
                 json!({ "lifetime": 5, "replicas": 3, "requests": 0 }),
             )],
         );
-        command
-            .args("--lock-step --wait 60 --seed 3 --twice --report run.html -- python3".split(' '));
+        command.args("--lock-step --wait 60 --twice --report run.html -- python3".split(' '));
         says(
             command.arg(format!("{HERE}/library.py")),
             0,
@@ -131,6 +141,123 @@ mod with_python {
                 .filter(|line| line["text"] == "received last")
                 .count(),
             3
+        );
+    }
+
+    #[test]
+    #[ignore = "needs Python"]
+    fn small_programs_end_alike_with_and_without_the_shim() {
+        let probes = format!("{HERE}/probes.py");
+        let file = json!({ "lifetime": 5, "replicas": 3, "requests": 0 });
+        let mut command = judge("probes", &[("one", file)]);
+        command.args("--lock-step --wait 60 --report run.html -- python3".split(' '));
+        says(command.arg(&probes).env_remove("PYTHONHASHSEED"), 0, &[]);
+        let run = run_in(&folder("probes").join("run.html"));
+        let lines = list(&run, "lines").filter_map(|line| line["text"].as_str());
+        let (hashes, outcomes): (Vec<_>, Vec<_>) =
+            lines.partition(|line| line.starts_with("hash "));
+        assert_eq!(BTreeSet::from_iter(hashes).len(), 3);
+        let real = Command::new("python3")
+            .arg(&probes)
+            .output()
+            .expect("it can be started");
+        assert!(real.status.success(), "{real:?}");
+        assert_eq!(outcomes.len(), stdout(&real).lines().count());
+        for (with_shim, without) in outcomes.into_iter().zip(stdout(&real).lines()) {
+            assert_eq!(with_shim, without);
+        }
+    }
+
+    /// Returns a command for two files without faults.
+    fn two_files(flaw: &str) -> Command {
+        let file = json!({ "lifetime": 5, "replicas": 3, "requests": 20, "mix": 0 });
+        let mut command = judge(
+            &format!("two-{flaw}"),
+            &[("one", file.clone()), ("two", file)],
+        );
+        command.args([
+            "--lock-step",
+            "--wait",
+            "60",
+            "--",
+            &format!("{HERE}/flawed.py"),
+        ]);
+        command.env("FLAW", flaw);
+        command
+    }
+
+    #[test]
+    #[ignore = "needs Python"]
+    fn the_last_screen_has_the_cause_with_its_message_the_count_and_one_report() {
+        let parts = [
+            "one NO two NO",
+            "No leader was elected (also in two)",
+            r#""type": "vote_response", "term": 1,"#,
+            "printed: got vote_response of term 1 ",
+        ];
+        let said = says(&mut two_files("votes echo no-put"), 1, &parts);
+        let end = "0 of 2 files pass. Open the report of one: raftarium-report-one.html";
+        assert!(
+            said.ends_with(end) && !said.contains("the last lines"),
+            "{said}"
+        );
+    }
+
+    #[test]
+    #[ignore = "needs Python"]
+    fn several_causes_are_summarised_below_the_table() {
+        let events = json!([{ "type": "kill_leader", "time": 3 }]);
+        let crash =
+            json!({ "lifetime": 10, "replicas": 3, "requests": 60, "mix": 0.5, "events": events });
+        let storm = json!({ "lifetime": 5, "replicas": 3, "requests": 5, "max_packets": 9 });
+        let mut command = judge("several", &[("crash", crash), ("storm", storm)]);
+        command.args([
+            "--lock-step",
+            "--wait",
+            "60",
+            "--",
+            &format!("{HERE}/flawed.py"),
+        ]);
+        let said = says(command.env("FLAW", "no-apply"), 1, &[]);
+        let (_, end) = said.split_once("storm NO").expect("the table has the row");
+        for part in [
+            "got the put's value",
+            "a packet storm",
+            "Open the report of crash",
+        ] {
+            assert_eq!(end.matches(part).count(), 1, "{part}\n{said}");
+        }
+    }
+
+    #[test]
+    #[ignore = "needs Python"]
+    fn a_missing_handler_is_not_blamed_on_the_leaders_commits() {
+        let parts = [
+            "no replica ever reacted to a put",
+            "what to check: Does the main loop",
+        ];
+        says(&mut flawed("no-put", ""), 1, &parts);
+    }
+
+    #[test]
+    #[ignore = "needs Python"]
+    fn a_pass_mentions_many_elections_without_a_fault() {
+        let parts = [
+            "many elections without a fault",
+            "what to check: A follower restarts",
+            "2 of 2 files pass",
+        ];
+        says(&mut two_files("restless"), 0, &parts);
+    }
+
+    #[test]
+    #[ignore = "needs Python"]
+    fn fast_polling_is_named() {
+        let code = "for _ in range(10000): time.sleep(0.00001)\ntime.sleep(99)";
+        says(
+            in_lock_step("polls", "").args(replica("polls", code)),
+            1,
+            &["A longer timeout"],
         );
     }
 
@@ -166,15 +293,20 @@ mod with_python {
 
     #[test]
     #[ignore = "needs Python"]
-    fn a_pass_mentions_a_long_outage_and_a_late_hello() {
+    fn a_long_outage_gets_a_warning_and_a_late_hello_fails() {
         says(
             &mut flawed("slow-votes", ""),
             0,
-            &["No put was acknowledged from 5.", "Are votes counted?"],
+            &[
+                "No put was acknowledged from 5.",
+                "Are votes counted?",
+                "what to check: A candidate counts",
+                "Open the report of one",
+            ],
         );
         says(
             &mut flawed("late-hello", ""),
-            0,
+            1,
             &["had not said `hello` yet"],
         );
     }
@@ -185,7 +317,12 @@ mod with_python {
         says(
             &mut flawed("no-apply", ""),
             1,
-            &["got null", "got the put's value at", "Does a follower keep"],
+            &[
+                "got null",
+                "got the put's value at",
+                r#""type": "append_entries""#,
+                "Does a follower keep",
+            ],
         );
     }
 
@@ -326,6 +463,15 @@ mod with_python {
                 "open('new', 'w'); os.replace('new', 'state')",
                 "replaces a file",
             ),
+            (
+                "time.clock_gettime(time.CLOCK_PROCESS_CPUTIME_ID)",
+                "uses a clock",
+            ),
+            (
+                "udp.sendto(b'x', ('127.0.0.2', int(sys.argv[1])))",
+                "port on 127.0.0.1",
+            ),
+            ("udp.recv(9, socket.MSG_OOB)", "method or flag"),
             ("udp.dup()", "copies a socket"),
             ("os.read(udp.fileno(), 9)", "uses it as a file"),
             ("udp.bind(('127.0.0.1', 5000))", "a port other than 0"),

@@ -1,8 +1,9 @@
-//! Finds the course's test files that the arguments name: single files, folders, or `all`.
+//! Finds the course's test files that the arguments name: single files, folders, or `all`. Also names their reports.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use crate::cli::judge::report::USUAL_NAME;
 use crate::cli::{CliError, files};
 
 /// The folder that `all` stands for, as in the course's simulator.
@@ -30,6 +31,18 @@ pub(super) fn find(arguments: &[PathBuf]) -> Result<Vec<PathBuf>, CliError> {
     Ok(found)
 }
 
+/// Returns the path of a test file's report. With several test files, the test's name is appended to the file stem.
+pub(super) fn report(requested: Option<&Path>, name: &str, file_count: usize) -> PathBuf {
+    let path = requested.unwrap_or(Path::new(USUAL_NAME));
+    if file_count == 1 {
+        return path.to_owned();
+    }
+    let stem = path.file_stem().unwrap_or_default().to_string_lossy();
+    let name = name.replace(['/', '\\', ':'], "_");
+    path.with_file_name(format!("{stem}-{name}.html"))
+}
+
+/// Returns the test files in a folder, by family and then by name.
 fn in_folder(folder: &Path) -> Result<Vec<PathBuf>, CliError> {
     let entries = fs::read_dir(folder).and_then(Iterator::collect::<Result<Vec<_>, _>>);
     let entries = entries.map_err(|error| CliError::file(folder, files::unread(&error)))?;

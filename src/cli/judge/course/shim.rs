@@ -6,8 +6,8 @@
 
 use std::env;
 use std::ffi::OsString;
-use std::fs::{self, File};
-use std::io::{self, Read};
+use std::fs;
+use std::io;
 use std::net::{Ipv4Addr, UdpSocket};
 use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -16,34 +16,34 @@ use raftarium::judge::course::{Escape, Simulator, lock_step};
 use raftarium::judge::failure::Doubt;
 use tempfile::TempDir;
 
-use super::{Finished, RunError, command_of};
+use super::runs::{Finished, RunError, command_of};
 use crate::cli::judge::processes::cluster::Cluster;
 use crate::cli::judge::processes::deadline::Expiry;
 use crate::cli::judge::processes::nodes::Processes;
+use crate::cli::judge::program::script_beginning;
 
-const START_UP: &str = include_str!("python/sitecustomize.py");
-const MODULES: [(&str, &str); 6] = [
-    (
-        "__init__.py",
-        include_str!("python/raftarium_shim/__init__.py"),
-    ),
-    ("clocks.py", include_str!("python/raftarium_shim/clocks.py")),
-    (
-        "entropy.py",
-        include_str!("python/raftarium_shim/entropy.py"),
-    ),
-    (
-        "escapes.py",
-        include_str!("python/raftarium_shim/escapes.py"),
-    ),
-    ("link.py", include_str!("python/raftarium_shim/link.py")),
-    (
-        "sockets.py",
-        include_str!("python/raftarium_shim/sockets.py"),
-    ),
+/// Expands to the path and the text of each of these files in the folder `python`.
+macro_rules! python_files {
+    ($($path:literal,)*) => {
+        &[$(($path, include_str!(concat!("python/", $path)))),*]
+    };
+}
+
+const FILES: &[(&str, &str)] = python_files![
+    "sitecustomize.py",
+    "raftarium_shim/__init__.py",
+    "raftarium_shim/clocks.py",
+    "raftarium_shim/entropy.py",
+    "raftarium_shim/escapes.py",
+    "raftarium_shim/files.py",
+    "raftarium_shim/link.py",
+    "raftarium_shim/replacing.py",
+    "raftarium_shim/selecting.py",
+    "raftarium_shim/sleeps.py",
+    "raftarium_shim/sockets.py",
 ];
-/// The length of the beginning of a script that is searched for Python's name.
-const SCRIPT_BYTES_MAX: u64 = 1_000;
+/// The variable with which Python seeds the hashes of strings, and so the order of sets.
+const HASH_SEED: &str = "PYTHONHASHSEED";
 
 /// The shim's files. All runs share them, so that Python compiles them once.
 pub(super) struct Shim {
@@ -51,13 +51,12 @@ pub(super) struct Shim {
 }
 
 impl Shim {
+    /// Writes the files into a temporary folder.
     pub(super) fn unpack() -> io::Result<Self> {
         let folder = TempDir::with_prefix("raftarium-shim-")?;
-        let package = folder.path().join("raftarium_shim");
-        fs::write(folder.path().join("sitecustomize.py"), START_UP)?;
-        fs::create_dir(&package)?;
-        for (name, text) in MODULES {
-            fs::write(package.join(name), text)?;
+        fs::create_dir(folder.path().join("raftarium_shim"))?;
+        for (path, text) in FILES {
+            fs::write(folder.path().join(path), text)?;
         }
         Ok(Self { folder })
     }
@@ -69,51 +68,62 @@ impl Shim {
         program: &[OsString],
         wait_us: u64,
         stop: &AtomicBool,
+        watch: &dyn Fn(lock_step::Pace),
     ) -> Result<Option<Finished>, RunError> {
         // The port is real, so a program without the shim shows itself with its first datagram.
         let socket = UdpSocket::bind((Ipv4Addr::LOCALHOST, 0))?;
         socket.set_nonblocking(true)?;
         let port = socket.local_addr()?.port();
-        // Windows reports an error for a datagram that is longer than the buffer.
-        let has_escaped = || {
-            !socket
-                .peek_from(&mut [0])
-                .is_err_and(|error| error.kind() == io::ErrorKind::WouldBlock)
-        };
+        let mut cluster = self.cluster(&simulator, port)?;
         let ids = simulator.replicas();
-        let mut cluster = Cluster::new(ids)?;
-        cluster.needs_output = false;
-        cluster.merges_output = true;
-        cluster.variables.extend([
-            ("PYTHONPATH", self.python_path()?),
-            // The order of a set of strings must repeat.
-            ("PYTHONHASHSEED", "0".into()),
-            ("RAFTARIUM_PORT", port.to_string().into()),
-        ]);
         let commands = ids
             .iter()
             .map(|id| command_of(program, port, id, ids))
             .collect();
-        let goes_on = || !stop.load(Ordering::Relaxed) && !has_escaped();
+        let goes_on = || !stop.load(Ordering::Relaxed) && !has_datagram(&socket);
         let mut nodes = Processes::new(&mut cluster, commands, wait_us, &goes_on);
-        let verdict = lock_step::run(simulator, &mut nodes);
+        let verdict = lock_step::run(simulator, &mut nodes, watch);
         let Processes { error, expiry, .. } = nodes;
-        error.map_or(Ok(()), Err)?;
-        if has_escaped() {
+        if let Some(error) = error {
+            return Err(RunError::Start(error));
+        }
+        if has_datagram(&socket) {
             return Err(RunError::Escape(Escape::NoShim));
         }
-        Ok(verdict.map_err(RunError::Escape)?.map(|mut verdict| {
-            if let Some(Expiry::Starved(load)) = expiry {
-                verdict.run.leave_undecided(Doubt::Crowded(load));
-            }
-            cluster.close(&mut verdict.run);
-            Finished {
-                verdict,
-                doubt: None,
-            }
+        let Some(mut verdict) = verdict.map_err(RunError::Escape)? else {
+            return Ok(None);
+        };
+        // A replica that got no processor only seemed to be stuck.
+        if let Some(Expiry::Starved(load)) = expiry {
+            verdict.run.leave_undecided(Doubt::Crowded(load));
+        }
+        cluster.close(&mut verdict.run);
+        Ok(Some(Finished {
+            verdict,
+            doubt: None,
         }))
     }
 
+    /// Returns a cluster whose processes will load the shim.
+    fn cluster(&self, simulator: &Simulator, port: u16) -> io::Result<Cluster> {
+        let mut cluster = Cluster::new(simulator.replicas())?;
+        cluster.needs_output = false;
+        cluster.merges_output = true;
+        cluster.variables.insert("PYTHONPATH", self.python_path()?);
+        cluster
+            .variables
+            .insert("RAFTARIUM_PORT", port.to_string().into());
+        // Hashes differ between replicas, as in real time, unless the user has fixed them.
+        let is_fixed = env::var(HASH_SEED).is_ok_and(|seed| seed.parse::<u32>().is_ok());
+        if !is_fixed {
+            for (node, variables) in cluster.own_variables.iter_mut().enumerate() {
+                variables.insert(HASH_SEED, simulator.hash_seed(node).to_string().into());
+            }
+        }
+        Ok(cluster)
+    }
+
+    /// Returns the user's `PYTHONPATH`, with the shim's folder first.
     fn python_path(&self) -> io::Result<OsString> {
         let given = env::var_os("PYTHONPATH").filter(|paths| !paths.is_empty());
         let given = given.iter().flat_map(env::split_paths);
@@ -125,17 +135,17 @@ impl Shim {
 /// True if the command names Python, or a script that does.
 pub(super) fn seems_python(program: &[OsString]) -> bool {
     program.iter().map(Path::new).any(|path| {
-        let mut beginning = Vec::new();
-        if path.is_file()
-            && let Ok(file) = File::open(path)
-        {
-            // A file that can't be read is not recognised.
-            let _ = file.take(SCRIPT_BYTES_MAX).read_to_end(&mut beginning);
-        }
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         name.starts_with("python")
             || path.extension().is_some_and(|extension| extension == "py")
-            || beginning.starts_with(b"#!")
-                && String::from_utf8_lossy(&beginning).contains("python")
+            || script_beginning(path).is_some_and(|text| text.contains("python"))
     })
+}
+
+fn has_datagram(socket: &UdpSocket) -> bool {
+    match socket.peek_from(&mut [0]) {
+        Ok(_) => true,
+        // Windows reports an error for a datagram that is longer than the buffer.
+        Err(error) => error.kind() != io::ErrorKind::WouldBlock,
+    }
 }

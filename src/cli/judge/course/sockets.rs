@@ -16,15 +16,16 @@ use std::time::Instant;
 use raftarium::judge::course::{Command, Input, Simulator};
 use socket2::SockRef;
 
-use super::{Finished, command_of};
+use super::runs::{Finished, command_of};
 use crate::cli::judge::processes::cluster::{Cluster, Output};
 use crate::cli::judge::processes::load::Meter;
 
 /// The longest time that a thread blocks before it checks whether the run is over.
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
 /// The least size of a socket's buffers, which is a little less than Linux's default.
-const BUFFER_BYTES_MIN: usize = 3 << 16;
+const BUFFER_BYTES_MIN: usize = 192 * 1024;
 
+/// The simulator with its sockets. All threads share it.
 struct Switch<'a> {
     simulator: Simulator,
     sockets: &'a [UdpSocket],
@@ -52,21 +53,16 @@ pub(super) fn run(
         begin: Instant::now(),
     });
     let goes_on = || !stop.load(Ordering::Relaxed) && !lock(&switch).simulator.is_over();
-    let (mut meter, begin) = (Meter::default(), lock(&switch).begin);
+    // The meter notices if the machine is too busy for a verdict.
+    let mut meter = Meter::default();
+    let begin = lock(&switch).begin;
     let now_us = || microseconds(begin.elapsed());
     thread::scope(|scope| {
         for (node, socket) in sockets.iter().enumerate() {
             let switch = &switch;
-            scope.spawn(move || {
-                let mut room = vec![0; 65_536];
-                while goes_on() {
-                    // An error means a timeout, or that a killed replica no longer listens.
-                    if let Ok((bytes, from)) = socket.recv_from(&mut room) {
-                        lock(switch).step(Input::Datagram(node, &room[..bytes]), Some(from.port()));
-                    }
-                }
-            });
+            scope.spawn(move || receive(node, socket, switch, goes_on));
         }
+        // This thread owns the processes, and keeps the time.
         while goes_on() {
             let due_us = now_us() + microseconds(POLL_INTERVAL);
             attend(&mut cluster, &switch);
@@ -87,6 +83,17 @@ pub(super) fn run(
         cluster.close(&mut verdict.run);
         Finished { verdict, doubt }
     }))
+}
+
+/// Passes each datagram of one replica to the simulator, until the run is over.
+fn receive(node: usize, socket: &UdpSocket, switch: &Mutex<Switch>, goes_on: impl Fn() -> bool) {
+    let mut buffer = vec![0; 65_536];
+    while goes_on() {
+        // An error means a timeout, or that a killed replica no longer listens.
+        if let Ok((length, from)) = socket.recv_from(&mut buffer) {
+            lock(switch).step(Input::Datagram(node, &buffer[..length]), Some(from.port()));
+        }
+    }
 }
 
 /// Starts each replica with a port of its own.
@@ -122,7 +129,7 @@ fn enlarge_buffers(socket: &UdpSocket) -> io::Result<()> {
 /// Waits for output of the processes, at most until the simulator's next timer is due. Then passes that
 /// output and the time to the simulator, and performs the kills that the simulator has requested.
 fn attend(cluster: &mut Cluster, switch: &Mutex<Switch>) {
-    let wait = lock(switch).rest().min(POLL_INTERVAL);
+    let wait = lock(switch).until_next_timer().min(POLL_INTERVAL);
     for Output { node, said } in cluster.listen(wait) {
         lock(switch).step(Input::Said(node, &said), None);
     }
@@ -143,7 +150,7 @@ fn lock<T>(shared: &Mutex<T>) -> MutexGuard<'_, T> {
 
 impl Switch<'_> {
     /// Returns the time until the simulator's next timer is due.
-    fn rest(&self) -> Duration {
+    fn until_next_timer(&self) -> Duration {
         Duration::from_micros(self.simulator.wakes_at_us()).saturating_sub(self.begin.elapsed())
     }
 
@@ -151,8 +158,8 @@ impl Switch<'_> {
     /// queued in `doomed`. `port` is the sender's port if the input is a datagram.
     fn step(&mut self, input: Input, port: Option<u16>) {
         let now_us = microseconds(self.begin.elapsed());
-        for order in self.simulator.step(now_us, input) {
-            match order {
+        for command in self.simulator.step(now_us, input) {
+            match command {
                 Command::Connect(node) => self.ports[node] = port,
                 Command::Kill(node) => self.doomed.push(node),
                 Command::Send(node, text) => {
@@ -174,7 +181,8 @@ mod tests {
     #[test]
     fn small_buffers_grow_to_hold_the_largest_datagram() {
         let socket = UdpSocket::bind((Ipv4Addr::LOCALHOST, 0)).unwrap();
-        let (buffers, datagram) = (SockRef::from(&socket), vec![0; 65_507]);
+        let buffers = SockRef::from(&socket);
+        let datagram = vec![0; 65_507];
         buffers.set_send_buffer_size(9_216).unwrap();
         buffers.set_recv_buffer_size(9_216).unwrap();
         enlarge_buffers(&socket).unwrap();

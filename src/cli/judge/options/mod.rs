@@ -76,7 +76,7 @@ pub(in crate::cli) struct Options {
     #[arg(long)]
     pub(super) shrink: bool,
     /// Run the seed twice, and print the first difference between the replicas' messages.
-    #[arg(long, requires = "seed")]
+    #[arg(long)]
     pub(super) twice: bool,
     /// Write the report to this file, even if all runs pass [default: raftarium-report.html, if a run fails].
     #[arg(long, value_name = "FILE")]
@@ -311,7 +311,15 @@ impl Options {
     /// Rejects arguments that the chosen protocol does not support.
     pub(super) fn check_protocol(&self) -> Result<(), CliError> {
         let (protocol, files) = (self.course.protocol, &self.course.files);
-
+        // A named test and a file of the course have their own seed.
+        let has_seed =
+            self.given_seeds().is_some() || self.test.is_some() || protocol == Protocol::Course;
+        if self.twice && !has_seed {
+            return Err(CliError::option(
+                "--twice",
+                "it needs --seed, such as --seed 1",
+            ));
+        }
         let (name, refused) = match protocol {
             Protocol::Maelstrom if !files.is_empty() => {
                 let cause = "test files need --protocol course, and the program comes after --";

@@ -63,6 +63,8 @@ pub(in crate::cli::judge) struct Cluster {
     pub(in crate::cli::judge) merges_output: bool,
     /// Further environment variables of the processes.
     pub(in crate::cli::judge) variables: BTreeMap<&'static str, OsString>,
+    /// The environment variables that only one node gets, for each node.
+    pub(in crate::cli::judge) own_variables: Vec<BTreeMap<&'static str, OsString>>,
     names: Vec<String>,
     folder: PathBuf,
     /// The working directory of the processes, unless it is the judge's.
@@ -90,6 +92,7 @@ impl Cluster {
             needs_output: true,
             merges_output: false,
             variables: BTreeMap::new(),
+            own_variables: vec![BTreeMap::new(); names.len()],
             names: names.to_vec(),
             folder: make_folder().map_err(|error| {
                 io::Error::other(format!(
@@ -156,6 +159,7 @@ impl Cluster {
         command
             .args(&program[1..])
             .envs(&self.variables)
+            .envs(&self.own_variables[node])
             .env(FOLDER, self.folder_of(node))
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())

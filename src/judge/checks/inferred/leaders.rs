@@ -36,7 +36,7 @@ pub(super) fn stalled(outage: &Outage, reign: &Reign) -> Diagnosis {
     // Count each follower's accepted minus rejected appends. The followers that mostly accept may suffice for
     // a commit, in which case the others' rejections don't explain the outage.
     let mut balances = BTreeMap::<usize, i64>::new();
-    for Classified { message, rpc } in replies
+    for Classified { message, rpc, .. } in replies
         .clone()
         .filter(|it| it.rpc.kind != RpcKind::VoteReply)
     {
@@ -48,30 +48,30 @@ pub(super) fn stalled(outage: &Outage, reign: &Reign) -> Diagnosis {
         .filter(|&balance| balance > 0)
         .collect();
     let (evidence, cause) = if let Some(last_us) = outage.fell_silent(reign) {
+        let text = sentence!(leader_silent, node = name, since = run.at(last_us));
         (
-            Clue::Fact(sentence!(
-                leader_silent,
-                node = name,
-                since = run.at(last_us)
-            )),
+            about_sender(text, sent.clone().next_back()),
             Cause::RareHeartbeats,
         )
     } else if replies.clone().count() == 0 {
-        (
-            Clue::Fact(sentence!(
-                no_append_replies,
-                node = name,
-                count = sent.count()
-            )),
-            Cause::AppendUnanswered,
-        )
+        let text = sentence!(no_append_replies, node = name, count = sent.clone().count());
+        // The longest message is the likeliest to have entries, which need a reply even if heartbeats get none.
+        let arrived = sent.filter(|it| it.message.arrived_us.is_some());
+        let clue = match arrived.rev().max_by_key(|it| it.message.text.len()) {
+            Some(append) => append.clue(text, append.message.to),
+            None => Clue::Fact(text),
+        };
+        (clue, Cause::AppendUnanswered)
     } else if rejected > accepted
         && 2 * (accepting.len() + 1) <= run.nodes.len()
         && rejected * 2 > replies.clone().count()
     {
-        let all = replies.count();
+        let all = replies.clone().count();
+        let first = replies
+            .clone()
+            .find(|it| it.rpc.kind != RpcKind::VoteReply && it.rpc.accepted == Some(false));
         (
-            Clue::Fact(sentence!(appends_rejected, rejected, all)),
+            about_sender(sentence!(appends_rejected, rejected, all), first),
             Cause::AppendRejected,
         )
     } else {
@@ -121,12 +121,18 @@ pub(super) fn deposed(outage: &Outage, reigns: &[Reign]) -> Diagnosis {
         causes: vec![Cause::TimerNotRestarted],
     };
     let is_newer = |term: Option<u64>| term.is_none_or(|term| term > reign.term);
-    let challenge = outage.messages.iter().find(|Classified { message, rpc }| {
-        rpc.kind == RpcKind::VoteRequest && message.sent_us > reign.from_us && is_newer(rpc.term)
-    });
-    let Some(request) = challenge.map(|it| it.message) else {
+    let challenge = outage
+        .messages
+        .iter()
+        .find(|Classified { message, rpc, .. }| {
+            rpc.kind == RpcKind::VoteRequest
+                && message.sent_us > reign.from_us
+                && is_newer(rpc.term)
+        });
+    let Some(challenge) = challenge else {
         return diagnosis;
     };
+    let request = challenge.message;
     let (rival, at_us) = (run.name(request.from), request.sent_us);
     let event = sentence!(started_election, node = rival);
     let from_leader = outage.messages.iter().filter(|Classified { message, .. }| {
@@ -143,13 +149,13 @@ pub(super) fn deposed(outage: &Outage, reigns: &[Reign]) -> Diagnosis {
     // An inferred reign lasts until the next election, so only reported roles can show that a leader stepped
     // down earlier.
     let hint = if reign.until_us + SLACK_US < at_us {
-        Clue::Fact(sentence!(stepped_down, led))
+        sentence!(stepped_down, led)
     } else if silence_us * 4 > (at_us - reign.from_us) * 3 {
         if silence_us < SILENCE_US_MIN {
             return diagnosis;
         }
         diagnosis.causes = vec![Cause::RareHeartbeats];
-        Clue::Fact(sentence!(silent_before_election, led, silence, rival))
+        sentence!(silent_before_election, led, silence, rival)
     } else if request.from == reign.node {
         // A timer that keeps running would end every reign, also those before the outage.
         let longest_us = outage
@@ -159,18 +165,26 @@ pub(super) fn deposed(outage: &Outage, reigns: &[Reign]) -> Diagnosis {
             .max();
         if let Some(us) = longest_us.filter(|&us| us > TIMEOUT_RATIO_MAX * after.0) {
             diagnosis.causes.clear();
-            Clue::Fact(sentence!(gave_up, led, after, longest = Length(us)))
+            sentence!(gave_up, led, after, longest = Length(us))
         } else {
-            Clue::Fact(sentence!(deposed_itself, led, after))
+            sentence!(deposed_itself, led, after)
         }
     } else {
-        Clue::Fact(sentence!(heartbeat_ignored, led, silence, rival))
+        sentence!(heartbeat_ignored, led, silence, rival)
     };
-    diagnosis.hints.push(hint);
+    diagnosis.hints.push(challenge.clue(hint, request.from));
     diagnosis
         .steps
-        .push(Step::of(at_us, Some(request.from), &event));
+        .push(Step::of(at_us, Some(request.from), &event).citing(Some(challenge.index)));
     diagnosis
+}
+
+/// Returns a clue that cites the message, if there is one, and points to its sender.
+fn about_sender(text: Text, example: Option<&Classified>) -> Clue {
+    match example {
+        Some(example) => example.clue(text, example.message.from),
+        None => Clue::Fact(text),
+    }
 }
 
 /// Returns the length of a reign until a pause or a kill, which also stops the leader's timers.

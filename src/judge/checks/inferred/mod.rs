@@ -15,7 +15,7 @@ mod rpc;
 #[cfg(test)]
 mod tests;
 
-pub use outage::diagnose;
+pub use outage::{Diagnosis, Unrest, diagnose, explain, unrest};
 pub use roles::Evidence;
 use roles::Named;
 use rpc::Body;

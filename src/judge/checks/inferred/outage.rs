@@ -1,6 +1,7 @@
 //! Explains why a cluster acknowledged no write for a while. The explanation is advice, and never changes a verdict.
 
 use std::collections::BTreeSet;
+use std::ops::Range;
 
 use raftarium_sentence::{Text, sentence};
 
@@ -8,7 +9,7 @@ use super::elections::Elections;
 use super::rpc::{Body, Rpc, RpcKind, classify};
 use super::{is_client_request, leaders};
 use crate::checks::recorder::MESSAGES_MAX;
-use crate::data::failure::{Cause, Clue, Kind, Length};
+use crate::data::failure::{Cause, Citation, Clue, Failure, Kind, Length};
 use crate::data::run::{FaultKind, Message, Role, Run, Step};
 
 /// The shortest outage that is diagnosed. A shorter one may be one ordinary election.
@@ -17,12 +18,27 @@ const OUTAGE_US_MIN: u64 = 500_000;
 const STEADY_US: u64 = 1_500_000;
 /// The minimum number of short reigns that show a problem. Fewer may occur by chance.
 const REIGNS_MIN: usize = 3;
+/// Correct replicas need fewer rounds of elections than this to find their first leader.
+const NEEDLESS_ROUNDS_MIN: usize = 10;
 
 /// The likely cause of an outage.
-pub(super) struct Diagnosis {
-    pub(super) hints: Vec<Clue>,
-    pub(super) steps: Vec<Step>,
-    pub(super) causes: Vec<Cause>,
+#[derive(Debug, Default)]
+pub struct Diagnosis {
+    /// The evidence, most telling first.
+    pub hints: Vec<Clue>,
+    /// The events of an example.
+    pub steps: Vec<Step>,
+    /// The mistakes that fit the evidence, most likely first.
+    pub causes: Vec<Cause>,
+}
+
+/// Many elections, although there was no fault.
+#[derive(Debug)]
+pub struct Unrest {
+    /// The number of elections. Those of the same term count once.
+    pub rounds: usize,
+    /// The likely cause.
+    pub diagnosis: Diagnosis,
 }
 
 /// A period in which no write was acknowledged, although a majority of the replicas was unaffected by faults.
@@ -43,7 +59,17 @@ pub(super) struct Outage<'a> {
 /// A message, with the RPC that it seems to be.
 pub(super) struct Classified<'a> {
     pub(super) message: &'a Message,
+    /// The index of the message in the run.
+    pub(super) index: usize,
     pub(super) rpc: Rpc,
+}
+
+impl Classified<'_> {
+    /// Returns a clue about this message, for which the prints of `node` matter.
+    pub(super) fn clue(&self, text: Text, node: usize) -> Clue {
+        let message = self.index;
+        Clue::OfMessage(text, Citation { message, node })
+    }
 }
 
 /// The time in which a replica led, up to the end of the outage.
@@ -57,49 +83,104 @@ pub(super) struct Reign {
 /// Explains why no write was acknowledged between `from_us` and `until_us`, by adding hints, timeline steps
 /// and advice to the run's failure. Leaves the failure unchanged if the evidence is unclear.
 pub fn diagnose(run: &mut Run, from_us: u64, until_us: u64) {
-    let diagnosis = Outage::within(run, from_us, until_us).and_then(|outage| outage.diagnose());
-    let Some((mut diagnosis, failure)) = diagnosis.zip(run.failure.as_mut()) else {
-        return;
-    };
-    // Drop the failure's steps that precede the first step of the diagnosis, except for a failed failover,
-    // whose report must begin with its fault.
-    if failure.kind != Kind::Failover {
-        let first_us = diagnosis.steps.first().map_or(0, |step| step.at_us);
-        failure.steps.retain(|step| step.at_us >= first_us);
+    if let Some(diagnosis) = explain(run, from_us, until_us)
+        && let Some(failure) = &mut run.failure
+    {
+        diagnosis.add_to(failure);
     }
-    failure.causes = diagnosis.causes;
-    let last = failure.steps.pop();
-    failure.steps.append(&mut diagnosis.steps);
-    failure.steps.sort_by_key(|step| step.at_us);
-    failure.steps.extend(last);
-    failure.clues.extend(diagnosis.hints);
+}
+
+/// Returns the reason why no write was acknowledged between `from_us` and `until_us`, unless the evidence is unclear.
+pub fn explain(run: &Run, from_us: u64, until_us: u64) -> Option<Diagnosis> {
+    let parts = between_faults(run, from_us, until_us);
+    let length_us = |part: &Range<u64>| part.end - part.start;
+    let longest_us = parts.iter().map(length_us).max()?;
+    // An early part is nearer to the cause, so it is preferred to a slightly longer one.
+    let chosen = parts
+        .iter()
+        .find(|part| length_us(part) * 4 >= longest_us * 3)?;
+    let diagnose = |part: &Range<u64>| Outage::during(run, part.start, part.end)?.diagnose();
+    let diagnosis = diagnose(chosen)?;
+    if !diagnosis.lacks_leader() || diagnosis.ignores_majority() {
+        return Some(diagnosis);
+    }
+    // An ignored majority in any part explains a missing leader best.
+    let others = parts.iter().filter(|&part| part != chosen);
+    let decisive = others
+        .filter_map(diagnose)
+        .find(Diagnosis::ignores_majority);
+    decisive.or(Some(diagnosis))
+}
+
+/// Explains the elections before `until_us`, if there were many. The run must have had no fault until then.
+pub fn unrest(run: &Run, until_us: u64) -> Option<Unrest> {
+    let period = Outage::during(run, 0, until_us)?;
+    let elections = Elections::of(&period, 0);
+    let mut reigns = period.reigns();
+    reigns.retain(|reign| reign.from_us < until_us);
+    let rounds = elections.rounds().max(reigns.len());
+    if rounds < NEEDLESS_ROUNDS_MIN {
+        return None;
+    }
+    let diagnosis = if reigns.len() >= REIGNS_MIN {
+        leaders::deposed(&period, &reigns)
+    } else {
+        // The election of a replica that then led must not count as an ignored majority.
+        let first_led_us = reigns.first().map_or(until_us, |reign| reign.from_us);
+        explain(run, 0, first_led_us.saturating_sub(1)).unwrap_or_default()
+    };
+    Some(Unrest { rounds, diagnosis })
+}
+
+/// Splits an interval wherever a fault other than random message loss begins or ends.
+fn between_faults(run: &Run, from_us: u64, until_us: u64) -> Vec<Range<u64>> {
+    let recorded_us = run.messages.get(MESSAGES_MAX - 1).map(|last| last.sent_us);
+    let until_us = until_us.min(recorded_us.unwrap_or(u64::MAX));
+    let faults = run
+        .faults
+        .iter()
+        .filter(|fault| fault.kind != FaultKind::Loss);
+    let changes = faults.flat_map(|fault| [fault.from_us, fault.until_us]);
+    let mut times: Vec<u64> = changes.chain([from_us, until_us]).collect();
+    times.retain(|us| (from_us..=until_us).contains(us));
+    times.sort_unstable();
+    times.windows(2).map(|pair| pair[0]..pair[1]).collect()
+}
+
+impl Diagnosis {
+    /// True if no replica led during the outage.
+    pub fn lacks_leader(&self) -> bool {
+        matches!(self.hints[..], [Clue::NoLeader(_), ..])
+    }
+
+    /// True if a majority answered a candidate that then did not lead.
+    pub fn ignores_majority(&self) -> bool {
+        self.causes.contains(&Cause::VotesNotCounted)
+    }
+
+    fn add_to(mut self, failure: &mut Failure) {
+        // Drop the failure's steps that precede the first step of the diagnosis, except for a failed failover,
+        // whose report must begin with its fault.
+        if failure.kind != Kind::Failover {
+            let first_us = self.steps.first().map_or(0, |step| step.at_us);
+            failure.steps.retain(|step| step.at_us >= first_us);
+        }
+        failure.causes = self.causes;
+        let last = failure.steps.pop();
+        failure.steps.append(&mut self.steps);
+        failure.steps.sort_by_key(|step| step.at_us);
+        failure.steps.extend(last);
+        failure.clues.extend(self.hints);
+    }
 }
 
 impl<'a> Outage<'a> {
-    /// Splits the interval wherever a fault begins or ends, and returns the first part that is at least 3/4
-    /// as long as the longest. Returns `None` if that part is too short, or if faults affect half of the
-    /// replicas or more during it. Random message loss is ignored.
-    fn within(run: &'a Run, from_us: u64, until_us: u64) -> Option<Self> {
-        let recorded_us = run.messages.get(MESSAGES_MAX - 1).map(|last| last.sent_us);
-        let until_us = until_us.min(recorded_us.unwrap_or(u64::MAX));
+    /// Returns `None` if the interval is too short, or if faults affect half of the replicas or more during it.
+    fn during(run: &'a Run, from_us: u64, until_us: u64) -> Option<Self> {
         let faults = run
             .faults
             .iter()
             .filter(|fault| fault.kind != FaultKind::Loss);
-        let changes = faults
-            .clone()
-            .flat_map(|fault| [fault.from_us, fault.until_us]);
-        let mut times: Vec<u64> = changes.chain([from_us, until_us]).collect();
-        times.retain(|us| (from_us..=until_us).contains(us));
-        times.sort_unstable();
-        let parts = times.windows(2).map(|pair| (pair[0], pair[1]));
-        let longest_us = parts
-            .clone()
-            .map(|(from_us, until_us)| until_us - from_us)
-            .max()?;
-        let mut long =
-            parts.filter(|(from_us, until_us)| (until_us - from_us) * 4 >= longest_us * 3);
-        let (from_us, until_us) = long.next()?;
         let active = faults.filter(|fault| fault.from_us < until_us && from_us < fault.until_us);
         let harmed: BTreeSet<usize> = active.flat_map(|fault| fault.nodes.clone()).collect();
         let replicas = run.nodes.len();
@@ -107,14 +188,15 @@ impl<'a> Outage<'a> {
             return None;
         }
         let is_unharmed = |lane| lane < replicas && !harmed.contains(&lane);
-        let messages = run.messages.iter().filter(|message| {
+        let messages = run.messages.iter().enumerate().filter(|(_, message)| {
             (from_us..until_us).contains(&message.sent_us)
                 && is_unharmed(message.from)
                 && is_unharmed(message.to)
                 && !is_client_request(message)
         });
-        let classified = messages.map(|message| Classified {
+        let classified = messages.map(|(index, message)| Classified {
             message,
+            index,
             rpc: classify(&message.kind, &message.text),
         });
         Some(Self {
@@ -185,11 +267,18 @@ impl<'a> Outage<'a> {
             elections.unexplained <= run.nodes.len().pow(2) && (elections.len() > 0 || !has_votes);
         let never_named = self.never_named_a_leader();
         if !is_readable && !self.is_reported {
-            return never_named.then(|| Diagnosis {
-                hints: vec![Clue::Fact(sentence!(no_leader_named))],
-                steps: Vec::new(),
+            if !never_named {
+                return None;
+            }
+            let decisive = elections.diagnose().filter(Diagnosis::ignores_majority);
+            let mut diagnosis = decisive.unwrap_or_else(|| Diagnosis {
                 causes: vec![Cause::VotesNotRequested],
+                ..Diagnosis::default()
             });
+            diagnosis
+                .hints
+                .insert(0, Clue::NoLeader(sentence!(no_leader_named)));
+            return Some(diagnosis);
         }
         let (from, until, caveat) = (run.at(from_us), run.at(self.until_us), self.caveat());
         let mut headline = if !has_ever_led {
@@ -207,7 +296,7 @@ impl<'a> Outage<'a> {
         } else {
             self.without_requests(from_us, is_readable)
         };
-        diagnosis.hints.insert(0, Clue::Fact(headline));
+        diagnosis.hints.insert(0, Clue::NoLeader(headline));
         Some(diagnosis)
     }
 
@@ -275,11 +364,14 @@ impl<'a> Outage<'a> {
     /// beginning.
     pub(super) fn fell_silent(&self, reign: &Reign) -> Option<u64> {
         let from_us = reign.from_us.max(self.from_us);
-        let last = self.messages.iter().rfind(|Classified { message, rpc }| {
-            message.from == reign.node
-                && (from_us..reign.until_us).contains(&message.sent_us)
-                && rpc.kind != RpcKind::VoteReply
-        });
+        let last = self
+            .messages
+            .iter()
+            .rfind(|Classified { message, rpc, .. }| {
+                message.from == reign.node
+                    && (from_us..reign.until_us).contains(&message.sent_us)
+                    && rpc.kind != RpcKind::VoteReply
+            });
         let last_us = last.map_or(from_us, |it| it.message.sent_us);
         ((last_us - from_us) * 4 < reign.until_us - from_us).then_some(last_us)
     }

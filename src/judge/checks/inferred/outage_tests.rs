@@ -230,3 +230,21 @@ fn a_few_won_elections_outweigh_many_later_ones_without_a_reply() {
     ));
     assert!(hints.contains("Are votes counted?"), "{hints}");
 }
+
+#[test]
+fn one_ignored_majority_outweighs_many_split_votes_also_before_a_fault() {
+    let won = "100 n1 n2 request_vote term: 1\n101 n2 n1 vote term: 1, granted: true";
+    let split = "@000 n1 n2 request_vote term: @0\n@000 n2 n1 request_vote term: @0";
+    for has_fault in [false, true] {
+        let mut run = silent(won, split);
+        if has_fault {
+            run.fault(FaultKind::Kill, vec![2], 900_000..5_000_000, None);
+        }
+        read(&mut run);
+        let failure = run.failure.unwrap();
+        assert_eq!(failure.causes, [Cause::VotesNotCounted]);
+        let cited = failure.clues[1].citation().unwrap();
+        assert_eq!(run.messages[cited.message].kind, "vote");
+        assert_eq!(run.nodes[cited.node], "n1");
+    }
+}

@@ -356,6 +356,26 @@ causes! {
     // The networks course.
     /// Too many requests get no answer.
     RequestsUnanswered,
+    /// No handler runs for puts, or for gets.
+    RequestTypeIgnored,
+    /// A leader neither replicates nor answers a request.
+    LeaderDropsRequests,
+    /// A replica that does not lead keeps or drops a request.
+    RequestsNotRedirected,
+    /// The field `leader` does not name the leader.
+    LeaderMisnamed,
+    /// Requests are always answered with `fail`.
+    RequestsFailed,
+    /// An answer goes to a replica instead of the client.
+    AnswerMisaddressed,
+    /// A forwarded request gets no answer.
+    ForwardedRequestLost,
+    /// A leader answers only some of the puts that it commits.
+    PutSkipped,
+    /// A leader that is deposed or cut off keeps its requests.
+    RequestsKeptByOldLeader,
+    /// A replica sends to another that may not have started.
+    SendsBeforeHello,
     /// The first puts are answered too late.
     FirstPutsLate,
     /// The puts do not seem to be replicated.

@@ -13,6 +13,10 @@ use super::{CourseClue, LabWarning};
 pub enum Clue {
     /// An observation that is only printed.
     Fact(Text),
+    /// An observation about one message.
+    OfMessage(Text, Citation),
+    /// No replica led during an outage.
+    NoLeader(Text),
     /// An observation that blames the last message that the replica received.
     LastMessage(Text),
     /// A replica remained the leader, but acknowledged no write.
@@ -23,8 +27,8 @@ pub enum Clue {
     NeverShrank(Text),
     /// A doubtful habit of a solution of MIT's lab.
     Warning(LabWarning),
-    /// Evidence about a replica of the networks course.
-    Course(CourseClue),
+    /// Evidence about a replica of the networks course, with the message that shows it.
+    Course(CourseClue, Option<Citation>),
     /// A replica that had never saved anything was killed.
     SavedNothing {
         /// The replica's name.
@@ -36,6 +40,26 @@ pub enum Clue {
     CauseUnknown,
     /// The machine was busy, but not too busy for a verdict.
     Busy(Load),
+}
+
+impl Clue {
+    /// Returns the message that the clue is about, if there is one.
+    pub fn citation(&self) -> Option<Citation> {
+        match self {
+            Self::OfMessage(_, citation) => Some(*citation),
+            Self::Course(_, citation) => *citation,
+            _ => None,
+        }
+    }
+}
+
+/// A message that a clue is about.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Citation {
+    /// The index of the message in the run's `messages`.
+    pub message: usize,
+    /// The replica whose prints matter: the sender of a wrong message, or the receiver of an ignored one.
+    pub node: usize,
 }
 
 /// The step of a replica that a clue describes.

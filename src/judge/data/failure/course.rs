@@ -34,4 +34,49 @@ pub enum CourseClue {
         at: Seconds,
         text: String,
     },
+    /// The largest group of unanswered requests. `node` had the example at the time `at`.
+    Unanswered {
+        count: usize,
+        all: usize,
+        fate: Fate,
+        node: String,
+        at: Seconds,
+    },
+    CameWhileBusy {
+        count: usize,
+    },
+    FirstAcknowledged {
+        at: Seconds,
+    },
+    BeforeHello {
+        from: String,
+        to: String,
+        at: Seconds,
+    },
+}
+
+/// The furthest point that an unanswered request reached.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Fate {
+    TypeIgnored { kind: &'static str },
+    IgnoredByLeader,
+    IgnoredByOther,
+    Untraceable,
+    CutOff,
+    Failed,
+    Redirected(NamedLeader),
+    Forwarded,
+    Replicated,
+    Skipped,
+    LeaderDeposed,
+    Misaddressed { to_itself: bool },
+}
+
+/// The leader that a redirect names.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum NamedLeader {
+    Unknown,
+    Sender,
+    Killed(String),
+    Running(String),
 }

@@ -26,8 +26,8 @@ mod values;
 
 pub use answers::{Anomaly, Contradiction, Exchange, Loss, Parties, Server};
 pub use cause::Cause;
-pub use clue::{Clue, ClueStep, Doubt, Limit, Load, LogEnd};
-pub use course::CourseClue;
+pub use clue::{Citation, Clue, ClueStep, Doubt, Limit, Load, LogEnd};
+pub use course::{CourseClue, Fate, NamedLeader};
 pub use lab::{Frames, LabAct, LabWarning, Obstacle, Predecessor};
 pub(crate) use premise::Premise;
 pub use progress::{Defect, Goal, Problem, Quote, Refusal, ReignEnd, RoleInTerm, Sign, Stall};

@@ -141,6 +141,8 @@ impl Cause {
             StartRefuses | Panic | IndexOutOfRange => &[Observed],
 
             RequestsUnanswered | FirstPutsLate | TooFewMessages | GetBeforePutAnswered | GetAnsweredLate | ValueChanged
+            | RequestTypeIgnored | LeaderDropsRequests | RequestsNotRedirected | LeaderMisnamed | RequestsFailed
+            | AnswerMisaddressed | ForwardedRequestLost | PutSkipped | RequestsKeptByOldLeader | SendsBeforeHello
             | ValuesNotSent | PutNotApplied | EntriesNotApplied | DatagramTooLong | UnixSockets | Imported(_) => &[Observed],
         }
     }

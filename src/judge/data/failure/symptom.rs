@@ -66,13 +66,18 @@ pub enum Symptom {
     },
 }
 
-/// A criterion of a test file of the networks course.
+/// A criterion of a test file of the networks course. The last three give only a warning.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Criterion {
+    Hello,
+    Leader,
     Stored,
     Messages,
     FirstPuts,
     Answers,
+    Availability,
+    StableLeader,
+    AllAnswers,
 }
 
 /// The way in which a get differs from what the networks course expects.

@@ -13,10 +13,12 @@ port = os.environ.get("RAFTARIUM_PORT")
 is_replica = port and any(word.split("=")[-1] == port for word in getattr(sys, "argv", []))
 # Python has audit hooks since 3.8.
 is_supported = is_replica and hasattr(sys, "addaudithook")
+# The judge talks to the shim through the standard input and output, so both must still be its pipes.
 if is_supported and all(stat.S_ISFIFO(os.fstat(pipe).st_mode) for pipe in (0, 1)):
     try:
         # All runs share the compiled shim, whatever the user has chosen for their own modules.
-        chosen, sys.dont_write_bytecode = sys.dont_write_bytecode, False
+        chosen = sys.dont_write_bytecode
+        sys.dont_write_bytecode = False
         import raftarium_shim
 
         sys.dont_write_bytecode = chosen

@@ -4,7 +4,7 @@ use raftarium_sentence::{Text, sentence};
 
 use super::{Election, Elections, Ending};
 use crate::checks::inferred::outage::Diagnosis;
-use crate::data::failure::{Cause, Clue, Length, Names};
+use crate::data::failure::{Cause, Citation, Clue, Length, Names};
 use crate::data::run::Step;
 
 impl Elections<'_> {
@@ -22,8 +22,11 @@ impl Elections<'_> {
         };
         let (explained, cause) = self.explain(election, &request, result);
         let mut diagnosis = Diagnosis {
-            steps: vec![Step::of(election.at_us, lane, &request)],
-            hints: vec![Clue::Fact(explained)],
+            steps: vec![Step::of(election.at_us, lane, &request).citing(Some(election.request))],
+            hints: vec![Clue::OfMessage(
+                explained,
+                self.decisive_message(election, result),
+            )],
             causes: vec![cause],
         };
         if result == Ending::Answered {
@@ -35,6 +38,32 @@ impl Elections<'_> {
             diagnosis.steps.push(Step::of(ended_us, lane, &event));
         }
         diagnosis
+    }
+
+    /// Returns the message that shows the election's result best.
+    fn decisive_message(&self, election: &Election, result: Ending) -> Citation {
+        let messages = &self.outage.run.messages;
+        let mut replies = election.replies.values();
+        let first_answering = |answer| {
+            let alike = election
+                .timely()
+                .filter(|reply| reply.rpc.accepted == answer);
+            alike.min_by_key(|reply| reply.arrived_us)
+        };
+        let reply = match result {
+            Ending::Won => first_answering(Some(true)),
+            Ending::Answered => first_answering(None),
+            Ending::Refused => first_answering(Some(false)),
+            Ending::Misdirected => replies.find(|reply| reply.to != election.candidate),
+            Ending::Late => replies.find(|reply| reply.arrived_us.is_some()),
+            Ending::Split | Ending::Unanswered | Ending::Unclear => None,
+        };
+        let message = reply.map_or(election.request, |reply| reply.index);
+        let node = match result {
+            Ending::Refused | Ending::Misdirected | Ending::Split => messages[message].from,
+            _ => messages[message].to,
+        };
+        Citation { message, node }
     }
 
     /// Returns the facts of the election's result, and its likely cause.
@@ -140,7 +169,7 @@ impl Elections<'_> {
             };
             diagnosis
                 .steps
-                .push(Step::of(reply.sent_us, Some(lane), &event));
+                .push(Step::of(reply.sent_us, Some(lane), &event).citing(Some(reply.index)));
         }
         let terms = election.timely().filter_map(|reply| reply.rpc.term);
         if let Some((older, term)) = terms

@@ -31,6 +31,8 @@ struct Election {
     term: Option<u64>,
     is_pre_vote: bool,
     at_us: u64,
+    /// The index in the run of the first request that reached a voter, or else of the first request.
+    request: usize,
     /// The time at which the candidate started another election, or heard of a higher term.
     ended_us: Option<u64>,
     is_repeated: bool,
@@ -50,6 +52,8 @@ struct Received {
 
 #[derive(Clone, Copy)]
 struct Reply {
+    /// The index of the message in the run.
+    index: usize,
     to: usize,
     sent_us: u64,
     arrived_us: Option<u64>,
@@ -96,14 +100,19 @@ impl<'a> Elections<'a> {
             received: BTreeMap::new(),
             starts: BTreeMap::new(),
         };
-        for &Classified { message, rpc } in &outage.messages {
+        for &Classified {
+            message,
+            index,
+            rpc,
+        } in &outage.messages
+        {
             if message.sent_us < from_us {
                 continue;
             }
             match rpc.kind {
-                RpcKind::VoteRequest => elections.request(message, rpc),
-                RpcKind::VoteReply => _ = elections.reply(message, rpc),
-                RpcKind::Other if elections.reply(message, rpc) => {}
+                RpcKind::VoteRequest => elections.request(message, index, rpc),
+                RpcKind::VoteReply => _ = elections.reply(message, index, rpc),
+                RpcKind::Other if elections.reply(message, index, rpc) => {}
                 _ => elections.unexplained += 1,
             }
             elections.interrupt(message, rpc);
@@ -115,7 +124,15 @@ impl<'a> Elections<'a> {
         self.all.len()
     }
 
-    fn request(&mut self, message: &Message, rpc: Rpc) {
+    /// Returns the number of terms with an election. Without terms, each replica may have begun one election per round.
+    pub(super) fn rounds(&self) -> usize {
+        match self.starts.len() {
+            0 => self.all.len() / self.outage.run.nodes.len(),
+            terms => terms,
+        }
+    }
+
+    fn request(&mut self, message: &Message, index: usize, rpc: Rpc) {
         let candidate = message.from;
         let latest = self
             .latest
@@ -143,12 +160,16 @@ impl<'a> Elections<'a> {
                 term: rpc.term,
                 is_pre_vote: rpc.is_pre_vote,
                 at_us: message.sent_us,
+                request: index,
                 ..Election::default()
             });
         }
         let place = self.latest[&candidate];
         self.all[place].asked.insert(message.to);
         if let Some(arrived_us) = message.arrived_us.filter(|_| message.to != candidate) {
+            if self.all[place].reached.is_empty() {
+                self.all[place].request = index;
+            }
             self.all[place].reached.insert(message.to);
             let received = self.received.entry(message.to).or_default();
             received.insert(candidate, Received { place, arrived_us });
@@ -156,7 +177,7 @@ impl<'a> Elections<'a> {
     }
 
     /// Assigns a message to the request that it replies to, and returns false if there is none.
-    fn reply(&mut self, message: &Message, rpc: Rpc) -> bool {
+    fn reply(&mut self, message: &Message, index: usize, rpc: Rpc) -> bool {
         let (voter, sent_us) = (message.from, message.sent_us);
         let received = self.received.get(&voter).into_iter().flatten();
         let open = received.filter(|&(&candidate, &Received { place, arrived_us })| {
@@ -173,6 +194,7 @@ impl<'a> Elections<'a> {
             return false;
         };
         let reply = Reply {
+            index,
             to: message.to,
             sent_us,
             arrived_us: message.arrived_us,
@@ -266,15 +288,16 @@ impl<'a> Elections<'a> {
         }
         by_result.retain(|&result, elections| result != Ending::Unclear && !elections.is_empty());
         // Replicas that have answered one election in full do handle requests, whatever kept them from it later.
+        // Their timeouts also differ enough for one candidate to get ahead.
         if by_result.contains_key(&Ending::Won) || by_result.contains_key(&Ending::Answered) {
             by_result.remove(&Ending::Unanswered);
+            by_result.remove(&Ending::Split);
         }
         let has_replies = self.all.iter().any(|election| !election.replies.is_empty());
         let rank = |(result, elections): &(Ending, Vec<_>)| {
             let is_proof = match result {
-                // No correct candidate ignores a majority, so this ending outranks more frequent ones. It needs
-                // three elections, or a quarter of all, because a rare case may be a race with a timer.
-                Ending::Won => elections.len() >= 3 || elections.len() * 4 >= self.all.len(),
+                // No correct candidate ignores a majority, so this ending outranks more frequent ones.
+                Ending::Won => true,
                 Ending::Unanswered => !has_replies,
                 _ => false,
             };

@@ -1,13 +1,13 @@
 """Runs an unchanged replica of the networks course in lock-step.
 
-`link` talks to the judge, and keeps the time. `clocks`, `sockets` and `entropy` replace parts of the
-standard library, and `escapes` reports the calls that have no replacement.
+`link` talks to the judge, and keeps the time. `clocks`, `sleeps`, `sockets`, `selecting` and `entropy`
+replace parts of the standard library. `escapes` and `files` report the calls that have no replacement.
 """
 
 import sys
 import traceback
 
-from . import clocks, entropy, escapes, sockets
+from . import clocks, entropy, escapes, files, selecting, sleeps, sockets
 from .link import Link, is_shim
 
 
@@ -23,14 +23,18 @@ def install(real_port: str) -> None:
     port = str(link.port)
     sys.argv[1:] = [word.replace(real_port, port) for word in sys.argv[1:]]
     clocks.install(link)
+    sleeps.install(link)
     entropy.install(link)
     sockets.install(link)
+    selecting.install(link)
     escapes.install(link)
+    files.install(link)
     hide_from_tracebacks()
     link.tell({"started": True})
 
 
 def hide_from_tracebacks() -> None:
+    """Leaves the shim's frames out of tracebacks, so that they end in the replica's own line."""
     format_all = traceback.StackSummary.format
 
     def format_own(stack: traceback.StackSummary, **options: object) -> "list[str]":

@@ -1,58 +1,58 @@
-"""Replaces the clocks of `time` and `datetime`, and the ways to sleep."""
+"""Replaces the clocks of `time` and `datetime`."""
 
 from __future__ import annotations
 
 import datetime
-import threading
 import time
-from collections.abc import Callable
 
+from .escapes import escape
 from .link import BUSY_US, Link
+from .replacing import replace
 
 # The time of day at the start of each run, in microseconds since 1970.
 EPOCH_US = 1_700_000_000_000_000
+# The monotonic clocks count from the machine's start, so mixing them with the time of day goes wrong.
+UPTIME_US = 100_000_000_000
+# The first reading of each clock that `clock_gettime` may read.
+ORIGINS_US = {
+    "CLOCK_REALTIME": EPOCH_US,
+    "CLOCK_TAI": EPOCH_US,
+    "CLOCK_MONOTONIC": UPTIME_US,
+    "CLOCK_MONOTONIC_RAW": UPTIME_US,
+    "CLOCK_BOOTTIME": UPTIME_US,
+    "CLOCK_UPTIME_RAW": UPTIME_US,
+}
 # A loop that reads the same time this often is waiting for the clock.
 READINGS_MAX = 20_000
 # The same number, once the loop is known to wait.
 FURTHER_READINGS_MAX = 20
 
 
-class Builtin:
-    """Wraps a function so that, like a built-in one, it does not become a method in a class."""
-
-    def __init__(self, function: Callable) -> None:
-        self.function = function
-
-    def __call__(self, *arguments: object, **options: object) -> object:
-        return self.function(*arguments, **options)
-
-
 class Clock:
+    """Reads the virtual time, and advances it for a loop that does nothing else."""
+
     def __init__(self, link: Link) -> None:
         self.link = link
-        self.read_us = 0
+        self.last_reading_us = 0
         self.readings_left = READINGS_MAX
 
-    def nanoseconds(self, _clock: int = 0) -> int:
+    def nanoseconds(self, origin_us: int) -> int:
         link = self.link
-        if link.now_us != self.read_us:
-            self.read_us, self.readings_left = link.now_us, READINGS_MAX
+        if link.now_us != self.last_reading_us:
+            self.readings_left = READINGS_MAX
         self.readings_left -= 1
         if self.readings_left == 0:
             link.wait(BUSY_US / 1e6)
-            self.read_us, self.readings_left = link.now_us, FURTHER_READINGS_MAX
-        return (EPOCH_US + link.now_us) * 1_000
-
-    def seconds(self, _clock: int = 0) -> float:
-        return self.nanoseconds() / 10**9
-
-    def sleep(self, seconds: float) -> None:
-        if seconds < 0:
-            raise ValueError("sleep length must be non-negative")
-        self.link.wait(seconds)
+            self.readings_left = FURTHER_READINGS_MAX
+        self.last_reading_us = link.now_us
+        return (origin_us + link.now_us) * 1_000
 
 
 class Datetime(datetime.datetime):
+    """Replaces `datetime`, which reads the clock in C and cannot be changed."""
+
+    __slots__ = ()
+
     @classmethod
     def now(cls, tz: datetime.tzinfo | None = None) -> Datetime:
         return cls.fromtimestamp(time.time(), tz)
@@ -61,28 +61,63 @@ class Datetime(datetime.datetime):
     def utcnow(cls) -> Datetime:
         return cls.now(datetime.timezone.utc).replace(tzinfo=None)
 
-
-def with_default(convert: Callable, now: Callable) -> Builtin:
-    return Builtin(lambda when=None: convert(now() if when is None else when))
+    def __repr__(self) -> str:
+        module = "datetime." if type(self) is Datetime else ""
+        return module + super().__repr__()
 
 
 def install(link: Link) -> None:
     clock = Clock(link)
-    for name in ("time", "monotonic", "perf_counter", "clock_gettime"):
-        setattr(time, name, clock.seconds)
-        setattr(time, name + "_ns", clock.nanoseconds)
+    replace_clock(clock, "time", EPOCH_US)
+    replace_clock(clock, "monotonic", UPTIME_US)
+    replace_clock(clock, "perf_counter", UPTIME_US)
+    replace_numbered_clocks(clock)
     for name in ("localtime", "gmtime", "ctime"):
-        setattr(time, name, with_default(getattr(time, name), clock.seconds))
-    time.asctime = with_default(time.asctime, time.localtime)
+        replace_conversion(name)
+    replace_formatting()
+    replace_datetime()
+
+
+def replace_clock(clock: Clock, name: str, origin_us: int) -> None:
+    replace(time, name, lambda: clock.nanoseconds(origin_us) / 10**9)
+    replace(time, name + "_ns", lambda: clock.nanoseconds(origin_us))
+
+
+def replace_numbered_clocks(clock: Clock) -> None:
+    origins_us = {getattr(time, name): us for name, us in ORIGINS_US.items() if hasattr(time, name)}
+
+    def nanoseconds(number: int, /) -> int:
+        # This raises Python's error if there is no such clock.
+        time.clock_getres(number)
+        if number not in origins_us:
+            escape(clock.link, "other_clock")
+        return clock.nanoseconds(origins_us[number])
+
+    replace(time, "clock_gettime", lambda number, /: nanoseconds(number) / 10**9)
+    replace(time, "clock_gettime_ns", nanoseconds)
+
+
+def replace_conversion(name: str) -> None:
+    """Replaces a function that converts seconds, and reads the clock if it gets none."""
+    convert = getattr(time, name)
+    replace(time, name, lambda when=None, /: convert(time.time() if when is None else when))
+
+
+def replace_formatting() -> None:
+    """Replaces the functions that format a date, and read the clock if they get none."""
+    asctime = time.asctime
     strftime = time.strftime
-    time.strftime = Builtin(lambda form, when=None: strftime(form, when or time.localtime()))
-    time.sleep = clock.sleep
+
+    def or_now(dates: tuple) -> tuple:
+        return dates or (time.localtime(),)
+
+    replace(time, "asctime", lambda *dates: asctime(*or_now(dates)))
+    replace(time, "strftime", lambda form, /, *dates: strftime(form, *or_now(dates)))
+
+
+def replace_datetime() -> None:
     Datetime.__name__ = Datetime.__qualname__ = Datetime.__module__ = "datetime"
+    # The inherited constants would not be instances of the new class.
+    Datetime.min = Datetime.combine(datetime.date.min, datetime.time.min)
+    Datetime.max = Datetime.combine(datetime.date.max, datetime.time.max)
     datetime.datetime = Datetime
-
-    # Without threads nothing can notify, so a wait for an event or a queue is a sleep.
-    def wait(_condition: threading.Condition, timeout: float | None = None) -> bool:
-        return link.wait(timeout and max(timeout, 0))
-
-    threading.Condition.wait = wait
-    threading._time = clock.seconds

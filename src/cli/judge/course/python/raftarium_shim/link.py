@@ -12,7 +12,7 @@ import math
 import os
 import random
 import sys
-from collections import deque
+from collections import deque, namedtuple
 from json.decoder import scanstring
 from json.encoder import encode_basestring_ascii
 from os import write
@@ -23,7 +23,11 @@ OVERSHOOT_US = 150
 IDLE_WAITS = 3
 # An idle replica with shorter waits than the first of these talks to the judge only after a random
 # time in this range, or when a datagram arrives. Its clock then catches up, wait by wait.
-IDLE_US_MIN, IDLE_US_MAX = 5_000, 15_000
+IDLE_US_MIN = 5_000
+IDLE_US_MAX = 15_000
+# Each wait costs real time. The judge is told of a replica that makes this many waits of at most this length.
+SHORT_WAITS_MAX = 10_000
+SHORT_WAIT_US = 1_000
 # The clock advances in steps of this length for a loop that neither waits nor polls its socket.
 BUSY_US = 1_000
 # This many datagrams without a wait take this long. The judge then gets a turn, and can end a flood.
@@ -34,6 +38,9 @@ NEVER_US = 2**62
 SEPARATOR = b"\n\x1e"
 
 FOLDER = os.path.dirname(__file__)
+
+# A datagram, with the time at which it reached the replica.
+Arrival = namedtuple("Arrival", ["at_us", "data"])
 
 
 def is_shim(file: str) -> bool:
@@ -57,13 +64,17 @@ class Link:
         self.now_us = int(now)
         # The judge's time. All datagrams that arrive before it are in the inbox.
         self.judge_us = self.now_us
-        # Each datagram with the time of its arrival.
-        self.inbox: deque[tuple[int, bytes]] = deque()
+        # The descriptor of the socket that sent `hello`, to which the simulator sends everything.
+        self.listener: int | None = None
+        self.inbox: deque[Arrival] = deque()
         self.outbox: list[bytes] = []
         self.last_read = b""
+        # The number of waits since the replica last sent or received.
         self.idle_waits = 0
+        self.short_waits = 0
         # The number of waits in a row that had no length.
         self.empty_waits = 0
+        # True while the shim talks to the judge, which the report of a hang must not interrupt.
         self.is_waiting = False
         atexit.register(self.report_unread)
 
@@ -89,40 +100,56 @@ class Link:
         return line.split(b" ", 1)
 
     def send(self, data: bytes) -> None:
-        self.now_us, self.idle_waits = self.now_us + 1, 0
+        self.now_us += 1
+        self.idle_waits = 0
         text = encode_basestring_ascii(data.decode("latin-1"))
         self.outbox.append(b'{"datagram":%b}' % text.encode())
         if len(self.outbox) >= BURST_MAX:
             self.wait(BURST_SECONDS)
 
     def receive(self) -> bytes:
-        self.now_us, self.idle_waits = self.now_us + 1, 0
-        self.last_read = self.inbox.popleft()[1]
+        self.now_us += 1
+        self.idle_waits = 0
+        self.last_read = self.inbox.popleft().data
         return self.last_read
 
     def wait(self, seconds: float | None, for_datagram: bool = False) -> bool:
         """Waits this long, or else forever. Returns true if a datagram has ended the wait."""
-        until_us = wake_us = NEVER_US
-        if seconds is not None:
+        if seconds is None:
+            until_us = wake_us = NEVER_US
+        else:
             length_us = math.ceil(min(seconds * 1e6, NEVER_US))
-            until_us = wake_us = self.now_us + length_us
-            self.empty_waits = 0 if length_us else self.empty_waits + 1
-            if length_us:
-                until_us = wake_us = until_us + 1 + int(self.jitter() * OVERSHOOT_US)
-            if self.idle_waits >= IDLE_WAITS and length_us < IDLE_US_MIN and not self.inbox:
-                wake_us += IDLE_US_MIN + int(self.jitter() * (IDLE_US_MAX - IDLE_US_MIN))
-                # Waits that have a length are never skipped, because a replica may count them.
-                if self.empty_waits >= IDLE_WAITS:
-                    until_us = wake_us if for_datagram else self.now_us + BUSY_US
+            until_us, wake_us = self.plan_wait(length_us, for_datagram)
         self.idle_waits += 1
         while True:
-            if for_datagram and self.inbox and self.inbox[0][0] <= until_us:
-                self.now_us = max(self.now_us, self.inbox[0][0])
+            if for_datagram and self.inbox and self.inbox[0].at_us <= until_us:
+                self.now_us = max(self.now_us, self.inbox[0].at_us)
                 return True
             if until_us <= max(self.judge_us, self.now_us):
                 self.now_us = until_us
                 return False
             self.finish_turn(wake_us)
+
+    def plan_wait(self, length_us: int, for_datagram: bool) -> tuple[int, int]:
+        """Returns the end of a wait, and the time at which the judge is to wake the replica."""
+        until_us = self.now_us
+        if length_us == 0:
+            self.empty_waits += 1
+        else:
+            self.empty_waits = 0
+            until_us += length_us + 1 + int(self.jitter() * OVERSHOOT_US)
+        if 0 < length_us <= SHORT_WAIT_US:
+            self.short_waits += 1
+            if self.short_waits == SHORT_WAITS_MAX:
+                self.outbox.append(b'{"polls":true}')
+        is_idle = self.idle_waits >= IDLE_WAITS and length_us < IDLE_US_MIN and not self.inbox
+        if not is_idle:
+            return until_us, until_us
+        wake_us = until_us + IDLE_US_MIN + int(self.jitter() * (IDLE_US_MAX - IDLE_US_MIN))
+        # Only waits without a length are skipped, because a replica may count the others.
+        if self.empty_waits >= IDLE_WAITS:
+            until_us = wake_us if for_datagram else self.now_us + BUSY_US
+        return until_us, wake_us
 
     def finish_turn(self, wake_us: int) -> None:
         """Reports `done`, and reads the next input. `json.dumps` and `json.loads` are too slow here."""
@@ -134,5 +161,5 @@ class Link:
         self.judge_us = int(now)
         if datagram != b"\n":
             text, _end = scanstring(datagram.decode(), 1)
-            self.inbox.append((self.judge_us, text.encode()))
+            self.inbox.append(Arrival(self.judge_us, text.encode()))
         self.is_waiting = False

@@ -1,33 +1,224 @@
-"""Replaces UDP sockets, and the ways to wait for them. `asyncio` works through `selectors`."""
+"""Replaces UDP sockets."""
 
 from __future__ import annotations
 
 import errno
+import functools
 import json
+import operator
 import os
-import select
-import selectors
 import socket
+import struct
 import sys
 from collections.abc import Iterable
-from select import select as real_select
+from socket import socket as RealSocket
 
-from .clocks import Builtin
-from .escapes import escape, is_socket
+from .escapes import escape
 from .link import Link
 
 DATAGRAM_BYTES_MAX = 65_507
 HOST = "127.0.0.1"
-# The events of `poll` and `epoll`.
-READABLE, WRITABLE = 1, 4
+# A bound socket seems to have the simulator's port plus this, because its real port differs between runs.
+OWN_PORT_OFFSET = 20_000
+# The seconds and microseconds of the option `SO_RCVTIMEO` on Unix.
+TIMEVAL = struct.Struct("ll")
+# The flags that the shim follows, or that mean nothing for UDP. Windows lacks some of them.
+PEEK = int(socket.MSG_PEEK)
+DONT_WAIT = int(getattr(socket, "MSG_DONTWAIT", 0))
+SEND_FLAGS = DONT_WAIT | int(getattr(socket, "MSG_NOSIGNAL", 0))
+RECEIVE_FLAGS = PEEK | DONT_WAIT | int(getattr(socket, "MSG_WAITALL", 0))
+
+
+class Socket(RealSocket):
+    """A real socket keeps the options, the addresses and the timeout, but carries nothing."""
+
+    __slots__ = ()
+    _link: Link
+
+    def bind(self, address: tuple, /) -> None:
+        self._check_kind()
+        port = port_of(address)
+        if port == self._link.port:
+            raise error(errno.EADDRINUSE)
+        if port != 0:
+            # Whether the port is free depends on the other replicas and runs.
+            escape(self._link, "fixed_port")
+        super().bind(address)
+
+    def connect(self, address: tuple, /) -> None:
+        # A replica of earlier years connects to the name that it gets as an argument.
+        if self.family == getattr(socket, "AF_UNIX", None) and self._link.listener is None:
+            if any(word in os.fsdecode(address) for word in sys.argv[1:]):
+                escape(self._link, "unix_socket")
+        self._check_kind()
+        # With UDP this sends nothing.
+        super().connect(address)
+
+    def connect_ex(self, address: tuple, /) -> int:
+        self.connect(address)
+        return 0
+
+    def getsockname(self) -> tuple:
+        address = super().getsockname()
+        if self.family != socket.AF_INET or not self._is_bound():
+            return address
+        return address[0], self._link.port + OWN_PORT_OFFSET
+
+    def sendto(self, data: bytes, /, *rest: object) -> int:
+        if len(rest) == 1:
+            return self._send(data, flags=0, address=rest[0])
+        if len(rest) == 2:
+            return self._send(data, flags=rest[0], address=rest[1])
+        raise TypeError(f"sendto() takes 2 or 3 arguments ({len(rest) + 1} given)")
+
+    def send(self, data: bytes, flags: int = 0, /) -> int:
+        return self._send(as_bytes(data), flags, self._peer())
+
+    def sendall(self, data: bytes, flags: int = 0, /) -> None:
+        self._send(as_bytes(data), flags, self._peer())
+
+    def sendmsg(
+        self, parts: Iterable, _extra: Iterable = (), flags: int = 0, address: object = None, /
+    ) -> int:
+        return self._send(b"".join(parts), flags, self._peer() if address is None else address)
+
+    def recv(self, size: int, flags: int = 0, /) -> bytes:
+        return self._receive(size, flags)
+
+    def recvfrom(self, size: int, flags: int = 0, /) -> tuple:
+        return self._receive(size, flags), (HOST, self._link.port)
+
+    def recv_into(self, buffer: bytearray, nbytes: int = 0, flags: int = 0) -> int:
+        room = memoryview(buffer).cast("B")
+        if room.readonly:
+            raise TypeError("the buffer must be a read-write bytes-like object")
+        if nbytes > len(room):
+            raise ValueError("buffer too small for requested bytes")
+        data = self._receive(nbytes or len(room), flags)
+        room[: len(data)] = data
+        return len(data)
+
+    def recvfrom_into(self, buffer: bytearray, nbytes: int = 0, flags: int = 0) -> tuple:
+        return self.recv_into(buffer, nbytes, flags), (HOST, self._link.port)
+
+    def recvmsg(self, size: int, _extra_size: int = 0, flags: int = 0, /) -> tuple:
+        return self._receive(size, flags), [], 0, (HOST, self._link.port)
+
+    def recvmsg_into(self, *_arguments: object) -> None:
+        escape(self._link, "socket_call")
+
+    def shutdown(self, how: int, /) -> None:
+        # The system refuses this unless the socket is connected.
+        super().shutdown(how)
+        escape(self._link, "socket_call")
+
+    def close(self) -> None:
+        # The next socket may get the same descriptor, but has another port.
+        if self.fileno() == self._link.listener:
+            self._link.listener = None
+        super().close()
+
+    def _check_kind(self) -> None:
+        if self.fileno() < 0:
+            raise error(errno.EBADF)
+        if self.family != socket.AF_INET or self.type != socket.SOCK_DGRAM:
+            escape(self._link, "other_socket")
+
+    def _is_bound(self) -> bool:
+        try:
+            return super().getsockname()[1] != 0
+        except OSError:
+            # Windows gives an unbound socket no name.
+            return False
+
+    def _peer(self) -> tuple:
+        self._check_kind()
+        try:
+            return self.getpeername()
+        except OSError:
+            raise error(errno.EDESTADDRREQ) from None
+
+    def _send(self, data: bytes, flags: int, address: tuple) -> int:
+        link = self._link
+        if self.fileno() != link.listener:
+            self._check_kind()
+            # The system binds a socket at its first datagram, and refuses a later `bind`.
+            if not self._is_bound():
+                super().bind((HOST, 0))
+        data = as_bytes(data)
+        if port_of(address) != link.port or not is_simulators_host(address[0]):
+            escape(link, "other_socket")
+        if operator.index(flags) & ~SEND_FLAGS:
+            escape(link, "socket_call")
+        if len(data) > DATAGRAM_BYTES_MAX:
+            raise error(errno.EMSGSIZE)
+        if is_hello(data):
+            link.listener = self.fileno()
+        link.send(data)
+        return len(data)
+
+    def _receive(self, size: int, flags: int) -> bytes:
+        link = self._link
+        if operator.index(size) < 0:
+            raise ValueError("negative buffersize in recv")
+        if operator.index(flags) & ~RECEIVE_FLAGS:
+            escape(link, "socket_call")
+        is_listener = self.fileno() == link.listener
+        if not is_listener:
+            self._check_kind()
+        if not link.wait(self._timeout(flags), for_datagram=is_listener):
+            # Only the timeout that Python keeps has its own error.
+            raise socket.timeout("timed out") if self.gettimeout() else error(errno.EWOULDBLOCK)
+        data = link.inbox[0].data if flags & PEEK else link.receive()
+        return data[:size]
+
+    def _timeout(self, flags: int) -> float | None:
+        """Returns the seconds for which the socket waits for a datagram, or `None` for ever."""
+        if self.gettimeout() is not None:
+            return self.gettimeout()
+        if os.name != "posix":
+            return self.getsockopt(socket.SOL_SOCKET, socket.SO_RCVTIMEO) / 1000 or None
+        # `fcntl` can make a socket non-blocking without Python's knowledge.
+        if flags & DONT_WAIT or not os.get_blocking(self.fileno()):
+            return 0
+        option = self.getsockopt(socket.SOL_SOCKET, socket.SO_RCVTIMEO, TIMEVAL.size)
+        seconds, microseconds = TIMEVAL.unpack(option)
+        return seconds + microseconds / 1e6 or None
+
+
+def install(link: Link) -> None:
+    Socket._link = link
+    Socket.__name__ = Socket.__qualname__ = Socket.__module__ = "socket"
+    socket.socket = socket.SocketType = Socket
 
 
 def error(number: int) -> OSError:
     return OSError(number, os.strerror(number))
 
 
-def descriptor(file: object) -> int:
-    return file if isinstance(file, int) else file.fileno()
+def as_bytes(data: object) -> bytes:
+    try:
+        return bytes(memoryview(data))
+    except TypeError:
+        raise TypeError(f"a bytes-like object is required, not '{type(data).__name__}'") from None
+
+
+def port_of(address: object) -> int:
+    """Returns the port of an address, or raises the error that Python raises for the address."""
+    if not isinstance(address, tuple):
+        raise TypeError(f"AF_INET address must be tuple, not {type(address).__name__}")
+    if len(address) != 2:
+        raise TypeError("AF_INET address must be a pair (host, port)")
+    port = operator.index(address[1])
+    if not 0 <= port <= 65_535:
+        raise OverflowError("port must be 0-65535.")
+    return port
+
+
+@functools.lru_cache
+def is_simulators_host(host: str) -> bool:
+    """Raises Python's error for a host that does not exist. The address 0.0.0.0 means this machine."""
+    return socket.gethostbyname(host) in (HOST, "0.0.0.0")
 
 
 def is_hello(data: bytes) -> bool:
@@ -35,190 +226,3 @@ def is_hello(data: bytes) -> bool:
         return b"hello" in data and json.loads(data)["type"] == "hello"
     except (ValueError, LookupError, TypeError):
         return False
-
-
-class Socket(socket.socket):
-    """A real socket keeps the options and the timeout, but carries nothing."""
-
-    link: Link
-    # The descriptor of the socket that sent `hello`, to which the simulator sends everything.
-    listener: int | None = None
-    peer: tuple | None = None
-
-    def check(self) -> None:
-        if self.fileno() < 0:
-            raise error(errno.EBADF)
-        if self.family != socket.AF_INET or self.type != socket.SOCK_DGRAM:
-            escape(self.link, "other_socket")
-
-    def bind(self, address: tuple) -> None:
-        self.check()
-        if isinstance(address, tuple) and isinstance(address[1], int) and address[1]:
-            if address[1] == self.link.port:
-                raise error(errno.EADDRINUSE)
-            # Whether the port is free depends on the other replicas and runs.
-            escape(self.link, "fixed_port")
-        # The system rejects a wrong address, as in real time.
-        super().bind(address)
-
-    def connect(self, address: tuple) -> None:
-        # A replica of earlier years connects to the name that it gets as an argument.
-        if self.family == getattr(socket, "AF_UNIX", None) and Socket.listener is None:
-            if any(word in os.fsdecode(address) for word in sys.argv[1:]):
-                escape(self.link, "unix_socket")
-        self.check()
-        self.peer = address
-
-    def connect_ex(self, address: tuple) -> int:
-        self.connect(address)
-        return 0
-
-    def getsockname(self) -> tuple:
-        return HOST, self.link.port + 20_000
-
-    def getpeername(self) -> tuple:
-        if self.peer is None:
-            raise error(errno.ENOTCONN)
-        return self.peer
-
-    def sendto(self, data: bytes, *flags_and_address: object) -> int:
-        if self.fileno() != Socket.listener:
-            self.check()
-        if isinstance(data, (str, dict)):
-            raise TypeError(f"a bytes-like object is required, not '{type(data).__name__}'")
-        data, address = bytes(memoryview(data)), flags_and_address[-1]
-        if address is None:
-            raise error(errno.EDESTADDRREQ)
-        if not isinstance(address[1], int):
-            raise TypeError("the port must be an integer")
-        if address[1] != self.link.port:
-            escape(self.link, "other_socket")
-        if len(data) > DATAGRAM_BYTES_MAX:
-            raise error(errno.EMSGSIZE)
-        if is_hello(data):
-            Socket.listener = self.fileno()
-        self.link.send(data)
-        return len(data)
-
-    def send(self, data: bytes, _flags: int = 0) -> int:
-        return self.sendto(data, self.peer)
-
-    def sendall(self, data: bytes, _flags: int = 0) -> None:
-        self.send(data)
-
-    def sendmsg(
-        self, parts: Iterable, _extra: Iterable = (), _flags: int = 0, address: tuple | None = None
-    ) -> int:
-        return self.sendto(b"".join(parts), address or self.peer)
-
-    def recv(self, size: int, flags: int = 0) -> bytes:
-        is_listener, timeout = self.fileno() == Socket.listener, self.gettimeout()
-        if not is_listener:
-            self.check()
-        # `fcntl` can make a socket non-blocking without Python's knowledge.
-        if timeout is None and os.name == "posix":
-            if (flags and flags & socket.MSG_DONTWAIT) or not os.get_blocking(self.fileno()):
-                timeout = 0
-        if not self.link.wait(timeout, is_listener):
-            raise error(errno.EWOULDBLOCK) if timeout == 0 else socket.timeout("timed out")
-        only_looks = flags and flags & socket.MSG_PEEK
-        return (self.link.inbox[0][1] if only_looks else self.link.receive())[:size]
-
-    def recvfrom(self, size: int, flags: int = 0) -> tuple:
-        return self.recv(size, flags), (HOST, self.link.port)
-
-    def recv_into(self, buffer: bytearray, nbytes: int = 0, flags: int = 0) -> int:
-        data = self.recv(nbytes or len(buffer), flags)
-        buffer[: len(data)] = data
-        return len(data)
-
-    def recvfrom_into(self, buffer: bytearray, nbytes: int = 0, flags: int = 0) -> tuple:
-        return self.recv_into(buffer, nbytes, flags), (HOST, self.link.port)
-
-    def recvmsg(self, size: int, _extra_size: int = 0, flags: int = 0) -> tuple:
-        return self.recv(size, flags), [], 0, (HOST, self.link.port)
-
-
-def is_ready_file(number: int) -> bool:
-    """Only the replica itself can fill a pipe, so a pipe does not become ready during a wait."""
-    # Nothing comes from the standard input, and Windows waits only for sockets.
-    if number == 0 or os.name != "posix" or is_socket(number):
-        return False
-    return bool(real_select([number], [], [], 0)[0])
-
-
-def wait_for(
-    readers: Iterable, writers: Iterable, _others: Iterable, timeout: float | None = None
-) -> tuple[list, list, list]:
-    """Replaces `select.select`. A socket is always ready to send."""
-    if timeout is not None and timeout < 0:
-        raise ValueError("timeout must be non-negative")
-    listeners, files, writers = [], [], list(writers)
-    for file in readers:
-        if descriptor(file) == Socket.listener:
-            listeners.append(file)
-        elif is_ready_file(descriptor(file)):
-            files.append(file)
-    if writers and not listeners:
-        return files, writers, []
-    is_ready = Socket.link.wait(0 if writers or files else timeout, bool(listeners))
-    return listeners + files if is_ready else files, writers, []
-
-
-class Poll:
-    """Replaces `select.poll` and `select.epoll`, whose timeouts have different units."""
-
-    def __init__(self, unit_seconds: float) -> None:
-        self.unit_seconds = unit_seconds
-        self.masks: dict[int, int] = {}
-
-    def register(self, fd: object, eventmask: int = READABLE | WRITABLE) -> None:
-        self.masks[descriptor(fd)] = eventmask
-
-    modify = register
-
-    def unregister(self, fd: object) -> None:
-        del self.masks[descriptor(fd)]
-
-    def poll(self, timeout: float | None = None, maxevents: int = -1) -> list[tuple[int, int]]:
-        readers, writers, _ = wait_for(
-            [fd for fd, mask in self.masks.items() if mask & READABLE],
-            [fd for fd, mask in self.masks.items() if mask & WRITABLE],
-            [],
-            None if timeout is None or timeout < 0 else timeout * self.unit_seconds,
-        )
-        ready = sorted({*readers, *writers})
-        return [(fd, READABLE * (fd in readers) | WRITABLE * (fd in writers)) for fd in ready]
-
-    def close(self, *_error: object) -> None:
-        self.masks.clear()
-
-    def __enter__(self) -> Poll:
-        return self
-
-    __exit__ = close
-
-
-class Selector(selectors.SelectSelector):
-    _select = staticmethod(wait_for)
-
-    def __init__(self) -> None:
-        super().__init__()
-        # An event loop would look up "localhost" in a thread.
-        if "asyncio" in sys.modules:
-            sys.modules["asyncio"].BaseEventLoop.getaddrinfo = look_up
-
-
-async def look_up(_loop: object, _host: str, port: int, **options: int) -> list:
-    return socket.getaddrinfo(HOST, port, **options)
-
-
-def install(link: Link) -> None:
-    Socket.link = link
-    Socket.__name__ = "socket"
-    socket.socket = socket.SocketType = Socket
-    select.select = Builtin(wait_for)
-    select.poll = Builtin(lambda: Poll(0.001))
-    select.epoll = Builtin(lambda *_hints: Poll(1))
-    for kind in ("Default", "Select", "Poll", "Epoll", "Kqueue"):
-        setattr(selectors, kind + "Selector", Selector)

@@ -1,0 +1,129 @@
+//! Groups the failures and warnings of all files by their likely cause, so that each cause is explained once.
+
+use raftarium::judge::failure::{Cause, Clue};
+use raftarium::judge::short;
+
+use super::results::FileResults;
+use super::table::name_files;
+use crate::cli::judge::failing::Failing;
+use crate::cli::terminal::{BAD, Text, UNSURE};
+
+/// The runs that seem to have the same bug.
+pub(super) struct Bug<'a> {
+    /// The first of these runs. It is a failure, unless all of them passed with a warning.
+    pub(super) example: &'a Failing,
+    /// The test file of the example.
+    pub(super) file: &'a FileResults,
+    /// The file's name for each run that failed.
+    failed: Vec<&'a str>,
+    /// The file's name for each run that passed with a warning.
+    warned: Vec<&'a str>,
+}
+
+/// Returns the distinct bugs, in the order in which to fix them.
+pub(super) fn distinct(files: &[FileResults]) -> Vec<Bug<'_>> {
+    let mut bugs = Vec::new();
+    for file in files {
+        for failure in &file.failures {
+            find_or_add(&mut bugs, file, failure)
+                .failed
+                .push(&file.graded.name);
+        }
+    }
+    // The easiest files come first, but nothing can work while a majority of votes is ignored.
+    bugs.sort_by_key(|bug| !bug.example.failure.may_be(Cause::VotesNotCounted));
+    for file in files {
+        for warning in &file.warnings {
+            find_or_add(&mut bugs, file, warning)
+                .warned
+                .push(&file.graded.name);
+        }
+    }
+    bugs
+}
+
+impl Bug<'_> {
+    /// Adds the bug with its evidence, its advice and its command, in about this many lines.
+    pub(super) fn explain(&self, lines: usize, text: &mut Text) {
+        let last_line = text.height() + lines;
+        self.add_heading(text);
+        self.example.print(last_line, text);
+    }
+
+    /// Adds the bug with only its most telling sentence.
+    pub(super) fn summarise(&self, text: &mut Text) {
+        self.add_heading(text);
+        let failure = &self.example.failure;
+        let hints = failure.hints();
+        // The first clue of an outage only says whether a replica led.
+        let place = match failure.clues[..] {
+            [Clue::NoLeader(_) | Clue::NoWrite(_), _, ..] => 1,
+            _ => failure
+                .clues
+                .iter()
+                .position(Failing::is_quoted)
+                .unwrap_or(0),
+        };
+        let sentence = hints.get(place).unwrap_or(&failure.what);
+        text.wrap(2, &format!("  {sentence}"));
+    }
+
+    /// Adds a line such as “crash-1, 2 of 5 runs: seed 3 fails: Nothing was stored (also in crash-2)”.
+    fn add_heading(&self, text: &mut Text) {
+        let name = self.file.graded.name.as_str();
+        let (style, verdict, alike) = if self.failed.is_empty() {
+            (UNSURE, "passes with a warning", &self.warned)
+        } else {
+            (BAD, "fails", &self.failed)
+        };
+        let count = alike.iter().filter(|&&other| other == name).count();
+        let share = match self.file.runs {
+            1 => String::new(),
+            runs => format!("{count} of {runs} runs: "),
+        };
+        let subject = format!(
+            "{}, {share}seed {} {verdict}",
+            short(name),
+            self.example.seed
+        );
+        let also = match &self.other_files()[..] {
+            [] => String::new(),
+            others => format!(" (also in {})", name_files(others)),
+        };
+        let title = &self.example.failure.title;
+        text.wrap(
+            2,
+            &format!("{}: {title}{also}", text.paint(style, &subject)),
+        );
+    }
+
+    /// Returns the name of each file with this bug, except for the example's.
+    fn other_files(&self) -> Vec<&str> {
+        let mut names = Vec::new();
+        for &name in self.failed.iter().chain(&self.warned) {
+            if name != self.file.graded.name && !names.contains(&name) {
+                names.push(name);
+            }
+        }
+        names
+    }
+}
+
+/// Returns the bug of a run. If the bug is new, the run becomes its example.
+fn find_or_add<'a, 'list>(
+    bugs: &'list mut Vec<Bug<'a>>,
+    file: &'a FileResults,
+    run: &'a Failing,
+) -> &'list mut Bug<'a> {
+    let known = bugs.iter().position(|bug| bug.example.is_same_bug(run));
+    let place = known.unwrap_or(bugs.len());
+    if known.is_none() {
+        bugs.push(Bug {
+            example: run,
+            file,
+            failed: Vec::new(),
+            warned: Vec::new(),
+        });
+    }
+    &mut bugs[place]
+}

@@ -1,0 +1,72 @@
+//! Prints the results for `--json`: one line for each test file.
+
+use std::io::Write;
+
+use raftarium::judge::failure::{Cause, Criterion, Failure, Mismatch, Symptom};
+use serde_json::{Value, json};
+
+use super::results::FileResults;
+use crate::cli::judge::failing::Failing;
+use crate::cli::judge::options::Options;
+use crate::cli::{CliError, write_json};
+
+pub(super) fn print(
+    files: &[FileResults],
+    options: &Options,
+    out: &mut impl Write,
+) -> Result<(), CliError> {
+    for file in files {
+        let row = file.row();
+        let report = file
+            .reported
+            .is_some()
+            .then(|| file.report_path.to_string_lossy());
+        let result = json!({
+            "file": row.file,
+            "malformed": file.graded.file.as_ref().err(),
+            "lock_step": options.lock_step,
+            "passed": file.passed(),
+            "runs": file.runs,
+            "undecided_because": file.undecided,
+            "undecided_failures": file.doubted,
+            "medians": file.graded.medians(),
+            "outcomes": file.graded.outcomes,
+            "unlucky": row.unlucky,
+            "remarks": row.remarks,
+            "failures": file.failures.iter().map(with_general_cause).collect::<Vec<_>>(),
+            "warnings": file.warnings,
+            "twice": file.twice,
+            "report": report,
+        });
+        write_json(&result, out)?;
+    }
+    Ok(())
+}
+
+/// Returns a failure as JSON. Scripts recognise some failures by a general id, which follows the specific causes.
+fn with_general_cause(failing: &Failing) -> Value {
+    let mut failure = json!(failing);
+    if let Some(general) = general_cause(&failing.failure) {
+        let specific = failing
+            .failure
+            .named_causes()
+            .iter()
+            .filter_map(|cause| cause.id());
+        failure["causes"] = specific.chain([general]).collect();
+    }
+    failure
+}
+
+fn general_cause(failure: &Failure) -> Option<&'static str> {
+    match failure.symptom.as_deref()? {
+        Symptom::WrongGet {
+            mismatch: Mismatch::Old,
+            ..
+        } => Some("OldValue"),
+        Symptom::MissedCriterion {
+            criterion: Criterion::Stored | Criterion::Answers,
+            ..
+        } if !failure.may_be(Cause::RequestsUnanswered) => Cause::RequestsUnanswered.id(),
+        _ => None,
+    }
+}

@@ -1,0 +1,237 @@
+//! Collects the verdicts of one test file's runs, and writes the report of the most telling run.
+
+use std::collections::BTreeMap;
+use std::path::PathBuf;
+
+use raftarium::course::{FileRuns, Row, Standing};
+use raftarium::judge::Run;
+use raftarium::judge::compare::first_difference;
+use raftarium::judge::course::Verdict;
+use raftarium::judge::failure::Doubt;
+
+use super::runs::Finished;
+use crate::cli::CliError;
+use crate::cli::judge::failing::Failing;
+use crate::cli::judge::options::Options;
+use crate::cli::judge::program::quoted;
+use crate::cli::judge::report;
+use crate::cli::judge::summary::Twice;
+
+/// Once a file has this many notes, the notes of its later runs are dropped.
+const NOTES_MAX: usize = 3;
+
+const UNREPEATABLE: &str = "the seed did not repeat, so the replica depends on something outside virtual time. Judge it without --lock-step";
+
+/// A test file and the results of its runs so far.
+pub(super) struct FileResults {
+    /// The file, with the outcomes of the runs that were not cut short by a failure.
+    pub(super) graded: FileRuns,
+    pub(super) path: PathBuf,
+    /// The number of seeds that have been run.
+    pub(super) runs: u64,
+    pub(super) failures: Vec<Failing>,
+    /// The serious problems of runs that passed.
+    pub(super) warnings: Vec<Failing>,
+    /// The reason why each undecided seed is undecided.
+    pub(super) undecided: BTreeMap<u64, String>,
+    /// The failures of undecided runs.
+    pub(super) doubted: Vec<Failing>,
+    /// The comparison that `--twice` requests.
+    pub(super) twice: Option<Twice>,
+    /// The path of the file's report, if it gets one.
+    pub(super) report_path: PathBuf,
+    /// The run that the report shows, once a report has been written.
+    pub(super) reported: Option<ReportedRun>,
+    notes: Vec<SeedNote>,
+    /// With `--twice`, the first run until the second has ended.
+    first_run: Option<Run>,
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct ReportedRun {
+    pub(super) seed: u64,
+    pub(super) severity: Severity,
+}
+
+/// The result of a run, from the best to the worst.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Severity {
+    Passed,
+    Warning,
+    Undecided,
+    Failed,
+}
+
+/// A note, with the first seed that had it.
+struct SeedNote {
+    seed: u64,
+    text: String,
+}
+
+impl FileResults {
+    pub(super) fn new(graded: FileRuns, path: PathBuf, report_path: PathBuf) -> Self {
+        Self {
+            graded,
+            path,
+            runs: 0,
+            failures: Vec::new(),
+            warnings: Vec::new(),
+            undecided: BTreeMap::new(),
+            doubted: Vec::new(),
+            twice: None,
+            report_path,
+            reported: None,
+            notes: Vec::new(),
+            first_run: None,
+        }
+    }
+
+    /// True if every planned run has passed.
+    pub(super) fn passed(&self) -> bool {
+        self.graded.file.is_ok()
+            && self.failures.is_empty()
+            && self.undecided.is_empty()
+            && self.runs == self.graded.runs
+    }
+
+    /// Records a run, and writes its report if it is the worst so far.
+    pub(super) fn record(&mut self, finished: Finished, options: &Options) -> Result<(), CliError> {
+        let Verdict {
+            mut run,
+            outcome,
+            omission,
+            ..
+        } = finished.verdict;
+        let seed = run.seed.unwrap_or_default();
+        if let Some(first) = self.first_run.take() {
+            self.compare(seed, &first, &run);
+            return Ok(());
+        }
+        self.runs += 1;
+        run.source = format!("{}, {}", quoted(&options.program), self.graded.name);
+        run.again = Some(self.command(seed, options));
+        self.keep_notes(seed, &run.notes);
+        if let Some(doubt) = finished.doubt {
+            self.doubted.extend(Failing::of(&run));
+            excuse(&mut run, doubt);
+        } else {
+            self.graded.outcomes.extend(outcome);
+        }
+        if let Some(reason) = &run.why_undecided {
+            self.undecided.insert(seed, reason.clone());
+        }
+        self.failures.extend(Failing::of(&run));
+        self.warnings.extend(Failing::of_warning(&run));
+        run.notes.extend(omission);
+        let written = self.report_if_worst(seed, &run, options);
+        if options.twice {
+            self.first_run = Some(run);
+        }
+        written
+    }
+
+    /// Returns the table row as `raftarium course` prints it, except that the pass count also includes runs
+    /// that failed before they could be graded.
+    pub(super) fn row(&self) -> Row {
+        let mut row = self.graded.row();
+        for SeedNote { seed, text } in &self.notes {
+            row.remarks.push(format!("seed {seed}: {text}"));
+        }
+        row.remarks.extend(self.twice.as_ref().map(Twice::sentence));
+        if !self.failures.is_empty() {
+            let passes = self.runs - (self.failures.len() + self.undecided.len()) as u64;
+            row.standing = Standing::Failed;
+            row.passed = match self.graded.runs {
+                1 => "NO".into(),
+                _ => format!("{passes} of {}", self.runs),
+            };
+        } else if !self.undecided.is_empty() {
+            row.passed = "undecided".into();
+        }
+        row
+    }
+
+    /// Compares the two runs of a seed. A pass that does not repeat is undecided.
+    fn compare(&mut self, seed: u64, first: &Run, second: &Run) {
+        let first_difference = first_difference(first, second);
+        if first_difference.is_some() && self.failures.is_empty() {
+            self.undecided
+                .entry(seed)
+                .or_insert_with(|| UNREPEATABLE.into());
+        }
+        // A later seed that repeats must not hide an earlier one that did not.
+        if first_difference.is_some() || self.twice.is_none() {
+            self.twice = Some(Twice { first_difference });
+        }
+    }
+
+    /// Returns the command that repeats a run.
+    fn command(&self, seed: u64, options: &Options) -> String {
+        let clock = if options.lock_step {
+            " --lock-step"
+        } else {
+            ""
+        };
+        let file = quoted(&[self.path.clone().into()]);
+        let program = quoted(&options.program);
+        format!("raftarium judge --protocol course{clock} --seed {seed} {file} -- {program}")
+    }
+
+    fn keep_notes(&mut self, seed: u64, notes: &[String]) {
+        if self.notes.len() >= NOTES_MAX {
+            return;
+        }
+        for text in notes {
+            if self.notes.iter().all(|known| known.text != *text) {
+                self.notes.push(SeedNote {
+                    seed,
+                    text: text.clone(),
+                });
+            }
+        }
+    }
+
+    /// Writes the report of a run that is worse than all before it. A clean pass gets one only with `--report`.
+    fn report_if_worst(&mut self, seed: u64, run: &Run, options: &Options) -> Result<(), CliError> {
+        let severity = Severity::of(run);
+        let is_requested = options.report.is_some();
+        let is_wanted = match self.reported {
+            Some(earlier) => severity > earlier.severity,
+            None => severity > Severity::Passed || is_requested,
+        };
+        if !is_wanted {
+            return Ok(());
+        }
+        match report::write(run, &self.report_path, options.force) {
+            Ok(()) => self.reported = Some(ReportedRun { seed, severity }),
+            // A read-only folder must not turn a pass into an error.
+            Err(_) if severity == Severity::Warning && !is_requested => {}
+            Err(error) => return Err(error),
+        }
+        Ok(())
+    }
+}
+
+impl Severity {
+    fn of(run: &Run) -> Self {
+        if run.failure.is_some() {
+            Self::Failed
+        } else if run.undecided {
+            Self::Undecided
+        } else if run.warning.is_some() {
+            Self::Warning
+        } else {
+            Self::Passed
+        }
+    }
+}
+
+/// Makes a failed run undecided. Its diagnosis becomes the notes that the report shows next to the verdict.
+fn excuse(run: &mut Run, doubt: Doubt) {
+    if let Some(failure) = &run.failure {
+        let diagnosis: Vec<String> = failure.hints().into_iter().chain(failure.check()).collect();
+        run.caveat_count = Some(diagnosis.len());
+        run.notes.splice(..0, diagnosis);
+    }
+    run.leave_undecided(doubt);
+}

@@ -1,0 +1,228 @@
+//! Performs each test file's runs, several at a time, and passes their verdicts on in a fixed order.
+
+use std::collections::BTreeMap;
+use std::ffi::OsString;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, OnceLock};
+use std::{env, io, iter};
+
+use raftarium::course::TestFile;
+use raftarium::judge::course::lock_step::Pace;
+use raftarium::judge::course::{Escape, Simulator, Verdict};
+use raftarium::judge::failure::Doubt;
+use raftarium::judge::short;
+
+use super::results::FileResults;
+use super::shim::Shim;
+use super::sockets;
+use crate::cli::CliError;
+use crate::cli::judge::options::Options;
+use crate::cli::judge::program::{quoted, unstartable};
+use crate::cli::judge::progress::Progress;
+use crate::cli::work::{fit_open_files, side_by_side};
+
+/// A run that has ended.
+pub(super) struct Finished {
+    pub(super) verdict: Verdict,
+    /// The reason why the run's failure does not count.
+    pub(super) doubt: Option<Doubt>,
+}
+
+/// The reason why a program can't be judged at all.
+#[derive(Debug, thiserror::Error)]
+pub(super) enum RunError {
+    #[error(transparent)]
+    Start(#[from] io::Error),
+    #[error("{0}")]
+    Escape(Escape),
+}
+
+/// One run of one test file.
+struct Job {
+    /// The index of the test file.
+    place: usize,
+    file: Arc<TestFile>,
+    seed: u64,
+}
+
+/// The things that all runs share.
+struct Session<'a> {
+    options: &'a Options,
+    /// The shim, in virtual time.
+    shim: Option<Shim>,
+    progress: Progress,
+    /// The name of the first file that failed.
+    first_failed: OnceLock<String>,
+    /// True once no further run is wanted.
+    stop: &'a AtomicBool,
+}
+
+/// Performs all runs, and records each in the results of its file.
+pub(super) fn judge_all(
+    options: &Options,
+    files: &mut [FileResults],
+    stop: &AtomicBool,
+) -> Result<(), CliError> {
+    let jobs = jobs(files, options);
+    let shim = options.lock_step.then(Shim::unpack).transpose();
+    let session = Session {
+        options,
+        shim: shim.map_err(|error| CliError::file(&env::temp_dir(), error))?,
+        progress: Progress::new(options, "judging", jobs.len() as u64),
+        first_failed: OnceLock::new(),
+        stop,
+    };
+    let numbers = (0..jobs.len()).take_while(|_| !session.is_stopped());
+    let perform = |number: usize| (number, session.perform(&jobs[number]));
+    let mut judged = Ok(());
+    side_by_side(thread_count(&jobs, options), numbers, perform, |results| {
+        // Take the runs in order, so that the output does not depend on which thread is faster.
+        let mut waiting = BTreeMap::new();
+        let mut next = 0;
+        for (number, result) in results {
+            waiting.insert(number, result);
+            while let Some(result) = waiting.remove(&next) {
+                if let Err(error) = session.record(result, &mut files[jobs[next].place]) {
+                    judged = Err(error);
+                }
+                next += 1;
+            }
+        }
+    });
+    session.progress.finish_and_clear();
+    judged
+}
+
+/// Returns the command of one replica: `PROGRAM port id other-id…`.
+pub(super) fn command_of(
+    program: &[OsString],
+    port: u16,
+    id: &str,
+    ids: &[String],
+) -> Vec<OsString> {
+    let mut command = program.to_vec();
+    command.extend([port.to_string().into(), id.into()]);
+    command.extend(ids.iter().filter(|&other| other != id).map(OsString::from));
+    command
+}
+
+impl Session<'_> {
+    fn is_stopped(&self) -> bool {
+        self.stop.load(Ordering::Relaxed)
+    }
+
+    /// Performs a run. Returns `None` if it was interrupted.
+    fn perform(&self, job: &Job) -> Result<Option<Finished>, RunError> {
+        let program = &self.options.program;
+        let wait_us = self.options.settings(1).wait_us;
+        let simulator = Simulator::new(TestFile::clone(&job.file), job.seed, wait_us);
+        match &self.shim {
+            Some(shim) => shim.run(simulator, program, wait_us, self.stop, &|pace| {
+                self.show(Some(pace))
+            }),
+            None => Ok(sockets::run(simulator, program, self.stop)?),
+        }
+    }
+
+    /// Records the result of a run, and stops the work if every further run would end in the same way.
+    fn record(
+        &self,
+        result: Result<Option<Finished>, RunError>,
+        file: &mut FileResults,
+    ) -> Result<(), CliError> {
+        if self.is_stopped() {
+            return Ok(());
+        }
+        let finished = match result {
+            Ok(Some(finished)) => finished,
+            Ok(None) => return Ok(()),
+            Err(error) => {
+                self.stop.store(true, Ordering::Relaxed);
+                return Err(explain(error, self.options));
+            }
+        };
+        self.progress.inc(1);
+        if let Some(failure) = &finished.verdict.run.failure
+            && finished.doubt.is_none()
+        {
+            self.first_failed.get_or_init(|| short(&file.graded.name));
+            self.show(None);
+            if failure.is_at_start {
+                self.stop.store(true, Ordering::Relaxed);
+            }
+        }
+        file.record(finished, self.options)
+    }
+
+    /// Updates the words after the count of finished runs.
+    fn show(&self, pace: Option<Pace>) {
+        let mut parts = Vec::new();
+        if let Some(name) = self.first_failed.get() {
+            parts.push(format!("; {name} failed"));
+        }
+        if let Some(pace) = pace {
+            parts.push(format!(
+                "; at {} s of virtual time",
+                pace.now_us / 1_000_000
+            ));
+            if pace.polls {
+                parts.push("; longer timeouts would be faster".into());
+            }
+        }
+        self.progress.set_message(parts.concat());
+    }
+}
+
+/// Returns a job for each seed of each valid file, and two with `--twice`.
+fn jobs(files: &[FileResults], options: &Options) -> Vec<Job> {
+    let repeats = if options.twice { 2 } else { 1 };
+    let mut jobs = Vec::new();
+    for (place, results) in files.iter().enumerate() {
+        let Ok(file) = &results.graded.file else {
+            continue;
+        };
+        let file = Arc::new(file.clone());
+        let own_seed = file.seed.unwrap_or(1);
+        for seed in options.given_seeds().unwrap_or(own_seed..own_seed + 1) {
+            let job = || Job {
+                place,
+                file: Arc::clone(&file),
+                seed,
+            };
+            jobs.extend(iter::repeat_with(job).take(repeats));
+        }
+    }
+    jobs
+}
+
+fn thread_count(jobs: &[Job], options: &Options) -> usize {
+    // In real time, run one cluster at a time by default, as the course does: latencies are graded, and many
+    // replicas busy-wait.
+    let wanted = if options.lock_step {
+        options.threads(0.0)
+    } else {
+        options.threads.unwrap_or(1)
+    };
+    let replicas_max = jobs.iter().map(|job| job.file.replicas).max();
+    fit_open_files(wanted, replicas_max.unwrap_or(0).into())
+}
+
+/// Returns the error for the user, with the command for real time if that may work.
+fn explain(error: RunError, options: &Options) -> CliError {
+    match error {
+        RunError::Start(error) => unstartable(&options.program, &error),
+        RunError::Escape(escape) if escape.allows_real_time() => {
+            let files: Vec<OsString> = options.course.files.iter().map(OsString::from).collect();
+            let command = format!(
+                "raftarium judge --protocol course {} {}",
+                quoted(&files),
+                options.subject()
+            );
+            CliError::option(
+                "--lock-step",
+                format!("{escape}\nTo judge it in real time: {command}"),
+            )
+        }
+        RunError::Escape(_) => CliError::option("--protocol course", error),
+    }
+}
