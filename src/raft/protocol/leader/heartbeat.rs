@@ -33,7 +33,10 @@ impl Leader {
                 self.check_quorum(core, effects)?;
             }
         }
-        if passed > 0 {
+        // A story ends a transfer by a jump of the clock. With `check_quorum`, it means the jump for that check alone.
+        let timeout = settings.election_timeout_ticks_max;
+        let is_overdue = self.transfer.is_some_and(|it| it.elapsed >= timeout);
+        if passed > 0 || (is_overdue && !settings.check_quorum) {
             self.tick_transfer(core, effects)?;
         }
 

@@ -136,6 +136,15 @@ impl Membership {
         counted.halves().map(&mut of_half).min().unwrap_or_default()
     }
 
+    /// Returns each set of replicas whose votes a replica with these flaws counts, and how many of them it needs.
+    #[doc(hidden)]
+    pub fn majorities(&self, flaws: Flaws) -> Vec<(BTreeSet<ReplicaId>, usize)> {
+        self.counted(flaws)
+            .halves()
+            .map(|half| (half.clone(), majority(half.len(), flaws)))
+            .collect()
+    }
+
     /// Returns the configuration by which votes are counted: this one, unless a flaw alters it.
     fn counted(&self, flaws: Flaws) -> Cow<'_, Self> {
         let mut counted = Cow::Borrowed(self);
