@@ -7,6 +7,7 @@ use std::path::PathBuf;
 use clap::Args;
 use raftarium::entrance::InputKind;
 use raftarium::story::{self, Bugs, Painter, StoryPerformance, TEXT_BYTES_MAX};
+use raftarium_sentence::Text;
 use serde_json::{Value, json};
 
 use super::input::Input;
@@ -18,7 +19,7 @@ use super::{CliError, Exit, link, write_json};
 pub(super) struct Options {
     /// A story, with lines such as `A sends to B`, or its link. `-` is the standard input.
     file: PathBuf,
-    /// Print the last logs, the broken properties and any error as JSON.
+    /// Print the last logs, the broken properties, the harms and any error as JSON.
     #[arg(long, group = "format")]
     json: bool,
     /// Draw the steps as SVG, into this file or to the standard output.
@@ -85,12 +86,21 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
             )?;
         }
         choices.answers = !options.no_answers;
-        let picture = Painter::new(&performance, &choices, &|text| language.words(text))
+        let translate = |text: &Text| language.words(text);
+        let painter = Painter::new(&performance, &choices, &translate);
+        let prints_answers = painter.shows_answers();
+        let picture = painter
             .file()
             .map_err(|error| CliError::file(file, error.english()))?;
         match output {
             Some(output) => output.write(&picture)?,
             None => out.write_all(picture.as_bytes())?,
+        }
+        if prints_answers {
+            writeln!(
+                io::stderr(),
+                "note: the picture shows the answers to its questions; --no-answers hides them"
+            )?;
         }
     } else if !options.json {
         print(&performance, out)?;
@@ -116,9 +126,30 @@ fn report(performance: &StoryPerformance) -> Value {
         "logs": logs,
         "first_index": performance.first_index.max(1),
         "broken": performance.broken,
+        "harms": harms(performance),
         "error": error,
         "doubts": performance.doubts.iter().map(story::StoryDoubt::english).collect::<Vec<_>>(),
     })
+}
+
+/// Lists each harm that the picture draws.
+fn harms(performance: &StoryPerformance) -> Vec<Value> {
+    let mut harms = Vec::new();
+    for (number, step) in (1..).zip(&performance.steps) {
+        for event in &step.events {
+            let Some(harm) = &event.harm else { continue };
+            let name = |id: &u16| &performance.names[usize::from(*id) - 1];
+            harms.push(json!({
+                "step": number,
+                "line": event.line,
+                "kind": harm.kind,
+                "replicas": harm.replicas.iter().map(name).collect::<Vec<_>>(),
+                "index": harm.index,
+                "message": harm.text.english(),
+            }));
+        }
+    }
+    harms
 }
 
 fn print(performance: &StoryPerformance, out: &mut impl Write) -> io::Result<()> {
@@ -143,9 +174,14 @@ fn print(performance: &StoryPerformance, out: &mut impl Write) -> io::Result<()>
             writeln!(out, "  {}", sentence.english())?;
         }
         for question in &step.questions {
+            let scope = if question.asks_for_any {
+                " (at least one of them)"
+            } else {
+                ""
+            };
             writeln!(
                 out,
-                "  ? {}\n  {}",
+                "  ? {}{scope}\n  {}",
                 question.claim,
                 question.explanation().english()
             )?;

@@ -9,11 +9,14 @@
 //! | `tables` | writes the history and the futures of a table of logs as stories |
 //! | `director` | performs statements as ordinary actions on a world, which the checkers watch |
 //! | `performance`, `doubt` | the result, as data |
+//! | `advice` | proposes lines that mend a story |
+//! | `retelling`, `posing` | give a reader the lines before a question, and the step without its results |
 //! | `painter` | draws a performance as SVG, for the page, for paper and for files |
 
 // The submodules use the macro that this defines.
 include!(concat!(env!("OUT_DIR"), "/narration.rs"));
 
+mod advice;
 mod attributes;
 mod director;
 mod doubt;
@@ -21,7 +24,9 @@ mod grammar;
 mod lines;
 mod painter;
 mod performance;
+mod posing;
 mod question;
+mod retelling;
 mod script;
 mod sections;
 mod tables;
@@ -34,8 +39,8 @@ pub use painter::{
     Painter, PictureOptions, ScreenPictures, ScreenQuestion, ScreenStep, StoryView, UnansweredStep,
 };
 pub use performance::{
-    MessageFate, PerformedEvent, PerformedStep, QuestionSubject, ReplicaChange, Seat, StoryEntry,
-    StoryError, StoryMessage, StoryPerformance, StoryQuestion, StoryRule,
+    MessageFate, Origin, PerformedEvent, PerformedStep, QuestionSubject, ReplicaChange, RetoldLine,
+    Seat, StoryEntry, StoryError, StoryMessage, StoryPerformance, StoryQuestion, StoryRule,
 };
 pub use script::{TEXT_BYTES_MAX, is_story};
 pub use tables::{WrittenLine, lines_of_table, of_table};
@@ -47,11 +52,12 @@ use crate::figure::{STEPS_MAX, Table, first_line, words};
 use crate::link::{LinkError, is_link_of, pack_as, unpack_as};
 use crate::sim::Recording;
 use crate::sim::scenario::Ruled;
+use advice::Adviser;
 use script::Script;
 
 /// The prefix of a link's fragment. The version of the language follows it.
 const LINK_PREFIX: &str = "story.";
-/// The number of rules whose effect is checked. Each costs another performance.
+/// The number of rules, and of lost votes, whose effect is checked. Each costs another performance.
 const RULES_TRIED_MAX: usize = 4;
 
 /// Says whether a story's `bug:` lines apply.
@@ -66,7 +72,7 @@ pub enum Bugs {
 /// Performs a story as far as it can happen.
 pub fn perform(text: &str, bugs: Bugs) -> StoryPerformance {
     let performed = Script::read(text).and_then(|mut script| {
-        let mut performance = director::prepare(&script, bugs)?.play(usize::MAX);
+        let mut performance = play_with_advice(text, &script, bugs)?;
         if bugs == Bugs::On {
             doubt_idle_rules(&mut script, &mut performance);
         }
@@ -79,6 +85,34 @@ pub fn perform(text: &str, bugs: Bugs) -> StoryPerformance {
         error: Some(error),
         ..StoryPerformance::default()
     })
+}
+
+/// Plays a script, and adds the advice for its error and for lost votes that play no part.
+fn play_with_advice(
+    text: &str,
+    script: &Script,
+    bugs: Bugs,
+) -> Result<StoryPerformance, StoryError> {
+    let mut director = director::prepare(script, bugs)?;
+    let mut performance = director.play(usize::MAX);
+    let adviser = Adviser { text, script, bugs };
+    if let Some(error) = &mut performance.error
+        && let Some(advice) = adviser.for_error(error.line)
+    {
+        *error = StoryError::new(error.line, error.text.clone().then(advice));
+    }
+    for lost in director.unused_lost_votes().iter().take(RULES_TRIED_MAX) {
+        let doubt = sentence!(
+            doubt_idle_loss,
+            name = script.name(lost.voter),
+            term = lost.term
+        );
+        let advice = adviser.for_lost_vote(lost).unwrap_or_default();
+        performance
+            .doubts
+            .push(StoryDoubt::at(lost.line, doubt.then(advice)));
+    }
+    Ok(performance)
 }
 
 /// Adds a doubt for each changed rule without which the story is the same.

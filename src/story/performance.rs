@@ -1,6 +1,6 @@
 //! The result of performing a story, as plain data for the painter. The page gets only the sentences.
 //!
-//! Replicas count from 1, in the order of their names. At the end of a message, 0 is the client.
+//! Replicas count from 1, in the order of their names.
 
 use std::sync::Arc;
 
@@ -11,6 +11,9 @@ use super::StoryDoubt;
 use crate::raft::{Membership, ReplicaId};
 use crate::sim::property::harm::HarmReport;
 use crate::sim::view::{MessageKind, RoleKind};
+
+/// The ID that stands for the client, as the sender or the receiver of a [`StoryMessage`].
+pub(super) const CLIENT: u16 = 0;
 
 /// A story, performed to its end or to the first line that cannot happen.
 #[derive(Clone, Debug, Default, Serialize)]
@@ -24,6 +27,9 @@ pub struct StoryPerformance {
     pub has_commands: bool,
     /// The changed rules that the text names, even if its bugs are switched off.
     pub rules: Vec<StoryRule>,
+    /// The switches and the table in words, if the story has a question.
+    #[serde(skip)]
+    pub settings: Text,
     /// The doubts about lines that may not mean what they say.
     #[cfg_attr(target_family = "wasm", tsify(type = "Text[]"))]
     pub doubts: Vec<StoryDoubt>,
@@ -69,6 +75,18 @@ pub struct PerformedStep {
     /// The questions about the end of the step.
     #[serde(skip)]
     pub questions: Vec<StoryQuestion>,
+    /// The step's event lines, if a question follows in this step or a later one.
+    #[serde(skip)]
+    pub lines: Vec<RetoldLine>,
+}
+
+/// An event line as a sentence, which says what the author has written and nothing about the results.
+#[derive(Clone, Debug)]
+pub struct RetoldLine {
+    /// The number of the line.
+    pub number: usize,
+    /// The sentence.
+    pub sentence: Text,
 }
 
 /// A claim that the reader is to judge.
@@ -78,6 +96,8 @@ pub struct StoryQuestion {
     pub claim: String,
     /// The author's own question, which the reader sees in place of the claim.
     pub wording: Option<String>,
+    /// True if the reader is asked whether the claim holds for at least one of its replicas.
+    pub asks_for_any: bool,
     /// True if the claim holds.
     pub answer: bool,
     /// The fact that decides it.
@@ -116,9 +136,9 @@ pub struct PerformedEvent {
     pub line: usize,
     /// The sentences that describe it. A routine reply has none.
     pub sentences: Vec<Text>,
-    /// The sentence that a question shows in place of the first, if that one gives a result away.
+    /// The reason why it occurs, which decides whether an open question shows it.
     #[serde(skip)]
-    pub cause: Option<Text>,
+    pub origin: Origin,
     /// The messages that travel.
     #[serde(skip)]
     pub messages: Vec<StoryMessage>,
@@ -133,6 +153,23 @@ pub struct PerformedEvent {
     pub waiting: Text,
     /// The harm that the event does.
     pub harm: Option<HarmReport>,
+}
+
+/// The reason why an event occurs.
+#[derive(Clone, Debug, Default)]
+pub enum Origin {
+    /// The line itself says so, as with a crash, a timeout or its first messages.
+    Cause {
+        /// A few words for some lifelines, which name the event without its effects.
+        remarks: Vec<(u16, Text)>,
+    },
+    /// Raft has decided it, as with a reply or a second attempt.
+    #[default]
+    Result,
+    /// It is a result that follows only from a commit: a further heartbeat, or the reply to it.
+    Announcement,
+    /// It is the result that a client gets.
+    Answer,
 }
 
 /// A message on its way.
@@ -303,12 +340,20 @@ impl StoryRule {
 }
 
 impl PerformedStep {
-    /// Returns the last harm of the step.
-    pub(super) fn harm(&self) -> Option<&HarmReport> {
-        self.events
-            .iter()
-            .rev()
-            .find_map(|event| event.harm.as_ref())
+    /// Iterates over the harms of the step.
+    pub(super) fn harms(&self) -> impl Iterator<Item = &HarmReport> {
+        self.events.iter().filter_map(|event| event.harm.as_ref())
+    }
+
+    /// Returns the sentences about the step's harms, each once.
+    pub(super) fn harm_sentences(&self) -> Vec<Text> {
+        let mut sentences = Vec::new();
+        for harm in self.harms() {
+            if !sentences.contains(&harm.text) {
+                sentences.push(harm.text.clone());
+            }
+        }
+        sentences
     }
 
     pub(super) fn apply_to(&self, replicas: &mut [ReplicaChange]) {
@@ -319,13 +364,18 @@ impl PerformedStep {
 }
 
 impl StoryPerformance {
-    /// True if the same happens in both performances.
+    /// True if both performances have the same events, break the same properties, and stop at the same line.
     pub(super) fn is_like(&self, other: &Self) -> bool {
-        let [own, others] = [self, other].map(|story| {
-            let events = story.steps.iter().flat_map(|step| &step.events);
-            events.map(|event| (&event.sentences, &event.changes))
-        });
-        self.broken == other.broken && self.error == other.error && own.eq(others)
+        let last_line = |story: &Self| story.error.as_ref().map(|error| error.line);
+        self.broken == other.broken
+            && last_line(self) == last_line(other)
+            && self.outline().eq(other.outline())
+    }
+
+    /// Iterates over the sentences and the changes of each event.
+    fn outline(&self) -> impl Iterator<Item = (&[Text], &[ReplicaChange])> {
+        let events = self.steps.iter().flat_map(|step| &step.events);
+        events.map(|event| (&event.sentences[..], &event.changes[..]))
     }
 
     /// Returns a sentence for each rule, and the doubts.

@@ -12,6 +12,7 @@ use super::tokens::{Token, caption, in_half_width, quote, tokens};
 use super::typing::{nearest_rule, nearest_setting, nearest_word, suggesting};
 use crate::figure::{Reading, Row, Table};
 use crate::flaw::Flaw;
+use crate::raft::ReplicaId;
 use crate::sim::scenario::RuleName;
 
 /// The greatest length of a story's text.
@@ -75,10 +76,16 @@ impl Script {
         }
         // A name or a value may hold full-width signs, so they are replaced only in a text that has no other reading.
         let narrow = in_half_width(&text);
-        let read = |manner| {
-            Self::read_exactly(&text, manner).or_else(|_| Self::read_exactly(&narrow, manner))
+        let read = |manner| match Self::read_exactly(&text, manner) {
+            Err(_) if narrow != text => Self::read_exactly(&narrow, manner),
+            result => result,
         };
         read(Manner::Literal).or_else(|_| read(Manner::Liberal))
+    }
+
+    /// Returns the author's name for a replica.
+    pub(super) fn name(&self, id: ReplicaId) -> &str {
+        &self.names[usize::from(id.0) - 1]
     }
 
     /// True if any line passes the test.

@@ -263,7 +263,7 @@ impl StoryWriter<'_> {
 }
 
 /// Returns a name as a line must spell it, with quotation marks if it could be misread.
-fn written_name(name: &str) -> String {
+pub(super) fn written_name(name: &str) -> String {
     let is_plain = name.chars().all(char::is_alphanumeric) && name.starts_with(char::is_alphabetic);
     if is_plain && !is_keyword(name) {
         name.into()

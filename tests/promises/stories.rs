@@ -81,3 +81,13 @@ fn notes_exercises_with_rules_and_runs_of_stories_have_the_same_results() {
         assert!(covers(&printed, &saved["printed"]), "{line}\n{printed}");
     }
 }
+
+#[test]
+fn each_way_to_give_up_a_handover_still_plays() {
+    let earlier = serde_json::json!({ "error": null, "logs": { "A": [1], "B": [1], "C": [] } });
+    assert_prints(
+        "story",
+        &format!("{FOLDER}/stories/handovers.txt"),
+        &earlier,
+    );
+}

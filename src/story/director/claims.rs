@@ -1,332 +1,274 @@
-//! Checks the author's claims against the cluster.
+//! Checks the author's claims against the cluster. `commits` has those about commits and stores.
+//!
+//! Each check finds out a positive fact, such as “B leads”. A claim with `not` inverts the result and keeps the reason,
+//! so the two cannot disagree. Readers see the reasons, which therefore give no advice.
 
-use raftarium_sentence::{Join, Text, ToText, sentence};
+use raftarium_sentence::{Join, Text, sentence};
 
-use super::state::command_label;
-use super::{Director, clients, membership};
-use crate::kv::Operation;
-use crate::raft::{CommitDecision, Replica, ReplicaId};
+use super::state::Cluster;
+use super::{Director, clients, commits, membership};
+use crate::raft::ReplicaId;
 use crate::sim::view::RoleKind;
 use crate::story::Seat;
-use crate::story::grammar::{Claim, ConfigurationTest};
+use crate::story::grammar::{Claim, ConfigurationTest, Group};
 
-/// Returns whether a claim holds, and the fact that decides it.
-pub(super) fn check(director: &Director, claim: &Claim) -> (bool, Text) {
-    // A crashed replica still has a log and a term. No claim is true just because all replicas have crashed.
-    let is_about_all = matches!(claim, Claim::Log(..) | Claim::Term(..))
-        || director.cluster.named_or_running(&[]).is_empty();
-    let members = director
-        .cluster
-        .configuration(membership::best_informed(director));
-    let each = |named: &[ReplicaId], check: &dyn Fn(ReplicaId) -> (bool, Text)| {
-        let mut replicas = director.cluster.named_or(named, &|id| {
-            is_about_all || director.cluster.running(id).is_ok()
-        });
-        if named.is_empty() && replicas.iter().any(|&id| members.contains(id)) {
-            replicas.retain(|&id| members.contains(id) || director.cluster.leads(id));
-        }
-        let mut facts = Vec::new();
-        for (holds, fact) in replicas.into_iter().map(check) {
-            if !holds {
-                return (false, fact);
+/// The result of a claim, or of its part about one replica.
+pub(super) struct Finding {
+    pub(super) holds: bool,
+    /// The facts that decide it.
+    pub(super) reason: Text,
+}
+
+impl Finding {
+    pub(super) fn new(holds: bool, reason: Text) -> Self {
+        Self { holds, reason }
+    }
+
+    /// Returns the first part that fails, or else a finding with the reasons of all parts.
+    pub(super) fn of_all(parts: Vec<Self>) -> Self {
+        let mut reasons = Vec::new();
+        for part in parts {
+            if !part.holds {
+                return part;
             }
-            facts.push(fact);
+            reasons.push(part.reason);
         }
-        (true, Text::list(Join::Sentences, facts))
+        reasons.dedup();
+        Self::new(true, Text::list(Join::Sentences, reasons))
+    }
+
+    /// Returns the first part that holds, or else a finding with the reasons of all parts.
+    pub(super) fn of_any(parts: Vec<Self>) -> Self {
+        Self::of_all(parts.into_iter().map(Self::inverted).collect()).inverted()
+    }
+
+    fn inverted(self) -> Self {
+        Self::new(!self.holds, self.reason)
+    }
+
+    /// Inverts the finding for a claim that the fact does not hold.
+    fn claimed(self, holds: bool) -> Self {
+        if holds { self } else { self.inverted() }
+    }
+}
+
+/// Returns a finding for each replica that the claim is about, or a single one.
+pub(super) fn check(director: &Director, claim: &Claim) -> Vec<Finding> {
+    let cluster = &director.cluster;
+    let each = |named: &[ReplicaId], check_one: &dyn Fn(ReplicaId) -> Finding| -> Vec<Finding> {
+        subjects(director, claim, named)
+            .into_iter()
+            .map(check_one)
+            .collect()
     };
+    let does_not_lead = |id| check_role(cluster, id, RoleKind::Leader, None).inverted();
     match claim {
+        // Claims about single replicas.
         Claim::Role {
             replicas,
             role,
             term,
-        } => each(replicas, &|id| {
-            if *role == RoleKind::Leader && director.cluster.term(id) == 0 {
-                return (
-                    false,
-                    sentence!(not_elected, name = director.cluster.name(id)),
-                );
-            }
-            (
-                director.cluster.role(id) == Some(*role)
-                    && term.is_none_or(|term| term == director.cluster.term(id)),
-                explained_role(director, id),
-            )
-        }),
-        Claim::NotLeading(replicas) => each(replicas, &|id| {
-            (!director.cluster.leads(id), explained_role(director, id))
-        }),
-        Claim::Term(replicas, claimed) => each(replicas, &|id| {
-            let term = director.cluster.term(id);
-            (
-                term == *claimed,
-                sentence!(is_in_term, name = director.cluster.name(id), term),
-            )
-        }),
+        } => each(replicas, &|id| check_role(cluster, id, *role, *term)),
+        Claim::NotLeading(replicas) => each(replicas, &does_not_lead),
+        Claim::NobodyLeads => each(&[], &does_not_lead),
+        Claim::Term(replicas, term) => each(replicas, &|id| check_term(cluster, id, *term)),
         Claim::Log(replicas, terms) => each(replicas, &|id| check_log(director, id, terms)),
-        Claim::Stores(replicas, key, value) => {
-            each(replicas, &|id| check_store(director, id, key, value))
-        }
-        Claim::EntryCommitted {
-            index,
-            at: Some(replicas),
-            holds,
-        } => each(replicas, &|id| {
-            check_commit_at(director, id, *index, *holds)
+        Claim::Stores(replicas, key, value) => each(replicas, &|id| {
+            commits::check_store(director, id, key, value)
         }),
-        Claim::EntryCommitted {
-            index,
-            at: None,
-            holds,
-        } => (
-            (*index <= last_committed(director)) == *holds,
-            commit_fact(director, *index),
-        ),
-        Claim::PutCommitted { operation, holds } => check_put(director, operation, *holds),
-        Claim::ReadReturns(_) | Claim::ReadWaits | Claim::ReadRefused => {
-            clients::check_read(director, claim)
-        }
         Claim::Voted {
             voters,
             candidate,
             term,
             holds,
         } => each(voters, &|id| {
-            let name = director.cluster.name(id);
-            let term = term.unwrap_or(director.cluster.term(id));
-            let chosen: Vec<_> = director.ballots.votes_by(id, term).collect();
-            if chosen.is_empty() {
-                return (!holds, sentence!(has_not_voted, name, term));
-            }
-            (
-                candidate.is_none_or(|id| chosen.contains(&id)) == *holds,
-                sentence!(
-                    has_voted,
-                    name,
-                    term,
-                    names = director.cluster.names(&chosen)
-                ),
-            )
+            check_vote(director, id, *candidate, *term).claimed(*holds)
         }),
-        Claim::Configuration { at, test, holds } => each(
-            at.as_deref()
-                .unwrap_or(&[membership::best_informed(director)]),
-            &|id| {
-                (
-                    passes(director, id, test, *holds),
-                    director.cluster.configuration_fact(id),
-                )
-            },
-        ),
-        Claim::ChangeRefused(change) => match membership::target_of(director, change) {
-            Ok(_) => (
-                false,
-                sentence!(change_possible, name = director.cluster.name(change.leader)),
-            ),
-            Err(reason) => (true, reason),
+
+        // Claims about the cluster, or with `at` about what some replicas know.
+        Claim::EntryCommitted { index, at, holds } => match at {
+            Some(replicas) => each(replicas, &|id| {
+                commits::check_entry_at(director, id, *index).claimed(*holds)
+            }),
+            None => vec![commits::check_entry(director, *index).claimed(*holds)],
         },
-    }
-}
-
-fn explained_role(director: &Director, id: ReplicaId) -> Text {
-    let term = director.cluster.term(membership::best_informed(director));
-    let is_deposed = director.cluster.leads(id) && director.cluster.term(id) < term;
-    let reason = director
-        .cluster
-        .vote_count(id)
-        .or_else(|| is_deposed.then(|| sentence!(leads_unaware, term)));
-    reason
-        .into_iter()
-        .fold(director.cluster.role_fact(id), Text::then)
-}
-
-fn passes(director: &Director, at: ReplicaId, test: &ConfigurationTest, holds: bool) -> bool {
-    let configuration = director.cluster.configuration(at);
-    director.cluster.all().all(|id| {
-        let is_in = |group: &[ReplicaId]| group.is_empty() || group.contains(&id);
-        match test {
-            ConfigurationTest::Members(group) => is_in(group) == configuration.contains(id),
-            ConfigurationTest::Voters(group) => is_in(group) == configuration.votes(id),
-            ConfigurationTest::Seats(group, seat) => {
-                !is_in(group) || (Seat::of(id, &configuration) == *seat) == holds
-            }
-            ConfigurationTest::Joint => configuration.is_joint() == holds,
+        Claim::Configuration { at, test, holds } => {
+            let findings = match at {
+                Some(named) => subjects(director, claim, named)
+                    .into_iter()
+                    .flat_map(|id| check_configuration(cluster, id, test))
+                    .collect(),
+                None => check_current_configuration(director, test),
+            };
+            findings
+                .into_iter()
+                .map(|finding| finding.claimed(*holds))
+                .collect()
         }
-    })
-}
 
-fn last_committed(director: &Director) -> u64 {
-    director
-        .cluster
-        .world
-        .newest_committed()
-        .map_or(0, |(position, _)| position.index.0)
-}
-
-fn commit_fact(director: &Director, index: u64) -> Text {
-    let last = last_committed(director);
-    let fact = if last == 0 {
-        sentence!(nothing_committed)
-    } else {
-        sentence!(committed_through, index = last)
-    };
-    if index <= last {
-        return fact.then(sentence!(committed_means));
-    }
-    let place = usize::try_from(index - 1).expect("numbers are limited");
-    let mut replicas = [membership::best_informed(director)]
-        .into_iter()
-        .chain(director.cluster.all());
-    fact.then(
-        match replicas.find(|&id| place < director.shown.log(id).len()) {
-            Some(holder) => why_uncommitted(director, holder, place),
-            None => sentence!(in_no_log, index),
-        },
-    )
-}
-
-/// Explains why the entry at a place of a replica's log is not committed.
-fn why_uncommitted(director: &Director, holder: ReplicaId, place: usize) -> Text {
-    let entry = &director.shown.log(holder)[place];
-    let index = place as u64 + 1;
-    let holders = director
-        .cluster
-        .replicas_where(&|id| director.shown.log(id).get(place) == Some(entry));
-    let held = sentence!(
-        held_by,
-        index,
-        names = director.cluster.names(&holders),
-        count = holders.len()
-    );
-    let Some(leader) = holders
-        .into_iter()
-        .filter(|&id| director.cluster.leads(id))
-        .max_by_key(|&id| director.cluster.term(id))
-    else {
-        return held.then(sentence!(committed_means));
-    };
-    let name = director.cluster.name(leader);
-    let tally = director.cluster.copies(leader, index);
-    let count = tally.count;
-    let majority = tally.majority;
-    held.then(
-        match director
-            .cluster
-            .world
-            .running_replica(leader)
-            .and_then(Replica::commit_decision)
-        {
-            Some(CommitDecision::OlderTerm { index, term, .. }) if tally.is_enough() => {
-                sentence!(older_term, name, index, term)
-            }
-            _ => tally
-                .explained(sentence!(knows_copies, name, count, majority))
-                .then(sentence!(committed_means)),
-        },
-    )
-}
-
-fn check_commit_at(director: &Director, id: ReplicaId, index: u64, holds: bool) -> (bool, Text) {
-    if let Err(fact) = director.cluster.running(id) {
-        return (false, fact);
-    }
-    (
-        (index <= director.cluster.commit_index(id)) == holds,
-        with_lag(
-            director,
-            id,
-            index,
-            sentence!(
-                commit_index,
-                name = director.cluster.name(id),
-                index = director.cluster.commit_index(id)
+        // Claims about requests.
+        Claim::PutCommitted { operation, holds } => {
+            vec![commits::check_put(director, operation).claimed(*holds)]
+        }
+        Claim::ReadReturns(_) | Claim::ReadWaits | Claim::ReadRefused => {
+            vec![clients::check_read(director, claim)]
+        }
+        Claim::ChangeRefused(change) => vec![match membership::target_of(director, change) {
+            Ok(_) => Finding::new(
+                false,
+                sentence!(change_possible, name = cluster.name(change.leader)),
             ),
-        ),
-    )
-}
-
-/// Adds to a fact that a replica does not know of the commit of an entry, if so.
-fn with_lag(director: &Director, id: ReplicaId, index: u64, fact: Text) -> Text {
-    if director.cluster.commit_index(id) < index && index <= last_committed(director) {
-        fact.then(sentence!(
-            commit_unknown,
-            name = director.cluster.name(id),
-            index
-        ))
-    } else {
-        fact
+            Err(reason) => Finding::new(true, reason),
+        }],
     }
 }
 
-fn check_put(director: &Director, operation: &Operation, holds: bool) -> (bool, Text) {
-    let command = command_label(operation).to_text();
-    if director.cluster.world.applied().any(|entry| {
-        entry
-            .command
-            .is_some_and(|command| command.operation == *operation)
-    }) {
-        return (
-            holds,
-            sentence!(put_committed, command).then(sentence!(committed_means)),
-        );
-    }
-    let reason = [membership::best_informed(director)]
-        .into_iter()
-        .chain(director.cluster.all())
-        .find_map(|id| {
-            let place = director
-                .shown
-                .log(id)
-                .iter()
-                .position(|entry| entry.command == command)?;
-            Some(why_uncommitted(director, id, place))
-        });
-    (
-        !holds,
-        reason
-            .into_iter()
-            .fold(sentence!(put_not_committed, command), Text::then),
-    )
-}
-
-fn check_log(director: &Director, id: ReplicaId, claimed: &[u64]) -> (bool, Text) {
-    let entries = director
-        .shown
-        .log(id)
-        .iter()
-        .skip(director.script.first_index - 1);
-    let terms: Vec<u64> = entries.map(|entry| entry.term).collect();
-    let name = director.cluster.name(id);
-    let texts = terms.iter().map(u64::to_string).collect::<Vec<_>>();
-    (
-        terms == claimed,
-        if terms.is_empty() {
-            sentence!(log_empty, name)
-        } else {
-            sentence!(log_terms, name, terms = texts.join(" "))
-        },
-    )
-}
-
-fn check_store(director: &Director, id: ReplicaId, key: &str, claimed: &str) -> (bool, Text) {
-    if let Err(fact) = director.cluster.running(id) {
-        return (false, fact);
-    }
-    let name = director.cluster.name(id);
-    let index = director.cluster.commit_index(id);
-    let pairs = director
-        .cluster
-        .world
-        .store(id, usize::MAX)
-        .unwrap_or_default();
-    let (holds, fact) = match pairs.iter().find(|pair| pair.key == key) {
-        Some(pair) => (
-            pair.value == claimed,
-            sentence!(stores, name, key, value = pair.value, index),
-        ),
-        None => (false, sentence!(stores_nothing, name, key, index)),
+/// Returns the replica that speaks for the cluster: the latest leader, or else the one with the most up-to-date log.
+pub(super) fn best_informed(director: &Director) -> ReplicaId {
+    let cluster = &director.cluster;
+    let rank = |id| {
+        (
+            current_lead(director, id),
+            cluster.world.disk_of(id).log.last(),
+        )
     };
-    (
-        holds,
-        with_lag(director, id, last_committed(director), fact),
-    )
+    let mut best = ReplicaId(1);
+    for id in cluster.all() {
+        if rank(id) > rank(best) {
+            best = id;
+        }
+    }
+    best
+}
+
+/// Returns the term that a replica leads, unless a later leader has committed. Its own new entries are then doomed.
+fn current_lead(director: &Director, id: ReplicaId) -> Option<u64> {
+    let term = director.cluster.term(id);
+    (director.cluster.leads(id) && !director.ledger.has_commit_after(term)).then_some(term)
+}
+
+/// Returns the named replicas or, for `all`, the running members and leaders.
+fn subjects(director: &Director, claim: &Claim, named: &[ReplicaId]) -> Group {
+    if !named.is_empty() {
+        return named.to_vec();
+    }
+    let cluster = &director.cluster;
+    let mut replicas = cluster.named_or_running(&[]);
+    // A crashed replica still has a log and a term. No claim is true just because all replicas have crashed.
+    if matches!(claim, Claim::Log(..) | Claim::Term(..)) || replicas.is_empty() {
+        replicas = cluster.all().collect();
+    }
+    let members = cluster.configuration(best_informed(director));
+    if replicas.iter().any(|&id| members.contains(id)) {
+        replicas.retain(|&id| members.contains(id) || cluster.leads(id));
+    }
+    replicas
+}
+
+fn check_role(cluster: &Cluster, id: ReplicaId, role: RoleKind, term: Option<u64>) -> Finding {
+    let own = cluster.term(id);
+    let mut reason = cluster.role_fact(id);
+    if let Some(count) = cluster.vote_count(id) {
+        reason = reason.then(count);
+    } else if cluster.leads(id)
+        && let Some(rival) = cluster
+            .all()
+            .find(|&other| cluster.leads(other) && cluster.term(other) > own)
+    {
+        reason = reason.then(sentence!(
+            leads_unaware,
+            name = cluster.name(id),
+            other = cluster.name(rival),
+            term = cluster.term(rival)
+        ));
+    }
+    let holds = cluster.role(id) == Some(role) && term.is_none_or(|term| term == own);
+    Finding::new(holds, reason)
+}
+
+fn check_term(cluster: &Cluster, id: ReplicaId, claimed: u64) -> Finding {
+    let name = cluster.name(id);
+    let term = cluster.term(id);
+    Finding::new(term == claimed, sentence!(is_in_term, name, term))
+}
+
+fn check_log(director: &Director, id: ReplicaId, claimed: &[u64]) -> Finding {
+    let name = director.cluster.name(id);
+    let log = director.shown.log(id);
+    let index = director.script.first_index;
+    let terms: Vec<u64> = log.iter().skip(index - 1).map(|entry| entry.term).collect();
+    let reason = if log.is_empty() {
+        sentence!(log_empty, name)
+    } else if terms.is_empty() {
+        sentence!(lacks_entry, name, index)
+    } else {
+        let numbers: Vec<String> = terms.iter().map(u64::to_string).collect();
+        sentence!(log_terms, name, terms = numbers.join(" "))
+    };
+    Finding::new(terms == claimed, reason)
+}
+
+/// Checks that a replica has voted, for this candidate or for any. The default term is the voter's own.
+fn check_vote(
+    director: &Director,
+    voter: ReplicaId,
+    candidate: Option<ReplicaId>,
+    term: Option<u64>,
+) -> Finding {
+    let cluster = &director.cluster;
+    let name = cluster.name(voter);
+    let term = term.unwrap_or(cluster.term(voter));
+    let chosen: Group = director.ballots.votes_by(voter, term).collect();
+    let mut reason = if chosen.is_empty() {
+        sentence!(has_not_voted, name, term)
+    } else {
+        sentence!(has_voted, name, term, names = cluster.names(&chosen))
+    };
+    if director.ballots.is_set_up(voter, term) {
+        reason = reason.then(sentence!(vote_is_set_up));
+    }
+    let holds = match candidate {
+        Some(id) => chosen.contains(&id),
+        None => !chosen.is_empty(),
+    };
+    Finding::new(holds, reason)
+}
+
+/// Checks the configuration of the [best-informed](best_informed) replica, and says why that one counts.
+fn check_current_configuration(director: &Director, test: &ConfigurationTest) -> Vec<Finding> {
+    let cluster = &director.cluster;
+    let id = best_informed(director);
+    let authority = match current_lead(director, id) {
+        Some(_) => cluster.role_fact(id),
+        None => sentence!(has_newest_log, name = cluster.name(id)),
+    };
+    check_configuration(cluster, id, test)
+        .into_iter()
+        .map(|finding| Finding::new(finding.holds, authority.clone().then(finding.reason)))
+        .collect()
+}
+
+/// Checks one replica's configuration. A claim about the seats of several replicas has a finding for each.
+fn check_configuration(cluster: &Cluster, at: ReplicaId, test: &ConfigurationTest) -> Vec<Finding> {
+    let configuration = cluster.configuration(at);
+    let finding = |holds| Finding::new(holds, cluster.configuration_fact(at));
+    let exactly = |named: &[ReplicaId], has_seat: &dyn Fn(ReplicaId) -> bool| {
+        let group = cluster.named_or(named, &|_| true);
+        vec![finding(
+            cluster.all().all(|id| group.contains(&id) == has_seat(id)),
+        )]
+    };
+    let each = |named: &[ReplicaId], has_seat: &dyn Fn(ReplicaId) -> bool| {
+        let group = cluster.named_or(named, &|_| true);
+        group.into_iter().map(has_seat).map(finding).collect()
+    };
+    match test {
+        ConfigurationTest::Members(named) => exactly(named, &|id| configuration.contains(id)),
+        ConfigurationTest::Voters(named) => exactly(named, &|id| configuration.votes(id)),
+        ConfigurationTest::Contains(named) => each(named, &|id| configuration.contains(id)),
+        ConfigurationTest::Seats(named, seat) => {
+            each(named, &|id| Seat::of(id, &configuration) == *seat)
+        }
+        ConfigurationTest::Joint => vec![finding(configuration.is_joint())],
+    }
 }

@@ -4,9 +4,10 @@ use std::mem::take;
 
 use raftarium_sentence::{Text, ToText, sentence};
 
+use super::claims::Finding;
 use super::messages::{receiver, sender};
 use super::state::{REQUESTS_MAX, RequestState, StoryRequest, client_of, command_label, number_of};
-use super::{Director, Outcome};
+use super::{Director, Outcome, leadership};
 use crate::figure::assignment;
 use crate::figure::labels::entries;
 use crate::flaw::Flaw;
@@ -15,8 +16,8 @@ use crate::raft::ReplicaId;
 use crate::sim::action::Action;
 use crate::sim::scenario::ReadMode;
 use crate::sim::view::{BodyView, ClientBodyView, Endpoint, EntryView, MessageView};
-use crate::story::MessageFate;
 use crate::story::grammar::Claim;
+use crate::story::{MessageFate, Origin};
 
 /// The number of waiting requests that a step explains.
 const EXPLAINED_MAX: usize = 3;
@@ -71,6 +72,9 @@ pub(super) fn append(
         ));
     }
     if count > 0 {
+        director
+            .transcript
+            .name_cause(leader, sentence!(label_appends_some, count));
         director.transcript.narrate(sentence!(
             appends,
             name = director.cluster.name(leader),
@@ -110,7 +114,7 @@ pub(super) fn retry(
     let is_meant = |request: &StoryRequest| {
         matches!(
             request.state,
-            RequestState::Waiting | RequestState::Failed | RequestState::Refused(_)
+            RequestState::Waiting | RequestState::Failed(_) | RequestState::Refused(_)
         ) && operation.is_none_or(|wanted| *wanted == request.operation)
     };
     let number = director
@@ -172,13 +176,14 @@ fn answer_client(director: &mut Director, number: usize, message: &MessageView) 
     director
         .transcript
         .show_as(message, request.label.to_text(), label, fate);
+    director.transcript.event.origin = Origin::Answer;
     director.transcript.narrate(sentence.clone());
     if fate == MessageFate::Lost {
         director.transcript.narrate(sentence!(answer_lost));
     }
     director.requests.all[number].state = match answer {
         None => RequestState::Refused(sentence),
-        Some(_) if fate == MessageFate::Lost => RequestState::Failed,
+        Some(_) if fate == MessageFate::Lost => RequestState::Failed(sentence!(answer_lost)),
         Some(answer) => RequestState::Answered(answer),
     };
     // A redirect is only shown, because the simulator's client would follow it.
@@ -224,7 +229,10 @@ pub(super) fn abandon_requests(director: &mut Director, id: ReplicaId) {
         .iter_mut()
         .filter(|request| request.at == id && request.state == RequestState::Waiting)
     {
-        request.state = RequestState::Failed;
+        request.state = RequestState::Failed(sentence!(
+            crashed_before_answer,
+            name = director.cluster.name(id)
+        ));
         director
             .transcript
             .narrate(sentence!(gets_no_answer, command = request.label));
@@ -251,26 +259,34 @@ pub(super) fn waiting_requests(director: &Director) -> Vec<Text> {
 }
 
 /// Checks a claim about the latest read, and describes that read.
-pub(super) fn check_read(director: &Director, claim: &Claim) -> (bool, Text) {
+pub(super) fn check_read(director: &Director, claim: &Claim) -> Finding {
     let Some(read) = director.requests.latest_read() else {
-        return (false, sentence!(no_read));
+        return Finding::new(false, sentence!(no_read));
     };
-    let name = director.cluster.name(read.at);
-    let command = &read.label;
     match &read.state {
-        RequestState::Answered(Answer::Value { value }) => (
-            matches!(claim, Claim::ReadReturns(claimed) if claimed == value),
-            match value {
-                Some(value) => sentence!(answers_value, name, command, value),
-                None => sentence!(answers_nothing, name, command),
-            },
-        ),
-        RequestState::Waiting => (
+        RequestState::Answered(answer @ Answer::Value { value }) => {
+            let (_, sentence) = describe_answer(director, read, Some(answer));
+            Finding::new(
+                matches!(claim, Claim::ReadReturns(claimed) if claimed == value),
+                sentence,
+            )
+        }
+        RequestState::Waiting => Finding::new(
             matches!(claim, Claim::ReadWaits),
             why_waiting(director, read),
         ),
-        RequestState::Refused(reason) => (matches!(claim, Claim::ReadRefused), reason.clone()),
-        _ => (false, sentence!(gets_no_answer, command)),
+        RequestState::Refused(reason) => {
+            Finding::new(matches!(claim, Claim::ReadRefused), reason.clone())
+        }
+        RequestState::Failed(reason) => Finding::new(
+            false,
+            reason
+                .clone()
+                .then(sentence!(gets_no_answer, command = read.label)),
+        ),
+        RequestState::Unseen | RequestState::Answered(_) => {
+            Finding::new(false, sentence!(gets_no_answer, command = read.label))
+        }
     }
 }
 
@@ -314,36 +330,40 @@ fn deliver_request(
     title: Text,
 ) -> Outcome {
     let at = receiver(message);
-    let index = director.cluster.running(at)?.log().last_index().0 + 1;
-    let sentences = director.transcript.event.sentences.len();
-    director.transcript.show_as(
-        message,
-        title,
-        director.requests.all[number].label.to_text(),
-        MessageFate::Arrives,
-    );
+    let name = director.cluster.name(at);
+    let next = director.cluster.running(at)?.log().last_index().0 + 1;
+    let narrated = director.transcript.event.sentences.len();
+    let label = director.requests.all[number].label.to_text();
+    director
+        .transcript
+        .show_as(message, title, label, MessageFate::Arrives);
+    director.transcript.mark_cause();
     director.act(Action::Deliver {
         message: message.id,
     })?;
-    if director.cluster.running(at)?.log().last_index().0 == index {
-        director.requests.all[number].index = Some(index);
-        let sentence = sentence!(
-            appends,
-            name = director.cluster.name(at),
-            entries = entries(index, index)
-        );
-        director
-            .transcript
-            .event
-            .sentences
-            .insert(sentences, sentence);
-    } else if !director.cluster.leads(at) {
-        director.requests.all[number].index = None;
-    } else if !director.requests.all[number].is_read() && director.cluster.successor(at).is_none() {
-        director.transcript.narrate(sentence!(
-            already_appended,
-            name = director.cluster.name(at)
-        ));
+
+    let Director {
+        cluster,
+        transcript,
+        requests,
+        ..
+    } = director;
+    let request = &mut requests.all[number];
+    request.index = None;
+    if cluster.running(at)?.log().last_index().0 == next {
+        request.index = Some(next);
+        // A sole voter has already committed the entry, and that sentence must come second.
+        let sentence = sentence!(appends, name, entries = entries(next, next));
+        transcript.event.sentences.insert(narrated, sentence);
+    } else if cluster.leads(at) && !request.is_read() {
+        // The leader may have the entry from an earlier try.
+        request.index = (1..next).rfind(|&index| {
+            let command = cluster.entry(at, index).and_then(|entry| entry.command);
+            command.is_some_and(|command| command.client == client_of(number))
+        });
+        if cluster.successor(at).is_none() {
+            transcript.narrate(sentence!(already_appended, name));
+        }
     }
     Ok(())
 }
@@ -355,7 +375,7 @@ fn turned_away(director: &Director, request: &StoryRequest) -> Text {
     if let Some(to) = director.cluster.successor(request.at) {
         return sentence!(is_handing_over, name, other = director.cluster.name(to));
     }
-    match director.cluster.trusted_leader(request.at) {
+    match leadership::shown_leader(director, request.at) {
         _ if request.index.is_some() => sentence!(no_longer_leads, name, command),
         Some(leader) => sentence!(
             redirects,
@@ -377,10 +397,7 @@ fn why_waiting(director: &Director, request: &StoryRequest) -> Text {
     } = request;
     let name = director.cluster.name(*at);
     if request.is_read() {
-        let is_hasty = director
-            .cluster
-            .running(*at)
-            .is_ok_and(|leader| leader.flaws().has(Flaw::ReadsTooEarly));
+        let is_hasty = director.cluster.flaws(*at).has(Flaw::ReadsTooEarly);
         return if is_hasty || director.cluster.has_own_commit(*at) {
             sentence!(waits_for_round, command, name)
         } else {
@@ -394,4 +411,24 @@ fn why_waiting(director: &Director, request: &StoryRequest) -> Text {
     let count = tally.count;
     let majority = tally.majority;
     tally.explained(sentence!(waits_for_copies, command, name, count, majority))
+}
+
+/// Says that a store has skipped a repeated request. After a broken property, it may have applied the request.
+pub(super) fn describe_repeat(director: &mut Director) {
+    let Director {
+        cluster,
+        transcript,
+        ..
+    } = director;
+    if !transcript.performance.broken.is_empty() {
+        return;
+    }
+    let index = cluster.world.newest_repeat();
+    transcript.narrate(sentence!(skips_repeat, index));
+    if let Some(id) = cluster
+        .all()
+        .find(|&id| cluster.commit_index(id) >= index.0)
+    {
+        transcript.remark(id, sentence!(label_skips_repeat));
+    }
 }

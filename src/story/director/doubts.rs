@@ -1,13 +1,16 @@
 //! Warns of lines that pass, but may not mean what their author thinks. Links carry stories, so they can't be refused.
 
-use raftarium_sentence::sentence;
+use raftarium_sentence::{Text, sentence};
 
 use super::Director;
 use super::state::command_label;
-use crate::sim::view::MessageKind;
-use crate::story::grammar::{Claim, Payload};
+use crate::raft::ReplicaId;
+use crate::sim::view::{MessageKind, RoleKind};
+use crate::story::grammar::{Claim, Payload, Round, Statement};
+use crate::story::script::Line;
+use crate::story::{MessageFate, PerformedEvent, StoryMessage};
 
-/// Doubts a claim about something that has never existed.
+/// Doubts a claim about something that has never existed, or that no line has decided.
 pub(super) fn doubt_claim(director: &mut Director, claim: &Claim) {
     let doubt = match claim {
         Claim::PutCommitted { operation, .. } if !director.requests.was_requested(operation) => {
@@ -18,6 +21,22 @@ pub(super) fn doubt_claim(director: &mut Director, claim: &Claim) {
         {
             sentence!(doubt_no_entry, index)
         }
+        Claim::Voted { voters, term, .. } => {
+            let is_set_up = |&id: &ReplicaId| {
+                director
+                    .ballots
+                    .is_set_up(id, term.unwrap_or(director.cluster.term(id)))
+            };
+            if !director
+                .cluster
+                .named_or_running(voters)
+                .iter()
+                .any(is_set_up)
+            {
+                return;
+            }
+            sentence!(vote_is_set_up)
+        }
         Claim::ReadReturns(None) => match director.requests.misspelt_key() {
             Some(key) => sentence!(doubt_other_key, key),
             None => return,
@@ -27,30 +46,83 @@ pub(super) fn doubt_claim(director: &mut Director, claim: &Claim) {
     director.transcript.doubt(&doubt);
 }
 
-/// Doubts a line that names other contents than its messages had.
-pub(super) fn doubt_payload(director: &mut Director, payload: Payload) {
-    let has = |kind| {
-        let events = director
-            .transcript
-            .step
-            .events
-            .iter()
-            .rev()
-            .take_while(|event| event.line == director.transcript.event.line);
-        events
-            .flat_map(|event| &event.messages)
-            .any(|message| message.kind == kind)
+/// Doubts an event line that has had no effect, or another effect than its words say.
+pub(super) fn doubt_effect(director: &mut Director, line: &Line) {
+    let events: Vec<&PerformedEvent> = director.transcript.events_of_line().collect();
+    let sent: Vec<&StoryMessage> = events.iter().flat_map(|event| &event.messages).collect();
+    let is_idle = sent.is_empty() && events.iter().all(|event| event.changes.is_empty());
+    let cluster = &director.cluster;
+    let doubt = match &line.statement {
+        Statement::HandOver { successor, .. } => {
+            let mut changes = events.iter().flat_map(|event| &event.changes);
+            let campaigns = changes.any(|change| {
+                change.id == successor.0
+                    && matches!(change.role, Some(RoleKind::Candidate | RoleKind::Leader))
+            });
+            // A line that loses or delays TimeoutNow does not expect the election.
+            let has_its_fate = line.delivery.request != MessageFate::Arrives
+                && has(&sent, MessageKind::TimeoutNow);
+            (!campaigns && !has_its_fate)
+                .then(|| sentence!(doubt_no_successor, name = cluster.name(*successor)))
+        }
+        // The picture has no place for the state that these lines change.
+        Statement::GiveUpHandover(_) | Statement::Change(_) | Statement::Lose { .. } => None,
+        Statement::Links { .. } | Statement::Split(_) if is_idle => {
+            Some(sentence!(doubt_same_links))
+        }
+        _ if is_idle => Some(sentence!(doubt_no_effect)),
+        Statement::TimeOut {
+            replicas,
+            term: Some(term),
+            ..
+        } => {
+            let stays = |&id: &ReplicaId| cluster.is_pre_candidate(id);
+            cluster
+                .named_or_running(replicas)
+                .iter()
+                .any(stays)
+                .then(|| sentence!(doubt_only_pre_vote, term))
+        }
+        Statement::Ask { .. } | Statement::Send { .. } => other_messages(line, &sent),
+        _ => None,
     };
-    let has_snapshot = has(MessageKind::InstallSnapshot);
-    match payload {
-        Payload::Heartbeat if has_snapshot || has(MessageKind::AppendEntries) => {
-            director.transcript.doubt(&sentence!(doubt_no_heartbeat));
-        }
-        Payload::Snapshot if !has_snapshot => {
-            director.transcript.doubt(&sentence!(doubt_no_snapshot))
-        }
-        _ => {}
+    if let Some(doubt) = doubt {
+        director.transcript.doubt(&doubt);
     }
+}
+
+/// Returns a doubt if a line names other messages than those that it has caused.
+fn other_messages(line: &Line, sent: &[&StoryMessage]) -> Option<Text> {
+    let has_snapshot = has(sent, MessageKind::InstallSnapshot);
+    let has_entries = has_snapshot || has(sent, MessageKind::AppendEntries);
+    let has_reply = sent.iter().any(|message| message.reply.is_some());
+    if line.delivery.reply != MessageFate::Arrives && !has_reply {
+        return Some(sentence!(doubt_no_reply));
+    }
+    match line.statement {
+        Statement::Send {
+            payload, through, ..
+        } => match (payload, through) {
+            (Payload::Heartbeat, _) if has_entries => Some(sentence!(doubt_no_heartbeat)),
+            (Payload::Snapshot, _) if !has_snapshot => Some(sentence!(doubt_no_snapshot)),
+            (_, Some(index)) if !has_entries => Some(sentence!(doubt_only_heartbeat, index)),
+            _ => None,
+        },
+        Statement::Ask { round, .. } => match round? {
+            Round::Vote if has(sent, MessageKind::RequestPreVote) => {
+                Some(sentence!(doubt_asks_pre_votes))
+            }
+            Round::PreVote if has(sent, MessageKind::RequestVote) => {
+                Some(sentence!(doubt_asks_votes))
+            }
+            _ => None,
+        },
+        _ => None,
+    }
+}
+
+fn has(sent: &[&StoryMessage], kind: MessageKind) -> bool {
+    sent.iter().any(|message| message.kind == kind)
 }
 
 /// Doubts a `first index:` without a table, unless the story itself fills the hidden indexes.

@@ -1,106 +1,19 @@
-//! Performs `times out`, `asks`, `wins` and `loses`.
+//! Performs `asks`, `wins` and `loses`.
+//!
+//! `wins` takes as many attempts as Raft needs. Suppose that C is in term 0, and its voter B in term 1. Without
+//! pre-vote, C times out twice, and asks in term 2. With pre-vote, timeouts raise no term. So C asks, learns of term 1
+//! from B's refusal, times out again, and then wins a pre-vote and term 2.
 
 use raftarium_sentence::{Join, Text, sentence};
 
 use super::messages::{receiver, sender};
-use super::{Director, Outcome, faults, leadership, messages, votes};
+use super::state::Cluster;
+use super::{Director, Outcome, leadership, messages, timeouts};
 use crate::raft::ReplicaId;
 use crate::sim::action::Action;
-use crate::sim::scenario::Protocol;
 use crate::sim::view::{MessageKind, MessageView, RoleKind};
 use crate::story::MessageFate;
 use crate::story::grammar::Delivery;
-
-/// Performs `times out`. `all` means the running voters.
-pub(super) fn time_out_each(
-    director: &mut Director,
-    named: &[ReplicaId],
-    term: Option<u64>,
-    count: u64,
-) -> Outcome {
-    let is_running_voter =
-        |id| director.cluster.running(id).is_ok() && director.cluster.configuration(id).votes(id);
-    for id in director.cluster.named_or(named, &is_running_voter) {
-        time_out(director, id, term, count)?;
-    }
-    Ok(())
-}
-
-/// Lets a replica time out `count` times, or until it reaches `term`.
-pub(super) fn time_out(
-    director: &mut Director,
-    id: ReplicaId,
-    term: Option<u64>,
-    count: u64,
-) -> Outcome {
-    let own = director.cluster.running(id)?.term().0;
-    let is_jump = term.is_some_and(|term| term > own + 1);
-    let name = director.cluster.name(id);
-    let term = term.unwrap_or(own + count);
-    if director.cluster.leads(id) {
-        return Err(sentence!(still_leads, name, term = own));
-    }
-    if term <= own {
-        return Err(sentence!(term_passed, name, term = own));
-    }
-    if !director.protocol().pre_vote {
-        return campaign_until(director, id, term);
-    }
-    if is_jump {
-        return Err(sentence!(pre_vote_keeps_term, name));
-    }
-    director
-        .transcript
-        .narrate(sentence!(starts_pre_vote, name, count, term = own));
-    director.transcript.event.cause =
-        Some(sentence!(cause_timeout, name = director.cluster.name(id)));
-    director.transcript.remark(id, sentence!(label_timeout));
-    // Further timeouts change nothing.
-    expire_timer(director, id)
-}
-
-fn campaign_until(director: &mut Director, id: ReplicaId, term: u64) -> Outcome {
-    director.transcript.event.cause =
-        Some(sentence!(cause_timeout, name = director.cluster.name(id)));
-    let name = director.cluster.name(id);
-    let own = director.cluster.term(id);
-    director.transcript.narrate(if term == own + 1 {
-        sentence!(times_out, name, term)
-    } else {
-        sentence!(times_out_often, name, term)
-    });
-    let replica = id.into();
-    let sentences = director.transcript.event.sentences.len();
-    for _ in own..term {
-        // A replica that is a majority by itself wins every term on the way.
-        if director.cluster.leads(id) {
-            director.act(Action::crash(id))?;
-            director.act(Action::Restart { replica })?;
-            director.transcript.event.sentences.truncate(sentences);
-        }
-        expire_timer(director, id)?;
-    }
-    Ok(())
-}
-
-fn expire_timer(director: &mut Director, id: ReplicaId) -> Outcome {
-    director
-        .pending
-        .vote_requests
-        .retain(|request| sender(request) != id);
-    messages::drop_unused(director)?;
-    let before = director.cluster.term(id);
-    let sent = director.act(Action::TimeOut { replica: id.into() })?;
-    if director.cluster.term(id) > before {
-        votes::note_vote(director, id, director.cluster.term(id), id);
-    } else if director.cluster.role(id) == Some(RoleKind::Follower) {
-        director.transcript.event.sentences.pop();
-        return Err(sentence!(cannot_campaign, name = director.cluster.name(id))
-            .then(director.cluster.configuration_fact(id)));
-    }
-    keep_vote_requests(director, id, &sent);
-    Ok(())
-}
 
 /// Keeps the requests among a replica's new messages, in place of its earlier ones. Returns true if there are any.
 pub(super) fn keep_vote_requests(
@@ -130,21 +43,17 @@ pub(super) fn keep_vote_requests(
 pub(super) fn ask(
     director: &mut Director,
     candidate: ReplicaId,
-    voters: &[ReplicaId],
+    named: &[ReplicaId],
     delivery: Delivery,
 ) -> Outcome<Vec<Text>> {
     director.cluster.running(candidate)?;
-    let voters = messages::receivers(director, candidate, voters, delivery.request, true)?;
+    let voters = messages::receivers(director, candidate, named, delivery.request, true)?;
     if voters.is_empty() {
-        director.transcript.narrate(sentence!(
-            reaches_nobody,
-            name = director.cluster.name(candidate)
-        ));
-        director
-            .transcript
-            .remark(candidate, sentence!(label_reaches_nobody));
-        return Ok(Vec::new());
+        return Ok(vec![messages::describe_no_receivers(
+            director, candidate, named, true,
+        )]);
     }
+    // The originals stay in flight, so that a later line can ask the same voter again.
     let mut copies = Vec::new();
     for &voter in &voters {
         let request = vote_request(director, candidate, voter)
@@ -161,7 +70,16 @@ pub(super) fn ask(
     let is_pre_vote = copies
         .iter()
         .any(|copy| copy.kind == MessageKind::RequestPreVote);
-    director.transcript.narrate(if is_pre_vote {
+    // A replica that has left its election asks nobody, but its requests can still arrive.
+    let is_over = director.cluster.candidacy(candidate).is_none();
+    if is_over && !director.cluster.leads(candidate) {
+        director
+            .transcript
+            .doubt(&sentence!(doubt_old_request, name));
+    }
+    director.transcript.narrate(if is_over {
+        sentence!(asked_earlier, name, names)
+    } else if is_pre_vote {
         sentence!(asks_pre_vote, name, names)
     } else {
         sentence!(asks, name, names)
@@ -183,38 +101,20 @@ pub(super) fn elect(
     term: Option<u64>,
     wins: bool,
 ) -> Outcome {
-    let own = director.cluster.running(candidate)?.term().0;
+    director.cluster.running(candidate)?;
     let voters = messages::receivers(director, candidate, named, MessageFate::Arrives, true)?;
-    // An election that has begun continues, unless it is to be won and a voter has used its term for another.
-    let is_open = director.cluster.votes_of(candidate).is_some()
-        && voters
-            .iter()
-            .all(|&voter| vote_request(director, candidate, voter).is_some());
-    let is_free = |&voter: &ReplicaId| {
-        let vote = director.cluster.world.disk_of(voter).voted_for;
-        director.cluster.term(voter) < own
-            || director.cluster.term(voter) == own && vote.is_none_or(|other| other == candidate)
-    };
-    let highest = voters
-        .iter()
-        .map(|&voter| director.cluster.term(voter))
-        .fold(own, u64::max);
-    let (open_term, can_win) = if director.cluster.is_pre_candidate(candidate) {
-        (own + 1, highest == own)
-    } else {
-        (own, voters.iter().all(is_free))
-    };
-    if !is_open || !term.map_or(!wins || can_win, |term| term == open_term) {
-        let has_pre_vote = director.protocol().pre_vote;
-        let term = term.unwrap_or(1 + if has_pre_vote && !wins { own } else { highest });
-        if has_pre_vote && wins && term > own + 1 && !director.cluster.leads(candidate) {
-            skip_terms(director, candidate, term - 1)?;
-        }
-        time_out(director, candidate, Some(term), 1)?;
-        director.end_event();
+    // An open election continues, unless the line names another term, or wants a win that this term cannot give.
+    let continues = open_term(director, candidate, &voters).is_some_and(|open| match term {
+        Some(term) => term == open,
+        None => !wins || is_term_free(&director.cluster, candidate, &voters),
+    });
+    if !continues {
+        begin(director, candidate, &voters, term, wins)?;
     }
-    let mut reasons = Vec::new();
+
+    // A won pre-vote starts the real election, which needs a second round.
     let began_with_pre_vote = director.cluster.is_pre_candidate(candidate);
+    let mut reasons = Vec::new();
     if director
         .cluster
         .configuration(candidate)
@@ -227,63 +127,122 @@ pub(super) fn elect(
         director.end_event();
         reasons = ask(director, candidate, named, Delivery::default())?;
     }
+
     let name = director.cluster.name(candidate);
+    let reasons = Text::list(Join::Sentences, reasons);
     match (wins, director.cluster.leads(candidate)) {
+        (true, true) => doubt_refusers(director, candidate, named, &reasons),
         (true, false) => {
-            reasons.extend(director.cluster.vote_count(candidate));
-            Err(sentence!(
-                cannot_win,
-                name,
-                reasons = Text::list(Join::Sentences, reasons)
-            ))
+            let count = director.cluster.vote_count(candidate).unwrap_or_default();
+            return Err(sentence!(cannot_win, name, reasons = reasons.then(count)));
         }
-        (false, true) => Err(sentence!(does_not_lose, name)),
-        (true, true) => {
-            let term = director.cluster.term(candidate);
-            let helps = |id| {
-                director
-                    .ballots
-                    .votes_by(id, term)
-                    .any(|other| other == candidate)
-                    && director.cluster.reaches(id, candidate).is_ok()
-            };
-            let others = director
-                .cluster
-                .replicas_where(&|id| named.contains(&id) && id != candidate && !helps(id));
-            if !others.is_empty() {
-                let reasons = Text::list(Join::Sentences, reasons);
-                director.transcript.doubt(&sentence!(
-                    doubt_refuser,
-                    name,
-                    names = director.cluster.names(&others),
-                    reasons
-                ));
-            }
-            Ok(())
-        }
-        (false, false) => Ok(()),
+        (false, true) => return Err(sentence!(does_not_lose, name)),
+        (false, false) => {}
     }
+    Ok(())
 }
 
-/// Takes a replica through elections without a result. It must win the next pre-vote, so theirs are left out.
-fn skip_terms(director: &mut Director, id: ReplicaId, term: u64) -> Outcome {
-    let replica = Some(id);
-    let protocol = director.protocol();
-    director.act(Action::SetProtocol {
-        replica,
-        protocol: Protocol {
-            pre_vote: false,
-            ..protocol
-        },
-    })?;
-    campaign_until(director, id, term)?;
-    director.act(Action::SetProtocol { replica, protocol })?;
-    if director.cluster.leads(id) {
-        faults::crash(director, &[id])?;
-        faults::restart(director, &[id])?;
+/// Returns the term that a replica is trying to win, if it has a request for each of these voters.
+fn open_term(director: &Director, candidate: ReplicaId, voters: &[ReplicaId]) -> Option<u64> {
+    let cluster = &director.cluster;
+    cluster.candidacy(candidate)?;
+    for &voter in voters {
+        vote_request(director, candidate, voter)?;
     }
+    let own = cluster.term(candidate);
+    Some(if cluster.is_pre_candidate(candidate) {
+        own + 1
+    } else {
+        own
+    })
+}
+
+/// True if no voter has left the term of an open election, or has voted for a rival in it.
+fn is_term_free(cluster: &Cluster, candidate: ReplicaId, voters: &[ReplicaId]) -> bool {
+    let own = cluster.term(candidate);
+    voters.iter().all(|&voter| {
+        let vote = cluster.world.disk_of(voter).voted_for;
+        // A pre-vote is about the next term, in which this voter has not voted.
+        let has_vote =
+            cluster.is_pre_candidate(candidate) || vote.is_none_or(|other| other == candidate);
+        cluster.term(voter) < own || (cluster.term(voter) == own && has_vote)
+    })
+}
+
+/// Starts an election for `term`. By default, that is the term after those of the candidate and its voters.
+fn begin(
+    director: &mut Director,
+    candidate: ReplicaId,
+    voters: &[ReplicaId],
+    term: Option<u64>,
+    wins: bool,
+) -> Outcome {
+    let cluster = &director.cluster;
+    let has_pre_vote = director.protocol().pre_vote;
+    let own = cluster.term(candidate);
+    let highest = voters
+        .iter()
+        .map(|&id| cluster.term(id))
+        .fold(own, u64::max);
+    let term = match term {
+        Some(term) => term,
+        None if has_pre_vote && !wins => own + 1,
+        None => highest + 1,
+    };
+    if has_pre_vote && wins && term > own + 1 && !cluster.leads(candidate) {
+        reach_term(director, candidate, voters, term - 1)?;
+    }
+    timeouts::time_out(director, candidate, Some(term), 1)?;
     director.end_event();
     Ok(())
+}
+
+/// Brings a replica to a later term under pre-vote: by its voters' refusals as far as possible, and then by a jump.
+fn reach_term(
+    director: &mut Director,
+    candidate: ReplicaId,
+    voters: &[ReplicaId],
+    term: u64,
+) -> Outcome {
+    let cluster = &director.cluster;
+    let own = cluster.term(candidate);
+    let audible = voters
+        .iter()
+        .filter(|&&voter| cluster.reaches(voter, candidate).is_ok());
+    let learnable = audible
+        .map(|&voter| cluster.term(voter))
+        .fold(own, u64::max);
+    let wins_alone = cluster.tally(candidate, &|id| id == candidate).is_enough();
+    if own < learnable && learnable <= term && !wins_alone {
+        if open_term(director, candidate, voters) != Some(own + 1) {
+            timeouts::time_out(director, candidate, None, 1)?;
+            director.end_event();
+        }
+        ask(director, candidate, voters, Delivery::default())?;
+        director.end_event();
+    }
+    if director.cluster.term(candidate) < term {
+        timeouts::jump(director, candidate, term)?;
+    }
+    Ok(())
+}
+
+/// Doubts `wins with B` if the vote of B has not reached the winner.
+fn doubt_refusers(director: &mut Director, winner: ReplicaId, named: &[ReplicaId], reasons: &Text) {
+    let cluster = &director.cluster;
+    let has_helped = |voter| {
+        let mut chosen = director.ballots.votes_by(voter, cluster.term(winner));
+        chosen.any(|id| id == winner) && cluster.reaches(voter, winner).is_ok()
+    };
+    let refusers =
+        cluster.replicas_where(&|id| named.contains(&id) && id != winner && !has_helped(id));
+    if !refusers.is_empty() {
+        let name = cluster.name(winner);
+        let names = cluster.names(&refusers);
+        director
+            .transcript
+            .doubt(&sentence!(doubt_refuser, name, names, reasons));
+    }
 }
 
 fn vote_request(

@@ -1,13 +1,15 @@
 //! Performs crashes, restarts, losses on disks, and faults of the network.
 
 use raftarium_raft::directed::WHOLE_DISK;
-use raftarium_sentence::sentence;
+use raftarium_sentence::{Text, ToText, sentence};
 
 use super::messages::sender;
+use super::state::{Cluster, LostVote};
 use super::{Director, Outcome, clients};
 use crate::raft::ReplicaId;
 use crate::sim::action::Action;
 use crate::story::grammar::{Group, Loss};
+use crate::story::retelling;
 
 pub(super) fn crash(director: &mut Director, replicas: &[ReplicaId]) -> Outcome {
     for id in director.cluster.named_or_running(replicas) {
@@ -15,6 +17,7 @@ pub(super) fn crash(director: &mut Director, replicas: &[ReplicaId]) -> Outcome 
         director
             .transcript
             .narrate(sentence!(crashes, name = director.cluster.name(id)));
+        director.transcript.mark_cause();
         director.act(Action::crash(id))?;
         director
             .pending
@@ -35,13 +38,25 @@ pub(super) fn restart(director: &mut Director, replicas: &[ReplicaId]) -> Outcom
             return Err(sentence!(is_running, name));
         }
         director.transcript.narrate(sentence!(restarts, name));
+        director.transcript.mark_cause();
         director.act(Action::Restart { replica: id.into() })?;
     }
     Ok(())
 }
 
+pub(super) fn reboot(director: &mut Director, named: &[ReplicaId]) -> Outcome {
+    let replicas = director.cluster.named_or_running(named);
+    if replicas.is_empty() {
+        director.transcript.doubt(&sentence!(doubt_only_restarts));
+    }
+    crash(director, &replicas)?;
+    director.end_event();
+    restart(director, &replicas)
+}
+
 /// Replaces any earlier split. Without sides, the network heals.
 pub(super) fn split(director: &mut Director, sides: &[Group]) -> Outcome {
+    director.transcript.mark_cause();
     director.cluster.sides = sides.to_vec();
     if sides.is_empty() {
         director.cluster.cuts.clear();
@@ -100,7 +115,7 @@ pub(super) fn change_links(
         return Err(sentence!(sends_to_itself, name = director.cluster.name(id)));
     }
     let is_named = |from, to| senders.contains(&from) && receivers.contains(&to);
-    let before = director.cluster.cuts.len();
+
     for from in director.cluster.all() {
         for to in director
             .cluster
@@ -113,17 +128,12 @@ pub(super) fn change_links(
             set_link(director, from, to, cuts)?;
         }
     }
-    if director.cluster.cuts.len() == before {
-        director.transcript.doubt(&sentence!(doubt_same_links));
-    }
+    director.transcript.mark_cause();
     let names = director.cluster.names(&senders);
     let others = director.cluster.names(&receivers);
-    director.transcript.narrate(match (cuts, both_ways) {
-        (true, true) => sentence!(cuts_both_ways, names, others),
-        (true, false) => sentence!(cuts_one_way, names, others),
-        (false, true) => sentence!(heals_both_ways, names, others),
-        (false, false) => sentence!(heals_one_way, names, others),
-    });
+    director
+        .transcript
+        .narrate(retelling::links(&names, &others, both_ways, cuts));
     Ok(())
 }
 
@@ -147,45 +157,35 @@ fn set_link(director: &mut Director, from: ReplicaId, to: ReplicaId, is_cut: boo
 /// Lets disks lose data. A replica that is running crashes first.
 pub(super) fn lose(
     director: &mut Director,
-    replicas: &[ReplicaId],
+    named: &[ReplicaId],
     loss: Loss,
     restarts: bool,
 ) -> Outcome {
-    let replicas = director.cluster.named_or(replicas, &|_| true);
+    let replicas = director.cluster.named_or(named, &|_| true);
     for &id in &replicas {
-        let name = director.cluster.name(id);
-        let disk = director.cluster.world.disk_of(id);
-        let replica = id.into();
-        let (sentence, label, action) = match loss {
-            Loss::Everything => (
-                sentence!(loses_disk, name),
-                sentence!(label_wiped),
-                Action::LoseEntries {
-                    replica,
-                    count: WHOLE_DISK,
-                },
-            ),
-            Loss::Vote if disk.voted_for.is_some() => (
-                sentence!(loses_vote, name),
-                sentence!(label_vote_lost),
-                Action::ForgetVote { replica },
-            ),
-            Loss::Entries(count) if (1..=disk.log.len() as u64).contains(&count) => {
-                let count = u32::try_from(count).expect("numbers are limited");
-                (
-                    sentence!(loses_entries, name, count),
-                    sentence!(label_entries_lost),
-                    Action::LoseEntries { replica, count },
-                )
-            }
-            _ => return Err(sentence!(nothing_to_lose, name)),
-        };
+        let name = director.cluster.name(id).to_text();
+        let (action, label) = disk_fault(&director.cluster, id, loss)
+            .ok_or_else(|| sentence!(nothing_to_lose, name))?;
+        let term = director.cluster.term(id);
+        if matches!(loss, Loss::Vote) {
+            let line = director.transcript.event.line;
+            director.ballots.unused_losses.push(LostVote {
+                line,
+                voter: id,
+                term,
+            });
+        } else if term == 0 {
+            director
+                .transcript
+                .doubt(&sentence!(doubt_empty_disk, name));
+        }
+        // Memory would still hold the data, so the loss needs a crash.
         if director.cluster.running(id).is_ok() {
             crash(director, &[id])?;
             director.end_event();
         }
-        director.transcript.narrate(sentence);
-        director.transcript.remark(id, label);
+        director.transcript.narrate(retelling::loss(&name, loss));
+        director.transcript.remark_cause(id, label);
         director.act(action)?;
         director.end_event();
     }
@@ -193,4 +193,22 @@ pub(super) fn lose(
         restart(director, &replicas)?;
     }
     Ok(())
+}
+
+/// Returns the action that causes a loss, and its label. Returns `None` if the disk does not hold that data.
+fn disk_fault(cluster: &Cluster, id: ReplicaId, loss: Loss) -> Option<(Action, Text)> {
+    let disk = cluster.world.disk_of(id);
+    let replica = id.into();
+    let lose_entries = |count| Action::LoseEntries { replica, count };
+    match loss {
+        Loss::Everything => Some((lose_entries(WHOLE_DISK), sentence!(label_wiped))),
+        Loss::Vote if disk.voted_for.is_some() => {
+            Some((Action::ForgetVote { replica }, sentence!(label_vote_lost)))
+        }
+        Loss::Entries(count) if (1..=disk.log.len() as u64).contains(&count) => {
+            let count = u32::try_from(count).expect("numbers are limited");
+            Some((lose_entries(count), sentence!(label_entries_lost)))
+        }
+        Loss::Vote | Loss::Entries(_) => None,
+    }
 }

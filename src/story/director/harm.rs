@@ -58,11 +58,19 @@ fn describe_notice(director: &mut Director, notice: &TraceEvent) {
         TraceEvent::Committed {
             replica,
             commit_index,
-        } => sentence!(
-            commits,
-            name = director.cluster.name(replica),
-            index = commit_index.0
-        ),
+        } => {
+            director.ledger.record(
+                &director.cluster,
+                replica,
+                commit_index,
+                director.is_opening,
+            );
+            sentence!(
+                commits,
+                name = director.cluster.name(replica),
+                index = commit_index.0
+            )
+        }
         // A write may truncate a log at its very end, which deletes nothing.
         TraceEvent::LogTruncated {
             replica,

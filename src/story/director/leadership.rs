@@ -1,17 +1,14 @@
-//! Performs `steps down` and `hands over`, and ends a voter's trust in a silent leader. Only here do clocks jump.
-
-use std::mem::take;
+//! Performs `steps down`, and ends a voter's trust in a silent leader. Both make a replica's clock jump.
 
 use raftarium_sentence::sentence;
 
 use super::messages::{receiver, sender};
-use super::{Director, Outcome, messages, replication};
-use crate::raft::{Body, ReplicaId, TransferDecision, VotePurpose};
+use super::{Director, Outcome};
+use crate::raft::{Body, ReplicaId, VotePurpose};
 use crate::sim::action::Action;
-use crate::sim::view::MessageView;
-use crate::story::MessageFate;
-use crate::story::grammar::Delivery;
+use crate::sim::view::{MessageView, RoleKind};
 
+/// Lets a leader's check of its quorum fail (thesis §6.2).
 pub(super) fn step_down(director: &mut Director, id: ReplicaId) -> Outcome {
     let name = director.cluster.name(id);
     if !director.cluster.leads(id) {
@@ -27,7 +24,9 @@ pub(super) fn step_down(director: &mut Director, id: ReplicaId) -> Outcome {
         return Err(sentence!(own_majority, name));
     }
     director.transcript.narrate(sentence!(loses_quorum, name));
-    director.transcript.remark(id, sentence!(label_no_majority));
+    director
+        .transcript
+        .remark_cause(id, sentence!(label_no_majority));
     if director.cluster.reaches_majority(id) {
         director.transcript.doubt(&sentence!(
             doubt_steps_down,
@@ -57,97 +56,6 @@ pub(super) fn step_down(director: &mut Director, id: ReplicaId) -> Outcome {
     }
 }
 
-/// Brings the successor up to date, and tells it to start an election. `fate` is that of this last message.
-pub(super) fn hand_over(
-    director: &mut Director,
-    leader: ReplicaId,
-    successor: ReplicaId,
-    fate: MessageFate,
-) -> Outcome {
-    let name = director.cluster.name(leader);
-    let other = director.cluster.name(successor);
-    match director
-        .cluster
-        .running(leader)?
-        .transfer_decision(Some(successor))
-    {
-        TransferDecision::Started { .. } => {}
-        TransferDecision::UnderWay { to } => {
-            return Err(sentence!(
-                is_handing_over,
-                name,
-                other = director.cluster.name(to)
-            ));
-        }
-        TransferDecision::NotAVoter { .. } => {
-            return Err(sentence!(no_voter_there, name, other));
-        }
-        TransferDecision::AlreadyLeading => return Err(sentence!(sends_to_itself, name)),
-        _ => {
-            return Err(sentence!(
-                cannot_give_up,
-                fact = director.cluster.role_fact(leader)
-            ));
-        }
-    }
-    let label = sentence!(label_hands_over, other);
-    let waits = sentence!(handover_waits, name, other);
-    director
-        .transcript
-        .narrate(sentence!(hands_over, name, other));
-    director.transcript.remark(leader, label);
-    director
-        .pending
-        .handovers
-        .push((leader, director.cluster.term(leader)));
-    act_at_leader(
-        director,
-        leader,
-        Action::TransferLeadership {
-            to: Some(successor.into()),
-        },
-    )?;
-    if director.pending.timeouts_now.is_empty()
-        && director.cluster.reaches(leader, successor).is_ok()
-    {
-        replication::send(director, leader, &[successor], None, Delivery::default())?;
-    }
-    if director.pending.timeouts_now.is_empty() && director.cluster.leads(leader) {
-        if fate != MessageFate::Arrives {
-            let name = director.cluster.name(leader);
-            let other = director.cluster.name(successor);
-            return Err(sentence!(handover_has_no_fate, name, other));
-        }
-        director.transcript.narrate(waits);
-    }
-    send_timeout_now(director, fate)
-}
-
-/// Lets the last message of a handover travel, if the present line has caused it.
-pub(super) fn send_timeout_now(director: &mut Director, fate: MessageFate) -> Outcome {
-    for message in take(&mut director.pending.timeouts_now) {
-        let from = sender(&message);
-        let to = receiver(&message);
-        director.end_event();
-        director.transcript.narrate(sentence!(
-            sends_timeout_now,
-            name = director.cluster.name(from),
-            other = director.cluster.name(to)
-        ));
-        let is_lost = fate == MessageFate::Arrives && director.cluster.reaches(from, to).is_err();
-        let request = if is_lost { MessageFate::Lost } else { fate };
-        messages::exchange(
-            director,
-            &[message],
-            Delivery {
-                request,
-                ..Delivery::default()
-            },
-        )?;
-    }
-    Ok(())
-}
-
 /// Applies an action that the world gives to the latest running leader. Other leaders pause meanwhile.
 pub(super) fn act_at_leader(director: &mut Director, leader: ReplicaId, action: Action) -> Outcome {
     let rivals = director
@@ -165,57 +73,79 @@ pub(super) fn act_at_leader(director: &mut Director, leader: ReplicaId, action: 
 
 /// Lets the shortest election timeout pass at each voter that these requests reach, if no heartbeat could have.
 pub(super) fn end_trust(director: &mut Director, requests: &[MessageView]) -> Outcome {
-    let protocol = director.protocol();
-    let sentences = director.transcript.event.sentences.len();
+    let ticks = director
+        .cluster
+        .world
+        .scenario()
+        .timing
+        .election_timeout_ticks_min;
+    let mut is_shown = false;
     for request in requests {
-        let candidate = sender(request);
-        let id = receiver(request);
-        let (Some(Body::RequestVote { purpose, .. }), Some(leader)) = (
-            director.cluster.body(request),
-            director.cluster.trusted_leader(id),
-        ) else {
+        if !meets_outdated_trust(director, request) {
             continue;
-        };
-        let matters = protocol.pre_vote
-            || protocol.check_quorum
-            || !director.cluster.configuration(id).votes(candidate);
-        let is_silent = if leader == id {
-            // With check-quorum, a leader trusts itself until it steps down.
-            protocol.pre_vote
-                && !protocol.check_quorum
-                && director.cluster.successor(id).is_none()
-                && !director.cluster.reaches_majority(id)
-        } else {
-            director.cluster.next_index(leader, id).is_none()
-                || director.cluster.reaches(leader, id).is_err()
-        };
-        if matters && is_silent && purpose != VotePurpose::Transfer {
-            let name = director.cluster.name(id);
-            let other = director.cluster.name(leader);
-            let (sentence, label) = if leader == id {
-                (sentence!(loses_quorum, name), sentence!(label_no_majority))
-            } else {
-                (
-                    sentence!(stops_trusting, name, other),
-                    sentence!(label_stops_trusting, other),
-                )
-            };
-            director.transcript.narrate(sentence);
-            director.transcript.remark(id, label);
-            let ticks = director
-                .cluster
-                .world
-                .scenario()
-                .timing
-                .election_timeout_ticks_min;
-            director.act(Action::JumpClock {
-                replica: id.into(),
-                ticks,
-            })?;
         }
+        let id = receiver(request);
+        if let Some(leader) = shown_leader(director, id) {
+            describe_lost_trust(director, id, leader);
+            is_shown = true;
+        }
+        director.act(Action::JumpClock {
+            replica: id.into(),
+            ticks,
+        })?;
     }
-    if director.transcript.event.sentences.len() > sentences {
+    if is_shown {
         director.end_event();
     }
     Ok(())
+}
+
+/// Returns the leader that a replica trusts, unless that one has led only in the unseen run to the table.
+pub(super) fn shown_leader(director: &Director, id: ReplicaId) -> Option<ReplicaId> {
+    let leader = director.cluster.trusted_leader(id)?;
+    let opening = &director.transcript.performance.opening;
+    let at_start = opening.iter().find(|replica| replica.id == leader.0)?;
+    let is_set_up =
+        at_start.role != Some(RoleKind::Leader) && at_start.term == director.cluster.term(id);
+    (director.cluster.leads(leader) || !is_set_up).then_some(leader)
+}
+
+/// True if this is a vote request whose receiver would refuse it for a leader that it can no longer hear.
+fn meets_outdated_trust(director: &Director, request: &MessageView) -> bool {
+    let cluster = &director.cluster;
+    let protocol = director.protocol();
+    let id = receiver(request);
+    let Some(Body::RequestVote { purpose, .. }) = cluster.body(request) else {
+        return false;
+    };
+    let Some(leader) = cluster.trusted_leader(id) else {
+        return false;
+    };
+    // In plain Raft, trust in a leader counts only against a candidate that is no voter (§6).
+    let matters = protocol.pre_vote
+        || protocol.check_quorum
+        || !cluster.configuration(id).votes(sender(request));
+    let is_silent = if leader == id {
+        // With check-quorum, a leader trusts itself until it steps down.
+        protocol.pre_vote
+            && !protocol.check_quorum
+            && cluster.successor(id).is_none()
+            && !cluster.reaches_majority(id)
+    } else {
+        cluster.progress(leader, id).is_none() || cluster.reaches(leader, id).is_err()
+    };
+    matters && is_silent && purpose != VotePurpose::Transfer
+}
+
+fn describe_lost_trust(director: &mut Director, id: ReplicaId, leader: ReplicaId) {
+    let name = director.cluster.name(id);
+    let other = director.cluster.name(leader);
+    let transcript = &mut director.transcript;
+    if leader == id {
+        transcript.narrate(sentence!(loses_quorum, name));
+        transcript.remark(id, sentence!(label_no_majority));
+    } else {
+        transcript.narrate(sentence!(stops_trusting, name, other));
+        transcript.remark(id, sentence!(label_stops_trusting, other));
+    }
 }

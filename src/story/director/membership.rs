@@ -1,4 +1,4 @@
-//! Performs `adds` and `removes`, and finds configurations and their majorities.
+//! Performs `adds` and `removes`, and describes the configurations that a leader appends.
 
 use raftarium_sentence::{ToText, sentence};
 
@@ -6,27 +6,32 @@ use super::state::Cluster;
 use super::{Director, Outcome, leadership};
 use crate::raft::{ChangeDecision, LogIndex, Membership, Position, ReplicaId};
 use crate::sim::action::Action;
-use crate::story::Seat;
 use crate::story::grammar::Change;
+use crate::story::{Seat, retelling};
 
+/// Lets a leader begin a change. Later lines must send its entries.
 pub(super) fn change_membership(director: &mut Director, change: &Change) -> Outcome {
     let leader = change.leader;
-    let target = target_of(director, change)?;
-    let abandoned = director
-        .cluster
-        .replicas_where(&|id| awaits(director, leader, id) && target.learners.contains(&id));
-    if !abandoned.is_empty() {
-        director.transcript.doubt(&sentence!(
-            doubt_replaced_change,
-            names = director.cluster.names(&abandoned)
-        ));
+    let target = target_of(director, change).map_err(|reason| {
+        if adds_founder(director, change) {
+            reason.then(sentence!(syntax_spares))
+        } else {
+            reason
+        }
+    })?;
+    doubt_change(director, change, &target);
+
+    // The first configuration may only add learners, so the aim of the change is shown before it.
+    director
+        .transcript
+        .narrate(retelling::change(director.script, change));
+    for part in retelling::parts_of_change(director.script, change) {
+        director.transcript.remark_cause(leader, part);
     }
+    director.end_event();
+
     let voters = director.cluster.group(&target.voters);
     let learners = director.cluster.group(&target.learners);
-    director.transcript.event.cause = Some(sentence!(
-        cause_change,
-        name = director.cluster.name(leader)
-    ));
     leadership::act_at_leader(
         director,
         leader,
@@ -36,20 +41,62 @@ pub(super) fn change_membership(director: &mut Director, change: &Change) -> Out
         .cluster
         .replicas_where(&|id| awaits(director, leader, id));
     if !awaited.is_empty() {
-        director.transcript.narrate(sentence!(
-            awaits_learners,
-            name = director.cluster.name(leader),
-            names = director.cluster.names(&awaited)
-        ));
+        let name = director.cluster.name(leader);
+        let names = director.cluster.names(&awaited);
+        director
+            .transcript
+            .narrate(sentence!(awaits_learners, name, names));
     }
     Ok(())
 }
 
+/// True if the story's first change adds a replica that has been a voter from the start.
+fn adds_founder(director: &Director, change: &Change) -> bool {
+    let configuration = director.cluster.configuration(change.leader);
+    let (group, seat) = &change.seats[0];
+    director.configuration_labels.is_empty()
+        && *seat == Seat::Voter
+        && group.iter().any(|&id| configuration.votes(id))
+}
+
+/// Doubts a change that cancels a waiting one, or whose verb does not fit the present seats.
+fn doubt_change(director: &mut Director, change: &Change, target: &Membership) {
+    let cluster = &director.cluster;
+    let abandoned = cluster
+        .replicas_where(&|id| awaits(director, change.leader, id) && target.learners.contains(&id));
+    if !abandoned.is_empty() {
+        let names = cluster.names(&abandoned);
+        director
+            .transcript
+            .doubt(&sentence!(doubt_replaced_change, names));
+    }
+    let (group, _) = &change.seats[0];
+    for &id in group {
+        let name = cluster.name(id);
+        let doubt = match (
+            change.expected,
+            Seat::of(id, &cluster.configuration(change.leader)),
+        ) {
+            (Some(Seat::Voter | Seat::Learner), Seat::Outside) => sentence!(doubt_adds, name),
+            (Some(Seat::Outside), Seat::Voter) => sentence!(doubt_demotes, name),
+            _ => continue,
+        };
+        director.transcript.doubt(&doubt);
+    }
+}
+
 /// Returns the configuration that a change asks for, or the reason why it cannot begin.
 pub(super) fn target_of(director: &Director, change: &Change) -> Outcome<Membership> {
-    let leader = director.cluster.leading(change.leader)?;
+    let leader = director.cluster.running(change.leader)?;
+    if leader.leadership().is_none() {
+        return Err(sentence!(
+            change_needs_leader,
+            fact = director.cluster.role_fact(change.leader)
+        ));
+    }
     let name = director.cluster.name(change.leader);
     let mut target = leader.membership().left();
+    // Raft would accept a change of which only a part is needless, but the author has probably made a mistake.
     let mut needless = None;
     for (group, seat) in &change.seats {
         needless = needless.or(group.iter().find(|&&id| Seat::of(id, &target) == *seat));
@@ -109,23 +156,6 @@ pub(super) fn describe_configuration(director: &mut Director, leader: ReplicaId,
         .transcript
         .remark(leader, sentence!(label_appends, entries = label));
     director.configuration_labels.push((position, label));
-}
-
-/// Returns the latest leader or, if none leads, the replica with the most up-to-date log.
-pub(super) fn best_informed(director: &Director) -> ReplicaId {
-    let rank = |id| {
-        (
-            director
-                .cluster
-                .leads(id)
-                .then(|| director.cluster.term(id)),
-            director.cluster.world.disk_of(id).log.last(),
-        )
-    };
-    director.cluster.all().fold(
-        ReplicaId(1),
-        |best, id| if rank(id) > rank(best) { id } else { best },
-    )
 }
 
 /// True if a leader will make this replica a voter once it has caught up.

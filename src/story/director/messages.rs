@@ -8,8 +8,8 @@ use super::{Director, Outcome, labels, leadership, reactions};
 use crate::raft::ReplicaId;
 use crate::sim::action::{Action, MessageId};
 use crate::sim::view::{Endpoint, MessageKind, MessageView};
-use crate::story::MessageFate;
 use crate::story::grammar::{Delivery, Group};
+use crate::story::{MessageFate, Origin};
 
 /// The simulated network loses messages when twice as many are in flight.
 const DELAYED_MAX: usize = 50_000;
@@ -99,16 +99,63 @@ pub(super) fn receivers(
     Ok(receivers)
 }
 
+/// Explains why a line has no [receivers].
+pub(super) fn describe_no_receivers(
+    director: &mut Director,
+    from: ReplicaId,
+    named: &[ReplicaId],
+    only_voters: bool,
+) -> Text {
+    let cluster = &director.cluster;
+    let name = cluster.name(from);
+    let reachable = cluster.replicas_where(&|to| to != from && cluster.reaches(from, to).is_ok());
+    let names = cluster.names(&reachable);
+    let (sentence, label) = if !named.is_empty() {
+        (
+            sentence!(sends_to_itself, name),
+            sentence!(label_asks_nobody),
+        )
+    } else if reachable.is_empty() {
+        (
+            sentence!(reaches_nobody, name),
+            sentence!(label_reaches_nobody),
+        )
+    } else if only_voters {
+        (
+            sentence!(reaches_no_voter, name, names, count = reachable.len()),
+            sentence!(label_reaches_no_voter),
+        )
+    } else {
+        (
+            sentence!(reaches_no_member, name, names, count = reachable.len()),
+            sentence!(label_reaches_no_member),
+        )
+    };
+    director.transcript.narrate(sentence.clone());
+    director.transcript.remark(from, label);
+    sentence
+}
+
 /// Lets requests travel together, and then their replies. Returns the sentences about the requests' arrival.
 pub(super) fn exchange(
     director: &mut Director,
     requests: &[MessageView],
     delivery: Delivery,
 ) -> Outcome<Vec<Text>> {
+    if !director.transcript.line_has_sent() {
+        director.transcript.mark_cause();
+    }
     let earlier = director.transcript.event.sentences.len();
     let mut replies = travel(director, requests, delivery.request)?;
     let mut sentences = director.transcript.event.sentences[earlier..].to_vec();
+    let announces = matches!(director.transcript.event.origin, Origin::Announcement);
     director.end_event();
+    // A reply is a result, unless the line gives it a fate.
+    if announces {
+        director.transcript.event.origin = Origin::Announcement;
+    } else if delivery.reply != MessageFate::Arrives {
+        director.transcript.mark_cause();
+    }
     // A link may be cut in one direction only. Replies over it are lost, in an event of their own.
     let is_cut = |reply: &mut MessageView| {
         delivery.reply == MessageFate::Arrives
@@ -178,6 +225,7 @@ fn deliver_late(director: &mut Director, messages: &[MessageView]) -> Outcome {
     };
     for broadcast in messages.chunk_by(are_together) {
         leadership::end_trust(director, broadcast)?;
+        director.transcript.mark_cause();
         let mut replies = Vec::new();
         for message in broadcast {
             let from = sender(message);

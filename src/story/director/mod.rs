@@ -14,9 +14,11 @@
 mod changes;
 mod claims;
 mod clients;
+mod commits;
 mod doubts;
 mod elections;
 mod faults;
+mod handovers;
 mod harm;
 mod labels;
 mod leadership;
@@ -27,6 +29,7 @@ mod reactions;
 mod replication;
 mod setup;
 mod state;
+mod timeouts;
 mod votes;
 
 use std::mem::take;
@@ -41,11 +44,15 @@ use crate::sim::scenario::Rules;
 use crate::sim::view::MessageView;
 use crate::story::grammar::Statement;
 use crate::story::script::{Line, Script};
-use crate::story::{MessageFate, PerformedStep, StoryError, StoryPerformance};
+use crate::story::{
+    MessageFate, PerformedStep, RetoldLine, StoryError, StoryPerformance, retelling,
+};
+use claims::Finding;
 use messages::PendingMessages;
-use state::{Ballots, Cluster, Requests, ShownState, Transcript};
+use state::{Ballots, Cluster, Ledger, Requests, ShownState, Transcript};
 
 pub(super) use setup::{prepare, release};
+pub(super) use state::{LostVote, command_label};
 
 /// A bound on the work. A story of 200 lines takes a few thousand events.
 const EVENTS_MAX: u64 = 500_000;
@@ -62,6 +69,9 @@ pub(super) struct Director<'a> {
     pending: PendingMessages,
     requests: Requests,
     ballots: Ballots,
+    ledger: Ledger,
+    /// The number of the line with the last question. The lines before it are retold for the reader.
+    last_question: Option<usize>,
     /// The label of each entry that holds a configuration.
     configuration_labels: Vec<(Position, Text)>,
     /// The reason why the latest action's message was dropped as impossible.
@@ -104,7 +114,7 @@ impl Director<'_> {
             match &line.statement {
                 Statement::Caption(text) => questions::caption(self, text),
                 _ if !has_captions && !self.transcript.step.events.is_empty() => {
-                    self.end_step(None)
+                    self.end_step(None);
                 }
                 _ => {}
             }
@@ -117,38 +127,53 @@ impl Director<'_> {
         take(&mut self.transcript.performance)
     }
 
-    /// Performs one line, with the answers to clients that it causes.
+    /// Returns the lost votes that no replica has cast again.
+    pub(super) fn unused_lost_votes(&self) -> &[LostVote] {
+        &self.ballots.unused_losses
+    }
+
     fn perform(&mut self, line: &Line) -> Outcome {
         self.transcript.event.line = line.number;
         match &line.statement {
-            Statement::Caption(_) => return Ok(()),
-            Statement::Question(question) => return questions::ask_reader(self, question),
+            Statement::Caption(_) => Ok(()),
+            Statement::Question(question) => questions::ask_reader(self, question),
             Statement::Claim(claim) => {
                 doubts::doubt_claim(self, claim);
-                let (holds, fact) = claims::check(self, claim);
-                return if holds {
+                let finding = Finding::of_all(claims::check(self, claim));
+                if finding.holds {
                     Ok(())
                 } else {
-                    Err(sentence!(false_claim, fact))
-                };
+                    Err(sentence!(false_claim, fact = finding.reason))
+                }
             }
-            _ if self.cluster.world.violation().is_some() => {
-                return Err(sentence!(cluster_stopped));
-            }
-            _ => {}
+            _ if self.cluster.world.violation().is_some() => Err(sentence!(cluster_stopped)),
+            _ => self.perform_event(line),
         }
+    }
+
+    /// Performs an event line, with the answers to clients that it causes.
+    fn perform_event(&mut self, line: &Line) -> Outcome {
         self.narrates_votes = !matches!(line.statement, Statement::Elect { .. });
         let outcome = self
             .dispatch(line)
-            .and_then(|()| leadership::send_timeout_now(self, MessageFate::Arrives));
+            .and_then(|()| handovers::send_timeout_now(self, MessageFate::Arrives));
         self.end_event();
         let tidied = clients::answer_clients(self).and_then(|()| messages::drop_unused(self));
         // Some harm stops the world in the middle of a line. That line has happened.
-        if self.cluster.world.violation().is_some() {
-            Ok(())
-        } else {
-            outcome.and(tidied)
+        if self.cluster.world.violation().is_none() {
+            outcome.and(tidied)?;
         }
+        if self.is_opening {
+            return Ok(());
+        }
+        doubts::doubt_effect(self, line);
+        if self.last_question.is_some_and(|last| line.number < last) {
+            self.transcript.step.lines.push(RetoldLine {
+                number: line.number,
+                sentence: retelling::line(self.script, line),
+            });
+        }
+        Ok(())
     }
 
     /// Passes an event line to the module that performs it.
@@ -160,10 +185,10 @@ impl Director<'_> {
                 replicas,
                 term,
                 count,
-            } => elections::time_out_each(self, replicas, *term, *count),
-            Statement::Ask { candidate, voters } => {
-                elections::ask(self, *candidate, voters, delivery).map(drop)
-            }
+            } => timeouts::time_out_each(self, replicas, *term, *count),
+            Statement::Ask {
+                candidate, voters, ..
+            } => elections::ask(self, *candidate, voters, delivery).map(drop),
             Statement::Elect {
                 candidate,
                 voters,
@@ -185,22 +210,13 @@ impl Director<'_> {
                 leader,
                 followers,
                 through,
-                payload,
-            } => {
-                replication::send(self, *leader, followers, *through, delivery)?;
-                doubts::doubt_payload(self, *payload);
-                Ok(())
-            }
+                ..
+            } => replication::send(self, *leader, followers, *through, delivery),
             Statement::DelayedArrives { at } => messages::deliver_delayed(self, at),
             Statement::ReplyArrives => messages::deliver_replies(self),
             Statement::Crash(replicas) => faults::crash(self, replicas),
             Statement::Restart(replicas) => faults::restart(self, replicas),
-            Statement::Reboot(replicas) => {
-                let replicas = self.cluster.named_or_running(replicas);
-                faults::crash(self, &replicas)?;
-                self.end_event();
-                faults::restart(self, &replicas)
-            }
+            Statement::Reboot(replicas) => faults::reboot(self, replicas),
             Statement::Snapshot(replicas) => self
                 .cluster
                 .named_or_running(replicas)
@@ -216,8 +232,9 @@ impl Director<'_> {
             Statement::Change(change) => membership::change_membership(self, change),
             Statement::StepDown(leader) => leadership::step_down(self, *leader),
             Statement::HandOver { leader, successor } => {
-                leadership::hand_over(self, *leader, *successor, delivery.request)
+                handovers::hand_over(self, *leader, *successor, delivery.request)
             }
+            Statement::GiveUpHandover(leader) => handovers::give_up(self, *leader),
             Statement::Lose {
                 replicas,
                 loss,
@@ -237,21 +254,8 @@ impl Director<'_> {
             .apply(action)
             .map_err(|refused| refused.text())?;
         harm::describe_notices(self);
-        if self.cluster.world.newest_repeat() > repeat
-            && self.transcript.performance.broken.is_empty()
-        {
-            self.transcript.narrate(sentence!(
-                skips_repeat,
-                index = self.cluster.world.newest_repeat()
-            ));
-            let index = self.cluster.world.newest_repeat();
-            if let Some(id) = self
-                .cluster
-                .all()
-                .find(|&id| self.cluster.commit_index(id) >= index.0)
-            {
-                self.transcript.remark(id, sentence!(label_skips_repeat));
-            }
+        if self.cluster.world.newest_repeat() > repeat {
+            clients::describe_repeat(self);
         }
         Ok(messages::take_new_messages(self))
     }
@@ -283,6 +287,7 @@ impl Director<'_> {
             last_line: self.transcript.step.last_line.max(first_line),
             waiting: clients::waiting_requests(self),
             questions: Vec::new(),
+            lines: take(&mut self.transcript.step.lines),
             events: take(&mut self.transcript.step.events),
         };
         self.transcript.performance.steps.push(step);

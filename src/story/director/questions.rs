@@ -2,6 +2,7 @@
 
 use raftarium_sentence::sentence;
 
+use super::claims::Finding;
 use super::{Director, Outcome, claims, doubts};
 use crate::story::grammar::Claim;
 use crate::story::question::Question;
@@ -21,7 +22,23 @@ pub(super) fn ask_reader(director: &mut Director, question: &Question) -> Outcom
         director.end_step(None);
     }
     doubts::doubt_claim(director, &question.claim);
-    let (answer, reason) = claims::check(director, &question.claim);
+    let findings = claims::check(director, &question.claim);
+    // If only B leads, `B C lead` and `B C do not lead` are both false. So the reader is asked whether the denial holds
+    // for at least one of them. The author's own wording cannot be changed like that.
+    let denies_several = is_denial(&question.claim) && findings.len() > 1;
+    let asks_for_any = denies_several && question.wording.is_none();
+    if denies_several
+        && findings
+            .iter()
+            .any(|finding| finding.holds != findings[0].holds)
+    {
+        director.transcript.doubt(&sentence!(doubt_mixed_denial));
+    }
+    let finding = if asks_for_any {
+        Finding::of_any(findings)
+    } else {
+        Finding::of_all(findings)
+    };
     let step = director
         .transcript
         .performance
@@ -29,11 +46,14 @@ pub(super) fn ask_reader(director: &mut Director, question: &Question) -> Outcom
         .last_mut()
         .expect("a step has ended");
     step.last_line = director.transcript.step.last_line;
+    // A line without any event has not begun a new step.
+    step.lines.append(&mut director.transcript.step.lines);
     step.questions.push(StoryQuestion {
         claim: question.text.clone(),
         wording: question.wording.clone(),
-        answer,
-        reason,
+        asks_for_any,
+        answer: finding.holds,
+        reason: finding.reason,
         subject: subject_of(&question.claim),
     });
     Ok(())
@@ -65,5 +85,17 @@ fn subject_of(claim: &Claim) -> QuestionSubject {
         | Claim::ReadWaits
         | Claim::ReadRefused => QuestionSubject::Knowledge,
         _ => QuestionSubject::State,
+    }
+}
+
+/// True if the claim has a `not`.
+fn is_denial(claim: &Claim) -> bool {
+    match claim {
+        Claim::NotLeading(_) => true,
+        Claim::EntryCommitted { holds, .. }
+        | Claim::PutCommitted { holds, .. }
+        | Claim::Voted { holds, .. }
+        | Claim::Configuration { holds, .. } => !holds,
+        _ => false,
     }
 }

@@ -4,43 +4,87 @@ use raftarium_sentence::sentence;
 
 use super::messages::{is_request, receiver, sender};
 use super::{Director, Outcome, elections, votes};
-use crate::raft::{Body, Refusal, ReplicaId};
+use crate::flaw::Flaw;
+use crate::raft::variant::Variant;
+use crate::raft::{Body, Position, Refusal, ReplicaId, VotePurpose};
 use crate::sim::action::Action;
-use crate::sim::view::{MessageKind, MessageView};
+use crate::sim::property::harm::HarmKind;
+use crate::sim::view::{MessageKind, MessageView, RoleKind};
+
+/// The facts about a message and its receiver that the delivery destroys.
+struct BeforeDelivery {
+    body: Option<Body>,
+    role: Option<RoleKind>,
+    term: u64,
+    trusted_leader: Option<ReplicaId>,
+    /// The receiver's `nextIndex` for the sender.
+    next_index: Option<u64>,
+    /// The last entry of the receiver's snapshot.
+    snapshot: Position,
+}
 
 /// Delivers a message, describes the receiver's reaction, and returns its reply.
 pub(super) fn deliver(
     director: &mut Director,
     message: &MessageView,
 ) -> Outcome<Option<MessageView>> {
-    let from = sender(message);
     let to = receiver(message);
-    let body = director.cluster.body(message);
-    let next_index = director.cluster.next_index(to, from);
-    let base = director.cluster.world.disk_of(to).log.base();
+    let cluster = &director.cluster;
+    let before = BeforeDelivery {
+        body: cluster.body(message),
+        role: cluster.role(to),
+        term: cluster.term(to),
+        trusted_leader: cluster.trusted_leader(to),
+        next_index: cluster.next_index(to, sender(message)),
+        snapshot: cluster.world.disk_of(to).log.base(),
+    };
     let sent = director.act(Action::Deliver {
         message: message.id,
     })?;
-    let starts_election = elections::keep_vote_requests(director, to, &sent);
-    if starts_election {
-        director.transcript.narrate(sentence!(
-            starts_election,
-            name = director.cluster.name(to),
-            term = director.cluster.term(to)
-        ));
-        votes::note_vote(director, to, director.cluster.term(to), to);
+
+    // The world reports the other changes of a role by itself.
+    let name = director.cluster.name(to);
+    let term = director.cluster.term(to);
+    if elections::keep_vote_requests(director, to, &sent) {
+        director
+            .transcript
+            .narrate(sentence!(starts_election, name, term));
+        votes::note_vote(director, to, term, to);
+    } else if before.role == Some(RoleKind::PreCandidate)
+        && director.cluster.role(to) == Some(RoleKind::Follower)
+    {
+        director
+            .transcript
+            .narrate(sentence!(steps_down, name, term));
     }
+
     let reply = sent.into_iter().find(|sent| !is_request(sent));
     director.transcript.last_shown().reply = reply.map(|reply| reply.id.0);
-    let is_ignored = if is_request(message) {
-        reply.is_none()
-            && !starts_election
-            && !(message.kind == MessageKind::TimeoutNow && director.cluster.leads(to))
-    } else {
-        director.cluster.term(to) < message.term.0
-    };
-    match (body, &reply) {
-        _ if let Some(refusal) = director.refusal => describe_guard(director, from, to, refusal),
+    describe_decision(director, message, reply.as_ref(), &before);
+    note_disruption(director, message, &before);
+    if let Some(index) = director.cluster.next_index(to, sender(message))
+        && before.next_index.is_some_and(|earlier| index < earlier)
+    {
+        let other = director.cluster.name(sender(message));
+        director
+            .transcript
+            .narrate(sentence!(lowers_next_index, name, other, index));
+    }
+    Ok(reply)
+}
+
+/// Says how the receiver has decided, unless it has simply accepted the message.
+fn describe_decision(
+    director: &mut Director,
+    message: &MessageView,
+    reply: Option<&MessageView>,
+    before: &BeforeDelivery,
+) {
+    let to = receiver(message);
+    if let Some(refusal) = director.refusal {
+        return describe_guard(director, sender(message), to, refusal);
+    }
+    match (&before.body, reply) {
         (Some(Body::RequestVote { .. }), _)
             if let Some(decision) = votes::vote_decision(director, message) =>
         {
@@ -48,51 +92,91 @@ pub(super) fn deliver(
         }
         (Some(Body::InstallSnapshot { .. }), Some(reply))
             if reply.kind != MessageKind::AppendRejected
-                && director.cluster.world.disk_of(to).log.base() == base =>
+                && director.cluster.world.disk_of(to).log.base() == before.snapshot =>
         {
-            director.transcript.narrate(sentence!(
-                needs_no_snapshot,
-                name = director.cluster.name(to)
-            ));
+            let name = director.cluster.name(to);
+            director
+                .transcript
+                .narrate(sentence!(needs_no_snapshot, name));
             director
                 .transcript
                 .remark(to, sentence!(label_not_installed));
         }
-        (Some(request), Some(reply)) => describe_rejection(director, &request, reply),
-        _ if is_ignored && director.cluster.world.violation().is_none() => {
-            director.transcript.remark(to, sentence!(label_ignored));
-            director.transcript.narrate(sentence!(
-                ignores,
-                name = director.cluster.name(to),
-                other = director.cluster.name(from)
-            ));
-        }
-        _ => {}
+        (Some(request), Some(reply)) => describe_rejection(director, request, reply),
+        _ => describe_silence(director, message, before),
     }
-    if director.cluster.leads(to) && director.cluster.term(to) < message.term.0 {
-        director.transcript.note_stall(
-            sentence!(
-                harm_still_leads,
-                name = director.cluster.name(to),
-                term = message.term
-            ),
+}
+
+/// Explains why a message has got no reply, if its receiver has ignored it.
+fn describe_silence(director: &mut Director, message: &MessageView, before: &BeforeDelivery) {
+    let Director {
+        cluster,
+        transcript,
+        ..
+    } = director;
+    let to = receiver(message);
+    let keeps_older_term = cluster.term(to) < message.term.0;
+    // A reply needs no reply, and neither does a TimeoutNow that starts an election.
+    let has_campaigned = cluster.term(to) > before.term.max(message.term.0);
+    let is_ignored = keeps_older_term || (is_request(message) && !has_campaigned);
+    if !is_ignored || cluster.world.violation().is_some() {
+        return;
+    }
+    let name = cluster.name(to);
+    let other = cluster.name(sender(message));
+    transcript.remark(to, sentence!(label_ignored));
+    if message.kind == MessageKind::TimeoutNow && cluster.candidacy(to).is_some() {
+        transcript.narrate(sentence!(ignores_as_candidate, name, other));
+        transcript.remark(to, sentence!(reason_no_follower));
+    } else if message.kind == MessageKind::TimeoutNow && !cluster.configuration(to).votes(to) {
+        transcript.narrate(sentence!(cannot_campaign, name));
+    } else {
+        transcript.narrate(sentence!(ignores, name, other));
+    }
+    // A correct leader keeps its term only by a decision on a vote request, which never gets here.
+    if keeps_older_term && cluster.flaws(to).has_variant(Variant::IgnoresHigherTerm) {
+        transcript.note_stall(
+            sentence!(harm_still_leads, name, term = message.term),
             to,
             None,
         );
     }
-    if let Some(index) = director
-        .cluster
-        .next_index(to, from)
-        .filter(|&index| Some(index) < next_index)
-    {
-        director.transcript.narrate(sentence!(
-            lowers_next_index,
-            name = director.cluster.name(to),
-            other = director.cluster.name(from),
-            index
-        ));
+}
+
+/// Notes the harm of `heeds-removed`: a replica gives up a live leader for a candidate that it should ignore (§6).
+fn note_disruption(director: &mut Director, message: &MessageView, before: &BeforeDelivery) {
+    let Director {
+        cluster,
+        transcript,
+        ..
+    } = director;
+    let Some(Body::RequestVote { last_log, purpose }) = before.body else {
+        return;
+    };
+    let Some(leader) = before.trusted_leader else {
+        return;
+    };
+    let to = receiver(message);
+    let term = cluster.term(to);
+    // A candidate with a newer log may have a newer configuration, in which it has a vote.
+    let is_removed = !cluster.configuration(to).votes(sender(message))
+        && last_log < cluster.world.disk_of(to).log.last();
+    let heeds = cluster.flaws(to).has(Flaw::HeedsRemoved) && term > before.term;
+    if !is_removed || !heeds || purpose == VotePurpose::Transfer {
+        return;
     }
-    Ok(reply)
+    let name = cluster.name(to);
+    let other = cluster.name(sender(message));
+    if leader == to {
+        // The leader's fall replaces the same harm at its followers.
+        transcript
+            .event
+            .harm
+            .take_if(|harm| harm.kind == HarmKind::Stalled);
+        transcript.note_stall(sentence!(harm_deposed, name, other, term), to, None);
+    } else {
+        transcript.note_stall(sentence!(harm_leaves_leader, name, other, term), to, None);
+    }
 }
 
 /// Explains why a replica drops a message that no correct cluster sends.

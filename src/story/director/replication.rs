@@ -4,12 +4,14 @@ use raftarium_raft::directed;
 use raftarium_sentence::{Text, sentence};
 
 use super::messages::receiver;
+use super::state::Cluster;
 use super::{Director, Outcome, clients, messages};
 use crate::figure::labels::entries;
 use crate::raft::{Body, CommitDecision, LogIndex, ReplicaId};
 use crate::sim::action::Action;
 use crate::sim::scenario::Protocol;
 use crate::sim::view::MessageView;
+use crate::story::Origin;
 use crate::story::grammar::{Delivery, Group};
 
 /// Exchanges messages until the followers have the leader's log, or its entries up to `through`.
@@ -20,25 +22,16 @@ pub(super) fn send(
     through: Option<u64>,
     delivery: Delivery,
 ) -> Outcome {
-    let log = director.cluster.leading(leader)?.log();
-    let name = director.cluster.name(leader);
-    let last = through.unwrap_or(log.last_index().0);
-    match through {
-        Some(index) if index == 0 || index > log.last_index().0 => {
-            return Err(sentence!(lacks_entry, name, index));
-        }
-        Some(index) if index < log.base().index.0 => {
-            return Err(sentence!(entry_in_snapshot, name, index));
-        }
-        _ if named == [leader] => return Err(sentence!(sends_to_itself, name)),
-        _ => {}
+    let last = last_to_send(&director.cluster, leader, through)?;
+    if named == [leader] {
+        return Err(sentence!(
+            sends_to_itself,
+            name = director.cluster.name(leader)
+        ));
     }
     let followers = messages::receivers(director, leader, named, delivery.request, false)?;
     if followers.is_empty() {
-        director.transcript.narrate(sentence!(reaches_nobody, name));
-        director
-            .transcript
-            .remark(leader, sentence!(label_reaches_nobody));
+        messages::describe_no_receivers(director, leader, named, false);
         return Ok(());
     }
     let protocol = Protocol {
@@ -50,49 +43,74 @@ pub(super) fn send(
         protocol,
     })?;
 
-    let mut behind = followers.clone();
     let could_read = director.cluster.has_own_commit(leader);
+    let mut behind = followers.clone();
     while !behind.is_empty() {
         behind = send_round(director, leader, behind, last, delivery)?;
     }
     describe_older_term(director, leader)?;
+    if delivery.once {
+        return Ok(());
+    }
+
     // A read that has waited for the leader's first commit needs a round that begins after it.
-    if !delivery.once
-        && !could_read
+    if !could_read
         && director.cluster.has_own_commit(leader)
         && director.requests.has_waiting_read(leader)
     {
-        send_once(director, leader, &followers, delivery)?;
+        send_once(director, leader, &followers, delivery, Origin::Announcement)?;
     }
-
     // A change of the membership appends its next entry by itself.
-    let has_grown = director
-        .cluster
-        .leading(leader)
-        .is_ok_and(|it| it.log().last_index().0 > last);
-    if has_grown && named.is_empty() && through.is_none() && !delivery.once {
+    let has_grown = last_to_send(&director.cluster, leader, None).is_ok_and(|now| now > last);
+    if has_grown && named.is_empty() && through.is_none() {
         return send(director, leader, named, None, delivery);
     }
-
     // Followers learn of a commit only from a later message. An author expects `to all` to fill their stores.
-    if (named.is_empty() || director.is_opening) && !delivery.once && director.cluster.leads(leader)
-    {
-        let commit = director.cluster.commit_index(leader).min(last);
-        let has_log = |id| {
-            director
-                .cluster
-                .progress(leader, id)
-                .is_some_and(|progress| progress.match_index.0 >= last)
-        };
-        let uninformed: Group = followers
-            .into_iter()
-            .filter(|&id| has_log(id) && director.cluster.commit_index(id) < commit)
-            .collect();
-        if !uninformed.is_empty() {
-            send_once(director, leader, &uninformed, delivery)?;
-        }
+    if named.is_empty() || director.is_opening {
+        announce_commit(director, leader, followers, last)?;
     }
     Ok(())
+}
+
+/// Returns the index up to which a leader sends, or the reason why it cannot stop at `through`.
+fn last_to_send(cluster: &Cluster, leader: ReplicaId, through: Option<u64>) -> Outcome<u64> {
+    let log = cluster.leading(leader)?.log();
+    let name = cluster.name(leader);
+    match through {
+        None => Ok(log.last_index().0),
+        Some(index) if index == 0 || index > log.last_index().0 => {
+            Err(sentence!(lacks_entry, name, index))
+        }
+        Some(index) if index < log.base().index.0 => Err(sentence!(entry_in_snapshot, name, index)),
+        Some(index) => Ok(index),
+    }
+}
+
+/// Sends a heartbeat to the followers that have the log up to `last`, but don't know how much of it is committed.
+fn announce_commit(
+    director: &mut Director,
+    leader: ReplicaId,
+    mut followers: Group,
+    last: u64,
+) -> Outcome {
+    let cluster = &director.cluster;
+    let commit = cluster.commit_index(leader).min(last);
+    followers.retain(|&id| {
+        let has_log = cluster
+            .progress(leader, id)
+            .is_some_and(|progress| progress.match_index.0 >= last);
+        has_log && cluster.commit_index(id) < commit
+    });
+    if followers.is_empty() {
+        return Ok(());
+    }
+    send_once(
+        director,
+        leader,
+        &followers,
+        Delivery::default(),
+        Origin::Announcement,
+    )
 }
 
 /// Sends one message to each follower, and returns those for which another is of use.
@@ -112,7 +130,7 @@ fn send_round(
             )
         })
         .collect();
-    send_once(director, leader, &followers, delivery)?;
+    send_once(director, leader, &followers, delivery, Origin::Result)?;
     let mut behind = Group::new();
     for (id, (indexes, needed_snapshot)) in followers.into_iter().zip(before) {
         let now = director.cluster.indexes(leader, id);
@@ -148,6 +166,9 @@ pub(super) fn take_snapshot(director: &mut Director, id: ReplicaId) -> Outcome {
     }
     director
         .transcript
+        .name_cause(id, sentence!(label_snapshot));
+    director
+        .transcript
         .narrate(sentence!(takes_snapshot, name, index));
     director
         .act(Action::TakeSnapshot { replica: id.into() })
@@ -180,6 +201,7 @@ fn describe_older_term(director: &mut Director, id: ReplicaId) -> Outcome {
         .entries_from(index)
         .find(|entry| entry.term == current);
     let own = own.map(|entry| entry.index.0);
+    // If an entry of the leader's own term has enough copies too, only a bug holds the commit back.
     if let Some(index) = own.filter(|&own| director.cluster.copies(id, own).is_enough()) {
         director
             .transcript
@@ -193,12 +215,14 @@ fn describe_older_term(director: &mut Director, id: ReplicaId) -> Outcome {
     Ok(())
 }
 
-/// Lets the leader send one message to each follower, and the replies travel back.
+/// Lets the leader send one message to each follower, and the replies travel back. A line's first messages are
+/// its cause, and later ones have this `origin`.
 fn send_once(
     director: &mut Director,
     leader: ReplicaId,
     followers: &[ReplicaId],
     delivery: Delivery,
+    origin: Origin,
 ) -> Outcome {
     director.end_event();
     clients::answer_clients(director)?;
@@ -219,9 +243,7 @@ fn send_once(
             None => groups.push((contents, vec![to])),
         }
     }
-    let name = director.cluster.name(leader);
-    let names = director.cluster.names(followers);
-    director.transcript.event.cause = Some(sentence!(cause_sends, name, names));
+    director.transcript.event.origin = origin;
     for (contents, group) in groups {
         director.transcript.narrate(sentence!(
             sends,

@@ -3,7 +3,9 @@
 use raftarium_sentence::sentence;
 
 use super::messages::PendingMessages;
-use super::state::{Ballots, Cluster, REQUESTS_MAX, Requests, ShownState, Transcript, client_of};
+use super::state::{
+    Ballots, Cluster, Ledger, REQUESTS_MAX, Requests, ShownState, Transcript, client_of,
+};
 use super::{Director, Outcome, changes, messages};
 use crate::figure::{RUN_FIRST_INDEX_MAX, RunRequest, STEPS_MAX, Table, words};
 use crate::flaw::Flaw;
@@ -16,7 +18,7 @@ use crate::sim::scenario::{
 use crate::sim::{FORMAT, Moment, Recording, ShownMoment, World};
 use crate::story::grammar::Statement;
 use crate::story::script::{Line, Rule, Script};
-use crate::story::{Bugs, StoryError, StoryPerformance, StoryRule, of_table};
+use crate::story::{Bugs, StoryError, StoryPerformance, StoryRule, of_table, retelling};
 
 /// Creates a cluster that has the script's table and rules.
 pub(in crate::story) fn prepare(script: &Script, bugs: Bugs) -> Result<Director<'_>, StoryError> {
@@ -44,6 +46,10 @@ pub(in crate::story) fn prepare(script: &Script, bugs: Bugs) -> Result<Director<
         .unwrap_or(u16::MAX)
         .min(REQUESTS_MAX);
     let (rules, flaws) = rules(script, bugs);
+    let last_question = script
+        .lines
+        .iter()
+        .rfind(|line| matches!(line.statement, Statement::Question(_)));
     let mut director = Director {
         script,
         cluster: Cluster::new(
@@ -54,6 +60,8 @@ pub(in crate::story) fn prepare(script: &Script, bugs: Bugs) -> Result<Director<
         pending: PendingMessages::default(),
         requests: Requests::default(),
         ballots: Ballots::default(),
+        ledger: Ledger::default(),
+        last_question: last_question.map(|line| line.number),
         configuration_labels: Vec::new(),
         refusal: None,
         narrates_votes: true,
@@ -82,6 +90,9 @@ pub(in crate::story) fn prepare(script: &Script, bugs: Bugs) -> Result<Director<
         opening: changes::since_last_event(&mut director),
         ..StoryPerformance::default()
     };
+    if last_question.is_some() {
+        director.transcript.performance.settings = retelling::settings(script);
+    }
     Ok(director)
 }
 
@@ -117,6 +128,7 @@ fn open(director: &mut Director, history: &[Line], flaws: &[Flaw]) -> Outcome {
     history.iter().try_for_each(|line| director.perform(line))?;
     director.pending.release_all();
     director.cluster.world.advance(Rules::STORY_US);
+    director.ballots.end_set_up();
     director.is_opening = false;
     let protocol = director.protocol();
     if protocol != director.cluster.world.scenario().protocol {

@@ -39,9 +39,17 @@ pub(super) fn describe_vote(
     replies: bool,
 ) {
     let voter = receiver(request);
-    let Some((label, sentence)) = why_refused(director, request, decision) else {
+    let Some((label, mut sentence)) = why_refused(director, request, decision) else {
         return describe_grant(director, request);
     };
+    // A replica keeps to a live leader against a candidate without a vote, whatever the settings (§6).
+    let cluster = &director.cluster;
+    if matches!(decision, VoteDecision::LeaderAlive { .. })
+        && !cluster.configuration(voter).votes(sender(request))
+    {
+        let other = cluster.name(sender(request));
+        sentence = sentence.then(sentence!(no_voter_there, name = cluster.name(voter), other));
+    }
     if replies {
         director.transcript.last_shown().refusal = Some(label);
     } else {
@@ -80,8 +88,8 @@ fn why_refused(
     let term = request.term;
     let by_length = director
         .cluster
-        .running(id)
-        .is_ok_and(|voter| voter.flaws().has_variant(Variant::LongestLogWins));
+        .flaws(id)
+        .has_variant(Variant::LongestLogWins);
     Some(match decision {
         VoteDecision::Granted => return None,
         VoteDecision::OlderTerm { current: term } => (

@@ -1,7 +1,7 @@
 //! The patterns of words that express each statement.
 
 use super::matcher::Matches;
-use super::{Claim, ConfigurationTest, Group, Loss, Payload, Statement};
+use super::{Claim, ConfigurationTest, Group, Loss, Payload, Round, Statement};
 use crate::sim::view::RoleKind;
 use crate::story::Seat;
 
@@ -19,10 +19,7 @@ pub(super) const FORMS: &[Form] = &[
             count: 1,
         }
     }),
-    ("@ asks @@", |found| Statement::Ask {
-        candidate: found.replica(),
-        voters: found.group(1),
-    }),
+    ("@ asks @@", |found| found.ask(None)),
     ("@ wins [again] [in] [term #] [with @@]", |found| {
         found.election(true)
     }),
@@ -77,9 +74,7 @@ pub(super) const FORMS: &[Form] = &[
     ("@@ is/are [a] candidate/candidates [in term #]", |found| {
         found.role(RoleKind::Candidate)
     }),
-    ("nobody leads", |_| {
-        Statement::Claim(Claim::NotLeading(Group::new()))
-    }),
+    ("nobody leads", |_| Statement::Claim(Claim::NobodyLeads)),
     ("@@ does/do not lead", |found| {
         Statement::Claim(Claim::NotLeading(found.group(0)))
     }),
@@ -133,17 +128,20 @@ pub(super) const FORMS: &[Form] = &[
     ("@ sends [its/a] snapshot to @@", |found| {
         found.send(Payload::Snapshot)
     }),
-    ("@ asks @@ for [a] vote/votes/pre-vote/pre-votes", |found| {
-        Statement::Ask {
-            candidate: found.replica(),
-            voters: found.group(1),
-        }
+    ("@ asks @@ for [a] vote/votes", |found| {
+        found.ask(Some(Round::Vote))
+    }),
+    ("@ asks @@ for [a] pre-vote/pre-votes", |found| {
+        found.ask(Some(Round::PreVote))
     }),
     ("@ becomes [the] leader [in/of term #] [with @@]", |found| {
         found.election(true)
     }),
-    ("@ adds/promotes @@ [removes @@]", |found| {
+    ("@ adds @@ [removes @@]", |found| {
         Statement::Change(found.change(&[Seat::Voter, Seat::Outside]))
+    }),
+    ("@ promotes @@ [removes @@]", |found| {
+        found.change_from(Seat::Learner, &[Seat::Voter, Seat::Outside])
     }),
     ("@ removes @@ [adds @@]", |found| {
         Statement::Change(found.change(&[Seat::Outside, Seat::Voter]))
@@ -152,10 +150,10 @@ pub(super) const FORMS: &[Form] = &[
         Statement::Change(found.change(&[Seat::Outside, Seat::Voter]))
     }),
     ("@ adds @@ as [a] learner/learners", |found| {
-        Statement::Change(found.change(&[Seat::Learner]))
+        found.change_from(Seat::Outside, &[Seat::Learner])
     }),
     ("@ demotes @@", |found| {
-        Statement::Change(found.change(&[Seat::Learner]))
+        found.change_from(Seat::Voter, &[Seat::Learner])
     }),
     ("@ removes itself", |mut found| {
         found.groups.push(found.group(0));
@@ -213,14 +211,15 @@ pub(super) const FORMS: &[Form] = &[
     ),
     (
         "@@ is/are [still] [not] [a] member/members [at @@]",
+        Matches::membership,
+    ),
+    (
+        "@@ is/are no longer [a] member/members [at @@]",
         |mut found| {
-            found.is_negated = !found.is_negated;
-            found.seats(Seat::Outside)
+            found.is_negated = true;
+            found.membership()
         },
     ),
-    ("@@ is/are no longer [a] member/members [at @@]", |found| {
-        found.seats(Seat::Outside)
-    }),
     ("@ cannot add/promote @@", |found| {
         Statement::Claim(Claim::ChangeRefused(found.change(&[Seat::Voter])))
     }),
@@ -245,4 +244,11 @@ pub(super) const FORMS: &[Form] = &[
     ("[the] read/get is refused", |_| {
         Statement::Claim(Claim::ReadRefused)
     }),
+    ("@ gives up [the/its] [handover/transfer]", |found| {
+        Statement::GiveUpHandover(found.replica())
+    }),
+    (
+        "@ aborts/abandons/cancels [the/its] handover/transfer",
+        |found| Statement::GiveUpHandover(found.replica()),
+    ),
 ];

@@ -4,7 +4,7 @@ use raftarium_sentence::{Text, sentence};
 
 use super::forms::{Constructor, FORMS};
 use super::{
-    Change, Claim, ConfigurationTest, Group, Loss, Payload, Statement, find_name, is_keyword,
+    Change, Claim, ConfigurationTest, Group, Loss, Payload, Round, Statement, find_name, is_keyword,
 };
 use crate::kv::Operation;
 use crate::raft::ReplicaId;
@@ -86,6 +86,23 @@ impl Matches {
         Change {
             leader: self.replica(),
             seats: groups.zip(seats.iter().copied()).collect(),
+            expected: None,
+        }
+    }
+
+    /// Returns a change whose verb assumes that the first group has the seat `expected`.
+    pub(super) fn change_from(&self, expected: Seat, seats: &[Seat]) -> Statement {
+        Statement::Change(Change {
+            expected: Some(expected),
+            ..self.change(seats)
+        })
+    }
+
+    pub(super) fn ask(&self, round: Option<Round>) -> Statement {
+        Statement::Ask {
+            candidate: self.replica(),
+            voters: self.group(1),
+            round,
         }
     }
 
@@ -115,6 +132,11 @@ impl Matches {
 
     pub(super) fn seats(mut self, seat: Seat) -> Statement {
         let test = ConfigurationTest::Seats(self.groups.remove(0), seat);
+        self.configuration(test)
+    }
+
+    pub(super) fn membership(mut self) -> Statement {
+        let test = ConfigurationTest::Contains(self.groups.remove(0));
         self.configuration(test)
     }
 

@@ -7,7 +7,7 @@ mod statements;
 use raftarium_sentence::{Join, Text, sentence};
 
 pub(super) use statements::{
-    Change, Claim, ConfigurationTest, Delivery, Group, Loss, Payload, Statement,
+    Change, Claim, ConfigurationTest, Delivery, Group, Loss, Payload, Round, Statement,
 };
 
 use super::performance::MessageFate;
@@ -53,8 +53,12 @@ const UNRESERVED_VERBS: [(&str, &[&str]); 6] = [
     ),
     ("cut/isolate", &["cut A - B", "cut A -> B"]),
     (
-        "steps/hands/transfers",
-        &["A steps down", "A hands over to B"],
+        "steps/hands/transfers/gives/handover",
+        &[
+            "A steps down",
+            "A hands over to B",
+            "A gives up the handover",
+        ],
     ),
     ("disk/disks/wipe/wiped/lose", &["A loses its disk"]),
     ("voted", &["B has voted for A"]),

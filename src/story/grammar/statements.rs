@@ -23,6 +23,8 @@ pub(in crate::story) enum Statement {
     Ask {
         candidate: ReplicaId,
         voters: Group,
+        /// The kind of votes, if the line names it.
+        round: Option<Round>,
     },
     /// `A wins term 2 with B`, or `A loses`
     Elect {
@@ -77,6 +79,7 @@ pub(in crate::story) enum Statement {
         leader: ReplicaId,
         successor: ReplicaId,
     },
+    GiveUpHandover(ReplicaId),
     /// `A loses its disk`
     Lose {
         replicas: Group,
@@ -84,6 +87,13 @@ pub(in crate::story) enum Statement {
         restarts: bool,
     },
     Claim(Claim),
+}
+
+/// One of the two rounds of an election with pre-vote.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(in crate::story) enum Round {
+    PreVote,
+    Vote,
 }
 
 /// The contents that a line expects a leader to send. Raft alone decides them.
@@ -99,6 +109,8 @@ pub(in crate::story) struct Change {
     pub(in crate::story) leader: ReplicaId,
     /// The new seats. A later group overrides an earlier one.
     pub(in crate::story) seats: Vec<(Group, Seat)>,
+    /// The seat that the verb assumes the first group to have now: `promotes` is for learners.
+    pub(in crate::story) expected: Option<Seat>,
 }
 
 /// The data that a disk loses.
@@ -117,6 +129,7 @@ pub(in crate::story) enum Claim {
         term: Option<u64>,
     },
     NotLeading(Group),
+    NobodyLeads,
     Term(Group, u64),
     /// `A has 1 1 2`
     Log(Group, Vec<u64>),
@@ -158,6 +171,8 @@ pub(in crate::story) enum ConfigurationTest {
     Voters(Group),
     /// `B is a learner`
     Seats(Group, Seat),
+    /// `B is a member`
+    Contains(Group),
     Joint,
 }
 

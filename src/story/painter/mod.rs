@@ -10,7 +10,7 @@
 //!
 //! Two modules run these steps: [`paper`] for files and print, and [`screen`] for a page. They tell the first step how
 //! much fits, such as the number of cells in a log, so that it need not describe all of a long story for each picture.
-//! [`unanswered`] hides the answers to a step's questions.
+//! While a question is open, they draw the performance that [`posing`] builds for it.
 //!
 //! # Adding a sign to the lifelines
 //!
@@ -29,7 +29,6 @@ mod options;
 mod paper;
 mod screen;
 mod sizes;
-mod unanswered;
 
 use std::ops::Range;
 
@@ -38,7 +37,7 @@ use raftarium_sentence::Text;
 pub use options::{PictureOptions, StoryView};
 pub use screen::{ScreenPictures, ScreenQuestion, ScreenStep, UnansweredStep};
 
-use super::StoryPerformance;
+use super::{StoryPerformance, posing};
 use crate::svg::Translate;
 use content::Source;
 use content::legend::{LegendKey, LegendScope};
@@ -104,6 +103,12 @@ impl<'a> Painter<'a> {
         screen::pictures(self)
     }
 
+    /// True if [`Self::file`] prints the answer to any question.
+    pub fn shows_answers(&self) -> bool {
+        let steps = &self.source.story.steps[self.chosen_steps()];
+        self.options.answers && steps.iter().any(|step| !step.questions.is_empty())
+    }
+
     /// Returns the words below each chosen step's panel, for readers who can't see it.
     pub(crate) fn alternative_texts(&self) -> Vec<Text> {
         content::descriptions::of_panels(&self.source, self.chosen_steps(), self.options.answers)
@@ -130,6 +135,25 @@ impl<'a> Painter<'a> {
     /// True if a step has a question, and the author hides the answers.
     fn has_open_question(&self, step: usize) -> bool {
         !self.options.answers && !self.source.story.steps[step].questions.is_empty()
+    }
+
+    /// Calls `draw` with a painter of some steps, before the questions of the last are answered. The measures stay the same.
+    fn unanswered<T>(&self, steps: Range<usize>, draw: impl FnOnce(&Painter) -> T) -> T {
+        let open = steps.end - 1;
+        let story = posing::until_question(self.source.story, open);
+        let options = PictureOptions {
+            range: Some((steps.start + 1, steps.end)),
+            answers: false,
+            ..self.options.clone()
+        };
+        draw(&Painter {
+            source: Source {
+                open_step: Some(open),
+                ..Source::new(&story, self.source.translate)
+            },
+            options: &options,
+            grid: self.grid.clone(),
+        })
     }
 
     /// Measures the columns of a step, if the picture has lifelines.

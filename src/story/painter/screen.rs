@@ -139,7 +139,7 @@ fn add_picture(shown: &mut ScreenStep, painter: &Painter, step: usize, logs: &mu
     });
     let theme = painter.theme();
     shown.picture = markup::wrappers::picture(grid.arrangement, lifelines.as_ref(), &state, theme);
-    shown.description = content::descriptions::of_state(source, logs);
+    shown.description = content::descriptions::of_state(source, step, logs);
 }
 
 /// Draws a step with a painter that hides its answers.

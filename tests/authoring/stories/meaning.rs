@@ -20,6 +20,53 @@ fn a_line_that_may_mean_something_else_has_a_doubt() {
             "; A wins; A appends; A -> B; A snapshots; A reboots; A wins; A -> C",
             "snapshot for C is not sent yet",
         ),
+        (
+            "; A wins with B; B loses its vote; B restarts; C wins with B",
+            "write “C wins term 1 with B”",
+        ),
+        ("; pre-vote: yes; A wins term 5; A leads term 5", "jumps"),
+        (
+            "; pre-vote: yes; A times out in term 1",
+            "only starts a pre-vote",
+        ),
+        (
+            "; pre-vote: yes; A times out; A asks B for a vote",
+            "not for votes",
+        ),
+        (
+            "; A times out; A asks B for a pre-vote",
+            "not for pre-votes",
+        ),
+        (
+            "; A times out; B wins term 2; A asks C",
+            "no longer a candidate",
+        ),
+        (
+            "; check-quorum: yes; A wins; C times out; C asks A, reply lost",
+            "No replica replies",
+        ),
+        ("; heal", "changes no link"),
+        ("; all restart", "changes no replica"),
+        ("; all crash; all reboot", "only restarts"),
+        ("; A loses its disk", "already empty"),
+        (
+            "; A wins; A appends; A -> B; A sends entry 1 to B",
+            "Only a heartbeat",
+        ),
+        (
+            "; A wins; cut A - B; A hands over to B",
+            "does not make B start",
+        ),
+        (
+            "; spares: D; A wins; A appends; A -> B; A demotes D",
+            "adds it",
+        ),
+        (
+            "; A wins; A appends; A -> B; A adds C as a learner",
+            "demotes it",
+        ),
+        ("; term: 4; B has voted for A", "set-up"),
+        ("; A wins; ? A B do not lead", "ambiguous"),
         ("; split A from B", "also cuts off C"),
         (" (leader)", "Line 1: “(leader)” is read as one of 4 names"),
         (

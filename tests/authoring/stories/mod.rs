@@ -3,8 +3,10 @@
 mod meaning;
 mod members;
 mod picture;
+mod properties;
 mod questions;
 mod random;
+mod reasons;
 mod typing;
 
 use std::fs;

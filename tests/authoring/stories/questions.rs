@@ -6,7 +6,7 @@ use raftarium_sentence::Text;
 use super::{picture, played};
 
 /// Returns everything that a reader gets before answering, on a page and in a file.
-fn before_answering(text: &str, bugs: Bugs) -> String {
+pub(super) fn before_answering(text: &str, bugs: Bugs) -> String {
     let mut story = perform(&text.replace("; ", "\n"), bugs);
     assert_eq!(story.error, None, "{text}");
     story.rules.clear();
@@ -63,6 +63,13 @@ fn a_question_shows_what_decides_it_but_not_the_result() {
     let seen = |lines: &str| before_answering(&format!("replicas: A B C; {lines}"), Bugs::On);
     for (lines, one, other) in [
         ("A wins; put x=7 at A; A -> @; ? B stores x=7", "all", "B C"),
+        ("A wins; >; C times out @ times; ? C is in term 6", "5", "2"),
+        (
+            "spares: D; no-op: yes; A wins; A -> all; >; A adds D and removes @; A -> all; ? C is a voter",
+            "C",
+            "B",
+        ),
+        ("pre-vote: @; C times out; ? C is in term 1", "yes", "no"),
         ("A times out; A asks B@; ? A leads", "", ", reply lost"),
         (
             "A wins; A appends; A -> all; A removes @; ? C is a member",
@@ -84,7 +91,7 @@ fn a_question_shows_what_decides_it_but_not_the_result() {
             "commit index",
         ),
         (
-            "A wins; put x=7 at A; A -> B; >; A crashes; ? entry 1 is committed",
+            "A wins; put x=7 at A; A -> B; A crashes; ? entry 1 is committed",
             "commit 1",
         ),
         (

@@ -9,16 +9,39 @@ use crate::seeds::seeds;
 use crate::tables::model::{below, pick};
 
 /// `@` stands for any replica, `L` for the latest winner, `#` for a number and `~` for a message's fate.
-const LINES: &str = "@ times out; @ asks @ @~; @ wins; @ wins with @ @; put x=# at L; put y=# at L; put x=# at @, reply lost; \
+pub(super) const LINES: &str = "@ times out; @ asks @ @~; @ wins; @ wins with @ @; put x=# at L; put y=# at L; put x=# at @, reply lost; \
     get x at @; get x at L; L appends # entries; L -> all; L -> @~; L -> @ @~; @ -> @~; L sends entry # to @~; @ crashes; \
     all restart; @ reboots; L takes a snapshot; @ takes a snapshot; split @; heal; the delayed message arrives; \
     the reply arrives; the client retries at L";
 
-const MEMBER_LINES: &str = "; L adds @; L adds X; L adds Y as a learner; L adds X Y and removes @; L removes @; L removes @ @; \
+pub(super) const MEMBER_LINES: &str = "; L adds @; L adds X; L adds Y as a learner; L adds X Y and removes @; L removes @; L removes @ @; \
     @ removes @; L -> all; L -> all; L -> all~; cut @ - @; cut @ -> @; heal @ - @; L steps down; L hands over to @~; @ wins; \
     @ loses; @ asks all~; @ times out # times";
-const DISK_LINES: &str =
+pub(super) const DISK_LINES: &str =
     "; @ restarts with an empty disk; @ loses its disk; @ loses its vote; @ loses # entries";
+
+const ENDINGS: [&str; 8] = [
+    "",
+    "",
+    "",
+    " once",
+    " lost",
+    " delayed",
+    " reply lost",
+    " reply delayed",
+];
+
+/// Fills the placeholders of a line with random values.
+pub(super) fn filled(rng: &mut Pcg32, form: &str, names: &[&str], leader: &str) -> String {
+    let fill = |sign| match sign {
+        '@' => pick(rng, names).into(),
+        'L' => leader.into(),
+        '#' => (1 + below(rng, 3)).to_string(),
+        '~' => pick(rng, &ENDINGS).into(),
+        other => other.to_string(),
+    };
+    form.chars().map(fill).collect()
+}
 
 /// Adds random lines to a beginning, and keeps those that can happen.
 fn grow(rng: &mut Pcg32, beginning: &str, more: &str, tries: usize) -> (String, StoryPerformance) {
@@ -33,27 +56,7 @@ fn grow(rng: &mut Pcg32, beginning: &str, more: &str, tries: usize) -> (String, 
     let (forms, mut leader): (Vec<&str>, _) = (lines.split("; ").collect(), "A".to_owned());
     for _ in 0..tries {
         let form = pick(rng, &forms);
-        let fill = |sign| match sign {
-            '@' => pick(rng, names).into(),
-            'L' => leader.clone(),
-            '#' => (1 + below(rng, 3)).to_string(),
-            '~' => pick(
-                rng,
-                &[
-                    "",
-                    "",
-                    "",
-                    " once",
-                    " lost",
-                    " delayed",
-                    " reply lost",
-                    " reply delayed",
-                ],
-            )
-            .into(),
-            other => other.to_string(),
-        };
-        let line: String = form.chars().map(fill).collect();
+        let line = filled(rng, form, names, &leader);
         let longer = format!("{text}\n{line}");
         if perform(&longer, Bugs::On).error.is_none() {
             text = longer;

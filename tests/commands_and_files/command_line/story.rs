@@ -102,3 +102,34 @@ fn doubts_and_bad_options_go_to_the_terminal_and_not_into_a_picture() {
         assert!(stdout(&output).contains(">Leader<") && !stdout(&output).contains("Line 2"));
     }
 }
+
+#[test]
+fn a_picture_with_answers_says_so_and_names_the_flag() {
+    let story = file(
+        "asking.story",
+        "replicas: A B\nA wins\n>\nB crashes\n? A leads",
+    );
+    for (flags, has_answer) in [
+        (&[][..], true),
+        (&["--no-answers"], false),
+        (&["--range", "1"], false),
+    ] {
+        let output = raftarium(&[&["story", story.to_str().unwrap(), "--svg"], flags].concat());
+        assert_eq!(stdout(&output).contains(">Yes. "), has_answer);
+        assert_eq!(stderr(&output).contains("--no-answers"), has_answer);
+    }
+}
+
+#[test]
+fn the_json_lists_a_harm_that_breaks_no_property() {
+    let text = "bug: ignores-higher-term\nreplicas: A B C\nA wins\nB wins with C\nA -> B";
+    let story = file("harmed.story", text);
+    let output = raftarium(&["story", story.to_str().unwrap(), "--json"]);
+    let report: Value = stdout(&output).parse().unwrap();
+    let harm = json!({
+        "step": 3, "line": 5, "kind": "stalled", "replicas": ["A"], "index": null,
+        "message": "A has heard of term 2, but does not step down.",
+    });
+    assert_eq!(report["harms"], json!([harm]));
+    assert_eq!(report["broken"], json!([]));
+}

@@ -9,11 +9,35 @@ use crate::raft::ReplicaId;
 pub(crate) struct Ballots {
     /// The candidates that each voter has voted for in each term, in order.
     cast: BTreeMap<(ReplicaId, u64), Vec<ReplicaId>>,
+    /// The lost votes that have not been cast again.
+    pub(crate) unused_losses: Vec<LostVote>,
+    /// The votes of the unseen run that leads to the table, in the form of `cast`.
+    set_up: BTreeMap<(ReplicaId, u64), Vec<ReplicaId>>,
+}
+
+/// A vote that a line has erased from a disk.
+pub(crate) struct LostVote {
+    pub(crate) line: usize,
+    pub(crate) voter: ReplicaId,
+    pub(crate) term: u64,
 }
 
 impl Ballots {
     pub(crate) fn record(&mut self, voter: ReplicaId, term: u64, candidate: ReplicaId) {
         self.cast.entry((voter, term)).or_default().push(candidate);
+        self.unused_losses
+            .retain(|lost| lost.voter != voter || lost.term != term);
+    }
+
+    /// Marks all votes so far as part of the set-up.
+    pub(crate) fn end_set_up(&mut self) {
+        self.set_up = self.cast.clone();
+    }
+
+    /// True if the replica has voted in this term, but only during the set-up.
+    pub(crate) fn is_set_up(&self, voter: ReplicaId, term: u64) -> bool {
+        let early = self.set_up.get(&(voter, term));
+        early.is_some() && early == self.cast.get(&(voter, term))
     }
 
     /// Iterates over the candidates that have got a replica's vote in a term, the latest first.

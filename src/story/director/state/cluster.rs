@@ -5,8 +5,11 @@ use std::sync::Arc;
 
 use raftarium_sentence::{Join, Text, sentence};
 
-use crate::raft::{Body, Candidate, Membership, Progress, ProgressState, Replica, ReplicaId, Role};
-use crate::sim::view::{BodyView, MessageView, RoleKind};
+use crate::flaw::Flaws;
+use crate::raft::{
+    Body, Candidate, LogIndex, Membership, Progress, ProgressState, Replica, ReplicaId, Role,
+};
+use crate::sim::view::{BodyView, EntryView, MessageView, RoleKind};
 use crate::sim::{Recorder, World};
 use crate::story::director::Outcome;
 use crate::story::grammar::Group;
@@ -60,7 +63,7 @@ impl<'a> Cluster<'a> {
     }
 
     pub(crate) fn name(&self, id: ReplicaId) -> &'a str {
-        &self.script.names[usize::from(id.0) - 1]
+        self.script.name(id)
     }
 
     pub(crate) fn names(&self, ids: &[ReplicaId]) -> Text {
@@ -197,11 +200,13 @@ impl<'a> Cluster<'a> {
 
     /// Returns a sentence with a replica's configuration.
     pub(crate) fn configuration_fact(&self, id: ReplicaId) -> Text {
-        sentence!(
-            uses_configuration,
-            name = self.name(id),
-            members = self.members(&self.configuration(id))
-        )
+        let name = self.name(id);
+        let members = self.members(&self.configuration(id));
+        if self.running(id).is_ok() {
+            sentence!(uses_configuration, name, members)
+        } else {
+            sentence!(would_use_configuration, name, members)
+        }
     }
 
     /// Names the voters and learners of a configuration.
@@ -225,15 +230,15 @@ impl<'a> Cluster<'a> {
         self.replicas_where(&|id| ids.contains(&id))
     }
 
-    /// Counts the voters of a replica's configuration that agree.
+    /// Counts the replicas that agree, as this replica does with its configuration and its flaws.
     pub(crate) fn tally(&self, id: ReplicaId, agrees: &dyn Fn(ReplicaId) -> bool) -> Tally {
-        let configuration = self.configuration(id);
-        let tallies = configuration.halves().map(|half| {
+        let halves = self.configuration(id).majorities(self.flaws(id));
+        let tallies = halves.iter().map(|(half, majority)| {
             let names = self.names(&self.group(half));
             Tally {
                 count: half.iter().filter(|&&id| agrees(id)).count(),
-                majority: half.len() / 2 + 1,
-                among: if configuration.is_joint() {
+                majority: *majority,
+                among: if halves.len() > 1 {
                     Some(sentence!(among_half, names))
                 } else {
                     (half.len() < self.script.names.len()).then(|| sentence!(among_voters, names))
@@ -243,6 +248,18 @@ impl<'a> Cluster<'a> {
         tallies
             .max_by_key(|tally| tally.majority.saturating_sub(tally.count))
             .unwrap_or_default()
+    }
+
+    /// Returns the flaws and variants of a running replica.
+    pub(crate) fn flaws(&self, id: ReplicaId) -> Flaws {
+        self.world
+            .running_replica(id)
+            .map_or(Flaws::NONE, Replica::flaws)
+    }
+
+    /// Returns an entry of a replica's log, unless a snapshot has replaced it.
+    pub(crate) fn entry(&self, id: ReplicaId, index: u64) -> Option<EntryView> {
+        self.world.entry(id, LogIndex(index)).ok().flatten()
     }
 
     pub(crate) fn candidacy(&self, id: ReplicaId) -> Option<&Candidate> {

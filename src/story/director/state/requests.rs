@@ -30,8 +30,8 @@ pub(crate) enum RequestState {
     /// The request only fills a log, and its client is not shown.
     Unseen,
     Waiting,
-    /// No answer will come, unless the client retries.
-    Failed,
+    /// No answer will come, unless the client retries. The sentence says why.
+    Failed(Text),
     /// The replica has turned the request away, with this sentence.
     Refused(Text),
     Answered(Answer),
@@ -88,6 +88,12 @@ impl Requests {
         shown
             .map(|request| request.operation.key())
             .find(|key| *key != read && key.eq_ignore_ascii_case(read))
+    }
+
+    pub(crate) fn was_answered(&self, operation: &Operation) -> bool {
+        self.all
+            .iter()
+            .any(|request| request.operation == *operation && request.is_answered())
     }
 
     pub(crate) fn was_requested(&self, operation: &Operation) -> bool {

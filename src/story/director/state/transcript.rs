@@ -5,8 +5,9 @@ use raftarium_sentence::Text;
 use crate::raft::{LogIndex, ReplicaId};
 use crate::sim::property::harm::{HarmKind, HarmReport};
 use crate::sim::view::{Endpoint, MessageView};
+use crate::story::performance::CLIENT;
 use crate::story::{
-    MessageFate, PerformedEvent, PerformedStep, StoryDoubt, StoryMessage, StoryPerformance,
+    MessageFate, Origin, PerformedEvent, PerformedStep, StoryDoubt, StoryMessage, StoryPerformance,
 };
 
 /// An author reads no more than this, and a mistake may repeat in every line.
@@ -31,6 +32,44 @@ impl Transcript {
     /// Writes a few words beside a replica's lifeline.
     pub(crate) fn remark(&mut self, id: ReplicaId, words: Text) {
         self.event.remarks.push((id.0, words));
+    }
+
+    /// Marks the present event as one that its line dictates.
+    pub(crate) fn mark_cause(&mut self) {
+        if !matches!(self.event.origin, Origin::Cause { .. }) {
+            self.event.origin = Origin::Cause {
+                remarks: Vec::new(),
+            };
+        }
+    }
+
+    /// Marks the present event as a cause, with the words that name it while its effects are hidden.
+    pub(crate) fn name_cause(&mut self, id: ReplicaId, words: Text) {
+        self.mark_cause();
+        if let Origin::Cause { remarks } = &mut self.event.origin {
+            remarks.push((id.0, words));
+        }
+    }
+
+    /// Names a cause with words that the complete picture shows too.
+    pub(crate) fn remark_cause(&mut self, id: ReplicaId, words: Text) {
+        self.remark(id, words.clone());
+        self.name_cause(id, words);
+    }
+
+    /// True if messages of the present line have travelled. Whatever the line does after them depends on the replies.
+    pub(crate) fn line_has_sent(&self) -> bool {
+        self.events_of_line()
+            .any(|event| !event.messages.is_empty())
+    }
+
+    /// Iterates backwards over the finished events of the present line.
+    pub(crate) fn events_of_line(&self) -> impl Iterator<Item = &PerformedEvent> {
+        self.step
+            .events
+            .iter()
+            .rev()
+            .take_while(|event| event.line == self.event.line)
     }
 
     /// Adds any message to the present event.
@@ -134,6 +173,6 @@ fn gravity(harm: &HarmReport) -> u8 {
 fn end_of(end: Endpoint) -> u16 {
     match end {
         Endpoint::Replica(id) => id.0,
-        Endpoint::Client(_) => 0,
+        Endpoint::Client(_) => CLIENT,
     }
 }

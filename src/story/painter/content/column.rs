@@ -5,9 +5,10 @@ use raftarium_sentence::{Text, sentence};
 use super::network::{self, CutLink};
 use super::notes::{self, Note};
 use super::signs::{self, Sign};
-use super::timeline::{CLIENT, ClusterState, Exchange, track_of};
+use super::timeline::{ClusterState, Exchange, track_of};
 use super::{Source, row_of};
 use crate::sim::view::RoleKind;
+use crate::story::performance::CLIENT;
 use crate::story::{MessageFate, Seat, StoryMessage};
 
 /// A column shows no more cut links than this. The text under the picture names all.

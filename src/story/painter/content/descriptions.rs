@@ -31,11 +31,11 @@ pub(crate) fn of_columns(source: &Source, step: usize) -> Vec<ColumnDetails> {
 }
 
 /// Describes all roles, logs and stores.
-pub(crate) fn of_state(source: &Source, logs: &Logs) -> String {
+pub(crate) fn of_state(source: &Source, step: usize, logs: &Logs) -> String {
     let replicas = logs
         .rows
         .iter()
-        .map(|log| spoken_replica(source, &log.replica));
+        .map(|log| spoken_replica(source, &log.replica, source.hides_commits(step)));
     source.words(&Text::list(Join::Sentences, replicas))
 }
 
@@ -64,9 +64,10 @@ pub(crate) fn of_panels(source: &Source, steps: Range<usize>, shows_answers: boo
             prose::caption(source, position, &number).plain(),
         ));
         let shows_results = shows_answers || step.questions.is_empty();
-        if shows_results && let Some(harm) = step.harm() {
-            parts.push(harm.text.clone());
+        if shows_results {
+            parts.extend(step.harm_sentences());
         }
+        parts.push(prose::premises(source, position));
         for question in &step.questions {
             parts.push(Text::Plain(prose::prompt(source, question).plain()));
             if shows_answers {
@@ -121,7 +122,7 @@ fn fields_line(source: &Source, messages: &[StoryMessage]) -> String {
 }
 
 /// Describes a replica, whose `appended` must be its whole log.
-fn spoken_replica(source: &Source, state: &ReplicaChange) -> Text {
+fn spoken_replica(source: &Source, state: &ReplicaChange, hides_commits: bool) -> Text {
     let mut facts = vec![
         replica::role_name(state.role, state.seat()),
         sentence!(label_term, term = state.term),
@@ -143,11 +144,11 @@ fn spoken_replica(source: &Source, state: &ReplicaChange) -> Text {
             state.appended[skipped..].iter().map(spoken_entry),
         );
         facts.push(sentence!(spoken_log, first = skipped + 1, entries));
-        if !source.hides_commits {
+        if !hides_commits {
             facts.push(sentence!(spoken_commit, index = state.commit));
         }
     }
-    if let Some(store) = StoreLabel::of(state) {
+    if !hides_commits && let Some(store) = StoreLabel::of(state) {
         let values = store.full_lines().join(", ");
         facts.push(sentence!(spoken_store, values));
     }

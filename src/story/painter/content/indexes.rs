@@ -43,7 +43,7 @@ pub(super) fn of_step(source: &Source, step: usize, logs: &Logs, slot_count: usi
 
     // In order of importance: the harmed entry, the last index, each log's first change, and each log's end.
     let mut important = Vec::new();
-    important.extend(step.harm().and_then(harmed_index));
+    important.extend(step.harms().filter_map(harmed_index));
     important.push(last);
     important.extend(first_changes.into_iter().flatten());
     important.extend(lengths);

@@ -90,20 +90,15 @@ pub(crate) fn keys(source: &Source, scope: &LegendScope) -> Vec<LegendKey> {
         .clone()
         .map(|step| timeline.after_step(step))
         .collect();
-    let log_states = if scope.plays {
+    let wall_states = if scope.plays || scope.has_lifelines {
         &all_states
     } else {
         &end_states
     };
-    let wall_states = if scope.has_lifelines {
-        &all_states
-    } else {
-        log_states
-    };
     if wall_states.iter().copied().any(network::is_split) {
         list.add(Sample::Wall, &sentence!(label_split));
     }
-    explain_cells(&mut list, &replicas_in(log_states.iter().copied()));
+    explain_cells(&mut list, scope);
     // The configurations of earlier steps are still in the logs.
     explain_configurations(&mut list, &replicas_in(&timeline.states[..=end]));
     explain_log_changes(&mut list, timeline, start..end);
@@ -173,31 +168,37 @@ fn explain_signs(list: &mut KeyList, timeline: &StoryTimeline, columns: Range<us
         for replica in &timeline.after(column).replicas {
             shown.extend(signs::on_lifeline(timeline, column, replica.id));
         }
-        // A harm that names no replica has its key too.
-        if timeline.exchanges[column].has_harm() {
-            shown.push(Sign::Harm);
-        }
     }
     if shown.contains(&Sign::Harm) {
         list.add(Sample::Sign(Sign::Harm), &sentence!(legend_harm));
     }
 }
 
-fn explain_cells(list: &mut KeyList, replicas: &[&ReplicaChange]) {
-    let hides_commits = list.source.hides_commits;
-    let hidden = list.source.hidden_entries() as u64;
+fn explain_cells(list: &mut KeyList, scope: &LegendScope) {
+    let source = list.source;
+    let hidden = source.hidden_entries() as u64;
     let mut has_committed = false;
     let mut has_uncommitted = false;
     let mut has_snapshot = false;
-    for replica in replicas {
-        has_committed |= replica.commit > replica.snapshot.max(hidden);
-        has_uncommitted |= replica.length() as u64 > replica.commit.max(hidden);
-        has_snapshot |= replica.snapshot > hidden;
+    for step in scope.steps.clone() {
+        let columns = &source.timeline.steps[step];
+        let first = if scope.plays {
+            columns.start
+        } else {
+            columns.end
+        };
+        for replica in replicas_in(&source.timeline.states[first..=columns.end]) {
+            has_snapshot |= replica.snapshot > hidden;
+            if !source.hides_commits(step) {
+                has_committed |= replica.commit > replica.snapshot.max(hidden);
+                has_uncommitted |= replica.length() as u64 > replica.commit.max(hidden);
+            }
+        }
     }
     if has_committed {
         list.add(Sample::Cell(CellStyle::Solid), &sentence!(legend_committed));
     }
-    if has_uncommitted && !hides_commits {
+    if has_uncommitted {
         list.add(
             Sample::Cell(CellStyle::Dashed),
             &sentence!(legend_uncommitted),
@@ -209,7 +210,7 @@ fn explain_cells(list: &mut KeyList, replicas: &[&ReplicaChange]) {
             &sentence!(legend_snapshot),
         );
     }
-    if hides_commits {
+    if source.hides_commits(scope.steps.end - 1) {
         list.add(Sample::Cell(CellStyle::Pale), &sentence!(legend_hidden));
     }
 }

@@ -51,7 +51,7 @@ mod timeline;
 
 use raftarium_sentence::Text;
 
-use crate::story::StoryPerformance;
+use crate::story::{StoryPerformance, posing};
 use crate::svg::Translate;
 use timeline::StoryTimeline;
 
@@ -60,10 +60,8 @@ pub(crate) struct Source<'a> {
     pub story: &'a StoryPerformance,
     pub timeline: StoryTimeline<'a>,
     pub translate: Translate<'a>,
-    /// True while a question keeps the commits secret.
-    pub hides_commits: bool,
-    /// The sentence about the lines of the last step whose results a question keeps secret.
-    pub pending: Option<Text>,
+    /// The step whose questions the reader has not answered yet.
+    pub open_step: Option<usize>,
 }
 
 impl<'a> Source<'a> {
@@ -73,8 +71,7 @@ impl<'a> Source<'a> {
             story,
             timeline: StoryTimeline::of(story),
             translate,
-            hides_commits: false,
-            pending: None,
+            open_step: None,
         }
     }
 
@@ -84,6 +81,11 @@ impl<'a> Source<'a> {
             Text::Plain(words) => words.clone(),
             _ => (self.translate)(text),
         }
+    }
+
+    /// True if an open question keeps the commits and stores of this step secret.
+    fn hides_commits(&self, step: usize) -> bool {
+        self.open_step == Some(step) && posing::hides_commits(&self.story.steps[step])
     }
 
     /// Returns the number of entries before the first index that the author shows.

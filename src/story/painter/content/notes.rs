@@ -3,8 +3,9 @@
 use raftarium_sentence::{Text, sentence};
 
 use super::Source;
-use super::timeline::{CLIENT, Exchange};
+use super::timeline::Exchange;
 use crate::sim::view::RoleKind::{Candidate, Follower, Leader, PreCandidate};
+use crate::story::performance::CLIENT;
 use crate::story::{MessageFate, PerformedEvent, ReplicaChange, StoryMessage};
 
 /// A few words beside a lifeline.

@@ -4,7 +4,7 @@ use raftarium_sentence::{Join, Text, sentence};
 
 use super::styled::{StyledText, TextStyle};
 use super::{Source, network};
-use crate::story::StoryQuestion;
+use crate::story::{StoryQuestion, posing};
 
 /// The number of sentences that stand in for a missing caption. The picture shows the rest.
 const CAPTION_SENTENCES_MAX: usize = 3;
@@ -14,8 +14,8 @@ pub(crate) struct PanelProse {
     pub rules: Vec<RuleNote>,
     pub caption: StyledText,
     pub warnings: Vec<String>,
-    /// The sentence about the lines whose results a question keeps secret.
-    pub pending: Option<String>,
+    /// The step's lines in words, if a question depends on them.
+    pub premises: Option<String>,
     pub questions: Vec<PrintedQuestion>,
 }
 
@@ -47,10 +47,7 @@ pub(crate) fn of_panel(
         prompt: prompt(source, question),
         answer: shows_answers.then(|| source.words(&question.explanation())),
     });
-    let pending = match &source.pending {
-        Some(text) if !questions.is_empty() => Some(source.words(text)),
-        _ => None,
-    };
+    let premises = premises(source, step);
     PanelProse {
         rules: rules.collect(),
         caption: caption(source, step, prefix),
@@ -58,7 +55,7 @@ pub(crate) fn of_panel(
             .iter()
             .map(|text| source.words(text))
             .collect(),
-        pending,
+        premises: (!premises.is_empty()).then(|| source.words(&premises)),
         questions: printed.collect(),
     }
 }
@@ -95,18 +92,45 @@ pub(crate) fn prompt(source: &Source, question: &StoryQuestion) -> StyledText {
             is_strong: true,
             ..plain
         };
-        prompt.push_literal(&source.words(&sentence!(question)), plain);
+        let opening = if question.asks_for_any {
+            sentence!(question_any)
+        } else {
+            sentence!(question)
+        };
+        prompt.push_literal(&source.words(&opening), plain);
         prompt.push_literal(" ", plain);
         prompt.push_literal(&question.claim, strong);
     }
     prompt
 }
 
-/// Returns a step's warnings and the pending sentence as one paragraph, for a screen.
+/// Returns a step's warnings as one paragraph, for a screen. An open step has its premises there too.
 pub(crate) fn warning_paragraph(source: &Source, step: usize) -> String {
     let mut sentences = warnings(source, step);
-    sentences.extend(source.pending.clone());
+    if source.open_step == Some(step) {
+        sentences.push(premises(source, step));
+    }
     source.words(&Text::list(Join::Sentences, sentences))
+}
+
+/// Returns what a reader must know about a step to answer a question: its lines and, beside the question, the settings.
+pub(super) fn premises(source: &Source, position: usize) -> Text {
+    let step = &source.story.steps[position];
+    let mut sentences = Vec::new();
+    if !step.questions.is_empty() {
+        sentences.push(source.story.settings.clone());
+    }
+    if !step.lines.is_empty() {
+        let lines = Text::list(
+            Join::Sentences,
+            step.lines.iter().map(|line| &line.sentence),
+        );
+        sentences.push(sentence!(given_lines, lines));
+        if source.open_step == Some(position) && posing::shows_only_causes(step) {
+            sentences.push(sentence!(shown_before));
+        }
+    }
+    Text::list(Join::Sentences, sentences)
 }
 
 /// Returns the reason why the story stops early, if it does.
@@ -116,10 +140,7 @@ pub(crate) fn error(source: &Source) -> Option<String> {
 }
 
 fn warnings(source: &Source, step: usize) -> Vec<Text> {
-    let mut warnings = Vec::new();
-    if let Some(harm) = source.story.steps[step].harm() {
-        warnings.push(harm.text.clone());
-    }
+    let mut warnings = source.story.steps[step].harm_sentences();
     warnings.extend(network_warning(source, step));
     warnings
 }

@@ -96,9 +96,9 @@ pub(crate) fn at_rest(
         None,
     );
     for log in &logs.rows {
-        block.add(replica_row(source, log, &slots), 0, None);
+        block.add(replica_row(source, step, log, &slots), 0, None);
     }
-    if let Some(harm) = source.story.steps[step].harm() {
+    for harm in source.story.steps[step].harms() {
         block.add(harm_frames(harm, &slots), 0, None);
     }
     block
@@ -129,7 +129,7 @@ pub(crate) fn playing(
         for (row, log) in logs.rows.iter().enumerate() {
             if exchange.changes().any(|change| change.id == log.replica.id) {
                 block.add(
-                    replica_row(source, log, &slots),
+                    replica_row(source, step, log, &slots),
                     row_since[row],
                     Some(played),
                 );
@@ -146,9 +146,9 @@ pub(crate) fn playing(
     let end = timeline.steps[step].len();
     block.add(surroundings(source, timeline.after_step(step)), end, None);
     for (log, since) in logs.rows.iter().zip(row_since) {
-        block.add(replica_row(source, log, &slots), since, None);
+        block.add(replica_row(source, step, log, &slots), since, None);
     }
-    if let Some(harm) = source.story.steps[step].harm() {
+    for harm in source.story.steps[step].harms() {
         block.add(harm_frames(harm, &slots), harm_since, None);
     }
     block
@@ -187,10 +187,11 @@ fn harm_frames(harm: &HarmReport, slots: &[Slot]) -> StatePart {
     }
 }
 
-fn replica_row(source: &Source, log: &TrackedLog, slots: &[Slot]) -> StatePart {
+fn replica_row(source: &Source, step: usize, log: &TrackedLog, slots: &[Slot]) -> StatePart {
     let replica = &log.replica;
+    let hides_commits = source.hides_commits(step);
     let cells = slots.iter().map(|&slot| match slot {
-        Slot::Index(index) => cell(source, log, index),
+        Slot::Index(index) => cell(source, log, index, hides_commits),
         Slot::Gap { first } if first <= replica.length() => LogCell::Omitted,
         Slot::Gap { .. } => LogCell::Empty,
     });
@@ -200,16 +201,20 @@ fn replica_row(source: &Source, log: &TrackedLog, slots: &[Slot]) -> StatePart {
         term: source.words(&sentence!(label_term, term = replica.term)),
         voters: VotersLabel::of(source, replica),
         cells: cells.collect(),
-        store: StoreLabel::of(replica),
+        store: if hides_commits {
+            None
+        } else {
+            StoreLabel::of(replica)
+        },
     })
 }
 
-fn cell(source: &Source, log: &TrackedLog, index: usize) -> LogCell {
+fn cell(source: &Source, log: &TrackedLog, index: usize, hides_commits: bool) -> LogCell {
     match (log.entry(index), log.deleted_entry(index)) {
         (Some(entry), deleted) => LogCell::Entry(ShownEntry {
             term: entry.term,
             command: replica::command(source, entry),
-            style: style(source, log, index as u64),
+            style: style(log, index as u64, hides_commits),
             is_new: log.is_new(index),
             replaced: deleted.map(|old| command_or_term(source, old)),
         }),
@@ -225,10 +230,10 @@ fn cell(source: &Source, log: &TrackedLog, index: usize) -> LogCell {
     }
 }
 
-fn style(source: &Source, log: &TrackedLog, index: u64) -> CellStyle {
+fn style(log: &TrackedLog, index: u64, hides_commits: bool) -> CellStyle {
     if index <= log.replica.snapshot {
         CellStyle::Snapshot
-    } else if source.hides_commits {
+    } else if hides_commits {
         CellStyle::Pale
     } else if index <= log.replica.commit {
         CellStyle::Solid

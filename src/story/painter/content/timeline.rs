@@ -15,10 +15,8 @@ use std::ops::Range;
 use raftarium_sentence::Text;
 
 use super::row_of;
+use crate::story::performance::CLIENT;
 use crate::story::{MessageFate, PerformedEvent, ReplicaChange, StoryMessage, StoryPerformance};
-
-/// The ID that stands for the client, as the sender or the receiver of a message.
-pub(super) const CLIENT: u16 = 0;
 
 /// The exchanges of a whole story.
 pub(crate) struct StoryTimeline<'a> {

@@ -68,8 +68,8 @@ pub(crate) fn of_step(
     for warning in &prose.warnings {
         panel.add_remark(warning, Ink::Danger);
     }
-    if let Some(pending) = &prose.pending {
-        panel.add_remark(pending, Ink::Muted);
+    if let Some(premises) = &prose.premises {
+        panel.add_remark(premises, Ink::Muted);
     }
     for question in &prose.questions {
         panel.add_styled(&question.prompt, Ink::Accent);

@@ -1,0 +1,85 @@
+//! Remembers each leader's commits. A bug or a lost disk can make two histories, so an index may have several.
+
+use std::collections::BTreeMap;
+
+use super::Cluster;
+use crate::raft::{LogIndex, Position, ReplicaId};
+use crate::sim::view::EntryView;
+
+/// The commits of a story.
+#[derive(Default)]
+pub(crate) struct Ledger {
+    /// The first commit of each different entry, by index.
+    commits: BTreeMap<u64, Vec<Commit>>,
+    /// The commit index that each leader has reached in each of its terms.
+    reached: BTreeMap<(ReplicaId, u64), u64>,
+}
+
+/// The commit of one entry, with the facts that decided it.
+pub(crate) struct Commit {
+    pub(crate) entry: EntryView,
+    pub(crate) leader: ReplicaId,
+    pub(crate) leader_term: u64,
+    /// The entry whose copies the leader has counted: this one, or a later one.
+    pub(crate) counted: Position,
+    /// True if the commit belongs to the unseen run that leads to the table.
+    pub(crate) is_set_up: bool,
+}
+
+impl Ledger {
+    /// Records that a leader has just raised its commit index to `last`.
+    pub(crate) fn record(
+        &mut self,
+        cluster: &Cluster,
+        leader: ReplicaId,
+        last: LogIndex,
+        is_set_up: bool,
+    ) {
+        let leader_term = cluster.term(leader);
+        let before = self
+            .reached
+            .insert((leader, leader_term), last.0)
+            .unwrap_or(0);
+        let counted = Position {
+            term: cluster
+                .world
+                .disk_of(leader)
+                .log
+                .term_at(last)
+                .unwrap_or_default(),
+            index: last,
+        };
+        // A leader that has lost its disk can lead the same term again, from a lower index.
+        let first = if before < last.0 { before + 1 } else { 1 };
+        for entry in (first..=last.0).filter_map(|index| cluster.entry(leader, index)) {
+            let known = self.commits.entry(entry.index.0).or_default();
+            if known.iter().all(|commit| commit.entry != entry) {
+                known.push(Commit {
+                    entry,
+                    leader,
+                    leader_term,
+                    counted,
+                    is_set_up,
+                });
+            }
+        }
+    }
+
+    pub(crate) fn at(&self, index: u64) -> &[Commit] {
+        self.commits.get(&index).map_or(&[], Vec::as_slice)
+    }
+
+    /// Iterates over all commits, by their indexes.
+    pub(crate) fn all(&self) -> impl Iterator<Item = &Commit> {
+        self.commits.values().flatten()
+    }
+
+    pub(crate) fn last_index(&self) -> Option<u64> {
+        self.commits.keys().next_back().copied()
+    }
+
+    /// True if the leader of a later term has committed an entry.
+    pub(crate) fn has_commit_after(&self, term: u64) -> bool {
+        self.reached.keys().any(|&(_, other)| other > term)
+    }
+}

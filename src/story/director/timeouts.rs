@@ -1,0 +1,162 @@
+//! Performs `times out`, and the jump over terms that no timeout can make under pre-vote.
+
+use raftarium_sentence::sentence;
+
+use super::messages::sender;
+use super::{Director, Outcome, elections, messages, votes};
+use crate::raft::ReplicaId;
+use crate::sim::action::Action;
+use crate::sim::scenario::Protocol;
+use crate::sim::view::RoleKind;
+
+/// Performs `times out`. `all` means the running voters.
+pub(super) fn time_out_each(
+    director: &mut Director,
+    named: &[ReplicaId],
+    term: Option<u64>,
+    count: u64,
+) -> Outcome {
+    let is_running_voter =
+        |id| director.cluster.running(id).is_ok() && director.cluster.configuration(id).votes(id);
+    for id in director.cluster.named_or(named, &is_running_voter) {
+        time_out(director, id, term, count)?;
+    }
+    Ok(())
+}
+
+/// Lets a replica time out `count` times, or until it starts an election for `term`.
+pub(super) fn time_out(
+    director: &mut Director,
+    id: ReplicaId,
+    term: Option<u64>,
+    count: u64,
+) -> Outcome {
+    let own = director.cluster.running(id)?.term().0;
+    let name = director.cluster.name(id);
+    let count = term.map_or(count, |term| term.saturating_sub(own));
+    if director.cluster.leads(id) {
+        return Err(sentence!(still_leads, name, term = own));
+    }
+    if count == 0 {
+        return Err(sentence!(term_passed, name, term = own));
+    }
+    let label = if count == 1 {
+        sentence!(label_timeout)
+    } else {
+        sentence!(label_timeouts, count)
+    };
+    // A second attempt within one line is a result of the first.
+    if !director.transcript.line_has_sent() {
+        director.transcript.name_cause(id, label.clone());
+    }
+    if !director.protocol().pre_vote {
+        return campaign(director, id, count);
+    }
+    if term.is_some() && count > 1 {
+        return Err(sentence!(pre_vote_keeps_term, name));
+    }
+    director.transcript.remark(id, label);
+    // Further timeouts change nothing, so one stands for all.
+    let narrated = director.transcript.event.sentences.len();
+    expire_timer(director, id)?;
+    let term = director.cluster.term(id);
+    let sentence = if term == own {
+        sentence!(starts_pre_vote, name, count, term)
+    } else {
+        votes::note_vote(director, id, term, id);
+        sentence!(wins_own_pre_vote, name, term)
+    };
+    director
+        .transcript
+        .event
+        .sentences
+        .insert(narrated, sentence);
+    Ok(())
+}
+
+/// Moves a replica to a later term, although pre-vote is on. Raft cannot do that, so the reader and the author are told.
+pub(super) fn jump(director: &mut Director, id: ReplicaId, term: u64) -> Outcome {
+    let replica = Some(id);
+    let protocol = director.protocol();
+    let narrated = director.transcript.event.sentences.len();
+    director.act(Action::SetProtocol {
+        replica,
+        protocol: Protocol {
+            pre_vote: false,
+            ..protocol
+        },
+    })?;
+    end_leadership(director, id)?;
+    for _ in director.cluster.term(id)..term {
+        expire_timer(director, id)?;
+        end_leadership(director, id)?;
+    }
+    director.act(Action::SetProtocol { replica, protocol })?;
+    director.transcript.event.sentences.truncate(narrated);
+    describe_jump(director, id, term);
+    Ok(())
+}
+
+/// Starts this many elections in a row, without pre-vote.
+fn campaign(director: &mut Director, id: ReplicaId, count: u64) -> Outcome {
+    let name = director.cluster.name(id);
+    let last = director.cluster.term(id) + count;
+    let narrated = director.transcript.event.sentences.len();
+    let mut has_jumped = false;
+    for term in last + 1 - count..=last {
+        if director.cluster.leads(id) {
+            end_leadership(director, id)?;
+            director.transcript.event.sentences.truncate(narrated);
+            has_jumped = true;
+        }
+        expire_timer(director, id)?;
+        votes::note_vote(director, id, term, id);
+    }
+    // The timeout is narrated before its effects, but only once it is known to be possible.
+    let effects = director.transcript.event.sentences.split_off(narrated);
+    if has_jumped {
+        describe_jump(director, id, last - 1);
+    }
+    director.transcript.narrate(if count == 1 || has_jumped {
+        sentence!(times_out, name, term = last)
+    } else {
+        sentence!(times_out_often, name, term = last)
+    });
+    director.transcript.event.sentences.extend(effects);
+    Ok(())
+}
+
+fn describe_jump(director: &mut Director, id: ReplicaId, term: u64) {
+    let name = director.cluster.name(id);
+    let transcript = &mut director.transcript;
+    transcript.narrate(sentence!(jumps, name, term));
+    transcript.remark_cause(id, sentence!(label_jump, term));
+    transcript.doubt(&sentence!(doubt_jump, name, term));
+}
+
+/// Reboots a leader unseen. A replica that is a majority by itself wins every term on its way, and then has no timer.
+fn end_leadership(director: &mut Director, id: ReplicaId) -> Outcome {
+    if director.cluster.leads(id) {
+        director.act(Action::crash(id))?;
+        director.act(Action::Restart { replica: id.into() })?;
+    }
+    Ok(())
+}
+
+/// Lets the election timer run out once, and keeps the new vote requests in place of the old ones.
+fn expire_timer(director: &mut Director, id: ReplicaId) -> Outcome {
+    director
+        .pending
+        .vote_requests
+        .retain(|request| sender(request) != id);
+    messages::drop_unused(director)?;
+    let before = director.cluster.term(id);
+    let sent = director.act(Action::TimeOut { replica: id.into() })?;
+    let cluster = &director.cluster;
+    if cluster.term(id) == before && cluster.role(id) == Some(RoleKind::Follower) {
+        return Err(sentence!(cannot_campaign, name = cluster.name(id))
+            .then(cluster.configuration_fact(id)));
+    }
+    elections::keep_vote_requests(director, id, &sent);
+    Ok(())
+}

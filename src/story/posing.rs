@@ -1,0 +1,202 @@
+//! Builds the performance that a reader sees while a step's questions are open.
+//!
+//! The earlier steps are complete. The open step is built from nothing, by the [`Origin`] that the director has given
+//! each event. Every field is named here, so a new one cannot appear unnoticed. For `put x=1 at A; A sends to all`:
+//!
+//! | event | origin | `? B has 1` | `? x=1 is committed` | `? B stores x=1` |
+//! |---|---|---|---|---|
+//! | the request reaches A | cause | the arrow | with the new entry | with the new entry |
+//! | the entry reaches B | cause | the arrow | with the new entry | with the new entry |
+//! | B's reply reaches A | result | | without the commit | without the commit |
+//! | the client gets its OK | answer | | | |
+//! | a heartbeat tells B | announcement | | | without the commit |
+//!
+//! The choice depends only on the subjects of the questions, and never on their answers.
+
+use raftarium_sentence::{Text, ToText};
+
+use super::performance::CLIENT;
+use super::{
+    MessageFate, Origin, PerformedEvent, PerformedStep, QuestionSubject, ReplicaChange,
+    StoryMessage, StoryPerformance,
+};
+
+/// Returns the story up to the open questions of this step, which counts from 0.
+pub(super) fn until_question(story: &StoryPerformance, open: usize) -> StoryPerformance {
+    let mut steps = story.steps[..open].to_vec();
+    let mut replicas = story.opening.clone();
+    for step in &steps {
+        step.apply_to(&mut replicas);
+    }
+    steps.push(open_step(&story.steps[open], replicas));
+    StoryPerformance {
+        names: story.names.clone(),
+        first_index: story.first_index,
+        has_commands: story.has_commands,
+        rules: story.rules.clone(),
+        settings: story.settings.clone(),
+        opening: story.opening.clone(),
+        steps,
+        ..StoryPerformance::default()
+    }
+}
+
+/// True if the step's open questions leave the roles, terms and logs as they were before it.
+pub(super) fn shows_only_causes(step: &PerformedStep) -> bool {
+    asks_about(step, QuestionSubject::State)
+}
+
+/// True if the step's open questions allow no commits and no stores in its picture.
+pub(super) fn hides_commits(step: &PerformedStep) -> bool {
+    asks_about(step, QuestionSubject::Commit) || asks_about(step, QuestionSubject::Knowledge)
+}
+
+fn asks_about(step: &PerformedStep, subject: QuestionSubject) -> bool {
+    step.questions
+        .iter()
+        .any(|question| question.subject == subject)
+}
+
+/// Builds the open step. `shown` holds the replicas as the reader knows them.
+fn open_step(step: &PerformedStep, mut shown: Vec<ReplicaChange>) -> PerformedStep {
+    let mut events: Vec<PerformedEvent> = Vec::new();
+    for event in &step.events {
+        let mut visible = if shows_only_causes(step) {
+            cause_of(event, &shown)
+        } else {
+            replication_of(event, &shown, asks_about(step, QuestionSubject::Knowledge))
+        };
+        // Even an empty change would show that the event has an effect.
+        visible
+            .changes
+            .retain(|change| *change != unchanged(&shown[row(change)]));
+        for change in &visible.changes {
+            shown[row(change)] = change.clone();
+        }
+        if visible.messages.is_empty() && visible.changes.is_empty() && visible.remarks.is_empty() {
+            continue;
+        }
+        // The line's own sentence stands in for the narration.
+        let begins_line = events.last().is_none_or(|last| last.line != event.line);
+        if begins_line && let Some(line) = step.lines.iter().find(|line| line.number == event.line)
+        {
+            visible.sentences.push(line.sentence.clone());
+        }
+        visible.line = event.line;
+        events.push(visible);
+    }
+    PerformedStep {
+        caption: step.caption.clone(),
+        first_line: step.first_line,
+        last_line: step.last_line,
+        questions: step.questions.clone(),
+        lines: step.lines.clone(),
+        events,
+        waiting: Vec::new(),
+    }
+}
+
+/// Returns the part of an event that its line dictates: arrows, crashes, restarts and faults of the network.
+fn cause_of(event: &PerformedEvent, shown: &[ReplicaChange]) -> PerformedEvent {
+    let mut visible = PerformedEvent::default();
+    let Origin::Cause { remarks } = &event.origin else {
+        return visible;
+    };
+    visible.remarks.clone_from(remarks);
+    for message in &event.messages {
+        visible.messages.push(arrow_of(message));
+        if message.fate == MessageFate::Arrives {
+            visible.remarks.push((message.to, "?".to_text()));
+        }
+    }
+    for change in &event.changes {
+        let mut replica = unchanged(&shown[row(change)]);
+        replica.side = change.side;
+        replica.cut_to.clone_from(&change.cut_to);
+        let crashes_or_restarts = replica.role.is_some() != change.role.is_some();
+        if crashes_or_restarts {
+            replica.role = change.role;
+        }
+        visible.changes.push(replica);
+    }
+    visible
+}
+
+/// Returns the messages, roles and logs of an event, from which a reader can work out the commits.
+fn replication_of(
+    event: &PerformedEvent,
+    shown: &[ReplicaChange],
+    shows_announcements: bool,
+) -> PerformedEvent {
+    let mut visible = PerformedEvent::default();
+    if let Origin::Cause { remarks } = &event.origin {
+        visible.remarks.clone_from(remarks);
+    }
+    let shows_messages = match event.origin {
+        Origin::Cause { .. } | Origin::Result => true,
+        Origin::Announcement => shows_announcements,
+        Origin::Answer => false,
+    };
+    if shows_messages {
+        for message in &event.messages {
+            visible.messages.push(StoryMessage {
+                label: message.label.clone(),
+                reply: message.reply,
+                refusal: message.refusal.clone(),
+                ..arrow_of(message)
+            });
+        }
+    }
+    // The commit index and the store stay those from before the step.
+    for change in &event.changes {
+        visible.changes.push(ReplicaChange {
+            role: change.role,
+            term: change.term,
+            votes: change.votes,
+            side: change.side,
+            cut_to: change.cut_to.clone(),
+            configuration: change.configuration.clone(),
+            kept: change.kept,
+            appended: change.appended.clone(),
+            snapshot: change.snapshot,
+            ..unchanged(&shown[row(change)])
+        });
+    }
+    visible
+}
+
+/// Returns a message without its reply, and without any contents that Raft has chosen.
+fn arrow_of(message: &StoryMessage) -> StoryMessage {
+    let label = if message.from == CLIENT {
+        message.label.clone()
+    } else {
+        Text::default()
+    };
+    StoryMessage {
+        id: message.id,
+        from: message.from,
+        to: message.to,
+        kind: message.kind,
+        term: message.term,
+        title: message.title.clone(),
+        label,
+        fields: Vec::new(),
+        reply: None,
+        refusal: None,
+        is_late: message.is_late,
+        fate: message.fate,
+    }
+}
+
+/// Returns the change that leaves a replica as it is.
+fn unchanged(replica: &ReplicaChange) -> ReplicaChange {
+    ReplicaChange {
+        kept: replica.length(),
+        appended: Vec::new(),
+        ..replica.clone()
+    }
+}
+
+fn row(replica: &ReplicaChange) -> usize {
+    usize::from(replica.id) - 1
+}

@@ -1,0 +1,250 @@
+//! Puts settings and event lines into the reader's language, for the pictures before a question.
+//!
+//! A sentence is made from its line alone, so it cannot give a result away. Lines with different effects get different
+//! sentences, so the reader has all that the cluster had.
+
+use raftarium_sentence::{Join, Text, sentence};
+
+use super::director::command_label;
+use super::grammar::{Change, Delivery, Group, Loss, Statement};
+use super::script::{Line, Script};
+use super::{MessageFate, Seat};
+use crate::raft::ReplicaId;
+
+/// Describes the switches that are on, and the table. Every picture names the changed rules and the spares anyway.
+pub(super) fn settings(script: &Script) -> Text {
+    let mut sentences = Vec::new();
+    if script.has_no_ops {
+        sentences.push(sentence!(given_no_op));
+    }
+    if script.has_pre_vote {
+        sentences.push(sentence!(given_pre_vote));
+    }
+    if script.checks_quorum {
+        sentences.push(sentence!(given_check_quorum));
+    }
+    if let Some(table) = &script.table {
+        let rows = Text::list(Join::Clauses, table.to_string().lines());
+        sentences.push(sentence!(given_table, rows));
+    } else if script.first_index > 1 {
+        sentences.push(sentence!(given_first_index, index = script.first_index));
+    }
+    Text::list(Join::Sentences, sentences)
+}
+
+/// Describes an event line, with its ending.
+pub(super) fn line(script: &Script, line: &Line) -> Text {
+    event(script, &line.statement).then(ending(line.delivery))
+}
+
+/// Says which change a leader begins.
+pub(super) fn change(script: &Script, change: &Change) -> Text {
+    let parts = Text::list(Join::And, parts_of_change(script, change));
+    sentence!(given_change, name = script.name(change.leader), parts)
+}
+
+/// Returns phrases such as “adds D” and “removes C”.
+pub(super) fn parts_of_change(script: &Script, change: &Change) -> Vec<Text> {
+    if let [(removed, Seat::Outside), (members, Seat::Voter)] = &change.seats[..]
+        && removed.is_empty()
+    {
+        return vec![sentence!(given_members, names = listed(script, members))];
+    }
+    let part = |(group, seat): &(Group, Seat)| {
+        let names = listed(script, group);
+        match (change.expected, seat) {
+            (Some(Seat::Learner), Seat::Voter) => sentence!(given_promotes, names),
+            (Some(Seat::Voter), Seat::Learner) => sentence!(given_demotes, names),
+            (_, Seat::Voter) => sentence!(given_adds, names),
+            (_, Seat::Learner) => sentence!(given_adds_learner, names),
+            (_, Seat::Outside) => sentence!(given_removes, names),
+        }
+    };
+    change.seats.iter().map(part).collect()
+}
+
+/// Says that the links from some replicas to others are cut or healed.
+pub(super) fn links(names: &Text, others: &Text, both_ways: bool, cuts: bool) -> Text {
+    match (cuts, both_ways) {
+        (true, true) => sentence!(cuts_both_ways, names, others),
+        (true, false) => sentence!(cuts_one_way, names, others),
+        (false, true) => sentence!(heals_both_ways, names, others),
+        (false, false) => sentence!(heals_one_way, names, others),
+    }
+}
+
+/// Says what a replica's disk loses.
+pub(super) fn loss(name: &Text, loss: Loss) -> Text {
+    match loss {
+        Loss::Everything => sentence!(loses_disk, name),
+        Loss::Vote => sentence!(loses_vote, name),
+        Loss::Entries(count) => sentence!(loses_entries, name, count),
+    }
+}
+
+#[allow(clippy::too_many_lines, reason = "one arm for each statement")]
+fn event(script: &Script, statement: &Statement) -> Text {
+    let name = |id: &ReplicaId| script.name(*id);
+    match statement {
+        Statement::Caption(_) | Statement::Question(_) | Statement::Claim(_) => Text::default(),
+
+        // Elections and leaders.
+        Statement::TimeOut {
+            replicas,
+            term,
+            count,
+        } => each(script, replicas, &|name| match term {
+            Some(term) => sentence!(given_timeout_for, name, term),
+            None => sentence!(given_timeouts, name, count),
+        }),
+        Statement::Ask {
+            candidate, voters, ..
+        } => sentence!(
+            given_asks,
+            name = name(candidate),
+            names = receivers(script, voters)
+        ),
+        Statement::Elect {
+            candidate,
+            voters,
+            term,
+            wins,
+        } => election(name(candidate), &receivers(script, voters), *term, *wins),
+        Statement::StepDown(leader) => sentence!(loses_quorum, name = name(leader)),
+        Statement::HandOver { leader, successor } => {
+            sentence!(hands_over, name = name(leader), other = name(successor))
+        }
+        Statement::GiveUpHandover(leader) => sentence!(gives_up, name = name(leader)),
+        Statement::Change(wanted) => change(script, wanted),
+
+        // Requests and replication.
+        Statement::Request { at, operation } => sentence!(
+            client_sends,
+            command = command_label(operation),
+            name = name(at)
+        ),
+        Statement::Retry { at, operation } => match operation.as_ref().map(command_label) {
+            Some(command) => sentence!(client_retries, command, name = name(at)),
+            None => sentence!(given_retry, name = name(at)),
+        },
+        Statement::Append {
+            leader,
+            count,
+            command,
+        } => match command {
+            Some(command) => sentence!(appends, name = name(leader), entries = command),
+            None => sentence!(given_appends, name = name(leader), count),
+        },
+        Statement::Send {
+            leader,
+            followers,
+            through,
+            ..
+        } => {
+            let names = receivers(script, followers);
+            match through {
+                Some(index) => sentence!(given_sends_through, name = name(leader), names, index),
+                None => sentence!(cause_sends, name = name(leader), names),
+            }
+        }
+        Statement::DelayedArrives { at } if at.is_empty() => sentence!(given_arrivals),
+        Statement::DelayedArrives { at } => {
+            sentence!(given_arrivals_at, names = listed(script, at))
+        }
+        Statement::ReplyArrives => sentence!(given_replies),
+        Statement::Snapshot(group) => each(script, group, &|name| sentence!(given_snapshot, name)),
+
+        // Faults.
+        Statement::Crash(group) => each(script, group, &|name| sentence!(crashes, name)),
+        Statement::Restart(group) => each(script, group, &|name| sentence!(restarts, name)),
+        Statement::Reboot(group) => each(script, group, &|name| sentence!(given_reboot, name)),
+        Statement::Split(sides) => split(script, sides),
+        Statement::Links {
+            from,
+            to,
+            both_ways,
+            cuts,
+        } => {
+            let side = |group: &Group| match group[..] {
+                [] => sentence!(given_others),
+                _ => listed(script, group),
+            };
+            links(&side(from), &side(to), *both_ways, *cuts)
+        }
+        Statement::Lose {
+            replicas,
+            loss: lost,
+            restarts,
+        } => each(script, replicas, &|name| {
+            let end = if *restarts {
+                sentence!(given_restarts_after, name)
+            } else {
+                sentence!(given_down_after, name)
+            };
+            loss(name, *lost).then(end)
+        }),
+    }
+}
+
+fn election(name: &str, names: &Text, term: Option<u64>, wins: bool) -> Text {
+    match (wins, term) {
+        (true, None) => sentence!(given_wins, name, names),
+        (true, Some(term)) => sentence!(given_wins_term, name, names, term),
+        (false, None) => sentence!(given_loses, name, names),
+        (false, Some(term)) => sentence!(given_loses_term, name, names, term),
+    }
+}
+
+fn split(script: &Script, named: &[Group]) -> Text {
+    if named.is_empty() {
+        return sentence!(heals);
+    }
+    let all = (1..).map(ReplicaId).take(script.names.len());
+    let unnamed: Group = all
+        .filter(|id| !named.iter().any(|side| side.contains(id)))
+        .collect();
+    let sides = named
+        .iter()
+        .rev()
+        .chain([&unnamed])
+        .filter(|side| !side.is_empty())
+        .map(|side| listed(script, side))
+        .reduce(|first, second| sentence!(sides, first, second));
+    sentence!(splits, sides = sides.unwrap_or_default())
+}
+
+fn ending(delivery: Delivery) -> Text {
+    match (delivery.request, delivery.reply) {
+        (MessageFate::Lost, _) => sentence!(given_lost),
+        (MessageFate::Delayed, _) => sentence!(given_delayed),
+        (_, MessageFate::Lost) => sentence!(given_reply_lost),
+        (_, MessageFate::Delayed) => sentence!(given_reply_delayed),
+        _ if delivery.once => sentence!(given_once),
+        _ => Text::default(),
+    }
+}
+
+/// Returns a sentence for each replica of a group, or one for `all`.
+fn each(script: &Script, group: &[ReplicaId], sentence_for: &dyn Fn(&Text) -> Text) -> Text {
+    if group.is_empty() {
+        return sentence_for(&sentence!(given_every)).capital();
+    }
+    let sentences = group.iter().map(|&id| sentence_for(&listed(script, &[id])));
+    Text::list(Join::Sentences, sentences)
+}
+
+fn receivers(script: &Script, group: &[ReplicaId]) -> Text {
+    if group.is_empty() {
+        sentence!(given_reachable)
+    } else {
+        listed(script, group)
+    }
+}
+
+fn listed(script: &Script, group: &[ReplicaId]) -> Text {
+    if group.is_empty() {
+        sentence!(given_every)
+    } else {
+        Text::list(Join::And, group.iter().map(|&id| script.name(id)))
+    }
+}

@@ -1,0 +1,229 @@
+//! Tests that harms, answers and reasons come from the facts that decide them.
+
+use raftarium::story::StoryPerformance;
+
+use super::questions::before_answering;
+use super::{Bugs, events, picture, played, refused, sentences};
+
+const REMOVAL: &str = "no-op: yes; A wins; A -> all; A removes C; A -> B; C loses";
+
+fn of_three(lines: &str) -> StoryPerformance {
+    played(&format!("replicas: A B C; {lines}"))
+}
+
+fn harms(lines: &str) -> Vec<String> {
+    events(&of_three(lines))
+        .filter_map(|event| Some(event.harm.as_ref()?.text.english()))
+        .collect()
+}
+
+#[track_caller]
+fn assert_answer(lines: &str, expected: &str) {
+    let story = of_three(lines);
+    let answer = story.steps.last().unwrap().questions[0]
+        .explanation()
+        .english();
+    assert!(answer.starts_with(expected), "{answer}");
+}
+
+#[track_caller]
+fn assert_narrates(story: &StoryPerformance, expected: &str) {
+    let said = sentences(story).join(" ");
+    assert!(said.contains(expected), "{said}");
+}
+
+#[test]
+fn ignoring_a_candidate_is_no_harm_but_heeding_a_removed_one_is() {
+    assert!(harms(&format!("{REMOVAL}; A leads")).is_empty());
+    assert!(harms("check-quorum: yes; A wins; A -> all; C loses; A leads").is_empty());
+    assert_eq!(
+        harms(&format!("bug: heeds-removed; {REMOVAL}; nobody leads")),
+        ["A steps down for term 2 of C, which is no longer a voter and should be ignored."]
+    );
+}
+
+#[test]
+fn a_pre_candidate_learns_a_later_term_from_a_refusal() {
+    let story = of_three(
+        "pre-vote: yes; A wins with B; A crashes; C wins; C leads term 2; C has not voted in term 1",
+    );
+    assert_narrates(
+        &story,
+        "B refuses, because it is already in term 1. C becomes a follower in term 1. C times out, and starts a pre-vote",
+    );
+    assert!(story.doubts.is_empty());
+}
+
+#[test]
+fn a_term_that_pre_vote_cannot_reach_is_drawn_as_a_jump() {
+    let drawn = picture::file(
+        &of_three("pre-vote: yes; A wins term 5; A leads term 5"),
+        760,
+    );
+    assert!(drawn.contains(">story jumps to term 4<") && !drawn.contains("timeouts"));
+}
+
+#[test]
+fn the_leader_that_sets_a_table_up_is_never_mentioned() {
+    let story = of_three("pre-vote: yes; A: 1 1; B: 1; put x=1 at B; A wins");
+    let said = sentences(&story).concat();
+    assert!(
+        !said.contains("trust") && !said.contains("A leads"),
+        "{said}"
+    );
+}
+
+#[test]
+fn a_put_of_a_second_history_is_committed() {
+    assert_answer(
+        "A wins; put x=1 at A; A -> B; A crashes; B loses its disk; B restarts; C wins; put y=2 at C; C -> all; ? y=2 is committed",
+        "Yes. y=2 became entry 1. C committed entry 1 as the leader of term 2.",
+    );
+}
+
+#[test]
+fn the_doomed_configuration_of_a_deposed_leader_does_not_count() {
+    assert_answer(
+        "no-op: yes; A wins; A -> all; isolate A; A removes C; B wins; B -> C; B crashes; ? C is a member",
+        "Yes. No log is more up to date than that of B.",
+    );
+}
+
+#[test]
+fn a_crashed_replica_knows_of_no_commit() {
+    let start = "A wins; put x=1 at A; A crashes";
+    assert_answer(
+        &format!("{start}; ? entry 1 is committed at A"),
+        "No. A has crashed",
+    );
+    assert_answer(
+        &format!("{start}; ? entry 1 is not committed at A"),
+        "Yes. A has crashed",
+    );
+}
+
+#[test]
+fn an_open_question_names_the_change_and_the_count() {
+    for (lines, expected) in [
+        (
+            "A adds D and removes C; A -> all; ? C is a voter",
+            "adds D and removes C",
+        ),
+        (
+            "C times out 5 times; ? C is in term 6",
+            "C times out 5 times.",
+        ),
+        ("? A B do not lead", "at least one of them"),
+    ] {
+        let text = format!("replicas: A B C; spares: D; no-op: yes; A wins; A -> all; >; {lines}");
+        assert!(
+            before_answering(&text, Bugs::On).contains(expected),
+            "{lines}"
+        );
+    }
+}
+
+#[test]
+fn a_lost_vote_that_is_cast_again_has_no_doubt() {
+    let story = of_three("A wins with B; B loses its vote; B restarts; C wins term 1 with B");
+    assert!(story.doubts.is_empty() && story.broken.contains(&"election-safety".into()));
+}
+
+#[test]
+fn a_candidate_that_reaches_only_a_learner_says_so() {
+    let story = played(
+        "replicas: A B; spares: C; no-op: yes; A wins; A -> all; A adds C; A -> B C; A -> C; A crashes; B loses",
+    );
+    assert_narrates(
+        &story,
+        "B reaches only C, which is no voter in the configuration of B.",
+    );
+}
+
+#[test]
+fn an_answer_about_a_commit_is_about_the_entry_in_question() {
+    let older = "A wins; put x=1 at A; A reboots; A wins; A -> B";
+    assert_answer(
+        "A wins; put x=1 at A; B wins with C; put x=2 at B; B -> C; ? A stores x=1",
+        "No. A stores no x, and its commit index is 0. x=1 is entry 1 of A. A different entry 1, from term 2, is committed.",
+    );
+    assert_answer(
+        &format!("{older}; ? entry 1 is committed at A"),
+        "No. The commit index of A is 0. A and B have entry 1. A does not commit entry 1 by counting its copies, \
+        because it is from the older term 1. An entry counts as committed once a leader knows that a majority has \
+        stored both it and an entry of that leader's term.",
+    );
+    assert_answer(
+        &format!("{older}; A appends; A -> B; ? entry 1 is committed"),
+        "Yes. A committed entry 1 as the leader of term 2. A knew that a majority had stored both it and entry 2",
+    );
+    assert_answer(
+        &format!("bug: commits-older-term; {older}; ? entry 1 is committed"),
+        "Yes. A committed entry 1 as the leader of term 2. The bug let A count",
+    );
+}
+
+#[test]
+fn a_count_of_votes_follows_the_bug() {
+    let story = played("replicas: A B C D E F; bug: half-is-majority; A loses with B");
+    assert_narrates(&story, "A has 2 of the 3 votes");
+}
+
+#[test]
+fn a_picture_explains_each_harm_of_a_step() {
+    let lines = "bug: votes-twice; A C time out; A asks B; C asks B; A appends; A -> B; C reboots; \
+        B restarts with an empty disk; C wins with B; > End";
+    let drawn = picture::file(&of_three(lines), 760);
+    assert!(drawn.contains("both elected in term 1") && drawn.contains("does not have entry 1"));
+}
+
+#[test]
+fn a_handover_can_be_repeated_or_given_up() {
+    for setting in ["", "check-quorum: yes", "pre-vote: yes"] {
+        for rest in [
+            "A hands over to B; B is a candidate; B wins",
+            "A hands over to B, lost; A hands over to B, lost; A hands over to C; C wins",
+            "A gives up the handover; put x=1 at A; A -> B; x=1 is committed",
+        ] {
+            let story = of_three(&format!(
+                "{setting}; A wins; A hands over to B, lost; {rest}"
+            ));
+            assert!(story.doubts.is_empty());
+        }
+    }
+    assert_eq!(
+        refused("replicas: A B; A wins; A gives up"),
+        "A is not handing over."
+    );
+}
+
+#[test]
+fn a_pre_candidate_says_why_it_ignores_a_handover() {
+    let story =
+        of_three("pre-vote: yes; no-op: yes; A wins; A -> all; B times out; A hands over to B");
+    assert_narrates(
+        &story,
+        "B ignores TimeoutNow from A, because it has timed out",
+    );
+    assert_eq!(story.doubts.len(), 1);
+}
+
+#[test]
+fn advice_is_given_only_where_it_works() {
+    for (lines, ending) in [
+        (
+            "A -> B, delayed; cut A - B; the delayed message arrives",
+            "is cut. Write “heal” before this line.",
+        ),
+        ("cut A - B; A -> B", "write “A sends to B, lost”."),
+        ("cut A - B; B wins with A", "that link is cut."),
+        (
+            "A hands over to B, lost; A appends",
+            "“A gives up the handover” before this line.",
+        ),
+        ("A C crash; B leads", "B is a follower in term 1."),
+    ] {
+        let message = refused(&format!("replicas: A B C; A wins; {lines}"));
+        assert!(message.ends_with(ending), "{message}");
+    }
+}
