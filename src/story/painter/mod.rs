@@ -39,7 +39,7 @@ pub use screen::{ScreenPictures, ScreenQuestion, ScreenStep, UnansweredStep};
 
 use super::{StoryPerformance, posing};
 use crate::svg::Translate;
-use content::Source;
+use content::PictureSource;
 use content::legend::{LegendKey, LegendScope};
 use content::outline::{FixedLabels, Outline};
 use layout::grid::Grid;
@@ -52,7 +52,7 @@ const CROSSINGS_MAX: usize = 10_000;
 
 /// A story that is measured, and ready to be drawn.
 pub struct Painter<'a> {
-    source: Source<'a>,
+    source: PictureSource<'a>,
     options: &'a PictureOptions,
     grid: Grid,
 }
@@ -64,7 +64,7 @@ impl<'a> Painter<'a> {
         options: &'a PictureOptions,
         translate: Translate<'a>,
     ) -> Self {
-        let source = Source::new(story, translate);
+        let source = PictureSource::new(story, translate);
         let width = options
             .width
             .clamp(PictureOptions::WIDTH_MIN, PictureOptions::WIDTH_MAX);
@@ -147,9 +147,9 @@ impl<'a> Painter<'a> {
             ..self.options.clone()
         };
         draw(&Painter {
-            source: Source {
+            source: PictureSource {
                 open_step: Some(open),
-                ..Source::new(&story, self.source.translate)
+                ..PictureSource::new(&story, self.source.translate)
             },
             options: &options,
             grid: self.grid.clone(),

@@ -2,7 +2,7 @@
 
 use raftarium_sentence::{Text, sentence};
 
-use super::content::logs::Logs;
+use super::content::logs::TrackedLogs;
 use super::drawing::SizedDrawing;
 use super::layout::panel::PanelFlow;
 use super::{Painter, content, layout, markup, shows_lifelines};
@@ -81,7 +81,7 @@ fn step_panels(painter: &Painter, has_numbers: bool, write: WritePanel) {
     let Painter { source, grid, .. } = painter;
     let steps = painter.chosen_steps();
     let width = layout::panel::step_width(grid, steps.len());
-    let mut logs = Logs::before(source.story, steps.start);
+    let mut logs = TrackedLogs::before(source.story, steps.start);
     for step in steps {
         let number = if has_numbers {
             format!("{}. ", step + 1)

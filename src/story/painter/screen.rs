@@ -10,7 +10,7 @@
 
 use serde::Serialize;
 
-use super::content::logs::Logs;
+use super::content::logs::TrackedLogs;
 use super::markup::wrappers::ScreenLifelines;
 use super::{Painter, content, layout, markup};
 
@@ -71,7 +71,7 @@ pub struct UnansweredStep {
 pub(super) fn pictures(painter: &Painter) -> ScreenPictures {
     let story = painter.source.story;
     let chosen = painter.chosen_steps();
-    let mut logs = Logs::before(story, chosen.start);
+    let mut logs = TrackedLogs::before(story, chosen.start);
     let mut steps = Vec::new();
     for step in 0..story.steps.len() {
         let mut shown = without_picture(painter, step);
@@ -124,7 +124,7 @@ fn without_picture(painter: &Painter, step: usize) -> ScreenStep {
 }
 
 /// Adds the picture and its description. It moves `logs` from the start of the step to its end.
-fn add_picture(shown: &mut ScreenStep, painter: &Painter, step: usize, logs: &mut Logs) {
+fn add_picture(shown: &mut ScreenStep, painter: &Painter, step: usize, logs: &mut TrackedLogs) {
     let Painter { source, grid, .. } = painter;
     // Without lifelines, there are no columns to play.
     let block = if grid.has_lifelines() {
@@ -147,7 +147,7 @@ fn unanswered_step(painter: &Painter, step: usize) -> UnansweredStep {
     let mut shown = without_picture(painter, step);
     // The questions hold their answers, so only the complete step has them.
     shown.questions.clear();
-    let mut logs = Logs::before(painter.source.story, step);
+    let mut logs = TrackedLogs::before(painter.source.story, step);
     add_picture(&mut shown, painter, step, &mut logs);
     UnansweredStep {
         step: Box::new(shown),

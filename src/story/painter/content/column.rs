@@ -3,10 +3,10 @@
 use raftarium_sentence::{Text, sentence};
 
 use super::network::{self, CutLink};
-use super::notes::{self, Note};
+use super::notes::{self, LifelineNote};
 use super::signs::{self, Sign};
 use super::timeline::{ClusterState, Exchange, track_of};
-use super::{Source, row_of};
+use super::{PictureSource, row_of};
 use crate::sim::view::RoleKind;
 use crate::story::performance::CLIENT;
 use crate::story::{MessageFate, Seat, StoryMessage};
@@ -94,10 +94,10 @@ pub(crate) struct Annotation {
     /// The term, if it is new or the replica has restarted.
     pub term: Option<u64>,
     pub signs: Vec<Sign>,
-    pub notes: Vec<Note>,
+    pub notes: Vec<LifelineNote>,
 }
 
-pub(crate) fn of_step(source: &Source, step: usize) -> StepColumns {
+pub(crate) fn of_step(source: &PictureSource, step: usize) -> StepColumns {
     let columns = source.timeline.steps[step].clone();
     StepColumns {
         columns: columns.map(|column| describe(source, column)).collect(),
@@ -106,12 +106,12 @@ pub(crate) fn of_step(source: &Source, step: usize) -> StepColumns {
 }
 
 /// Iterates backwards over the columns before a step. A story may have thousands, of which the layout takes a few.
-pub(crate) fn before_step(source: &Source, step: usize) -> impl Iterator<Item = Column> {
+pub(crate) fn before_step(source: &PictureSource, step: usize) -> impl Iterator<Item = Column> {
     let earlier = 0..source.timeline.steps[step].start;
     earlier.rev().map(|column| describe(source, column))
 }
 
-fn describe(source: &Source, column: usize) -> Column {
+fn describe(source: &PictureSource, column: usize) -> Column {
     let exchange = &source.timeline.exchanges[column];
     let before = source.timeline.before(column);
     let after = source.timeline.after(column);
@@ -213,7 +213,7 @@ fn arrow(exchange: &Exchange, message: &StoryMessage) -> Arrow {
     }
 }
 
-fn client_arrow(source: &Source, message: &StoryMessage) -> ClientArrow {
+fn client_arrow(source: &PictureSource, message: &StoryMessage) -> ClientArrow {
     let is_request = message.from == CLIENT;
     let replica = if is_request { message.to } else { message.from };
     ClientArrow {
@@ -225,7 +225,7 @@ fn client_arrow(source: &Source, message: &StoryMessage) -> ClientArrow {
     }
 }
 
-fn annotation(source: &Source, column: usize, id: u16) -> Annotation {
+fn annotation(source: &PictureSource, column: usize, id: u16) -> Annotation {
     let before = source.timeline.before(column).replica(id);
     let after = source.timeline.after(column).replica(id);
     let crash_or_restart = match (before.role, after.role) {

@@ -4,10 +4,10 @@ use std::ops::Range;
 
 use raftarium_sentence::{Join, Text, sentence};
 
-use super::logs::Logs;
+use super::logs::TrackedLogs;
 use super::replica::{self, StoreLabel};
 use super::timeline::Exchange;
-use super::{Source, prose};
+use super::{PictureSource, prose};
 use crate::story::{ReplicaChange, StoryEntry, StoryMessage, StoryRule};
 
 /// The number of a log's last entries that a screen reader hears.
@@ -21,7 +21,7 @@ pub(crate) struct ColumnDetails {
 }
 
 /// Returns the details of each column of a step.
-pub(crate) fn of_columns(source: &Source, step: usize) -> Vec<ColumnDetails> {
+pub(crate) fn of_columns(source: &PictureSource, step: usize) -> Vec<ColumnDetails> {
     let timeline = &source.timeline;
     let exchanges = &timeline.exchanges[timeline.steps[step].clone()];
     exchanges
@@ -31,7 +31,7 @@ pub(crate) fn of_columns(source: &Source, step: usize) -> Vec<ColumnDetails> {
 }
 
 /// Describes all roles, logs and stores.
-pub(crate) fn of_state(source: &Source, step: usize, logs: &Logs) -> String {
+pub(crate) fn of_state(source: &PictureSource, step: usize, logs: &TrackedLogs) -> String {
     let replicas = logs
         .rows
         .iter()
@@ -40,7 +40,7 @@ pub(crate) fn of_state(source: &Source, step: usize, logs: &Logs) -> String {
 }
 
 /// Returns the sentences of each event of a step that has some.
-pub(crate) fn of_events(source: &Source, step: usize) -> Vec<String> {
+pub(crate) fn of_events(source: &PictureSource, step: usize) -> Vec<String> {
     source.story.steps[step]
         .events
         .iter()
@@ -50,7 +50,11 @@ pub(crate) fn of_events(source: &Source, step: usize) -> Vec<String> {
 }
 
 /// Returns the alternative text of each step's panel.
-pub(crate) fn of_panels(source: &Source, steps: Range<usize>, shows_answers: bool) -> Vec<Text> {
+pub(crate) fn of_panels(
+    source: &PictureSource,
+    steps: Range<usize>,
+    shows_answers: bool,
+) -> Vec<Text> {
     let mut texts = Vec::new();
     for position in steps.clone() {
         let step = &source.story.steps[position];
@@ -79,7 +83,7 @@ pub(crate) fn of_panels(source: &Source, steps: Range<usize>, shows_answers: boo
     texts
 }
 
-fn details(source: &Source, exchange: &Exchange) -> ColumnDetails {
+fn details(source: &PictureSource, exchange: &Exchange) -> ColumnDetails {
     let mut fields = Vec::new();
     for messages in [exchange.messages, exchange.replies] {
         for alike in messages.chunk_by(|one, next| one.fields == next.fields) {
@@ -97,7 +101,7 @@ fn details(source: &Source, exchange: &Exchange) -> ColumnDetails {
 }
 
 /// Writes messages that have equal fields as one line.
-fn fields_line(source: &Source, messages: &[StoryMessage]) -> String {
+fn fields_line(source: &PictureSource, messages: &[StoryMessage]) -> String {
     let mut senders = Vec::new();
     let mut receivers = Vec::new();
     for message in messages {
@@ -122,7 +126,7 @@ fn fields_line(source: &Source, messages: &[StoryMessage]) -> String {
 }
 
 /// Describes a replica, whose `appended` must be its whole log.
-fn spoken_replica(source: &Source, state: &ReplicaChange, hides_commits: bool) -> Text {
+fn spoken_replica(source: &PictureSource, state: &ReplicaChange, hides_commits: bool) -> Text {
     let mut facts = vec![
         replica::role_name(state.role, state.seat()),
         sentence!(label_term, term = state.term),

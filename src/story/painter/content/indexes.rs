@@ -9,8 +9,8 @@
 
 use std::ops::Range;
 
-use super::logs::Logs;
-use super::{Source, row_of};
+use super::logs::TrackedLogs;
+use super::{PictureSource, row_of};
 use crate::sim::property::harm::HarmReport;
 
 /// The place of one cell in every log.
@@ -24,7 +24,12 @@ pub(super) enum Slot {
 }
 
 /// Fills at most `slot_count` slots for a step. `logs` are the logs before the step.
-pub(super) fn of_step(source: &Source, step: usize, logs: &Logs, slot_count: usize) -> Vec<Slot> {
+pub(super) fn of_step(
+    source: &PictureSource,
+    step: usize,
+    logs: &TrackedLogs,
+    slot_count: usize,
+) -> Vec<Slot> {
     let step = &source.story.steps[step];
     let mut lengths: Vec<usize> = logs.rows.iter().map(|log| log.replica.length()).collect();
     let mut longest = lengths.iter().copied().max().unwrap_or(0);

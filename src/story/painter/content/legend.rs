@@ -7,7 +7,7 @@ use raftarium_sentence::{Text, sentence};
 use super::column::Lifeline;
 use super::signs::{self, Sign};
 use super::timeline::{ClusterState, StoryTimeline};
-use super::{Source, network, replica};
+use super::{PictureSource, network, replica};
 use crate::raft::Membership;
 use crate::sim::view::RoleKind::{self, Candidate, Follower, Leader, PreCandidate};
 use crate::story::{MessageFate, ReplicaChange, Seat};
@@ -26,13 +26,13 @@ pub(crate) struct LegendScope {
 
 /// A sample with its meaning.
 pub(crate) struct LegendKey {
-    pub sample: Sample,
+    pub sample: KeySample,
     pub words: String,
 }
 
 /// A piece of a picture that the legend explains.
 #[derive(Clone, Copy)]
-pub(crate) enum Sample {
+pub(crate) enum KeySample {
     Sign(Sign),
     Lifeline(Lifeline),
     Term,
@@ -46,12 +46,12 @@ pub(crate) enum Sample {
 
 /// Collects the keys, and translates them.
 struct KeyList<'a> {
-    source: &'a Source<'a>,
+    source: &'a PictureSource<'a>,
     keys: Vec<LegendKey>,
 }
 
 impl KeyList<'_> {
-    fn add(&mut self, sample: Sample, meaning: &Text) {
+    fn add(&mut self, sample: KeySample, meaning: &Text) {
         let words = self.source.words(meaning);
         self.keys.push(LegendKey { sample, words });
     }
@@ -62,12 +62,15 @@ impl KeyList<'_> {
             seat,
             term: 1,
         };
-        self.add(Sample::Lifeline(lifeline), &replica::role_name(role, seat));
+        self.add(
+            KeySample::Lifeline(lifeline),
+            &replica::role_name(role, seat),
+        );
     }
 }
 
 /// Returns the keys in the order in which they are shown.
-pub(crate) fn keys(source: &Source, scope: &LegendScope) -> Vec<LegendKey> {
+pub(crate) fn keys(source: &PictureSource, scope: &LegendScope) -> Vec<LegendKey> {
     let timeline = &source.timeline;
     let start = timeline.steps[scope.steps.start].start;
     let end = timeline.steps[scope.steps.end - 1].end;
@@ -96,7 +99,7 @@ pub(crate) fn keys(source: &Source, scope: &LegendScope) -> Vec<LegendKey> {
         &end_states
     };
     if wall_states.iter().copied().any(network::is_split) {
-        list.add(Sample::Wall, &sentence!(label_split));
+        list.add(KeySample::Wall, &sentence!(label_split));
     }
     explain_cells(&mut list, scope);
     // The configurations of earlier steps are still in the logs.
@@ -131,10 +134,10 @@ fn explain_lifelines(list: &mut KeyList, replicas: &[&ReplicaChange]) {
         list.add_lifeline(None, Seat::Voter);
     }
     if replicas.iter().any(|replica| !replica.cut_to.is_empty()) {
-        list.add(Sample::Sign(Sign::Cut), &sentence!(label_cut));
+        list.add(KeySample::Sign(Sign::Cut), &sentence!(label_cut));
     }
     if replicas.iter().any(|replica| replica.term > 0) {
-        list.add(Sample::Term, &sentence!(legend_term));
+        list.add(KeySample::Term, &sentence!(legend_term));
     }
 }
 
@@ -142,13 +145,13 @@ fn explain_messages(list: &mut KeyList, timeline: &StoryTimeline, columns: Range
     let exchanges = &timeline.exchanges[columns.clone()];
     let messages = || exchanges.iter().flat_map(|exchange| exchange.messages);
     if messages().any(|message| message.reply.is_some() && message.refusal.is_none()) {
-        list.add(Sample::Sign(Sign::Acceptance), &sentence!(legend_yes));
+        list.add(KeySample::Sign(Sign::Acceptance), &sentence!(legend_yes));
     }
     if messages().any(|message| message.refusal.is_some()) {
-        list.add(Sample::Sign(Sign::Refusal), &sentence!(legend_no));
+        list.add(KeySample::Sign(Sign::Refusal), &sentence!(legend_no));
     }
     if messages().any(|message| message.fate == MessageFate::Lost) {
-        list.add(Sample::Sign(Sign::Loss), &sentence!(label_lost));
+        list.add(KeySample::Sign(Sign::Loss), &sentence!(label_lost));
     }
     // A message that was delayed before these columns still has its track in them.
     let states = &timeline.states[columns.start..=columns.end];
@@ -157,7 +160,7 @@ fn explain_messages(list: &mut KeyList, timeline: &StoryTimeline, columns: Range
         .flat_map(|state| &state.delayed)
         .any(|&count| count > 0)
     {
-        list.add(Sample::Delay, &sentence!(legend_delayed));
+        list.add(KeySample::Delay, &sentence!(legend_delayed));
     }
 }
 
@@ -170,7 +173,7 @@ fn explain_signs(list: &mut KeyList, timeline: &StoryTimeline, columns: Range<us
         }
     }
     if shown.contains(&Sign::Harm) {
-        list.add(Sample::Sign(Sign::Harm), &sentence!(legend_harm));
+        list.add(KeySample::Sign(Sign::Harm), &sentence!(legend_harm));
     }
 }
 
@@ -196,22 +199,25 @@ fn explain_cells(list: &mut KeyList, scope: &LegendScope) {
         }
     }
     if has_committed {
-        list.add(Sample::Cell(CellStyle::Solid), &sentence!(legend_committed));
+        list.add(
+            KeySample::Cell(CellStyle::Solid),
+            &sentence!(legend_committed),
+        );
     }
     if has_uncommitted {
         list.add(
-            Sample::Cell(CellStyle::Dashed),
+            KeySample::Cell(CellStyle::Dashed),
             &sentence!(legend_uncommitted),
         );
     }
     if has_snapshot {
         list.add(
-            Sample::Cell(CellStyle::Snapshot),
+            KeySample::Cell(CellStyle::Snapshot),
             &sentence!(legend_snapshot),
         );
     }
     if source.hides_commits(scope.steps.end - 1) {
-        list.add(Sample::Cell(CellStyle::Pale), &sentence!(legend_hidden));
+        list.add(KeySample::Cell(CellStyle::Pale), &sentence!(legend_hidden));
     }
 }
 
@@ -225,13 +231,13 @@ fn explain_configurations(list: &mut KeyList, replicas: &[&ReplicaChange]) {
         return;
     };
     if configurations().any(|other| other != first) {
-        list.add(Sample::Notation("+−"), &sentence!(legend_change));
+        list.add(KeySample::Notation("+−"), &sentence!(legend_change));
     }
     if configurations().any(|configuration| !configuration.learners.is_empty()) {
-        list.add(Sample::Notation("( )"), &sentence!(label_learner));
+        list.add(KeySample::Notation("( )"), &sentence!(label_learner));
     }
     if configurations().any(Membership::is_joint) {
-        list.add(Sample::Notation("&"), &sentence!(legend_joint));
+        list.add(KeySample::Notation("&"), &sentence!(legend_joint));
     }
 }
 
@@ -245,11 +251,11 @@ fn explain_log_changes(list: &mut KeyList, timeline: &StoryTimeline, columns: Ra
         }
     }
     if adds {
-        list.add(Sample::NewEntry, &sentence!(legend_new));
+        list.add(KeySample::NewEntry, &sentence!(legend_new));
     }
     if deletes {
         list.add(
-            Sample::Cell(CellStyle::StruckOut),
+            KeySample::Cell(CellStyle::StruckOut),
             &sentence!(legend_deleted),
         );
     }

@@ -7,7 +7,7 @@ use super::row_of;
 use crate::story::{PerformedEvent, ReplicaChange, StoryEntry, StoryPerformance};
 
 /// All replicas with their complete logs. One value moves forward through the steps, so a long story takes linear time.
-pub(crate) struct Logs {
+pub(crate) struct TrackedLogs {
     pub(super) rows: Vec<TrackedLog>,
 }
 
@@ -25,7 +25,7 @@ struct DeletedEntry {
     entry: StoryEntry,
 }
 
-impl Logs {
+impl TrackedLogs {
     /// Returns the logs at the start of a step.
     pub(crate) fn before(story: &StoryPerformance, step: usize) -> Self {
         let mut replicas = story.opening.clone();

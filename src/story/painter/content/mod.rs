@@ -56,7 +56,7 @@ use crate::svg::Translate;
 use timeline::StoryTimeline;
 
 /// The input of the first step: a performance, and the reader's language.
-pub(crate) struct Source<'a> {
+pub(crate) struct PictureSource<'a> {
     pub story: &'a StoryPerformance,
     pub timeline: StoryTimeline<'a>,
     pub translate: Translate<'a>,
@@ -64,7 +64,7 @@ pub(crate) struct Source<'a> {
     pub open_step: Option<usize>,
 }
 
-impl<'a> Source<'a> {
+impl<'a> PictureSource<'a> {
     /// Returns a source that keeps nothing secret.
     pub(crate) fn new(story: &'a StoryPerformance, translate: Translate<'a>) -> Self {
         Self {

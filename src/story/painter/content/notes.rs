@@ -2,7 +2,7 @@
 
 use raftarium_sentence::{Text, sentence};
 
-use super::Source;
+use super::PictureSource;
 use super::timeline::Exchange;
 use crate::sim::view::RoleKind::{Candidate, Follower, Leader, PreCandidate};
 use crate::story::performance::CLIENT;
@@ -10,7 +10,7 @@ use crate::story::{MessageFate, PerformedEvent, ReplicaChange, StoryMessage};
 
 /// A few words beside a lifeline.
 #[derive(Clone)]
-pub(crate) struct Note {
+pub(crate) struct LifelineNote {
     pub words: String,
     pub tone: Tone,
 }
@@ -25,8 +25,8 @@ pub(crate) enum Tone {
 
 /// Collects the notes of one lifeline, and translates them.
 struct NoteList<'a> {
-    source: &'a Source<'a>,
-    notes: Vec<Note>,
+    source: &'a PictureSource<'a>,
+    notes: Vec<LifelineNote>,
     latest: Option<Text>,
 }
 
@@ -35,14 +35,14 @@ impl NoteList<'_> {
     fn add(&mut self, tone: Tone, text: Text) {
         if self.latest.as_ref() != Some(&text) {
             let words = self.source.words(&text);
-            self.notes.push(Note { words, tone });
+            self.notes.push(LifelineNote { words, tone });
             self.latest = Some(text);
         }
     }
 }
 
 /// Returns a replica's notes in a column: first those about its messages, then those about their effects.
-pub(super) fn on_lifeline(source: &Source, column: usize, id: u16) -> Vec<Note> {
+pub(super) fn on_lifeline(source: &PictureSource, column: usize, id: u16) -> Vec<LifelineNote> {
     let exchange = &source.timeline.exchanges[column];
     let mut list = NoteList {
         source,

@@ -5,7 +5,7 @@ use raftarium_sentence::sentence;
 
 use super::replica::{self, RoleLabel, StoreLabel, VotersLabel};
 use super::timeline::Exchange;
-use super::{Source, row_of};
+use super::{PictureSource, row_of};
 
 /// Everything that the roles, logs and stores show at any time of a story.
 #[derive(Default)]
@@ -41,7 +41,7 @@ pub(crate) struct FixedLabels {
 }
 
 impl Outline {
-    pub(crate) fn of(source: &Source) -> Self {
+    pub(crate) fn of(source: &PictureSource) -> Self {
         let story = source.story;
         let exchanges = &source.timeline.exchanges;
         let mut outline = Self::default();
@@ -84,7 +84,7 @@ impl Outline {
 }
 
 impl FixedLabels {
-    pub(crate) fn of(source: &Source) -> Self {
+    pub(crate) fn of(source: &PictureSource) -> Self {
         Self {
             names: source.story.names.clone(),
             client: source.words(&sentence!(label_client)),

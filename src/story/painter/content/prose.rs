@@ -3,7 +3,7 @@
 use raftarium_sentence::{Join, Text, sentence};
 
 use super::styled::{StyledText, TextStyle};
-use super::{Source, network};
+use super::{PictureSource, network};
 use crate::story::{StoryQuestion, posing};
 
 /// The number of sentences that stand in for a missing caption. The picture shows the rest.
@@ -33,7 +33,7 @@ pub(crate) struct PrintedQuestion {
 
 /// Returns the sentences of a step's panel. `prefix` begins the caption, and is a number such as `2. `, or empty.
 pub(crate) fn of_panel(
-    source: &Source,
+    source: &PictureSource,
     step: usize,
     prefix: &str,
     shows_answers: bool,
@@ -62,7 +62,7 @@ pub(crate) fn of_panel(
 
 /// Returns the author's caption after a prefix. Without one, the sentences about the step's last line serve, unless
 /// they might answer a question.
-pub(crate) fn caption(source: &Source, step: usize, prefix: &str) -> StyledText {
+pub(crate) fn caption(source: &PictureSource, step: usize, prefix: &str) -> StyledText {
     let step = &source.story.steps[step];
     let mut caption = StyledText::default();
     caption.push_literal(prefix, TextStyle::default());
@@ -82,7 +82,7 @@ pub(crate) fn caption(source: &Source, step: usize, prefix: &str) -> StyledText 
 }
 
 /// Returns the author's wording of a question, or else its claim.
-pub(crate) fn prompt(source: &Source, question: &StoryQuestion) -> StyledText {
+pub(crate) fn prompt(source: &PictureSource, question: &StoryQuestion) -> StyledText {
     let mut prompt = StyledText::default();
     if let Some(wording) = &question.wording {
         prompt.push_markdown(wording);
@@ -105,7 +105,7 @@ pub(crate) fn prompt(source: &Source, question: &StoryQuestion) -> StyledText {
 }
 
 /// Returns a step's warnings as one paragraph, for a screen. An open step has its premises there too.
-pub(crate) fn warning_paragraph(source: &Source, step: usize) -> String {
+pub(crate) fn warning_paragraph(source: &PictureSource, step: usize) -> String {
     let mut sentences = warnings(source, step);
     if source.open_step == Some(step) {
         sentences.push(premises(source, step));
@@ -114,7 +114,7 @@ pub(crate) fn warning_paragraph(source: &Source, step: usize) -> String {
 }
 
 /// Returns what a reader must know about a step to answer a question: its lines and, beside the question, the settings.
-pub(super) fn premises(source: &Source, position: usize) -> Text {
+pub(super) fn premises(source: &PictureSource, position: usize) -> Text {
     let step = &source.story.steps[position];
     let mut sentences = Vec::new();
     if !step.questions.is_empty() {
@@ -134,19 +134,19 @@ pub(super) fn premises(source: &Source, position: usize) -> Text {
 }
 
 /// Returns the reason why the story stops early, if it does.
-pub(crate) fn error(source: &Source) -> Option<String> {
+pub(crate) fn error(source: &PictureSource) -> Option<String> {
     let error = source.story.error.as_ref()?;
     Some(source.words(&sentence!(error, line = error.line, message = error.text)))
 }
 
-fn warnings(source: &Source, step: usize) -> Vec<Text> {
+fn warnings(source: &PictureSource, step: usize) -> Vec<Text> {
     let mut warnings = source.story.steps[step].harm_sentences();
     warnings.extend(network_warning(source, step));
     warnings
 }
 
 /// Names the faults of the network at the end of a step that walls cannot show: scattered sides, and cut links.
-fn network_warning(source: &Source, step: usize) -> Option<Text> {
+fn network_warning(source: &PictureSource, step: usize) -> Option<Text> {
     let state = source.timeline.after_step(step);
     let names = &source.story.names;
     let mut sentences = Vec::new();

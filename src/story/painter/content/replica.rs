@@ -2,7 +2,7 @@
 
 use raftarium_sentence::{Text, sentence};
 
-use super::Source;
+use super::PictureSource;
 use crate::raft::ReplicaId;
 use crate::sim::view::RoleKind;
 use crate::story::{ReplicaChange, Seat, StoryEntry};
@@ -31,7 +31,7 @@ pub(crate) struct StoreLabel {
 }
 
 impl RoleLabel {
-    pub(super) fn of(source: &Source, replica: &ReplicaChange) -> Self {
+    pub(super) fn of(source: &PictureSource, replica: &ReplicaChange) -> Self {
         Self {
             kind: replica.role,
             words: source.words(&role_name(replica.role, replica.seat())),
@@ -41,7 +41,7 @@ impl RoleLabel {
 
 impl VotersLabel {
     /// Returns the label, if the story shows configurations.
-    pub(super) fn of(source: &Source, replica: &ReplicaChange) -> Option<Self> {
+    pub(super) fn of(source: &PictureSource, replica: &ReplicaChange) -> Option<Self> {
         let lines = voter_lines(source, replica)?;
         let sentence = source.words(&voters_sentence(&lines));
         Some(Self { lines, sentence })
@@ -95,7 +95,7 @@ pub(super) fn role_name(role: Option<RoleKind>, seat: Seat) -> Text {
 }
 
 /// Returns the command in an entry's cell. It is empty if the author gives only terms.
-pub(super) fn command(source: &Source, entry: &StoryEntry) -> String {
+pub(super) fn command(source: &PictureSource, entry: &StoryEntry) -> String {
     if source.story.has_commands {
         source.words(&entry.command)
     } else {
@@ -104,7 +104,7 @@ pub(super) fn command(source: &Source, entry: &StoryEntry) -> String {
 }
 
 /// Returns [`VotersLabel::lines`]: the old voters of a joint configuration, the voters, and the learners in brackets.
-pub(super) fn voter_lines(source: &Source, replica: &ReplicaChange) -> Option<Vec<String>> {
+pub(super) fn voter_lines(source: &PictureSource, replica: &ReplicaChange) -> Option<Vec<String>> {
     let configuration = replica.configuration.as_ref()?;
     let outgoing = list_names(source, &configuration.outgoing);
     let voters = list_names(source, &configuration.voters);
@@ -130,7 +130,7 @@ pub(super) fn voters_sentence(lines: &[String]) -> Text {
     sentence!(label_voters_are, names = lines.join(" "))
 }
 
-fn list_names<'a>(source: &Source, ids: impl IntoIterator<Item = &'a ReplicaId>) -> String {
+fn list_names<'a>(source: &PictureSource, ids: impl IntoIterator<Item = &'a ReplicaId>) -> String {
     let names: Vec<&str> = ids
         .into_iter()
         .map(|&ReplicaId(id)| source.name(id))

@@ -6,10 +6,10 @@
 use raftarium_sentence::sentence;
 
 use super::indexes::{self, Slot};
-use super::logs::{Logs, TrackedLog};
+use super::logs::{TrackedLog, TrackedLogs};
 use super::replica::{self, RoleLabel, StoreLabel, VotersLabel};
 use super::timeline::ClusterState;
-use super::{Source, network, row_of};
+use super::{PictureSource, network, row_of};
 use crate::sim::property::harm::HarmReport;
 use crate::story::StoryEntry;
 use crate::svg::log::CellStyle;
@@ -81,9 +81,9 @@ pub(crate) struct ShownEntry {
 
 /// Returns the block at the end of a step. It moves `logs` from the start of the step to its end.
 pub(crate) fn at_rest(
-    source: &Source,
+    source: &PictureSource,
     step: usize,
-    logs: &mut Logs,
+    logs: &mut TrackedLogs,
     slot_count: usize,
 ) -> StateBlock {
     logs.begin_step();
@@ -106,9 +106,9 @@ pub(crate) fn at_rest(
 
 /// Returns the block with all its versions during a step. It moves `logs` from the start of the step to its end.
 pub(crate) fn playing(
-    source: &Source,
+    source: &PictureSource,
     step: usize,
-    logs: &mut Logs,
+    logs: &mut TrackedLogs,
     slot_count: usize,
 ) -> StateBlock {
     logs.begin_step();
@@ -172,7 +172,7 @@ impl StateBlock {
     }
 }
 
-fn surroundings(source: &Source, state: &ClusterState) -> StatePart {
+fn surroundings(source: &PictureSource, state: &ClusterState) -> StatePart {
     StatePart::Surroundings {
         waiting: state.waiting.map(|text| source.words(text)),
         walls: network::walls(state),
@@ -187,7 +187,7 @@ fn harm_frames(harm: &HarmReport, slots: &[Slot]) -> StatePart {
     }
 }
 
-fn replica_row(source: &Source, step: usize, log: &TrackedLog, slots: &[Slot]) -> StatePart {
+fn replica_row(source: &PictureSource, step: usize, log: &TrackedLog, slots: &[Slot]) -> StatePart {
     let replica = &log.replica;
     let hides_commits = source.hides_commits(step);
     let cells = slots.iter().map(|&slot| match slot {
@@ -209,7 +209,7 @@ fn replica_row(source: &Source, step: usize, log: &TrackedLog, slots: &[Slot]) -
     })
 }
 
-fn cell(source: &Source, log: &TrackedLog, index: usize, hides_commits: bool) -> LogCell {
+fn cell(source: &PictureSource, log: &TrackedLog, index: usize, hides_commits: bool) -> LogCell {
     match (log.entry(index), log.deleted_entry(index)) {
         (Some(entry), deleted) => LogCell::Entry(ShownEntry {
             term: entry.term,
@@ -243,7 +243,7 @@ fn style(log: &TrackedLog, index: u64, hides_commits: bool) -> CellStyle {
 }
 
 /// Names a replaced entry. It hangs under its successor, where only one line fits.
-fn command_or_term(source: &Source, entry: &StoryEntry) -> String {
+fn command_or_term(source: &PictureSource, entry: &StoryEntry) -> String {
     let command = replica::command(source, entry);
     if command.is_empty() {
         entry.term.to_string()

@@ -2,7 +2,7 @@
 
 use super::grid::Grid;
 use super::lines;
-use crate::story::painter::content::legend::{LegendKey, Sample};
+use crate::story::painter::content::legend::{KeySample, LegendKey};
 use crate::story::painter::content::signs::Sign;
 use crate::story::painter::drawing::{
     BoxKind, Drawing, Ink, LineKind, Pen, Point, Rect, Route, Shape, SizedDrawing, point,
@@ -43,7 +43,7 @@ pub(crate) fn place(grid: &Grid, keys: &[LegendKey]) -> SizedDrawing {
 }
 
 /// Adds a sample. `start` is the middle of its left edge.
-fn add_sample(drawing: &mut Drawing, sizes: &Sizes, sample: Sample, start: Point) {
+fn add_sample(drawing: &mut Drawing, sizes: &Sizes, sample: KeySample, start: Point) {
     let length = sizes.sample_width;
     let span = start.x..start.x + length;
     let centre = point(start.x + length / 2, start.y);
@@ -56,19 +56,19 @@ fn add_sample(drawing: &mut Drawing, sizes: &Sizes, sample: Sample, start: Point
         height: side,
     };
     match sample {
-        Sample::Sign(sign) => drawing.sign(sign, centre),
-        Sample::Lifeline(lifeline) => {
+        KeySample::Sign(sign) => drawing.sign(sign, centre),
+        KeySample::Lifeline(lifeline) => {
             drawing.horizontal(LineKind::Lifeline(lifeline), span, start.y);
         }
-        Sample::Wall => drawing.horizontal(LineKind::Wall, span, start.y),
-        Sample::Delay => drawing.shaft(start, Route::Rightwards { length }, Pen::Delay),
-        Sample::Term => lines::add_term(drawing, sizes, point(square.left, start.y), 1),
-        Sample::Cell(style) => drawing.add(Shape::Box(BoxKind::Swatch(style), square)),
-        Sample::NewEntry => {
+        KeySample::Wall => drawing.horizontal(LineKind::Wall, span, start.y),
+        KeySample::Delay => drawing.shaft(start, Route::Rightwards { length }, Pen::Delay),
+        KeySample::Term => lines::add_term(drawing, sizes, point(square.left, start.y), 1),
+        KeySample::Cell(style) => drawing.add(Shape::Box(BoxKind::Swatch(style), square)),
+        KeySample::NewEntry => {
             drawing.add(Shape::Box(BoxKind::Swatch(CellStyle::Dashed), square));
             drawing.sign(Sign::Dot, point(square.right() - inset, square.top + inset));
         }
-        Sample::Notation(characters) => {
+        KeySample::Notation(characters) => {
             let font = sizes.label.font;
             let at = point(centre.x, font.baseline(centre.y));
             drawing.centred_label(at, font, Ink::Normal, characters);

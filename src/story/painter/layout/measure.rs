@@ -9,7 +9,7 @@
 use super::grid::Grid;
 use super::lines::term_width;
 use crate::story::painter::content::column::{Annotation, Column};
-use crate::story::painter::content::notes::{Note, Tone};
+use crate::story::painter::content::notes::{LifelineNote, Tone};
 use crate::story::painter::drawing::{DASH_PERIOD, DISC_RADIUS};
 use crate::story::painter::sizes::Sizes;
 use crate::svg::times;
@@ -141,7 +141,7 @@ fn width_without_annotations(sizes: &Sizes, column: &Column) -> i32 {
 }
 
 /// Leaves a short note in one line, and breaks a long one into two.
-fn wrap_note(sizes: &Sizes, note: &Note, room: i32) -> Vec<Note> {
+fn wrap_note(sizes: &Sizes, note: &LifelineNote, room: i32) -> Vec<LifelineNote> {
     let tone = note.tone;
     let font = note_font(sizes, tone);
     if font.width(&note.words) <= sizes.column.note_width.min(room) {
@@ -159,12 +159,12 @@ fn wrap_note(sizes: &Sizes, note: &Note, room: i32) -> Vec<Note> {
     let lines = font.two_lines(&note.words, width.min(room));
     lines
         .into_iter()
-        .map(|words| Note { words, tone })
+        .map(|words| LifelineNote { words, tone })
         .collect()
 }
 
 /// Gives the last note the second line, and joins all others in the first.
-fn join_notes(sizes: &Sizes, notes: &[Note], room: i32) -> Vec<Note> {
+fn join_notes(sizes: &Sizes, notes: &[LifelineNote], room: i32) -> Vec<LifelineNote> {
     let mut lines = notes.to_vec();
     while lines.len() > 2 {
         let second = lines.remove(1);
