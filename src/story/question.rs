@@ -42,8 +42,8 @@ impl Question {
     /// Returns `None` if the line is no question.
     pub(super) fn read(line: &str, names: &[String]) -> Option<Result<Self, Text>> {
         let (text, wording) = parts(line)?;
-        // A replica's name may begin with a question mark too.
-        if statement(line, names).is_ok() {
+
+        if is_statement(line, names) {
             return None;
         }
         Some(match statement(text, names) {
@@ -83,4 +83,13 @@ fn find_comment(text: &str, claim_end: usize) -> Option<usize> {
 /// True if all quotation marks before this position are closed.
 fn is_outside_quotes(text: &str, at: usize) -> bool {
     tokens(&text[..at]).is_ok()
+}
+
+/// True if a line's question mark belongs to a replica's name, or to the key in `?x=1 is committed`.
+fn is_statement(line: &str, names: &[String]) -> bool {
+    // Finding the mistake in a line is slow, so the usual `? CLAIM` is not tried.
+    let is_no_key =
+        tokens(line).is_ok_and(|words| words.get(1).is_some_and(|second| !second.is("=")));
+    let may_be_name = names.iter().any(|name| name.starts_with(MARKS));
+    (may_be_name || !is_no_key) && statement(line, names).is_ok()
 }

@@ -41,9 +41,9 @@ impl<'a> Sections<'a> {
                 None => {
                     // After names with colons, a line that is unlike a row is a mistyped event.
                     let expects_colon = rows_have_colons || !sections.replicas.is_empty();
-                    if is_event(line, manner) || (expects_colon && !looks_like_row(line)) {
-                        events_have_begun = true;
-                    }
+                    events_have_begun = events_have_begun
+                        || is_event(line, manner)
+                        || (expects_colon && !looks_like_row(line));
                     if events_have_begun {
                         sections.others.push((number, line));
                     } else {

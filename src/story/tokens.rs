@@ -31,6 +31,14 @@ pub(super) struct Token {
 }
 
 impl Token {
+    /// True if the token is one of the keywords.
+    pub(super) fn is_any_of(&self, keywords: &[&str]) -> bool {
+        !self.is_quoted
+            && keywords
+                .iter()
+                .any(|word| self.text.eq_ignore_ascii_case(word))
+    }
+
     /// True if the token is one of the keywords, which are separated by `/`.
     pub(super) fn is(&self, keywords: &str) -> bool {
         !self.is_quoted
@@ -60,6 +68,7 @@ pub(super) fn tokens(mut rest: &str) -> Result<Vec<Token>, Text> {
             rest = &rest[sign.len()..];
             continue;
         }
+        // A word ends at its closing quotation mark, or else at a space or a sign.
         let token = if rest.starts_with(QUOTES) {
             take_quoted(&mut rest, &QUOTES)?
         } else if let Some(pair) = OTHER_QUOTES.iter().find(|pair| rest.starts_with(pair[0])) {

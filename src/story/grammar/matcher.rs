@@ -2,7 +2,8 @@
 
 use raftarium_sentence::{Text, sentence};
 
-use super::forms::{Constructor, FORMS};
+use super::forms::Constructor;
+use super::pattern::{PATTERNS, PatternItem};
 use super::{
     Change, Claim, ConfigurationTest, Group, Loss, Payload, Round, Statement, find_name, is_keyword,
 };
@@ -197,62 +198,80 @@ pub(super) struct Matcher<'a> {
 impl Matcher<'_> {
     /// Returns the matches of the first pattern that fits, and the function that makes its statement.
     pub(super) fn find(&self, words: &[Token]) -> Option<(Matches, Constructor)> {
-        FORMS
+        PATTERNS
             .iter()
-            .find_map(|&(pattern, make)| Some((self.matches(pattern, words)?, make)))
+            .find_map(|(pattern, make)| Some((self.matches(pattern, words)?, *make)))
     }
 
     /// Matches the rest of the pattern first, so each placeholder puts its words before the later ones.
-    fn matches(&self, pattern: &str, words: &[Token]) -> Option<Matches> {
-        let pattern = pattern.trim_start_matches([' ', ']']);
-        // An optional part is tried first with its words, and then without them.
-        if let Some(inside) = pattern.strip_prefix('[') {
-            return self
-                .matches(inside, words)
-                .or_else(|| self.matches(inside.split_once(']')?.1, words));
-        }
-        let (item, pattern) = pattern.split_at(pattern.find([' ', ']']).unwrap_or(pattern.len()));
+    fn matches(&self, pattern: &[PatternItem], words: &[Token]) -> Option<Matches> {
         // The words and the pattern must end together.
-        let Some((first, rest)) = words.split_first() else {
-            return item.is_empty().then(Matches::default);
+        let [item, after @ ..] = pattern else {
+            return words.is_empty().then(Matches::default);
+        };
+        if let PatternItem::Optional(count) = *item {
+            return self
+                .matches(after, words)
+                .or_else(|| self.matches(&after[count..], words));
+        }
+        let [first, rest @ ..] = words else {
+            return None;
         };
         match item {
-            "@@" if first.is("all/everybody/everyone")
-                && find_name(first, self.names).is_none() =>
+            PatternItem::Keyword(keywords) if first.is_any_of(keywords) => {
+                self.matches(after, rest)
+            }
+            PatternItem::Replicas
+                if first.is_any_of(&["all", "everybody", "everyone"])
+                    && find_name(first, self.names).is_none() =>
             {
-                let mut found = self.matches(pattern, rest)?;
+                let mut found = self.matches(after, rest)?;
                 found.groups.insert(0, Group::new());
                 Some(found)
             }
-            "@" => self.names_then(1, pattern, words),
-            "@@" => self.names_then(2 * self.names.len(), pattern, words),
-            "#" | "##" if !first.is_quoted => {
-                let count = if item == "#" { 1 } else { words.len() };
-                let number = |word: &Token| word.text.trim_matches(['[', ']']).parse().ok();
-                let numbers: Vec<u64> = words[..count].iter().map(number).collect::<Option<_>>()?;
-                let found = self.matches(pattern, &words[count..])?;
-                Some(Matches { numbers, ..found })
+            PatternItem::Replica => self.names_then(1, after, words),
+            PatternItem::Replicas => self.names_then(2 * self.names.len(), after, words),
+            PatternItem::Number if !first.is_quoted => self.numbers_then(1, after, words),
+            PatternItem::Numbers if !first.is_quoted => {
+                self.numbers_then(words.len(), after, words)
             }
-            "$" if !first.is("=") => {
-                let mut found = self.matches(pattern, rest)?;
+            PatternItem::AnyWord if !first.is("=") => {
+                let mut found = self.matches(after, rest)?;
                 found.words.insert(0, first.text.clone());
                 Some(found)
             }
             // The tokens spell an arrow as two words.
-            "->" if first.is("sends") && rest.first()?.is("to") => {
-                self.matches(pattern, &rest[1..])
+            PatternItem::Arrow if first.is("sends") && rest.first()?.is("to") => {
+                self.matches(after, &rest[1..])
             }
-            "not" if first.is(item) => Some(Matches {
+            PatternItem::Not if first.is("not") => Some(Matches {
                 is_negated: true,
-                ..self.matches(pattern, rest)?
+                ..self.matches(after, rest)?
             }),
-            _ if first.is(item) => self.matches(pattern, rest),
             _ => None,
         }
     }
 
+    /// Matches `count` numbers, which may be in brackets, and then the pattern.
+    fn numbers_then(
+        &self,
+        count: usize,
+        pattern: &[PatternItem],
+        words: &[Token],
+    ) -> Option<Matches> {
+        let number = |word: &Token| word.text.trim_matches(['[', ']']).parse().ok();
+        let numbers: Vec<u64> = words[..count].iter().map(number).collect::<Option<_>>()?;
+        let found = self.matches(pattern, &words[count..])?;
+        Some(Matches { numbers, ..found })
+    }
+
     /// Matches up to `count_max` names, and then the pattern.
-    fn names_then(&self, count_max: usize, pattern: &str, words: &[Token]) -> Option<Matches> {
+    fn names_then(
+        &self,
+        count_max: usize,
+        pattern: &[PatternItem],
+        words: &[Token],
+    ) -> Option<Matches> {
         let mut group = Group::new();
         let mut stranger = None;
         for (count, word) in (1..=count_max).zip(words) {

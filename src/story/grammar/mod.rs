@@ -2,6 +2,7 @@
 
 mod forms;
 mod matcher;
+mod pattern;
 mod statements;
 
 use raftarium_sentence::{Join, Text, sentence};
@@ -179,11 +180,13 @@ pub(super) fn replica(word: &Token, names: &[String]) -> Result<ReplicaId, Text>
 
 /// Letter case counts only among names that differ in nothing else.
 fn find_name(word: &Token, names: &[String]) -> Option<ReplicaId> {
-    let replicas = || (1..).map(ReplicaId).zip(names);
-    let exact = replicas().find(|(_, name)| **name == word.text);
-    let (id, _) =
-        exact.or_else(|| replicas().find(|(_, name)| name.eq_ignore_ascii_case(&word.text)))?;
-    Some(id)
+    let exact = names.iter().position(|name| *name == word.text);
+    let place = exact.or_else(|| {
+        names
+            .iter()
+            .position(|name| name.eq_ignore_ascii_case(&word.text))
+    })?;
+    u16::try_from(place + 1).ok().map(ReplicaId)
 }
 
 fn no_such_replica(name: &str, names: &[String]) -> Text {
