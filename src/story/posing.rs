@@ -132,6 +132,7 @@ fn replication_of(
     if let Origin::Cause { remarks } = &event.origin {
         visible.remarks.clone_from(remarks);
     }
+    // A reader needs an announcement to know what a follower stores, but it would give the commit itself away.
     let shows_messages = match event.origin {
         Origin::Cause { .. } | Origin::Result => true,
         Origin::Announcement => shows_announcements,

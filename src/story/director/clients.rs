@@ -64,6 +64,7 @@ pub(super) fn append(
     command: Option<&str>,
 ) -> Outcome {
     let last = director.cluster.leading(leader)?.log().last_index().0;
+    // No client is shown that could get the refusal, so the line fails.
     if let Some(to) = director.cluster.successor(leader) {
         return Err(sentence!(
             is_handing_over,

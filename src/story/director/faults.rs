@@ -63,6 +63,7 @@ pub(super) fn split(director: &mut Director, sides: &[Group]) -> Outcome {
         director.transcript.narrate(sentence!(heals));
         return director.act(Action::HealAll {}).map(drop);
     }
+    // `split A from B` sounds like one link, but all other replicas form a third side.
     let unnamed = director
         .cluster
         .replicas_where(&|id| !sides.iter().any(|side| side.contains(&id)));

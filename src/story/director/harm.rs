@@ -32,86 +32,61 @@ pub(super) fn describe_notices(director: &mut Director) {
 
 /// Narrates a notice, or records it as harm. Routine notices are skipped.
 fn describe_notice(director: &mut Director, notice: &TraceEvent) {
-    let sentence = match *notice {
-        TraceEvent::MembershipAppended {
-            replica,
-            ref membership,
-        } => return membership::describe_configuration(director, replica, membership.index),
-        TraceEvent::MessageRefused { refusal, .. } => {
-            director.refusal = Some(refusal);
-            return;
-        }
+    let script = director.script;
+    let transcript = &mut director.transcript;
+    match *notice {
+        // Roles.
         TraceEvent::LeaderElected { replica, term } => {
-            sentence!(
-                is_elected,
-                name = director.cluster.name(replica),
-                term = term.0
-            )
+            transcript.narrate(sentence!(is_elected, name = script.name(replica), term));
         }
         TraceEvent::SteppedDown { replica, term } => {
-            sentence!(
-                steps_down,
-                name = director.cluster.name(replica),
-                term = term.0
-            )
+            transcript.narrate(sentence!(steps_down, name = script.name(replica), term));
         }
-        TraceEvent::Committed {
-            replica,
-            commit_index,
-        } => {
-            director.ledger.record(
-                &director.cluster,
-                replica,
-                commit_index,
-                director.is_opening,
-            );
-            sentence!(
-                commits,
-                name = director.cluster.name(replica),
-                index = commit_index.0
-            )
-        }
-        // A write may truncate a log at its very end, which deletes nothing.
+
+        // Logs. A write may truncate a log at its very end, which deletes nothing.
         TraceEvent::LogTruncated {
             replica,
             last_index,
         } if last_index.0 < director.shown.log(replica).len() as u64 => {
-            sentence!(
-                truncates,
-                name = director.cluster.name(replica),
-                index = last_index.0 + 1
-            )
+            let index = last_index.0 + 1;
+            transcript.narrate(sentence!(truncates, name = script.name(replica), index));
         }
         TraceEvent::SnapshotInstalled { replica, index } => {
-            sentence!(
-                installs,
-                name = director.cluster.name(replica),
-                index = index.0
-            )
+            transcript.narrate(sentence!(installs, name = script.name(replica), index));
         }
+        TraceEvent::MembershipAppended {
+            replica,
+            ref membership,
+        } => membership::describe_configuration(director, replica, membership.index),
+        TraceEvent::Committed {
+            replica,
+            commit_index: index,
+        } => {
+            transcript.narrate(sentence!(commits, name = script.name(replica), index));
+            director
+                .ledger
+                .record(&director.cluster, replica, index, director.is_opening);
+        }
+
+        // Events that need a bug or lost data. `reactions` describes a refusal, because it knows the message.
+        TraceEvent::MessageRefused { refusal, .. } => director.refusal = Some(refusal),
         TraceEvent::StaleRead {
             replica,
-            committed_index,
+            committed_index: index,
             ..
         } => {
-            let text = sentence!(
-                harm_stale_read,
-                name = director.cluster.name(replica),
-                index = committed_index.0
-            );
-            return director.transcript.note_broken(
-                NO_STALE_READ.name,
-                HarmReport::new(HarmKind::StaleRead, text, &[replica], None),
-            );
+            let text = sentence!(harm_stale_read, name = script.name(replica), index);
+            let harm = HarmReport::new(HarmKind::StaleRead, text, &[replica], None);
+            transcript.note_broken(NO_STALE_READ.name, harm);
         }
         TraceEvent::Violated { ref violation } => {
-            return director
+            let harm = harm_of(director, violation);
+            director
                 .transcript
-                .note_broken(violation.property().name, harm_of(director, violation));
+                .note_broken(violation.property().name, harm);
         }
-        _ => return,
-    };
-    director.transcript.narrate(sentence);
+        _ => {}
+    }
 }
 
 /// Describes a violation with the author's names and commands.
@@ -129,6 +104,7 @@ fn harm_of(director: &Director, violation: &Violation) -> HarmReport {
         // The clause may begin with an author's name, which must keep its case.
         _ => sentence!(harm, what = harm.text),
     };
+    // This violation names no replica, but the picture needs a place for its sign.
     if let Violation::ExactlyOnce { index, .. } = violation {
         let appliers = director
             .cluster

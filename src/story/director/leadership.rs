@@ -27,6 +27,7 @@ pub(super) fn step_down(director: &mut Director, id: ReplicaId) -> Outcome {
     director
         .transcript
         .remark_cause(id, sentence!(label_no_majority));
+    // The line still plays, since heartbeats can be lost on working links.
     if director.cluster.reaches_majority(id) {
         director.transcript.doubt(&sentence!(
             doubt_steps_down,

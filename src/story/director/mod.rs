@@ -181,6 +181,8 @@ impl Director<'_> {
         let delivery = line.delivery;
         match &line.statement {
             Statement::Caption(_) | Statement::Question(_) | Statement::Claim(_) => Ok(()),
+
+            // Elections.
             Statement::TimeOut {
                 replicas,
                 term,
@@ -195,6 +197,8 @@ impl Director<'_> {
                 term,
                 wins,
             } => elections::elect(self, *candidate, voters, *term, *wins),
+
+            // Requests and replication.
             Statement::Request { at, operation } => {
                 clients::request(self, *at, operation, delivery.reply)
             }
@@ -214,6 +218,8 @@ impl Director<'_> {
             } => replication::send(self, *leader, followers, *through, delivery),
             Statement::DelayedArrives { at } => messages::deliver_delayed(self, at),
             Statement::ReplyArrives => messages::deliver_replies(self),
+
+            // Faults, and changes of the members or the leader.
             Statement::Crash(replicas) => faults::crash(self, replicas),
             Statement::Restart(replicas) => faults::restart(self, replicas),
             Statement::Reboot(replicas) => faults::reboot(self, replicas),

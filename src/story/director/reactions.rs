@@ -58,6 +58,7 @@ pub(super) fn deliver(
             .narrate(sentence!(steps_down, name, term));
     }
 
+    // Any requests that the receiver sends at once travel only if a later line asks for them.
     let reply = sent.into_iter().find(|sent| !is_request(sent));
     director.transcript.last_shown().reply = reply.map(|reply| reply.id.0);
     describe_decision(director, message, reply.as_ref(), &before);
@@ -201,6 +202,7 @@ fn describe_guard(director: &mut Director, from: ReplicaId, to: ReplicaId, refus
 /// Explains why a follower rejects a leader's message, if it does.
 fn describe_rejection(director: &mut Director, request: &Body, reply: &MessageView) {
     let name = director.cluster.name(sender(reply));
+    // The short reason goes beside the cross in the picture.
     let (reason, sentence) = match (request, director.cluster.body(reply)) {
         (_, Some(Body::AppendStale)) => (
             sentence!(reason_later_term, term = reply.term),
@@ -230,7 +232,7 @@ fn describe_rejection(director: &mut Director, request: &Body, reply: &MessageVi
     let follower = sender(reply);
     let leader = receiver(reply);
     // A follower that has lost confirmed entries will reject every further message of this leader.
-    if let Some((index, _)) = director.cluster.indexes(leader, follower)
+    if let Some(index) = director.cluster.match_index(leader, follower)
         && index > director.cluster.world.disk_of(follower).log.last_index().0
         && reply.term.0 == director.cluster.term(leader)
     {

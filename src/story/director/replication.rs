@@ -7,7 +7,7 @@ use super::messages::receiver;
 use super::state::Cluster;
 use super::{Director, Outcome, clients, messages};
 use crate::figure::labels::entries;
-use crate::raft::{Body, CommitDecision, LogIndex, ReplicaId};
+use crate::raft::{Body, CommitDecision, LogIndex, Progress, ProgressState, ReplicaId};
 use crate::sim::action::Action;
 use crate::sim::scenario::Protocol;
 use crate::sim::view::MessageView;
@@ -121,40 +121,44 @@ fn send_round(
     last: u64,
     delivery: Delivery,
 ) -> Outcome<Group> {
-    let before: Vec<_> = followers
+    let earlier: Vec<Option<Progress>> = followers
         .iter()
-        .map(|&id| {
-            (
-                director.cluster.indexes(leader, id),
-                director.cluster.needs_snapshot(leader, id),
-            )
-        })
+        .map(|&id| director.cluster.progress(leader, id).cloned())
         .collect();
     send_once(director, leader, &followers, delivery, Origin::Result)?;
+    let cluster = &director.cluster;
+    let snapshot_end = cluster.world.disk_of(leader).log.base().index.0;
     let mut behind = Group::new();
-    for (id, (indexes, needed_snapshot)) in followers.into_iter().zip(before) {
-        let now = director.cluster.indexes(leader, id);
-        if delivery.once || now.is_none_or(|(matched, _)| matched >= last) {
+    for (id, before) in followers.into_iter().zip(earlier) {
+        // The round may have deposed the leader, or removed the follower.
+        let Some((before, now)) = before.zip(cluster.progress(leader, id)) else {
+            continue;
+        };
+        if delivery.once || now.match_index.0 >= last {
             continue;
         }
-        let begins_snapshot = !needed_snapshot
-            && director.cluster.needs_snapshot(leader, id)
-            && director.cluster.commit_index(id)
-                < director.cluster.world.disk_of(leader).log.base().index.0;
-        // A snapshot may begin at the same indexes. Saved stories without configurations and lost data stop there, and
-        // must keep their logs.
-        let continues_with_snapshot =
-            director.shown.has_configurations || !director.cluster.world.forgetful().is_empty();
-        if now != indexes || (begins_snapshot && continues_with_snapshot) {
+        // Without progress, the next round would only repeat this one.
+        if now.match_index != before.match_index || now.next_index != before.next_index {
             behind.push(id);
-        } else if begins_snapshot {
-            director.transcript.doubt(&sentence!(
-                doubt_snapshot_waits,
-                name = director.cluster.name(id)
-            ));
+        } else if needs_snapshot(now)
+            && !needs_snapshot(&before)
+            && cluster.commit_index(id) < snapshot_end
+        {
+            // A snapshot may begin at the same indexes. Saved stories without configurations and lost data stop here,
+            // and must keep their logs.
+            if director.shown.has_configurations || !cluster.world.forgetful().is_empty() {
+                behind.push(id);
+            } else {
+                let doubt = sentence!(doubt_snapshot_waits, name = cluster.name(id));
+                director.transcript.doubt(&doubt);
+            }
         }
     }
     Ok(behind)
+}
+
+fn needs_snapshot(progress: &Progress) -> bool {
+    matches!(progress.state, ProgressState::Snapshot { .. })
 }
 
 pub(super) fn take_snapshot(director: &mut Director, id: ReplicaId) -> Outcome {

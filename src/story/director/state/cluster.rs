@@ -6,9 +6,7 @@ use std::sync::Arc;
 use raftarium_sentence::{Join, Text, sentence};
 
 use crate::flaw::Flaws;
-use crate::raft::{
-    Body, Candidate, LogIndex, Membership, Progress, ProgressState, Replica, ReplicaId, Role,
-};
+use crate::raft::{Body, Candidate, LogIndex, Membership, Progress, Replica, ReplicaId, Role};
 use crate::sim::view::{BodyView, EntryView, MessageView, RoleKind};
 use crate::sim::{Recorder, World};
 use crate::story::director::Outcome;
@@ -87,6 +85,7 @@ impl<'a> Cluster<'a> {
         self.named_or(group, &|id| self.running(id).is_ok())
     }
 
+    /// Returns the replica, or fails if it has crashed.
     pub(crate) fn running(&self, id: ReplicaId) -> Outcome<&Replica> {
         self.world
             .running_replica(id)
@@ -175,6 +174,7 @@ impl<'a> Cluster<'a> {
         Ok(())
     }
 
+    /// Returns the contents of a message between replicas, while it is in flight.
     pub(crate) fn body(&self, message: &MessageView) -> Option<Body> {
         match self.world.message_detail(message.id)?.body {
             BodyView::Raft(body) => Some(body),
@@ -262,6 +262,7 @@ impl<'a> Cluster<'a> {
         self.world.entry(id, LogIndex(index)).ok().flatten()
     }
 
+    /// Returns the open election or pre-vote of a replica.
     pub(crate) fn candidacy(&self, id: ReplicaId) -> Option<&Candidate> {
         match self.world.running_replica(id)?.role() {
             Role::PreCandidate(candidate) | Role::Candidate(candidate) => Some(candidate),
@@ -292,6 +293,7 @@ impl<'a> Cluster<'a> {
         }))
     }
 
+    /// Returns a leader's record of a follower.
     pub(crate) fn progress(&self, leader: ReplicaId, follower: ReplicaId) -> Option<&Progress> {
         self.world
             .running_replica(leader)?
@@ -300,19 +302,12 @@ impl<'a> Cluster<'a> {
             .get(follower)
     }
 
-    /// Returns `matchIndex` and `nextIndex`.
-    pub(crate) fn indexes(&self, leader: ReplicaId, follower: ReplicaId) -> Option<(u64, u64)> {
-        let progress = self.progress(leader, follower)?;
-        Some((progress.match_index.0, progress.next_index.0))
+    pub(crate) fn match_index(&self, leader: ReplicaId, follower: ReplicaId) -> Option<u64> {
+        Some(self.progress(leader, follower)?.match_index.0)
     }
 
     pub(crate) fn next_index(&self, leader: ReplicaId, follower: ReplicaId) -> Option<u64> {
         Some(self.progress(leader, follower)?.next_index.0)
-    }
-
-    pub(crate) fn needs_snapshot(&self, leader: ReplicaId, follower: ReplicaId) -> bool {
-        self.progress(leader, follower)
-            .is_some_and(|progress| matches!(progress.state, ProgressState::Snapshot { .. }))
     }
 
     /// Counts the voters that a leader knows to have an entry.
@@ -320,8 +315,8 @@ impl<'a> Cluster<'a> {
         self.tally(leader, &|id| {
             id == leader
                 || self
-                    .indexes(leader, id)
-                    .is_some_and(|(matched, _)| matched >= index)
+                    .match_index(leader, id)
+                    .is_some_and(|matched| matched >= index)
         })
     }
 
@@ -331,12 +326,14 @@ impl<'a> Cluster<'a> {
             .is_ok_and(|leader| leader.log().term_at(leader.commit_index()) == Some(leader.term()))
     }
 
+    /// Returns the leader that a replica has heard from within the shortest election timeout.
     pub(crate) fn trusted_leader(&self, id: ReplicaId) -> Option<ReplicaId> {
         let replica = self.world.running_replica(id)?;
         let (silence, _) = replica.timer();
-        replica
-            .leader()
-            .filter(|_| silence < self.world.scenario().timing.election_timeout_ticks_min)
+        if silence >= self.world.scenario().timing.election_timeout_ticks_min {
+            return None;
+        }
+        replica.leader()
     }
 
     /// Returns the replica to which a leader is handing over.
@@ -344,6 +341,7 @@ impl<'a> Cluster<'a> {
         Some(self.world.running_replica(id)?.leadership()?.transfer?.to)
     }
 
+    /// True if a majority could answer this leader, and is in no later term.
     pub(crate) fn reaches_majority(&self, id: ReplicaId) -> bool {
         self.tally(id, &|other| {
             self.world.can_talk(id, other) && self.term(other) <= self.term(id)
