@@ -116,6 +116,9 @@ fn cause_of(event: &PerformedEvent, shown: &[ReplicaChange]) -> PerformedEvent {
         let crashes_or_restarts = replica.role.is_some() != change.role.is_some();
         if crashes_or_restarts {
             replica.role = change.role;
+            replica.commit = replica.commit.min(change.commit);
+            replica.store.clone_from(&change.store);
+            replica.keys = change.keys;
         }
         visible.changes.push(replica);
     }

@@ -6,7 +6,7 @@
 use raftarium_sentence::{Join, Text, sentence};
 
 use super::director::command_label;
-use super::grammar::{Change, Delivery, Group, Loss, Statement};
+use super::grammar::{Change, Claim, Group, Loss, Statement};
 use super::script::{Line, Script};
 use super::{MessageFate, Seat};
 use crate::raft::ReplicaId;
@@ -23,6 +23,9 @@ pub(super) fn settings(script: &Script) -> Text {
     if script.checks_quorum {
         sentences.push(sentence!(given_check_quorum));
     }
+    if script.has(asks_for_current_members) {
+        sentences.push(sentence!(given_whose_members));
+    }
     if let Some(table) = &script.table {
         let rows = Text::list(Join::Clauses, table.to_string().lines());
         sentences.push(sentence!(given_table, rows));
@@ -34,7 +37,7 @@ pub(super) fn settings(script: &Script) -> Text {
 
 /// Describes an event line, with its ending.
 pub(super) fn line(script: &Script, line: &Line) -> Text {
-    event(script, &line.statement).then(ending(line.delivery))
+    event(script, &line.statement).then(ending(line))
 }
 
 /// Says which change a leader begins.
@@ -54,7 +57,7 @@ pub(super) fn parts_of_change(script: &Script, change: &Change) -> Vec<Text> {
         let names = listed(script, group);
         match (change.expected, seat) {
             (Some(Seat::Learner), Seat::Voter) => sentence!(given_promotes, names),
-            (Some(Seat::Voter), Seat::Learner) => sentence!(given_demotes, names),
+
             (_, Seat::Voter) => sentence!(given_adds, names),
             (_, Seat::Learner) => sentence!(given_adds_learner, names),
             (_, Seat::Outside) => sentence!(given_removes, names),
@@ -186,6 +189,13 @@ fn event(script: &Script, statement: &Statement) -> Text {
     }
 }
 
+fn asks_for_current_members(statement: &Statement) -> bool {
+    let Statement::Question(question) = statement else {
+        return false;
+    };
+    matches!(question.claim, Claim::Configuration { at: None, .. })
+}
+
 fn election(name: &str, names: &Text, term: Option<u64>, wins: bool) -> Text {
     match (wins, term) {
         (true, None) => sentence!(given_wins, name, names),
@@ -213,8 +223,12 @@ fn split(script: &Script, named: &[Group]) -> Text {
     sentence!(splits, sides = sides.unwrap_or_default())
 }
 
-fn ending(delivery: Delivery) -> Text {
+fn ending(line: &Line) -> Text {
+    let delivery = line.delivery;
+    let is_handover = matches!(line.statement, Statement::HandOver { .. });
     match (delivery.request, delivery.reply) {
+        (MessageFate::Lost, _) if is_handover => sentence!(given_handover_lost),
+        (MessageFate::Delayed, _) if is_handover => sentence!(given_handover_delayed),
         (MessageFate::Lost, _) => sentence!(given_lost),
         (MessageFate::Delayed, _) => sentence!(given_delayed),
         (_, MessageFate::Lost) => sentence!(given_reply_lost),

@@ -218,6 +218,10 @@ fn describe_answer(
         None if director.cluster.leads(request.at) => {
             (sentence!(label_refused), turned_away(director, request))
         }
+        None if request.index.is_some() => (
+            sentence!(label_fate_unknown),
+            turned_away(director, request),
+        ),
         None => (sentence!(label_not_leader), turned_away(director, request)),
     }
 }

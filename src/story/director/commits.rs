@@ -215,11 +215,12 @@ fn why_leader_waits(director: &Director, leader: ReplicaId, index: u64) -> Text 
         );
         reasons.push(tally.explained(copies));
     }
-    if let Some(term) = term_at(index)
-        && term < cluster.term(leader)
-        && !cluster.flaws(leader).has(Flaw::CommitsOlderTerm)
-    {
-        reasons.push(sentence!(older_term, name, index, term));
+    if !cluster.flaws(leader).has(Flaw::CommitsOlderTerm) {
+        if let Some(term) = term_at(index)
+            && term < cluster.term(leader)
+        {
+            reasons.push(sentence!(older_term, name, index, term));
+        }
         reasons.push(sentence!(committed_means));
     }
     Text::list(Join::Sentences, reasons)

@@ -72,10 +72,8 @@ pub(super) fn ask(
         .any(|copy| copy.kind == MessageKind::RequestPreVote);
     // A replica that has left its election asks nobody, but its requests can still arrive.
     let is_over = director.cluster.candidacy(candidate).is_none();
-    if is_over && !director.cluster.leads(candidate) {
-        director
-            .transcript
-            .doubt(&sentence!(doubt_old_request, name));
+    if is_over {
+        describe_old_request(director, candidate, &voters);
     }
     director.transcript.narrate(if is_over {
         sentence!(asked_earlier, name, names)
@@ -91,6 +89,26 @@ pub(super) fn ask(
         }
     }
     Ok(sentences)
+}
+
+/// Labels the requests of an election that is over. Only a winner's late request to a further voter needs no doubt.
+fn describe_old_request(director: &mut Director, from: ReplicaId, voters: &[ReplicaId]) {
+    let Director {
+        cluster,
+        transcript,
+        ballots,
+        ..
+    } = director;
+    transcript.remark_cause(from, sentence!(label_old_request));
+
+    let has_voted = |&voter: &ReplicaId| {
+        ballots
+            .votes_by(voter, cluster.term(from))
+            .any(|id| id == from)
+    };
+    if !cluster.leads(from) || voters.iter().any(has_voted) {
+        transcript.doubt(&sentence!(doubt_old_request, name = cluster.name(from)));
+    }
 }
 
 /// Holds an election, and fails unless it ends as the author says.

@@ -92,6 +92,12 @@ pub(super) fn give_up(director: &mut Director, leader: ReplicaId) -> Outcome {
     })?;
     director.act(Action::Tick { replica: leader })?;
     director.act(Action::SetProtocol { replica, protocol })?;
+    // No heartbeat was answered meanwhile, so until the next one the leader grants pre-votes.
+    if protocol.pre_vote && !protocol.check_quorum && director.cluster.leads(leader) {
+        director
+            .transcript
+            .narrate(sentence!(grants_pre_votes, name));
+    }
     Ok(())
 }
 

@@ -110,7 +110,9 @@ pub(super) fn describe_no_receivers(
     let name = cluster.name(from);
     let reachable = cluster.replicas_where(&|to| to != from && cluster.reaches(from, to).is_ok());
     let names = cluster.names(&reachable);
-    let (sentence, label) = if !named.is_empty() {
+    let (sentence, label) = if only_voters && cluster.candidacy(from).is_none() {
+        (sentence!(asks_nobody, name), sentence!(label_asks_nobody))
+    } else if !named.is_empty() {
         (
             sentence!(sends_to_itself, name),
             sentence!(label_asks_nobody),

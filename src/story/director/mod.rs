@@ -44,9 +44,7 @@ use crate::sim::scenario::Rules;
 use crate::sim::view::MessageView;
 use crate::story::grammar::Statement;
 use crate::story::script::{Line, Script};
-use crate::story::{
-    MessageFate, PerformedStep, RetoldLine, StoryError, StoryPerformance, retelling,
-};
+use crate::story::{MessageFate, PerformedStep, StoryError, StoryPerformance};
 use claims::Finding;
 use messages::PendingMessages;
 use state::{Ballots, Cluster, Ledger, Requests, ShownState, Transcript};
@@ -168,10 +166,7 @@ impl Director<'_> {
         }
         doubts::doubt_effect(self, line);
         if self.last_question.is_some_and(|last| line.number < last) {
-            self.transcript.step.lines.push(RetoldLine {
-                number: line.number,
-                sentence: retelling::line(self.script, line),
-            });
+            questions::retell(self, line);
         }
         Ok(())
     }

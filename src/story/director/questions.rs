@@ -1,12 +1,13 @@
 //! Performs `? CLAIM`, whose answer and reason come from the cluster.
 
-use raftarium_sentence::sentence;
+use raftarium_sentence::{Join, Text, sentence};
 
 use super::claims::Finding;
 use super::{Director, Outcome, claims, doubts};
-use crate::story::grammar::Claim;
+use crate::story::grammar::{Claim, Statement};
 use crate::story::question::Question;
-use crate::story::{QuestionSubject, StoryQuestion};
+use crate::story::script::Line;
+use crate::story::{QuestionSubject, RetoldLine, StoryQuestion, retelling};
 
 /// The painter copies the story for each step with questions.
 const QUESTIONS_MAX: usize = 100;
@@ -57,6 +58,30 @@ pub(super) fn ask_reader(director: &mut Director, question: &Question) -> Outcom
         subject: subject_of(&question.claim),
     });
     Ok(())
+}
+
+/// Adds the present line to the premises of the questions that follow it.
+pub(super) fn retell(director: &mut Director, line: &Line) {
+    let transcript = &mut director.transcript;
+    let names_messages = matches!(
+        line.statement,
+        Statement::Ask { .. } | Statement::Send { .. }
+    );
+    // The line's own words would speak of messages that don't exist.
+    let sentence = if names_messages && !transcript.line_has_sent() {
+        Text::list(
+            Join::Sentences,
+            transcript
+                .events_of_line()
+                .flat_map(|event| &event.sentences),
+        )
+    } else {
+        retelling::line(director.script, line)
+    };
+    transcript.step.lines.push(RetoldLine {
+        number: line.number,
+        sentence,
+    });
 }
 
 /// Ends the step with a caption. Directly after a question, the caption is that of the question's step.

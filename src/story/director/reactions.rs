@@ -3,7 +3,7 @@
 use raftarium_sentence::sentence;
 
 use super::messages::{is_request, receiver, sender};
-use super::{Director, Outcome, elections, votes};
+use super::{Director, Outcome, elections, replication, votes};
 use crate::flaw::Flaw;
 use crate::raft::variant::Variant;
 use crate::raft::{Body, Position, Refusal, ReplicaId, VotePurpose};
@@ -67,9 +67,14 @@ pub(super) fn deliver(
         && before.next_index.is_some_and(|earlier| index < earlier)
     {
         let other = director.cluster.name(sender(message));
+        let progress = director.cluster.progress(to, sender(message));
         director
             .transcript
-            .narrate(sentence!(lowers_next_index, name, other, index));
+            .narrate(if progress.is_some_and(replication::needs_snapshot) {
+                sentence!(turns_to_snapshot, name, other)
+            } else {
+                sentence!(lowers_next_index, name, other, index)
+            });
     }
     Ok(reply)
 }
@@ -91,6 +96,7 @@ fn describe_decision(
         {
             votes::describe_vote(director, message, decision, reply.is_some());
         }
+        // A follower that already has the entries keeps its log.
         (Some(Body::InstallSnapshot { .. }), Some(reply))
             if reply.kind != MessageKind::AppendRejected
                 && director.cluster.world.disk_of(to).log.base() == before.snapshot =>
@@ -102,6 +108,18 @@ fn describe_decision(
             director
                 .transcript
                 .remark(to, sentence!(label_not_installed));
+        }
+        // Only a bug lets a replica do this.
+        (_, Some(reply))
+            if reply.kind == MessageKind::AppendAccepted && message.term.0 < before.term =>
+        {
+            let name = director.cluster.name(to);
+            director
+                .transcript
+                .narrate(sentence!(accepts_older_term, name, term = before.term));
+            director
+                .transcript
+                .remark(to, sentence!(label_accepts_older));
         }
         (Some(request), Some(reply)) => describe_rejection(director, request, reply),
         _ => describe_silence(director, message, before),

@@ -157,7 +157,7 @@ fn send_round(
     Ok(behind)
 }
 
-fn needs_snapshot(progress: &Progress) -> bool {
+pub(super) fn needs_snapshot(progress: &Progress) -> bool {
     matches!(progress.state, ProgressState::Snapshot { .. })
 }
 

@@ -105,15 +105,15 @@ fn why_refused(
             };
             (sentence!(reason_voted, name = other), sentence)
         }
-        // The length decides only between logs that end in the same term (§5.4.1). An empty log has no last term.
-        VoteDecision::LogOutOfDate { ours, theirs }
-            if by_length || ours.term == theirs.term || theirs.index.0 == 0 =>
-        {
-            (
-                sentence!(reason_longer_log),
-                sentence!(refuses_shorter_log, name, other),
-            )
-        }
+        VoteDecision::LogOutOfDate { ours, theirs } if theirs.index.0 == 0 && !by_length => (
+            sentence!(reason_newer_log),
+            sentence!(refuses_empty_log, name, other, term = ours.term),
+        ),
+        // The length decides only between logs that end in the same term (§5.4.1).
+        VoteDecision::LogOutOfDate { ours, theirs } if by_length || ours.term == theirs.term => (
+            sentence!(reason_longer_log),
+            sentence!(refuses_shorter_log, name, other),
+        ),
         VoteDecision::LogOutOfDate { ours, theirs } => {
             let term = ours.term;
             let other_term = theirs.term;

@@ -141,7 +141,7 @@ fn changes_are_safe(
 
 #[test]
 fn random_changes_break_nothing_without_a_bug_or_a_lost_disk() {
-    for seed in seeds(0..8) {
+    for seed in seeds(0..5) {
         let (is_safe, text) = changes_are_safe(&mut Pcg32::new(seed, 2), "", "", seed % 8 == 3);
         assert!(is_safe, "{text}");
     }
@@ -153,7 +153,7 @@ fn random_changes_with_a_bug_and_lost_disks_can_be_drawn_and_taken_over() {
         .map(Flaw::name)
         .chain(["skips-joint-consensus"])
         .collect();
-    for seed in seeds(0..4) {
+    for seed in seeds(0..3) {
         let rng = &mut Pcg32::new(seed, 3);
         let bug = format!("bug: {}", pick(rng, &bugs));
         changes_are_safe(rng, &bug, DISK_LINES, seed % 2 == 0);

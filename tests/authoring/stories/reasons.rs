@@ -227,3 +227,45 @@ fn advice_is_given_only_where_it_works() {
         assert!(message.ends_with(ending), "{message}");
     }
 }
+
+#[test]
+fn a_leader_is_not_drawn_as_asking_for_votes() {
+    let story = of_three("A wins; >; A asks B; ? A leads");
+    assert_narrates(&story, "The network still has a copy");
+    assert!(picture::file(&story, 760).contains("old request"));
+    assert_eq!(story.doubts.len(), 1);
+}
+
+#[test]
+fn the_premises_name_no_message_that_was_not_sent() {
+    for (lines, expected) in [
+        ("B asks B, lost", "B is no candidate, and asks no replica."),
+        (
+            "A wins; isolate A; A -> all, lost",
+            "A reaches no other replica.",
+        ),
+    ] {
+        let story = of_three(&format!("{lines}; ? A leads"));
+        assert_eq!(
+            story.steps[0].lines.last().unwrap().sentence.english(),
+            expected
+        );
+    }
+}
+
+#[test]
+fn a_reaction_names_the_fact_that_decided_it() {
+    for (lines, expected) in [
+        ("A appends; C loses with A", "and that of C is empty."),
+        (
+            "bug: accepts-older-term; C times out; A -> C",
+            "although it is already in term 2.",
+        ),
+        (
+            "A appends 2; A -> B; A snapshots; A appends; A reboots; A wins; A -> C",
+            "only in its snapshot.",
+        ),
+    ] {
+        assert_narrates(&of_three(&format!("A wins; {lines}")), expected);
+    }
+}

@@ -68,6 +68,10 @@ pub(crate) fn caption(source: &PictureSource, step: usize, prefix: &str) -> Styl
     caption.push_literal(prefix, TextStyle::default());
     if let Some(written) = &step.caption {
         caption.push_markdown(written);
+    } else if step.questions.is_empty()
+        && let Some(line) = step.lines.last()
+    {
+        caption.push_literal(&source.words(&line.sentence), TextStyle::default());
     } else if step.questions.is_empty() {
         let last_line = step.events.last().map(|event| event.line);
         let events = step
