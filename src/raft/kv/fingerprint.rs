@@ -65,6 +65,13 @@ mod tests {
     /// Every part of a client's state affects its hash: the id, the session, the command number, the time of
     /// last use, and each possible answer.
     #[test]
+    fn different_pairs_have_different_hashes() {
+        let pairs = [("x", "1"), ("x", "2"), ("y", "1"), ("1", "x"), ("x1", "")];
+        let hashes = BTreeSet::from(pairs.map(|(key, value)| of_pair(key, value)));
+        assert_eq!(hashes.len(), pairs.len());
+    }
+
+    #[test]
     fn different_client_states_have_different_hashes() {
         let found = |found: Option<&str>| Answer::NotSwapped {
             found: found.map(str::to_owned),

@@ -362,6 +362,14 @@ mod tests {
 
     /// Entries behave like a list, whether they are stored in one chunk, in several, or in none.
     #[test]
+    fn entries_are_equal_only_if_each_entry_is() {
+        let shared = log(2).entries(&range(1, 3));
+        assert_eq!(shared, Entries::from([entry(1, 1), entry(2, 1)]));
+        assert_ne!(shared, Entries::from([entry(1, 1), entry(2, 2)]));
+        assert_ne!(shared, Entries::from([entry(1, 1)]));
+    }
+
+    #[test]
     fn entries_behave_like_a_list_wherever_they_are_stored() {
         let log = log(1_000);
         for (from, to) in [

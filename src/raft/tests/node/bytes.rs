@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use raftarium_raft::kv::node::{BytesError, NodeConfig, NodeError, Outcome, describe};
 use raftarium_raft::kv::{Answer, Node};
-use raftarium_raft::{LogIndex, ReplicaId};
+use raftarium_raft::{Lease, LogIndex, ReplicaId};
 
 use crate::cluster::{Cluster, config, put};
 
@@ -25,6 +25,48 @@ fn start(config: &NodeConfig, stored: &[u8]) -> Result<LogIndex, BytesError> {
         Err(NodeError::Record { cause, .. }) => Err(cause),
         Err(other) => panic!("{other}"),
     }
+}
+
+/// A node that forgot its vote could vote twice in one term (§5.2).
+#[test]
+fn a_vote_is_stored_although_the_log_is_unchanged() {
+    let (mut cluster, leader) = Cluster::start(|_| {});
+    cluster.isolated = Some(leader);
+    // The next leader's first entry then arrives some ticks after the votes.
+    cluster.latency_ticks = 1;
+    let vote_of = |node: &Node| {
+        let durable = node.replica().durable();
+        (durable.term, durable.voted_for)
+    };
+    for _ in 0..100 {
+        cluster.run(1);
+        for (id, (node, records)) in (0..).zip(cluster.nodes.iter().zip(&cluster.disks)) {
+            let restarted = Node::start(&config(id), 1, &records.concat()).unwrap();
+            assert_eq!(vote_of(&restarted), vote_of(node));
+        }
+    }
+    assert_ne!(cluster.leader(), leader);
+}
+
+/// A node that forgot its promise could help to elect a second leader during the first one's lease.
+#[test]
+fn a_promise_is_stored_although_the_vote_and_the_log_are_unchanged() {
+    let (mut cluster, leader) = Cluster::start(|_| {});
+    let follower = (leader + 1) % 3;
+    let mut with_lease = config(follower.try_into().unwrap());
+    with_lease.settings.lease = Some(Lease { drift_ppm: 0 });
+    let restarted =
+        |cluster: &Cluster| Node::start(&with_lease, 1, &cluster.disks[follower].concat()).unwrap();
+    cluster.nodes[follower] = restarted(&cluster);
+    // The write of the start must not include the promise by chance.
+    cluster.settle();
+    cluster.run(10);
+    let promised = cluster.nodes[follower].replica().durable().promised_ticks;
+    assert!(promised > 0);
+    assert_eq!(
+        restarted(&cluster).replica().durable().promised_ticks,
+        promised
+    );
 }
 
 #[test]

@@ -109,6 +109,35 @@ fn a_lost_chunk_is_repeated_only_when_the_follower_answers_again() {
 }
 
 #[test]
+fn a_small_snapshot_is_repeated_without_waiting_for_an_answer() {
+    let (mut cluster, leader) = Cluster::start(|config| config.snapshot_entries = Some(4));
+    let away = (leader + 1) % 3;
+    cluster.isolated = Some(away);
+    // The leader keeps no entries for a follower that has been silent for this long.
+    cluster.run(100);
+    for sequence in 1..=20 {
+        cluster.request(leader, &put(sequence, "x", &"v".repeat(4_000)));
+    }
+    cluster.isolated = None;
+    cluster.latency_ticks = 1;
+    cluster.longest_message = 0;
+    let is_sent = (0..100).any(|_| {
+        cluster.run(1);
+        cluster.longest_message > 4_000
+    });
+    assert!(is_sent);
+    // The follower's answer is lost.
+    cluster.isolated = Some(away);
+    cluster.longest_message = 0;
+    cluster.run(10);
+    assert!(
+        cluster.longest_message > 4_000,
+        "{}",
+        cluster.longest_message
+    );
+}
+
+#[test]
 fn every_batch_of_entries_fits_into_a_datagram() {
     for value_bytes in [450, 1_000, 1_010, 4_080] {
         let (mut cluster, leader) = Cluster::start(|config| config.snapshot_entries = Some(1_000));

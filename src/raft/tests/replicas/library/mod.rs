@@ -3,3 +3,4 @@
 mod cluster;
 mod driver;
 mod extremes;
+mod flaws;
