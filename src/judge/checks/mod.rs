@@ -12,6 +12,7 @@
 //! |---|---|
 //! | [`inferred`], [`fields`] | guesses terms and leaders from messages of an unknown format |
 //! | `diagnosis` | narrows the causes down by the reported states. It knows more than `inferred`, and so runs after it |
+//! | `stepping_back` | recognises a leader that searches a follower's log, which also excuses a delay |
 //! | [`traceback`] | finds an exception in a replica's output |
 //! | [`compare`] | finds the place where two runs of one seed diverge |
 //! | `findings` | says what passing runs have shown |
@@ -29,4 +30,5 @@ mod findings;
 pub mod inferred;
 pub mod raft;
 pub(crate) mod recorder;
+pub(crate) mod stepping_back;
 pub mod traceback;

@@ -1,29 +1,26 @@
 //! Notices a leader that is stepping back through a follower's log, so that no deadline fails it.
 //!
 //! The paper's leader steps back one entry for each round trip. That may take longer than any election, and is no
-//! mistake. Field names differ from program to program, so any number that keeps falling counts as that index.
+//! mistake.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use super::{Judge, Message, Phase};
 use crate::checks::inferred::{classify, numbers};
+use crate::checks::stepping_back::SteppingBack;
 use crate::data::failure::Doubt;
 use crate::data::run::Role;
 
 /// A wait is extended to this many times [`Settings::wait_us`](crate::Settings::wait_us) at most.
 const EXTENSION_MAX: u64 = 6;
-/// A number that falls by more is not taken for an index. It may be a random id.
-const STEP_MAX: u64 = 1_000;
-/// A number that has fallen this many times shows a search. Every leader may step back once.
+/// This many steps show a search that takes time. Every leader may step back once.
 const STEPS_MIN: u32 = 2;
-/// The most numbers that are examined in one message.
-const NUMBERS_MAX: usize = 32;
 
 /// The numbers that leaders have sent, while no write was acknowledged.
 #[derive(Debug, Default)]
 pub(super) struct Repairs {
-    /// The values of each field, by leader, follower and field name.
-    fields: BTreeMap<(usize, usize, String), Tried>,
+    /// The search of the current term, by leader and follower.
+    searches: BTreeMap<(usize, usize), Search>,
     /// The time of the last acknowledged write.
     served_us: u64,
     /// The time of the last step back.
@@ -31,35 +28,26 @@ pub(super) struct Repairs {
 }
 
 #[derive(Debug, Default)]
-struct Tried {
+struct Search {
     term: u64,
-    values: BTreeSet<u64>,
-    steps: u32,
+    stepping_back: SteppingBack,
 }
 
 impl Repairs {
     pub(super) fn note_write(&mut self, now_us: u64) {
-        self.fields.clear();
+        self.searches.clear();
         self.served_us = now_us;
     }
 
     fn note_message(&mut self, leader: usize, term: u64, follower: usize, body: &str, now_us: u64) {
-        for (name, value) in numbers(body).take(NUMBERS_MAX) {
-            let tried = self.fields.entry((leader, follower, name)).or_default();
-            if tried.term != term {
-                *tried = Tried {
-                    term,
-                    ..Tried::default()
-                };
-            }
-            let above = tried.values.range(value..).next();
-            if above.is_some_and(|above| (1..=STEP_MAX).contains(&(above - value))) {
-                tried.steps += 1;
-                if tried.steps >= STEPS_MIN {
-                    self.stepped_us = Some(now_us);
-                }
-            }
-            tried.values.insert(value);
+        let search = self.searches.entry((leader, follower)).or_default();
+        if search.term != term {
+            search.term = term;
+            search.stepping_back = SteppingBack::default();
+        }
+        let steps = search.stepping_back.note(numbers(body));
+        if steps.is_some_and(|steps| steps >= STEPS_MIN) {
+            self.stepped_us = Some(now_us);
         }
     }
 }

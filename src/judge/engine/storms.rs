@@ -7,7 +7,6 @@
 //! exchange can send, for half a second, while the receiver's log stands still and the sender is not searching it.
 
 use std::collections::BTreeMap;
-use std::ops::RangeInclusive;
 
 use raftarium_sentence::sentence;
 
@@ -15,6 +14,7 @@ use super::Judge;
 use super::network::Packet;
 use crate::checks::inferred::numbers;
 use crate::checks::raft::View;
+use crate::checks::stepping_back::{STEP_MAX, SteppingBack};
 use crate::data::failure::{Cause, Kind, Length, Problem};
 use crate::data::run::Role;
 use crate::short;
@@ -56,8 +56,15 @@ struct Traffic {
     since_us: u64,
     /// The receiver's last index, commit index and snapshot.
     log: [u64; 3],
-    /// The values that each field has had since the last calm period.
-    values: BTreeMap<String, RangeInclusive<u64>>,
+    position: Position,
+}
+
+/// The sender's way through its log or its snapshot, since the last calm period.
+#[derive(Debug, Default)]
+struct Position {
+    stepping_back: SteppingBack,
+    /// The highest value of each field.
+    highest: BTreeMap<String, u64>,
 }
 
 impl Traffic {
@@ -72,18 +79,18 @@ impl Traffic {
         let is_heavy = self.exceeds(CALM_MAX);
         let was_calm = period > self.period + u64::from(is_heavy);
         // Reading the numbers of every message would slow down ordinary runs.
-        let has_moved =
-            (is_heavy || self.earlier_periods > 0) && self.has_moved(text, sender, receiver);
+        let has_moved = (is_heavy || self.earlier_periods > 0)
+            && self.position.has_moved(text, sender, receiver);
         if log != self.log || was_calm || has_moved {
             *self = Self {
                 period,
                 log,
                 since_us: now_us,
                 // An index that circles is no progress.
-                values: if has_moved {
-                    std::mem::take(&mut self.values)
+                position: if has_moved {
+                    std::mem::take(&mut self.position)
                 } else {
-                    BTreeMap::new()
+                    Position::default()
                 },
                 ..Self::default()
             };
@@ -94,19 +101,27 @@ impl Traffic {
         self.load += load;
         self.count += 1;
     }
+}
 
-    /// True if a number is lower than before, like the index of a leader that steps back. A higher number may be a
-    /// message's id, so it counts only if it could be an index in the sender's log, or the offset in a snapshot.
+impl Position {
+    /// True if a message steps back or forward. A higher number may be a message's id, so it counts only if it could
+    /// be an index in the sender's log, or the offset in a snapshot.
     fn has_moved(&mut self, text: &str, sender: View, receiver: View) -> bool {
         let may_send_snapshot = receiver.commit < sender.snapshot;
-        let mut has_moved = false;
+        let mut has_risen = false;
+        let mut near_log = Vec::new();
         for (name, value) in numbers(text) {
             let may_rise = value <= sender.last || may_send_snapshot && name != "msgid";
-            let seen = self.values.entry(name).or_insert(value..=value);
-            has_moved |= value < *seen.start() || may_rise && value > *seen.end();
-            *seen = value.min(*seen.start())..=value.max(*seen.end());
+            let highest = self.highest.entry(name.clone()).or_insert(value);
+            has_risen |= may_rise && value > *highest;
+            *highest = value.max(*highest);
+            // The messages of a storm overtake each other, so their ids would seem to step back without end.
+            if value <= sender.last.saturating_add(STEP_MAX) {
+                near_log.push((name, value));
+            }
         }
-        has_moved
+        let steps = self.stepping_back.note(near_log.into_iter());
+        has_risen || steps.is_some()
     }
 }
 

@@ -3,13 +3,12 @@
 //! A stall shows at a deadline, long after the step that caused it. The clues here describe that step, and leave the
 //! causes unchanged. They need lock-step, where a reply has the time of the message that it answers.
 
-use std::collections::BTreeMap;
-
 use raftarium_sentence::{Text, sentence};
 
 use super::stalls::shared;
 use super::timeline::{Arrival, Moment, Timeline};
 use crate::checks::inferred::{RpcKind, classify, numbers};
+use crate::checks::stepping_back::SteppingBack;
 use crate::data::failure::{Cause, ClueStep, Failure, Length, Seconds};
 use crate::data::run::Role;
 use crate::data::stage::Stage;
@@ -183,7 +182,7 @@ fn refused(timeline: &Timeline, leader: Moment, follower: Moment) -> Option<Orig
     }
     let mut sent = exchanged(timeline, leader, follower.node, follower);
     sent.retain(|arrival| arrival.at_us >= first_us);
-    let Some(lowest_us) = last_step_back(&sent) else {
+    let Some(lowest_us) = last_step_back(sent) else {
         let at = Seconds(first.at_us);
         let text = sentence!(never_stepped_back, node, leader = name, at, count);
         return Some(Origin::new(leader.node, first.at_us, text));
@@ -195,15 +194,15 @@ fn refused(timeline: &Timeline, leader: Moment, follower: Moment) -> Option<Orig
     Some(Origin::new(follower.node, at_us, text))
 }
 
-/// Returns the arrival time of the last message in which a number was lower than in all messages before it.
-fn last_step_back(sent: &[Arrival]) -> Option<u64> {
-    let (mut lowest, mut last_us) = (BTreeMap::new(), None);
+/// Returns the arrival time of the last message with which the leader stepped back.
+fn last_step_back(mut sent: Vec<Arrival>) -> Option<u64> {
+    // An overtaken message has lower numbers too.
+    sent.sort_by_key(|arrival| arrival.message.sent_us);
+    let mut stepping_back = SteppingBack::default();
+    let mut last_us = None;
     for Arrival { at_us, message } in sent {
-        for (name, value) in numbers(&message.text) {
-            let lowest = lowest.entry(name).or_insert(value);
-            if value < *lowest {
-                (*lowest, last_us) = (value, Some(*at_us));
-            }
+        if stepping_back.note(numbers(&message.text)).is_some() {
+            last_us = Some(at_us);
         }
     }
     last_us
