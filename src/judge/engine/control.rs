@@ -65,7 +65,7 @@ impl Judge {
                 .min(passed_us);
             let node = &mut self.nodes[place];
             node.lag_us += stopped_us;
-            node.wake_us = node.wake_us.map(|us| us.saturating_add(stopped_us));
+            node.alarm.shift(stopped_us);
         }
     }
 

@@ -16,7 +16,7 @@
 //! | part | state |
 //! |---|---|
 //! | `phases` | the current phase, and the answers since it began |
-//! | `node`, `processes` | each node's status and disk; the orders for the caller |
+//! | `node`, `alarm`, `processes` | each node's status, disk and next tick; the orders for the caller |
 //! | `network` | the messages that are in flight or held back |
 //! | `clients`, `ledger` | the open requests; the history of all requests |
 //! | `faults`, `scripts`, `requirements` | the faults that are planned or active, and the scripts that cause more |
@@ -28,6 +28,7 @@
 
 include!(concat!(env!("OUT_DIR"), "/engine.rs"));
 
+mod alarm;
 mod clients;
 pub(crate) mod conclusion;
 mod control;
@@ -55,6 +56,7 @@ mod steps;
 mod storms;
 mod workload;
 
+use alarm::Alarm;
 use clients::Client;
 use control::Control;
 
@@ -87,9 +89,6 @@ use crate::{Recorder, Run, Said, Settings, short};
 
 /// The sender name of the judge's own messages.
 const JUDGE: &str = "c0";
-/// The delay for a node that asks to be woken at once. Without it, a node that keeps asking would stop
-/// virtual time.
-const SLEEP_US_MIN: u64 = 1_000;
 
 /// The judge of one run.
 #[derive(Debug)]
@@ -194,8 +193,7 @@ impl Judge {
             self.watch_outages();
             self.wake_clients();
             self.deliver_notice();
-            self.deliver();
-            self.tick();
+            self.give_inputs();
             self.change_phase();
         }
         self.processes.take_orders()
@@ -261,7 +259,8 @@ impl Judge {
         let soon = clients
             .map(|client| client.wakes_at_us)
             .chain(running.filter_map(|(place, node)| {
-                node.wake_us
+                node.alarm
+                    .wake_us
                     .filter(|&us| us <= self.clock_stops_us(place).max(self.now_us))
             }))
             .chain(self.network.next_us())
@@ -440,24 +439,36 @@ impl Judge {
         });
         // A kill may have cut a line short, and the new process must not be blamed for that piece.
         node.lines = Lines::default();
-        node.wake_us = None;
+        node.alarm = Alarm::default();
         self.recorder.restarted(place, self.now_us);
         self.seen.roles.restart(place);
         self.send(self.own_lane(), place, "init", body);
     }
 
-    /// In lock-step, sends a `tick` to one node whose requested wake time has come, unless another node is
-    /// still busy.
-    fn tick(&mut self) {
-        let is_due = |it: &Node| {
-            it.status == Status::Running && it.wake_us.is_some_and(|us| us <= self.now_us)
-        };
+    /// Hands over the messages and ticks that are due. Messages come first, unless a tick has waited too long.
+    fn give_inputs(&mut self) {
+        for node in &mut self.nodes {
+            if node.status == Status::Running {
+                node.alarm.watch(self.now_us);
+            } else {
+                node.alarm.note_pause();
+            }
+        }
+        self.tick(Alarm::is_overdue);
+        self.deliver();
+        self.tick(Alarm::is_due);
+    }
+
+    /// In lock-step, sends a `tick` to one node whose alarm rings now, unless another node is still busy.
+    fn tick(&mut self, rings: fn(&Alarm, u64) -> bool) {
+        let is_due =
+            |node: &Node| node.status == Status::Running && rings(&node.alarm, self.now_us);
         // Only one node works at a time. Otherwise the system's scheduler would order their output, and no run would repeat.
         if self.processes.busy.is_none()
             && let Some(node) = self.nodes.iter().position(is_due)
         {
             let tick = Message::new(JUDGE, self.name(node), "tick", r#"{"type":"tick"}"#.into());
-            self.nodes[node].wake_us = None;
+            self.nodes[node].alarm = Alarm::default();
             self.hand_over(node, &tick.text);
         }
     }
@@ -470,16 +481,9 @@ impl Judge {
             // A replica may write `done` in real time too, where it is ignored.
             Written::Done { .. } if !is_lock_step => {}
             Written::Done { wake_us } => {
-                // A time in the past, or within 10 µs from now, counts as a request to be woken at once.
-                let soonest = |us| {
-                    if us > self.now_us + 10 {
-                        us
-                    } else {
-                        self.now_us + SLEEP_US_MIN
-                    }
-                };
-                node.wake_us = wake_us
-                    .map(|us| soonest(us.saturating_add(node.lag_us).saturating_sub(node.lead_us)));
+                let asked_us =
+                    wake_us.map(|us| us.saturating_add(node.lag_us).saturating_sub(node.lead_us));
+                node.alarm.set(asked_us, self.now_us);
                 self.processes.busy = None;
             }
             Written::Disk(order) => {

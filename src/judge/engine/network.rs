@@ -63,6 +63,8 @@ pub(super) struct Network {
 pub(super) struct Packet {
     /// True if a named test has yet to decide the fate of the message.
     is_controlled: bool,
+    /// True if the message was due while its receiver was paused.
+    was_missed: bool,
     /// True if the sender was handling a message, and no timer of its was due. Only lock-step shows that.
     pub(super) is_reaction: bool,
     pub(super) from: usize,
@@ -192,7 +194,7 @@ impl Judge {
             && first.key().at_us <= self.now_us
         {
             let (due, packet) = first.remove_entry();
-            let Some(packet) = self.pass(packet) else {
+            let Some(mut packet) = self.pass(packet) else {
                 continue;
             };
             let node = &self.nodes[packet.to];
@@ -202,6 +204,7 @@ impl Judge {
                 || node.init.is_some() && packet.from < self.own_lane();
             let waiting = &mut self.network.waiting[packet.to];
             if waits && waiting.len() < WAITING_MAX && self.network.bytes < BYTES_MAX / 2 {
+                packet.was_missed |= node.status == Status::Paused;
                 waiting.insert(due, packet);
                 continue;
             }
@@ -215,6 +218,9 @@ impl Judge {
                 node.news_us = node.news_us.max(packet.sent_us);
                 node.received += u64::from(is_from_node);
                 node.handled_us = self.now_us;
+                if packet.was_missed {
+                    node.alarm.note_pause();
+                }
                 if is_from_node {
                     self.recorder
                         .checker
@@ -232,7 +238,7 @@ impl Judge {
         let (id, rest) = (self.network.delivered, &text[1..]);
         let line = if self.is_lock_step() {
             let input = text.into();
-            let is_double = self.nodes[node].wake_us.is_some_and(|us| us <= self.now_us);
+            let is_double = self.nodes[node].alarm.is_due(self.now_us);
             self.processes.busy = Some(Busy {
                 node,
                 input,
@@ -436,6 +442,7 @@ impl Judge {
         Packet {
             is_reaction: self.processes.busy.as_ref().is_some_and(is_handling),
             is_controlled: false,
+            was_missed: false,
             from,
             to,
             text: message.text.clone(),

@@ -1,5 +1,6 @@
 //! The state that the judge keeps for each node.
 
+use super::alarm::Alarm;
 use super::disk::Disk;
 use super::message::Lines;
 
@@ -19,8 +20,7 @@ pub(super) struct Node {
     /// True if the node has stored data that survives a kill.
     pub(super) keeps: bool,
     pub(super) disk: Disk,
-    /// In lock-step, the time at which the node wants a tick.
-    pub(super) wake_us: Option<u64>,
+    pub(super) alarm: Alarm,
     /// The time by which the node's clock is behind, because a named test has stopped it.
     pub(super) lag_us: u64,
     /// The time by which the node's clock is ahead, because a user has made the node time out.

@@ -239,8 +239,7 @@ impl Judge {
         for client in &mut self.clients {
             client.wakes_at_us = u64::MAX;
         }
-        self.deliver();
-        self.tick();
+        self.give_inputs();
         self.processes.take_orders()
     }
 
@@ -250,7 +249,8 @@ impl Judge {
     fn skip_to_timers(&mut self) -> bool {
         let mut is_due = false;
         for node in &mut self.nodes {
-            let (Some(mut timeout), Some(wake_us)) = (node.forced_timeout.take(), node.wake_us)
+            let (Some(mut timeout), Some(wake_us)) =
+                (node.forced_timeout.take(), node.alarm.wake_us)
             else {
                 continue;
             };
@@ -262,7 +262,7 @@ impl Judge {
                 timeout.left_us -= skipped_us;
                 node.forced_timeout = Some(timeout);
                 node.lead_us += skipped_us;
-                node.wake_us = Some(self.now_us);
+                node.alarm.wake_us = Some(self.now_us);
                 is_due = true;
             }
         }

@@ -168,7 +168,10 @@ impl Steps {
             Step::Deliver(from, to) if judge.has_held(from, to) => judge.release_link(from, to, 0),
             Step::DeliverSlowly(from, to) => judge.release_link(from, to, SLOW_DELIVERY_US),
             Step::DeliverAtTimer(from, to) => {
-                if judge.nodes[to].wake_us.is_some_and(|us| us > judge.now_us)
+                if judge.nodes[to]
+                    .alarm
+                    .wake_us
+                    .is_some_and(|us| us > judge.now_us)
                     && judge.now_us < self.since_us + RETRY_US
                 {
                     return false;

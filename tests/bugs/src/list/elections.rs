@@ -92,7 +92,7 @@ pub(super) const BUGS: &[Bug] = &[
         project: "eliben/raft",
         source: "https://github.com/eliben/raft/issues/14",
         right: &[Cause::TermLowered],
-        seed: Some(5),
+        seed: Some(6),
         stage_seed: Some(4),
     },
     // In Zeebe, the request was the configuration that a new leader sends first. Here it is the first `AppendEntries`.

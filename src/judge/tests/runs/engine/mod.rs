@@ -2,6 +2,7 @@
 
 mod requirements;
 mod seeds;
+mod timers;
 
 use std::collections::VecDeque;
 
