@@ -27,12 +27,22 @@ fn every_rule_has_a_test_and_every_test_has_a_rule_and_a_name_of_its_own() {
             .lines()
             .filter_map(|line| line.split("<!--").next());
         assert!(
-            shown.flat_map(str::split_whitespace).count() <= 400,
+            shown.flat_map(str::split_whitespace).count() <= 420,
             "{stage:?}"
         );
     }
     let names: BTreeSet<&str> = Test::all().map(|test| test.name).collect();
     assert_eq!(names.len(), Test::all().count());
+}
+
+#[test]
+fn every_stage_states_the_rule_against_floods() {
+    for stage in Stage::ALL {
+        assert!(
+            stage.text().contains("must not multiply without bound"),
+            "{stage:?}"
+        );
+    }
 }
 
 #[test]
