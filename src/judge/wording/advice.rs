@@ -58,6 +58,7 @@ pub(super) fn general(cause: Cause) -> &'static str {
         Cause::UnstableLeader => text!(unstable_leader),
         Cause::RareHeartbeats => text!(rare_heartbeats),
         Cause::TimerNotRestarted => text!(timer_not_restarted),
+        Cause::TimerNotCancelled => text!(timer_not_cancelled),
         // Logs and commits.
         Cause::EntriesNotSent => text!(entries_not_sent),
         Cause::EntryMisplaced => text!(entry_misplaced),
@@ -72,6 +73,7 @@ pub(super) fn general(cause: Cause) -> &'static str {
         Cause::LogCut => text!(log_cut),
         Cause::ConfirmedEntryLost => text!(confirmed_entry_lost),
         Cause::LeaderChangesLog => text!(leader_changes_log),
+        Cause::SentEntryNotKept => text!(sent_entry_not_kept),
         Cause::MatchIndex => text!(match_index),
         Cause::LateRefusal => text!(late_refusal),
         Cause::NextIndex => text!(next_index),

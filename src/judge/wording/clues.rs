@@ -28,7 +28,7 @@ pub(super) fn sentence(clue: &Clue, audience: Audience) -> String {
                 _ => "",
             };
             format!(
-                "{node} was killed at {}, and has saved nothing{place}. Raft is not safe if a \
+                "{node} went down at {}, and has saved nothing{place}. Raft is not safe if a \
                  replica forgets its state.",
                 seconds(*at_us)
             )

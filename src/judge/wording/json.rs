@@ -3,7 +3,7 @@
 use serde::{Serialize, Serializer};
 
 use crate::data::evidence::{Finding, Status, Topic};
-use crate::data::failure::{Failure, Kind};
+use crate::data::failure::{ClueStep, Failure, Kind};
 use crate::data::run::Step;
 
 /// A failure as reports and `--json` have it.
@@ -28,6 +28,12 @@ struct Worded<'a> {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     causes: Vec<&'static str>,
     is_at_start: bool,
+    /// The advice for each cause, which `check` joins into one text.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    advice: Vec<&'static str>,
+    /// The step that the first hint describes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    clue_step: Option<ClueStep>,
 }
 
 impl Serialize for Failure {
@@ -54,6 +60,8 @@ impl Serialize for Failure {
                 .filter_map(|cause| cause.id())
                 .collect(),
             is_at_start: self.is_at_start,
+            advice: self.advice(),
+            clue_step: self.clue_step,
         };
         worded.serialize(serializer)
     }

@@ -78,12 +78,12 @@ impl fmt::Display for EntryAt {
 impl fmt::Display for Act {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::RestartedInTerm(term) => write!(out, "came back from a kill in term {term}"),
-            Self::RestartedWithoutVote => write!(out, "came back from a kill without a vote"),
-            Self::RestartedWithout(entry) => write!(out, "came back from a kill without {entry}"),
+            Self::RestartedInTerm(term) => write!(out, "came back from a crash in term {term}"),
+            Self::RestartedWithoutVote => write!(out, "came back from a crash without a vote"),
+            Self::RestartedWithout(entry) => write!(out, "came back from a crash without {entry}"),
             Self::RestartedWithLog { last } => write!(
                 out,
-                "came back from a kill with a log that ends at index {last}"
+                "came back from a crash with a log that ends at index {last}"
             ),
             Self::WentToTerm(term) => write!(out, "went to term {term}"),
             Self::HadBeenInTerm(term) => write!(out, "been in term {term}"),

@@ -48,11 +48,7 @@ impl Narrated for Step {
             }
             Step::TimeOut(node, _) => format!("{} times out, and starts an election", name(node)),
             Step::RunTimers if run.nodes.len() > 1 => "all timers run".into(),
-            Step::Restart(nodes) => format!(
-                "{} {} killed and restarted",
-                names(nodes),
-                if nodes.len() == 1 { "is" } else { "are" }
-            ),
+            Step::Restart(nodes) => format!("the test crashes and restarts {}", names(nodes)),
             Step::Retry(node) => format!(
                 "that client sends its request to {} again, and the answer is lost",
                 name(node)

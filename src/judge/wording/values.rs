@@ -69,7 +69,7 @@ impl fmt::Display for Circumstance {
             FaultKind::Loss => write!(out, "the network had been losing messages"),
             FaultKind::Pause => write!(out, "{names} had been paused"),
             FaultKind::Hold => write!(out, "messages to {names} had been held back"),
-            FaultKind::Kill => return write!(out, "{names} had been killed at {from}"),
+            FaultKind::Kill => return write!(out, "{names} had gone down at {from}"),
             FaultKind::Other if self.names_cut_links => write!(out, "there had been {text}"),
             FaultKind::Other => write!(out, "there had been a fault ({text})"),
         }?;

@@ -196,7 +196,7 @@ fn a_restarted_leader_that_answers_alone_may_merely_not_have_applied_its_log() {
     );
     assert_says(
         &advice,
-        "for term 2 at 0.900 s, after n1 had been killed at 0.200 s",
+        "for term 2 at 0.900 s, after n1 had gone down at 0.200 s",
     );
 }
 

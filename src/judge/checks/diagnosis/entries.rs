@@ -8,8 +8,9 @@ use raftarium_sentence::sentence;
 
 use super::Diagnosis;
 use super::timeline::{Moment, Timeline};
+use crate::checks::fields::Fields;
 use crate::checks::inferred::is_client_request;
-use crate::data::failure::{Cause, Clue, Seconds};
+use crate::data::failure::{Cause, Clue, ClueStep, Seconds};
 use crate::data::run::{Entry, Role, State};
 use crate::data::stage::Stage;
 
@@ -51,6 +52,17 @@ pub(super) fn first_wrong_change(timeline: &Timeline) -> Option<Diagnosis> {
         });
         let step = change.after.step();
         changed_alone(timeline, change)
+            .or_else(|| {
+                let (&index, entry) = foreign?;
+                // An entry that a leader had at another index, or its placeholder, was only misplaced.
+                let was_logged = appended
+                    .iter()
+                    .any(|&(_, command, _)| *command == entry.command);
+                if was_logged || entry.term == 0 {
+                    return None;
+                }
+                sent_unlogged(timeline, change, index)
+            })
             .or_else(|| {
                 let (&index, entry) = foreign?;
                 let mut older =
@@ -126,6 +138,37 @@ fn changed_alone(timeline: &Timeline, change: &Change) -> Option<Diagnosis> {
     };
     (is_by_election && (before.term, before.role) != (after.term, after.role))
         .then(|| Diagnosis::certain(Cause::LogChangedByElection, clue).at(step))
+}
+
+/// Blames the sender of an entry that no leader had, if its message held one but its log ended before `index`.
+fn sent_unlogged(timeline: &Timeline, change: &Change, index: u64) -> Option<Diagnosis> {
+    let message = timeline.trigger(change.after)?;
+    let leader = timeline.at(message.from, message.sent_us);
+    // Unless the message holds an entry, the follower has made it up. An entry has a term beside the message's own, or
+    // the key of its request.
+    let names: Vec<&str> = Fields::of(&message.text)
+        .all()
+        .map(|field| field.name)
+        .collect();
+    let count = |wanted| {
+        names
+            .iter()
+            .filter(|name| name.eq_ignore_ascii_case(wanted))
+            .count()
+    };
+    let has_entry = count("term") > 1 || count("key") > 0;
+    if leader.role != Role::Leader || leader.end.index >= index || !has_entry {
+        return None;
+    }
+    let clue = Clue::Fact(sentence!(
+        sent_unlogged,
+        leader = timeline.name(leader.node),
+        node = timeline.name(change.after.node),
+        index,
+        at = Seconds(message.sent_us)
+    ));
+    let step = ClueStep::new(leader.node, message.sent_us).with_index(index);
+    Some(Diagnosis::certain(Cause::SentEntryNotKept, clue).at(step))
 }
 
 /// Explains an entry that no leader has appended. `was_older` is true if one had its command there, in an earlier term.

@@ -14,6 +14,7 @@
 //! | `entries`, `logs` | Which step first damaged a log, or committed too much? |
 //! | `stalls` | How far did an unanswered request get? |
 //! | `origins` | At which step did progress stop? |
+//! | `floods`, `timers` | Which step multiplies the messages, or was the first needless timeout? |
 //! | `answers` | Which causes of a wrong answer remain, given that the logs were correct? |
 //! | `rules` | Did a named test fail on its own rule? |
 //! | `premises` | Does the run show the facts on which each remaining cause rests? |
@@ -21,6 +22,7 @@
 mod answers;
 mod elections;
 mod entries;
+mod floods;
 mod logs;
 mod origins;
 mod premises;
@@ -29,6 +31,7 @@ mod stalls;
 #[cfg(test)]
 mod tests;
 mod timeline;
+mod timers;
 
 pub(crate) use premises::{admit_unknown_cause, drop_unsupported, keep_supported};
 use raftarium_sentence::sentence;
@@ -109,27 +112,47 @@ pub(crate) fn locate(run: &mut Run) {
     let Some(timeline) = timeline.flatten() else {
         return;
     };
-    let (step, clues) = if let Some(change) = entries::first_wrong_change(&timeline) {
-        (change.step, change.clues)
-    } else if !is_stuck {
-        return;
-    } else if let Some(origin) = origins::find(&timeline, failure) {
-        (Some(origin.step), vec![Clue::Fact(origin.text)])
-    } else {
-        (origins::of_election(&timeline, failure), Vec::new())
-    };
-    if let Some(failure) = &mut run.failure {
-        // In a flood, only refusals and damaged logs have a step. Retrying at once is then no mistake.
-        if failure.causes == [Cause::Flood] && step.is_some() {
-            failure.causes.insert(0, Cause::AppendRejected);
-        }
-        // The clue about a failed election follows one that only says that no replica led.
-        if clues.is_empty() && step.is_some() && failure.clues.len() > 1 {
-            failure.clues.swap(0, 1);
-        }
-        failure.clues.splice(..0, clues);
-        failure.clue_step = step;
+    if let Some(diagnosis) = with_origin(&timeline, failure, is_stuck)
+        && let Some(failure) = &mut run.failure
+    {
+        failure.causes = diagnosis.causes;
+        failure.clues = diagnosis.clues;
+        failure.clue_step = diagnosis.step;
     }
+}
+
+/// Returns the failure's causes and clues together with the step that led to it. The first clue describes that step.
+fn with_origin(timeline: &Timeline, failure: &Failure, is_stuck: bool) -> Option<Diagnosis> {
+    let mut causes = failure.causes.clone();
+    let mut clues = failure.clues.clone();
+    // If refusals or a damaged log have led to a flood, retrying at once is no mistake.
+    let rejection = (failure.causes == [Cause::Flood]).then_some(Cause::AppendRejected);
+    let step = if let Some(change) = entries::first_wrong_change(timeline) {
+        causes.splice(..0, rejection);
+        clues.splice(..0, change.clues);
+        change.step
+    } else if !is_stuck {
+        return None;
+    } else if let Some(origin) = origins::find(timeline, failure) {
+        causes.splice(..0, rejection);
+        clues.insert(0, Clue::Fact(origin.text));
+        Some(origin.step)
+    } else if failure.may_be(Cause::Flood) {
+        let origin = floods::multiplier(timeline)?;
+        clues.insert(0, Clue::Fact(origin.text));
+        Some(origin.step)
+    } else {
+        // The clue about a failed election follows one that only says that no replica led.
+        if clues.len() > 1 {
+            clues.swap(0, 1);
+        }
+        Some(origins::of_election(timeline, failure)?)
+    };
+    Some(Diagnosis {
+        causes,
+        clues,
+        step,
+    })
 }
 
 fn diagnose(run: &Run, failure: &Failure) -> Option<Diagnosis> {
@@ -174,7 +197,8 @@ fn diagnose(run: &Run, failure: &Failure) -> Option<Diagnosis> {
         (Kind::Raft | Kind::Silent, Some(node)) => {
             logs::broken_rule(&timeline, node, *failure.causes.first()?)
         }
-        (Kind::Silent | Kind::Failover, None) => elections::false_heartbeats(&timeline)
+        (Kind::Silent | Kind::Failover, None) => timers::uncancelled(&timeline)
+            .or_else(|| elections::false_heartbeats(&timeline))
             .or_else(|| elections::leaderless(&timeline))
             .or_else(|| entries::first_wrong_change(&timeline))
             .or_else(|| stalls::stalled(&timeline, failure)),

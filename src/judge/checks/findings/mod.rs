@@ -100,7 +100,7 @@ impl Evidence {
             );
         }
         if self.served + self.unserved == 0 {
-            let text = "no minority was cut off, paused or killed for long enough";
+            let text = "no minority was cut off, paused or down for long enough";
             return row(Status::NotTested, text, Some(REQUIRE_FAILOVER));
         }
         let leaders = match (self.knows_leaders, self.reported.states) {
@@ -116,7 +116,7 @@ impl Evidence {
             count => format!(", and {} ended before it did", counted(count, "fault")),
         };
         let facts = format!(
-            "a majority served {} while a minority was cut off, paused or killed{unserved}; \
+            "a majority served {} while a minority was cut off, paused or down{unserved}; \
              {leaders}; longest outage {}",
             counted(self.served, "time"),
             seconds(self.outage_us)

@@ -55,14 +55,14 @@ pub(crate) fn findings(stage: Stage, evidence: &Evidence) -> Vec<Finding> {
     }
     if stage >= Stage::Disk {
         let text = format!(
-            "data survived a kill of all replicas {}",
+            "data survived a crash of all replicas {}",
             times(measures.blackouts)
         );
         row(
             Topic::Restarts,
             measures.blackouts,
             text,
-            "no write was looked up after a kill of all replicas; only some seeds do that, so run more",
+            "no write was looked up after a crash of all replicas; only some seeds do that, so run more",
         );
     }
     if stage >= Stage::Clients {

@@ -166,7 +166,7 @@ fn state_that_a_replica_forgets_in_a_kill_is_named() {
     ] {
         breaks(
             &["1 'term':1,'vote':'n2','log':[1]", "1 !", back],
-            &format!("n1 came back from a kill {sentence} at 1"),
+            &format!("n1 came back from a crash {sentence} at 1"),
         );
     }
 }

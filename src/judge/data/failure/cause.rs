@@ -132,6 +132,8 @@ causes! {
     RareHeartbeats,
     /// An election timer runs out although there is a leader.
     TimerNotRestarted,
+    /// An election timer keeps running after a new one was set.
+    TimerNotCancelled,
 
     // Logs and commits.
     /// A follower never gets some entries.
@@ -160,6 +162,8 @@ causes! {
     ConfirmedEntryLost,
     /// A leader removes its own entries.
     LeaderChangesLog,
+    /// A leader sends an entry that its own log lacks.
+    SentEntryNotKept,
     /// A leader overestimates a follower's log.
     MatchIndex,
     /// A leader's next index lies beyond its log.

@@ -71,12 +71,33 @@ pub struct ClueStep {
     pub at_us: u64,
     /// The index of the entry that the step stored or removed, if the clue is about that.
     pub index: Option<u64>,
+    /// The part of the step that the clue is about, if that is no entry.
+    pub focus: Option<Focus>,
+}
+
+/// An action within a step, whose line a debugger marks.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Focus {
+    /// The step sends messages to replicas.
+    Sends,
+    /// The step sets a timer.
+    Timer,
 }
 
 impl ClueStep {
     pub(crate) fn new(node: usize, at_us: u64) -> Self {
-        let index = None;
-        Self { node, at_us, index }
+        Self {
+            node,
+            at_us,
+            index: None,
+            focus: None,
+        }
+    }
+
+    pub(crate) fn with_focus(self, focus: Focus) -> Self {
+        let focus = Some(focus);
+        Self { focus, ..self }
     }
 
     pub(crate) fn with_index(self, index: u64) -> Self {

@@ -26,7 +26,7 @@ mod values;
 
 pub use answers::{Anomaly, Contradiction, Exchange, Loss, Parties, Server};
 pub use cause::Cause;
-pub use clue::{Citation, Clue, ClueStep, Doubt, Limit, Load, LogEnd};
+pub use clue::{Citation, Clue, ClueStep, Doubt, Focus, Limit, Load, LogEnd};
 pub use course::{CourseClue, Fate, NamedLeader};
 pub use lab::{Frames, LabAct, LabWarning, Obstacle, Predecessor};
 pub(crate) use premise::Premise;

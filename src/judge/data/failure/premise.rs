@@ -82,7 +82,7 @@ impl Cause {
             NoTimerAfterRestart => &[Restart, Responsive],
             NoTimerAfterStepDown => &[StepDown, Responsive],
             NoSecondElection | TimerRestartedByRefusal | IdleVoter | TimeoutRange => &[Election, Responsive],
-            UnstableLeader | TimerNotRestarted => &[Election, Responsive],
+            UnstableLeader | TimerNotRestarted | TimerNotCancelled => &[Election, Responsive],
             RareHeartbeats => &[Leader, Responsive],
             HeartbeatsAfterStepDown => &[StepDown],
 
@@ -103,7 +103,7 @@ impl Cause {
             AppendUnanswered | EntriesNotSent => &[Stall, Leader],
             CommitNotLearned => &[Stall, Leader, Follower],
             WaitsForAll => &[Stall, Fault],
-            EntryMisplaced | TooFewCopies | ConfirmedEntryLost | LogRules => &[Exchange],
+            EntryMisplaced | SentEntryNotKept | TooFewCopies | ConfirmedEntryLost | LogRules => &[Exchange],
             EntryRestamped | ConflictKept | OldReplyCounted | OldLeaderCommits => &[SecondElection, Exchange],
             LeaderChangesLog | NextIndex | CommitsOnElection | OlderTermCommitted | CommitLowered => &[BrokenRule],
             LogCut => &[BrokenRule, Damage],

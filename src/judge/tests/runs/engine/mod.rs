@@ -227,7 +227,7 @@ fn a_kill_loses_what_was_not_synced() {
     assert_fails_with(
         &failure(false).expect("writes are lost"),
         Kind::Linearizability,
-        "; n1 had been killed at",
+        "; n1 had gone down at",
     );
 }
 

@@ -75,7 +75,7 @@ fn durability_kills_replicas_that_save_nothing() {
     let failure = run(&requiring(false, true), one_server(0))
         .failure
         .expect("the data is lost");
-    assert_fails_with(&failure, Kind::Linearizability, "had been killed at");
+    assert_fails_with(&failure, Kind::Linearizability, "had gone down at");
     assert!(
         failure.hints()[0].contains("has saved nothing in RAFTARIUM_FOLDER"),
         "{failure:?}"

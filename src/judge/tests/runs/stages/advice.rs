@@ -77,5 +77,8 @@ fn a_storm_of_elections_fails_before_it_gets_slow_to_simulate() {
     let run = judge(&test.settings(), solution(test.stage(), "stacks-timers"));
     let term = run.states.iter().map(|state| state.term).max().unwrap();
     assert!(term < 400, "{term}");
-    assert_eq!(run.failure.unwrap().causes, [Cause::TimerNotRestarted]);
+    assert_eq!(
+        run.failure.unwrap().causes,
+        [Cause::TimerNotCancelled, Cause::TimeoutRange]
+    );
 }

@@ -261,7 +261,7 @@ fn group_commit_passes_unless_a_message_leaves_before_the_save() {
         Disk,
         solution(Disk, "group-commit sends-unsaved"),
         1,
-        "came back from a kill",
+        "came back from a crash",
     );
 }
 
