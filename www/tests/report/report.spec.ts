@@ -378,3 +378,57 @@ test("possible causes have a line each, and a doubt is a sentence", async ({ pag
   await show({ ...SAVED, failure: undefined, undecided: true, why_undecided: "the log was long" });
   await expect(page.getByText("The log was long.", { exact: true })).toBeVisible();
 });
+
+/** Returns a long run, and an outage whose second clue describes its message 40. */
+function outage() {
+  const run = longRun(400);
+  const { to: lane = 0, arrived_us: at_us = 0, text = "" } = run.messages[40] ?? {};
+  run.lines = [
+    { lane, at_us: 0, text: "too early" },
+    { lane, at_us, text: `${"a long print ".repeat(12)}with its end` },
+    { lane: (lane + 1) % 5, at_us, text: "of another replica" },
+  ];
+  const failure: Failure = {
+    kind: "test",
+    title: "No leader was elected",
+    what: "nothing was stored",
+    at_us: run.end_us,
+    operations: [],
+    contradicting: [],
+    steps: [
+      { at_us, lane, text: "the vote arrives", message: 40 },
+      { at_us: run.end_us, text: "nothing was stored" },
+    ],
+    hints: ["No replica led.", "A majority was ignored."],
+    hint_messages: [null, 40],
+    advice: ["Count the votes", "Restart the timer"],
+  };
+  return { run, failure, text, clue_step: { node: lane, at_us } };
+}
+
+test("a report opens at its clue's message, with the replica's prints and the first advice", async ({
+  page,
+}) => {
+  const { run, failure, text } = outage();
+  await open(page, { ...run, failure });
+  const evidence = page.locator(".evidence");
+  await expect(evidence.locator("pre")).toHaveText([text, /with its end$/]);
+  await expect(evidence).toBeInViewport({ ratio: 0.99 });
+  await expect(page.locator(".at-clue p")).toHaveText([/majority was ignored/, /Count the votes$/]);
+  expect((await span(page)).to_us).toBeLessThan(run.end_us / 2);
+  expect(await violations(page)).toEqual([]);
+
+  await button(page, "Printed lines").click();
+  await button(page, "Show this step").click();
+  await expect(evidence).toContainText(text);
+});
+
+test("the warning of a pass opens at its clue's step, and the run stays passed", async ({
+  page,
+}) => {
+  const { run, failure, text, clue_step } = outage();
+  await open(page, { ...run, warning: { ...failure, steps: [], clue_step } });
+  await expect(page.locator(".source .passed")).toHaveText("Passed, with a warning");
+  await expect(page.locator(".step")).toContainText("No replica led.");
+  await expect(page.locator(".evidence")).toContainText(text);
+});

@@ -38,6 +38,10 @@ export function maybe<T>(check: Check<T>): Check<T | undefined> {
   return (value) => (value === undefined ? undefined : check(value));
 }
 
+export function orNull<T>(check: Check<T>): Check<T | null> {
+  return (value) => (value === null ? undefined : check(value));
+}
+
 export function list<T>(check: Check<T>): Check<T[]> {
   return (value) => {
     if (!Array.isArray(value)) {

@@ -104,6 +104,10 @@ export const style = css`
     color: var(--_accent);
     font-size: 0.875rem;
   }
+  .to-step {
+    display: flex;
+    margin-top: 0.25rem;
+  }
   .culprit {
     border-color: var(--_danger);
   }
@@ -186,6 +190,32 @@ export const style = css`
   .drawer {
     flex: 0.3 0 15rem;
     min-height: 0;
+  }
+  raft-report-diagram:has(~ .evidence) {
+    flex-basis: 15rem;
+  }
+  .drawer.evidence {
+    display: flex;
+    flex: none;
+    flex-wrap: wrap;
+    gap: 0.375rem;
+    height: auto;
+  }
+  .at-clue {
+    flex: 1 1 100%;
+    padding: 0.375rem 0.75rem;
+    border-radius: 12px;
+    background: var(--_tint);
+  }
+  .evidence > div {
+    flex: 1 1 16rem;
+    box-sizing: border-box;
+    height: 7.5rem;
+    padding: 0.5rem 0.75rem;
+    overflow-y: auto;
+    border-radius: 12px;
+    background: var(--_panel);
+    overflow-wrap: anywhere;
   }
   /* A stage that opens unasked shrinks to fit the window, so that it hides no evidence. */
   raft-report-stage.drawer {
@@ -293,6 +323,13 @@ export const style = css`
     .drawer {
       flex: none;
       height: 26rem;
+    }
+    raft-report-diagram:has(~ .evidence) {
+      flex-basis: auto;
+    }
+    .evidence > div {
+      height: auto;
+      max-height: 14rem;
     }
     raft-report-stage.drawer {
       flex: none;

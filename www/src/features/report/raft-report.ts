@@ -24,16 +24,18 @@ import { findingsStyle } from "./findings.js";
 import { inspector } from "./inspector.js";
 import { type Listed, ReportList } from "./list.js";
 import { Causes } from "./model/causes.js";
+import { explained, openingClueStep } from "./model/clues.js";
 import { guessesText, thingText } from "./model/descriptions.js";
 import { Lanes } from "./model/lanes.js";
-import { failureSpan, viewOfCulprit, wholeSpan } from "./model/spans.js";
+import { failureSpan, viewOfCulprit, viewOfStep, wholeSpan } from "./model/spans.js";
 import { style } from "./raft-report.css.js";
 import { type Run, withRun } from "./run.js";
 import { hasStage, ReportStage } from "./stage.js";
+import { stepEvidence } from "./step-evidence.js";
 import { advice, steps, verdict } from "./verdict.js";
 
 /** The panels that can be opened below the diagram. */
-type Drawer = "stage" | Listed;
+type Drawer = "step" | "stage" | Listed;
 
 /**
  * The minimum window height, in pixels, at which the ring's drawer is open by default. In a smaller
@@ -91,7 +93,7 @@ export class RaftReport extends LitElement {
   protected override willUpdate(changed: PropertyValues): void {
     const { run } = this;
     if (changed.has("run")) {
-      this.#lanes = run && new Lanes(run);
+      this.#lanes = run && new Lanes(explained(run));
     }
     if (this.#lanes && changed.has("run")) {
       this.look = opening(this.#lanes.run);
@@ -118,6 +120,10 @@ export class RaftReport extends LitElement {
         this.renderRoot.querySelector<HTMLElement>("raft-report-diagram")?.focus();
       }
     }
+    // Stepping opens its drawer, unless that would replace another or undo the user's choice.
+    if (change.step !== undefined && !this.#hasChosenDrawer && lanes.run.messages.length > 0) {
+      this.drawer ??= "step";
+    }
     this.look = look;
   };
 
@@ -127,6 +133,9 @@ export class RaftReport extends LitElement {
    */
   readonly #show: LookAt = (change) => {
     this.#lookAt(change);
+    if (change.step !== undefined) {
+      this.drawer = "step";
+    }
     this.renderRoot.querySelector(".pictures > *")?.scrollIntoView({ block: "nearest" });
   };
 
@@ -143,7 +152,7 @@ export class RaftReport extends LitElement {
     const guesses = lanes.run.part ? words.labels_about : guessesText(lanes);
     return html`<div class="report" @keydown=${this.#key}>
       <div class="column" tabindex="0">
-        ${guard([], () => verdict(lanes))}
+        ${guard([], () => this.run && verdict(this.run))}
         ${guard([step], () => steps(lanes, step, lookAt))}
         <div class="advice">
           ${guard([], () => advice(lanes, this.#show))}
@@ -187,13 +196,14 @@ export class RaftReport extends LitElement {
     return html`<div class="tools">
       <p>
         ${diagramButtons(run, this.look, this.#lookAt)}
-        <button class="plain" ?hidden=${!run.failure} @click=${() => this.#lookAt({ ...opening(run), picked: undefined })}>${words.the_failure}</button>
+        <button class="plain" ?hidden=${!run.failure} @click=${() => this.#lookAt({ ...opening(run), picked: undefined })}>${this.run?.failure ? words.the_failure : words.the_warning}</button>
         <button class="plain" ?hidden=${guard([byKey], () => byKey || !hasCrowd(lanes))} aria-pressed=${allClients}
           @click=${() => this.#lookAt({ allClients: !allClients })}>${words.all_clients}</button>
       </p>
       <p>
+        ${tab("step", words.this_step, this.look.step !== undefined)}
         ${tab("stage", lanes.reported.length > 0 || run.implied_logs ? words.stage : words.stage_of_guesses, hasStage(run))}
-        ${tab("line", run.again ? words.stderr : words.lines, run.lines.length > 0)}
+        ${tab("line", words.lines, run.lines.length > 0)}
         ${tab("message", words.messages, run.messages.length > 0)}
         ${tab("operation", words.operations, run.operations.length > 0)}
       </p>
@@ -202,6 +212,10 @@ export class RaftReport extends LitElement {
 
   #drawer(lanes: Lanes) {
     const { drawer, look } = this;
+    if (drawer === "step") {
+      const { step = -1 } = look;
+      return guard([step], () => keyed(step, stepEvidence(lanes, step)));
+    }
     if (drawer === "stage") {
       return html`<raft-report-stage class="drawer ${this.#hasChosenDrawer ? "asked" : ""}" .lanes=${lanes} .look=${look}
         .lookAt=${this.#lookAt}></raft-report-stage>`;
@@ -225,6 +239,10 @@ export class RaftReport extends LitElement {
 }
 
 function opening(run: Run): Pick<Look, "span" | "cursorUs" | "step"> {
+  const step = openingClueStep(run);
+  if (step !== undefined) {
+    return viewOfStep(run, step);
+  }
   return (
     viewOfCulprit(run) ?? {
       span: failureSpan(run) ?? wholeSpan(run),
@@ -236,12 +254,16 @@ function opening(run: Run): Pick<Look, "span" | "cursorUs" | "step"> {
 /**
  * Returns the drawer that is open at first, or `undefined` for none. The first match wins:
  *
+ * - The step, if the report opens at one that a clue describes.
  * - The log lines, if the run has nothing else, or if the failure is an exit or a protocol violation.
  * - The operations, if the run has no replicas and fewer than ten clients.
  * - The stage, if states were reported or logs are implied, and either a Raft rule was broken or
  *   the window is tall.
  */
 function firstDrawer({ run, reported }: Lanes): Drawer | undefined {
+  if (openingClueStep(run) !== undefined) {
+    return "step";
+  }
   const kind = run.failure?.kind;
   const isText = run.messages.length + run.operations.length + run.states.length === 0;
   if (run.lines.length > 0 && (isText || kind === "ended" || kind === "form")) {

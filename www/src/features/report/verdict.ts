@@ -12,12 +12,13 @@ import { backIcon, copyIcon, nextIcon } from "../../cluster/ui/icons.js";
 import { withCode } from "./code-spans.js";
 import type { LookAt } from "./drawn.js";
 import { costsTable, findingsTable } from "./findings.js";
+import { openingClueStep, stepOfClue } from "./model/clues.js";
 import { faultText, LOSSES, marked, thingText, unansweredText } from "./model/descriptions.js";
 import { arrival, type Lanes } from "./model/lanes.js";
 import { spanAt, viewOfStep } from "./model/spans.js";
 import { stallOf } from "./model/stall.js";
 import { type Picked, pick } from "./model/things.js";
-import type { Failure, Operation, Run, TestResult } from "./run.js";
+import type { Operation, Run, TestResult } from "./run.js";
 
 /**
  * The maximum number of rows in each list of the run's summary. The diagram is not affected by this
@@ -62,6 +63,10 @@ export function verdictOf(run: Run) {
     const title = test ? words.test_passed_title : say(words.stage_passed_title, { stage });
     return { look: "passed", word: words.passed, title, what: words.stage_passed_what };
   }
+  if (run.warning) {
+    const { title, what } = run.warning;
+    return { look: "passed", word: words.passed_with_warning, title, what: stopped(what, run) };
+  }
   const stall = stallOf(operations);
   if (stall) {
     const what = say(words.stalled_what, { count: count(stall.unserved) });
@@ -83,7 +88,7 @@ export function verdictOf(run: Run) {
   return { look: "", word: words.unjudged, title: words.unjudged_title, what: words.unjudged_what };
 }
 
-export function verdict({ run }: Lanes) {
+export function verdict(run: Run) {
   const { look, word, title, what } = verdictOf(run);
   const { test, seed } = run;
   const name = test
@@ -116,7 +121,7 @@ export function testAndRule({ claim, rule, status, rule_broke }: TestResult) {
 export function steps(lanes: Lanes, step: number | undefined, lookAt: LookAt) {
   const all = lanes.run.failure?.steps ?? [];
   // The last step is the failure itself, which the verdict already shows.
-  if (all.length < 2) {
+  if (all.length < 2 && openingClueStep(lanes.run) === undefined) {
     return nothing;
   }
   const now = step ?? -1;
@@ -143,7 +148,7 @@ export function steps(lanes: Lanes, step: number | undefined, lookAt: LookAt) {
         html`<p class="card step ${current.is_culprit ? "culprit" : ""}">
         ${current.is_culprit ? html`<b>${words.culprit}</b>` : nothing}
         <b>${say(words.step_of, { step: now + 1, steps: all.length, time: lanes.time(current.at_us) })}</b>
-        ${stopped(current.text, lanes.run)}
+        ${withCode(stopped(current.text, lanes.run))}
       </p>`
       }
     </div>
@@ -159,7 +164,7 @@ export function advice(lanes: Lanes, lookAt: LookAt) {
   const { failure, again } = run;
   const notes = run.notes.slice(run.caveat_count);
   return html`${contradiction(lanes, lookAt)}
-    ${clues(failure)}
+    ${clues(run, lookAt)}
     ${failure?.check && html`<div class="card check"><h3>${words.what_to_check}</h3>${withCode(stopped(failure.check, run))}</div>`}
     ${again && command(again)}
     <div class="summary">${leaders(lanes, lookAt)}${unanswered(lanes, lookAt)}${losses(lanes, lookAt)}${faults(lanes, lookAt)}${answers(lanes, lookAt)}</div>
@@ -167,12 +172,18 @@ export function advice(lanes: Lanes, lookAt: LookAt) {
 }
 
 /** Shows the hints of a failure. They may be wrong, so they are set apart from the verdict. */
-export function clues(failure: Failure | undefined) {
-  const hints = failure?.hints ?? [];
+function clues(run: Run, lookAt: LookAt) {
+  const hints = run.failure?.hints ?? [];
+  const link = (clue: number) => {
+    const step = run.failure && stepOfClue(run.failure, clue);
+    return step === undefined
+      ? nothing
+      : html` <button class="to-step" @click=${() => lookAt({ ...viewOfStep(run, step), picked: undefined })}>${words.show_clue}</button>`;
+  };
   return hints.length > 0
     ? html`<div class="clues">
         <h3>${words.clues} <span class="muted">${words.clues_about}</span></h3>
-        <ul>${hints.map((hint) => html`<li>${withCode(hint)}</li>`)}</ul>
+        <ul>${hints.map((hint, clue) => html`<li>${withCode(hint)}${link(clue)}</li>`)}</ul>
       </div>`
     : nothing;
 }
