@@ -53,11 +53,11 @@ test("the client chooses a key, compares and sets, and reads errors in words", a
   await page.getByRole("combobox", { name: "Key" }).selectOption("k4");
   await button(page, "Cas").click();
   for (const [request, answer] of [
-    ["Get from n1", "✕ no such key (20)"],
-    ["Put to n1", "✓ k4=7"],
+    ["Read from n1", "✕ no such key (20)"],
+    ["Write to n1", "✓ k4=7"],
     ["Cas to n1", "✓ k4=7→8"],
     ["Cas to n1", "✕ value differs (22)"],
-    ["Get from n1", "✓ k4=8"],
+    ["Read from n1", "✓ k4=8"],
   ] as const) {
     await button(page, request).click();
     await expect(page.locator("raft-workbench-cluster .card")).toHaveText(`You: ${answer}`);

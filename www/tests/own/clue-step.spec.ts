@@ -1,10 +1,11 @@
 /** A failure opens at the step that its clue describes, and a storm of messages is cut short. */
 
 import type { Stage } from "../../src/base/text/stage-names.js";
+import { harmOf } from "../../src/features/own/workbench/run/harm.js";
 import { expect, test } from "../cluster.js";
 import { textsIn } from "../rendered.js";
 import { afterRun, afterTest } from "./model/bench.js";
-import { solution } from "./workbench.js";
+import { button, open, solution } from "./workbench.js";
 
 type Edit = readonly [right: string | RegExp, wrong: string];
 
@@ -62,16 +63,27 @@ test("a storm of refusals ends its stage within a simulated second, and opens th
   expect(main).toBe("return answer(false, commit);");
 });
 
-test("messages that double in each round are stopped within a few thousand", async () => {
+test("messages that double in each round are stopped within a few thousand, and open the line that doubles them", async () => {
   const doubles: Edit = ["if (body.ok) match", "others.forEach(sendEntries);\n$&"];
-  const { recording, verdict } = await afterTest(edited(doubles), ...SERVED);
+  const { recording, verdict, step, marked } = await afterTest(edited(doubles), ...SERVED);
+  expect(textsIn(step, ".step-clue")[0]).toMatch(/One\s+appended\s+makes n1 send 2\s+append\s/);
+  expect(marked).toBe("others.forEach(sendEntries);");
   expect(verdict).toContain("a storm of");
   expect(recording?.run.messages.length).toBeLessThan(10_000);
 });
 
+test("a flood opens a follower's step if the follower multiplies the messages", async () => {
+  const resends: Edit = ["if (body.ok) match", "sendEntries(from);\n$&"];
+  const code = edited(resends, ["answer(true, index);", "$& $&"]);
+  const { recording } = await afterTest(code, ...SERVED);
+  expect(recording?.run.failure?.hints?.[0]).toMatch(/makes n[23] send 2 `appended`/);
+});
+
 test("a leader that follows each confirmation with another message is stopped", async () => {
   const resends: Edit = [/advanceCommit\(\);(?=\s+}\s+function advance)/, "$& sendEntries(from);"];
-  expect((await afterRun(edited(resends), "replication")).verdict).toContain("a storm of");
+  const { verdict, marked } = await afterRun(edited(resends), "replication");
+  expect(verdict).toContain("a storm of");
+  expect(marked).toContain("sendEntries(from)");
 });
 
 test("a leader that steps back one entry at a time passes", async () => {
@@ -86,4 +98,64 @@ test("a failure leads back to the step that made a variable NaN", async () => {
   const { step, red } = await afterTest(code, ...SERVED);
   expect(textsIn(step, ".spoiled")[0]).toMatch(/An earlier step put NaN into\s+next\s*,\s+match/);
   expect(red).toBeUndefined();
+});
+
+test("a text that says NaN is no NaN, but one in a Map is", async () => {
+  const { step } = await afterRun(`let note = "", count = 0;
+    const sums = new Map();
+    function onMessage() {
+      if (count++ > 0) throw 1;
+      note = "NaN";
+      sums.set("a", 0 / 0);
+    }`);
+  expect(textsIn(step, ".spoiled")[0]).toMatch(/put NaN into\s+sums\s*\./);
+});
+
+test("a timer that is not cancelled opens the first needless timeout, where it is set", async () => {
+  const code = edited([/(?<=function waitForLeader\(\) {\s+)clearTimer\(timer\);/, ""]);
+  const { recording, step, marked } = await afterTest(code, ...STAYS);
+  const second = recording?.run.states.find(({ term }) => term === 2);
+  expect(recording?.blamed?.us).toBe(second?.at_us);
+  expect(marked).toContain("setTimer(TIMEOUT_MS");
+  expect(textsIn(step, ".first-advice")[0]).toContain("must cancel the old one");
+});
+
+test("an entry that no leader had opens its sender, with the text of the later error", async () => {
+  const code = edited(
+    ["log.slice(", "log.splice("],
+    ["termAt(prev)", "log[prev].term"],
+    ["Math.min(body.index, lastIndex())", "body.index"],
+  );
+  const { recording, step, marked } = await afterTest(code, ...SERVED);
+  expect(recording?.blamed?.node).toBe(0);
+  expect(marked).toContain("log.splice(prev");
+  expect(textsIn(step, ".about")[0]).toContain("TypeError");
+});
+
+test("a term that is on the disk was not loaded, and one that is missing there was not saved", async () => {
+  const stampOf = async (code: string) => {
+    const { recording } = await afterTest(code, "disk", /^A candidate's term and vote/);
+    return recording && harmOf(recording)?.kind;
+  };
+  expect(await stampOf(`${solution("disk")}\nterm = 0;`)).toBe("not_loaded");
+  expect(await stampOf(solution("repair"))).toBe("not_on_disk");
+});
+
+test("a failure opens with its condition, its first advice and its prints in sight", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  const code = edited(
+    ["body.lastTerm === lastTerm", "true"],
+    ["if (granted) {", "console.log('granted', granted);\n  $&"],
+  );
+  await open(page, "repair", code);
+  await button(page, "A candidate with a shorter log of a newer term gets the vote").click();
+  for (const part of [
+    page.locator(".cm-ran", { hasText: "const isBehind" }),
+    page.locator(".first-advice", { hasText: "Compare the terms" }),
+    page.locator("dd", { hasText: "granted true" }),
+  ]) {
+    await expect(part).toBeInViewport({ ratio: 0.9 });
+  }
 });

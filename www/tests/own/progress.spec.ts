@@ -52,9 +52,9 @@ test("a kept test that fails takes the tick, until it is removed", { tag: "@all"
   await expect(tick).toBeVisible();
   await startPaused(page);
   await page.getByRole("spinbutton", { name: "Value" }).fill("987655");
-  await button(page, "Put to n1").click();
+  await button(page, "Write to n1").click();
   await expect(heading(page)).toContainText("write");
-  await button(page, "Get from n1").click();
+  await button(page, "Read from n1").click();
   await expect(page.locator(".cm-amber")).toContainText("reply(");
   await button(page, "Keep as a test").click();
   await expect(tick).toHaveCount(0);

@@ -110,10 +110,10 @@ test("a stage works in a narrow sandboxed frame, which has no storage", async ({
   await expect(link(frame, "Stage 1: Store, passed")).toBeVisible();
   await turnTo(frame, "Cluster");
   await button(frame, "By hand").click();
-  await button(frame, "Put to n1").click();
+  await button(frame, "Write to n1").click();
   await expect(frame.locator("raft-workbench-cluster .card")).toHaveText("You: ✓ k0=7");
   await button(frame, "Keep as a test").click();
-  await expect(frame.locator(".kept.passed")).toHaveText("Put k0=7 to n1");
+  await expect(frame.locator(".kept.passed")).toHaveText("Write k0=7 to n1");
   await turnTo(frame, "Code");
   await expect(editor(frame)).toContainText("const mine");
   await expect(frame.getByRole("alert")).toContainText("does not keep your code");

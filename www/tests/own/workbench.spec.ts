@@ -134,8 +134,8 @@ test("the keyboard drops a message, writes, reads, cuts a leader off and goes ba
   await page.getByRole("spinbutton", { name: "Value" }).press("Enter");
   await expect(card).toHaveText("You: k0=7 …");
   await stepUntil(page, /committed up to entry 2/);
-  await page.getByRole("button", { name: /^Get from/ }).press("Enter");
-  await expect(card).toHaveText("You: get k0 …");
+  await page.getByRole("button", { name: /^Read from/ }).press("Enter");
+  await expect(card).toHaveText("You: read k0 …");
   await stepUntil(page, /committed up to entry 3/);
   await expect(card).toHaveText("You: ✓ k0=7");
 
@@ -238,7 +238,7 @@ test("an endless loop, a flood and too much memory each stop the cluster with th
     await write(page, `function onMessage(from, body) {\n${line}\n}`);
     await button(page, "Start a new cluster").click();
     await button(page, "Pause").waitFor();
-    await button(page, "Put to n1").click();
+    await button(page, "Write to n1").click();
     await expect(heading(page)).toHaveText(cause);
     await expect(button(page, "Play")).toBeVisible();
     await expect(page.locator(".cm-ran").last()).toHaveText(line);

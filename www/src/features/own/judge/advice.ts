@@ -70,7 +70,7 @@ export function withCrash(run: Run, crash: Crash | undefined): Run {
   const what = line === undefined ? reason : say(words.in_line, { line, reason });
   const last = { at_us: failure.at_us, lane: run.nodes.indexOf(node), text: what };
   const steps = [...failure.steps.slice(0, -1), last];
-  const { check: _ofProcesses, ...rest } = failure;
+  const { check: _ofProcesses, advice: _ofEachCause, ...rest } = failure;
   return { ...run, failure: { ...rest, title, what, steps } };
 }
 

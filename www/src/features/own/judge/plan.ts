@@ -50,11 +50,12 @@ export interface Blame {
   readonly receiver: string | null;
   readonly message: number | null;
   readonly harm: HarmKind | null;
-  /** The step that the failure's clue describes, and the entry if the clue is about one. */
+  /** The step that the failure's clue describes, and the entry or the action that it is about. */
   readonly clue: {
     readonly node: number;
     readonly at_us: number;
     readonly index: number | null;
+    readonly focus: "sends" | "timer" | null;
   } | null;
   readonly lacks_reply_id: boolean;
 }

@@ -42,7 +42,7 @@ export interface Change {
 /** The top-level variables, and the fields of `onShow` that the judge does not read. */
 export type Values = Record<
   "variables" | "extras",
-  readonly (readonly [name: string, text: string])[]
+  readonly (readonly [name: string, text: string, holdsNaN?: boolean])[]
 >;
 
 /** The record of what the code did with one input. A probe is an index into the code's probes. */
@@ -59,6 +59,8 @@ export interface Trace {
   readonly before: Values;
   readonly after: Values;
   readonly timersMs: readonly number[];
+  /** The call that set the last of these timers. */
+  readonly lastTimer?: Stack;
   /** The beginning of the JSON that was saved last, if the handler saved anything. */
   readonly saved?: string;
 }

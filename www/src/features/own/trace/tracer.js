@@ -13,6 +13,8 @@
   const SPLIT = { depth: 2, fields: 40, rows: 80 };
   /** An object of plain values, such as one for each replica, stays in one row up to this size. */
   const ROW_FIELDS_MAX = 9;
+  /** The search for NaN looks at this many parts of a value, so that a long log or a cycle stays quick. */
+  const PARTS_MAX = 100;
   const REPORTED = ["term", "role", "vote", "commit", "log", "snapshot", "snapshotTerm"];
 
   /** The record of the current input. It is undefined while nothing is recorded. */
@@ -126,7 +128,11 @@
     };
   }
 
-  const noteTimer = (...values) => trace.timersMs.push(values.find(Number.isFinite) ?? 0);
+  function noteTimer(...values) {
+    trace.timersMs.push(values.find(Number.isFinite) ?? 0);
+    trace.lastTimer = current;
+  }
+
   for (const name of ["setTimer", "setTimeout", "setInterval"])
     observe(globalThis, name, noteTimer);
   for (const name of ["send", "reply"]) {
@@ -142,6 +148,25 @@
     Object.keys(object).map((key) => [key, Object.getOwnPropertyDescriptor(object, key)]);
   const isObject = (value) => typeof value === "object" && value !== null;
 
+  /** Returns the last items or fields of an object, without calling its getters. */
+  function lastParts(object, count) {
+    if (object instanceof Map) return [...Map.prototype.entries.call(object)].slice(-count);
+    if (object instanceof Set) return [...Set.prototype.values.call(object)].slice(-count);
+    const isLong = (Array.isArray(object) || ArrayBuffer.isView(object)) && object.length > count;
+    const keys = isLong
+      ? Array.from({ length: count }, (_, back) => object.length - 1 - back)
+      : Object.keys(object).slice(-count);
+    return keys.map((key) => Object.getOwnPropertyDescriptor(object, key)?.value);
+  }
+
+  function holdsNaN(value) {
+    const parts = [value];
+    for (let at = 0; at < parts.length && parts.length < PARTS_MAX; at++) {
+      if (isObject(parts[at])) parts.push(...lastParts(parts[at], PARTS_MAX - parts.length));
+    }
+    return parts.some(Number.isNaN);
+  }
+
   /** Adds a value's row. Many programs keep their whole state in one object, so its fields get rows too. */
   function addRows(rows, name, { value, get }, outer) {
     if (typeof value === "function") return;
@@ -156,7 +181,8 @@
       rows.push([name, "{…}"]);
       for (const [key, field] of fields) addRows(rows, `${name}.${key}`, field, [...outer, value]);
     } else {
-      rows.push([name, get ? "[Getter]" : runtime.inspect(value, VALUE_LENGTH_MAX, outer)]);
+      const text = get ? "[Getter]" : runtime.inspect(value, VALUE_LENGTH_MAX, outer);
+      rows.push([name, text, unrecorded(() => holdsNaN(value)) ?? false]);
     }
   }
 

@@ -208,10 +208,11 @@ export class RaftWorkbench extends anyLanguage(LitElement) {
     const [{ opened, settings }, workbench] = [this, this.#workbench];
     const { player } = workbench;
     const isSolved = nextPuzzle(workbench, opened) !== undefined;
+    const isPuzzle = AFTER.has(opened.example ?? "");
     const { title, body } = verdict({
       workbench,
       isSolved,
-      isPuzzle: AFTER.has(opened.example ?? ""),
+      isPuzzle,
       tick: tickOf(workbench, opened),
       hasPassedAll: this.#ticks.areAllBy(opened.code),
     });
@@ -234,7 +235,7 @@ export class RaftWorkbench extends anyLanguage(LitElement) {
       ${this.#splitters.render("task")}
       <div class="middle">
         ${this.#code()} ${this.#splitters.render("step")}
-        <raft-workbench-step .player=${player} .verdictTitle=${title} .hasPassed=${workbench.shownCampaign?.hasPassed && !workbench.failsKept(opened.code)} @raft-report=${this.#report}>${body}</raft-workbench-step>
+        <raft-workbench-step .player=${player} .isPuzzle=${isPuzzle} .verdictTitle=${title} .hasPassed=${workbench.shownCampaign?.hasPassed && !workbench.failsKept(opened.code)} @raft-report=${this.#report}>${body}</raft-workbench-step>
       </div>
       ${this.#splitters.render("cluster")}
       <raft-workbench-cluster .player=${player}></raft-workbench-cluster>
@@ -453,9 +454,10 @@ export class RaftWorkbench extends anyLanguage(LitElement) {
     const { recording, failure, mode } = player;
     if (recording && recording !== before && mode === "test") {
       const { blame, crash } = recording.replay;
-      // Without a line to blame, the judge's advice says more than the step.
-      const hasLine = crash || (blame?.harm && blame.node !== null && blame.offence !== "stall");
-      const isVerdict = failure ? !hasLine : this.#workbench.shownCampaign !== undefined;
+      // Without a step to blame, the verdict says more.
+      const hasStep =
+        crash || blame?.clue || (blame?.harm && blame.node !== null && blame.offence !== "stall");
+      const isVerdict = failure ? !hasStep : this.#workbench.shownCampaign !== undefined;
       if (isVerdict && !failure) {
         player.goTo(recording.endUs);
       }

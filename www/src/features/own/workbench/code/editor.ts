@@ -10,7 +10,7 @@ import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirro
 import { javascript, javascriptLanguage } from "@codemirror/lang-javascript";
 import { bracketMatching, indentOnInput, syntaxHighlighting } from "@codemirror/language";
 import { highlightSelectionMatches, searchKeymap } from "@codemirror/search";
-import { EditorState, type Extension } from "@codemirror/state";
+import { EditorSelection, EditorState, type Extension } from "@codemirror/state";
 import { EditorView, highlightActiveLine, keymap, lineNumbers } from "@codemirror/view";
 import { classHighlighter } from "@lezer/highlight";
 import words from "../../../../../../src/text/en/own.json" with { type: "json" };
@@ -49,7 +49,7 @@ const completions = GIVEN.map(([call, info]) => {
 export class Editor {
   readonly #view: EditorView;
   readonly #extensions: Extension;
-  #mainLine: number | undefined;
+  #marks: Marks | undefined;
 
   /** `changed` is called for the user's edits, but not for calls of `open`. */
   constructor(parent: Element, changed: (code: string) => void) {
@@ -105,18 +105,25 @@ export class Editor {
   /** Marks the lines of a step, or clears the marks. If `scrolls`, it brings the main line into sight. */
   mark(marks: Marks | undefined, scrolls: boolean): void {
     this.#view.dispatch({ effects: setMarks.of(marks) });
-    this.#mainLine = marks?.main;
+    this.#marks = marks;
     if (scrolls) {
       this.showMarks();
     }
   }
 
+  /** Scrolls to the main line, with as much of its function above it as there is room for. */
   showMarks(): void {
-    const [view, line] = [this.#view, this.#mainLine];
-    if (line !== undefined) {
-      const yMargin = 0.4 * view.scrollDOM.clientHeight;
-      view.dispatch({ effects: EditorView.scrollIntoView(this.#place(line).from, { yMargin }) });
+    const { main, context } = this.#marks ?? {};
+    if (main === undefined) {
+      return;
     }
+    const view = this.#view;
+    // CodeMirror measures only the lines near the view. Of a range that is too tall, it shows the end.
+    const room = Math.ceil(view.scrollDOM.clientHeight / view.defaultLineHeight);
+    const first = Math.max(context ?? main, main - room);
+    // The main line's note may take a row of its own, so the range ends in the next line.
+    const range = EditorSelection.range(this.#place(first).from, this.#place(main + 1).from);
+    view.dispatch({ effects: EditorView.scrollIntoView(range, { y: "center" }) });
   }
 
   goTo(line: number): void {

@@ -18,6 +18,8 @@ export interface Marks {
   readonly offending: Offending | undefined;
   /** The line to scroll to. */
   readonly main: number | undefined;
+  /** The first line of the main line's function. The lines between the two have the conditions that led there. */
+  readonly context: number | undefined;
 }
 
 /** The line at which a failure shows. */

@@ -13,7 +13,9 @@ export function harmOf(recording: Recording): Harm | undefined {
   if (!blame?.harm) {
     return undefined;
   }
-  const { harm: kind, node, other, offence, at_us } = blame;
+  const { node, other, offence, at_us } = blame;
+  // The judge sees only that the state is gone, but the workbench also sees the disk.
+  const kind = recording.loss?.place === "restart" ? "not_loaded" : blame.harm;
   if (offence === "answer") {
     const operations =
       run.failure?.contradicting.flatMap((place) => run.operations[place] ?? []) ?? [];

@@ -12,6 +12,8 @@ export interface OffendingLine {
   readonly stack: Stack;
   /** The text beside the line. The default describes the line's changes. */
   readonly note?: string;
+  /** True if the handler's decision to make the call is in question, and not the helper that it calls. */
+  readonly isOfHandler?: boolean;
 }
 
 export function offendingLineOf(
@@ -23,6 +25,13 @@ export function offendingLineOf(
   const changes = trace.isPartial ? [] : trace.changes;
   if (blame?.clue?.index && step === recording.blamed) {
     return changeOf(changes, { ...blame, field: "log", index: blame.clue.index, harm: null });
+  }
+  if (blame?.clue?.focus === "timer" && step === recording.blamed) {
+    return trace.lastTimer && { stack: trace.lastTimer, note: words.timer_here };
+  }
+  if (blame?.clue?.focus === "sends" && step === recording.blamed) {
+    const send = trace.sends.findLast(({ to }) => recording.run.nodes.includes(to));
+    return send && { stack: send.stack, note: words.sends_here, isOfHandler: true };
   }
   if (!blame || blame.offence === "stall" || step !== recording.offending) {
     return undefined;

@@ -36,11 +36,14 @@ export class WorkbenchStep extends WorkbenchPart {
   static override properties = {
     verdictTitle: { attribute: false },
     hasPassed: { attribute: false },
+    isPuzzle: { attribute: false },
   };
   static override styles = [shared, workbenchStyle, stepStyle];
 
   declare verdictTitle: string | undefined;
   declare hasPassed: boolean | undefined;
+  /** True if clues and advice would give a puzzle's bug away. */
+  declare isPuzzle: boolean | undefined;
   /** The moment for which the verdict was opened. Any move returns to the step. */
   #verdictAt: { recording: Recording | undefined; us: number } | undefined;
   #shown: Step | string | undefined;
@@ -92,10 +95,6 @@ export class WorkbenchStep extends WorkbenchPart {
         : isVerdict
           ? this.verdictTitle
           : step && titleOf(recording, step);
-    // A puzzle has no stage, and its clue would give the bug away. A crash's own clue only quotes the input.
-    const { blame, crash } = recording.replay;
-    const hasClue = recording.plan.stage && step === recording.blamed && (blame?.clue || !crash);
-    const clue = hasClue ? failure?.hints?.[0] : undefined;
     const isStep = !isVerdict && !this.#showsVariables;
     const showVariables = () => {
       this.showVerdict(false);
@@ -117,8 +116,7 @@ export class WorkbenchStep extends WorkbenchPart {
         <slot ?hidden=${!isVerdict}></slot>
         ${this.#showsVariables ? (step ? variablesTable(step, this.player) : words.no_details) : nothing}
         <div class="step" ?hidden=${!isStep}>
-          ${clue ? html`<p class="step-clue"><b>${words.clue}</b> ${withCode(clue)}</p>` : nothing}
-          <p class="about muted">${this.#about(recording, isFailing)}</p>
+          ${this.#explanation(recording, isFailing)}
           ${guard([step, step && traces?.get(step), isFailing], () =>
             step
               ? html`<div class="details">${this.#traffic(recording, step)}${this.#state(recording, step, isFailing)}</div>`
@@ -126,6 +124,24 @@ export class WorkbenchStep extends WorkbenchPart {
           )}
         </div>
       </div>`;
+  }
+
+  /** Places the step in the run. At the step where a failure opens, adds the clue and the first advice. */
+  #explanation(recording: Recording, isFailing: boolean) {
+    const { step, failure } = this.player;
+    const about = html`<p class="about muted">${this.#about(recording, isFailing)}</p>`;
+    if (!failure || step !== recording.blamed || this.isPuzzle) {
+      return about;
+    }
+    const { blame, crash } = recording.replay;
+    // A crash's own clue only quotes the input.
+    const hint = blame?.clue || !crash ? failure.hints?.[0] : undefined;
+    const clue = hint && html`<p class="step-clue"><b>${words.clue}</b> ${withCode(hint)}</p>`;
+    const first = failure.advice?.[0];
+    const advice =
+      first && html`<p class="first-advice"><b>${words.check_first}</b> ${withCode(first)}</p>`;
+    // The advice follows one statement of the facts, so that it stays in sight.
+    return clue ? [clue, advice, about] : [about, advice];
   }
 
   #spoiled(step: Step) {
@@ -170,7 +186,13 @@ export class WorkbenchStep extends WorkbenchPart {
     }
     if (replay.blame?.clue && blamed && blamed.us < endUs) {
       return step === blamed
-        ? [words.blamed_clue, " ", this.#link(words.to_noticed, endUs)]
+        ? [
+            replay.crash
+              ? say(words.error_later, { error: sentence(failure.what) })
+              : words.blamed_clue,
+            " ",
+            this.#link(words.to_noticed, endUs),
+          ]
         : [what, this.#link(words.to_clue, blamed.us)];
     }
     if (loss?.place === "restart") {
@@ -194,7 +216,7 @@ export class WorkbenchStep extends WorkbenchPart {
       : what;
   }
 
-  /** Lists what the step received, sent, saved and printed. A name leads to the other end of its message. */
+  /** Lists what the step printed, received, sent and saved. A name leads to the other end of its message. */
   #traffic({ lanes, run }: Recording, step: Step) {
     const { traces } = this.player;
     const [received, { sent, printed }, trace] = [
@@ -239,10 +261,10 @@ export class WorkbenchStep extends WorkbenchPart {
     ];
     return html`<div>
       <dl>
+        ${printed ? item(words.printed, printed) : nothing}
         ${input}
         ${[...grouped(sent.slice(0, SENT_MAX), ({ text }) => text)].map(([text, alike]) => item(shown(words.sent_to, { names: alike.map(receiver) }), text))}
         ${trace?.saved === undefined ? nothing : item(words.saved, jsonText(trace.saved))}
-        ${printed ? item(words.printed, printed) : nothing}
       </dl>
       <p class="notes muted">${notes.filter(Boolean).join(" ")}</p>
     </div>`;

@@ -214,6 +214,14 @@ export const stepStyle = css`
   .about {
     line-height: 1.35;
   }
+  .first-advice {
+    margin-block: 0.25rem;
+    padding: 0.25rem 0.5rem;
+    border-radius: 8px;
+    background: var(--_tint);
+    font-size: 0.8125rem;
+    line-height: 1.35;
+  }
   .details {
     display: grid;
     grid-template-columns: minmax(0, 1fr) minmax(min-content, 0.8fr);

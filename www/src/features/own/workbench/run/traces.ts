@@ -7,6 +7,7 @@ import { type Instrumented, instrument, type Probe } from "../../trace/instrumen
 import type { Trace } from "../../trace/protocol.js";
 import type { Marks } from "../code/marks.js";
 import { isAtFault } from "./at-fault.js";
+import { enclosing, functionRanges, type LineRange } from "./enclosing.js";
 import { lastLineOf } from "./last-line.js";
 import { offendingLineOf } from "./offending-line.js";
 import type { Recording, Step } from "./recording.js";
@@ -17,6 +18,7 @@ const NEIGHBOURS = 30;
 export class Traces {
   readonly #recording: Recording;
   readonly #instrumented: Instrumented;
+  readonly #functions: readonly LineRange[];
   /** The traces by the index of their step. A step that can't be traced has `undefined`. */
   readonly #known = new Map<number, Trace | undefined>();
   readonly #stop = new AbortController();
@@ -28,6 +30,7 @@ export class Traces {
     const same = earlier && earlier.#recording.code === code ? earlier : undefined;
     this.#recording = recording;
     this.#instrumented = same ? same.#instrumented : instrument(code);
+    this.#functions = same ? same.#functions : functionRanges(code);
     for (const { index, input } of steps) {
       if (!same || same.#recording.steps[index]?.input !== input) {
         break;
@@ -113,20 +116,34 @@ export class Traces {
       ({ stack: [probe = 0] }) => probes[probe]?.line ?? 1,
     );
     const notes = new Map([...changes].map(([line, ofLine]) => [line, noteOf(ofLine)]));
-    const [found, trace] = [this.#offending(step), this.get(step)];
+    const found = this.#offending(step);
     const [line, ...callers] = new Set(found?.lines);
     const isClue = step === this.#recording.blamed && this.#recording.replay.blame?.clue;
     const changed = isClue ? undefined : [...notes.keys()].at(-1);
     if (line && found?.note) {
       notes.set(line, found.note);
     }
+    const main = line ?? changed ?? this.#lastLine(step);
     return {
       lines,
       skipped: skipped.flatMap(({ range }) => range ?? []),
       notes,
       offending: found && line ? { line, callers, isAtFault: found.isAtFault } : undefined,
-      main: line ?? changed ?? (trace && lastLineOf(this.#recording.code, probes, step, trace)),
+      main,
+      context: main && enclosing(this.#functions, main).first,
     };
+  }
+
+  #lastLine(step: Step): number | undefined {
+    const trace = this.get(step);
+    return trace && lastLineOf(this.#recording.code, this.#instrumented.probes, step, trace);
+  }
+
+  /** Drops the calls of a stack that the handler's helpers have made. */
+  #fromHandler(step: Step, stack: readonly Probe[]): Probe[] {
+    const { first, last } = enclosing(this.#functions, this.#lastLine(step) ?? 0);
+    const place = stack.findIndex(({ line }) => first <= line && line <= last);
+    return stack.slice(Math.max(0, place));
   }
 
   #ran(step: Step): Probe[] {
@@ -145,8 +162,13 @@ export class Traces {
       // Even a syntax error or an unknown name may be the fault of an earlier line.
       return { lines: crash.lines, note, isAtFault: crash.isUnclosed === true };
     }
-    const { stack = [], note } = (trace && offendingLineOf(recording, step, trace)) ?? {};
-    const probes = stack.flatMap((probe) => this.#instrumented.probes[probe] ?? []);
+    const {
+      stack = [],
+      note,
+      isOfHandler,
+    } = (trace && offendingLineOf(recording, step, trace)) ?? {};
+    const calls = stack.flatMap((probe) => this.#instrumented.probes[probe] ?? []);
+    const probes = isOfHandler ? this.#fromHandler(step, calls) : calls;
     const lines = probes.map(({ line }) => line);
     return probes[0] && { lines, note, isAtFault: isAtFault(recording, probes[0]) };
   }

@@ -32,7 +32,7 @@ export function variablesTable(step: Step, { traces, recording }: Player) {
  */
 export function firstNaN(step: Step, { traces, recording }: Player) {
   const namesIn = (values: Values | undefined) =>
-    (values?.variables ?? []).flatMap(([name, text]) => (/\bNaN\b/.test(text) ? name : []));
+    (values?.variables ?? []).flatMap(([name, , holdsNaN]) => (holdsNaN ? name : []));
   const current = namesIn(traces?.get(step)?.before);
   const spoiledBy = (earlier: Step) => {
     const { before, after } = traces?.get(earlier) ?? {};
@@ -58,8 +58,10 @@ export function valueRows(
   used: readonly string[] = [],
 ) {
   const isUnreported = kind === "extras" && hasEnded(step);
-  const before = new Map(step.disk === undefined ? trace?.before[kind] : []);
-  const after = new Map(isUnreported ? [] : trace?.after[kind]);
+  const textsIn = (values: Values | undefined) =>
+    new Map(values?.[kind].map(([name, text]) => [name, text]));
+  const before = textsIn(step.disk === undefined ? trace?.before : undefined);
+  const after = textsIn(isUnreported ? undefined : trace?.after);
   return [...new Set([...after.keys(), ...before.keys()])]
     .map((name) => {
       const [was = "–", is = "–"] = [before.get(name), after.get(name)];
