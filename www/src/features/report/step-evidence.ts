@@ -9,6 +9,8 @@ import type { Lanes } from "./model/lanes.js";
 import type { Message, Run, Step } from "./run.js";
 
 const LINES_MAX = 20;
+/** A program may print a message this long before it sends it. */
+const SENDING_US = 1000;
 
 export function stepEvidence(lanes: Lanes, place: number) {
   const step = lanes.run.failure?.steps[place];
@@ -20,10 +22,11 @@ export function stepEvidence(lanes: Lanes, place: number) {
   const node = [step.lane, message?.to, message?.from].find(
     (lane) => lane !== undefined && lane < lanes.nodes.length,
   );
+  const fromUs = Math.max(0, step.at_us - (node === message?.from ? SENDING_US : 0));
   return html`<div class="drawer evidence">
     ${cluesAt(lanes.run, place)}
     <div tabindex="0">${message ? quoted(lanes, message) : html`<p class="muted">${words.step_without_message}</p>`}</div>
-    ${node === undefined ? nothing : html`<div tabindex="0">${prints(lanes, node, step.at_us)}</div>`}
+    ${node === undefined ? nothing : html`<div tabindex="0">${prints(lanes, node, fromUs)}</div>`}
   </div>`;
 }
 

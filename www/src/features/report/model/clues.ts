@@ -2,22 +2,36 @@
 import type { Failure, Run, Step } from "../run.js";
 
 /**
- * Returns the run that the report draws. The warning of a pass takes the place of a failure, and a
- * replica's step that the first clue describes becomes one of the failure's steps.
+ * Returns the run that the report draws. The warning of a pass takes the place of a failure, and
+ * each moment that a clue describes becomes one of the failure's steps.
  */
 export function explained(run: Run): Run {
   const failure = run.failure ?? run.warning;
   if (!failure) {
     return run;
   }
-  const { clue_step: clue, hints: [text] = [], steps } = failure;
-  if (!clue || !text || stepOfClue(failure, 0) !== undefined) {
-    return { ...run, failure };
+  const steps = [...failure.steps];
+  for (const [clue, text] of (failure.hints ?? []).entries()) {
+    const moment = momentOf(run, failure, clue);
+    if (moment && stepOfClue({ ...failure, steps }, clue) === undefined) {
+      const place = steps.filter(({ at_us }) => at_us <= moment.at_us).length;
+      steps.splice(place, 0, { ...moment, text });
+    }
   }
-  const step: Step = { at_us: clue.at_us, lane: clue.node, text };
-  // The last step is the failure itself.
-  const place = steps.slice(0, -1).filter(({ at_us }) => at_us <= clue.at_us).length;
-  return { ...run, failure: { ...failure, steps: steps.toSpliced(place, 0, step) } };
+  return { ...run, failure: { ...failure, steps } };
+}
+
+function momentOf(
+  run: Run,
+  { clue_step, hint_messages }: Failure,
+  clue: number,
+): Omit<Step, "text"> | undefined {
+  if (clue === 0 && clue_step) {
+    return { at_us: clue_step.at_us, lane: clue_step.node };
+  }
+  const message = hint_messages?.[clue] ?? -1;
+  const named = run.messages[message];
+  return named && { at_us: named.arrived_us ?? named.sent_us, lane: named.to, message };
 }
 
 /** Returns the index of the step that the clue with this index describes. */
