@@ -145,7 +145,11 @@ impl Simulator {
             .collect();
         let own = datagram.mid.as_ref().and_then(|mid| open.get(mid)).copied();
         let to = self.replica(&datagram.dst);
-        let goes_to_leader = to.is_some() && to != Some(from) && datagram.dst == datagram.leader;
+        // A follower may pass a request on with the client's field `leader`, so the receiver's own claim counts too.
+        let leads = |node| self.claims.leads_since_us(node).is_some();
+        let goes_to_leader = to.is_some_and(|to| {
+            to != from && (datagram.dst == datagram.leader || leads(to) && !leads(from))
+        });
         for place in carried {
             let reached = if own == Some(place) && datagram.is_answer() {
                 Reached::Misaddressed {

@@ -26,6 +26,8 @@ const START_US_MAX: u64 = 20_000;
 /// The range of a datagram's delay.
 const DELAY_US_MIN: u64 = 100;
 const DELAY_US_MAX: u64 = 500;
+/// By this time, the `hello` of each replica that sends it at once has arrived.
+pub(super) const HELLO_US_MAX: u64 = START_US_MAX + DELAY_US_MAX;
 /// The least time between two datagrams of one replica.
 const GAP_US: u64 = 20;
 /// The virtual time between two reports of progress.

@@ -106,8 +106,8 @@ pub struct Simulator {
     retries: Retries,
     values: Values,
     claims: Claims,
-    /// The index of the first message to a replica that had not said `hello`.
-    before_hello: Option<usize>,
+    /// The indexes of the messages to replicas that had not said `hello`.
+    before_hello: Vec<usize>,
     /// The last datagram that a crashed replica read, if it is known to have left later ones unread. The text is
     /// empty if it read none.
     unread_after: Option<String>,
@@ -153,7 +153,7 @@ impl Simulator {
             retries: Retries::default(),
             values: Values::default(),
             claims: Claims::default(),
-            before_hello: None,
+            before_hello: Vec::new(),
             unread_after: None,
             faults: Pcg32::fork(seed, "course faults", 0),
             drops: Pcg32::fork(seed, "course drops", 0),
@@ -363,7 +363,7 @@ impl Simulator {
                     message,
                 });
             } else if lost == Some(Lost::Down) && self.lives[to] == Life::Starting {
-                self.before_hello = self.before_hello.or(message);
+                self.before_hello.extend(message);
             }
         }
         let is_from_leader = self.claims.leads_since_us(from).is_some();

@@ -153,7 +153,12 @@ impl Simulator {
     fn many_unanswered(&self, run: &Run) -> Option<Failure> {
         let places = unanswered(run);
         let all = run.operations.len();
-        let group = self.largest_group(run, &places)?;
+        let mut answerable = places.clone();
+        answerable.retain(|&place| {
+            let sent_us = self.requests.all[place].sent_us;
+            inferred::with_majority_us(run, &(sent_us..run.end_us)) > 0
+        });
+        let group = self.largest_group(run, &answerable)?;
         if group.count < UNANSWERED_MIN || group.count * 100 < all * UNANSWERED_PERCENT_MIN {
             return None;
         }
@@ -333,7 +338,8 @@ fn main_outage(run: &Run) -> Option<Range<u64>> {
 }
 
 /// Returns the longest time from a put to the next acknowledgement of any put, if clients kept sending puts.
-fn longest_outage(run: &Run) -> Option<Range<u64>> {
+/// The time without a connected majority does not count, because no correct cluster could have served then.
+pub(super) fn longest_outage(run: &Run) -> Option<Range<u64>> {
     let puts = run
         .operations
         .iter()
@@ -352,6 +358,6 @@ fn longest_outage(run: &Run) -> Option<Range<u64>> {
         .filter(|waits| waits.len() > 1);
     let longest = outages
         .map(|waits| waits[0].clone())
-        .max_by_key(|wait| wait.end - wait.start);
-    longest.filter(|wait| wait.end - wait.start >= OUTAGE_US_MIN)
+        .max_by_key(|wait| inferred::with_majority_us(run, wait));
+    longest.filter(|wait| inferred::with_majority_us(run, wait) >= OUTAGE_US_MIN)
 }

@@ -277,6 +277,21 @@ fn the_leader_is_whom_the_majority_named_last() {
 }
 
 #[test]
+fn a_message_before_a_hello_fails_unless_the_order_of_the_starts_explains_it() {
+    for (from, at_us, fails) in [(0, 1_000, true), (2, 1_000, false), (2, 500_000, true)] {
+        let file = TestFile::from_json(r#"{"lifetime": 5, "replicas": 3, "requests": 0}"#).unwrap();
+        let mut simulator = Simulator::new(file, 1, 1_000_000);
+        simulator.recorder.run.clock = Clock::Virtual;
+        for (node, kind) in [(0, "hello"), (2, "hello"), (from, "vote"), (1, "hello")] {
+            let text = json!({ "src": format!("{node:04X}"), "dst": BROADCAST, "leader": BROADCAST, "type": kind });
+            simulator.step(at_us, Input::Datagram(node, text.to_string().as_bytes()));
+        }
+        let run = simulator.verdict().run;
+        assert_eq!(run.failure.is_some(), fails, "{from} at {at_us}");
+    }
+}
+
+#[test]
 fn messages_to_oneself_and_in_a_clients_name_are_treated_as_in_the_course() {
     let events = json!([{ "type": "part_easy", "time": 1 }]);
     let simulator = &mut simulator(&json!({ "requests": 0, "events": events }));

@@ -3,6 +3,7 @@
 use std::mem;
 
 use super::clients::{SENDINGS_SHOWN, brief};
+use super::lock_step::HELLO_US_MAX;
 use super::values::{DIGITS, Explanation};
 use super::{Simulator, notes};
 use crate::course::outcome::{Fault, Outcome, exceeds};
@@ -11,8 +12,8 @@ use crate::judge::run::{Clock, Failure, FaultKind, Role, Run, State, Step};
 use crate::judge::wording::Setup;
 use crate::judge::{Recorder, inferred, seconds, short, traceback};
 
-const NOTE_BEFORE_HELLO: &str = "A message was sent to a replica that had not said `hello` yet. The course's \
-    simulator counts that replica as dead, and fails the run. Send `hello` first, and wait before the first election.";
+const NOTE_BEFORE_HELLO: &str = "A message was sent to a replica that had not said `hello` yet. If that happens \
+    in the course's simulator, the run fails. Send `hello` first, and wait before the first election.";
 const NOTE_SLOWED: &str = "Requests were answered with `fail` again and again. The judge slowed this loop down, so \
     the course would count more failures.";
 const NOTE_MISPLACED_LIMIT: &str =
@@ -44,13 +45,12 @@ impl Simulator {
         {
             run.note(NOTE_MISPLACED_LIMIT);
         }
-        if let Some(message) = self.before_hello {
-            // In real time, a busy machine may have started the receiver late.
-            if run.clock == Clock::Virtual && run.failure.is_none() {
-                run.failure = Some(self.early_message(&run, message));
-            } else {
-                run.note(NOTE_BEFORE_HELLO);
-            }
+        if run.failure.is_none()
+            && let Some(message) = self.too_early_for_the_course(&run)
+        {
+            run.failure = Some(self.early_message(&run, message));
+        } else if !self.before_hello.is_empty() {
+            run.note(NOTE_BEFORE_HELLO);
         }
         if run.failure.is_none() {
             run.warning = self.warning(&run);
@@ -72,6 +72,19 @@ impl Simulator {
             outcome,
             omission: self.omission(),
         }
+    }
+
+    /// Returns the first message that would precede its receiver's `hello` in the course too.
+    fn too_early_for_the_course(&self, run: &Run) -> Option<usize> {
+        // In real time, a busy machine may have started the receiver late.
+        if run.clock != Clock::Virtual {
+            return None;
+        }
+        // The course starts the replicas in the order of their ids, and virtual time in a random order.
+        self.before_hello.iter().copied().find(|&index| {
+            let message = &run.messages[index];
+            message.to >= message.from || message.sent_us > HELLO_US_MAX
+        })
     }
 
     /// Ends a run that can't go on, and leaves it undecided.

@@ -91,9 +91,9 @@ impl fmt::Display for Fate {
             Self::Redirected(leader) => {
                 write!(out, "the client was redirected again and again, {leader}")
             }
-            Self::Forwarded => out.write_str(
-                "the request was passed to another replica, and no message mentions it after that",
-            ),
+            Self::Forwarded => {
+                out.write_str("the request was passed to another replica, which never answered it")
+            }
             Self::Replicated => {
                 out.write_str("the leader sent the request to its followers, but never answered")
             }

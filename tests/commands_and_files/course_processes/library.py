@@ -102,6 +102,7 @@ class Echo(asyncio.DatagramProtocol):
 
 async def main() -> None:
     loop = asyncio.get_running_loop()
+    assert all(family == socket.AF_INET for family, *_ in await loop.getaddrinfo(None, port))
     transport, _ = await loop.create_datagram_endpoint(Echo, remote_addr=("localhost", port))
     transport.sendto(datagram("hello"))
     loop.call_later(0.2, transport.sendto, datagram("last"))

@@ -252,6 +252,23 @@ mod with_python {
 
     #[test]
     #[ignore = "needs Python"]
+    fn a_replica_may_have_its_own_module_queue() {
+        let mut command = in_lock_step("own-queue", "");
+        fs::write(
+            folder("own-queue").join("queue.py"),
+            "OWN = 'its own queue'",
+        )
+        .expect("it can be written");
+        let code = "import queue; sys.exit(queue.OWN)";
+        says(
+            command.args(replica("own-queue", code)),
+            1,
+            &["its own queue"],
+        );
+    }
+
+    #[test]
+    #[ignore = "needs Python"]
     fn fast_polling_is_named() {
         let code = "for _ in range(10000): time.sleep(0.00001)\ntime.sleep(99)";
         says(

@@ -144,6 +144,7 @@ mod tests {
         assert_eq!(file.row().passed, "undecided");
         let mut printed = Vec::new();
         print(&[file], &options, &mut printed).unwrap();
+        assert!(String::from_utf8_lossy(&printed).contains("The file has no verdict."));
         for text in [printed, std::fs::read(report).unwrap()] {
             assert!(String::from_utf8_lossy(&text).contains("No election started"));
         }

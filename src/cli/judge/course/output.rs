@@ -58,10 +58,15 @@ fn add_undecided(file: &FileResults, text: &mut Text) {
 /// Adds the number of files that pass, and the next thing to do.
 fn add_conclusion(files: &[FileResults], bugs: &[Bug], options: &Options, text: &mut Text) {
     let passes = files.iter().filter(|file| file.passed()).count();
+    let undecided = files.iter().filter(|file| file.failures.is_empty()).count() - passes;
     let all_pass = passes == files.len();
     let count = match files.len() {
         1 if all_pass => "The file passes.".to_owned(),
+        1 if undecided == 1 => "The file has no verdict.".to_owned(),
         1 => "The file does not pass.".to_owned(),
+        all if undecided > 0 => {
+            format!("{passes} of {all} files pass, and {undecided} got no verdict.")
+        }
         all => format!("{passes} of {all} files pass."),
     };
     text.line(&text.paint(if all_pass { GOOD } else { BAD }, &count));

@@ -155,6 +155,17 @@ fn a_follower_that_keeps_or_forwards_requests_is_distinguished() {
     let events = json!([{ "type": "kill_leader", "time": 3 }]);
     let forward: Reaction = |_, ok| vec![with(with(ok, "type", "pass"), "dst", "0000")];
     check(&events, forward, &Fate::Forwarded, "pass");
+    let unchanged: Reaction = |put, _| vec![with(put.clone(), "dst", "0000")];
+    check(&events, unchanged, &Fate::Forwarded, "put");
+}
+
+#[test]
+fn an_outage_without_a_majority_is_not_the_replicas_fault() {
+    for (kills, is_avoidable) in [(2, true), (3, false)] {
+        let events = vec![json!({ "type": "kill_non_leader", "time": 3 }); kills];
+        let run = verdict(&events.into(), |_, _| Vec::new()).run;
+        assert_eq!(shortfalls::longest_outage(&run).is_some(), is_avoidable);
+    }
 }
 
 #[test]

@@ -15,7 +15,7 @@ mod rpc;
 #[cfg(test)]
 mod tests;
 
-pub use outage::{Diagnosis, Unrest, diagnose, explain, unrest};
+pub use outage::{Diagnosis, Unrest, diagnose, explain, unrest, with_majority_us};
 pub use roles::Evidence;
 use roles::Named;
 use rpc::Body;

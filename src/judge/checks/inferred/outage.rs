@@ -92,6 +92,8 @@ pub fn diagnose(run: &mut Run, from_us: u64, until_us: u64) {
 
 /// Returns the reason why no write was acknowledged between `from_us` and `until_us`, unless the evidence is unclear.
 pub fn explain(run: &Run, from_us: u64, until_us: u64) -> Option<Diagnosis> {
+    let recorded_us = run.messages.get(MESSAGES_MAX - 1).map(|last| last.sent_us);
+    let until_us = until_us.min(recorded_us.unwrap_or(u64::MAX));
     let parts = between_faults(run, from_us, until_us);
     let length_us = |part: &Range<u64>| part.end - part.start;
     let longest_us = parts.iter().map(length_us).max()?;
@@ -132,10 +134,25 @@ pub fn unrest(run: &Run, until_us: u64) -> Option<Unrest> {
     Some(Unrest { rounds, diagnosis })
 }
 
+/// Returns the time within an interval for which faults spared a majority of the replicas.
+pub fn with_majority_us(run: &Run, span_us: &Range<u64>) -> u64 {
+    between_faults(run, span_us.start, span_us.end)
+        .into_iter()
+        .filter(|part| harmed_replicas(run, part.start, part.end).len() * 2 < run.nodes.len())
+        .map(|part| part.end - part.start)
+        .sum()
+}
+
+/// Returns the replicas that a fault other than random message loss affects during an interval.
+fn harmed_replicas(run: &Run, from_us: u64, until_us: u64) -> BTreeSet<usize> {
+    let active = run.faults.iter().filter(|fault| {
+        fault.kind != FaultKind::Loss && fault.from_us < until_us && from_us < fault.until_us
+    });
+    active.flat_map(|fault| fault.nodes.clone()).collect()
+}
+
 /// Splits an interval wherever a fault other than random message loss begins or ends.
 fn between_faults(run: &Run, from_us: u64, until_us: u64) -> Vec<Range<u64>> {
-    let recorded_us = run.messages.get(MESSAGES_MAX - 1).map(|last| last.sent_us);
-    let until_us = until_us.min(recorded_us.unwrap_or(u64::MAX));
     let faults = run
         .faults
         .iter()
@@ -177,12 +194,7 @@ impl Diagnosis {
 impl<'a> Outage<'a> {
     /// Returns `None` if the interval is too short, or if faults affect half of the replicas or more during it.
     fn during(run: &'a Run, from_us: u64, until_us: u64) -> Option<Self> {
-        let faults = run
-            .faults
-            .iter()
-            .filter(|fault| fault.kind != FaultKind::Loss);
-        let active = faults.filter(|fault| fault.from_us < until_us && from_us < fault.until_us);
-        let harmed: BTreeSet<usize> = active.flat_map(|fault| fault.nodes.clone()).collect();
+        let harmed = harmed_replicas(run, from_us, until_us);
         let replicas = run.nodes.len();
         if replicas < 2 || harmed.len() * 2 >= replicas || until_us - from_us < OUTAGE_US_MIN {
             return None;

@@ -248,3 +248,14 @@ fn one_ignored_majority_outweighs_many_split_votes_also_before_a_fault() {
         assert_eq!(run.nodes[cited.node], "n1");
     }
 }
+
+#[test]
+fn a_winner_with_a_late_first_heartbeat_has_not_ignored_its_majority() {
+    let won = "3000 n1 n2 request_vote term: 1\n3001 n2 n1 vote term: 1, granted: true";
+    for (end, is_ignored) in [("", true), ("\n3500 n1 n2 append_entries term: 1", false)] {
+        let mut run = run(&format!("{won}{end}"));
+        read(&mut run);
+        let diagnosis = super::explain(&run, 0, 3_499_999).unwrap_or_default();
+        assert_eq!(diagnosis.ignores_majority(), is_ignored, "{diagnosis:?}");
+    }
+}

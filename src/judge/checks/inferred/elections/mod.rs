@@ -13,7 +13,7 @@ use raftarium_sentence::sentence;
 use super::outage::{Classified, Diagnosis, Outage};
 use super::rpc::{Rpc, RpcKind};
 use crate::data::failure::{Cause, Clue, Length};
-use crate::data::run::Message;
+use crate::data::run::{Message, Role};
 
 /// A message counts as the reply to a request for at most this long.
 const REPLY_US_MAX: u64 = 1_000_000;
@@ -229,6 +229,18 @@ impl<'a> Elections<'a> {
         starts.filter(is_rival).count()
     }
 
+    /// True if the outage ends with this candidate's reign. Some winners stay silent until their next heartbeat is due.
+    fn led_after_outage(&self, election: &Election) -> bool {
+        let until_us = self.outage.until_us;
+        election.ended_us.is_none()
+            && self.outage.run.states.iter().any(|state| {
+                state.node == election.candidate
+                    && state.role == Role::Leader
+                    && election.term.is_none_or(|term| term == state.term)
+                    && (until_us..until_us + WINNER_US).contains(&state.at_us)
+            })
+    }
+
     fn result(&self, election: &Election) -> Ending {
         let needed = self.outage.run.nodes.len() / 2;
         let answers = |answer| {
@@ -243,7 +255,9 @@ impl<'a> Elections<'a> {
             .filter(|reply| reply.to != election.candidate);
         let is_split = self.rivals(election) >= needed;
         let last_us = election.timely().filter_map(|reply| reply.arrived_us).max();
-        if last_us.unwrap_or(election.at_us) + WINNER_US > self.outage.until_us {
+        if last_us.unwrap_or(election.at_us) + WINNER_US > self.outage.until_us
+            || self.led_after_outage(election)
+        {
             Ending::Unclear
         } else if granted >= needed {
             Ending::Won

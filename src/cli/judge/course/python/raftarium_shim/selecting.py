@@ -180,5 +180,6 @@ def has_input(readable: int) -> bool:
     return readable != STANDARD_INPUT and not is_socket(readable)
 
 
-async def look_up(_loop: object, host: str, port: int, **options: int) -> list:
-    return socket.getaddrinfo(host, port, **options)
+async def look_up(_loop: object, host: str, port: int, *, family: int = 0, **options: int) -> list:
+    # Only some machines list IPv6 first for "localhost", and a run must not depend on that.
+    return socket.getaddrinfo(host, port, family or socket.AF_INET, **options)

@@ -6,7 +6,7 @@ A replica has only one thread, so nothing can end such a wait early. Each is the
 from __future__ import annotations
 
 import _thread
-import queue
+import sys
 import threading
 import time
 
@@ -56,6 +56,7 @@ def install(link: Link) -> None:
     threading.Lock = Lock
     # Events, semaphores and queues wait on a condition, except for the version of `SimpleQueue` in C.
     threading.Condition.wait = wait
-    queue.SimpleQueue = queue._PySimpleQueue
-    # These modules were imported before the clock was replaced.
-    threading._time = queue.time = time.monotonic
+    # `queue` does without that version if it is missing. Importing `queue` here would hide a replica's own.
+    sys.modules["_queue"] = None
+    # This module was imported before the clock was replaced.
+    threading._time = time.monotonic
