@@ -20,7 +20,7 @@ const SVG_ATTRIBUTES: [&str; 7] = [
 ];
 /// The beginning of the element that holds a report's run, up to the number of its edition.
 const REPORT_RUN: &str = r#"<script type="application/json" id="raftarium-run">{"judged_run":"#;
-/// The fields of a recording from `shrink`. A recording from the page has more, such as its branches.
+/// The fields of a recording from `shrink`. Its first version wrote no `behaviour`.
 const SHRUNK_FIELDS: [&str; 4] = ["behaviour", "seed", "scenario", "interventions"];
 
 /// The kind of file that a command writes.
@@ -66,7 +66,8 @@ impl Format {
             Self::Svg => is_our_picture(&text),
             Self::Report => is_report(&text),
             Self::Scenario => {
-                InputKind::of(&text) == Some(InputKind::Scenario) || is_shrunk_recording(&json())
+                InputKind::of(&text) == Some(InputKind::Scenario)
+                    || is_shrunk_recording(&text, &json())
             }
             Self::Case => is_case(&json()),
             Self::Gradescope => is_gradescope_result(&json()),
@@ -91,11 +92,15 @@ fn is_report(text: &str) -> bool {
     text.starts_with("<!doctype html>") && editions.any(|edition| !edition.starts_with('0'))
 }
 
-fn is_shrunk_recording(json: &Value) -> bool {
+fn is_shrunk_recording(text: &str, json: &Value) -> bool {
     let Some(fields) = json.as_object() else {
         return false;
     };
-    is_recording(json)
+    // The page may save the same fields, but in one line.
+    let is_indented = text.lines().next() == Some("{");
+    is_indented
+        && is_recording(json)
+        && json["interventions"].is_array()
         && fields
             .keys()
             .all(|name| SHRUNK_FIELDS.contains(&name.as_str()))
