@@ -1,5 +1,6 @@
 //! Tests stories: their language, the cluster's performance, and the shipped examples.
 
+mod layout;
 mod meaning;
 mod members;
 mod picture;

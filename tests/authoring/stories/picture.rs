@@ -180,6 +180,10 @@ fn each_panel_says_what_happened() {
             "A wins; A appends 2 entries; A -> B; >; B wins; B -> C, once",
             "no entry 2; steps down",
         ),
+        (
+            "A wins; A appends 2 entries; B wins with C; B appends 1 entry; >; B -> A",
+            "deletes 1–2",
+        ),
         ("A reboots", "crash; restart"),
         ("split B", "A, C | B"),
         (
@@ -196,6 +200,26 @@ fn each_panel_says_what_happened() {
             );
         }
     }
+}
+
+#[test]
+fn a_vote_that_does_not_decide_an_election_is_counted() {
+    let panels = panels("replicas: A B C D E; A times out; >; A asks B; > End");
+    // The state after the step names the role, and the lifeline does not repeat it.
+    assert_eq!(panels[1].matches("|candidate|").count(), 1, "{panels:?}");
+    assert!(panels[1].contains("|2 votes|"), "{panels:?}");
+}
+
+#[test]
+fn a_picture_that_ends_at_a_question_keeps_the_start_of_its_range() {
+    let story = played("replicas: A B C; A wins; > One; B wins; > Two; C wins; ? C leads");
+    let options = PictureOptions {
+        range: Some((2, 3)),
+        answers: false,
+        ..options(760)
+    };
+    let svg = drawn(&story, &options).unwrap();
+    assert!(svg.contains("2. Two") && !svg.contains("1. One"));
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use raftarium::story::{Bugs, Painter, PictureOptions, perform};
 use raftarium_sentence::Text;
 
-use super::{picture, played};
+use super::{picture, played, refused};
 
 /// Returns everything that a reader gets before answering, on a page and in a file.
 pub(super) fn before_answering(text: &str, bugs: Bugs) -> String {
@@ -21,6 +21,13 @@ pub(super) fn before_answering(text: &str, bugs: Bugs) -> String {
         .into_iter()
         .find_map(|step| step.unanswered);
     format!("{:?}{}", on_screen.unwrap(), painter.file().unwrap())
+}
+
+#[test]
+fn only_a_deposed_leader_is_said_to_lack_a_later_term() {
+    let reason = |lines| refused(&format!("replicas: A B C; {lines}; A is a follower"));
+    assert!(reason("A wins; B wins with C").contains("B leads the later term 2"));
+    assert!(!reason("A wins").contains("later term"));
 }
 
 #[test]

@@ -61,6 +61,17 @@ fn a_chapter_gets_its_figures_and_one_script_and_keeps_its_tags() {
 }
 
 #[test]
+fn a_built_figure_holds_its_picture() {
+    for (block, label) in [
+        (story(STORY), ">RequestVote</text>"),
+        (table(TABLE), ">2</text>"),
+    ] {
+        let (html, _) = chapter("html", &block);
+        assert!(html.contains(label), "{block}");
+    }
+}
+
+#[test]
 fn a_story_that_is_meant_to_stop_shows_its_line_and_the_reason() {
     for (text, line) in [
         (FALSE_CLAIM, "B is leader"),

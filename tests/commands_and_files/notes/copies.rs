@@ -107,6 +107,12 @@ fn the_style_turns_the_light_picture_into_the_dark_one() {
 }
 
 #[test]
+fn a_question_in_the_last_step_omits_nothing_and_gets_no_warning() {
+    let notes = Notes::with("a.md", story("replicas: A B C\nA wins\n? A leads\n"));
+    assert!(stdout(&notes.run("a.md --out exam", 0)).contains(" 0 warnings"));
+}
+
+#[test]
 fn answers_appear_only_on_request() {
     let notes = Notes::with(
         "a.md",
