@@ -25,6 +25,7 @@ const NOT_RUN: &[&str] = &[
     "git ",
     "node ",
     "npx ",
+    "python3 tests/mutants.py ",
     "rustup ",
     "wasm-pack test ",
 ];
