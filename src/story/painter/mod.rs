@@ -137,12 +137,10 @@ impl<'a> Painter<'a> {
         !self.options.answers && !self.source.story.steps[step].questions.is_empty()
     }
 
-    /// Calls `draw` with a painter of some steps, before the questions of the last are answered. The measures stay the same.
-    fn unanswered<T>(&self, steps: Range<usize>, draw: impl FnOnce(&Painter) -> T) -> T {
-        let open = steps.end - 1;
+    /// Calls `draw` with a painter whose story ends at the step `open`, before that step's questions are answered.
+    fn unanswered<T>(&self, open: usize, draw: impl FnOnce(&Painter) -> T) -> T {
         let story = posing::until_question(self.source.story, open);
         let options = PictureOptions {
-            range: Some((steps.start + 1, steps.end)),
             answers: false,
             ..self.options.clone()
         };

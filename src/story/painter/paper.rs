@@ -71,7 +71,7 @@ fn each_panel(painter: &Painter, write: WritePanel) {
         closing_panel(painter, write);
     };
     if steps.clone().any(|step| painter.has_open_question(step)) {
-        painter.unanswered(steps, lay_out);
+        painter.unanswered(steps.end - 1, lay_out);
     } else {
         lay_out(painter);
     }

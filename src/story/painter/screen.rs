@@ -79,7 +79,7 @@ pub(super) fn pictures(painter: &Painter) -> ScreenPictures {
             add_picture(&mut shown, painter, step, &mut logs);
             if !shown.questions.is_empty() {
                 let draw = |hiding: &Painter| unanswered_step(hiding, step);
-                shown.unanswered = Some(painter.unanswered(step..step + 1, draw));
+                shown.unanswered = Some(painter.unanswered(step, draw));
             }
         }
         steps.push(shown);
