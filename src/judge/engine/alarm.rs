@@ -7,7 +7,7 @@
 //! |---|---|
 //! | at 49 ms | at 50 ms |
 //! | at 50 ms | at 51 ms, after the sleep |
-//! | at 50 and 50.5 ms | right after the second |
+//! | at 50 and 50.5 ms | at 51 ms too |
 //! | in every microsecond | at 51.01 ms, ahead of the waiting messages |
 //!
 //! Only the sleep after a tick is needed to keep time moving. Printed commands and kept tests repeat their runs, and
@@ -32,13 +32,15 @@ pub(super) struct Alarm {
 impl Alarm {
     /// Takes the wake time of a node's `done`.
     pub(super) fn set(&mut self, asked_us: Option<u64>, now_us: u64) {
-        let is_at_once = asked_us.is_some_and(|us| us <= now_us + MOMENT_US);
-        self.wake_us = asked_us;
-        if !is_at_once {
+        let Some(soon_us) = asked_us.filter(|&us| us <= now_us + MOMENT_US) else {
+            self.wake_us = asked_us;
             self.deadline_us = None;
             return;
-        }
-        let deadline_us = *self.deadline_us.get_or_insert(now_us + DELAY_US_MAX);
+        };
+        let deadline_us = *self
+            .deadline_us
+            .get_or_insert(soon_us.max(now_us) + DELAY_US_MAX);
+        // A sleep is never cut short, or a node that always asks to be woken at once would get a tick for each message.
         if now_us + SLEEP_US_MIN <= deadline_us {
             self.wake_us = Some(now_us + SLEEP_US_MIN);
         }

@@ -112,3 +112,13 @@ fn a_tick_that_meets_at_most_one_message_comes_when_saved_runs_expect_it() {
         assert_eq!(cluster.delays_us()[0], expected_us, "{timer_us}");
     }
 }
+
+#[test]
+fn traffic_gives_no_extra_ticks_to_a_node_that_always_asks_for_one() {
+    let cluster = Pinging {
+        in_flight: 30,
+        quiet_us: 20_000,
+        ..Pinging::default()
+    };
+    assert!(cluster.delays_us().iter().all(|&us| us >= 1_000));
+}
