@@ -134,6 +134,7 @@ pub fn mention(run: &mut Run) {
             if is_outage && (traceback.is_uncaught || !answers_again) {
                 failure.causes = vec![Cause::Traceback];
                 failure.clues.insert(0, clue);
+                failure.clue_step = None;
             } else {
                 failure.clues.push(clue);
             }

@@ -130,6 +130,7 @@ test("an entry that no leader had opens its sender, with the text of the later e
   expect(recording?.blamed?.node).toBe(0);
   expect(marked).toContain("log.splice(prev");
   expect(textsIn(step, ".about")[0]).toContain("TypeError");
+  expect(textsIn(step, ".first-advice")[0]).toContain("leaves the log unchanged");
 });
 
 test("a term that is on the disk was not loaded, and one that is missing there was not saved", async () => {
@@ -139,6 +140,9 @@ test("a term that is on the disk was not loaded, and one that is missing there w
   };
   expect(await stampOf(`${solution("disk")}\nterm = 0;`)).toBe("not_loaded");
   expect(await stampOf(solution("repair"))).toBe("not_on_disk");
+  const savesId =
+    "const { save } = disk; disk.save = (all) => save({ ...all, vote: null, id: me });";
+  expect(await stampOf(solution("disk") + savesId)).toBe("broken");
 });
 
 test("a failure opens with its condition, its first advice and its prints in sight", async ({

@@ -157,7 +157,9 @@ fn sent_unlogged(timeline: &Timeline, change: &Change, index: u64) -> Option<Dia
             .count()
     };
     let has_entry = count("term") > 1 || count("key") > 0;
-    if leader.role != Role::Leader || leader.end.index >= index || !has_entry {
+    // After correct entries, a surplus one is more likely the follower's.
+    let is_first = change.added.keys().next() == Some(&index);
+    if leader.role != Role::Leader || leader.end.index >= index || !has_entry || !is_first {
         return None;
     }
     let clue = Clue::Fact(sentence!(

@@ -37,7 +37,9 @@ pub(crate) use premises::{admit_unknown_cause, drop_unsupported, keep_supported}
 use raftarium_sentence::sentence;
 use timeline::{Moment, Timeline};
 
-use crate::data::failure::{Cause, Clue, ClueStep, Defect, Failure, Kind, Problem, Symptom};
+use crate::data::failure::{
+    CAUSES_MAX, Cause, Clue, ClueStep, Defect, Failure, Kind, Problem, Symptom,
+};
 use crate::data::run::{Clock, FaultKind, Run};
 use crate::data::stage::Stage;
 use crate::short;
@@ -128,7 +130,12 @@ fn with_origin(timeline: &Timeline, failure: &Failure, is_stuck: bool) -> Option
     // If refusals or a damaged log have led to a flood, retrying at once is no mistake.
     let rejection = (failure.causes == [Cause::Flood]).then_some(Cause::AppendRejected);
     let step = if let Some(change) = entries::first_wrong_change(timeline) {
-        causes.splice(..0, rejection);
+        if change.causes == [Cause::SentEntryNotKept] {
+            causes.splice(..0, change.causes);
+            causes.truncate(CAUSES_MAX);
+        } else {
+            causes.splice(..0, rejection);
+        }
         clues.splice(..0, change.clues);
         change.step
     } else if !is_stuck {

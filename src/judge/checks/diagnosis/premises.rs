@@ -63,7 +63,10 @@ pub(crate) fn drop_unsupported(run: &mut Run, known: impl Fn(&Failure, Premise) 
         .flatten();
     causes.retain(|cause| cause.premises().iter().all(holds));
     failure.causes = causes;
-    failure.clues.splice(..0, blocked);
+    if let Some(clue) = blocked {
+        failure.clues.insert(0, clue);
+        failure.clue_step = None;
+    }
     run.failure = Some(failure);
 }
 

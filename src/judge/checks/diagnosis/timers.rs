@@ -12,6 +12,10 @@ use crate::data::run::Role;
 
 /// Random timeouts of one program are taken to differ by less than this factor.
 const SPREAD_MAX: u64 = 10;
+/// At least this many recent timeouts must have followed the one before within half a timer.
+const SHORT_GAPS_MIN: usize = 10;
+/// Elections that ended this long before a failure do not explain it.
+const RECENT_US: u64 = 1_000_000;
 
 /// Describes the first needless timeout, if the replicas of a stage seem to run several election timers at once.
 pub(super) fn uncancelled(timeline: &Timeline) -> Option<Diagnosis> {
@@ -24,8 +28,13 @@ pub(super) fn uncancelled(timeline: &Timeline) -> Option<Diagnosis> {
     // The run's first timeout shows how long one timer lasts.
     let timer_us = by_node.iter().flatten().map(|start| start.at_us).min()?;
     let pairs = by_node.iter().flat_map(|own| own.windows(2));
-    let gap_us = pairs.map(|pair| pair[1].at_us - pair[0].at_us).min()?;
-    if gap_us * SPREAD_MAX > timer_us {
+    let recent = pairs.filter(|pair| pair[1].at_us + RECENT_US >= timeline.end_us);
+    let mut gaps_us: Vec<u64> = recent.map(|pair| pair[1].at_us - pair[0].at_us).collect();
+    gaps_us.sort_unstable();
+    let gap_us = *gaps_us.first()?;
+    // One short gap may be chance, if timeouts are drawn from zero upwards.
+    let short = gaps_us.partition_point(|&us| 2 * us <= timer_us);
+    if gap_us * SPREAD_MAX > timer_us || short < SHORT_GAPS_MIN {
         return None;
     }
     let needless = by_node.iter().flatten().filter_map(|start| {
@@ -53,7 +62,7 @@ pub(super) fn uncancelled(timeline: &Timeline) -> Option<Diagnosis> {
         gap = Length(gap_us)
     );
     Some(Diagnosis {
-        // Timeouts that are drawn from zero upwards look the same.
+        // Timeouts that are drawn from zero upwards look similar.
         causes: vec![Cause::TimerNotCancelled, Cause::TimeoutRange],
         clues: vec![Clue::Fact(text)],
         step: Some(start.step().with_focus(Focus::Timer)),

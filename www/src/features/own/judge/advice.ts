@@ -70,8 +70,13 @@ export function withCrash(run: Run, crash: Crash | undefined): Run {
   const what = line === undefined ? reason : say(words.in_line, { line, reason });
   const last = { at_us: failure.at_us, lane: run.nodes.indexOf(node), text: what };
   const steps = [...failure.steps.slice(0, -1), last];
-  const { check: _ofProcesses, advice: _ofEachCause, ...rest } = failure;
-  return { ...run, failure: { ...rest, title, what, steps } };
+  const { check: _ofProcesses, advice = [], ...rest } = failure;
+  // Advice on an earlier step that led to the crash still applies.
+  const isEarlier = failure.clue_step && failure.causes?.[0] !== "Ended";
+  return {
+    ...run,
+    failure: { ...rest, title, what, steps, advice: isEarlier ? advice.slice(0, 1) : [] },
+  };
 }
 
 /** Replaces the interpreter's more cryptic error messages by clearer ones. */

@@ -14,8 +14,9 @@ export function harmOf(recording: Recording): Harm | undefined {
     return undefined;
   }
   const { node, other, offence, at_us } = blame;
-  // The judge sees only that the state is gone, but the workbench also sees the disk.
-  const kind = recording.loss?.place === "restart" ? "not_loaded" : blame.harm;
+  // The judge sees only that the state is gone, but the workbench also sees the disk. In doubt, the stamp claims nothing about it.
+  const inRestart = recording.loss?.isOnDisk ? "not_loaded" : "broken";
+  const kind = recording.loss?.place === "restart" ? inRestart : blame.harm;
   if (offence === "answer") {
     const operations =
       run.failure?.contradicting.flatMap((place) => run.operations[place] ?? []) ?? [];

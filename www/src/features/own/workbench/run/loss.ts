@@ -10,6 +10,8 @@ export interface Loss<Step> {
   /** The state was lost in the step that changed it, in a later save, or perhaps only in the restart. */
   readonly place: "change" | "save" | "restart";
   readonly step: Step;
+  /** True if the disk clearly has the state, and not just an equal value. */
+  readonly isOnDisk?: boolean;
 }
 
 /** `steps` are the replica's own, from the change that was lost up to the failure. */
@@ -24,7 +26,13 @@ export function lossIn<Step extends Timed>(
   }
   const save = steps.findLast(({ hasSaved, us }) => hasSaved && us < restart.us);
   if (save && mayHold(restart, lanes, blame)) {
-    return { place: "restart", step: restart };
+    return {
+      place: "restart",
+      step: restart,
+      isOnDisk:
+        blame.field === "log" ||
+        mayHold({ ...restart, disk: partsNamed(restart.disk, blame.field) }, lanes, blame),
+    };
   }
   return save && save !== change
     ? { place: "save", step: save }
@@ -55,6 +63,17 @@ function mayHold({ node, us, disk }: Timed, lanes: Lanes, { field, index }: Blam
   const has = (value: unknown): boolean =>
     value === lost || (!Array.isArray(value) && partsOf(value).some(has));
   return has(disk);
+}
+
+/** Returns the disk's JSON with only those values whose names contain a field's, as `votedFor` does. */
+function partsNamed(disk: string | undefined, field: Blame["field"]): string {
+  const named = (value: unknown): [string, unknown][] =>
+    typeof value === "object" && value !== null && !Array.isArray(value)
+      ? Object.entries(value).flatMap(([name, part]) =>
+          field && name.toLowerCase().includes(field) ? [[name, part]] : named(part),
+        )
+      : [];
+  return JSON.stringify(Object.fromEntries(named(JSON.parse(disk || "null"))));
 }
 
 /** Returns the items of a list or the values of an object, also if it is written as JSON. */
