@@ -99,7 +99,7 @@ fn describe_old_request(director: &mut Director, from: ReplicaId, voters: &[Repl
         ballots,
         ..
     } = director;
-    transcript.remark_cause(from, sentence!(label_old_request));
+    transcript.remark(from, sentence!(label_old_request));
 
     let has_voted = |&voter: &ReplicaId| {
         ballots
@@ -107,6 +107,8 @@ fn describe_old_request(director: &mut Director, from: ReplicaId, voters: &[Repl
             .any(|id| id == from)
     };
     if !cluster.leads(from) || voters.iter().any(has_voted) {
+        // In the usual case, these words would tell the reader of an open question who has won.
+        transcript.name_cause(from, sentence!(label_old_request));
         transcript.doubt(&sentence!(doubt_old_request, name = cluster.name(from)));
     }
 }

@@ -92,6 +92,7 @@ fn a_question_shows_what_decides_it_but_not_the_result() {
     }
     for (lines, result) in [
         ("A times out; A asks B; A asks C; ? A leads", "elected"),
+        ("A times out; A asks B; A asks C; ? A leads", "old request"),
         ("A times out; ? A is in term 1", "election in term"),
         (
             "A wins; put x=7 at A; A -> all; ? entry 1 is committed at B",
