@@ -119,8 +119,14 @@ fn report(performance: &StoryPerformance) -> Value {
         .as_ref()
         .map(|error| json!({ "line": error.line, "message": error.message }));
     let questions = performance.steps.iter().flat_map(|step| &step.questions);
-    let questions = questions
-        .map(|it| json!({ "claim": it.claim, "answer": it.answer, "reason": it.reason.english() }));
+    let questions = questions.map(|question| {
+        json!({
+            "claim": question.claim,
+            "asks_for_any": question.asks_for_any,
+            "answer": question.answer,
+            "reason": question.reason.english(),
+        })
+    });
     json!({
         "questions": questions.collect::<Vec<_>>(),
         "logs": logs,

@@ -13,13 +13,14 @@
 //!
 //! The choice depends only on the subjects of the questions, and never on their answers.
 
-use raftarium_sentence::{Text, ToText};
+use raftarium_sentence::{Text, ToText, sentence};
 
 use super::performance::CLIENT;
 use super::{
     MessageFate, Origin, PerformedEvent, PerformedStep, QuestionSubject, ReplicaChange,
     StoryMessage, StoryPerformance,
 };
+use crate::sim::view::MessageKind;
 
 /// Returns the story up to the open questions of this step, which counts from 0.
 pub(super) fn until_question(story: &StoryPerformance, open: usize) -> StoryPerformance {
@@ -104,7 +105,15 @@ fn cause_of(event: &PerformedEvent, shown: &[ReplicaChange]) -> PerformedEvent {
     };
     visible.remarks.clone_from(remarks);
     for message in &event.messages {
-        visible.messages.push(arrow_of(message));
+        let mut arrow = arrow_of(message);
+        // The name of the RPC would show whether a pre-vote has been won.
+        if matches!(
+            message.kind,
+            MessageKind::RequestVote | MessageKind::RequestPreVote
+        ) {
+            arrow.title = sentence!(label_vote_request);
+        }
+        visible.messages.push(arrow);
         if message.fate == MessageFate::Arrives {
             visible.remarks.push((message.to, "?".to_text()));
         }
@@ -117,8 +126,8 @@ fn cause_of(event: &PerformedEvent, shown: &[ReplicaChange]) -> PerformedEvent {
         if crashes_or_restarts {
             replica.role = change.role;
             replica.commit = replica.commit.min(change.commit);
-            replica.store.clone_from(&change.store);
-            replica.keys = change.keys;
+            replica.store.clear();
+            replica.keys = 0;
         }
         visible.changes.push(replica);
     }
@@ -151,7 +160,7 @@ fn replication_of(
             });
         }
     }
-    // The commit index and the store stay those from before the step.
+    // The commit index and the store stay those from before the step. A new snapshot would show the commit index.
     for change in &event.changes {
         visible.changes.push(ReplicaChange {
             role: change.role,
@@ -162,7 +171,7 @@ fn replication_of(
             configuration: change.configuration.clone(),
             kept: change.kept,
             appended: change.appended.clone(),
-            snapshot: change.snapshot,
+            snapshot: change.snapshot.min(shown[row(change)].snapshot),
             ..unchanged(&shown[row(change)])
         });
     }

@@ -227,6 +227,11 @@ fn check_vote(
     if director.ballots.is_set_up(voter, term) {
         reason = reason.then(sentence!(vote_is_set_up));
     }
+    if let Some(term) = director.ballots.last_term(voter)
+        && term > cluster.term(voter)
+    {
+        reason = reason.then(sentence!(term_was_lost, name, term));
+    }
     let holds = match candidate {
         Some(id) => chosen.contains(&id),
         None => !chosen.is_empty(),

@@ -61,7 +61,10 @@ pub(super) fn check_put(director: &Director, put: &Operation) -> Finding {
             name = director.cluster.name(holder)
         )
         .then(why_uncommitted(director, holder, index)),
-        None => sentence!(put_in_no_log, command),
+        None => {
+            let refusal = director.requests.refusal_of(put).unwrap_or_default();
+            sentence!(put_in_no_log, command).then(refusal)
+        }
     };
     Finding::new(false, sentence!(put_not_committed, command).then(reason))
 }
@@ -168,11 +171,17 @@ fn why_unapplied(director: &Director, id: ReplicaId, index: u64) -> Text {
 /// Explains why no leader has committed the entry that `holder` has at this index.
 fn why_uncommitted(director: &Director, holder: ReplicaId, index: u64) -> Text {
     let cluster = &director.cluster;
-    if let Some(rival) = director.ledger.at(index).last() {
-        return sentence!(other_entry_committed, index, term = rival.entry.term);
-    }
+
     let entry = shown_entry(director, holder, index);
     let holders = cluster.replicas_where(&|id| shown_entry(director, id, index) == entry);
+    let leaders = holders.iter().copied().filter(|&id| cluster.leads(id));
+    let leader = leaders.max_by_key(|&id| cluster.term(id));
+    // Another commit dooms the entry, unless a bug or a lost disk has let one of its holders lead since.
+    if let Some(rival) = director.ledger.at(index).last()
+        && leader.is_none_or(|id| cluster.term(id) < rival.leader_term)
+    {
+        return sentence!(other_entry_committed, index, term = rival.entry.term);
+    }
     let names = cluster.names(&holders);
     let count = holders.len();
     let has_rivals = cluster
@@ -184,8 +193,7 @@ fn why_uncommitted(director: &Director, holder: ReplicaId, index: u64) -> Text {
         }
         _ => sentence!(held_by, index, names, count),
     };
-    let leaders = holders.into_iter().filter(|&id| cluster.leads(id));
-    held.then(match leaders.max_by_key(|&id| cluster.term(id)) {
+    held.then(match leader {
         Some(leader) => why_leader_waits(director, leader, index),
         None => sentence!(no_leader_holds).then(sentence!(committed_means)),
     })

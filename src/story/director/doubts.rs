@@ -70,6 +70,8 @@ pub(super) fn doubt_effect(director: &mut Director, line: &Line) {
         Statement::Links { .. } | Statement::Split(_) if is_idle => {
             Some(sentence!(doubt_same_links))
         }
+        // Authors repeat a timeout under pre-vote to show that it changes nothing.
+        Statement::TimeOut { term: None, .. } if !events.is_empty() => None,
         _ if is_idle => Some(sentence!(doubt_no_effect)),
         Statement::TimeOut {
             replicas,

@@ -3,6 +3,7 @@
 use raftarium_sentence::{Join, Text, sentence};
 
 use super::claims::Finding;
+use super::state::Cluster;
 use super::{Director, Outcome, claims, doubts};
 use crate::story::grammar::{Claim, Statement};
 use crate::story::question::Question;
@@ -55,7 +56,7 @@ pub(super) fn ask_reader(director: &mut Director, question: &Question) -> Outcom
         asks_for_any,
         answer: finding.holds,
         reason: finding.reason,
-        subject: subject_of(&question.claim),
+        subject: subject_of(&director.cluster, &question.claim),
     });
     Ok(())
 }
@@ -99,9 +100,18 @@ pub(super) fn caption(director: &mut Director, text: &str) {
     }
 }
 
-fn subject_of(claim: &Claim) -> QuestionSubject {
+fn subject_of(cluster: &Cluster, claim: &Claim) -> QuestionSubject {
     match claim {
         Claim::EntryCommitted { at: None, .. } | Claim::PutCommitted { .. } => {
+            QuestionSubject::Commit
+        }
+        // A leader needs no announcement to know of its own commit.
+        Claim::EntryCommitted {
+            at: Some(named), ..
+        }
+        | Claim::Stores(named, ..)
+            if !named.is_empty() && named.iter().all(|&id| cluster.leads(id)) =>
+        {
             QuestionSubject::Commit
         }
         Claim::EntryCommitted { .. }

@@ -71,7 +71,13 @@ fn each_panel(painter: &Painter, write: WritePanel) {
         closing_panel(painter, write);
     };
     if steps.clone().any(|step| painter.has_open_question(step)) {
-        painter.unanswered(steps.end - 1, lay_out);
+        painter.unanswered(steps.end - 1, |open| {
+            // Paper need not keep its size for the answer, and room for a hidden entry would give that entry away.
+            let mut own = Painter::new(open.source.story, open.options, open.source.translate);
+            own.source.open_step = open.source.open_step;
+            own.grid.arrange(painter.grid.has_lifelines());
+            lay_out(&own);
+        });
     } else {
         lay_out(painter);
     }

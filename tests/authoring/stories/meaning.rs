@@ -144,7 +144,7 @@ fn a_false_claim_about_a_commit_explains_the_word() {
             "replicas: A B C; A wins; put x=1 at A; A -> B C, reply lost; {claim} is committed"
         ));
         assert!(
-            message.contains("A, B and C have entry 1. But A knows of only 1"),
+            message.contains("A, B and C have entry 1. A knows of only 1"),
             "{message}"
         );
     }

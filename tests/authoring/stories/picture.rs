@@ -23,7 +23,7 @@ pub(super) fn file(story: &StoryPerformance, width: i32) -> String {
     drawn(story, &options(width)).unwrap()
 }
 
-fn is_in(node: Node, class: &str) -> bool {
+pub(super) fn is_in(node: Node, class: &str) -> bool {
     node.ancestors()
         .any(|it| it.attribute("class") == Some(class))
 }

@@ -144,6 +144,22 @@ fn panels(story: &StoryPerformance, answers: bool) -> Vec<String> {
         .unwrap()
 }
 
+/// Returns the IDs of a panel's own messages, and its notes about commits and elections.
+fn results_in(panel: &str) -> Vec<String> {
+    let document = roxmltree::Document::parse(panel).unwrap();
+    let mut results = Vec::new();
+    for node in document
+        .descendants()
+        .filter(|node| !super::picture::is_in(*node, "earlier"))
+    {
+        let note = node
+            .text()
+            .filter(|text| text.starts_with("commit ") || *text == "elected");
+        results.extend(node.attribute("data-message").or(note).map(String::from));
+    }
+    results
+}
+
 #[test]
 fn no_harm_is_drawn_without_a_bug_or_lost_data() {
     for random in STORIES.iter().filter(|random| random.is_sound) {
@@ -162,6 +178,13 @@ fn under_pre_vote_only_a_message_or_a_labelled_jump_raises_a_term() {
         if !text.contains("pre-vote: true") {
             continue;
         }
+        // Few random elections begin far behind their term, so one is added where it can be won.
+        let mut longer = ["A", "B", "C"]
+            .iter()
+            .map(|name| format!("{text}\nheal\nall restart\nall reboot\n{name} wins term 40"));
+        let text = longer
+            .find(|text| perform(text, Bugs::On).error.is_none())
+            .unwrap_or(text.clone());
         let story = played(&text);
         let mut terms: Vec<u64> = story.opening.iter().map(|replica| replica.term).collect();
         for event in events(&story) {
@@ -247,7 +270,9 @@ fn an_open_question_shows_every_line_and_hides_nothing_of_earlier_steps() {
         let text = random.lines.join("\n");
         let open = panels(&story, false);
         let earlier = story.steps.len() - 1;
-        assert!(open[..earlier] == panels(&story, true)[..earlier], "{text}");
+        for (open, answered) in open[..earlier].iter().zip(panels(&story, true)) {
+            assert_eq!(results_in(open), results_in(&answered), "{text}");
+        }
 
         let mut shown = 0;
         for (step, panel) in story.steps.iter().zip(&open) {

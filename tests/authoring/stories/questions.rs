@@ -93,6 +93,18 @@ fn a_question_shows_what_decides_it_but_not_the_result() {
     for (lines, result) in [
         ("A times out; A asks B; A asks C; ? A leads", "elected"),
         ("A times out; A asks B; A asks C; ? A leads", "old request"),
+        (
+            "pre-vote: yes; A times out; A asks B; A asks C; ? A is in term 1",
+            "RequestVote",
+        ),
+        (
+            "A wins; put x=1 at A; A -> all; ? entry 1 is committed at A",
+            "heartbeat",
+        ),
+        (
+            "A wins; A appends; A -> B; A snapshots; ? entry 1 is committed",
+            "to entry 1",
+        ),
         ("A times out; ? A is in term 1", "election in term"),
         (
             "A wins; put x=7 at A; A -> all; ? entry 1 is committed at B",
@@ -158,4 +170,11 @@ fn a_question_needs_a_claim_and_a_replica_may_be_named_like_its_mark() {
             .questions
             .is_empty()
     );
+}
+
+#[test]
+fn a_file_has_no_room_for_an_entry_that_the_question_hides() {
+    let text = "replicas: A B C; no-op: yes; A times out; A asks B; ? A leads";
+    let seen = before_answering(text, Bugs::On);
+    assert!(!seen.rsplit("<svg").next().unwrap().contains(">index<"));
 }

@@ -113,7 +113,7 @@ fn an_open_question_names_the_change_and_the_count() {
             "C times out 5 times; ? C is in term 6",
             "C times out 5 times.",
         ),
-        ("? A B do not lead", "at least one of them"),
+        ("? A B do not lead", "at least one of these"),
     ] {
         let text = format!("replicas: A B C; spares: D; no-op: yes; A wins; A -> all; >; {lines}");
         assert!(
@@ -268,4 +268,29 @@ fn a_reaction_names_the_fact_that_decided_it() {
     ] {
         assert_narrates(&of_three(&format!("A wins; {lines}")), expected);
     }
+}
+
+#[test]
+fn an_answer_names_the_missing_copies_the_refusal_or_the_lost_disk() {
+    assert_answer(
+        "A wins; put x=1 at A; A -> B; A crashes; B restarts with an empty disk; C wins; put y=2 at C; ? y=2 is committed",
+        "No. No leader has committed y=2. y=2 is entry 1 of C. C has the entry 1 from term 2. C knows of only 1",
+    );
+    assert_answer(
+        "A wins; A hands over to B, lost; put x=1 at A; ? x=1 is committed",
+        "No. No leader has committed x=1. No log has x=1. This happened to the request: A refuses",
+    );
+    assert_answer(
+        "A wins; B loses its disk; ? B has voted for A",
+        "No. B has not voted in term 0. B has voted in term 1, but its disk",
+    );
+}
+
+#[test]
+fn a_repeated_timeout_under_pre_vote_has_no_doubt() {
+    assert!(
+        of_three("pre-vote: yes; C times out; C times out")
+            .doubts
+            .is_empty()
+    );
 }

@@ -29,6 +29,12 @@ impl Ballots {
             .retain(|lost| lost.voter != voter || lost.term != term);
     }
 
+    /// Returns the highest term in which a replica has voted.
+    pub(crate) fn last_term(&self, voter: ReplicaId) -> Option<u64> {
+        let (_, term) = self.cast.keys().rfind(|(id, _)| *id == voter)?;
+        Some(*term)
+    }
+
     /// Marks all votes so far as part of the set-up.
     pub(crate) fn end_set_up(&mut self) {
         self.set_up = self.cast.clone();

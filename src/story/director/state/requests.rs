@@ -96,6 +96,20 @@ impl Requests {
             .any(|request| request.operation == *operation && request.is_answered())
     }
 
+    /// Returns the sentence with which the latest request for this operation was turned away, if it got no entry.
+    pub(crate) fn refusal_of(&self, operation: &Operation) -> Option<Text> {
+        let request = self
+            .all
+            .iter()
+            .rfind(|request| request.operation == *operation)?;
+        match &request.state {
+            RequestState::Refused(reason) if request.index.is_none() => {
+                Some(sentence!(refused_earlier, reason))
+            }
+            _ => None,
+        }
+    }
+
     pub(crate) fn was_requested(&self, operation: &Operation) -> bool {
         self.all
             .iter()
