@@ -2,6 +2,9 @@
 //!
 //! The offsets in this file shape an arrow around its head or its sign, so they don't depend on the sizes of type.
 //! Each is written for an arrow that points down. The factor `down` is 1 for such an arrow, and -1 mirrors it.
+//!
+//! A message runs from a dot on the sender's lifeline to the receiver's *verdict*, which is a tick or a cross. A delayed
+//! message ends on a *track* between two rows instead. It continues from there in a later column, as a *late* message.
 
 use super::grid::Grid;
 use super::measure::request_width;

@@ -1,4 +1,10 @@
 //! Places the contents of a measured column, from back to front: lines, heading, arrows, and notes and signs.
+//!
+//! A column shows one event, or one exchange of messages. The event takes effect at the column's *turn*: lines to the left
+//! of `turn_x` show the cluster before it, and those to the right the cluster after it. `measure.rs` has a sketch.
+//!
+//! A *lifeline* is a replica's line through time. A *wall* separates the sides of a split network. A *track* is the line
+//! between two rows on which a delayed message waits.
 
 use super::grid::Grid;
 use super::measure::{MeasuredColumn, note_font};
@@ -84,11 +90,10 @@ fn add_notes(drawing: &mut Drawing, grid: &Grid, column: &MeasuredColumn, row: u
     let above = on_lifeline - sizes.label.line_height;
     let below = on_lifeline + sizes.label.line_height;
     // The word for a message that does not arrive goes on the side where its arrow ends.
-    let arrow_ends_below = column
-        .content
-        .arrows
-        .iter()
-        .any(|arrow| arrow.to == row && arrow.from > row && arrow.fate != MessageFate::Arrives);
+    let arrow_ends_below = column.content.arrows.iter().any(|arrow| {
+        let comes_from_below = arrow.to == row && arrow.from > row;
+        comes_from_below && arrow.fate != MessageFate::Arrives
+    });
     let baselines: &[i32] = if notes.len() == 1 && arrow_ends_below {
         &[below]
     } else {

@@ -1,4 +1,13 @@
 //! Finds the measures that all steps of a story share, so that nothing moves from step to step.
+//!
+//! Each replica has a *row*, with its name, its lifeline and its *state*: the role, the log and the store. All lengths are
+//! in pixels. If the state fits beside the lifelines, the width is divided like this:
+//!
+//! ```text
+//! │ names_width │ last_room()        │ state.total()       │
+//!   A             ━━━━●━━━━━━━━━━━━━   leader    1 1  x=1
+//!   B             ─────▸✓───────────   follower  1 1
+//! ```
 
 use super::state_widths::StateWidths;
 use crate::story::painter::content::outline::{FixedLabels, Outline};
@@ -70,6 +79,7 @@ impl Grid {
         let sizes = &self.sizes;
         let ideal = self.ideal_state;
         let room = self.width - self.names_width;
+        // A story without entries shows only elections, whose lifelines have a minimum width of their own.
         let room_beside = if ideal.slot_count == 0 {
             room - sizes.elections_width_min
         } else {
@@ -125,7 +135,8 @@ impl Grid {
         self.row_top(row) + self.sizes.row_height / 2
     }
 
-    /// Returns the height of a wall or a track above a row. It is a pixel low, to clear the notes of the row above.
+    /// Returns the `y` of the line above a row that shows a split or a delayed message. It is a pixel low,
+    /// to clear the notes of the row above.
     pub(super) fn border_y(&self, row: usize) -> i32 {
         self.row_top(row) + 1
     }

@@ -1,4 +1,6 @@
 //! Places the keys of the legend from left to right, in as many lines as they need.
+//!
+//! A *key* explains one symbol of the picture. It has a *sample* of the symbol, such as a tick, and some words after it.
 
 use super::grid::Grid;
 use super::lines;

@@ -1,4 +1,7 @@
 //! Places the horizontal lines: the lifelines with their terms, the client's line, walls and tracks.
+//!
+//! A *lifeline* is a replica's line through time. A *wall* separates the sides of a split network. A *track* is the line
+//! between two rows on which a delayed message waits.
 
 use std::ops::Range;
 

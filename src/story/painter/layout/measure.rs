@@ -5,6 +5,9 @@
 //! ━━━━━━━▸✓──[3]──⚠──────      the verdict at `turn_x`, then the term, then the signs
 //!            deletes 2
 //! ```
+//!
+//! The *verdict* is the tick or cross with which a receiver accepts or refuses a message. A row's notes, new term and
+//! signs together are its *annotation*.
 
 use super::grid::Grid;
 use super::lines::term_width;
@@ -35,6 +38,7 @@ impl MeasuredColumn {
 
         shorten_heading(sizes, &mut content, room);
         let width = width_without_annotations(sizes, &content);
+        // The event takes effect under the middle of the client's box, at once, or where its messages arrive.
         let turn_x = if content.client_arrow.is_some() {
             i32::midpoint(sizes.tiny_gap, width)
         } else if content.arrows.is_empty() {
@@ -58,14 +62,14 @@ impl MeasuredColumn {
     /// Returns the left edge of a row's notes, which keeps them clear of the arrows.
     pub(super) fn notes_x(&self, sizes: &Sizes, row: usize) -> i32 {
         let arrows = &self.content.arrows;
+        let sends_all = arrows
+            .iter()
+            .all(|arrow| arrow.from == row && !arrow.is_late);
         if self.content.client_arrow.is_some() {
             self.turn_x + sizes.large_gap
         } else if arrows.is_empty() {
             sizes.tiny_gap
-        } else if arrows
-            .iter()
-            .all(|arrow| arrow.from == row && !arrow.is_late)
-        {
+        } else if sends_all {
             // A fan of arrows is still narrow beside its sender.
             sizes.column.sender_notes_x
         } else {

@@ -28,6 +28,7 @@ pub(crate) fn step_width(grid: &Grid, step_count: usize) -> i32 {
     let gap = grid.sizes.large_gap;
     let room = grid.width + gap;
     let needed = state::width(grid).max(grid.sizes.panel_width_min) + gap;
+    // Divide the line among as many panels as fit into it.
     share(room, fitting(room, needed).min(step_count)) - gap
 }
 

@@ -10,6 +10,9 @@
 //!     term 1   └x=1┘ └y=2┘  └ x=1 ┘
 //!     voters: A B C
 //! ```
+//!
+//! A *slot* is the position of a cell in a drawn log, from 0. `grid.state` holds the width of each part, which is 0 if
+//! the story has no such part. A *wall* is the line between the sides of a split network.
 
 use super::grid::{Arrangement, Grid};
 use super::names;
@@ -128,6 +131,7 @@ fn place_part(grid: &Grid, part: &StatePart) -> Drawing {
                 add_store(&mut drawing, grid, replica.row, store);
             }
         }
+        // A broken safety property gets a frame around the entries at fault, or else around the roles.
         StatePart::Harm { rows, slot } => {
             for &row in rows {
                 let rect = match *slot {
@@ -286,6 +290,7 @@ fn row_top(grid: &Grid, row: usize) -> i32 {
     } else {
         0
     };
+    // A deleted entry is shown under its cell, and needs room there.
     let mut row_height = if grid.has_deletions {
         sizes.row_height
     } else {

@@ -5,6 +5,10 @@
 //!   leader    A B C            1      1      2     x=1
 //!   term 2    & A B D         x=1    y=2    x=3    y=2
 //! ```
+//!
+//! The *state* is the part of the picture that shows each replica's role, configuration, log and store. First,
+//! [`StateWidths::ideal`] measures the widest texts of the whole story. [`StateWidths::squeezed`] then fits the result into
+//! the picture. A *slot* is the place for one cell, and a *bare* cell shows a term without a command.
 
 use crate::sim::view::RoleKind;
 use crate::story::painter::content::outline::{FixedLabels, Outline};

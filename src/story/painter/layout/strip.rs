@@ -8,6 +8,9 @@
 //! ───────────────────────────────── continued below
 //! names │ column 5 │ column 6 │ state
 //! ```
+//!
+//! Each band begins with a *lead*: a short piece of the lifelines before the first column. A band's width is
+//! `Grid::full_room`, or `Grid::last_room` if the state is beside it.
 
 use std::ops::Range;
 
@@ -26,6 +29,7 @@ pub(crate) struct Strip {
     /// The columns of earlier steps that fit in too. A strip that wraps has none.
     earlier: Vec<MeasuredColumn>,
     own: Vec<MeasuredColumn>,
+    /// The look of the lifelines after the last column.
     end: CrossSection,
 }
 
@@ -60,6 +64,7 @@ impl Strip {
         let height = grid.strip_height();
         let mut drawing = self.opening(grid, 0);
         let mut x = width_with_lead(grid, &self.earlier);
+        // The page counts the columns that have played. Each column appears at its own count, and then stays.
         let mut period = Period {
             from: 0,
             until: None,
@@ -119,7 +124,8 @@ impl Strip {
         let mut start = 0;
         loop {
             let rest = &self.own[start..];
-            if rest.len() <= 1 || count_fitting(grid, rest, grid.last_room()) == rest.len() {
+            let fits_beside_state = count_fitting(grid, rest, grid.last_room()) == rest.len();
+            if fits_beside_state || rest.len() <= 1 {
                 bands.push(start..self.own.len());
                 return bands;
             }

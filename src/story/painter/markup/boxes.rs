@@ -29,8 +29,11 @@ pub(super) fn write(svg: &mut Svg, theme: Theme, kind: BoxKind, rect: Rect) {
                 .fill(&colours.ground)
                 .stroke(&colours.line, 1);
         }
+        // A sample cell in the legend.
         BoxKind::Swatch(style) => log_at(theme, rect).swatch(svg, rect.top, style),
+        // The frame that marks a broken safety property.
         BoxKind::Alarm => log_at(theme, rect).alarm(svg, 0, rect.top),
+        // An invisible box, by which the page knows which column the reader points at.
         BoxKind::PointerArea => {
             svg.rect(rect.left, rect.top, rect.width, rect.height)
                 .set("class", "area")

@@ -1,4 +1,7 @@
 //! Draws lifelines, walls, tracks and arrows.
+//!
+//! A *lifeline* is a replica's line through time. A *wall* separates the sides of a split network. A *track* is the line
+//! between two rows on which a delayed message waits.
 
 use std::ops::Range;
 
@@ -35,6 +38,8 @@ pub(super) fn horizontal(
     }
 }
 
+/// Draws an arrow without its head. In an SVG path, `M` moves to the start, `h` and `V` draw straight lines, and `Q` and
+/// `C` draw Bézier curves.
 pub(super) fn shaft(svg: &mut Svg, colours: &Colours, start: Point, route: Route, pen: Pen) {
     let xy = |point: Point| format!("{} {}", point.x, point.y);
     let way = match route {
@@ -76,6 +81,7 @@ fn lifeline(svg: &mut Svg, colours: &Colours, path: &str, look: Lifeline) {
     };
     // Each pattern must fit evenly into `DASH_PERIOD`.
     match look.role {
+        // A crashed replica has no role.
         None => svg.path(path, muted, 1).dashed("1 5"),
         Some(RoleKind::Follower) => match look.seat {
             Seat::Voter => svg.path(path, of_term, 2),

@@ -1,4 +1,7 @@
 //! Writes texts: as SVG in a picture, and as HTML for a page's captions.
+//!
+//! A *run* is a piece of text in one style: the caption `A **leads**` has a plain run and a strong one. [`Svg`] only writes
+//! elements and escapes text, so it serves for the HTML too.
 
 use super::colour_of;
 use crate::story::painter::content::descriptions::ColumnDetails;
@@ -55,6 +58,7 @@ pub(super) fn styled_line(
         .containing(line);
 }
 
+/// Writes the invisible descriptions of a column, which the page shows on request.
 pub(super) fn details(svg: &mut Svg, details: &ColumnDetails) {
     svg.element("desc")
         .set("class", "sentence")
