@@ -1,4 +1,10 @@
-//! One story or table. A caller checks it, asks for one kind of drawing, and then reports its findings.
+//! A *block* is one story or table of logs in an author's notes. A *finding* is an error or a warning about it.
+//!
+//! A caller uses a block in three steps:
+//!
+//! 1. [`Block::check`] performs the story, or analyses the table.
+//! 2. [`Block::html`], [`Block::image`] or [`Block::panels`] draws it. Each returns nothing for a block with an error.
+//! 3. The caller reports [`Block::findings`]. This comes last, because drawing can add findings.
 
 use raftarium_sentence::Text;
 use serde::Serialize;
@@ -154,6 +160,7 @@ impl<'a> Block<'a> {
         for doubt in &story.doubts {
             self.note(doubt.line, Severity::Doubt, &doubt.message.english());
         }
+        // With the option `stops`, the author wants to show a line that cannot happen. Then no error is the failure.
         match &story.error {
             Some(error) if error.is_syntax => {
                 self.note(Some(error.line), Severity::Invalid, &error.message);
@@ -171,7 +178,7 @@ impl<'a> Block<'a> {
             _ => {}
         }
         self.options.check_range(story.steps.len());
-        // A range that ends earlier must not give the stop away.
+        // If the author shows only earlier steps, the picture must not reveal that the story stops later.
         if self.options.shown_steps(story.steps.len()).end < story.steps.len() {
             story.error = None;
         }

@@ -43,7 +43,8 @@ pub(super) fn frames(
     let screen = painter.screen();
     let shown = options.shown_steps(story.steps.len());
 
-    // A frame's legend depends on the next question, so the list is made from its end.
+    // A legend may explain only the steps before the next question, or its keys would hint at the answer. So the list
+    // is made backwards: it starts with the complete legend, and each question shortens that for all earlier frames.
     let mut frames = Vec::new();
     let mut legend = Html::from_painter(&screen.legend);
     for (position, mut step) in screen.steps.into_iter().enumerate().rev() {

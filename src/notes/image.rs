@@ -1,4 +1,7 @@
 //! Draws a block as SVG files with alternative text.
+//!
+//! These files serve places that run no scripts, such as a PDF or Markdown on GitHub. The painters of stories and tables
+//! make the SVG. This module adds the words for screen readers, and the style for dark pages.
 
 use std::fmt::Write as _;
 

@@ -1,4 +1,7 @@
 //! The choices that an author makes in a block's first line, or with the attributes of a tag.
+//!
+//! For example, the first line `# range=2-4 answers` means the same as `<raft-story range="2-4" answers>`. An invalid
+//! value is ignored, with a warning.
 
 use std::ops::Range;
 

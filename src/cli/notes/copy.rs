@@ -1,4 +1,7 @@
 //! Writes the copy of the notes. It replaces only files that an earlier copy wrote, and that are unchanged since.
+//!
+//! With `--out site`, the page `week1.md` becomes `site/week1.md` and pictures such as `site/raft-week1.md-1.svg`. The
+//! *manifest* in that folder records a checksum for each written file, by which the next run recognises the file.
 
 use std::collections::BTreeSet;
 use std::fs::{self, File};
@@ -78,9 +81,11 @@ impl NotesCopy {
                     manifest.record(&file.relative, &new);
                     continue;
                 }
-                let is_ours = manifest.lists(&file.relative, &old)
-                    || old.without_returns == new.without_returns;
-                if !is_ours && !force.is_given() {
+                let is_from_earlier_copy = manifest.lists(&file.relative, &old);
+                let differs_only_in_line_ends = old.without_returns == new.without_returns;
+                let may_replace =
+                    is_from_earlier_copy || differs_only_in_line_ends || force.is_given();
+                if !may_replace {
                     let reason = "this file is not as an earlier copy left it, and would be replaced; give --out another folder, or add --force";
                     return Err(CliError::file(&target, reason));
                 }

@@ -1,5 +1,15 @@
 //! Finds the code blocks of Markdown that are marked `raft-story` or `raft-logs`. A fence is the line of three or more
 //! backticks or tildes that opens or closes a code block.
+//!
+//! The parser finds the blocks of standard Markdown. Some generators also accept a block in an *admonition*, which is a
+//! box with indented contents, or directly below a line of HTML. A second search finds those:
+//!
+//! ```text
+//! !!! note
+//!     ~~~raft-logs
+//!     a: 1 1
+//!     ~~~
+//! ```
 
 use std::ops::Range;
 
@@ -58,6 +68,8 @@ pub(super) fn of_dialects(
     index: &LineIndex,
 ) -> Vec<FoundBlock> {
     let mut blocks = Vec::new();
+    // The parser sees an admonition's opening as a paragraph, and its contents after an empty line as indented code. So an
+    // admonition lasts until the next paragraph, heading or HTML.
     let mut is_in_admonition = false;
     let mut cursor = LineCursor { text, offset: 0 };
     for MarkdownEvent { event, range } in events {

@@ -22,6 +22,7 @@ pub(super) fn read(text: String) -> NotesPage {
     }
 }
 
+/// Returns the blocks in the order of the page. An element is *marked* if its name or class makes it a block.
 pub(super) fn blocks_in(html: &[u8], index: &LineIndex) -> Vec<FoundBlock> {
     let mut blocks = Vec::new();
     // The offset of the `pre` around the current token. A marked `code` is replaced together with its `pre`.
@@ -29,12 +30,8 @@ pub(super) fn blocks_in(html: &[u8], index: &LineIndex) -> Vec<FoundBlock> {
     let mut rest = tokens(html);
     while let Some(token) = rest.next() {
         let tag = match token.kind {
-            // A browser ignores the slash in `<pre/>`, but MDX and Vue take `<raft-story/>` for an empty tag.
-            HtmlKind::Start(tag)
-                if !tag.is_self_closing || BlockKind::named(&tag.name).is_none() =>
-            {
-                tag
-            }
+            HtmlKind::Start(tag) if is_empty_block(&tag) => continue,
+            HtmlKind::Start(tag) => tag,
             HtmlKind::End(name) if name == "pre" => {
                 pre_start = None;
                 continue;
@@ -47,6 +44,7 @@ pub(super) fn blocks_in(html: &[u8], index: &LineIndex) -> Vec<FoundBlock> {
         let Some(kind) = kind_of(&tag) else {
             continue;
         };
+        // Find the element that a picture will replace, and read up to its end.
         let (outermost, start) = match (tag.name.as_str(), pre_start.take()) {
             ("code", Some(start)) => ("pre", start),
             // Code within a sentence is no block.
@@ -59,6 +57,7 @@ pub(super) fn blocks_in(html: &[u8], index: &LineIndex) -> Vec<FoundBlock> {
         if written.text.is_empty() {
             continue;
         }
+        // Only our own tags have options as attributes.
         let mut attributes = Vec::new();
         if tag.name == kind.tag() {
             attributes.extend(tag.attributes);
@@ -77,6 +76,11 @@ pub(super) fn blocks_in(html: &[u8], index: &LineIndex) -> Vec<FoundBlock> {
         });
     }
     blocks
+}
+
+/// True for `<raft-story/>`, which MDX and Vue take for an empty tag. In `<pre/>`, a browser ignores the slash.
+fn is_empty_block(tag: &StartTag) -> bool {
+    tag.is_self_closing && BlockKind::named(&tag.name).is_some()
 }
 
 /// Returns the kind of block that a tag's name or one of its classes gives.

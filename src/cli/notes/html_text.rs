@@ -4,7 +4,7 @@
 //! |---|---|
 //! | `# theme=dark` | a heading |
 //! | `> A leads.` | a quotation |
-//! | `a: 1 _,2,_ 3` | emphasis between the two gaps |
+//! | `a: 1 _,2,_ 3` | emphasis between the two `_`, which are *gaps* in a log |
 //! | `"my node": 1 2` | a name in curled quotation marks |
 //! | rows with bars | a table |
 //!
@@ -67,6 +67,8 @@ pub(super) fn recover(tokens: &[HtmlToken], index: &LineIndex) -> WrittenText {
     writer.written
 }
 
+/// Writes Markdown again, token by token. For `<blockquote><p>Hi</p></blockquote>`, the first tag sets the prefix `> `,
+/// the text writes `> Hi`, and `</p>` ends the line.
 #[derive(Default)]
 struct TextWriter {
     written: WrittenText,
@@ -74,12 +76,14 @@ struct TextWriter {
     line: usize,
     /// The `#` or `>` that waits for the first words of its heading or quotation.
     prefix: String,
+    /// True from a table row's first cell to the row's end.
     is_in_row: bool,
     /// True within an `em` that stands for two gaps.
     is_between_gaps: bool,
 }
 
 impl TextWriter {
+    /// Handles a start tag. `next` is the token after it.
     fn start(&mut self, name: &str, next: Option<&HtmlToken>) {
         self.break_line_at(name);
         match name {
@@ -98,6 +102,7 @@ impl TextWriter {
         }
     }
 
+    /// Handles an end tag.
     fn end(&mut self, name: &str) {
         if name == "blockquote" || HEADINGS.contains(&name) {
             // The prefix still waits if the element is empty. A bare `>` ends a step too.
@@ -105,6 +110,7 @@ impl TextWriter {
             self.write(&prefix);
         }
         self.break_line_at(name);
+        // Markdown has a line of dashes below a table's heading.
         if name == "thead" {
             self.write("|-|\n");
         }

@@ -1,4 +1,12 @@
 //! Finds the stories and tables in Markdown: its code blocks, and the tags in its HTML.
+//!
+//! Tags are found by the reader of HTML. It gets a copy of the page in which two kinds of bytes are overwritten, so that
+//! all offsets stay valid:
+//!
+//! | Markdown | problem | in the copy |
+//! |---|---|---|
+//! | `<raft-story>` in backticks | an example is no tag | the `<` is masked |
+//! | a tag in a quotation | each line begins with `>`, as a caption does | those `>` are spaces |
 
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 

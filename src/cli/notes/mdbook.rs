@@ -101,6 +101,7 @@ impl<'a> Preprocessor<'a> {
         Some(page.replaced(|found| {
             let mut found = found.clone();
             let mut name = file.display().to_string();
+            // mdBook has already expanded `{{#include}}`, which shifts the lines. Findings should name those of the file.
             if let Some(origins) = &mut origins {
                 match origins.take_lines(&found) {
                     Some(lines) => found.lines = lines,

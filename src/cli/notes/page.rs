@@ -1,4 +1,7 @@
 //! A page with its blocks, which can be replaced while all other text stays.
+//!
+//! A *block* is a story or a table. The readers of Markdown and HTML record the bytes that each block occupies, and
+//! [`NotesPage::replaced`] puts a picture's markup in their place.
 
 use std::fmt::Write as _;
 use std::ops::Range;
@@ -100,6 +103,7 @@ impl NotesPage {
             let Some(mut line) = replace(block) else {
                 continue;
             };
+            // In Markdown, a fence or a `pre` ends a paragraph by itself, but its replacement does not.
             let is_pre = self.text[block.range.start..].starts_with("<pre");
             if self.is_markdown && (block.is_fenced || is_pre) {
                 line = self.kept_apart(line, &block.range);

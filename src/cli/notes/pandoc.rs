@@ -1,4 +1,8 @@
 //! `pandoc --filter raftarium`: a filter, which gets the document as JSON and returns it with figures.
+//!
+//! The document is a tree of nodes such as `{"t": "CodeBlock", "c": […]}`, with a type and contents. Each code block that
+//! is marked `raft-story` or `raft-logs` is replaced: by HTML with buttons for a web page, and by pictures for any other
+//! format. Quarto is a publishing tool that runs pandoc, and so this filter too.
 
 use std::env;
 use std::io::{self, Write};

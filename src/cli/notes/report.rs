@@ -1,5 +1,8 @@
 //! Checks and draws each block, and collects the findings with their places. The command and every adapter go through
 //! here.
+//!
+//! A *block* is a story or a table. Its *findings* are errors and warnings, whose lines count from the top of the block.
+//! The report converts them to lines of the file, as in `week1.md:12: error: …`.
 
 use std::io::{self, Write};
 

@@ -1,4 +1,6 @@
 //! Lists the author's files, and reads those that are pages.
+//!
+//! A *page* is a file of Markdown or HTML. The other files, such as images, are listed too, because `--out` copies them.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -72,8 +74,12 @@ pub(super) fn list(arguments: &[PathBuf]) -> Result<Vec<NotesFile>, CliError> {
             let inner = path.strip_prefix(folder).expect("the walk began there");
             by_absolute_path.entry(absolute.join(inner)).or_insert(path);
         }
+        // The base moves up until it also holds this argument.
         let so_far = base.as_ref().unwrap_or(&absolute);
-        let Some(common) = absolute.ancestors().find(|it| so_far.starts_with(it)) else {
+        let Some(common) = absolute
+            .ancestors()
+            .find(|parent| so_far.starts_with(parent))
+        else {
             return Err(CliError::file(argument, "all notes must be on one drive"));
         };
         base = Some(common.into());
