@@ -66,52 +66,53 @@ impl Adviser<'_> {
                 ..
             } => {
                 let part = through.map_or(String::new(), |index| format!(" entry {index}"));
-                self.as_lost(failed, *leader, &format!("sends{part} to"), followers)
+                self.try_as_lost(failed, *leader, &format!("sends{part} to"), followers)
             }
             Statement::Ask {
                 candidate, voters, ..
             } => self
-                .before(failed, &format!("{} times out", self.name(*candidate)))
-                .or_else(|| self.as_lost(failed, *candidate, "asks", voters)),
+                .try_before(failed, &format!("{} times out", self.name(*candidate)))
+                .or_else(|| self.try_as_lost(failed, *candidate, "asks", voters)),
             Statement::DelayedArrives { .. } | Statement::ReplyArrives => {
-                self.before(failed, "heal")
+                self.try_before(failed, "heal")
             }
 
             // The line needs a setting or an earlier event.
-            Statement::StepDown(_) => self.setting(failed, "check-quorum: yes"),
+            Statement::StepDown(_) => self.try_setting(failed, "check-quorum: yes"),
             Statement::TimeOut {
                 term: Some(term @ 2..),
                 ..
-            } => self.setting(failed, &format!("term: {}", term - 1)),
-            Statement::Append { leader, .. } => self.giving_up(failed, *leader),
+            } => self.try_setting(failed, &format!("term: {}", term - 1)),
+            Statement::Append { leader, .. } => self.try_ending_handover(failed, *leader),
+            // A leader refuses a change during a handover, while the last change is not committed, and before it has
+            // committed an entry of its own term.
             Statement::Change(change) => self
-                .giving_up(failed, change.leader)
+                .try_ending_handover(failed, change.leader)
                 .or_else(|| {
-                    self.before(
+                    self.try_before(
                         failed,
                         &format!("{} sends to all", self.name(change.leader)),
                     )
                 })
-                .or_else(|| self.setting(failed, "no-op: yes")),
+                .or_else(|| self.try_setting(failed, "no-op: yes")),
             _ => None,
         }
     }
 
-    /// Proposes to hold the next election in the term of a lost vote, so that the loss matters.
+    /// A replica whose disk has lost its vote can vote twice, but only in that same term. So this proposes to name that
+    /// term in the next election that asks the replica.
     pub(super) fn for_lost_vote(&self, lost: &LostVote) -> Option<Text> {
-        for later in self
-            .script
-            .lines
-            .iter()
-            .filter(|line| line.number > lost.line)
-        {
+        // An empty group means all.
+        let asks_voter = |voters: &[ReplicaId]| voters.is_empty() || voters.contains(&lost.voter);
+        let lines = &self.script.lines;
+        for later in lines.iter().filter(|line| line.number > lost.line) {
             if let Statement::Elect {
                 candidate,
                 voters,
                 term: None,
                 wins: true,
             } = &later.statement
-                && (voters.is_empty() || voters.contains(&lost.voter))
+                && asks_voter(voters)
             {
                 let line = format!(
                     "{} wins term {} with {}",
@@ -127,7 +128,8 @@ impl Adviser<'_> {
         None
     }
 
-    fn as_lost(
+    /// Proposes the failed line with the ending `lost`.
+    fn try_as_lost(
         &self,
         failed: &Line,
         from: ReplicaId,
@@ -139,19 +141,22 @@ impl Adviser<'_> {
             .then(|| sentence!(advice_attempt, line))
     }
 
-    fn giving_up(&self, failed: &Line, leader: ReplicaId) -> Option<Text> {
-        self.before(
+    /// Proposes to end a handover first, because a leader accepts no new entries while it hands over.
+    fn try_ending_handover(&self, failed: &Line, leader: ReplicaId) -> Option<Text> {
+        self.try_before(
             failed,
             &format!("{} gives up the handover", self.name(leader)),
         )
     }
 
-    fn before(&self, failed: &Line, line: &str) -> Option<Text> {
+    /// Proposes to insert a line before the failed one.
+    fn try_before(&self, failed: &Line, line: &str) -> Option<Text> {
         self.accepts(failed, line, Placement::Before)
             .then(|| sentence!(advice_before, line))
     }
 
-    fn setting(&self, failed: &Line, line: &str) -> Option<Text> {
+    /// Proposes to add a line to the settings.
+    fn try_setting(&self, failed: &Line, line: &str) -> Option<Text> {
         self.accepts(failed, line, Placement::AmongSettings)
             .then(|| sentence!(advice_setting, line))
     }
@@ -160,16 +165,24 @@ impl Adviser<'_> {
     fn accepts(&self, mended: &Line, proposal: &str, placement: Placement) -> bool {
         let text = normalised(self.text);
         let mut lines: Vec<&str> = text.lines().collect();
-        let count = lines.len();
         match placement {
             Placement::Instead => lines[mended.number - 1] = proposal,
             Placement::Before => lines.insert(mended.number - 1, proposal),
             Placement::AmongSettings => lines.insert(self.script.lines[0].number - 1, proposal),
         }
-        let last = mended.number + lines.len() - count;
-        let played = Script::read(&lines.join("\n"))
-            .and_then(|script| Ok(director::prepare(&script, self.bugs)?.play(usize::MAX)));
-        played.is_ok_and(|story| story.error.is_none_or(|error| error.line > last))
+        let new_number = match placement {
+            Placement::Instead => mended.number,
+            Placement::Before | Placement::AmongSettings => mended.number + 1,
+        };
+        let Ok(script) = Script::read(&lines.join("\n")) else {
+            return false;
+        };
+        let Ok(mut director) = director::prepare(&script, self.bugs) else {
+            return false;
+        };
+        // An error in a later line is another mistake, and no fault of the proposal.
+        let error = director.play(usize::MAX).error;
+        error.is_none_or(|error| error.line > new_number)
     }
 
     fn name(&self, id: ReplicaId) -> String {

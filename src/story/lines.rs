@@ -1,4 +1,7 @@
 //! Finds a story's lines in pasted text.
+//!
+//! An author may copy a story from notes together with its surroundings, such as a Markdown fence or `<raft-story>`.
+//! Those are skipped, as comments and empty lines are. The other lines keep their numbers, for error messages.
 
 use super::tokens::is_comment;
 
@@ -21,18 +24,23 @@ pub(super) fn without_marker(line: &str) -> &str {
     let Some((marker, rest)) = line.split_once(char::is_whitespace) else {
         return line;
     };
-    let is_count = |count: &str| {
-        count.len() == 1
-            || count
-                .chars()
-                .all(|sign| sign.is_ascii_digit() || sign == '.')
-    };
-    let count = marker.trim_start_matches('(').strip_suffix(['.', ')']);
-    if ["-", "*", "+", "•", "–"].contains(&marker) || count.is_some_and(is_count) {
+    let is_bullet = ["-", "*", "+", "•", "–"].contains(&marker);
+    if is_bullet || is_item_number(marker) {
         rest.trim_start()
     } else {
         line
     }
+}
+
+/// True for one character or a number, followed by a full stop or a bracket: `a.`, `(c)`, `12)` or `2.1.`.
+fn is_item_number(marker: &str) -> bool {
+    let Some(label) = marker.trim_start_matches('(').strip_suffix(['.', ')']) else {
+        return false;
+    };
+    let is_number = label
+        .chars()
+        .all(|sign| sign.is_ascii_digit() || sign == '.');
+    is_number || label.len() == 1
 }
 
 /// Returns a line without the Markdown fence or the HTML tags that were copied with the story.
@@ -42,6 +50,7 @@ fn unwrapped(line: &str) -> &str {
     if begins(&["```", "~~~", "</raft-", "</pre>"]) {
         return "";
     }
+    // The first and the last line may share their line with tags, as in `<pre><code>replicas: A B`.
     if begins(&["<raft-", "<pre>", "<pre "]) {
         while line.starts_with('<') {
             line = after_tag(line).trim_start();

@@ -1,11 +1,16 @@
 //! Stories: a few lines of text, such as `S1 sends to S2`, that a real cluster performs. This module serves
 //! `raftarium story` and the page, and is not a stable interface. The language is stable, because links carry it.
 //!
+//! [`perform`] reads the text into a *script*, which the *director* plays on a simulated cluster. The result is a
+//! *performance*: the events of each step, any error, and *doubts*, which are warnings to the author.
+//!
 //! | module | job |
 //! |---|---|
-//! | `lines`, `sections`, `tokens`, `grammar`, `question`, `script` | find the lines, and read a line's words, its statement, and the whole text |
+//! | `script` | reads a whole text |
+//! | `lines`, `sections`, `manner` | find its lines, and sort them into settings, rows of a table and statements |
+//! | `tokens`, `grammar`, `question` | read one line |
 //! | `attributes` | reads the values of the picture's options |
-//! | `typing` | completes a line, and finds the word that a typing error stands for |
+//! | `completion`, `typos` | complete a line, and find the word that a typing error stands for |
 //! | `tables` | writes the history and the futures of a table of logs as stories |
 //! | `director` | performs statements as ordinary actions on a world, which the checkers watch |
 //! | `performance`, `doubt` | the result, as data |
@@ -18,10 +23,12 @@ include!(concat!(env!("OUT_DIR"), "/narration.rs"));
 
 mod advice;
 mod attributes;
+mod completion;
 mod director;
 mod doubt;
 mod grammar;
 mod lines;
+mod manner;
 mod painter;
 mod performance;
 mod posing;
@@ -31,9 +38,10 @@ mod script;
 mod sections;
 mod tables;
 mod tokens;
-mod typing;
+mod typos;
 
 pub use attributes::attributes;
+pub use completion::completions;
 pub use doubt::StoryDoubt;
 pub use painter::{
     Painter, PictureOptions, ScreenPictures, ScreenQuestion, ScreenStep, StoryView, UnansweredStep,
@@ -44,7 +52,6 @@ pub use performance::{
 };
 pub use script::{TEXT_BYTES_MAX, is_story};
 pub use tables::{WrittenLine, lines_of_table, of_table};
-pub use typing::completions;
 
 use raftarium_sentence::{Text, sentence};
 
@@ -87,7 +94,7 @@ pub fn perform(text: &str, bugs: Bugs) -> StoryPerformance {
     })
 }
 
-/// Plays a script, and adds the advice for its error and for lost votes that play no part.
+/// Plays a script. If it stops, adds advice to its error. If a disk loses a vote without any consequence, adds a doubt.
 fn play_with_advice(
     text: &str,
     script: &Script,
@@ -115,13 +122,14 @@ fn play_with_advice(
     Ok(performance)
 }
 
-/// Adds a doubt for each changed rule without which the story is the same.
+/// Adds a doubt for each `bug:` or `rule:` that makes no difference. It takes each out in turn, plays the story again,
+/// and puts it back.
 fn doubt_idle_rules(script: &mut Script, performance: &mut StoryPerformance) {
     for place in 0..script.rules.len().min(RULES_TRIED_MAX) {
         let rule = script.rules.remove(place);
-        if director::prepare(script, Bugs::On)
-            .is_ok_and(|mut director| director.play(usize::MAX).is_like(performance))
-        {
+        let without_rule =
+            director::prepare(script, Bugs::On).map(|mut director| director.play(usize::MAX));
+        if without_rule.is_ok_and(|other| other.is_like(performance)) {
             let message = sentence!(doubt_idle_rule, name = rule.name.name());
             performance.doubts.push(StoryDoubt::at(rule.line, message));
         }
@@ -152,6 +160,7 @@ pub fn recording(text: &str) -> Result<Ruled<Recording>, Text> {
             .parse::<Table>()
             .map_err(|error| at(error.line, error.text))?;
         return table.live().map(Ruled::plain).map_err(|error| {
+            // Either the logs are possible but have no run here, or the answers say what is wrong with them.
             let answers = table.answers(STEPS_MAX);
             match answers.occurs {
                 Some(true) => words::no_run(&error),
@@ -177,6 +186,7 @@ pub fn check_syntax(text: &str) -> Result<(), StoryError> {
 pub fn is_link(text: &str) -> bool {
     let text = text.trim_start_matches('\u{feff}').trim_start();
     let first_line = text.lines().next().unwrap_or_default();
+    // If the other lines are a valid story, the first line only mentions a link.
     is_link_of(LINK_PREFIX, first_line) && check_syntax(&text[first_line.len()..]).is_err()
 }
 

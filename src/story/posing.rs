@@ -1,7 +1,12 @@
 //! Builds the performance that a reader sees while a step's questions are open.
 //!
-//! The earlier steps are complete. The open step is built from nothing, by the [`Origin`] that the director has given
-//! each event. Every field is named here, so a new one cannot appear unnoticed. For `put x=1 at A; A sends to all`:
+//! A question is *open* until the reader has guessed. Its step must show enough to work out the answer, but not the answer
+//! itself. The earlier steps are shown completely. The open step starts empty, and only harmless fields are copied into it.
+//! So a field that is added to events later stays hidden by default.
+//!
+//! The director has given each event an [`Origin`]: a *cause* is dictated by the author's line, a *result* is decided by
+//! Raft, an *answer* goes to the client, and an *announcement* tells a follower of a commit. This table lists what is shown
+//! of `put x=1 at A` and `A sends to all`, before three kinds of question. An empty cell means nothing.
 //!
 //! | event | origin | `? B has 1` | `? x=1 is committed` | `? B stores x=1` |
 //! |---|---|---|---|---|
@@ -77,7 +82,7 @@ fn open_step(step: &PerformedStep, mut shown: Vec<ReplicaChange>) -> PerformedSt
         if visible.messages.is_empty() && visible.changes.is_empty() && visible.remarks.is_empty() {
             continue;
         }
-        // The line's own sentence stands in for the narration.
+        // The narration would give results away, so each line's first event gets the line's retelling instead.
         let begins_line = events.last().is_none_or(|last| last.line != event.line);
         if begins_line && let Some(line) = step.lines.iter().find(|line| line.number == event.line)
         {
@@ -122,6 +127,7 @@ fn cause_of(event: &PerformedEvent, shown: &[ReplicaChange]) -> PerformedEvent {
         let mut replica = unchanged(&shown[row(change)]);
         replica.side = change.side;
         replica.cut_to.clone_from(&change.cut_to);
+        // A crashed replica has no role.
         let crashes_or_restarts = replica.role.is_some() != change.role.is_some();
         if crashes_or_restarts {
             replica.role = change.role;
@@ -210,6 +216,7 @@ fn unchanged(replica: &ReplicaChange) -> ReplicaChange {
     }
 }
 
+/// Converts an id, from 1, to a position in the list of replicas.
 fn row(replica: &ReplicaChange) -> usize {
     usize::from(replica.id) - 1
 }

@@ -1,7 +1,10 @@
-//! Puts settings and event lines into the reader's language, for the pictures before a question.
+//! Retells a story's settings and event lines as sentences in the reader's language.
 //!
-//! A sentence is made from its line alone, so it cannot give a result away. Lines with different effects get different
-//! sentences, so the reader has all that the cluster had.
+//! The usual narration of `A sends to B` says whether B accepts the entries. Before a question, that would give the
+//! answer away. So the reader gets a retelling instead, which is made from the line alone and says only that A sends.
+//! Lines with different effects must get different sentences, or the reader could not work out the answer.
+//!
+//! `sentence!(key, …)` fills in a sentence of `src/text/en/narration.json`. An empty group of replicas stands for `all`.
 
 use raftarium_sentence::{Join, Text, sentence};
 
@@ -48,6 +51,7 @@ pub(super) fn change(script: &Script, change: &Change) -> Text {
 
 /// Returns phrases such as “adds D” and “removes C”.
 pub(super) fn parts_of_change(script: &Script, change: &Change) -> Vec<Text> {
+    // The grammar stores `A changes the members to B C` as “removes all, and adds B C”.
     if let [(removed, Seat::Outside), (members, Seat::Voter)] = &change.seats[..]
         && removed.is_empty()
     {
@@ -86,6 +90,7 @@ pub(super) fn loss(name: &Text, loss: Loss) -> Text {
 }
 
 #[allow(clippy::too_many_lines, reason = "one arm for each statement")]
+/// Describes a statement without its ending. Only events are retold.
 fn event(script: &Script, statement: &Statement) -> Text {
     let name = |id: &ReplicaId| script.name(*id);
     match statement {
@@ -189,6 +194,7 @@ fn event(script: &Script, statement: &Statement) -> Text {
     }
 }
 
+/// True for a question about the members that names no replica. The reader must be told whose configuration counts.
 fn asks_for_current_members(statement: &Statement) -> bool {
     let Statement::Question(question) = statement else {
         return false;
@@ -205,6 +211,7 @@ fn election(name: &str, names: &Text, term: Option<u64>, wins: bool) -> Text {
     }
 }
 
+/// Describes a split. The grammar lists its sides from the last to the first. The unnamed replicas form one more side.
 fn split(script: &Script, named: &[Group]) -> Text {
     if named.is_empty() {
         return sentence!(heals);
@@ -223,6 +230,7 @@ fn split(script: &Script, named: &[Group]) -> Text {
     sentence!(splits, sides = sides.unwrap_or_default())
 }
 
+/// Describes an ending such as `reply lost`.
 fn ending(line: &Line) -> Text {
     let delivery = line.delivery;
     let is_handover = matches!(line.statement, Statement::HandOver { .. });
@@ -247,6 +255,7 @@ fn each(script: &Script, group: &[ReplicaId], sentence_for: &dyn Fn(&Text) -> Te
     Text::list(Join::Sentences, sentences)
 }
 
+/// Names the receivers of a message. Here `all` means those that the sender can reach.
 fn receivers(script: &Script, group: &[ReplicaId]) -> Text {
     if group.is_empty() {
         sentence!(given_reachable)

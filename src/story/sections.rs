@@ -1,18 +1,21 @@
-//! Sorts a story's lines into names, rows of the opening table, and the rest, before any name is known.
+//! Sorts a story's lines into sections, so that the names and the opening table can be read before the statements.
 //!
-//! ```text
-//! replicas: A B C    names
-//! A: 1 1             the table, which ends at the first event
-//! no-op: yes         the rest
-//! A wins             the rest
-//! ```
+//! [`classify`] looks at one line alone. The first rule that fits counts:
+//!
+//! | rule | examples | kind |
+//! |---|---|---|
+//! | begins with a setting's name | `replicas: A B C`, `no-op: yes` | `Setting` |
+//! | begins with `>` | `> A is elected.` | `Caption` |
+//! | has a verb | `A wins`, `? A leads` | `Statement` |
+//! | has a colon or a bar, or no word after the first | `A: 1 1`, `A 1 1` | `Row` |
+//! | anything else | `my node 1 1`, `A wnis` | `Unclear` |
+//!
+//! [`Sections::of`] then adds the context: the table ends at the first statement.
 
-use super::grammar::{has_basic_verb, has_verb};
-use super::lines::{lines, without_marker};
+use super::lines::lines;
+use super::manner::{COLONS, Manner, Setting};
 use super::question;
-use super::tokens::{caption, tokens};
-
-const COLONS: [char; 2] = [':', '：'];
+use super::tokens::{caption, tokens, without_full_stop};
 
 /// The lines of a story by their kind, each with its number.
 #[derive(Default)]
@@ -21,6 +24,7 @@ pub(super) struct Sections<'a> {
     pub(super) replicas: Vec<(usize, &'a str)>,
     /// The text after each `spares:`.
     pub(super) spares: Vec<(usize, &'a str)>,
+    /// The rows of the table of logs with which a story may open.
     pub(super) table: Vec<(usize, &'a str)>,
     /// The other settings, and all statements.
     pub(super) others: Vec<(usize, &'a str)>,
@@ -29,125 +33,113 @@ pub(super) struct Sections<'a> {
 impl<'a> Sections<'a> {
     pub(super) fn of(text: &'a str, manner: Manner) -> Self {
         let mut sections = Self::default();
-        let mut events_have_begun = false;
-        let mut rows_have_colons = false;
+        let mut table_has_ended = false;
+        let mut author_uses_colons = false;
         for (number, line) in lines(text) {
             let line = manner.line(line);
-            match manner.setting(line) {
-                Some((Setting::Replicas, names)) => sections.replicas.push((number, names)),
-                Some((Setting::Spares, names)) => sections.spares.push((number, names)),
-                Some(_) => sections.others.push((number, line)),
-                None if caption(line).is_some() => sections.others.push((number, line)),
-                None => {
-                    // After names with colons, a line that is unlike a row is a mistyped event.
-                    let expects_colon = rows_have_colons || !sections.replicas.is_empty();
-                    events_have_begun = events_have_begun
-                        || is_event(line, manner)
-                        || (expects_colon && !looks_like_row(line));
-                    if events_have_begun {
-                        sections.others.push((number, line));
-                    } else {
-                        rows_have_colons |= line.contains(COLONS);
-                        sections.table.push((number, line));
-                    }
+            let kind = classify(line, manner);
+            table_has_ended |= match kind {
+                LineKind::Statement => true,
+                // An author who uses colons would have put one into a row, so the line is a mistyped statement.
+                LineKind::Unclear => author_uses_colons,
+                _ => false,
+            };
+            match kind {
+                LineKind::Setting(Setting::Replicas, names) => {
+                    author_uses_colons = true;
+                    sections.replicas.push((number, names));
                 }
+                LineKind::Setting(Setting::Spares, names) => sections.spares.push((number, names)),
+                LineKind::Row | LineKind::Unclear if !table_has_ended => {
+                    author_uses_colons |= line.contains(COLONS);
+                    sections.table.push((number, line));
+                }
+                _ => sections.others.push((number, line)),
             }
         }
         sections
     }
 }
 
-/// The kind of a line such as `no-op: yes`.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Setting {
-    Replicas,
-    Rule,
-    NoOp,
-    Spares,
-    PreVote,
-    CheckQuorum,
-}
-
-/// A way to read a text. Links carry stories, so one that has a literal reading keeps it.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Manner {
-    /// `spares: 1 1` is a log, and `C.` is a name.
-    Literal,
-    /// Lines may be items of a list, and no log has the name of a setting or a verb.
-    Liberal,
-}
-
-impl Manner {
-    /// Returns the part of a line that is read.
-    fn line(self, line: &str) -> &str {
-        match self {
-            Self::Literal => line,
-            Self::Liberal => without_marker(line),
-        }
-    }
-
-    /// Returns the kind and the value of a setting, if the line is one in this manner.
-    pub(super) fn setting(self, line: &str) -> Option<(Setting, &str)> {
-        let (setting, value) = setting(line)?;
-        match (self, setting) {
-            (Self::Literal, Setting::Spares | Setting::PreVote | Setting::CheckQuorum) => None,
-            (Self::Liberal, _) if !value.contains(". ") => {
-                Some((setting, value.trim_end_matches(['.', '。'])))
-            }
-            _ => Some((setting, value)),
-        }
-    }
-}
-
-/// True if the text has a setting, an event, or a caption beside other lines.
+/// True if the text has a line that a mere table of logs would not have.
 pub(super) fn has_story_lines(text: &str, manner: Manner) -> bool {
-    // All lines of a table that is quoted in Markdown look like captions.
-    let has_captions = lines(text).any(|(_, line)| caption(line).is_some());
-    let mut others = lines(text).filter(|(_, line)| caption(line).is_none());
-    others.any(|(_, line)| has_captions || manner.setting(line).is_some() || is_event(line, manner))
+    let mut has_captions = false;
+    let mut has_rows = false;
+    for (_, line) in lines(text) {
+        match classify(line, manner) {
+            LineKind::Setting(..) | LineKind::Statement => return true,
+            LineKind::Caption => has_captions = true,
+            LineKind::Row | LineKind::Unclear => has_rows = true,
+        }
+    }
+    // Captions alone prove nothing: if a table is quoted in Markdown, all its lines begin with `>`.
+    has_captions && has_rows
 }
 
-/// Splits a line such as `bug: votes-twice`.
-pub(super) fn setting(line: &str) -> Option<(Setting, &str)> {
-    let (name, value) = line.split_once(COLONS)?;
-    let setting = match &*name.trim().to_ascii_lowercase() {
-        "replicas" | "servers" => Setting::Replicas,
-        "bug" | "bugs" | "rule" | "rules" => Setting::Rule,
-        "no-op" | "no-ops" | "noop" => Setting::NoOp,
-        "spares" | "spare" => Setting::Spares,
-        "pre-vote" | "prevote" | "pre_vote" | "pre vote" => Setting::PreVote,
-        "check-quorum" | "checkquorum" | "check_quorum" | "check quorum" => Setting::CheckQuorum,
-        _ => return None,
-    };
-    Some((setting, value))
+#[derive(Clone, Copy)]
+enum LineKind<'a> {
+    /// A setting, with the text after its colon.
+    Setting(Setting, &'a str),
+    Caption,
+    Statement,
+    Row,
+    /// Either a row whose name has several words, or a statement with a mistyped verb.
+    Unclear,
 }
 
-/// True if the line has a verb, and that verb is neither in the name of a log nor in one of its commands.
-fn is_event(line: &str, manner: Manner) -> bool {
+fn classify(line: &str, manner: Manner) -> LineKind<'_> {
+    if let Some((setting, value)) = manner.setting(line) {
+        LineKind::Setting(setting, value)
+    } else if caption(line).is_some() {
+        LineKind::Caption
+    } else if is_statement(line, manner) {
+        LineKind::Statement
+    } else if looks_like_row(line) {
+        LineKind::Row
+    } else {
+        LineKind::Unclear
+    }
+}
+
+/// True if the line has a verb, and that verb is not just a part of a row.
+fn is_statement(line: &str, manner: Manner) -> bool {
+    // An author's own wording of a question, and a comment, may have any words.
     let line = question::parts(line).map_or(line, |(claim, _)| claim);
     let line = line.split_once(" # ").map_or(line, |(before, _)| before);
 
-    let has_verb = |text: &str| {
-        tokens(text.trim_end_matches(['.', '。'])).is_ok_and(|words| match manner {
-            Manner::Literal => has_basic_verb(&words),
-            Manner::Liberal => has_verb(&words),
-        })
-    };
-    // A colon without a space after it is part of a name, such as `host:80`.
-    if let Some((name, after)) = line.split_once(COLONS)
-        && after.starts_with(' ')
-        && tokens(name).is_ok()
-    {
-        let after = after.trim();
-        let is_log = after.starts_with(|next: char| next.is_ascii_digit() || next == '?')
-            || after.starts_with("empty");
-        return !is_log && has_verb(name);
+    match split_at_label(line) {
+        // `store: 1 1` is the log of a replica called `store`.
+        Some((_, rest)) if begins_like_log(rest) => false,
+        // A verb after the colon may be in an entry's command, so only the label counts.
+        Some((label, _)) => has_verb(label, manner),
+        // This is a row of a table in Markdown.
+        None if line.starts_with('|') => false,
+        None => has_verb(line, manner),
     }
-    !line.starts_with('|') && has_verb(line)
+}
+
+/// Splits `A: 1 1` into the label `A` and the rest. The colons in `host:80` and in `"a: b"` end no label.
+fn split_at_label(line: &str) -> Option<(&str, &str)> {
+    let (label, rest) = line.split_once(COLONS)?;
+    // `tokens` fails if the label leaves a quotation mark open.
+    let is_label = rest.starts_with(' ') && tokens(label).is_ok();
+    is_label.then_some((label, rest.trim()))
+}
+
+/// True if the text begins with a term, with the `?` of an unknown log, or with `empty`.
+fn begins_like_log(text: &str) -> bool {
+    text.starts_with(|first: char| first.is_ascii_digit() || first == '?')
+        || text.starts_with("empty")
+}
+
+fn has_verb(text: &str, manner: Manner) -> bool {
+    tokens(without_full_stop(text)).is_ok_and(|words| manner.finds_verb(&words))
 }
 
 /// True if the line has a table's separator, or no word after its first.
 fn looks_like_row(line: &str) -> bool {
     let mut after_name = line.split_whitespace().skip(1);
-    line.contains([':', '：', '|']) || !after_name.any(|word| word.starts_with(char::is_alphabetic))
+    let has_more_words = after_name.any(|word| word.starts_with(char::is_alphabetic));
+    let has_separator = line.contains(COLONS) || line.contains('|');
+    has_separator || !has_more_words
 }

@@ -1,10 +1,25 @@
-//! Writes the moves of a table of logs as the lines of a story.
+//! Writes a story that shows how a table of logs came about (its *history*), or what can happen next (a *future*).
+//!
+//! `crate::figure` finds the *moves*. A move is one term: its leader, that leader's new entries, and who receives them.
+//! Each move becomes one step of the story. For the logs `a: 1 1`, `b: 1` and `c: 1 1`, a history is:
+//!
+//! ```text
+//! replicas: a b c
+//! a wins term 1
+//! a appends 2 entries
+//! a sends to c
+//! a sends entry 1 to b
+//! ```
+//!
+//! In this file, a replica is identified by its row in the table, from 0.
+
+use std::ops::RangeInclusive;
 
 use raftarium_sentence::{Text, sentence};
 use serde::Serialize;
 
 use super::grammar::is_keyword;
-use super::sections::setting;
+use super::manner::setting;
 use super::tokens::quote;
 use crate::figure::labels::entries;
 use crate::figure::moves::{Log, Move};
@@ -57,6 +72,7 @@ pub fn lines_of_table(table: &Table, request: RunRequest) -> Result<Vec<WrittenL
         term: 0,
         leader: None,
     };
+    // A future needs the history too, for the logs, the term and the leader from which it starts.
     writer.history(&history.moves, history.term);
     if request != (RunRequest::History {}) {
         let moves = table.later_moves(request, &writer.logs, history.term)?;
@@ -74,56 +90,63 @@ struct StoryWriter<'a> {
     lines: Vec<WrittenLine>,
     logs: Vec<Log>,
     term: u32,
+    /// The row that has started the latest election, unless it has lost its role since.
     leader: Option<usize>,
 }
 
 impl StoryWriter<'_> {
     /// Writes the run from empty logs to the table, which ends in `term`.
     fn history(&mut self, moves: &[Move], term: u32) {
-        let Table {
-            rows, first_index, ..
-        } = self.table;
-        self.lines.push(WrittenLine::Code(format!(
-            "replicas: {}",
-            self.names.join(" ")
-        )));
-        if *first_index > 1 {
-            self.lines
-                .push(WrittenLine::Code(format!("first index: {first_index}")));
+        self.write_code(format!("replicas: {}", self.names.join(" ")));
+        if self.table.first_index > 1 {
+            self.write_code(format!("first index: {}", self.table.first_index));
         }
         for step in moves {
             self.play(step);
         }
-        let written = self.lines.len();
+        // The logs are now those of the table. If its term or its roles differ, one more step adjusts them.
+        let line_count = self.lines.len();
         if term > self.term {
-            // The others learn the term from a candidate, but their votes do not reach it.
-            let row = rows.iter().position(|row| !row.crashed).unwrap_or(0);
-            self.campaign(row, &format!("times out in term {term}"), term);
-            if rows.len() > 1 {
-                self.write(row, "asks all, reply lost");
-                self.write(row, "reboots");
-                self.leader = None;
-            }
+            self.raise_term(term);
         }
-        // Only a row that is marked as the leader may still lead.
+        self.adjust_roles();
+        if self.lines.len() > line_count {
+            self.caption(sentence!(caption_given));
+        }
+    }
+
+    /// Brings all replicas into a later term by an election that fails, so that no log changes.
+    fn raise_term(&mut self, term: u32) {
+        let rows = &self.table.rows;
+        let candidate = rows.iter().position(|row| !row.crashed).unwrap_or(0);
+        self.campaign(candidate, &format!("times out in term {term}"), term);
+        // A single replica has won at once, and has no others to inform.
+        if rows.len() > 1 {
+            self.write(candidate, "asks all, reply lost");
+            self.write(candidate, "reboots");
+            self.leader = None;
+        }
+    }
+
+    /// Crashes the rows that are marked as crashed. Reboots the leader, unless its row is marked as the leader.
+    fn adjust_roles(&mut self) {
+        let rows = &self.table.rows;
+        let last_leader = self.leader.take();
         for (row, given) in rows.iter().enumerate() {
+            let leads = last_leader == Some(row);
             if given.crashed {
                 self.write(row, "crashes");
-            } else if self.leader == Some(row) && !given.leader {
+            } else if leads && given.leader {
+                self.leader = Some(row);
+            } else if leads {
                 self.write(row, "reboots");
             }
-        }
-        self.leader = self
-            .leader
-            .filter(|&row| rows[row].leader && !rows[row].crashed);
-        if self.lines.len() > written {
-            self.caption(sentence!(caption_given));
         }
     }
 
     /// Replaces the lines so far by the table itself.
     fn begin_with_table(&mut self) {
-        // A replica may have the name of a setting.
+        // A row such as `bug: 1 1` would be read as a setting, so its name gets quotation marks.
         let unmistakable = |line: &str| match line.split_once(':') {
             Some((name, log)) if setting(line).is_some() => format!("{}:{log}", quote(name)),
             _ => line.to_owned(),
@@ -140,52 +163,63 @@ impl StoryWriter<'_> {
 
     /// Writes the events after the table that demonstrate the answer.
     fn future(&mut self, request: RunRequest, moves: &[Move]) {
-        let rows = &self.table.rows;
         match request {
             RunRequest::History {} => {}
-            RunRequest::Election { row } => {
-                let name = &rows[row].name;
-                let term = self.term + 1;
-                let wins = self.table.wins_next(&self.logs, row);
-                self.campaign(row, if wins { "wins" } else { "loses" }, term);
-                self.caption(if wins {
-                    sentence!(caption_wins, name, term)
-                } else {
-                    sentence!(caption_loses, name, term)
-                });
-            }
-            RunRequest::Loss { row, index } => {
-                for crashed in (0..rows.len()).filter(|&row| rows[row].crashed) {
-                    self.write(crashed, "restarts");
+            RunRequest::Election { row } => self.next_election(row),
+            RunRequest::Loss { row, index } => self.lose_entry(row, index, moves),
+            RunRequest::Repair { row: leader } => self.repair_logs(leader, moves),
+        }
+    }
+
+    /// Writes the election that a row would win or lose in the next term.
+    fn next_election(&mut self, row: usize) {
+        let rows = &self.table.rows;
+        let name = &rows[row].name;
+        let term = self.term + 1;
+        let wins = self.table.wins_next(&self.logs, row);
+        self.campaign(row, if wins { "wins" } else { "loses" }, term);
+        self.caption(if wins {
+            sentence!(caption_wins, name, term)
+        } else {
+            sentence!(caption_loses, name, term)
+        });
+    }
+
+    /// Writes the moves after which a row's entry at this index is overwritten.
+    fn lose_entry(&mut self, row: usize, index: usize, moves: &[Move]) {
+        let rows = &self.table.rows;
+        for crashed in (0..rows.len()).filter(|&row| rows[row].crashed) {
+            self.write(crashed, "restarts");
+        }
+        for step in moves {
+            self.play(step);
+        }
+        // The last move's caption gives way to the result.
+        self.lines.pop();
+        self.caption(sentence!(caption_lost, index, name = rows[row].name));
+    }
+
+    /// Writes how a leader makes each other log equal to its own.
+    fn repair_logs(&mut self, leader: usize, moves: &[Move]) {
+        let rows = &self.table.rows;
+        // The leader first appends without sending, so that each follower gets a step of its own.
+        for step in moves.iter().filter(|step| step.appends > 0) {
+            self.play(&Move {
+                sent: Vec::new(),
+                ..step.clone()
+            });
+        }
+        for (row, given) in rows.iter().enumerate() {
+            if self.logs[row] != self.logs[leader] {
+                if given.crashed {
+                    self.write(row, "restarts");
                 }
-                for step in moves {
-                    self.play(step);
-                }
-                // The last move's caption gives way to the result.
-                self.lines.pop();
-                self.caption(sentence!(caption_lost, index, name = rows[row].name));
-            }
-            RunRequest::Repair { row: leader } => {
-                // The leader first appends without sending, so that each follower gets a step of its own.
-                for step in moves.iter().filter(|step| step.appends > 0) {
-                    self.play(&Move {
-                        sent: Vec::new(),
-                        ..step.clone()
-                    });
-                }
-                for (row, given) in rows.iter().enumerate() {
-                    if self.logs[row] != self.logs[leader] {
-                        if given.crashed {
-                            self.write(row, "restarts");
-                        }
-                        self.write(leader, &format!("sends to {}", self.names[row]));
-                        self.caption(sentence!(
-                            caption_repaired,
-                            name = given.name,
-                            leader = rows[leader].name
-                        ));
-                    }
-                }
+                self.write(leader, &format!("sends to {}", self.names[row]));
+                self.caption(sentence!(
+                    caption_repaired,
+                    name = given.name,
+                    leader = rows[leader].name
+                ));
             }
         }
     }
@@ -201,38 +235,8 @@ impl StoryWriter<'_> {
         step.apply(&mut self.logs);
         let first = before[leader].len() + 1;
         let last = self.logs[leader].len();
-        let commands: Vec<Option<&str>> = (first..=last)
-            .map(|index| self.table.command(index, term))
-            .collect();
-        // Neighbouring entries without commands share a line.
-        for run in commands.chunk_by(|one, next| one.is_none() && next.is_none()) {
-            self.write(
-                leader,
-                &match run {
-                    [Some(command)] => format!("appends {}", quote(command)),
-                    [None] => "appends an entry".into(),
-                    _ => format!("appends {} entries", run.len()),
-                },
-            );
-        }
-        // Followers that get the same prefix share a line. The longest goes first, as it may commit the others.
-        for length in (1..=last).rev() {
-            let receives = |&row: &usize| {
-                row != leader && self.logs[row].len() == length && self.logs[row] != before[row]
-            };
-            let names: Vec<&str> = (0..before.len())
-                .filter(receives)
-                .map(|row| &*self.names[row])
-                .collect();
-            if !names.is_empty() {
-                let part = if length < last {
-                    format!(" entry {length}")
-                } else {
-                    String::new()
-                };
-                self.write(leader, &format!("sends{part} to {}", names.join(" ")));
-            }
-        }
+        self.write_appends(leader, term, first..=last);
+        self.write_sends(leader, &before);
         let name = &self.table.rows[leader].name;
         self.caption(if first <= last {
             sentence!(caption_appends, name, term, entries = entries(first, last))
@@ -241,9 +245,48 @@ impl StoryWriter<'_> {
         });
     }
 
+    /// Writes the lines that append the entries at these indexes.
+    fn write_appends(&mut self, leader: usize, term: u32, indexes: RangeInclusive<usize>) {
+        let commands: Vec<Option<&str>> = indexes
+            .map(|index| self.table.command(index, term))
+            .collect();
+        // Neighbouring entries without commands share a line.
+        for batch in commands.chunk_by(|one, next| one.is_none() && next.is_none()) {
+            let event = match batch {
+                [Some(command)] => format!("appends {}", quote(command)),
+                [None] => "appends an entry".into(),
+                _ => format!("appends {} entries", batch.len()),
+            };
+            self.write(leader, &event);
+        }
+    }
+
+    /// Writes the lines that change the followers' logs from `before` to their present contents.
+    fn write_sends(&mut self, leader: usize, before: &[Log]) {
+        // Followers that get the same prefix of the log share a line. The longest goes first, as it may commit the others.
+        for length in (1..=self.logs[leader].len()).rev() {
+            let mut names = Vec::new();
+            for (row, log) in self.logs.iter().enumerate() {
+                let has_received = row != leader && *log != before[row];
+                if has_received && log.len() == length {
+                    names.push(self.names[row].as_str());
+                }
+            }
+            if names.is_empty() {
+                continue;
+            }
+            let names = names.join(" ");
+            if length < self.logs[leader].len() {
+                self.write(leader, &format!("sends entry {length} to {names}"));
+            } else {
+                self.write(leader, &format!("sends to {names}"));
+            }
+        }
+    }
+
     /// Writes an event with which a replica starts an election in `term`.
     fn campaign(&mut self, row: usize, event: &str, term: u32) {
-        // A leader has no election timer.
+        // A leader has no election timer, so it must first become a follower.
         if self.leader == Some(row) {
             self.write(row, "reboots");
         }
@@ -252,9 +295,13 @@ impl StoryWriter<'_> {
         self.term = term;
     }
 
+    /// Writes a line that begins with a row's name.
     fn write(&mut self, row: usize, event: &str) {
-        self.lines
-            .push(WrittenLine::Code(format!("{} {event}", self.names[row])));
+        self.write_code(format!("{} {event}", self.names[row]));
+    }
+
+    fn write_code(&mut self, line: String) {
+        self.lines.push(WrittenLine::Code(line));
     }
 
     fn caption(&mut self, caption: Text) {

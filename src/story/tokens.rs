@@ -1,4 +1,12 @@
 //! Splits a line into words.
+//!
+//! | line | words |
+//! |---|---|
+//! | `A asks B, C and D  # why` | `A`, `asks`, `B`, `C`, `D` |
+//! | `put x=1 at "my node"` | `put`, `x`, `=`, `1`, `at`, `my node` |
+//! | `A -> B` | `A`, `sends`, `to`, `B` |
+//!
+//! Authors paste from word processors and type with Chinese input methods, so most signs have several spellings.
 
 use raftarium_sentence::{Text, sentence};
 
@@ -31,6 +39,13 @@ pub(super) struct Token {
 }
 
 impl Token {
+    fn unquoted(text: &str) -> Self {
+        Self {
+            text: text.into(),
+            is_quoted: false,
+        }
+    }
+
     /// True if the token is one of the keywords.
     pub(super) fn is_any_of(&self, keywords: &[&str]) -> bool {
         !self.is_quoted
@@ -50,42 +65,21 @@ impl Token {
 
 /// Returns the words of a line, without commas, "and" and a comment.
 pub(super) fn tokens(mut rest: &str) -> Result<Vec<Token>, Text> {
-    let sign_at = |text: &str| SIGNS.into_iter().find(|(sign, _)| text.starts_with(sign));
-    let plain = |text: &str| Token {
-        text: text.into(),
-        is_quoted: false,
-    };
     let mut tokens: Vec<Token> = Vec::new();
     loop {
         rest = rest.trim_start_matches(is_space);
         // After `=`, even `#fff` and `and` are values.
         let is_value = tokens.last().is_some_and(|last| last.is("="));
-        if rest.is_empty() || is_comment(rest) && !is_value {
+        let begins_comment = is_comment(rest) && !is_value;
+        if rest.is_empty() || begins_comment {
             return Ok(tokens);
         }
         if let Some((sign, words)) = sign_at(rest) {
-            tokens.extend(words.iter().copied().map(plain));
+            tokens.extend(words.iter().copied().map(Token::unquoted));
             rest = &rest[sign.len()..];
             continue;
         }
-        // A word ends at its closing quotation mark, or else at a space or a sign.
-        let token = if rest.starts_with(QUOTES) {
-            take_quoted(&mut rest, &QUOTES)?
-        } else if let Some(pair) = OTHER_QUOTES.iter().find(|pair| rest.starts_with(pair[0])) {
-            take_quoted(&mut rest, pair)?
-        } else {
-            let end = rest
-                .char_indices()
-                .find(|&(at, next)| is_space(next) || sign_at(&rest[at..]).is_some());
-            let (word, after) = rest.split_at(end.map_or(rest.len(), |(at, _)| at));
-            rest = after;
-            plain(word)
-        };
-        if !(1..=CHARACTERS_MAX).contains(&token.text.chars().count())
-            || token.text.contains(char::is_control)
-        {
-            return Err(sentence!(syntax_word, most = CHARACTERS_MAX));
-        }
+        let token = take_word(&mut rest)?;
         if is_value || !token.is("and/&") {
             tokens.push(token);
         }
@@ -96,6 +90,11 @@ pub(super) fn tokens(mut rest: &str) -> Result<Vec<Token>, Text> {
 pub(super) fn is_comment(text: &str) -> bool {
     let after_hash = text.strip_prefix('#');
     text.starts_with("//") || after_hash.is_some_and(|rest| !rest.starts_with(char::is_numeric))
+}
+
+/// Drops the full stop from a line that is written as a sentence.
+pub(super) fn without_full_stop(line: &str) -> &str {
+    line.trim_end_matches(['.', '。'])
 }
 
 /// Returns the text in quotation marks, as [`tokens`] reads it.
@@ -135,12 +134,15 @@ pub(super) fn in_half_width(text: &str) -> String {
         let mut is_quoted = false;
         let mut is_escaped = false;
         for sign in line.chars() {
-            if !is_escaped && (QUOTES.contains(&sign) || "‘’«»「」".contains(sign)) {
+            let is_quotation_mark = QUOTES.contains(&sign) || "‘’«»「」".contains(sign);
+            if is_quotation_mark && !is_escaped {
                 is_quoted = !is_quoted;
             }
+            // A backslash escapes the next character, unless it is escaped itself.
             is_escaped = !is_escaped && sign == '\\';
             plain.push(match sign {
                 _ if is_quoted => sign,
+                // A Chinese input method types the arrow `->` as `-》`.
                 '》' if plain.ends_with('-') => '>',
                 _ => half_width(sign),
             });
@@ -151,6 +153,38 @@ pub(super) fn in_half_width(text: &str) -> String {
 
 fn is_space(character: char) -> bool {
     character.is_whitespace() || COMMAS.contains(&character)
+}
+
+/// Returns the item of [`SIGNS`] with which the text begins.
+fn sign_at(text: &str) -> Option<(&'static str, &'static [&'static str])> {
+    SIGNS.into_iter().find(|(sign, _)| text.starts_with(sign))
+}
+
+/// Removes a word from the start of `rest`. Fails if the word is empty, too long or unprintable.
+fn take_word(rest: &mut &str) -> Result<Token, Text> {
+    let token = if rest.starts_with(QUOTES) {
+        take_quoted(rest, &QUOTES)?
+    } else if let Some(pair) = OTHER_QUOTES.iter().find(|pair| rest.starts_with(pair[0])) {
+        take_quoted(rest, pair)?
+    } else {
+        take_unquoted(rest)
+    };
+    let length = token.text.chars().count();
+    if length == 0 || length > CHARACTERS_MAX || token.text.contains(char::is_control) {
+        return Err(sentence!(syntax_word, most = CHARACTERS_MAX));
+    }
+    Ok(token)
+}
+
+/// Removes the text before the next space or sign from the start of `rest`.
+fn take_unquoted(rest: &mut &str) -> Token {
+    let end = rest
+        .char_indices()
+        .find(|&(at, next)| is_space(next) || sign_at(&rest[at..]).is_some())
+        .map_or(rest.len(), |(at, _)| at);
+    let (word, after) = rest.split_at(end);
+    *rest = after;
+    Token::unquoted(word)
 }
 
 /// Removes a word in quotation marks from the start of `rest`. A backslash escapes the next character.

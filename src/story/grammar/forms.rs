@@ -1,6 +1,12 @@
-//! The patterns of words that express each statement.
+//! Lists the ways to write each statement. A *form* is a pattern of words, with a function that makes the statement.
+//!
+//! In a pattern, `a/b` is either word, `[…]` is optional, and `<…>` is a placeholder; `pattern.rs` has the details. The
+//! function gets the values of the placeholders as `found`. For `A asks B C` and the pattern `<name> asks <names>`,
+//! `found.group(0)` is A, and `found.group(1)` is B and C.
+//!
+//! Patterns have no commas and no “and”, because those are dropped when a line is split into words.
 
-use super::matcher::Matches;
+use super::matches::{Direction, Matches};
 use super::{Claim, ConfigurationTest, Group, Loss, Payload, Round, Statement};
 use crate::sim::view::RoleKind;
 use crate::story::Seat;
@@ -9,246 +15,300 @@ use crate::story::Seat;
 pub(super) type Form = (&'static str, Constructor);
 pub(super) type Constructor = fn(Matches) -> Statement;
 
-/// In a pattern, `a/b` is either word, and the words in brackets are optional. `@` is a replica, and `@@` a list of
-/// them. `#` is a number, and `##` a list of them. `$` is any word. The first pattern that matches counts.
+/// All forms. A line takes the first whose pattern matches, so their order matters.
 pub(super) const FORMS: &[Form] = &[
-    ("@@ times/time out [again] [in term #]", |found| {
-        Statement::TimeOut {
+    // Elections.
+    (
+        "<names> times/time out [again] [in term <number>]",
+        |found| Statement::TimeOut {
             replicas: found.group(0),
             term: found.number(),
             count: 1,
-        }
+        },
+    ),
+    ("<name> asks <names>", |found| found.ask(None)),
+    (
+        "<name> wins [again] [in] [term <number>] [with <names>]",
+        |found| found.wins(),
+    ),
+    ("<name> wins with <names> in term <number>", |found| {
+        found.wins()
     }),
-    ("@ asks @@", |found| found.ask(None)),
-    ("@ wins [again] [in] [term #] [with @@]", |found| {
-        found.election(true)
+    (
+        "<name> loses [again] [in] [term <number>] [with <names>]",
+        |found| found.loses(),
+    ),
+    // Requests and replication.
+    ("put <word> = <word> at <name>", |found| found.request()),
+    ("<name> gets <word> = <word>", |found| found.request()),
+    ("get <word> at/from <name>", |found| found.request()),
+    ("<name> appends [an/one entry]", |found| found.append()),
+    ("<name> appends <number> [entries/entry]", |found| {
+        found.append()
     }),
-    ("@ wins with @@ in term #", |found| found.election(true)),
-    ("@ loses [again] [in] [term #] [with @@]", |found| {
-        found.election(false)
-    }),
-    ("put $ = $ at @", |found| found.request()),
-    ("@ gets $ = $", |found| found.request()),
-    ("get $ at/from @", |found| found.request()),
-    ("@ appends [an/one entry]", |found| found.append()),
-    ("@ appends # [entries/entry]", |found| found.append()),
-    ("@ appends $ [= $]", |found| found.append()),
-    ("[the] client retries [$ = $] at @", |found| {
-        Statement::Retry {
+    ("<name> appends <word> [= <word>]", |found| found.append()),
+    (
+        "[the] client retries [<word> = <word>] at <name>",
+        |found| Statement::Retry {
             at: found.replica(),
             operation: (!found.words.is_empty()).then(|| found.operation()),
-        }
+        },
+    ),
+    ("<name> sends [entry <number>] to <names>", |found| {
+        found.send(Payload::Any)
     }),
-    ("@ sends [entry #] to @@", |found| found.send(Payload::Any)),
     (
-        "[the] delayed message/messages arrives/arrive [at @@]",
+        "[the] delayed message/messages arrives/arrive [at <names>]",
         |found| Statement::DelayedArrives { at: found.group(0) },
     ),
     ("[the] [delayed] reply/replies arrives/arrive", |_| {
         Statement::ReplyArrives
     }),
-    ("@@ crashes/crash", |found| Statement::Crash(found.group(0))),
-    ("@@ restarts/restart", |found| {
+    // Crashes, snapshots and the network.
+    ("<names> crashes/crash", |found| {
+        Statement::Crash(found.group(0))
+    }),
+    ("<names> restarts/restart", |found| {
         Statement::Restart(found.group(0))
     }),
-    ("@@ reboots/reboot", |found| {
+    ("<names> reboots/reboot", |found| {
         Statement::Reboot(found.group(0))
     }),
-    ("@@ crashes/crash restarts/restart", |found| {
+    ("<names> crashes/crash restarts/restart", |found| {
         Statement::Reboot(found.group(0))
     }),
-    ("@@ takes/take [a] snapshot/snapshots", |found| {
+    ("<names> takes/take [a] snapshot/snapshots", |found| {
         Statement::Snapshot(found.group(0))
     }),
-    ("@@ snapshots", |found| Statement::Snapshot(found.group(0))),
+    ("<names> snapshots", |found| {
+        Statement::Snapshot(found.group(0))
+    }),
     ("[the network] heal/heals", |_| Statement::Split(Vec::new())),
-    ("@@ [still] leads/lead [in] [term #]", |found| {
+    // Claims about roles and terms.
+    ("<names> [still] leads/lead [in] [term <number>]", |found| {
         found.role(RoleKind::Leader)
     }),
-    ("@@ is/are [a/the] leader/leaders [in/of term #]", |found| {
-        found.role(RoleKind::Leader)
-    }),
-    ("@@ is/are [a] follower/followers [in term #]", |found| {
-        found.role(RoleKind::Follower)
-    }),
-    ("@@ is/are [a] candidate/candidates [in term #]", |found| {
-        found.role(RoleKind::Candidate)
-    }),
+    (
+        "<names> is/are [a/the] leader/leaders [in/of term <number>]",
+        |found| found.role(RoleKind::Leader),
+    ),
+    (
+        "<names> is/are [a] follower/followers [in term <number>]",
+        |found| found.role(RoleKind::Follower),
+    ),
+    (
+        "<names> is/are [a] candidate/candidates [in term <number>]",
+        |found| found.role(RoleKind::Candidate),
+    ),
     ("nobody leads", |_| Statement::Claim(Claim::NobodyLeads)),
-    ("@@ does/do not lead", |found| {
+    ("<names> does/do not lead", |found| {
         Statement::Claim(Claim::NotLeading(found.group(0)))
     }),
-    ("@@ is/are in term #", |found| {
+    ("<names> is/are in term <number>", |found| {
         Statement::Claim(Claim::Term(found.group(0), found.numbers[0]))
     }),
-    ("@@ has/have [the] [log] ##", |found| {
+    // Claims about logs, stores and reads.
+    ("<names> has/have [the] [log] <numbers>", |found| {
         Statement::Claim(Claim::Log(found.group(0), found.numbers))
     }),
-    ("@@ has/have [an] nothing/empty [log/logs]", |found| {
+    ("<names> has/have [an] nothing/empty [log/logs]", |found| {
         Statement::Claim(Claim::Log(found.group(0), Vec::new()))
     }),
-    ("@@ stores/store $ = $", |found| {
+    ("<names> stores/store <word> = <word>", |found| {
         Statement::Claim(Claim::Stores(
             found.group(0),
             found.words[0].clone(),
             found.words[1].clone(),
         ))
     }),
-    ("entry # is committed [at @@]", |found| {
-        found.committed(true)
+    ("entry <number> is committed [at <names>]", |found| {
+        found.committed()
     }),
-    ("entry # is not committed [at @@]", |found| {
-        found.committed(false)
+    ("entry <number> is not committed [at <names>]", |found| {
+        found.committed()
     }),
-    ("$ = $ is committed", |found| found.committed(true)),
-    ("$ = $ is not committed", |found| found.committed(false)),
+    ("<word> = <word> is committed", |found| found.committed()),
+    ("<word> = <word> is not committed", |found| {
+        found.committed()
+    }),
     ("[the] read/get returns nothing", |_| {
         Statement::Claim(Claim::ReadReturns(None))
     }),
-    ("[the] read/get returns $", |mut found| {
+    ("[the] read/get returns <word>", |mut found| {
         Statement::Claim(Claim::ReadReturns(found.words.pop()))
     }),
     ("[the] read/get waits", |_| {
         Statement::Claim(Claim::ReadWaits)
     }),
-    // New patterns go last, so that a replica with the name of a new word keeps its lines.
-    ("@@ times/time out # times/time", |found| {
+    // Add new forms at the end. A saved story may use a new keyword as a name, and must still match its old form.
+    //
+    // More about elections and replication.
+    ("<names> times/time out <number> times/time", |found| {
         Statement::TimeOut {
             replicas: found.group(0),
             term: None,
             count: found.numbers[0],
         }
     }),
-    ("@ sends [a] heartbeat/heartbeats to @@", |found| {
-        found.send(Payload::Heartbeat)
-    }),
-    ("@ sends [its] log/entries to @@", |found| {
+    (
+        "<name> sends [a] heartbeat/heartbeats to <names>",
+        |found| found.send(Payload::Heartbeat),
+    ),
+    ("<name> sends [its] log/entries to <names>", |found| {
         found.send(Payload::Any)
     }),
-    ("@ sends [its/a] snapshot to @@", |found| {
+    ("<name> sends [its/a] snapshot to <names>", |found| {
         found.send(Payload::Snapshot)
     }),
-    ("@ asks @@ for [a] vote/votes", |found| {
+    ("<name> asks <names> for [a] vote/votes", |found| {
         found.ask(Some(Round::Vote))
     }),
-    ("@ asks @@ for [a] pre-vote/pre-votes", |found| {
+    ("<name> asks <names> for [a] pre-vote/pre-votes", |found| {
         found.ask(Some(Round::PreVote))
     }),
-    ("@ becomes [the] leader [in/of term #] [with @@]", |found| {
-        found.election(true)
-    }),
-    ("@ adds @@ [removes @@]", |found| {
+    (
+        "<name> becomes [the] leader [in/of term <number>] [with <names>]",
+        |found| found.wins(),
+    ),
+    // Changes of the membership.
+    ("<name> adds <names> [removes <names>]", |found| {
         Statement::Change(found.change(&[Seat::Voter, Seat::Outside]))
     }),
-    ("@ promotes @@ [removes @@]", |found| {
+    ("<name> promotes <names> [removes <names>]", |found| {
         found.change_from(Seat::Learner, &[Seat::Voter, Seat::Outside])
     }),
-    ("@ removes @@ [adds @@]", |found| {
+    ("<name> removes <names> [adds <names>]", |found| {
         Statement::Change(found.change(&[Seat::Outside, Seat::Voter]))
     }),
-    ("@ replaces @@ with/by @@", |found| {
+    ("<name> replaces <names> with/by <names>", |found| {
         Statement::Change(found.change(&[Seat::Outside, Seat::Voter]))
     }),
-    ("@ adds @@ as [a] learner/learners", |found| {
+    ("<name> adds <names> as [a] learner/learners", |found| {
         found.change_from(Seat::Outside, &[Seat::Learner])
     }),
-    ("@ demotes @@", |found| {
+    ("<name> demotes <names>", |found| {
         found.change_from(Seat::Voter, &[Seat::Learner])
     }),
-    ("@ removes itself", |mut found| {
+    ("<name> removes itself", |mut found| {
+        // This is short for `A removes A`.
         found.groups.push(found.group(0));
         Statement::Change(found.change(&[Seat::Outside]))
     }),
-    ("@ changes [the] members/membership to @@", |mut found| {
-        found.groups.insert(1, Group::new());
-        Statement::Change(found.change(&[Seat::Outside, Seat::Voter]))
+    (
+        "<name> changes [the] members/membership to <names>",
+        |mut found| {
+            // This is short for `A removes all and adds …`. An empty group means all.
+            found.groups.insert(1, Group::new());
+            Statement::Change(found.change(&[Seat::Outside, Seat::Voter]))
+        },
+    ),
+    // Single links.
+    ("cut <names> -/from <names>", |found| {
+        found.cut(Direction::BothWays)
     }),
-    ("cut @@ -/from @@", |found| found.links(true, true)),
-    ("cut @@ -> @@", |found| found.links(false, true)),
-    ("isolate @", |found| found.links(true, true)),
-    ("heal @@ - @@", |found| found.links(true, false)),
-    ("heal @@ -> @@", |found| found.links(false, false)),
-    ("@ steps down", |found| Statement::StepDown(found.replica())),
-    ("@ hands over to @", |found| found.hand_over()),
-    ("@ transfers [the/its] leadership to @", |found| {
+    ("cut <names> -> <names>", |found| {
+        found.cut(Direction::OneWay)
+    }),
+    ("isolate <name>", |found| found.cut(Direction::BothWays)),
+    ("heal <names> - <names>", |found| {
+        found.heal(Direction::BothWays)
+    }),
+    ("heal <names> -> <names>", |found| {
+        found.heal(Direction::OneWay)
+    }),
+    // A leader gives up its role.
+    ("<name> steps down", |found| {
+        Statement::StepDown(found.replica())
+    }),
+    ("<name> hands over to <name>", |found| found.hand_over()),
+    ("<name> transfers [the/its] leadership to <name>", |found| {
         found.hand_over()
     }),
-    ("@@ loses/lose its/their disk/disks", |found| {
-        found.lose(Loss::Everything, false)
+    // Faults of disks.
+    ("<names> loses/lose its/their disk/disks", |found| {
+        found.lose(Loss::Everything)
     }),
-    ("wipe @@", |found| found.lose(Loss::Everything, false)),
-    ("@@ is/are wiped", |found| {
-        found.lose(Loss::Everything, false)
-    }),
+    ("wipe <names>", |found| found.lose(Loss::Everything)),
+    ("<names> is/are wiped", |found| found.lose(Loss::Everything)),
     (
-        "@@ restarts/restart with [an/a] empty/wiped disk/disks",
-        |found| found.lose(Loss::Everything, true),
+        "<names> restarts/restart with [an/a] empty/wiped disk/disks",
+        |found| Statement::Lose {
+            replicas: found.group(0),
+            loss: Loss::Everything,
+            restarts: true,
+        },
     ),
-    ("@@ loses/lose its/their vote/votes", |found| {
-        found.lose(Loss::Vote, false)
+    ("<names> loses/lose its/their vote/votes", |found| {
+        found.lose(Loss::Vote)
     }),
-    ("@@ loses/lose # entries/entry", |found| {
-        found.lose(Loss::Entries(found.numbers[0]), false)
+    ("<names> loses/lose <number> entries/entry", |found| {
+        found.lose(Loss::Entries(found.numbers[0]))
     }),
-    ("[the] members [at @@] are/is @@", |mut found| {
+    // Claims about the membership.
+    ("[the] members [at <names>] are/is <names>", |mut found| {
         let test = ConfigurationTest::Members(found.groups.pop().unwrap_or_default());
         found.configuration(test)
     }),
-    ("[the] voters [at @@] are/is @@", |mut found| {
+    ("[the] voters [at <names>] are/is <names>", |mut found| {
         let test = ConfigurationTest::Voters(found.groups.pop().unwrap_or_default());
         found.configuration(test)
     }),
-    ("[the] configuration [at @@] is [not] joint", |found| {
+    ("[the] configuration [at <names>] is [not] joint", |found| {
         found.configuration(ConfigurationTest::Joint)
     }),
     (
-        "@@ is/are [still] [not] [a] voter/voters [at @@]",
+        "<names> is/are [still] [not] [a] voter/voters [at <names>]",
         |found| found.seats(Seat::Voter),
     ),
     (
-        "@@ is/are [still] [not] [a] learner/learners [at @@]",
+        "<names> is/are [still] [not] [a] learner/learners [at <names>]",
         |found| found.seats(Seat::Learner),
     ),
     (
-        "@@ is/are [still] [not] [a] member/members [at @@]",
+        "<names> is/are [still] [not] [a] member/members [at <names>]",
         Matches::membership,
     ),
     (
-        "@@ is/are no longer [a] member/members [at @@]",
+        "<names> is/are no longer [a] member/members [at <names>]",
         |mut found| {
             found.is_negated = true;
             found.membership()
         },
     ),
-    ("@ cannot add/promote @@", |found| {
+    ("<name> cannot add/promote <names>", |found| {
         Statement::Claim(Claim::ChangeRefused(found.change(&[Seat::Voter])))
     }),
-    ("@ cannot remove @@", |found| {
+    ("<name> cannot remove <names>", |found| {
         Statement::Claim(Claim::ChangeRefused(found.change(&[Seat::Outside])))
     }),
     (
-        "@@ is/are [a] pre-candidate/pre-candidates [in term #]",
+        "<names> is/are [a] pre-candidate/pre-candidates [in term <number>]",
         |found| found.role(RoleKind::PreCandidate),
     ),
-    ("@@ is/are not [a/the] leader/leaders", |found| {
+    // Further claims.
+    ("<names> is/are not [a/the] leader/leaders", |found| {
         Statement::Claim(Claim::NotLeading(found.group(0)))
     }),
-    ("@@ has/have [not] voted [for @] [in term #]", |found| {
-        Statement::Claim(Claim::Voted {
-            voters: found.group(0),
-            candidate: found.group(1).pop(),
-            term: found.number(),
-            holds: !found.is_negated,
-        })
-    }),
+    (
+        "<names> has/have [not] voted [for <name>] [in term <number>]",
+        |found| {
+            Statement::Claim(Claim::Voted {
+                voters: found.group(0),
+                candidate: found.group(1).pop(),
+                term: found.number(),
+                holds: !found.is_negated,
+            })
+        },
+    ),
     ("[the] read/get is refused", |_| {
         Statement::Claim(Claim::ReadRefused)
     }),
-    ("@ gives up [the/its] [handover/transfer]", |found| {
+    // The end of a handover.
+    ("<name> gives up [the/its] [handover/transfer]", |found| {
         Statement::GiveUpHandover(found.replica())
     }),
     (
-        "@ aborts/abandons/cancels [the/its] handover/transfer",
+        "<name> aborts/abandons/cancels [the/its] handover/transfer",
         |found| Statement::GiveUpHandover(found.replica()),
     ),
 ];

@@ -1,4 +1,7 @@
-//! The statements of a story.
+//! The meanings that a story's line can have. The grammar makes these values, and the director performs them.
+//!
+//! Most statements are *events*, which make something happen: `A wins`. A *claim* changes nothing, and stops the story if
+//! it is false: `A leads`. A *question* asks the reader about a claim: `? A leads`. A *caption* ends a step.
 
 use crate::kv::Operation;
 use crate::raft::ReplicaId;
@@ -11,7 +14,9 @@ pub(in crate::story) type Group = Vec<ReplicaId>;
 
 /// The meaning of a line.
 pub(in crate::story) enum Statement {
+    /// `> A is elected.`
     Caption(String),
+    /// `? A leads`
     Question(Question),
     /// `A times out 3 times`
     TimeOut {
@@ -53,15 +58,19 @@ pub(in crate::story) enum Statement {
     Send {
         leader: ReplicaId,
         followers: Group,
+        /// The index of the last entry to send, if the line names one.
         through: Option<u64>,
         payload: Payload,
     },
+    /// `the delayed message arrives at B`
     DelayedArrives {
         at: Group,
     },
+    /// `the reply arrives`
     ReplyArrives,
     Crash(Group),
     Restart(Group),
+    /// A crash and a restart in one line.
     Reboot(Group),
     Snapshot(Group),
     /// `split A | B C`, or `heal`
@@ -73,6 +82,7 @@ pub(in crate::story) enum Statement {
         both_ways: bool,
         cuts: bool,
     },
+    /// `A adds D`
     Change(Change),
     StepDown(ReplicaId),
     HandOver {
@@ -123,6 +133,7 @@ pub(in crate::story) enum Loss {
 
 /// A statement about the cluster. `holds` is false if the line has a `not`.
 pub(in crate::story) enum Claim {
+    /// `A is a follower in term 2`
     Role {
         replicas: Group,
         role: RoleKind,
@@ -135,18 +146,22 @@ pub(in crate::story) enum Claim {
     Log(Group, Vec<u64>),
     /// `A stores x=1`
     Stores(Group, String, String),
+    /// `entry 2 is committed at B`
     EntryCommitted {
         index: u64,
         at: Option<Group>,
         holds: bool,
     },
+    /// `x=1 is committed`
     PutCommitted {
         operation: Operation,
         holds: bool,
     },
+    /// `the read returns 1`, or `the read returns nothing`
     ReadReturns(Option<String>),
     ReadWaits,
     ReadRefused,
+    /// `B has voted for A in term 2`
     Voted {
         voters: Group,
         candidate: Option<ReplicaId>,

@@ -1,0 +1,207 @@
+//! Reads the text of a story into a [`Script`], which the director then performs.
+//!
+//! ```text
+//! replicas: A B C     the names           `settings.rs`
+//! bug: votes-twice    another setting     `settings.rs`
+//! A: 1 1              the opening table   `table.rs`
+//! A wins              a statement         the grammar
+//! > A is elected.     a caption
+//! ```
+//!
+//! A mistake ends the reading with an error. A *doubt* is only a warning, about a line that may not mean what it says.
+
+mod settings;
+mod table;
+
+use raftarium_sentence::{Text, sentence};
+
+pub(super) use settings::rule_names;
+
+use super::doubt::StoryDoubt;
+use super::grammar::{Delivery, Group, Statement, statement};
+use super::lines::normalised;
+use super::manner::Manner;
+use super::performance::StoryError;
+use super::question::{self, Question};
+use super::sections::{Sections, has_story_lines};
+use super::tokens::{caption, in_half_width};
+use super::typos::{nearest_setting, nearest_word, suggesting};
+use crate::figure::Table;
+use crate::flaw::Flaw;
+use crate::raft::ReplicaId;
+use crate::sim::scenario::RuleName;
+
+/// The greatest length of a story's text.
+pub const TEXT_BYTES_MAX: usize = 1024 * 1024;
+const LINES_MAX: usize = 10_000;
+
+/// A story that has been read, but not yet performed.
+#[derive(Default)]
+pub(super) struct Script {
+    /// The names of the first members, and then those of the spares.
+    pub(super) names: Vec<String>,
+    /// The number of spares, which are replicas that begin outside the configuration.
+    pub(super) spares: usize,
+    /// The logs with which the story opens, if it gives any.
+    pub(super) table: Option<Table>,
+    /// The number of the table's first line.
+    pub(super) table_line: usize,
+    pub(super) doubts: Vec<StoryDoubt>,
+    /// The index of the first entry that pictures show.
+    pub(super) first_index: usize,
+    pub(super) rules: Vec<Rule>,
+    pub(super) has_no_ops: bool,
+    pub(super) has_pre_vote: bool,
+    pub(super) checks_quorum: bool,
+    pub(super) lines: Vec<Line>,
+}
+
+/// A rule of Raft that a `bug:` or `rule:` line changes.
+pub(super) struct Rule {
+    pub(super) name: RuleName,
+    /// The replicas that follow the changed rule. An empty group means all.
+    pub(super) holders: Group,
+    pub(super) line: usize,
+}
+
+/// An event, a claim, a question or a caption.
+pub(super) struct Line {
+    pub(super) number: usize,
+    pub(super) statement: Statement,
+    pub(super) delivery: Delivery,
+}
+
+/// True if the text is more than a table of logs.
+pub fn is_story(text: &str) -> bool {
+    let text = normalised(text);
+    if has_story_lines(&text, Manner::Literal) {
+        return true;
+    }
+    // Replacing full-width signs can make a table's commands look like a statement, so the story must also be valid.
+    let narrow = in_half_width(&text);
+    if has_story_lines(&narrow, Manner::Literal) && Script::read(&narrow).is_ok() {
+        return true;
+    }
+    // The liberal reading takes some rows for settings, so a valid table remains a table.
+    if has_story_lines(&narrow, Manner::Liberal) {
+        let is_table = text.parse::<Table>().is_ok();
+        return !is_table && Script::read(&text).is_ok();
+    }
+    false
+}
+
+impl Script {
+    /// Reads a text literally, or else liberally. `manner.rs` explains the difference.
+    pub(super) fn read(text: &str) -> Result<Self, StoryError> {
+        let text = normalised(text);
+        if text.len() > TEXT_BYTES_MAX || text.lines().count() > LINES_MAX {
+            return Err(syntax_error(
+                1,
+                sentence!(syntax_too_long, lines = LINES_MAX, bytes = TEXT_BYTES_MAX),
+            ));
+        }
+        Self::read_in_either_width(&text, Manner::Literal)
+            .or_else(|_| Self::read_in_either_width(&text, Manner::Liberal))
+    }
+
+    /// Returns the author's name for a replica.
+    pub(super) fn name(&self, id: ReplicaId) -> &str {
+        &self.names[usize::from(id.0) - 1]
+    }
+
+    /// True if any line passes the test.
+    pub(super) fn has(&self, test: fn(&Statement) -> bool) -> bool {
+        self.lines.iter().any(|line| test(&line.statement))
+    }
+
+    /// Reads the text as it is, or else with ASCII in place of full-width signs such as `？`. The unchanged text comes
+    /// first, because a name or a value may have such signs on purpose.
+    fn read_in_either_width(text: &str, manner: Manner) -> Result<Self, StoryError> {
+        let narrow = in_half_width(text);
+        match Self::read_exactly(text, manner) {
+            Err(_) if narrow != text => Self::read_exactly(&narrow, manner),
+            result => result,
+        }
+    }
+
+    /// Makes one attempt to read the text. The names come first, because all other lines need them.
+    fn read_exactly(text: &str, manner: Manner) -> Result<Self, StoryError> {
+        let mut script = Self {
+            first_index: 1,
+            ..Self::default()
+        };
+        let sections = Sections::of(text, manner);
+        script.read_members(&sections)?;
+        let member_count = script.names.len();
+        for (number, names) in sections.spares {
+            script
+                .read_names(number, names)
+                .map_err(|mistake| syntax_error(number, mistake))?;
+        }
+        script.spares = script.names.len() - member_count;
+
+        for (number, line) in sections.others {
+            if let Err(mistake) = script.read_line(number, line, manner) {
+                let statement = question::parts(line).map_or(line, |(claim, _)| claim);
+                let meant = nearest_word(statement, &script.names);
+                return Err(syntax_error(number, suggesting(meant, mistake)));
+            }
+        }
+        // This bug omits a new leader's no-op entry. It can only make a difference if correct leaders append one.
+        let omits_no_op = RuleName::Flaw(Flaw::NoEntryAtStart);
+        if script.rules.iter().any(|rule| rule.name == omits_no_op) {
+            script.has_no_ops = true;
+        }
+        Ok(script)
+    }
+
+    /// Reads the first members, which `replicas:` or the table's rows name, and their logs.
+    fn read_members(&mut self, sections: &Sections) -> Result<(), StoryError> {
+        for &(number, names) in &sections.replicas {
+            if !self.names.is_empty() {
+                return Err(syntax_error(number, sentence!(syntax_names_again)));
+            }
+            self.read_names(number, names)
+                .map_err(|mistake| syntax_error(number, mistake))?;
+        }
+        if let Err(error) = self.read_table(&sections.table) {
+            // A mistyped setting looks like a row of the table.
+            let meant = sections
+                .table
+                .iter()
+                .find_map(|(_, line)| nearest_setting(line));
+            return Err(syntax_error(error.line, suggesting(meant, error.text)));
+        }
+        if self.names.is_empty() {
+            return Err(syntax_error(1, sentence!(syntax_no_names)));
+        }
+        Ok(())
+    }
+
+    /// Reads a setting or a statement, once the names are known.
+    fn read_line(&mut self, number: usize, line: &str, manner: Manner) -> Result<(), Text> {
+        if let Some((setting, value)) = manner.setting(line) {
+            return self.read_setting(number, setting, value);
+        }
+        let (statement, delivery) = if let Some(text) = caption(line) {
+            (Statement::Caption(text), Delivery::default())
+        } else if let Some(question) = Question::read(line, &self.names) {
+            (Statement::Question(question?), Delivery::default())
+        } else {
+            statement(line, &self.names)?
+        };
+        self.lines.push(Line {
+            number,
+            statement,
+            delivery,
+        });
+        Ok(())
+    }
+}
+
+fn syntax_error(line: usize, message: Text) -> StoryError {
+    StoryError {
+        is_syntax: true,
+        ..StoryError::new(line, message)
+    }
+}
