@@ -89,6 +89,13 @@ assert not select.select([reader], [], [], 0.01)[0]
 os.write(writer, b"x")
 assert select.select([udp, reader], [], [], 0.01)[0] == [reader]
 
+if hasattr(select, "epoll"):
+    with select.epoll() as watcher:
+        watcher.register(sys.stdin)
+        watcher.modify(sys.stdin, select.EPOLLIN)
+        assert not watcher.poll(0)
+        watcher.unregister(sys.stdin)
+
 drawn = [random.random(), random.Random().random(), secrets.token_hex(), uuid.uuid1(), uuid.uuid4()]
 seeds = [os.getpid(), port, udp.getsockname(), set("abcdefgh"), time.strftime("%c"), clocks()]
 udp.send(datagram("drawn", repr(drawn + seeds)))

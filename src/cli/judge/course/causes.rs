@@ -1,4 +1,10 @@
 //! Groups the failures and warnings of all files by their likely cause, so that each cause is explained once.
+//!
+//! Such a group is called a *bug*. A replica that never counts its votes fails all 17 files, but has one bug:
+//!
+//! ```text
+//! simple-1, seed 1 fails: No leader was elected (also in 16 files)
+//! ```
 
 use raftarium::judge::failure::{Cause, Clue};
 use raftarium::judge::short;
@@ -55,7 +61,8 @@ impl Bug<'_> {
         self.add_heading(text);
         let failure = &self.example.failure;
         let hints = failure.hints();
-        // The first clue of an outage only says whether a replica led.
+        // The first clue of an outage only says whether a replica led, so take the second. Otherwise prefer a clue
+        // that quotes a message. Each clue has the hint with the same index.
         let place = match failure.clues[..] {
             [Clue::NoLeader(_) | Clue::NoWrite(_), _, ..] => 1,
             _ => failure
@@ -77,7 +84,7 @@ impl Bug<'_> {
             (BAD, "fails", &self.failed)
         };
         let count = alike.iter().filter(|&&other| other == name).count();
-        let share = match self.file.runs {
+        let share = match self.file.finished_runs {
             1 => String::new(),
             runs => format!("{count} of {runs} runs: "),
         };

@@ -26,7 +26,7 @@ pub(super) fn print(
             "malformed": file.graded.file.as_ref().err(),
             "lock_step": options.lock_step,
             "passed": file.passed(),
-            "runs": file.runs,
+            "runs": file.finished_runs,
             "undecided_because": file.undecided,
             "undecided_failures": file.doubted,
             "medians": file.graded.medians(),
@@ -57,6 +57,7 @@ fn with_general_cause(failing: &Failing) -> Value {
     failure
 }
 
+/// Returns the general id of an old answer or of missing answers, unless the causes already include it.
 fn general_cause(failure: &Failure) -> Option<&'static str> {
     match failure.symptom.as_deref()? {
         Symptom::WrongGet {

@@ -46,7 +46,7 @@ pub(super) fn run(
         let _ = writeln!(io::stderr(), "{QUICK_WAY}");
     }
     let judged = runs::judge_all(options, &mut files, stop);
-    if judged.is_ok() || files.iter().any(|file| file.runs > 0) {
+    if judged.is_ok() || files.iter().any(|file| file.finished_runs > 0) {
         print(&files, options, out)?;
     }
     judged?;

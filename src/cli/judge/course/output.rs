@@ -80,8 +80,10 @@ fn add_conclusion(files: &[FileResults], bugs: &[Bug], options: &Options, text: 
     }
 }
 
-/// Returns the file whose report shows the first bug's example. A file has only one report, so it may be a later
-/// bug's. Without any, returns the first file with the worst result.
+/// Returns the file whose report the user should open.
+///
+/// A file's only report shows its worst run, which need not be a bug's example. So this takes the first bug whose
+/// example has a report, or else the first file with the worst result.
 fn report_to_open<'a>(files: &'a [FileResults], bugs: &[Bug<'a>]) -> Option<&'a FileResults> {
     for bug in bugs {
         if bug

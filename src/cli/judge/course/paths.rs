@@ -15,17 +15,14 @@ const FAMILIES: [&str; 5] = ["simple", "unreliable", "crash", "partition", "adva
 pub(super) fn find(arguments: &[PathBuf]) -> Result<Vec<PathBuf>, CliError> {
     let mut found = Vec::new();
     for path in arguments {
-        if path.is_dir() {
+        // A file or a folder that is really called `all` comes first.
+        let means_all = path == Path::new("all") && !path.exists();
+        if means_all {
+            found.extend(in_usual_folder()?);
+        } else if path.is_dir() {
             found.extend(in_folder(path)?);
-        } else if path != Path::new("all") || path.exists() {
-            found.push(path.clone());
-        } else if Path::new(USUAL_FOLDER).is_dir() {
-            found.extend(in_folder(Path::new(USUAL_FOLDER))?);
         } else {
-            let why = format!(
-                "there is no folder `{USUAL_FOLDER}` here; name the folder of the test files instead"
-            );
-            return Err(CliError::file(path, why));
+            found.push(path.clone());
         }
     }
     Ok(found)
@@ -40,6 +37,18 @@ pub(super) fn report(requested: Option<&Path>, name: &str, file_count: usize) ->
     let stem = path.file_stem().unwrap_or_default().to_string_lossy();
     let name = name.replace(['/', '\\', ':'], "_");
     path.with_file_name(format!("{stem}-{name}.html"))
+}
+
+/// Returns the test files that `all` stands for.
+fn in_usual_folder() -> Result<Vec<PathBuf>, CliError> {
+    let folder = Path::new(USUAL_FOLDER);
+    if !folder.is_dir() {
+        let why = format!(
+            "there is no folder `{USUAL_FOLDER}` here; name the folder of the test files instead"
+        );
+        return Err(CliError::file(Path::new("all"), why));
+    }
+    in_folder(folder)
 }
 
 /// Returns the test files in a folder, by family and then by name.

@@ -1,4 +1,11 @@
-//! Collects the verdicts of one test file's runs, and writes the report of the most telling run.
+//! Collects the verdicts of one test file's runs, and writes the report of its worst run.
+//!
+//! A file is run once for each seed. If seed 1 passes, seed 2 is undecided, and seeds 3 and 4 fail, the file's row
+//! says “1 of 4”, and its report shows seed 3. A failure is *doubted*, and its run undecided, if a busy machine may
+//! have caused it.
+//!
+//! With `--twice`, each seed is run again straight after its first run. The repetition is only compared with that
+//! run, and is not counted.
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -6,7 +13,6 @@ use std::path::PathBuf;
 use raftarium::course::{FileRuns, Row, Standing};
 use raftarium::judge::Run;
 use raftarium::judge::compare::first_difference;
-use raftarium::judge::course::Verdict;
 use raftarium::judge::failure::Doubt;
 
 use super::runs::Finished;
@@ -27,8 +33,8 @@ pub(super) struct FileResults {
     /// The file, with the outcomes of the runs that were not cut short by a failure.
     pub(super) graded: FileRuns,
     pub(super) path: PathBuf,
-    /// The number of seeds that have been run.
-    pub(super) runs: u64,
+    /// The number of seeds that have been run. `graded.runs` is the number that is planned.
+    pub(super) finished_runs: u64,
     pub(super) failures: Vec<Failing>,
     /// The serious problems of runs that passed.
     pub(super) warnings: Vec<Failing>,
@@ -43,10 +49,11 @@ pub(super) struct FileResults {
     /// The run that the report shows, once a report has been written.
     pub(super) reported: Option<ReportedRun>,
     notes: Vec<SeedNote>,
-    /// With `--twice`, the first run until the second has ended.
+    /// With `--twice`, a seed's first run, which is kept for `record_repetition`.
     first_run: Option<Run>,
 }
 
+/// The run that a report shows.
 #[derive(Clone, Copy)]
 pub(super) struct ReportedRun {
     pub(super) seed: u64,
@@ -73,7 +80,7 @@ impl FileResults {
         Self {
             graded,
             path,
-            runs: 0,
+            finished_runs: 0,
             failures: Vec::new(),
             warnings: Vec::new(),
             undecided: BTreeMap::new(),
@@ -91,43 +98,53 @@ impl FileResults {
         self.graded.file.is_ok()
             && self.failures.is_empty()
             && self.undecided.is_empty()
-            && self.runs == self.graded.runs
+            && self.finished_runs == self.graded.runs
     }
 
-    /// Records a run, and writes its report if it is the worst so far.
+    /// Records the first run of a seed, and writes its report if it is the worst so far.
     pub(super) fn record(&mut self, finished: Finished, options: &Options) -> Result<(), CliError> {
-        let Verdict {
-            mut run,
-            outcome,
-            omission,
-            ..
-        } = finished.verdict;
+        let Finished { verdict, doubt } = finished;
+        let mut run = verdict.run;
         let seed = run.seed.unwrap_or_default();
-        if let Some(first) = self.first_run.take() {
-            self.compare(seed, &first, &run);
-            return Ok(());
-        }
-        self.runs += 1;
         run.source = format!("{}, {}", quoted(&options.program), self.graded.name);
         run.again = Some(self.command(seed, options));
+
+        // The table gets only the run's own notes. Those that are added below are for the report.
         self.keep_notes(seed, &run.notes);
-        if let Some(doubt) = finished.doubt {
-            self.doubted.extend(Failing::of(&run));
-            excuse(&mut run, doubt);
-        } else {
-            self.graded.outcomes.extend(outcome);
+        match doubt {
+            Some(doubt) => {
+                self.doubted.extend(Failing::of(&run));
+                make_undecided(&mut run, doubt);
+            }
+            None => self.graded.outcomes.extend(verdict.outcome),
         }
-        if let Some(reason) = &run.why_undecided {
-            self.undecided.insert(seed, reason.clone());
-        }
-        self.failures.extend(Failing::of(&run));
-        self.warnings.extend(Failing::of_warning(&run));
-        run.notes.extend(omission);
-        let written = self.report_if_worst(seed, &run, options);
+        self.count(seed, &run);
+
         if options.twice {
-            self.first_run = Some(run);
+            self.first_run = Some(run.clone());
         }
-        written
+        run.notes.extend(verdict.omission);
+        self.report_if_worst(seed, &run, options)
+    }
+
+    /// Compares the second run of a seed with its first.
+    pub(super) fn record_repetition(&mut self, second: &Run) {
+        let Some(first) = self.first_run.take() else {
+            return;
+        };
+        let first_difference = first_difference(&first, second);
+        let differs = first_difference.is_some();
+        // A pass that does not repeat can't be trusted. A failure still counts.
+        if differs && self.failures.is_empty() {
+            let seed = second.seed.unwrap_or_default();
+            self.undecided
+                .entry(seed)
+                .or_insert_with(|| UNREPEATABLE.into());
+        }
+        // A later seed that repeats must not hide an earlier one that did not.
+        if differs || self.twice.is_none() {
+            self.twice = Some(Twice { first_difference });
+        }
     }
 
     /// Returns the table row as `raftarium course` prints it, except that the pass count also includes runs
@@ -139,11 +156,11 @@ impl FileResults {
         }
         row.remarks.extend(self.twice.as_ref().map(Twice::sentence));
         if !self.failures.is_empty() {
-            let passes = self.runs - (self.failures.len() + self.undecided.len()) as u64;
+            let passes = self.finished_runs - (self.failures.len() + self.undecided.len()) as u64;
             row.standing = Standing::Failed;
             row.passed = match self.graded.runs {
                 1 => "NO".into(),
-                _ => format!("{passes} of {}", self.runs),
+                _ => format!("{passes} of {}", self.finished_runs),
             };
         } else if !self.undecided.is_empty() {
             row.passed = "undecided".into();
@@ -151,17 +168,17 @@ impl FileResults {
         row
     }
 
-    /// Compares the two runs of a seed. A pass that does not repeat is undecided.
-    fn compare(&mut self, seed: u64, first: &Run, second: &Run) {
-        let first_difference = first_difference(first, second);
-        if first_difference.is_some() && self.failures.is_empty() {
-            self.undecided
-                .entry(seed)
-                .or_insert_with(|| UNREPEATABLE.into());
-        }
-        // A later seed that repeats must not hide an earlier one that did not.
-        if first_difference.is_some() || self.twice.is_none() {
-            self.twice = Some(Twice { first_difference });
+    /// Counts a run, and adds it to the list for its result.
+    fn count(&mut self, seed: u64, run: &Run) {
+        self.finished_runs += 1;
+        match Severity::of(run) {
+            Severity::Passed => {}
+            Severity::Warning => self.warnings.extend(Failing::of_warning(run)),
+            Severity::Undecided => {
+                let reason = run.why_undecided.clone().unwrap_or_default();
+                self.undecided.insert(seed, reason);
+            }
+            Severity::Failed => self.failures.extend(Failing::of(run)),
         }
     }
 
@@ -177,6 +194,7 @@ impl FileResults {
         format!("raftarium judge --protocol course{clock} --seed {seed} {file} -- {program}")
     }
 
+    /// Keeps the notes that no earlier seed had.
     fn keep_notes(&mut self, seed: u64, notes: &[String]) {
         if self.notes.len() >= NOTES_MAX {
             return;
@@ -227,7 +245,7 @@ impl Severity {
 }
 
 /// Makes a failed run undecided. Its diagnosis becomes the notes that the report shows next to the verdict.
-fn excuse(run: &mut Run, doubt: Doubt) {
+fn make_undecided(run: &mut Run, doubt: Doubt) {
     if let Some(failure) = &run.failure {
         let diagnosis: Vec<String> = failure.hints().into_iter().chain(failure.check()).collect();
         run.caveat_count = Some(diagnosis.len());

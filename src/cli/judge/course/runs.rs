@@ -1,10 +1,13 @@
 //! Performs each test file's runs, several at a time, and passes their verdicts on in a fixed order.
+//!
+//! A *job* is one run of one file with one seed. Two files with `--seeds 3` make six jobs, and twelve with `--twice`.
+//! Worker threads perform the jobs, and the calling thread records their results.
 
 use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, OnceLock};
-use std::{env, io, iter};
+use std::{env, io};
 
 use raftarium::course::TestFile;
 use raftarium::judge::course::lock_step::Pace;
@@ -43,6 +46,8 @@ struct Job {
     place: usize,
     file: Arc<TestFile>,
     seed: u64,
+    /// True for the second run of the seed, which `--twice` requests.
+    is_repetition: bool,
 }
 
 /// The things that all runs share.
@@ -76,21 +81,28 @@ pub(super) fn judge_all(
     let perform = |number: usize| (number, session.perform(&jobs[number]));
     let mut judged = Ok(());
     side_by_side(thread_count(&jobs, options), numbers, perform, |results| {
-        // Take the runs in order, so that the output does not depend on which thread is faster.
-        let mut waiting = BTreeMap::new();
-        let mut next = 0;
-        for (number, result) in results {
-            waiting.insert(number, result);
-            while let Some(result) = waiting.remove(&next) {
-                if let Err(error) = session.record(result, &mut files[jobs[next].place]) {
-                    judged = Err(error);
-                }
-                next += 1;
+        in_order(results, |number, result| {
+            let job = &jobs[number];
+            if let Err(error) = session.record(job, result, &mut files[job.place]) {
+                judged = Err(error);
             }
-        }
+        });
     });
     session.progress.finish_and_clear();
     judged
+}
+
+/// Passes numbered results on in the order 0, 1, 2, …, so that the output does not depend on which thread is faster.
+fn in_order<T>(results: impl IntoIterator<Item = (usize, T)>, mut take: impl FnMut(usize, T)) {
+    let mut waiting = BTreeMap::new();
+    let mut next = 0;
+    for (number, result) in results {
+        waiting.insert(number, result);
+        while let Some(result) = waiting.remove(&next) {
+            take(next, result);
+            next += 1;
+        }
+    }
 }
 
 /// Returns the command of one replica: `PROGRAM port id other-id…`.
@@ -118,7 +130,7 @@ impl Session<'_> {
         let simulator = Simulator::new(TestFile::clone(&job.file), job.seed, wait_us);
         match &self.shim {
             Some(shim) => shim.run(simulator, program, wait_us, self.stop, &|pace| {
-                self.show(Some(pace))
+                self.show_progress(Some(pace));
             }),
             None => Ok(sockets::run(simulator, program, self.stop)?),
         }
@@ -127,6 +139,7 @@ impl Session<'_> {
     /// Records the result of a run, and stops the work if every further run would end in the same way.
     fn record(
         &self,
+        job: &Job,
         result: Result<Option<Finished>, RunError>,
         file: &mut FileResults,
     ) -> Result<(), CliError> {
@@ -146,16 +159,21 @@ impl Session<'_> {
             && finished.doubt.is_none()
         {
             self.first_failed.get_or_init(|| short(&file.graded.name));
-            self.show(None);
+            self.show_progress(None);
+            // A replica that fails as it starts would do so with every file.
             if failure.is_at_start {
                 self.stop.store(true, Ordering::Relaxed);
             }
+        }
+        if job.is_repetition {
+            file.record_repetition(&finished.verdict.run);
+            return Ok(());
         }
         file.record(finished, self.options)
     }
 
     /// Updates the words after the count of finished runs.
-    fn show(&self, pace: Option<Pace>) {
+    fn show_progress(&self, pace: Option<Pace>) {
         let mut parts = Vec::new();
         if let Some(name) = self.first_failed.get() {
             parts.push(format!("; {name} failed"));
@@ -175,7 +193,6 @@ impl Session<'_> {
 
 /// Returns a job for each seed of each valid file, and two with `--twice`.
 fn jobs(files: &[FileResults], options: &Options) -> Vec<Job> {
-    let repeats = if options.twice { 2 } else { 1 };
     let mut jobs = Vec::new();
     for (place, results) in files.iter().enumerate() {
         let Ok(file) = &results.graded.file else {
@@ -184,12 +201,16 @@ fn jobs(files: &[FileResults], options: &Options) -> Vec<Job> {
         let file = Arc::new(file.clone());
         let own_seed = file.seed.unwrap_or(1);
         for seed in options.given_seeds().unwrap_or(own_seed..own_seed + 1) {
-            let job = || Job {
+            let job = |is_repetition| Job {
                 place,
                 file: Arc::clone(&file),
                 seed,
+                is_repetition,
             };
-            jobs.extend(iter::repeat_with(job).take(repeats));
+            jobs.push(job(false));
+            if options.twice {
+                jobs.push(job(true));
+            }
         }
     }
     jobs

@@ -1,6 +1,9 @@
 //! Runs one test file of the networks course in virtual time, by putting the shim in `python` under an unchanged
 //! replica.
 //!
+//! The *shim* is a Python package that replaces clocks and sockets with ones that the judge controls. An *escape* is
+//! anything that it can't control, such as a thread, and ends the command without a verdict.
+//!
 //! Python imports `sitecustomize` from `PYTHONPATH` before it reads the program. So the command is never rewritten, and
 //! may be a shell script or the Python of a virtual environment.
 

@@ -32,7 +32,7 @@ struct Switch<'a> {
     /// The port of each replica, once the replica has said hello.
     ports: Vec<Option<u16>>,
     /// The replicas that the thread which owns the processes still has to kill.
-    doomed: Vec<usize>,
+    to_kill: Vec<usize>,
     begin: Instant,
 }
 
@@ -49,7 +49,7 @@ pub(super) fn run(
         simulator,
         sockets: &sockets,
         ports: vec![None; sockets.len()],
-        doomed: Vec::new(),
+        to_kill: Vec::new(),
         begin: Instant::now(),
     });
     let goes_on = || !stop.load(Ordering::Relaxed) && !lock(&switch).simulator.is_over();
@@ -65,7 +65,7 @@ pub(super) fn run(
         // This thread owns the processes, and keeps the time.
         while goes_on() {
             let due_us = now_us() + microseconds(POLL_INTERVAL);
-            attend(&mut cluster, &switch);
+            serve_processes(&mut cluster, &switch);
             meter.woke(due_us, now_us());
             if meter.is_due(now_us()) {
                 meter.sample(now_us(), cluster.thread_times());
@@ -128,14 +128,14 @@ fn enlarge_buffers(socket: &UdpSocket) -> io::Result<()> {
 
 /// Waits for output of the processes, at most until the simulator's next timer is due. Then passes that
 /// output and the time to the simulator, and performs the kills that the simulator has requested.
-fn attend(cluster: &mut Cluster, switch: &Mutex<Switch>) {
+fn serve_processes(cluster: &mut Cluster, switch: &Mutex<Switch>) {
     let wait = lock(switch).until_next_timer().min(POLL_INTERVAL);
     for Output { node, said } in cluster.listen(wait) {
         lock(switch).step(Input::Said(node, &said), None);
     }
     lock(switch).step(Input::Clock, None);
-    let doomed = std::mem::take(&mut lock(switch).doomed);
-    for node in doomed {
+    let to_kill = std::mem::take(&mut lock(switch).to_kill);
+    for node in to_kill {
         cluster.kill(node);
     }
 }
@@ -155,13 +155,13 @@ impl Switch<'_> {
     }
 
     /// Passes an input to the simulator, and executes the resulting commands, except that kills are only
-    /// queued in `doomed`. `port` is the sender's port if the input is a datagram.
+    /// queued in `to_kill`. `port` is the sender's port if the input is a datagram.
     fn step(&mut self, input: Input, port: Option<u16>) {
         let now_us = microseconds(self.begin.elapsed());
         for command in self.simulator.step(now_us, input) {
             match command {
                 Command::Connect(node) => self.ports[node] = port,
-                Command::Kill(node) => self.doomed.push(node),
+                Command::Kill(node) => self.to_kill.push(node),
                 Command::Send(node, text) => {
                     if let Some(port) = self.ports[node] {
                         // A datagram that can't be sent is lost, as in any network.

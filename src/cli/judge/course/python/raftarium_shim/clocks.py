@@ -1,4 +1,8 @@
-"""Replaces the clocks of `time` and `datetime`."""
+"""Replaces the clocks of `time` and `datetime`.
+
+Each clock shows its origin plus the virtual time. That time passes only in waits, so a loop such as
+`while time.time() < deadline: pass` would never end. `Clock` notices such a loop, and waits for it.
+"""
 
 from __future__ import annotations
 

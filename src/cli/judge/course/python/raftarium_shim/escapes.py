@@ -1,4 +1,8 @@
-"""Reports the calls that would leave virtual time. `escape.rs` has the sentence for each."""
+"""Reports the calls that would leave virtual time. `escape.rs` has the sentence for each.
+
+Such a call is an *escape*. A thread, for example, would run while the virtual clock stands still. So
+`Thread.start` sends `{"escape": "thread", "line": "replica.py:12"}`, and the judge gives no verdict.
+"""
 
 from __future__ import annotations
 

@@ -1,7 +1,8 @@
 """Reports the files through which one run could affect another.
 
 A log is only written, and is harmless. So is a file in the replica's own folder, which is new in
-each run. Any other file is an escape once the replica has both read and written it.
+each run. Any other file is an escape once the replica has both read and written it: the run
+then ends without a verdict.
 """
 
 from __future__ import annotations
@@ -52,7 +53,8 @@ class Files:
             escape(self.link, "device")
         if flags & (os.O_WRONLY | os.O_RDWR):
             self.written.add(path)
-        # `watch_appended_files` sees the calls of `open`, but not those of `os.open`, which has no mode.
+        # A file from `open(path, "a+")` does not count as read yet: `watch_appended_files` waits for
+        # an actual read. It can't do so for `os.open`, whose `mode` is `None`.
         is_watched = flags & os.O_APPEND and mode is not None
         can_read_old_contents = not flags & (os.O_WRONLY | os.O_TRUNC | os.O_EXCL)
         if can_read_old_contents and not is_watched:

@@ -2,6 +2,17 @@
 
 Only waiting, sending and receiving take time. Printing and reading a clock take none, so that an
 added print does not change the run.
+
+The judge and the replica take turns. The judge writes a line with the time in microseconds, and
+perhaps a datagram. The replica runs until it has to wait, and then answers with the datagrams that
+it has sent, and the time at which its wait ends:
+
+    judge:    5000 "<a datagram>"
+    replica:  {"datagram":"<its answer>"}
+    replica:  {"done":true,"wake_us":305000}
+
+A turn costs real time. So a replica that polls in vain is *idle*, and asks for its next turn some
+milliseconds ahead. Its following waits end before the judge's time, and need no turn.
 """
 
 from __future__ import annotations
@@ -138,15 +149,18 @@ class Link:
         else:
             self.empty_waits = 0
             until_us += length_us + 1 + int(self.jitter() * OVERSHOOT_US)
+        # Tell the judge once about fast polling, so that it can suggest longer timeouts.
         if 0 < length_us <= SHORT_WAIT_US:
             self.short_waits += 1
             if self.short_waits == SHORT_WAITS_MAX:
                 self.outbox.append(b'{"polls":true}')
+
         is_idle = self.idle_waits >= IDLE_WAITS and length_us < IDLE_US_MIN and not self.inbox
         if not is_idle:
             return until_us, until_us
         wake_us = until_us + IDLE_US_MIN + int(self.jitter() * (IDLE_US_MAX - IDLE_US_MIN))
-        # Only waits without a length are skipped, because a replica may count the others.
+        # A loop with a timeout of 0 would never advance the clock, so its waits are made longer.
+        # Other waits keep their length, because a replica may measure time by counting them.
         if self.empty_waits >= IDLE_WAITS:
             until_us = wake_us if for_datagram else self.now_us + BUSY_US
         return until_us, wake_us

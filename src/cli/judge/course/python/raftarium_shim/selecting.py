@@ -1,8 +1,11 @@
 """Replaces `select`, `poll`, `epoll` and `selectors`. `asyncio` works through `selectors`.
 
-Only the socket that sent `hello` can become ready during a wait, since only the replica itself can
-fill a pipe. So the real function is asked about everything else, without waiting. It also raises
-Python's errors for wrong arguments.
+The *listener* is the socket that sent `hello`. Its datagrams come from the judge, in virtual time.
+Nothing else can become ready during a wait, since only the replica itself could fill a pipe. So each
+replacement has two steps:
+
+1. Ask the real function which files are ready now. It also raises Python's errors for wrong arguments.
+2. If none is ready, let virtual time pass until the timeout or until the listener's next datagram.
 """
 
 from __future__ import annotations
@@ -42,13 +45,13 @@ class Watcher:
         self._masks: dict[int, int] = {}
 
     def _wait(self, real_events: list, milliseconds: float | None) -> list[tuple[int, int]]:
-        """Waits unless a real event counts. Returns each ready descriptor with its events."""
-        seconds = None
-        if milliseconds is not None and milliseconds >= 0:
-            if milliseconds > MILLISECONDS_MAX:
-                raise OverflowError("timeout is too large")
-            seconds = math.ceil(milliseconds) / 1000
-        ready = {fd: events for fd, events in real_events if events != READABLE or has_input(fd)}
+        """Waits unless a file is ready already. Returns each ready descriptor with its events."""
+        seconds = to_seconds(milliseconds)
+        ready = {}
+        for fd, events in real_events:
+            if events == READABLE and is_input_ignored(fd):
+                continue
+            ready[fd] = events
         listener = self._link.listener
         is_watched = bool(self._masks.get(listener, 0) & READABLE)
         if self._link.wait(0 if ready else seconds, for_datagram=is_watched):
@@ -77,7 +80,10 @@ class Poll(Watcher):
 
 
 class Epoll(Watcher):
-    """Replaces `select.epoll`, whose timeout is in seconds, and whose methods take keywords."""
+    """Replaces `select.epoll`, whose timeout is in seconds, and whose methods take keywords.
+
+    The standard input is kept from the real `epoll`, which would refuse it: here it is the null device.
+    """
 
     def __init__(self, sizehint: int = -1, flags: int = 0) -> None:
         super().__init__(real_epoll(sizehint, flags))
@@ -89,20 +95,24 @@ class Epoll(Watcher):
         return self._real.closed
 
     def register(self, fd: object, eventmask: int = USUAL_EVENTS) -> None:
-        # The standard input is the null device here, which the real `epoll` would refuse.
         if descriptor(fd) != STANDARD_INPUT:
             self._real.register(fd, eventmask)
-            self.modify(fd, eventmask)
+        self._watch(fd, eventmask)
 
     def modify(self, fd: object, eventmask: int) -> None:
-        self._real.modify(fd, eventmask)
+        if descriptor(fd) != STANDARD_INPUT:
+            self._real.modify(fd, eventmask)
+        self._watch(fd, eventmask)
+
+    def unregister(self, fd: object) -> None:
+        if descriptor(fd) != STANDARD_INPUT:
+            self._real.unregister(fd)
+        del self._masks[descriptor(fd)]
+
+    def _watch(self, fd: object, eventmask: int) -> None:
         if eventmask & (select.EPOLLET | select.EPOLLONESHOT):
             escape(self._link, "epoll_mode")
         self._masks[descriptor(fd)] = eventmask
-
-    def unregister(self, fd: object) -> None:
-        self._real.unregister(fd)
-        del self._masks[descriptor(fd)]
 
     def poll(self, timeout: float | None = None, maxevents: int = -1) -> list[tuple[int, int]]:
         milliseconds = None if timeout is None else checked_timeout(timeout) * 1000
@@ -159,7 +169,8 @@ def wait_for(
         return (readers if is_ready else []), [], []
     listeners = [file for file in readers if descriptor(file) == link.listener]
     readable, writable, _ = real_select(readers, writers, others, 0)
-    readable = [file for file in readable if has_input(descriptor(file))]
+    readable = [file for file in readable if not is_input_ignored(descriptor(file))]
+    # A replica that only checks whether it can send is not waiting, so no time may pass.
     if writable and not listeners:
         return readable, writable, []
     if link.wait(0 if readable or writable else timeout, for_datagram=bool(listeners)):
@@ -175,9 +186,18 @@ def descriptor(file: object) -> int:
     return file.fileno()
 
 
-def has_input(readable: int) -> bool:
-    """False for the standard input and for real sockets, from which a replica gets nothing."""
-    return readable != STANDARD_INPUT and not is_socket(readable)
+def is_input_ignored(fd: int) -> bool:
+    """True for the standard input and for real sockets, since all input must come from the judge."""
+    return fd == STANDARD_INPUT or is_socket(fd)
+
+
+def to_seconds(milliseconds: float | None) -> float | None:
+    """Converts a timeout of `poll`, which rounds up. `None` and negative numbers mean for ever."""
+    if milliseconds is None or milliseconds < 0:
+        return None
+    if milliseconds > MILLISECONDS_MAX:
+        raise OverflowError("timeout is too large")
+    return math.ceil(milliseconds) / 1000
 
 
 async def look_up(_loop: object, host: str, port: int, *, family: int = 0, **options: int) -> list:

@@ -1,4 +1,9 @@
-"""Replaces UDP sockets."""
+"""Replaces UDP sockets, so that their datagrams travel through the judge in virtual time.
+
+Every way to send ends in `_send`, and every way to receive in `_receive`. Only the *listener*, the
+socket that sent `hello`, gets datagrams. A call that Python would refuse raises Python's error. A
+valid call that virtual time can't follow, such as one for TCP, ends the run through `escape`.
+"""
 
 from __future__ import annotations
 
@@ -119,6 +124,7 @@ class Socket(RealSocket):
         super().close()
 
     def _check_kind(self) -> None:
+        """Accepts only an open socket for UDP over IPv4."""
         if self.fileno() < 0:
             raise error(errno.EBADF)
         if self.family != socket.AF_INET or self.type != socket.SOCK_DGRAM:
