@@ -1,6 +1,6 @@
 //! Quotes the message that a clue is about, with the lines that its replica printed at that moment.
 
-use raftarium::judge::failure::Citation;
+use raftarium::judge::failure::{Citation, ClueStep};
 use raftarium::judge::{Run, seconds, short};
 
 use crate::cli::terminal::Text;
@@ -20,6 +20,24 @@ pub(super) struct Excerpt {
 }
 
 impl Excerpt {
+    /// Quotes the message that caused a step, or else the first one that the step sent.
+    pub(super) fn of_step(run: &Run, step: ClueStep) -> Option<Self> {
+        let ClueStep { node, at_us, .. } = step;
+        let messages = || run.messages.iter();
+        let received = messages().position(|it| it.to == node && it.arrived_us == Some(at_us));
+        let sent = messages().position(|it| it.from == node && it.sent_us == at_us);
+        let message = received.or(sent)?;
+        let prints = run
+            .lines
+            .iter()
+            .filter(|line| line.lane == Some(node) && line.at_us == at_us)
+            .take(PRINTS_MAX);
+        Some(Self {
+            prints: prints.map(|line| short(&line.text)).collect(),
+            ..Self::of(run, Citation { message, node })
+        })
+    }
+
     pub(super) fn of(run: &Run, citation: Citation) -> Self {
         let message = &run.messages[citation.message];
         let at_us = message.sent_us;

@@ -42,7 +42,7 @@ pub(super) struct Failing {
     rule_broke: bool,
     #[serde(skip)]
     clock: Clock,
-    /// The messages that the clues cite, by the index of the clue. Only the networks course has them.
+    /// The messages that the clues cite, by the index of the clue.
     #[serde(skip)]
     excerpts: BTreeMap<usize, Excerpt>,
     /// The notes of a failed run of the networks course, which its table omits.
@@ -114,6 +114,12 @@ impl Failing {
             {
                 excerpts.insert(place, Excerpt::of(run, citation));
             }
+        }
+        // The step belongs to the first clue.
+        if let Some(step) = failure.clue_step
+            && let Some(excerpt) = Excerpt::of_step(run, step)
+        {
+            excerpts.entry(0).or_insert(excerpt);
         }
         let notes = if is_course && run.failure.is_some() {
             run.notes.clone()
@@ -233,8 +239,9 @@ impl Failing {
         let end = self.advice(text);
         let last_line = last_line.saturating_sub(end.height());
         self.print_evidence(last_line, text);
-        // The last lines of a run are far from the moment that an excerpt shows.
-        if self.excerpts.is_empty() || !self.tracebacks.is_empty() {
+        // A run of the course goes on after a fault, so its last lines are far from the moment of an excerpt.
+        let is_course = failure.audience.setup == Setup::NetworksCourse;
+        if !is_course || self.excerpts.is_empty() || !self.tracebacks.is_empty() {
             self.print_logs(last_line, text);
         }
         text.append(end);

@@ -149,6 +149,35 @@ fn options_that_contradict_a_stage_or_a_protocol_are_refused() {
 mod with_python {
     use super::*;
 
+    /// Answers each ping with two.
+    const MULTIPLIES: &str = r#"
+import json, sys
+for line in sys.stdin:
+    message = json.loads(line)
+    body = message["body"]
+    def send(to, **body):
+        print(json.dumps({"src": message["dest"], "dest": to, "body": body}))
+    if body["type"] == "init":
+        send(message["src"], type="init_ok", in_reply_to=body["msg_id"])
+        print(json.dumps({"raft": {"term": 0, "role": "follower"}}), file=sys.stderr, flush=True)
+        peers = [peer for peer in body["node_ids"] if peer != message["dest"]]
+    if body["type"] in ("init", "ping"):
+        for peer in peers:
+            send(peer, type="ping")
+    print(json.dumps({"done": True}), flush=True)
+"#;
+
+    #[test]
+    #[ignore = "needs Python"]
+    fn the_message_of_a_clues_step_is_quoted() {
+        let folder = starter("python", "multiplies");
+        fs::write(folder.join("replica.py"), MULTIPLIES).expect("it can be written");
+        let arguments = "--stage elections --lock-step --seed 1 -- python3 replica.py";
+        let printed = stdout(&judge(&folder, arguments)).replace(' ', "");
+        let (_, note) = printed.split_once("note:").expect("it has a clue");
+        assert!(note.contains(r#"{"type":"ping"}"#), "{printed}");
+    }
+
     #[test]
     #[ignore = "needs Python"]
     fn the_ladder_stops_at_the_first_failing_stage_and_graders_get_every_stage() {
