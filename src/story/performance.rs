@@ -1,6 +1,11 @@
 //! The result of performing a story, as plain data for the painter. The page gets only the sentences.
 //!
 //! Replicas count from 1, in the order of their names.
+//!
+//! A performance has steps, a step has events, and an event has messages and changes of replicas. For example, `A sends
+//! to B, once` gives two events: B gets the message and its log grows; then A gets the reply and commits.
+//!
+//! Events hold only differences ([`ReplicaChange`]). Applying them in order gives the complete logs (`ReplicaState`).
 
 use std::sync::Arc;
 
@@ -244,6 +249,39 @@ pub struct ReplicaChange {
     pub keys: usize,
 }
 
+/// A replica with its complete log, rebuilt from its changes.
+pub(super) struct ReplicaState {
+    /// The latest change, which has the present role, term, commit index and store.
+    pub latest: ReplicaChange,
+    /// All entries from index 1, including those that a snapshot covers.
+    pub log: Vec<StoryEntry>,
+}
+
+impl ReplicaState {
+    /// Starts from a replica's first change, which lists its whole log.
+    pub(super) fn new(first: &ReplicaChange) -> Self {
+        Self {
+            latest: first.clone(),
+            log: first.appended.clone(),
+        }
+    }
+
+    pub(super) fn apply(&mut self, change: &ReplicaChange) {
+        self.log.truncate(change.kept);
+        self.log.extend_from_slice(&change.appended);
+        self.latest.clone_from(change);
+    }
+
+    /// Returns the change that leaves the replica as it is.
+    pub(super) fn no_change(&self) -> ReplicaChange {
+        ReplicaChange {
+            kept: self.log.len(),
+            appended: Vec::new(),
+            ..self.latest.clone()
+        }
+    }
+}
+
 /// A replica's place in a configuration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Seat {
@@ -315,18 +353,6 @@ impl ReplicaChange {
     pub(super) fn length(&self) -> usize {
         self.kept + self.appended.len()
     }
-
-    /// Applies the change to a state whose `appended` is the whole log.
-    pub(super) fn apply_to(&self, state: &mut Self) {
-        let mut log = std::mem::take(&mut state.appended);
-        log.truncate(self.kept);
-        log.extend_from_slice(&self.appended);
-        *state = Self {
-            kept: 0,
-            appended: log,
-            ..self.clone()
-        };
-    }
 }
 
 impl StoryRule {
@@ -354,12 +380,6 @@ impl PerformedStep {
             }
         }
         sentences
-    }
-
-    pub(super) fn apply_to(&self, replicas: &mut [ReplicaChange]) {
-        for change in self.events.iter().flat_map(|event| &event.changes) {
-            change.apply_to(&mut replicas[usize::from(change.id) - 1]);
-        }
     }
 }
 
@@ -389,18 +409,21 @@ impl StoryPerformance {
 
     /// Returns the terms in each log where the story ends or stops, from its first index on.
     pub fn logs(&self) -> Vec<Vec<u64>> {
-        let mut replicas = self.opening.clone();
-        for step in &self.steps {
-            step.apply_to(&mut replicas);
-        }
-        let terms = |replica: &ReplicaChange| {
-            replica
-                .appended
-                .iter()
-                .skip(self.first_index - 1)
-                .map(|entry| entry.term)
-                .collect()
+        let replicas = self.replicas_before(self.steps.len());
+        let terms = |replica: &ReplicaState| {
+            let shown = replica.log.iter().skip(self.first_index - 1);
+            shown.map(|entry| entry.term).collect()
         };
         replicas.iter().map(terms).collect()
+    }
+
+    /// Returns all replicas at the start of a step, which counts from 0.
+    pub(super) fn replicas_before(&self, step: usize) -> Vec<ReplicaState> {
+        let mut replicas: Vec<_> = self.opening.iter().map(ReplicaState::new).collect();
+        let events = self.steps[..step].iter().flat_map(|step| &step.events);
+        for change in events.flat_map(|event| &event.changes) {
+            replicas[usize::from(change.id) - 1].apply(change);
+        }
+        replicas
     }
 }

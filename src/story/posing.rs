@@ -20,7 +20,7 @@
 
 use raftarium_sentence::{Text, ToText, sentence};
 
-use super::performance::CLIENT;
+use super::performance::{CLIENT, ReplicaState};
 use super::{
     MessageFate, Origin, PerformedEvent, PerformedStep, QuestionSubject, ReplicaChange,
     StoryMessage, StoryPerformance,
@@ -30,10 +30,7 @@ use crate::sim::view::MessageKind;
 /// Returns the story up to the open questions of this step, which counts from 0.
 pub(super) fn until_question(story: &StoryPerformance, open: usize) -> StoryPerformance {
     let mut steps = story.steps[..open].to_vec();
-    let mut replicas = story.opening.clone();
-    for step in &steps {
-        step.apply_to(&mut replicas);
-    }
+    let replicas = story.replicas_before(open);
     steps.push(open_step(&story.steps[open], replicas));
     StoryPerformance {
         names: story.names.clone(),
@@ -64,7 +61,7 @@ fn asks_about(step: &PerformedStep, subject: QuestionSubject) -> bool {
 }
 
 /// Builds the open step. `shown` holds the replicas as the reader knows them.
-fn open_step(step: &PerformedStep, mut shown: Vec<ReplicaChange>) -> PerformedStep {
+fn open_step(step: &PerformedStep, mut shown: Vec<ReplicaState>) -> PerformedStep {
     let mut events: Vec<PerformedEvent> = Vec::new();
     for event in &step.events {
         let mut visible = if shows_only_causes(step) {
@@ -75,9 +72,9 @@ fn open_step(step: &PerformedStep, mut shown: Vec<ReplicaChange>) -> PerformedSt
         // Even an empty change would show that the event has an effect.
         visible
             .changes
-            .retain(|change| *change != unchanged(&shown[row(change)]));
+            .retain(|change| *change != shown[row(change)].no_change());
         for change in &visible.changes {
-            shown[row(change)] = change.clone();
+            shown[row(change)].apply(change);
         }
         if visible.messages.is_empty() && visible.changes.is_empty() && visible.remarks.is_empty() {
             continue;
@@ -103,7 +100,7 @@ fn open_step(step: &PerformedStep, mut shown: Vec<ReplicaChange>) -> PerformedSt
 }
 
 /// Returns the part of an event that its line dictates: arrows, crashes, restarts and faults of the network.
-fn cause_of(event: &PerformedEvent, shown: &[ReplicaChange]) -> PerformedEvent {
+fn cause_of(event: &PerformedEvent, shown: &[ReplicaState]) -> PerformedEvent {
     let mut visible = PerformedEvent::default();
     let Origin::Cause { remarks } = &event.origin else {
         return visible;
@@ -124,7 +121,7 @@ fn cause_of(event: &PerformedEvent, shown: &[ReplicaChange]) -> PerformedEvent {
         }
     }
     for change in &event.changes {
-        let mut replica = unchanged(&shown[row(change)]);
+        let mut replica = shown[row(change)].no_change();
         replica.side = change.side;
         replica.cut_to.clone_from(&change.cut_to);
         // A crashed replica has no role.
@@ -143,7 +140,7 @@ fn cause_of(event: &PerformedEvent, shown: &[ReplicaChange]) -> PerformedEvent {
 /// Returns the messages, roles and logs of an event, from which a reader can work out the commits.
 fn replication_of(
     event: &PerformedEvent,
-    shown: &[ReplicaChange],
+    shown: &[ReplicaState],
     shows_announcements: bool,
 ) -> PerformedEvent {
     let mut visible = PerformedEvent::default();
@@ -177,8 +174,8 @@ fn replication_of(
             configuration: change.configuration.clone(),
             kept: change.kept,
             appended: change.appended.clone(),
-            snapshot: change.snapshot.min(shown[row(change)].snapshot),
-            ..unchanged(&shown[row(change)])
+            snapshot: change.snapshot.min(shown[row(change)].latest.snapshot),
+            ..shown[row(change)].no_change()
         });
     }
     visible
@@ -204,15 +201,6 @@ fn arrow_of(message: &StoryMessage) -> StoryMessage {
         refusal: None,
         is_late: message.is_late,
         fate: message.fate,
-    }
-}
-
-/// Returns the change that leaves a replica as it is.
-fn unchanged(replica: &ReplicaChange) -> ReplicaChange {
-    ReplicaChange {
-        kept: replica.length(),
-        appended: Vec::new(),
-        ..replica.clone()
     }
 }
 

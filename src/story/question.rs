@@ -1,4 +1,10 @@
 //! Reads `? CLAIM`, which the author's own wording may follow after a `>` or a colon.
+//!
+//! | line | claim | wording |
+//! |---|---|---|
+//! | `? A leads` | `A leads` | none |
+//! | `? A leads > Has A won?` | `A leads` | `Has A won?` |
+//! | `? A leads: Has A won? # yes` | `A leads` | `Has A won?` |
 
 use std::ops::Range;
 
@@ -8,9 +14,11 @@ use super::grammar::{Claim, Statement, statement};
 use super::tokens::{is_comment, tokens};
 use crate::text::printable::printed;
 
+/// The signs that begin a question. Chinese keyboards type the full-width forms, here and below.
 const MARKS: [char; 2] = ['?', '？'];
+/// The signs that can separate the claim from the wording.
 const SEPARATORS: [&str; 6] = [" >", "＞", ": ", "：", "? ", "？"];
-/// The number of such signs that are tried. Each try reads the line again.
+/// The number of possible separators or comments that are examined. Each takes a pass over the line.
 const SIGNS_MAX: usize = 20;
 
 /// A claim that the reader is to judge.
@@ -30,6 +38,7 @@ pub(super) fn parts(line: &str) -> Option<(&str, &str)> {
     let rest = line.strip_prefix(MARKS)?;
     let separator = find_separator(rest).unwrap_or(rest.len()..rest.len());
     let end = find_comment(rest, separator.start).unwrap_or(rest.len());
+    // A separator within the comment does not count, so no part extends past `end`.
     let claim = &rest[..separator.start.min(end)];
     let wording = &rest[separator.end.min(end)..end];
     Some((
@@ -88,8 +97,10 @@ fn is_outside_quotes(text: &str, at: usize) -> bool {
 /// True if a line's question mark belongs to a replica's name, or to the key in `?x=1 is committed`.
 fn is_statement(line: &str, names: &[String]) -> bool {
     // Finding the mistake in a line is slow, so the usual `? CLAIM` is not tried.
-    let is_no_key =
-        tokens(line).is_ok_and(|words| words.get(1).is_some_and(|second| !second.is("=")));
+    let may_be_key = match tokens(line) {
+        Ok(words) => words.get(1).is_none_or(|second| second.is("=")),
+        Err(_) => true,
+    };
     let may_be_name = names.iter().any(|name| name.starts_with(MARKS));
-    (may_be_name || !is_no_key) && statement(line, names).is_ok()
+    (may_be_name || may_be_key) && statement(line, names).is_ok()
 }

@@ -89,8 +89,8 @@ pub(super) fn loss(name: &Text, loss: Loss) -> Text {
     }
 }
 
-#[allow(clippy::too_many_lines, reason = "one arm for each statement")]
 /// Describes a statement without its ending. Only events are retold.
+#[allow(clippy::too_many_lines, reason = "one arm for each statement")]
 fn event(script: &Script, statement: &Statement) -> Text {
     let name = |id: &ReplicaId| script.name(*id);
     match statement {

@@ -1,4 +1,7 @@
-//! Runs the painter's three steps for files and print. Each step of the story becomes a panel.
+//! Paints a story as SVG for files and print.
+//!
+//! Each step of the story becomes a *panel*: a still picture with its caption. A last panel has the legend. For each
+//! panel, `content` decides what is shown, `layout` places it, and `markup` writes the SVG.
 
 use raftarium_sentence::{Text, sentence};
 
@@ -14,6 +17,7 @@ const CELLS_MAX: usize = 1_000_000;
 /// Takes a panel and its title. Each panel is written at once, so that a long story never holds all its shapes.
 type WritePanel<'a> = &'a mut dyn FnMut(SizedDrawing, &str);
 
+/// Returns one SVG file with all panels.
 pub(super) fn one_file(mut painter: Painter) -> Result<String, Text> {
     fit_to_paper(&mut painter)?;
     let mut flow = PanelFlow::default();
@@ -28,6 +32,7 @@ pub(super) fn one_file(mut painter: Painter) -> Result<String, Text> {
     Ok(file)
 }
 
+/// Returns an SVG file for each panel.
 pub(super) fn file_per_panel(mut painter: Painter) -> Result<Vec<String>, Text> {
     fit_to_paper(&mut painter)?;
     let language = &painter.options.language;
@@ -72,7 +77,8 @@ fn each_panel(painter: &Painter, write: WritePanel) {
     };
     if steps.clone().any(|step| painter.has_open_question(step)) {
         painter.unanswered(steps.end - 1, |open| {
-            // Paper need not keep its size for the answer, and room for a hidden entry would give that entry away.
+            // `open` hides the answers, but leaves room for them, so that a page does not shift when they appear. On paper,
+            // that room would only hint at a hidden entry, so a new painter measures the picture again.
             let mut own = Painter::new(open.source.story, open.options, open.source.translate);
             own.source.open_step = open.source.open_step;
             own.grid.arrange(painter.grid.has_lifelines());

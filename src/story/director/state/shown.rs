@@ -1,9 +1,14 @@
 //! Remembers the replicas as the picture shows them, so that an event lists only its changes.
-
-use std::mem::take;
+//!
+//! After each event, `changes` reads every replica from the simulator and passes it to [`ShownState::update`]. After `B
+//! crashes`, only B differs, so the event lists only B.
+//!
+//! The picture still draws the entries that a snapshot has replaced. The simulator has deleted them, so they are kept
+//! here.
 
 use crate::raft::{Position, ReplicaId};
 use crate::story::grammar::Statement;
+use crate::story::performance::ReplicaState;
 use crate::story::script::Script;
 use crate::story::{ReplicaChange, StoryEntry};
 
@@ -14,8 +19,8 @@ pub(crate) struct ShownState {
     pub(crate) has_configurations: bool,
     /// The greatest length that a log has had.
     pub(crate) longest: usize,
-    /// Each replica, with its whole log.
-    replicas: Vec<ReplicaChange>,
+    /// The replicas, in the order of their IDs.
+    replicas: Vec<ReplicaState>,
     /// The entries that each snapshot has replaced. A follower that installs the snapshot never sees them.
     snapshots: Vec<(Position, Vec<StoryEntry>)>,
 }
@@ -33,28 +38,26 @@ impl ShownState {
     pub(crate) fn log(&self, id: ReplicaId) -> &[StoryEntry] {
         self.replicas
             .get(usize::from(id.0) - 1)
-            .map_or(&[], |replica| &replica.appended)
+            .map_or(&[], |replica| &replica.log)
     }
 
     /// Applies a change, and returns true if the replica now looks different.
+    ///
+    /// The first change of each replica adds it, so the first changes must be passed in the order of their IDs.
     pub(crate) fn update(&mut self, change: &ReplicaChange) -> bool {
         self.longest = self.longest.max(change.length());
         let Some(shown) = self.replicas.get_mut(usize::from(change.id) - 1) else {
-            self.replicas.push(change.clone());
+            self.replicas.push(ReplicaState::new(change));
             return true;
         };
-        // For the comparison, the shown state takes the form of a change that keeps the whole log.
-        let log = take(&mut shown.appended);
-        shown.kept = log.len();
-        let differs = shown != change;
-        shown.appended = log;
-        if differs {
-            change.apply_to(shown);
-        }
+        let differs = *change != shown.no_change();
+        shown.apply(change);
         differs
     }
 
-    /// Keeps the entries of a replica up to `last`, if its snapshot is the first that ends there.
+    /// Keeps the entries that a snapshot up to `last` has replaced, unless they are known.
+    ///
+    /// A new snapshot is first seen at the replica that took it, whose shown log therefore has those entries.
     pub(crate) fn remember_snapshot(&mut self, id: ReplicaId, last: Position) {
         if self.covered_by(last).is_none() {
             let covered = usize::try_from(last.index.0).expect("a story's logs are short");

@@ -1,4 +1,11 @@
 //! Turns an exchange into the contents of a column: a heading, arrows, and an annotation for each lifeline.
+//!
+//! An *exchange* is messages that travel together, with their replies. Each replica has a *row*, along which its
+//! *lifeline* runs from left to right. Two kinds of line run between the rows: a *wall* separates the sides of a split
+//! network, and a delayed message waits on a *track*.
+//!
+//! If A asks B and C for their votes, the column has the title `RequestVote`, two arrows from row 0, and a tick or a
+//! cross at the end of each.
 
 use raftarium_sentence::{Text, sentence};
 

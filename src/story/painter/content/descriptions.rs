@@ -8,7 +8,8 @@ use super::logs::TrackedLogs;
 use super::replica::{self, StoreLabel};
 use super::timeline::Exchange;
 use super::{PictureSource, prose};
-use crate::story::{ReplicaChange, StoryEntry, StoryMessage, StoryRule};
+use crate::story::performance::ReplicaState;
+use crate::story::{StoryEntry, StoryMessage, StoryRule};
 
 /// The number of a log's last entries that a screen reader hears.
 const SPOKEN_ENTRIES_MAX: usize = 20;
@@ -125,8 +126,9 @@ fn fields_line(source: &PictureSource, messages: &[StoryMessage]) -> String {
     )
 }
 
-/// Describes a replica, whose `appended` must be its whole log.
-fn spoken_replica(source: &PictureSource, state: &ReplicaChange, hides_commits: bool) -> Text {
+/// Describes a replica for a screen reader: its role and term, the end of its log, and its store.
+fn spoken_replica(source: &PictureSource, shown: &ReplicaState, hides_commits: bool) -> Text {
+    let state = &shown.latest;
     let mut facts = vec![
         replica::role_name(state.role, state.seat()),
         sentence!(label_term, term = state.term),
@@ -143,10 +145,7 @@ fn spoken_replica(source: &PictureSource, state: &ReplicaChange, hides_commits: 
     let excess = state.length().saturating_sub(SPOKEN_ENTRIES_MAX);
     let skipped = excess.max(source.hidden_entries());
     if state.length() > skipped {
-        let entries = Text::list(
-            Join::Items,
-            state.appended[skipped..].iter().map(spoken_entry),
-        );
+        let entries = Text::list(Join::Items, shown.log[skipped..].iter().map(spoken_entry));
         facts.push(sentence!(spoken_log, first = skipped + 1, entries));
         if !hides_commits {
             facts.push(sentence!(spoken_commit, index = state.commit));

@@ -31,7 +31,7 @@ pub(super) fn of_step(
     slot_count: usize,
 ) -> Vec<Slot> {
     let step = &source.story.steps[step];
-    let mut lengths: Vec<usize> = logs.rows.iter().map(|log| log.replica.length()).collect();
+    let mut lengths: Vec<usize> = logs.rows.iter().map(|log| log.replica.log.len()).collect();
     let mut longest = lengths.iter().copied().max().unwrap_or(0);
     let mut first_changes = vec![None; lengths.len()];
     for change in step.events.iter().flat_map(|event| &event.changes) {

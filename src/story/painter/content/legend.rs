@@ -1,4 +1,8 @@
 //! Chooses the keys of the legend. It explains only what the pictures show, so an election has no key for entries.
+//!
+//! A *key* is a small sample with its meaning, such as a tick for an accepted request. Each `explain_` function looks
+//! for one family of signs in the chosen steps, and adds a key for each that it finds. Column `n` lies between the
+//! states `n` and `n + 1` of the timeline, so the columns `a..b` show the states `a..=b`.
 
 use std::ops::Range;
 
@@ -86,19 +90,7 @@ pub(crate) fn keys(source: &PictureSource, scope: &LegendScope) -> Vec<LegendKey
         explain_signs(&mut list, timeline, first..end);
     }
 
-    // Logs at rest show only the end of each step. Lifelines show every wall, even at rest.
-    let all_states: Vec<&ClusterState> = timeline.states[start..=end].iter().collect();
-    let end_states: Vec<&ClusterState> = scope
-        .steps
-        .clone()
-        .map(|step| timeline.after_step(step))
-        .collect();
-    let wall_states = if scope.plays || scope.has_lifelines {
-        &all_states
-    } else {
-        &end_states
-    };
-    if wall_states.iter().copied().any(network::is_split) {
+    if shows_wall(timeline, scope, start..end) {
         list.add(KeySample::Wall, &sentence!(label_split));
     }
     explain_cells(&mut list, scope);
@@ -106,6 +98,20 @@ pub(crate) fn keys(source: &PictureSource, scope: &LegendScope) -> Vec<LegendKey
     explain_configurations(&mut list, &replicas_in(&timeline.states[..=end]));
     explain_log_changes(&mut list, timeline, start..end);
     list.keys
+}
+
+/// True if the network is split at a moment that the reader sees.
+fn shows_wall(timeline: &StoryTimeline, scope: &LegendScope, columns: Range<usize>) -> bool {
+    if scope.plays || scope.has_lifelines {
+        return timeline.states[columns.start..=columns.end]
+            .iter()
+            .any(network::is_split);
+    }
+    // A still picture without lifelines shows only the end of each step.
+    scope
+        .steps
+        .clone()
+        .any(|step| network::is_split(timeline.after_step(step)))
 }
 
 /// Returns every version of every replica in these states.
@@ -177,6 +183,7 @@ fn explain_signs(list: &mut KeyList, timeline: &StoryTimeline, columns: Range<us
     }
 }
 
+/// Explains the styles of the logs' cells. Entries before the author's `first index:` are hidden, and need no key.
 fn explain_cells(list: &mut KeyList, scope: &LegendScope) {
     let source = list.source;
     let hidden = source.hidden_entries() as u64;

@@ -4,6 +4,7 @@
 //! is new, and the old entries 2 and 3 are deleted. The next step forgets both facts.
 
 use super::row_of;
+use crate::story::performance::ReplicaState;
 use crate::story::{PerformedEvent, ReplicaChange, StoryEntry, StoryPerformance};
 
 /// All replicas with their complete logs. One value moves forward through the steps, so a long story takes linear time.
@@ -13,8 +14,7 @@ pub(crate) struct TrackedLogs {
 
 /// A replica, with what the present step has done to its log.
 pub(super) struct TrackedLog {
-    /// The replica's state, in which `appended` is the whole log.
-    pub replica: ReplicaChange,
+    pub replica: ReplicaState,
     /// The number of entries at the start of the log that the step has not touched.
     untouched: usize,
     deleted: Vec<DeletedEntry>,
@@ -28,12 +28,9 @@ struct DeletedEntry {
 impl TrackedLogs {
     /// Returns the logs at the start of a step.
     pub(crate) fn before(story: &StoryPerformance, step: usize) -> Self {
-        let mut replicas = story.opening.clone();
-        for earlier in &story.steps[..step] {
-            earlier.apply_to(&mut replicas);
-        }
+        let replicas = story.replicas_before(step);
         let rows = replicas.into_iter().map(|replica| TrackedLog {
-            untouched: replica.length(),
+            untouched: replica.log.len(),
             replica,
             deleted: Vec::new(),
         });
@@ -45,7 +42,7 @@ impl TrackedLogs {
     /// Forgets which entries the previous step has added and deleted.
     pub(super) fn begin_step(&mut self) {
         for log in &mut self.rows {
-            log.untouched = log.replica.length();
+            log.untouched = log.replica.log.len();
             log.deleted.clear();
         }
     }
@@ -59,12 +56,12 @@ impl TrackedLogs {
 
 impl TrackedLog {
     pub(super) fn entry(&self, index: usize) -> Option<&StoryEntry> {
-        self.replica.appended.get(index - 1)
+        self.replica.log.get(index - 1)
     }
 
     /// True if the step has added the entry at this index.
     pub(super) fn is_new(&self, index: usize) -> bool {
-        self.untouched < index && index <= self.replica.length()
+        self.untouched < index && index <= self.replica.log.len()
     }
 
     /// Returns the first entry that the step has deleted at an index, unless that entry is back.
@@ -75,11 +72,11 @@ impl TrackedLog {
     }
 
     fn apply(&mut self, change: &ReplicaChange) {
-        let removed = self.replica.appended.drain(change.kept..);
+        let removed = self.replica.log.drain(change.kept..);
         for (index, entry) in (change.kept + 1..).zip(removed) {
             self.deleted.push(DeletedEntry { index, entry });
         }
         self.untouched = self.untouched.min(change.kept);
-        change.apply_to(&mut self.replica);
+        self.replica.apply(change);
     }
 }

@@ -1,4 +1,7 @@
 //! Finds and names the faults of the network: the sides of a split, and the links that are cut.
+//!
+//! Each replica has a *row* of the picture. A *wall* is a line between neighbouring rows on different sides, so `split
+//! A B | C` has one wall, above row 2.
 
 use raftarium_sentence::{Join, Text, sentence};
 

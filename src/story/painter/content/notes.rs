@@ -1,4 +1,8 @@
 //! Chooses the few words beside a lifeline, such as `timeout`, `lost` or `commit 2`.
+//!
+//! A *lifeline* is a replica's horizontal line in the picture. Most notes come from comparing the replica before and
+//! after an event: a follower of term 0 that becomes a candidate of term 5 gets `5 timeouts`. The director adds
+//! *remarks* for whatever such a comparison cannot show.
 
 use raftarium_sentence::{Text, sentence};
 

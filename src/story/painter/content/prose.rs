@@ -1,10 +1,13 @@
 //! Chooses the sentences around a picture: the changed rules, the caption, the warnings and the questions.
+//!
+//! The *premises* of a question are the facts from which the reader can answer it: the story's settings, and its lines
+//! retold without their results. A step is *open* while its questions are unanswered.
 
 use raftarium_sentence::{Join, Text, sentence};
 
 use super::styled::{StyledText, TextStyle};
 use super::{PictureSource, network};
-use crate::story::{StoryQuestion, posing};
+use crate::story::{PerformedStep, StoryQuestion, posing};
 
 /// The number of sentences that stand in for a missing caption. The picture shows the rest.
 const CAPTION_SENTENCES_MAX: usize = 3;
@@ -60,27 +63,37 @@ pub(crate) fn of_panel(
     }
 }
 
-/// Returns the author's caption after a prefix. Without one, the sentences about the step's last line serve, unless
-/// they might answer a question.
+/// Returns a prefix, followed by the author's caption or else by a generated one.
 pub(crate) fn caption(source: &PictureSource, step: usize, prefix: &str) -> StyledText {
     let step = &source.story.steps[step];
     let mut caption = StyledText::default();
     caption.push_literal(prefix, TextStyle::default());
     if let Some(written) = &step.caption {
         caption.push_markdown(written);
-    } else if step.questions.is_empty()
-        && let Some(line) = step.lines.last()
-    {
-        caption.push_literal(&source.words(&line.sentence), TextStyle::default());
-    } else if step.questions.is_empty() {
+    } else {
+        caption.push_literal(&generated_caption(source, step), TextStyle::default());
+    }
+
+    /// Describes the last line of a step that has no caption.
+    fn generated_caption(source: &PictureSource, step: &PerformedStep) -> String {
+        // A step with a question has its premises instead.
+        if !step.questions.is_empty() {
+            return String::new();
+        }
+        // A step has retold lines if a later step asks a question, which the narration might answer.
+        if let Some(line) = step.lines.last() {
+            return source.words(&line.sentence);
+        }
         let last_line = step.events.last().map(|event| event.line);
         let events = step
             .events
             .iter()
             .filter(|event| Some(event.line) == last_line);
         let sentences = events.flat_map(|event| &event.sentences);
-        let text = Text::list(Join::Sentences, sentences.take(CAPTION_SENTENCES_MAX));
-        caption.push_literal(&source.words(&text), TextStyle::default());
+        source.words(&Text::list(
+            Join::Sentences,
+            sentences.take(CAPTION_SENTENCES_MAX),
+        ))
     }
     caption
 }

@@ -115,6 +115,7 @@ pub(crate) fn playing(
     let timeline = &source.timeline;
     let slots = indexes::of_step(source, step, logs, slot_count);
     let mut block = StateBlock::with_headings(&slots);
+    // The times, in played columns, at which the present version of each row and the latest harm appeared.
     let mut row_since = vec![0; logs.rows.len()];
     let mut harm_since = 0;
 
@@ -127,7 +128,10 @@ pub(crate) fn playing(
             Some(played),
         );
         for (row, log) in logs.rows.iter().enumerate() {
-            if exchange.changes().any(|change| change.id == log.replica.id) {
+            if exchange
+                .changes()
+                .any(|change| change.id == log.replica.latest.id)
+            {
                 block.add(
                     replica_row(source, step, log, &slots),
                     row_since[row],
@@ -188,7 +192,7 @@ fn harm_frames(harm: &HarmReport, slots: &[Slot]) -> StatePart {
 }
 
 fn replica_row(source: &PictureSource, step: usize, log: &TrackedLog, slots: &[Slot]) -> StatePart {
-    let replica = &log.replica;
+    let replica = &log.replica.latest;
     let hides_commits = source.hides_commits(step);
     let cells = slots.iter().map(|&slot| match slot {
         Slot::Index(index) => cell(source, log, index, hides_commits),
@@ -231,11 +235,11 @@ fn cell(source: &PictureSource, log: &TrackedLog, index: usize, hides_commits: b
 }
 
 fn style(log: &TrackedLog, index: u64, hides_commits: bool) -> CellStyle {
-    if index <= log.replica.snapshot {
+    if index <= log.replica.latest.snapshot {
         CellStyle::Snapshot
     } else if hides_commits {
         CellStyle::Pale
-    } else if index <= log.replica.commit {
+    } else if index <= log.replica.latest.commit {
         CellStyle::Solid
     } else {
         CellStyle::Dashed
