@@ -1,4 +1,7 @@
-//! Finds the changes of the replicas that a player has to show.
+//! Finds the replicas that an event has changed, by comparing the simulator with the picture so far.
+//!
+//! A log is reported as a difference. If its terms were `1 2 2` and are now `1 3`, then one entry is *kept*, and an
+//! entry of term 3 is *appended*.
 
 use super::{Director, clients};
 use crate::raft::{LogIndex, ReplicaId};
@@ -62,6 +65,7 @@ fn log_change(director: &mut Director, id: ReplicaId) -> (usize, Vec<StoryEntry>
     director.shown.remember_snapshot(id, base);
     let shown = director.shown.log(id);
     let prefix = director.shown.covered_by(base).unwrap_or_default();
+    // A place counts from 0. The simulator has deleted the entries that a snapshot covers, so `prefix` supplies them.
     let entry_at = |place: usize| {
         prefix.get(place).cloned().or_else(|| {
             let entry = director

@@ -39,7 +39,8 @@ impl Finding {
 
     /// Returns the first part that holds, or else a finding with the reasons of all parts.
     pub(super) fn of_any(parts: Vec<Self>) -> Self {
-        Self::of_all(parts.into_iter().map(Self::inverted).collect()).inverted()
+        let all_fail = Self::of_all(parts.into_iter().map(Self::inverted).collect());
+        all_fail.inverted()
     }
 
     fn inverted(self) -> Self {
@@ -126,6 +127,7 @@ pub(super) fn check(director: &Director, claim: &Claim) -> Vec<Finding> {
 /// Returns the replica that speaks for the cluster: the latest leader, or else the one with the most up-to-date log.
 pub(super) fn best_informed(director: &Director) -> ReplicaId {
     let cluster = &director.cluster;
+    // Pairs compare from the left, and `None` is lowest. So leaders come first, and the log's last entry breaks ties.
     let rank = |id| {
         (
             current_lead(director, id),
@@ -141,7 +143,7 @@ pub(super) fn best_informed(director: &Director) -> ReplicaId {
     best
 }
 
-/// Returns the term that a replica leads, unless a later leader has committed. Its own new entries are then doomed.
+/// Returns the term that a replica leads. A leader no longer counts once the leader of a later term has committed.
 fn current_lead(director: &Director, id: ReplicaId) -> Option<u64> {
     let term = director.cluster.term(id);
     (director.cluster.leads(id) && !director.ledger.has_commit_after(term)).then_some(term)
@@ -159,6 +161,7 @@ fn subjects(director: &Director, claim: &Claim, named: &[ReplicaId]) -> Group {
         replicas = cluster.all().collect();
     }
     let members = cluster.configuration(best_informed(director));
+    // `all` leaves out spares and removed replicas, unless there are no others.
     if replicas.iter().any(|&id| members.contains(id)) {
         replicas.retain(|&id| members.contains(id) || cluster.leads(id));
     }

@@ -1,4 +1,10 @@
-//! Performs requests. Each has a client of its own, which retries only if a line says so.
+//! Performs `put`, `get`, `appends` and retries, and explains what becomes of each request.
+//!
+//! Each request gets a simulated client of its own, which retries only if a line says so. For `put x=1 at A`:
+//!
+//! 1. [`request`] delivers the client's message, and A appends an entry. The request now waits.
+//! 2. At the end of each step, [`waiting_requests`] says why it still waits.
+//! 3. A later line commits the entry, and A replies. [`answer_clients`] shows that reply, and records the result.
 
 use std::mem::take;
 
@@ -133,7 +139,8 @@ pub(super) fn retry(
         command = director.requests.all[number].label,
         name = director.cluster.name(at)
     ));
-    // A client that comes back tries a random replica. All tries but the wanted one are lost.
+    // No action makes a client retry at a given replica. But a client that leaves and returns retries at a random one,
+    // so this repeats until it picks `at`. The other messages are never delivered, and `act` bounds the loop.
     let client = client_of(number);
     loop {
         director.act(Action::Leave { client })?;
@@ -215,9 +222,11 @@ fn describe_answer(
             sentence!(answers_nothing, name, command),
         ),
         Some(_) => (sentence!(label_ok), sentence!(answers_saved, name, command)),
+        // A leader refuses requests during a handover.
         None if director.cluster.leads(request.at) => {
             (sentence!(label_refused), turned_away(director, request))
         }
+        // A deposed leader has appended the entry, which its successor may still commit.
         None if request.index.is_some() => (
             sentence!(label_fate_unknown),
             turned_away(director, request),
@@ -313,8 +322,10 @@ fn add_client(director: &mut Director, request: StoryRequest) -> Outcome<Message
     }
     let client = client_of(director.requests.all.len());
     let operation = request.operation.clone();
+    // The placeholder reads of `appends` must become entries, which ordinary reads do not.
     let fills_log = matches!(operation, Operation::Get { .. }) && !request.is_read();
     let reads = fills_log.then_some(ReadMode::Log {});
+    // A client sends to the replica that it takes for the leader.
     director.act(Action::Mislead {
         client,
         replica: request.at.into(),
@@ -418,7 +429,8 @@ fn why_waiting(director: &Director, request: &StoryRequest) -> Text {
     tally.explained(sentence!(waits_for_copies, command, name, count, majority))
 }
 
-/// Says that a store has skipped a repeated request. After a broken property, it may have applied the request.
+/// Says that a store has skipped a repeated request. Says nothing once a safety property is broken, because the store
+/// may then have applied the request twice.
 pub(super) fn describe_repeat(director: &mut Director) {
     let Director {
         cluster,

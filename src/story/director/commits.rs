@@ -1,7 +1,10 @@
 //! Checks claims about commits and stores.
 //!
 //! An index does not identify an entry. A deposed leader may hold x=1 at index 1, while its successor has committed x=2
-//! there. So each reason compares the entry in question with the ledger of commits.
+//! there. So each reason compares the entry in question with the *ledger*, the director's record of all commits.
+//!
+//! The `check_` functions decide a claim. The `why_` functions explain a “no”, and each may pass on to the next: a
+//! replica has not applied an entry, because it is not committed, because its leader knows of too few copies.
 
 use raftarium_sentence::{Join, Text, ToText, sentence};
 
@@ -26,6 +29,7 @@ pub(super) fn check_entry(director: &Director, index: u64) -> Finding {
         Some(index) => sentence!(committed_through, index),
         None => sentence!(nothing_committed),
     };
+    // A commit covers all earlier indexes, even those for which the ledger has no entry.
     if index <= last.unwrap_or(0) {
         return Finding::new(true, fact);
     }
@@ -53,18 +57,13 @@ pub(super) fn check_put(director: &Director, put: &Operation) -> Finding {
         return Finding::new(true, sentence!(put_applied, command));
     }
     let found = best_first(director).find_map(|id| Some((id, index_of(director, id, put)?)));
-    let reason = match found {
-        Some((holder, index)) => sentence!(
-            put_is_entry_of,
-            command,
-            index,
-            name = director.cluster.name(holder)
-        )
-        .then(why_uncommitted(director, holder, index)),
-        None => {
-            let refusal = director.requests.refusal_of(put).unwrap_or_default();
-            sentence!(put_in_no_log, command).then(refusal)
-        }
+    let reason = if let Some((holder, index)) = found {
+        let name = director.cluster.name(holder);
+        sentence!(put_is_entry_of, command, index, name)
+            .then(why_uncommitted(director, holder, index))
+    } else {
+        let refusal = director.requests.refusal_of(put).unwrap_or_default();
+        sentence!(put_in_no_log, command).then(refusal)
     };
     Finding::new(false, sentence!(put_not_committed, command).then(reason))
 }
@@ -126,6 +125,8 @@ fn how_committed(director: &Director, commit: &Commit) -> Text {
     let name = director.cluster.name(commit.leader);
     let fact = sentence!(committed_by, name, index, term = commit.leader_term);
     let counted = commit.counted;
+    let rules = &director.transcript.performance.rules;
+    let has_bug = rules.iter().any(|rule| rule.is_bug && rule.applies);
     fact.then(if counted.term.0 < commit.leader_term {
         sentence!(
             counted_older_term,
@@ -133,13 +134,7 @@ fn how_committed(director: &Director, commit: &Commit) -> Text {
             index = counted.index,
             term = counted.term
         )
-    } else if director
-        .transcript
-        .performance
-        .rules
-        .iter()
-        .any(|rule| rule.is_bug && rule.applies)
-    {
+    } else if has_bug {
         // A bug may have falsified the count, so the sentence claims no majority.
         sentence!(counted_enough, name, index = counted.index)
     } else if commit.entry.term == counted.term {
@@ -223,6 +218,7 @@ fn why_leader_waits(director: &Director, leader: ReplicaId, index: u64) -> Text 
         );
         reasons.push(tally.explained(copies));
     }
+    // The rule against committing entries of older terms (paper §5.4.2) is no reason for a leader that breaks it.
     if !cluster.flaws(leader).has(Flaw::CommitsOlderTerm) {
         if let Some(term) = term_at(index)
             && term < cluster.term(leader)

@@ -1,4 +1,7 @@
-//! Warns of lines that pass, but may not mean what their author thinks. Links carry stories, so they can't be refused.
+//! Warns the author of lines that play, but are probably mistakes. Such a warning is a *doubt*.
+//!
+//! For example, `x=2 is not committed` is true if no client has ever sent x=2, but the author has probably mistyped the
+//! put. These lines are not errors, because stories that were saved or shared as links must keep playing.
 
 use raftarium_sentence::{Text, sentence};
 
@@ -21,20 +24,7 @@ pub(super) fn doubt_claim(director: &mut Director, claim: &Claim) {
         {
             sentence!(doubt_no_entry, index)
         }
-        Claim::Voted { voters, term, .. } => {
-            let is_set_up = |&id: &ReplicaId| {
-                director
-                    .ballots
-                    .is_set_up(id, term.unwrap_or(director.cluster.term(id)))
-            };
-            if !director
-                .cluster
-                .named_or_running(voters)
-                .iter()
-                .any(is_set_up)
-            {
-                return;
-            }
+        Claim::Voted { voters, term, .. } if has_vote_from_set_up(director, voters, *term) => {
             sentence!(vote_is_set_up)
         }
         Claim::ReadReturns(None) => match director.requests.misspelt_key() {
@@ -46,12 +36,23 @@ pub(super) fn doubt_claim(director: &mut Director, claim: &Claim) {
     director.transcript.doubt(&doubt);
 }
 
+/// True if one of these replicas cast its vote in the hidden run that produced the story's first logs. The author has
+/// not chosen that vote. The default term is each voter's own.
+fn has_vote_from_set_up(director: &Director, voters: &[ReplicaId], term: Option<u64>) -> bool {
+    let cluster = &director.cluster;
+    cluster.named_or_running(voters).into_iter().any(|id| {
+        let term = term.unwrap_or(cluster.term(id));
+        director.ballots.is_set_up(id, term)
+    })
+}
+
 /// Doubts an event line that has had no effect, or another effect than its words say.
 pub(super) fn doubt_effect(director: &mut Director, line: &Line) {
     let events: Vec<&PerformedEvent> = director.transcript.events_of_line().collect();
     let sent: Vec<&StoryMessage> = events.iter().flat_map(|event| &event.messages).collect();
     let is_idle = sent.is_empty() && events.iter().all(|event| event.changes.is_empty());
     let cluster = &director.cluster;
+    // The first arm that fits decides. Those before `_ if is_idle` are exceptions to the doubt about an idle line.
     let doubt = match &line.statement {
         Statement::HandOver { successor, .. } => {
             let mut changes = events.iter().flat_map(|event| &event.changes);
@@ -60,12 +61,12 @@ pub(super) fn doubt_effect(director: &mut Director, line: &Line) {
                     && matches!(change.role, Some(RoleKind::Candidate | RoleKind::Leader))
             });
             // A line that loses or delays TimeoutNow does not expect the election.
-            let has_its_fate = line.delivery.request != MessageFate::Arrives
-                && has(&sent, MessageKind::TimeoutNow);
-            (!campaigns && !has_its_fate)
+            let expects_election = line.delivery.request == MessageFate::Arrives
+                || !has(&sent, MessageKind::TimeoutNow);
+            (expects_election && !campaigns)
                 .then(|| sentence!(doubt_no_successor, name = cluster.name(*successor)))
         }
-        // The picture has no place for the state that these lines change.
+        // These lines may look idle, because they change state that the picture does not show.
         Statement::GiveUpHandover(_) | Statement::Change(_) | Statement::Lose { .. } => None,
         Statement::Links { .. } | Statement::Split(_) if is_idle => {
             Some(sentence!(doubt_same_links))
@@ -73,6 +74,7 @@ pub(super) fn doubt_effect(director: &mut Director, line: &Line) {
         // Authors repeat a timeout under pre-vote to show that it changes nothing.
         Statement::TimeOut { term: None, .. } if !events.is_empty() => None,
         _ if is_idle => Some(sentence!(doubt_no_effect)),
+        // Under pre-vote, `A times out in term 2` does not begin term 2 yet.
         Statement::TimeOut {
             replicas,
             term: Some(term),
@@ -127,12 +129,12 @@ fn has(sent: &[&StoryMessage], kind: MessageKind) -> bool {
     sent.iter().any(|message| message.kind == kind)
 }
 
-/// Doubts a `first index:` without a table, unless the story itself fills the hidden indexes.
+/// Doubts a `first index:` that hides too much. It only crops the picture, and adds no entries unless there is a table.
 pub(super) fn doubt_hidden_entries(director: &mut Director) {
     let index = director.script.first_index;
-    if director.script.table.is_none()
-        && (director.shown.longest + 1 < index || director.requests.has_put_before(index as u64))
-    {
+    let is_beyond_all_logs = director.shown.longest + 1 < index;
+    let hides_put = director.requests.has_put_before(index as u64);
+    if director.script.table.is_none() && (is_beyond_all_logs || hides_put) {
         director.transcript.event.line = director.script.table_line;
         director.transcript.doubt(&sentence!(doubt_hidden, index));
     }

@@ -1,12 +1,15 @@
 //! Performs `asks`, `wins` and `loses`.
 //!
+//! A timeout makes a candidate send its vote requests, which wait in the network. `A asks B` delivers one, and the reply.
+//! `wins` and `loses` combine the timeout and the asking, and then check the result.
+//!
 //! `wins` takes as many attempts as Raft needs. Suppose that C is in term 0, and its voter B in term 1. Without
 //! pre-vote, C times out twice, and asks in term 2. With pre-vote, timeouts raise no term. So C asks, learns of term 1
 //! from B's refusal, times out again, and then wins a pre-vote and term 2.
 
 use raftarium_sentence::{Join, Text, sentence};
 
-use super::messages::{receiver, sender};
+use super::messages::{Audience, receiver, sender};
 use super::state::Cluster;
 use super::{Director, Outcome, leadership, messages, timeouts};
 use crate::raft::ReplicaId;
@@ -30,10 +33,7 @@ pub(super) fn keep_vote_requests(
     let mut requests = sent.iter().filter(asks).peekable();
     let has_requests = requests.peek().is_some();
     if has_requests {
-        director
-            .pending
-            .vote_requests
-            .retain(|request| sender(request) != id);
+        director.pending.forget_vote_requests(id);
         director.pending.vote_requests.extend(requests);
     }
     has_requests
@@ -47,10 +47,19 @@ pub(super) fn ask(
     delivery: Delivery,
 ) -> Outcome<Vec<Text>> {
     director.cluster.running(candidate)?;
-    let voters = messages::receivers(director, candidate, named, delivery.request, true)?;
+    let voters = messages::receivers(
+        director,
+        candidate,
+        named,
+        delivery.request,
+        Audience::Voters,
+    )?;
     if voters.is_empty() {
         return Ok(vec![messages::describe_no_receivers(
-            director, candidate, named, true,
+            director,
+            candidate,
+            named,
+            Audience::Voters,
         )]);
     }
     // The originals stay in flight, so that a later line can ask the same voter again.
@@ -66,7 +75,7 @@ pub(super) fn ask(
         leadership::end_trust(director, &copies)?;
     }
     let name = director.cluster.name(candidate);
-    let names = director.cluster.names(&voters);
+    let asked = director.cluster.names(&voters);
     let is_pre_vote = copies
         .iter()
         .any(|copy| copy.kind == MessageKind::RequestPreVote);
@@ -76,22 +85,22 @@ pub(super) fn ask(
         describe_old_request(director, candidate, &voters);
     }
     director.transcript.narrate(if is_over {
-        sentence!(asked_earlier, name, names)
+        sentence!(asked_earlier, name, names = asked)
     } else if is_pre_vote {
-        sentence!(asks_pre_vote, name, names)
+        sentence!(asks_pre_vote, name, names = asked)
     } else {
-        sentence!(asks, name, names)
+        sentence!(asks, name, names = asked)
     });
     let sentences = messages::exchange(director, &copies, delivery)?;
-    if is_pre_vote == director.cluster.is_pre_candidate(candidate) {
-        if let Some(count) = director.cluster.vote_count(candidate) {
-            director.transcript.narrate(count);
-        }
+    // A won pre-vote starts a new count, which says nothing about these replies.
+    let is_same_round = is_pre_vote == director.cluster.is_pre_candidate(candidate);
+    if is_same_round && let Some(count) = director.cluster.vote_count(candidate) {
+        director.transcript.narrate(count);
     }
     Ok(sentences)
 }
 
-/// Labels the requests of an election that is over. Only a winner's late request to a further voter needs no doubt.
+/// Labels the requests of an election that is over, and warns the author if they look like a mistake.
 fn describe_old_request(director: &mut Director, from: ReplicaId, voters: &[ReplicaId]) {
     let Director {
         cluster,
@@ -106,8 +115,10 @@ fn describe_old_request(director: &mut Director, from: ReplicaId, voters: &[Repl
             .votes_by(voter, cluster.term(from))
             .any(|id| id == from)
     };
-    if !cluster.leads(from) || voters.iter().any(has_voted) {
-        // In the usual case, these words would tell the reader of an open question who has won.
+    // In `A asks B` and `A asks C`, A may have won before C is asked. That is no mistake, and a label that stayed
+    // visible during a question would give the win away.
+    let is_winner_asking_the_rest = cluster.leads(from) && !voters.iter().any(has_voted);
+    if !is_winner_asking_the_rest {
         transcript.name_cause(from, sentence!(label_old_request));
         transcript.doubt(&sentence!(doubt_old_request, name = cluster.name(from)));
     }
@@ -122,12 +133,20 @@ pub(super) fn elect(
     wins: bool,
 ) -> Outcome {
     director.cluster.running(candidate)?;
-    let voters = messages::receivers(director, candidate, named, MessageFate::Arrives, true)?;
+    let voters = messages::receivers(
+        director,
+        candidate,
+        named,
+        MessageFate::Arrives,
+        Audience::Voters,
+    )?;
     // An open election continues, unless the line names another term, or wants a win that this term cannot give.
-    let continues = open_term(director, candidate, &voters).is_some_and(|open| match term {
-        Some(term) => term == open,
-        None => !wins || is_term_free(&director.cluster, candidate, &voters),
-    });
+    let continues = match (open_term(director, candidate, &voters), term) {
+        (None, _) => false,
+        (Some(open), Some(wanted)) => open == wanted,
+        (Some(_), None) if wins => is_term_free(&director.cluster, candidate, &voters),
+        (Some(_), None) => true,
+    };
     if !continues {
         begin(director, candidate, &voters, term, wins)?;
     }
@@ -135,12 +154,9 @@ pub(super) fn elect(
     // A won pre-vote starts the real election, which needs a second round.
     let began_with_pre_vote = director.cluster.is_pre_candidate(candidate);
     let mut reasons = Vec::new();
-    if director
-        .cluster
-        .configuration(candidate)
-        .all_voters()
-        .any(|id| id != candidate)
-    {
+    let configuration = director.cluster.configuration(candidate);
+    let has_other_voters = configuration.all_voters().any(|id| id != candidate);
+    if has_other_voters {
         reasons = ask(director, candidate, named, Delivery::default())?;
     }
     if began_with_pre_vote && director.cluster.role(candidate) == Some(RoleKind::Candidate) {
@@ -206,10 +222,14 @@ fn begin(
         .fold(own, u64::max);
     let term = match term {
         Some(term) => term,
+        // A loser need not catch up with its voters.
         None if has_pre_vote && !wins => own + 1,
         None => highest + 1,
     };
-    if has_pre_vote && wins && term > own + 1 && !cluster.leads(candidate) {
+    // A pre-vote can win only the next term, so a winner must first reach the term before the wanted one.
+    let must_catch_up = has_pre_vote && wins && term > own + 1;
+    // A leader cannot start an election, which `time_out` reports.
+    if must_catch_up && !cluster.leads(candidate) {
         reach_term(director, candidate, voters, term - 1)?;
     }
     timeouts::time_out(director, candidate, Some(term), 1)?;
@@ -217,7 +237,10 @@ fn begin(
     Ok(())
 }
 
-/// Brings a replica to a later term under pre-vote: by its voters' refusals as far as possible, and then by a jump.
+/// Brings a replica to a later term under pre-vote, where timeouts raise no term.
+///
+/// If a voter is ahead, the replica asks it, and learns its term from the refusal. Any remaining terms are skipped by a
+/// [jump](timeouts::jump).
 fn reach_term(
     director: &mut Director,
     candidate: ReplicaId,
@@ -232,9 +255,11 @@ fn reach_term(
     let learnable = audible
         .map(|&voter| cluster.term(voter))
         .fold(own, u64::max);
-    let wins_alone = cluster.tally(candidate, &|id| id == candidate).is_enough();
-    if own < learnable && learnable <= term && !wins_alone {
-        if open_term(director, candidate, voters) != Some(own + 1) {
+    let refusal_helps = own < learnable && learnable <= term;
+    // A replica that is a majority alone would win before any refusal arrived.
+    if refusal_helps && !cluster.is_majority_alone(candidate) {
+        let has_open_pre_vote = open_term(director, candidate, voters) == Some(own + 1);
+        if !has_open_pre_vote {
             timeouts::time_out(director, candidate, None, 1)?;
             director.end_event();
         }
@@ -247,7 +272,7 @@ fn reach_term(
     Ok(())
 }
 
-/// Doubts `wins with B` if the vote of B has not reached the winner.
+/// Warns the author of `A wins with B` if A has won without the vote of B.
 fn doubt_refusers(director: &mut Director, winner: ReplicaId, named: &[ReplicaId], reasons: &Text) {
     let cluster = &director.cluster;
     let has_helped = |voter| {
@@ -258,10 +283,12 @@ fn doubt_refusers(director: &mut Director, winner: ReplicaId, named: &[ReplicaId
         cluster.replicas_where(&|id| named.contains(&id) && id != winner && !has_helped(id));
     if !refusers.is_empty() {
         let name = cluster.name(winner);
-        let names = cluster.names(&refusers);
-        director
-            .transcript
-            .doubt(&sentence!(doubt_refuser, name, names, reasons));
+        director.transcript.doubt(&sentence!(
+            doubt_refuser,
+            name,
+            names = cluster.names(&refusers),
+            reasons
+        ));
     }
 }
 

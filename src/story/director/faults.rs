@@ -1,9 +1,15 @@
 //! Performs crashes, restarts, losses on disks, and faults of the network.
+//!
+//! The network has two independent kinds of fault. A *split*, as in `split A B | C`, divides the replicas into sides,
+//! and replaces any earlier split. A *cut*, as in `cut A -> B`, breaks single links, and outlasts later splits. `heal`
+//! ends both.
+//!
+//! An empty list of replicas stands for `all`, which means those that the verb can apply to: `all restart` restarts the
+//! crashed replicas.
 
 use raftarium_raft::directed::WHOLE_DISK;
 use raftarium_sentence::{Text, ToText, sentence};
 
-use super::messages::sender;
 use super::state::{Cluster, LostVote};
 use super::{Director, Outcome, clients};
 use crate::raft::ReplicaId;
@@ -19,10 +25,7 @@ pub(super) fn crash(director: &mut Director, replicas: &[ReplicaId]) -> Outcome 
             .narrate(sentence!(crashes, name = director.cluster.name(id)));
         director.transcript.mark_cause();
         director.act(Action::crash(id))?;
-        director
-            .pending
-            .vote_requests
-            .retain(|request| sender(request) != id);
+        director.pending.forget_vote_requests(id);
         clients::abandon_requests(director, id);
     }
     Ok(())
@@ -73,32 +76,28 @@ pub(super) fn split(director: &mut Director, sides: &[Group]) -> Outcome {
             names = director.cluster.names(&unnamed)
         ));
     }
-    let members = |side| {
-        director.cluster.names(
-            &director
-                .cluster
-                .replicas_where(&|id| director.cluster.side(id) == side),
-        )
-    };
-    let names = director
-        .cluster
-        .all()
-        .filter(|&id| director.cluster.side(id) == id)
-        .map(members)
-        .reduce(|first, second| sentence!(sides, first, second));
-    director
-        .transcript
-        .narrate(sentence!(splits, sides = names.unwrap_or_default()));
+    let sentence = sentence!(splits, sides = list_sides(&director.cluster));
+    director.transcript.narrate(sentence);
     let groups = sides
         .iter()
         .map(|side| side.iter().map(|&id| id.into()).collect())
         .collect();
     director.act(Action::Partition { groups })?;
-    // A partition heals all links within a side.
+    // The simulator's partition heals all links within a side, so the cuts are made again.
     for (from, to) in director.cluster.cuts.clone() {
         set_link(director, from, to, true)?;
     }
     Ok(())
+}
+
+/// Names the replicas on each side of the split.
+fn list_sides(cluster: &Cluster) -> Text {
+    // A side has the ID of its lowest replica.
+    let sides = cluster.all().filter(|&id| cluster.side(id) == id);
+    sides
+        .map(|side| cluster.names(&cluster.replicas_where(&|id| cluster.side(id) == side)))
+        .reduce(|first, second| sentence!(sides, first, second))
+        .unwrap_or_default()
 }
 
 /// Cuts or heals the links from one group to another.
@@ -116,13 +115,14 @@ pub(super) fn change_links(
         return Err(sentence!(sends_to_itself, name = director.cluster.name(id)));
     }
     let is_named = |from, to| senders.contains(&from) && receivers.contains(&to);
+    let is_meant = |from, to| is_named(from, to) || (both_ways && is_named(to, from));
 
     for from in director.cluster.all() {
         for to in director
             .cluster
-            .all()
-            .filter(|&to| to != from && (is_named(from, to) || both_ways && is_named(to, from)))
+            .replicas_where(&|to| to != from && is_meant(from, to))
         {
+            // A single link across a split cannot be healed.
             if !cuts && director.cluster.side(from) != director.cluster.side(to) {
                 return Err(sentence!(heals_no_split));
             }

@@ -1,4 +1,10 @@
 //! Performs `hands over` and `gives up the handover` (thesis §3.10).
+//!
+//! In `A hands over to B`, A stops accepting commands, sends B any missing entries, and then sends `TimeoutNow`, which
+//! makes B start an election at once. If A cannot reach B, the handover waits until a later line brings B up to date,
+//! or A gives up.
+//!
+//! Whenever an action makes A send `TimeoutNow`, that message appears in `pending.timeouts_now`.
 
 use std::mem::take;
 
@@ -47,6 +53,7 @@ pub(super) fn hand_over(
     {
         replication::send(director, leader, &[successor], None, Delivery::default())?;
     }
+    // If there is still no TimeoutNow, the handover waits, and the line has no message to lose or delay.
     if director.pending.timeouts_now.is_empty() && director.cluster.leads(leader) {
         if fate != MessageFate::Arrives {
             return Err(sentence!(handover_has_no_fate, name, other));
@@ -70,15 +77,10 @@ pub(super) fn give_up(director: &mut Director, leader: ReplicaId) -> Outcome {
         .remark_cause(leader, sentence!(label_gives_up));
     director.pending.handovers.retain(|&(id, _)| id != leader);
 
-    // The check of the quorum has the same timeout, but only `steps down` may make it fail.
+    // Advancing the clock would also make check-quorum depose the leader, so that check is switched off meanwhile.
     let replica = Some(leader);
     let protocol = director.protocol();
-    let ticks = director
-        .cluster
-        .world
-        .scenario()
-        .timing
-        .election_timeout_ticks_max;
+    let ticks = director.cluster.longest_timeout();
     director.act(Action::SetProtocol {
         replica,
         protocol: Protocol {

@@ -1,4 +1,7 @@
-//! Describes the world's notices, above all the broken properties, with the author's names.
+//! Narrates the simulator's notices with the author's names, and records the harm that they report.
+//!
+//! After each action, the simulator has a list of *notices*, such as “replica 1 is elected in term 2”. Most become a
+//! sentence. A broken safety property becomes a *harm*, which the picture marks in red.
 
 use raftarium_sentence::{ToText, sentence};
 
@@ -12,19 +15,21 @@ use crate::sim::violation::Violation;
 pub(super) fn describe_notices(director: &mut Director) {
     director.refusal = None;
     let notices = director.cluster.world.take_notices();
-    // The world reports a commit last, but a next configuration and a removed leader's end follow from it.
+    // The simulator lists a commit after its consequences: the leader appends the next configuration, or steps down
+    // because it is removed. The reader needs the cause first, so those notices move to the end.
     let commit = notices.iter().find_map(|notice| match notice.what {
         TraceEvent::Committed { commit_index, .. } => Some(commit_index),
         _ => None,
     });
-    let follows = |what: &TraceEvent| {
+    let follows_commit = |what: &TraceEvent| {
         commit.is_some_and(|index| match what {
             TraceEvent::MembershipAppended { membership, .. } => membership.index > index,
             other => matches!(other, TraceEvent::SteppedDown { .. }),
         })
     };
-    let (later, earlier): (Vec<_>, Vec<_>) =
-        notices.iter().partition(|notice| follows(&notice.what));
+    let (later, earlier): (Vec<_>, Vec<_>) = notices
+        .iter()
+        .partition(|notice| follows_commit(&notice.what));
     for notice in earlier.into_iter().chain(later) {
         describe_notice(director, &notice.what);
     }
@@ -65,7 +70,7 @@ fn describe_notice(director: &mut Director, notice: &TraceEvent) {
             transcript.narrate(sentence!(commits, name = script.name(replica), index));
             director
                 .ledger
-                .record(&director.cluster, replica, index, director.is_opening);
+                .record(&director.cluster, replica, index, director.is_setting_up);
         }
 
         // Events that need a bug or lost data. `reactions` describes a refusal, because it knows the message.

@@ -1,4 +1,7 @@
 //! Adds messages to the performance, with their labels and fields.
+//!
+//! An arrow has a *title*, such as `AppendEntries`, and a short *label*, such as `x=1`. Its *fields*, such as
+//! `prevLogIndex=0`, appear when the reader points at it.
 
 use raftarium_sentence::{Join, Text, ToText, sentence};
 
@@ -25,6 +28,7 @@ pub(super) fn show(director: &mut Director, message: &MessageView, fate: Message
             "RequestVote".to_text(),
             sentence!(label_term, term = message.term),
         ),
+        // A pre-vote carries the sender's term, but asks about the next one.
         MessageKind::RequestPreVote => (
             "PreVote".to_text(),
             sentence!(label_term, term = message.term.0 + 1),

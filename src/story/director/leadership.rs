@@ -1,8 +1,19 @@
-//! Performs `steps down`, and ends a voter's trust in a silent leader. Both make a replica's clock jump.
+//! Lets replicas notice that a leader has lost contact with them.
+//!
+//! A real replica notices this when an election timeout passes in silence. Time stands still in a story, so the
+//! director advances that one replica's clock instead. It does so in two cases:
+//!
+//! - `A steps down`: the leader A has not heard from a majority (check-quorum, thesis §6.2).
+//! - A vote request is about to reach a replica that *trusts* a leader which it can no longer hear. Trust is leader
+//!   stickiness (thesis §4.2.3): a replica that has recently heard from a leader refuses candidates.
+//!
+//! For example, with pre-vote on, take `A wins`, `A sends to all`, `A crashes` and `B wins`. By its frozen clock, C has
+//! only just heard from A, and would refuse B for ever. So [`end_trust`] advances C's clock before B's request arrives.
 
 use raftarium_sentence::sentence;
 
 use super::messages::{receiver, sender};
+use super::state::Cluster;
 use super::{Director, Outcome};
 use crate::raft::{Body, ReplicaId, VotePurpose};
 use crate::sim::action::Action;
@@ -20,7 +31,7 @@ pub(super) fn step_down(director: &mut Director, id: ReplicaId) -> Outcome {
     if !director.script.checks_quorum {
         return Err(sentence!(needs_check_quorum, name));
     }
-    if director.cluster.tally(id, &|voter| voter == id).is_enough() {
+    if director.cluster.is_majority_alone(id) {
         return Err(sentence!(own_majority, name));
     }
     director.transcript.narrate(sentence!(loses_quorum, name));
@@ -29,18 +40,12 @@ pub(super) fn step_down(director: &mut Director, id: ReplicaId) -> Outcome {
         .remark_cause(id, sentence!(label_no_majority));
     // The line still plays, since heartbeats can be lost on working links.
     if director.cluster.reaches_majority(id) {
-        director.transcript.doubt(&sentence!(
-            doubt_steps_down,
-            name = director.cluster.name(id)
-        ));
+        director
+            .transcript
+            .doubt(&sentence!(doubt_steps_down, name));
     }
-    // The first check may still count earlier answers.
-    let ticks = director
-        .cluster
-        .world
-        .scenario()
-        .timing
-        .election_timeout_ticks_max;
+    // The first check may pass on replies from before this line, so a second one may be needed.
+    let ticks = director.cluster.longest_timeout();
     for _ in 0..2 {
         if director.cluster.leads(id) {
             director.act(Action::JumpClock {
@@ -51,13 +56,16 @@ pub(super) fn step_down(director: &mut Director, id: ReplicaId) -> Outcome {
         }
     }
     if director.cluster.leads(id) {
-        Err(sentence!(own_majority, name = director.cluster.name(id)))
+        Err(sentence!(own_majority, name))
     } else {
         Ok(())
     }
 }
 
-/// Applies an action that the world gives to the latest running leader. Other leaders pause meanwhile.
+/// Applies an action that names no replica, such as a change of the members, at this leader.
+///
+/// The simulator gives such an action to the running leader with the highest term. A story may mean an older leader, so
+/// all others are paused meanwhile.
 pub(super) fn act_at_leader(director: &mut Director, leader: ReplicaId, action: Action) -> Outcome {
     let rivals = director
         .cluster
@@ -72,20 +80,16 @@ pub(super) fn act_at_leader(director: &mut Director, leader: ReplicaId, action: 
     Ok(())
 }
 
-/// Lets the shortest election timeout pass at each voter that these requests reach, if no heartbeat could have.
+/// Ends the trust of these requests' receivers in leaders that they can no longer hear. Call it before the delivery.
 pub(super) fn end_trust(director: &mut Director, requests: &[MessageView]) -> Outcome {
-    let ticks = director
-        .cluster
-        .world
-        .scenario()
-        .timing
-        .election_timeout_ticks_min;
+    let ticks = director.cluster.shortest_timeout();
     let mut is_shown = false;
     for request in requests {
-        if !meets_outdated_trust(director, request) {
+        let id = receiver(request);
+        let must_expire = depends_on_trust(director, request) && trusts_silent_leader(director, id);
+        if !must_expire {
             continue;
         }
-        let id = receiver(request);
         if let Some(leader) = shown_leader(director, id) {
             describe_lost_trust(director, id, leader);
             is_shown = true;
@@ -101,41 +105,65 @@ pub(super) fn end_trust(director: &mut Director, requests: &[MessageView]) -> Ou
     Ok(())
 }
 
-/// Returns the leader that a replica trusts, unless that one has led only in the unseen run to the table.
+/// Returns the leader that a replica trusts, if the reader has seen it lead.
+///
+/// A replica may still trust a leader from the hidden run that produced the story's first logs. Naming that one would
+/// confuse the reader.
 pub(super) fn shown_leader(director: &Director, id: ReplicaId) -> Option<ReplicaId> {
     let leader = director.cluster.trusted_leader(id)?;
     let opening = &director.transcript.performance.opening;
     let at_start = opening.iter().find(|replica| replica.id == leader.0)?;
-    let is_set_up =
-        at_start.role != Some(RoleKind::Leader) && at_start.term == director.cluster.term(id);
-    (director.cluster.leads(leader) || !is_set_up).then_some(leader)
+    let led_at_start = at_start.role == Some(RoleKind::Leader);
+    let led_in_other_term = at_start.term != director.cluster.term(id);
+    let leads_now = director.cluster.leads(leader);
+    (led_at_start || led_in_other_term || leads_now).then_some(leader)
 }
 
-/// True if this is a vote request whose receiver would refuse it for a leader that it can no longer hear.
-fn meets_outdated_trust(director: &Director, request: &MessageView) -> bool {
-    let cluster = &director.cluster;
+/// True if this is a vote request that its receiver refuses as long as it trusts a leader.
+fn depends_on_trust(director: &Director, request: &MessageView) -> bool {
+    let Some(Body::RequestVote { purpose, .. }) = director.cluster.body(request) else {
+        return false;
+    };
+    // In a handover, the leader itself wants the election.
+    if purpose == VotePurpose::Transfer {
+        return false;
+    }
+    // Each of these switches protects a leader against all candidates.
     let protocol = director.protocol();
-    let id = receiver(request);
-    let Some(Body::RequestVote { purpose, .. }) = cluster.body(request) else {
+    if protocol.pre_vote || protocol.check_quorum {
+        return true;
+    }
+    // Plain Raft protects it only against candidates without a vote, such as removed replicas (paper §6).
+    let configuration = director.cluster.configuration(receiver(request));
+    !configuration.votes(sender(request))
+}
+
+/// True if a replica trusts a leader, but would stop if time passed. A leader trusts itself.
+fn trusts_silent_leader(director: &Director, id: ReplicaId) -> bool {
+    match director.cluster.trusted_leader(id) {
+        None => false,
+        Some(leader) if leader == id => stops_trusting_itself(director, leader),
+        Some(leader) => !gets_heartbeats(&director.cluster, leader, id),
+    }
+}
+
+/// True if `leader` still leads, has `follower` as a member, and can reach it.
+fn gets_heartbeats(cluster: &Cluster, leader: ReplicaId, follower: ReplicaId) -> bool {
+    cluster.progress(leader, follower).is_some() && cluster.reaches(leader, follower).is_ok()
+}
+
+/// True if a leader should begin to grant pre-votes, because no majority answers it.
+fn stops_trusting_itself(director: &Director, leader: ReplicaId) -> bool {
+    let protocol = director.protocol();
+    // With check-quorum, the leader would step down instead. The author decides that, with `steps down`.
+    if protocol.check_quorum {
         return false;
-    };
-    let Some(leader) = cluster.trusted_leader(id) else {
+    }
+    // Advancing the clock would also let a handover time out, which has a line of its own too.
+    if director.cluster.successor(leader).is_some() {
         return false;
-    };
-    // In plain Raft, trust in a leader counts only against a candidate that is no voter (§6).
-    let matters = protocol.pre_vote
-        || protocol.check_quorum
-        || !cluster.configuration(id).votes(sender(request));
-    let is_silent = if leader == id {
-        // With check-quorum, a leader trusts itself until it steps down.
-        protocol.pre_vote
-            && !protocol.check_quorum
-            && cluster.successor(id).is_none()
-            && !cluster.reaches_majority(id)
-    } else {
-        cluster.progress(leader, id).is_none() || cluster.reaches(leader, id).is_err()
-    };
-    matters && is_silent && purpose != VotePurpose::Transfer
+    }
+    protocol.pre_vote && !director.cluster.reaches_majority(leader)
 }
 
 fn describe_lost_trust(director: &mut Director, id: ReplicaId, leader: ReplicaId) {

@@ -1,4 +1,11 @@
 //! Performs `adds` and `removes`, and describes the configurations that a leader appends.
+//!
+//! A replica's *seat* is its place in a configuration: voter, learner or outside. A [`Change`] lists groups with their
+//! new seats, beginning with the group of the line's first verb. Its *target* is the configuration once the change is
+//! done.
+//!
+//! Raft may need several entries to get there. For `A adds D`, A can first make D a learner, labelled `(D)`, and make
+//! it a voter, `+D`, once D has caught up.
 
 use raftarium_sentence::{ToText, sentence};
 
@@ -13,6 +20,7 @@ use crate::story::{Seat, retelling};
 pub(super) fn change_membership(director: &mut Director, change: &Change) -> Outcome {
     let leader = change.leader;
     let target = target_of(director, change).map_err(|reason| {
+        // The author has probably forgotten to declare the new replica as a spare.
         if adds_founder(director, change) {
             reason.then(sentence!(syntax_spares))
         } else {
@@ -59,7 +67,7 @@ fn adds_founder(director: &Director, change: &Change) -> bool {
         && group.iter().any(|&id| configuration.votes(id))
 }
 
-/// Doubts a change that cancels a waiting one, or whose verb does not fit the present seats.
+/// Warns the author of a change that cancels a waiting one, or whose verb does not fit the present seats.
 fn doubt_change(director: &mut Director, change: &Change, target: &Membership) {
     let cluster = &director.cluster;
     let abandoned = cluster
@@ -70,6 +78,7 @@ fn doubt_change(director: &mut Director, change: &Change, target: &Membership) {
             .transcript
             .doubt(&sentence!(doubt_replaced_change, names));
     }
+    // Each verb expects a present seat: `promotes D` expects a learner, and really adds D if it is outside.
     let (group, _) = &change.seats[0];
     for &id in group {
         let name = cluster.name(id);
@@ -95,6 +104,7 @@ pub(super) fn target_of(director: &Director, change: &Change) -> Outcome<Members
         ));
     }
     let name = director.cluster.name(change.leader);
+    // The change starts from the present configuration, or from the new half of a joint one.
     let mut target = leader.membership().left();
     // Raft would accept a change of which only a part is needless, but the author has probably made a mistake.
     let mut needless = None;

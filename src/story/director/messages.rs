@@ -1,4 +1,15 @@
 //! Delivers, delays and loses messages.
+//!
+//! Each message has a *fate*, which the ending of its line chooses:
+//!
+//! | line | request | reply |
+//! |---|---|---|
+//! | `A sends to B` | arrives | arrives |
+//! | `A sends to B, reply lost` | arrives | is lost |
+//! | `A sends to B, delayed` | stays in the network | none yet |
+//! | `the delayed message arrives` | arrives | stays, until `the reply arrives` |
+//!
+//! Replicas also send messages that no line mentions, such as A's message to C above. [`drop_unused`] removes those.
 
 use std::mem::take;
 
@@ -11,8 +22,17 @@ use crate::sim::view::{Endpoint, MessageKind, MessageView};
 use crate::story::grammar::{Delivery, Group};
 use crate::story::{MessageFate, Origin};
 
-/// The simulated network loses messages when twice as many are in flight.
+/// The limit on delayed messages. It is half the number at which the simulated network begins to lose some.
 const DELAYED_MAX: usize = 50_000;
+
+/// The replicas to which a kind of message can be sent.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Audience {
+    /// Vote requests go only to voters.
+    Voters,
+    /// Entries go to learners too.
+    Members,
+}
 
 /// The messages that a line may still use.
 #[derive(Default)]
@@ -21,24 +41,32 @@ pub(super) struct PendingMessages {
     pub(super) vote_requests: Vec<MessageView>,
     /// The replies to clients that the present line has caused.
     pub(super) answers: Vec<MessageView>,
-    /// The leaders that a line has told to hand over, with their terms. A removed leader would do so unasked.
+    /// The leaders that a line has told to hand over, with their terms. A removed leader also hands over by
+    /// itself, but a story does not deliver that message.
     pub(super) handovers: Vec<(ReplicaId, u64)>,
-    /// Their messages that start the successor's election.
+    /// The `TimeoutNow` messages of those leaders, each of which starts a successor's election.
     pub(super) timeouts_now: Vec<MessageView>,
     /// The sender's commit index for each `AppendEntries`, in order.
     pub(super) leader_commits: Vec<(MessageId, u64)>,
+    /// The messages that a line has delayed, the oldest first.
     delayed: Vec<MessageView>,
     /// The replies to the delayed messages that have arrived.
     late_replies: Vec<MessageView>,
-    /// The messages that may be in flight, in order. It omits the delayed ones, so that they slow down no later line.
+    /// The messages that [`drop_unused`] examines, sorted by ID: all that may be in flight, except the delayed ones.
     undelayed: Vec<MessageId>,
 }
 
 impl PendingMessages {
-    /// Lets no later line use the messages of the opening table's history, which delays none.
+    /// Forgets the messages of the set-up, so that the story cannot use them. The set-up delays none.
     pub(super) fn release_all(&mut self) {
         self.vote_requests.clear();
         self.answers.clear();
+    }
+
+    /// Forgets a replica's vote requests, so that no later `asks` can deliver them.
+    pub(super) fn forget_vote_requests(&mut self, candidate: ReplicaId) {
+        self.vote_requests
+            .retain(|request| sender(request) != candidate);
     }
 }
 
@@ -68,24 +96,31 @@ pub(super) fn take_new_messages(director: &mut Director) -> Vec<MessageView> {
     sent
 }
 
-/// Returns the receivers of a line. `all` means the members, or the voters, that the sender can reach.
+/// Returns the receivers of a line, or fails if a named one is unknown to the sender or cannot get the message.
+///
+/// An empty `named` stands for `all`: the replicas of the audience that the sender can reach.
 pub(super) fn receivers(
     director: &Director,
     from: ReplicaId,
     named: &[ReplicaId],
     fate: MessageFate,
-    only_voters: bool,
+    audience: Audience,
 ) -> Outcome<Group> {
     let configuration = director.cluster.configuration(from);
-    let is_known = |to| configuration.votes(to) || !only_voters && configuration.contains(to);
-    let mut receivers = director.cluster.named_or(named, &|to| {
-        is_known(to) && (fate == MessageFate::Delayed || director.cluster.reaches(from, to).is_ok())
-    });
+    let is_known = |to| match audience {
+        Audience::Voters => configuration.votes(to),
+        Audience::Members => configuration.contains(to),
+    };
+    // A delayed message needs no working link until it arrives.
+    let can_send = |to| fate == MessageFate::Delayed || director.cluster.reaches(from, to).is_ok();
+    let mut receivers = director
+        .cluster
+        .named_or(named, &|to| is_known(to) && can_send(to));
     receivers.retain(|&to| to != from);
     if let Some(&to) = receivers.iter().find(|&&to| !is_known(to)) {
         let name = director.cluster.name(from);
         let other = director.cluster.name(to);
-        return Err(if only_voters {
+        return Err(if audience == Audience::Voters {
             sentence!(no_voter_there, name, other)
         } else {
             sentence!(no_member_there, name, other)
@@ -104,13 +139,13 @@ pub(super) fn describe_no_receivers(
     director: &mut Director,
     from: ReplicaId,
     named: &[ReplicaId],
-    only_voters: bool,
+    audience: Audience,
 ) -> Text {
     let cluster = &director.cluster;
     let name = cluster.name(from);
     let reachable = cluster.replicas_where(&|to| to != from && cluster.reaches(from, to).is_ok());
-    let names = cluster.names(&reachable);
-    let (sentence, label) = if only_voters && cluster.candidacy(from).is_none() {
+    let reached = cluster.names(&reachable);
+    let (sentence, label) = if audience == Audience::Voters && cluster.candidacy(from).is_none() {
         (sentence!(asks_nobody, name), sentence!(label_asks_nobody))
     } else if !named.is_empty() {
         (
@@ -122,14 +157,24 @@ pub(super) fn describe_no_receivers(
             sentence!(reaches_nobody, name),
             sentence!(label_reaches_nobody),
         )
-    } else if only_voters {
+    } else if audience == Audience::Voters {
         (
-            sentence!(reaches_no_voter, name, names, count = reachable.len()),
+            sentence!(
+                reaches_no_voter,
+                name,
+                names = reached,
+                count = reachable.len()
+            ),
             sentence!(label_reaches_no_voter),
         )
     } else {
         (
-            sentence!(reaches_no_member, name, names, count = reachable.len()),
+            sentence!(
+                reaches_no_member,
+                name,
+                names = reached,
+                count = reachable.len()
+            ),
             sentence!(label_reaches_no_member),
         )
     };
@@ -144,6 +189,7 @@ pub(super) fn exchange(
     requests: &[MessageView],
     delivery: Delivery,
 ) -> Outcome<Vec<Text>> {
+    // The author has dictated the first messages of a line, so they are shown even while a question hides the results.
     if !director.transcript.line_has_sent() {
         director.transcript.mark_cause();
     }
@@ -152,7 +198,8 @@ pub(super) fn exchange(
     let mut sentences = director.transcript.event.sentences[earlier..].to_vec();
     let announces = matches!(director.transcript.event.origin, Origin::Announcement);
     director.end_event();
-    // A reply is a result, unless the line gives it a fate.
+
+    // Replies to the announcement of a commit are hidden with it. A lost or delayed reply is dictated by the author.
     if announces {
         director.transcript.event.origin = Origin::Announcement;
     } else if delivery.reply != MessageFate::Arrives {
@@ -221,6 +268,7 @@ pub(super) fn drop_unused(director: &mut Director) -> Outcome {
 
 /// Delivers delayed messages. Those of one broadcast arrive together, and all replies are delayed in turn.
 fn deliver_late(director: &mut Director, messages: &[MessageView]) -> Outcome {
+    // A broadcast lists its receivers in ascending order, so a lower or equal receiver begins the next one.
     let are_together = |one: &MessageView, next: &MessageView| {
         (one.from, one.kind, one.term) == (next.from, next.kind, next.term)
             && receiver(one) < receiver(next)

@@ -1,15 +1,24 @@
-//! Performs a script on a world, with ordinary actions only.
+//! Performs a story on a simulated cluster, and records what happens for the painter.
 //!
-//! Virtual time stands still during a story. So no timer expires, and a message arrives only if the director delivers
-//! it. Disks take no time, and a leader sends whenever the director ticks its clock. Messages that no line asks for
-//! are dropped unseen.
+//! The replicas run the real Raft code, and the director controls only their surroundings. Virtual time stands still,
+//! so a timer expires and a message arrives only if a line says so. Disks take no time, and a leader sends whenever the
+//! director ticks its clock. Messages that no line uses are dropped, and are not shown.
 //!
-//! The opening table is reached at time 0, by its own history and by a correct Raft. The story takes place at
-//! [`Rules::STORY_US`]. At [`Rules::LIVE_US`], the scenario's timed actions make the cluster an ordinary one.
-//!
-//! For `A sends to B`, `replication` ticks A's clock, and keeps the message for B. `messages` lets it travel, and
+//! For `A sends to B`, `replication` ticks A's clock, and keeps the message for B. `messages` delivers it, and
 //! `reactions` describes what B does. That is one event, and B's reply is the next. At the end of each event, `changes`
 //! compares the replicas with those that were shown last.
+//!
+//! # Terms
+//!
+//! - An *event* is one movement of the picture. A *step* is the events up to a caption or a question.
+//! - The *table* is the logs with which the author lets the story begin. The *set-up* is a hidden run that produces
+//!   them.
+//! - A *remark* is a few words in the picture, beside a replica's lifeline.
+//! - A *doubt* is a warning to the author about a line that plays, but may be a mistake.
+//! - A *harm* is damage that the picture marks in red, such as two leaders in one term.
+//!
+//! An empty list of replicas in a statement stands for `all`. `sentence!(key, …)` fills in a sentence of
+//! `src/text/en/narration.json`.
 
 mod changes;
 mod claims;
@@ -39,8 +48,6 @@ use raftarium_sentence::{Text, sentence};
 use crate::raft::{Position, Refusal};
 use crate::sim::action::{Action, MessageId};
 use crate::sim::scenario::Protocol;
-#[cfg(doc)]
-use crate::sim::scenario::Rules;
 use crate::sim::view::MessageView;
 use crate::story::grammar::Statement;
 use crate::story::script::{Line, Script};
@@ -74,11 +81,11 @@ pub(super) struct Director<'a> {
     configuration_labels: Vec<(Position, Text)>,
     /// The reason why the latest action's message was dropped as impossible.
     refusal: Option<Refusal>,
-    /// False during a whole election in one line, whose result says enough.
+    /// True if each granted vote gets a sentence. `wins` and `loses` narrate only the refusals.
     narrates_votes: bool,
     shown: ShownState,
-    /// True while the director reaches the opening table.
-    is_opening: bool,
+    /// True during the set-up, whose events are not recorded.
+    is_setting_up: bool,
     transcript: Transcript,
 }
 
@@ -117,7 +124,7 @@ impl Director<'_> {
                 _ => {}
             }
         }
-        if !self.transcript.step.events.is_empty() || self.transcript.performance.steps.is_empty() {
+        if self.transcript.has_unfinished_step() {
             self.end_step(None);
         }
         doubts::doubt_hidden_entries(self);
@@ -130,6 +137,7 @@ impl Director<'_> {
         &self.ballots.unused_losses
     }
 
+    /// Performs one line of any kind. Captions are left to the caller.
     fn perform(&mut self, line: &Line) -> Outcome {
         self.transcript.event.line = line.number;
         match &line.statement {
@@ -152,16 +160,18 @@ impl Director<'_> {
     /// Performs an event line, with the answers to clients that it causes.
     fn perform_event(&mut self, line: &Line) -> Outcome {
         self.narrates_votes = !matches!(line.statement, Statement::Elect { .. });
+        // Any line may bring a successor's log up to date, and so complete a handover that was waiting.
         let outcome = self
             .dispatch(line)
             .and_then(|()| handovers::send_timeout_now(self, MessageFate::Arrives));
         self.end_event();
         let tidied = clients::answer_clients(self).and_then(|()| messages::drop_unused(self));
-        // Some harm stops the world in the middle of a line. That line has happened.
+        // A violation may stop the world in the middle of a line, so that the remaining actions fail. That is no
+        // mistake of the author's, so those errors are ignored.
         if self.cluster.world.violation().is_none() {
             outcome.and(tidied)?;
         }
-        if self.is_opening {
+        if self.is_setting_up {
             return Ok(());
         }
         doubts::doubt_effect(self, line);
@@ -265,16 +275,19 @@ impl Director<'_> {
     fn end_event(&mut self) {
         let mut event = take(&mut self.transcript.event);
         self.transcript.event.line = event.line;
-        if self.is_opening {
+        if self.is_setting_up {
             return;
         }
         event.changes = changes::since_last_event(self);
-        if !(event.sentences.is_empty() && event.messages.is_empty() && event.changes.is_empty()) {
+        let is_empty =
+            event.sentences.is_empty() && event.messages.is_empty() && event.changes.is_empty();
+        if !is_empty {
             event.waiting = self.requests.waiting_label();
             self.transcript.step.events.push(event);
         }
     }
 
+    /// Closes the present step, which covers the lines since the previous one.
     fn end_step(&mut self, caption: Option<String>) {
         let first_line = self
             .transcript
@@ -294,10 +307,11 @@ impl Director<'_> {
         self.transcript.performance.steps.push(step);
     }
 
-    /// Returns the settings of the protocol. The opening table is reached without the script's.
+    /// Returns the present settings of the protocol. The story's switches, such as `pre-vote:`, are off during the
+    /// set-up.
     fn protocol(&self) -> Protocol {
         let plain = self.cluster.world.scenario().protocol;
-        if self.is_opening {
+        if self.is_setting_up {
             plain
         } else {
             setup::with_settings(plain, self.script)

@@ -1,4 +1,8 @@
 //! Performs `? CLAIM`, whose answer and reason come from the cluster.
+//!
+//! The claim `A leads` stops the story if it is false. The question `? A leads` is checked in the same way, but its
+//! result is stored with the step, for the reader to guess. The lines before a question are also *retold*: put into
+//! sentences that say what the author wrote, without the results.
 
 use raftarium_sentence::{Join, Text, sentence};
 
@@ -10,7 +14,7 @@ use crate::story::question::Question;
 use crate::story::script::Line;
 use crate::story::{QuestionSubject, RetoldLine, StoryQuestion, retelling};
 
-/// The painter copies the story for each step with questions.
+/// The limit on questions. It bounds the work of the painter, which copies the story for each step that has some.
 const QUESTIONS_MAX: usize = 100;
 
 /// Ends the step, and gives it the question. If nothing has happened since the last step, that one gets it, because
@@ -20,27 +24,10 @@ pub(super) fn ask_reader(director: &mut Director, question: &Question) -> Outcom
     if steps.iter().map(|step| step.questions.len()).sum::<usize>() >= QUESTIONS_MAX {
         return Err(sentence!(too_many_questions, count = QUESTIONS_MAX));
     }
-    if !director.transcript.step.events.is_empty() || steps.is_empty() {
+    if director.transcript.has_unfinished_step() {
         director.end_step(None);
     }
-    doubts::doubt_claim(director, &question.claim);
-    let findings = claims::check(director, &question.claim);
-    // If only B leads, `B C lead` and `B C do not lead` are both false. So the reader is asked whether the denial holds
-    // for at least one of them. The author's own wording cannot be changed like that.
-    let denies_several = is_denial(&question.claim) && findings.len() > 1;
-    let asks_for_any = denies_several && question.wording.is_none();
-    if denies_several
-        && findings
-            .iter()
-            .any(|finding| finding.holds != findings[0].holds)
-    {
-        director.transcript.doubt(&sentence!(doubt_mixed_denial));
-    }
-    let finding = if asks_for_any {
-        Finding::of_any(findings)
-    } else {
-        Finding::of_all(findings)
-    };
+    let answered = answer(director, question);
     let step = director
         .transcript
         .performance
@@ -50,15 +37,37 @@ pub(super) fn ask_reader(director: &mut Director, question: &Question) -> Outcom
     step.last_line = director.transcript.step.last_line;
     // A line without any event has not begun a new step.
     step.lines.append(&mut director.transcript.step.lines);
-    step.questions.push(StoryQuestion {
+    step.questions.push(answered);
+    Ok(())
+}
+
+/// Checks a question's claim, and returns the question with its answer.
+fn answer(director: &mut Director, question: &Question) -> StoryQuestion {
+    doubts::doubt_claim(director, &question.claim);
+    let findings = claims::check(director, &question.claim);
+    // If only B leads, `B C lead` and `B C do not lead` are both false. So the reader is asked whether the denial holds
+    // for at least one of them. The author's own wording cannot be changed like that.
+    let denies_several = is_denial(&question.claim) && findings.len() > 1;
+    let asks_for_any = denies_several && question.wording.is_none();
+    let is_mixed = findings
+        .iter()
+        .any(|finding| finding.holds != findings[0].holds);
+    if denies_several && is_mixed {
+        director.transcript.doubt(&sentence!(doubt_mixed_denial));
+    }
+    let finding = if asks_for_any {
+        Finding::of_any(findings)
+    } else {
+        Finding::of_all(findings)
+    };
+    StoryQuestion {
         claim: question.text.clone(),
         wording: question.wording.clone(),
         asks_for_any,
         answer: finding.holds,
         reason: finding.reason,
         subject: subject_of(&director.cluster, &question.claim),
-    });
-    Ok(())
+    }
 }
 
 /// Adds the present line to the premises of the questions that follow it.
@@ -68,7 +77,7 @@ pub(super) fn retell(director: &mut Director, line: &Line) {
         line.statement,
         Statement::Ask { .. } | Statement::Send { .. }
     );
-    // The line's own words would speak of messages that don't exist.
+    // If `A sends to all` has reached no replica, “A sends” would be false. The narration says what happened instead.
     let sentence = if names_messages && !transcript.line_has_sent() {
         Text::list(
             Join::Sentences,
@@ -100,6 +109,7 @@ pub(super) fn caption(director: &mut Director, text: &str) {
     }
 }
 
+/// Classifies a claim, which decides how much the picture hides until the reader answers (see `posing`).
 fn subject_of(cluster: &Cluster, claim: &Claim) -> QuestionSubject {
     match claim {
         Claim::EntryCommitted { at: None, .. } | Claim::PutCommitted { .. } => {

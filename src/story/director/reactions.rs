@@ -1,4 +1,8 @@
 //! Delivers a single message, and describes how its receiver reacts.
+//!
+//! The receiver is compared before and after the delivery, and its reply is inspected. For example, if B lacks the
+//! entry before those that A sends, B's reply is a rejection, and the narration names the missing entry. When that
+//! reply is delivered in turn, A's `nextIndex` falls, and the narration says so.
 
 use raftarium_sentence::sentence;
 
@@ -41,11 +45,28 @@ pub(super) fn deliver(
     let sent = director.act(Action::Deliver {
         message: message.id,
     })?;
+    follow_candidacy(director, to, &sent, &before);
 
-    // The world reports the other changes of a role by itself.
+    // Any requests that the receiver sends at once travel only if a later line asks for them.
+    let reply = sent.into_iter().find(|sent| !is_request(sent));
+    director.transcript.last_shown().reply = reply.map(|reply| reply.id.0);
+    describe_decision(director, message, reply.as_ref(), &before);
+    note_disruption(director, message, &before);
+    describe_next_index(director, message, &before);
+    Ok(reply)
+}
+
+/// Records and narrates an election that a message has started, or a pre-vote that it has ended. The simulator reports
+/// all other changes of a role by itself.
+fn follow_candidacy(
+    director: &mut Director,
+    to: ReplicaId,
+    sent: &[MessageView],
+    before: &BeforeDelivery,
+) {
     let name = director.cluster.name(to);
     let term = director.cluster.term(to);
-    if elections::keep_vote_requests(director, to, &sent) {
+    if elections::keep_vote_requests(director, to, sent) {
         director
             .transcript
             .narrate(sentence!(starts_election, name, term));
@@ -57,12 +78,12 @@ pub(super) fn deliver(
             .transcript
             .narrate(sentence!(steps_down, name, term));
     }
+}
 
-    // Any requests that the receiver sends at once travel only if a later line asks for them.
-    let reply = sent.into_iter().find(|sent| !is_request(sent));
-    director.transcript.last_shown().reply = reply.map(|reply| reply.id.0);
-    describe_decision(director, message, reply.as_ref(), &before);
-    note_disruption(director, message, &before);
+/// Says so if a rejection has made a leader lower its `nextIndex` for the sender.
+fn describe_next_index(director: &mut Director, message: &MessageView, before: &BeforeDelivery) {
+    let to = receiver(message);
+    let name = director.cluster.name(to);
     if let Some(index) = director.cluster.next_index(to, sender(message))
         && before.next_index.is_some_and(|earlier| index < earlier)
     {
@@ -76,7 +97,6 @@ pub(super) fn deliver(
                 sentence!(lowers_next_index, name, other, index)
             });
     }
-    Ok(reply)
 }
 
 /// Says how the receiver has decided, unless it has simply accepted the message.
@@ -109,7 +129,7 @@ fn describe_decision(
                 .transcript
                 .remark(to, sentence!(label_not_installed));
         }
-        // Only a bug lets a replica do this.
+        // Only a bug lets a replica accept entries from a leader of an older term.
         (_, Some(reply))
             if reply.kind == MessageKind::AppendAccepted && message.term.0 < before.term =>
         {
@@ -152,7 +172,7 @@ fn describe_silence(director: &mut Director, message: &MessageView, before: &Bef
     } else {
         transcript.narrate(sentence!(ignores, name, other));
     }
-    // A correct leader keeps its term only by a decision on a vote request, which never gets here.
+    // Keeping an older term is correct only against a vote request, which `votes` describes. Here it is a bug.
     if keeps_older_term && cluster.flaws(to).has_variant(Variant::IgnoresHigherTerm) {
         transcript.note_stall(
             sentence!(harm_still_leads, name, term = message.term),
@@ -180,14 +200,17 @@ fn note_disruption(director: &mut Director, message: &MessageView, before: &Befo
     // A candidate with a newer log may have a newer configuration, in which it has a vote.
     let is_removed = !cluster.configuration(to).votes(sender(message))
         && last_log < cluster.world.disk_of(to).log.last();
+    // A correct replica ignores such a candidate, unless the leader has handed over to it.
+    let should_ignore = is_removed && purpose != VotePurpose::Transfer;
     let heeds = cluster.flaws(to).has(Flaw::HeedsRemoved) && term > before.term;
-    if !is_removed || !heeds || purpose == VotePurpose::Transfer {
+    let is_disrupted = should_ignore && heeds;
+    if !is_disrupted {
         return;
     }
     let name = cluster.name(to);
     let other = cluster.name(sender(message));
     if leader == to {
-        // The leader's fall replaces the same harm at its followers.
+        // An event shows one harm, and a deposed leader matters more than a follower that has left it.
         transcript
             .event
             .harm
@@ -247,9 +270,14 @@ fn describe_rejection(director: &mut Director, request: &Body, reply: &MessageVi
     };
     director.transcript.last_shown().refusal = Some(reason);
     director.transcript.narrate(sentence);
+    describe_stranded_follower(director, reply);
+}
+
+/// Says so if the sender of a rejection has lost entries that it had confirmed. A leader never goes back behind
+/// `matchIndex`, so the follower will reject all its further messages.
+fn describe_stranded_follower(director: &mut Director, reply: &MessageView) {
     let follower = sender(reply);
     let leader = receiver(reply);
-    // A follower that has lost confirmed entries will reject every further message of this leader.
     if let Some(index) = director.cluster.match_index(leader, follower)
         && index > director.cluster.world.disk_of(follower).log.last_index().0
         && reply.term.0 == director.cluster.term(leader)

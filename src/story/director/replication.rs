@@ -1,9 +1,14 @@
 //! Performs `sends` and `takes a snapshot`.
+//!
+//! `A sends to B` stands for as many *rounds* as B needs, each of one message and its reply. If B's log conflicts with
+//! A's, then B rejects the first message, A lowers `nextIndex`, and a later round succeeds. The ending `once` allows
+//! only one round. `A sends to all` adds an *announcement*: a heartbeat that tells the followers of the new commit
+//! index.
 
 use raftarium_raft::directed;
 use raftarium_sentence::{Text, sentence};
 
-use super::messages::receiver;
+use super::messages::{Audience, receiver};
 use super::state::Cluster;
 use super::{Director, Outcome, clients, messages};
 use crate::figure::labels::entries;
@@ -29,11 +34,13 @@ pub(super) fn send(
             name = director.cluster.name(leader)
         ));
     }
-    let followers = messages::receivers(director, leader, named, delivery.request, false)?;
+    let followers =
+        messages::receivers(director, leader, named, delivery.request, Audience::Members)?;
     if followers.is_empty() {
-        messages::describe_no_receivers(director, leader, named, false);
+        messages::describe_no_receivers(director, leader, named, Audience::Members);
         return Ok(());
     }
+    // In a story, the leader's send window encodes the last index that it may send.
     let protocol = Protocol {
         window_bytes: directed::window_bytes(LogIndex(last)),
         ..director.protocol()
@@ -43,7 +50,7 @@ pub(super) fn send(
         protocol,
     })?;
 
-    let could_read = director.cluster.has_own_commit(leader);
+    let had_own_commit = director.cluster.has_own_commit(leader);
     let mut behind = followers.clone();
     while !behind.is_empty() {
         behind = send_round(director, leader, behind, last, delivery)?;
@@ -54,19 +61,18 @@ pub(super) fn send(
     }
 
     // A read that has waited for the leader's first commit needs a round that begins after it.
-    if !could_read
-        && director.cluster.has_own_commit(leader)
-        && director.requests.has_waiting_read(leader)
-    {
+    let is_first_commit = !had_own_commit && director.cluster.has_own_commit(leader);
+    if is_first_commit && director.requests.has_waiting_read(leader) {
         send_once(director, leader, &followers, delivery, Origin::Announcement)?;
     }
-    // A change of the membership appends its next entry by itself.
+    // A change of the membership appends its next entry by itself. A plain `sends to all` sends that one too.
     let has_grown = last_to_send(&director.cluster, leader, None).is_ok_and(|now| now > last);
-    if has_grown && named.is_empty() && through.is_none() {
+    let sends_everything = named.is_empty() && through.is_none();
+    if has_grown && sends_everything {
         return send(director, leader, named, None, delivery);
     }
     // Followers learn of a commit only from a later message. An author expects `to all` to fill their stores.
-    if named.is_empty() || director.is_opening {
+    if named.is_empty() || director.is_setting_up {
         announce_commit(director, leader, followers, last)?;
     }
     Ok(())
@@ -137,16 +143,14 @@ fn send_round(
         if delivery.once || now.match_index.0 >= last {
             continue;
         }
-        // Without progress, the next round would only repeat this one.
-        if now.match_index != before.match_index || now.next_index != before.next_index {
+        // Another round is of use only if it would send something else: other entries, or a snapshot.
+        let has_moved =
+            now.match_index != before.match_index || now.next_index != before.next_index;
+        let turns_to_snapshot = needs_snapshot(now) && !needs_snapshot(&before);
+        if has_moved {
             behind.push(id);
-        } else if needs_snapshot(now)
-            && !needs_snapshot(&before)
-            && cluster.commit_index(id) < snapshot_end
-        {
-            // A snapshot may begin at the same indexes. Saved stories without configurations and lost data stop here,
-            // and must keep their logs.
-            if director.shown.has_configurations || !cluster.world.forgetful().is_empty() {
+        } else if turns_to_snapshot && cluster.commit_index(id) < snapshot_end {
+            if sends_snapshot_at_once(director) {
                 behind.push(id);
             } else {
                 let doubt = sentence!(doubt_snapshot_waits, name = cluster.name(id));
@@ -155,6 +159,15 @@ fn send_round(
         }
     }
     Ok(behind)
+}
+
+/// True if `sends` goes on when a round's only result is that the follower needs a snapshot.
+///
+/// Earlier versions stopped there, and saved stories must keep their logs. So the line goes on only in stories with
+/// configurations or lost data. In the others, the author is warned that the snapshot still waits.
+fn sends_snapshot_at_once(director: &Director) -> bool {
+    let has_lost_data = !director.cluster.world.forgetful().is_empty();
+    director.shown.has_configurations || has_lost_data
 }
 
 pub(super) fn needs_snapshot(progress: &Progress) -> bool {
@@ -179,8 +192,9 @@ pub(super) fn take_snapshot(director: &mut Director, id: ReplicaId) -> Outcome {
         .map(drop)
 }
 
-/// Returns `leaderCommit` as Figure 2 has it. Our leaders already limit it to the message's last entry, as the
-/// follower would.
+/// Returns the sender's commit index when it sent this message, which is `leaderCommit` in the paper's Figure 2.
+///
+/// The message's own field may be lower, because our leaders limit it to the message's last entry.
 pub(super) fn leader_commit(director: &Director, message: &MessageView) -> u64 {
     let commits = &director.pending.leader_commits;
     commits

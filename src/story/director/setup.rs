@@ -1,4 +1,14 @@
-//! Makes the world for a script, and releases it afterwards.
+//! Creates the simulated cluster for a story, and hands it to the live simulator afterwards.
+//!
+//! A story may begin with a *table* of logs, such as `A: 1 1` and `B: 1`. These are not written to the disks directly.
+//! The director performs a *history*: generated lines by which a correct Raft produces those logs. So a cluster has
+//! three phases:
+//!
+//! | virtual time | phase |
+//! |---|---|
+//! | 0 | The *set-up* performs the history. It is not shown, and the story's bugs and switches are off. |
+//! | [`Rules::STORY_US`] | The author's lines are performed, while time stands still. |
+//! | [`Rules::LIVE_US`] | After [`release`], time passes with the usual settings, and the reader can take over. |
 
 use raftarium_sentence::sentence;
 
@@ -23,28 +33,17 @@ use crate::story::{Bugs, StoryError, StoryPerformance, StoryRule, of_table, rete
 /// Creates a cluster that has the script's table and rules.
 pub(in crate::story) fn prepare(script: &Script, bugs: Bugs) -> Result<Director<'_>, StoryError> {
     let at_table = |message| StoryError::new(script.table_line, message);
-    let history = script
-        .table
-        .as_ref()
-        .map(history)
-        .transpose()
-        .map_err(at_table)?
-        .unwrap_or_default();
+    let history = match &script.table {
+        Some(table) => history(table).map_err(at_table)?,
+        None => Vec::new(),
+    };
     let statements = || {
         history
             .iter()
             .chain(&script.lines)
             .map(|line| &line.statement)
     };
-    // Each request and each appended entry needs a client of its own.
-    let requests = statements().map(|statement| match statement {
-        Statement::Append { count, .. } => *count,
-        Statement::Request { .. } => 1,
-        _ => 0,
-    });
-    let clients = u16::try_from(requests.sum::<u64>())
-        .unwrap_or(u16::MAX)
-        .min(REQUESTS_MAX);
+    let clients = clients_needed(statements());
     let (rules, flaws) = rules(script, bugs);
     let last_question = script
         .lines
@@ -66,25 +65,15 @@ pub(in crate::story) fn prepare(script: &Script, bugs: Bugs) -> Result<Director<
         refusal: None,
         narrates_votes: true,
         shown: ShownState::new(script),
-        is_opening: true,
+        is_setting_up: true,
         transcript: Transcript::default(),
     };
     open(&mut director, &history, &flaws).map_err(at_table)?;
-    // The run to the table is set-up, so the performance begins after it.
+    // The reader does not see the set-up, so whatever it has recorded is replaced.
     director.transcript.performance = StoryPerformance {
         names: script.names.clone(),
         first_index: script.first_index,
-        has_commands: statements().any(|statement| {
-            matches!(
-                statement,
-                Statement::Change(_)
-                    | Statement::Request { .. }
-                    | Statement::Append {
-                        command: Some(_),
-                        ..
-                    }
-            )
-        }),
+        has_commands: statements().any(names_command),
         rules: described_rules(&director, bugs),
         doubts: script.doubts.clone(),
         opening: changes::since_last_event(&mut director),
@@ -96,11 +85,33 @@ pub(in crate::story) fn prepare(script: &Script, bugs: Bugs) -> Result<Director<
     Ok(director)
 }
 
+/// Counts the clients for these statements. Each request and each appended entry needs one of its own.
+fn clients_needed<'a>(statements: impl Iterator<Item = &'a Statement>) -> u16 {
+    let requests = statements.map(|statement| match statement {
+        Statement::Append { count, .. } => *count,
+        Statement::Request { .. } => 1,
+        _ => 0,
+    });
+    u16::try_from(requests.sum::<u64>())
+        .unwrap_or(u16::MAX)
+        .min(REQUESTS_MAX)
+}
+
+/// True if the picture must show commands for this statement, and not only terms.
+fn names_command(statement: &Statement) -> bool {
+    match statement {
+        Statement::Change(_) | Statement::Request { .. } => true,
+        Statement::Append { command, .. } => command.is_some(),
+        _ => false,
+    }
+}
+
 /// Lets time begin to pass, and returns the recording.
 pub(in crate::story) fn release(mut director: Director) -> Ruled<Recording> {
     director.pending.vote_requests.clear();
     // A world that its harm has stopped refuses these actions, and is shown as it is.
     let _ = messages::drop_unused(&mut director);
+    // Clients without an answer leave, or they would retry as soon as time passes.
     for number in (0..director.requests.all.len())
         .filter(|&number| !director.requests.all[number].is_answered())
     {
@@ -129,7 +140,7 @@ fn open(director: &mut Director, history: &[Line], flaws: &[Flaw]) -> Outcome {
     director.pending.release_all();
     director.cluster.world.advance(Rules::STORY_US);
     director.ballots.end_set_up();
-    director.is_opening = false;
+    director.is_setting_up = false;
     let protocol = director.protocol();
     if protocol != director.cluster.world.scenario().protocol {
         director.act(Action::SetProtocol {
@@ -144,27 +155,26 @@ fn open(director: &mut Director, history: &[Line], flaws: &[Flaw]) -> Outcome {
 
 /// Returns the labels of the changed rules.
 fn described_rules(director: &Director, bugs: Bugs) -> Vec<StoryRule> {
-    let described = director.script.rules.iter().map(
-        |Rule {
-             name: rule,
-             holders,
-             ..
-         }| {
-            let title = rule.title_text();
-            let text = if holders.is_empty() {
-                title
-            } else {
-                sentence!(rule_at, title, names = director.cluster.names(holders))
-            };
-            StoryRule {
-                name: rule.name().into(),
-                is_bug: rule.is_bug(),
-                applies: bugs == Bugs::On || !rule.is_bug(),
-                text,
-            }
-        },
-    );
-    described.collect()
+    let describe = |rule: &Rule| {
+        let title = rule.name.title_text();
+        let text = if rule.holders.is_empty() {
+            title
+        } else {
+            sentence!(
+                rule_at,
+                title,
+                names = director.cluster.names(&rule.holders)
+            )
+        };
+        let is_bug = rule.name.is_bug();
+        StoryRule {
+            name: rule.name.name().into(),
+            is_bug,
+            applies: bugs == Bugs::On || !is_bug,
+            text,
+        }
+    };
+    director.script.rules.iter().map(describe).collect()
 }
 
 /// Returns the lines that lead from empty logs to the table.
@@ -180,8 +190,9 @@ fn history(table: &Table) -> Outcome<Vec<Line>> {
     Ok(Script::read(&text).map_err(|error| error.text)?.lines)
 }
 
-/// Returns the world's rules, and the flaws of the whole cluster. An action switches those on, so that a reader who
-/// takes over can switch them off.
+/// Returns the rules that are built into the world, and separately the flaws that all replicas share.
+///
+/// Those flaws are switched on by an action, so that a reader who takes over can switch them off.
 fn rules(script: &Script, bugs: Bugs) -> (Rules, Vec<Flaw>) {
     let mut rules = Rules::default().with(RuleName::Variant(Variant::Directed), None);
     let has_timers = script.has_pre_vote
@@ -203,6 +214,7 @@ fn rules(script: &Script, bugs: Bugs) -> (Rules, Vec<Flaw>) {
         if bugs == Bugs::Off && rule.name.is_bug() {
             continue;
         }
+        // A rule without holders applies to all replicas.
         match (rule.name, &rule.holders[..]) {
             (RuleName::Flaw(flaw), []) => flaws.push(flaw),
             (name, []) => rules = rules.with(name, None),
@@ -248,15 +260,16 @@ fn scenario(script: &Script, clients: u16, bugs: Bugs) -> Scenario {
             workload: usual.workload,
         },
     ];
-    let has_bugs = bugs == Bugs::On && script.rules.iter().any(|rule| rule.name.is_bug())
-        || script.has(|it| matches!(it, Statement::Lose { .. }));
+    let has_bugs = bugs == Bugs::On && script.rules.iter().any(|rule| rule.name.is_bug());
+    let loses_data = script.has(|it| matches!(it, Statement::Lose { .. }));
     let count = |count| u16::try_from(count).expect("a story has few replicas");
     let mut scenario = Scenario {
         title: text!(title).into(),
         replicas: count(script.names.len() - script.spares),
         spares: count(script.spares),
-        // A bug often breaks a property long before it does the harm that the author means to show.
-        stopped_by: has_bugs.then(Vec::new),
+        // A bug often breaks a property long before it does the harm that the author means to show. An
+        // empty list lets no broken property stop the run.
+        stopped_by: (has_bugs || loses_data).then(Vec::new),
         candidates_catch_up: false,
         disk: DiskSettings {
             write_latency: Latency::Fixed { us: 0 },
@@ -287,6 +300,7 @@ fn scenario(script: &Script, clients: u16, bugs: Bugs) -> Scenario {
             .into(),
         ..usual
     };
+    // A leader sends at every tick, and all its entries fit into one message.
     scenario.timing.heartbeat_ticks = 1;
     scenario.batch.bytes_max = 1 << 20;
     scenario

@@ -1,8 +1,16 @@
-//! Performs `times out`, and the jump over terms that no timeout can make under pre-vote.
+//! Performs `times out`, and the timeouts with which `wins` and `loses` begin.
+//!
+//! In plain Raft, each timeout raises the term by one, so `A wins term 5` takes five real timeouts from term 0. That
+//! fails in two cases. Under pre-vote, a timeout raises no term. And a sole voter wins term 1 at once, after which it
+//! never times out. The director then forces the replica into term 4. This is a *jump*. It is no behaviour of Raft, so
+//! the picture labels it, and the author gets a warning.
+//!
+//! An action narrates its own effects, such as a won election. So the functions here note how many sentences were
+//! `narrated` before they act. They then insert the timeout's sentence there, or delete the sentences from within a
+//! jump.
 
 use raftarium_sentence::sentence;
 
-use super::messages::sender;
 use super::{Director, Outcome, elections, messages, votes};
 use crate::raft::ReplicaId;
 use crate::sim::action::Action;
@@ -45,7 +53,7 @@ pub(super) fn time_out(
     } else {
         sentence!(label_timeouts, count)
     };
-    // A second attempt within one line is a result of the first.
+    // The line's first timeout is the author's choice, so a question does not hide it. A later one depends on replies.
     if !director.transcript.line_has_sent() {
         director.transcript.name_cause(id, label.clone());
     }
@@ -56,13 +64,20 @@ pub(super) fn time_out(
         return Err(sentence!(pre_vote_keeps_term, name));
     }
     director.transcript.remark(id, label);
-    // Further timeouts change nothing, so one stands for all.
+    start_pre_vote(director, id, count)
+}
+
+/// Performs `count` timeouts under pre-vote. Each would only restart the same pre-vote, so one stands for all.
+fn start_pre_vote(director: &mut Director, id: ReplicaId, count: u64) -> Outcome {
+    let name = director.cluster.name(id);
+    let own = director.cluster.term(id);
     let narrated = director.transcript.event.sentences.len();
     expire_timer(director, id)?;
     let term = director.cluster.term(id);
     let sentence = if term == own {
         sentence!(starts_pre_vote, name, count, term)
     } else {
+        // A sole voter wins its pre-vote at once.
         votes::note_vote(director, id, term, id);
         sentence!(wins_own_pre_vote, name, term)
     };
@@ -74,7 +89,7 @@ pub(super) fn time_out(
     Ok(())
 }
 
-/// Moves a replica to a later term, although pre-vote is on. Raft cannot do that, so the reader and the author are told.
+/// Forces a replica into a later term, by letting it time out with its pre-vote switched off.
 pub(super) fn jump(director: &mut Director, id: ReplicaId, term: u64) -> Outcome {
     let replica = Some(id);
     let protocol = director.protocol();
@@ -100,10 +115,12 @@ pub(super) fn jump(director: &mut Director, id: ReplicaId, term: u64) -> Outcome
 /// Starts this many elections in a row, without pre-vote.
 fn campaign(director: &mut Director, id: ReplicaId, count: u64) -> Outcome {
     let name = director.cluster.name(id);
+    let first = director.cluster.term(id) + 1;
     let last = director.cluster.term(id) + count;
     let narrated = director.transcript.event.sentences.len();
     let mut has_jumped = false;
-    for term in last + 1 - count..=last {
+    for term in first..=last {
+        // A sole voter has won the previous term, and can only go on by a jump.
         if director.cluster.leads(id) {
             end_leadership(director, id)?;
             director.transcript.event.sentences.truncate(narrated);
@@ -134,7 +151,7 @@ fn describe_jump(director: &mut Director, id: ReplicaId, term: u64) {
     transcript.doubt(&sentence!(doubt_jump, name, term));
 }
 
-/// Reboots a leader unseen. A replica that is a majority by itself wins every term on its way, and then has no timer.
+/// Makes a leader a follower that can time out again, by a reboot that is not shown. Does nothing to other replicas.
 fn end_leadership(director: &mut Director, id: ReplicaId) -> Outcome {
     if director.cluster.leads(id) {
         director.act(Action::crash(id))?;
@@ -145,10 +162,7 @@ fn end_leadership(director: &mut Director, id: ReplicaId) -> Outcome {
 
 /// Lets the election timer run out once, and keeps the new vote requests in place of the old ones.
 fn expire_timer(director: &mut Director, id: ReplicaId) -> Outcome {
-    director
-        .pending
-        .vote_requests
-        .retain(|request| sender(request) != id);
+    director.pending.forget_vote_requests(id);
     messages::drop_unused(director)?;
     let before = director.cluster.term(id);
     let sent = director.act(Action::TimeOut { replica: id.into() })?;

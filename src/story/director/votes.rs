@@ -1,4 +1,8 @@
 //! Describes and remembers the voters' decisions.
+//!
+//! Raft logs each decision on a vote request, with its reason. This module turns a refusal into a short label for the
+//! picture and a sentence for the narration: if C asks B, which has voted for A, both name that earlier vote. Granted
+//! votes are recorded, so that a second vote in one term is noticed.
 
 use raftarium_sentence::{Text, sentence};
 
@@ -42,7 +46,8 @@ pub(super) fn describe_vote(
     let Some((label, mut sentence)) = why_refused(director, request, decision) else {
         return describe_grant(director, request);
     };
-    // A replica keeps to a live leader against a candidate without a vote, whatever the settings (§6).
+    // Even in plain Raft, a replica with a live leader refuses a candidate that is not among its voters (paper §6).
+    // The reader needs that fact to understand the refusal.
     let cluster = &director.cluster;
     if matches!(decision, VoteDecision::LeaderAlive { .. })
         && !cluster.configuration(voter).votes(sender(request))
@@ -132,7 +137,7 @@ fn why_refused(
                 sentence!(refuses_for_leader, name, other, leader),
             )
         }
-        // Stories have no leases, and so no promises.
+        // The voter is itself the leader. `Promised` needs leader leases, which stories never use.
         VoteDecision::LeaderAlive { .. } | VoteDecision::Promised { .. } => (
             sentence!(reason_leads),
             sentence!(refuses_as_leader, name, other),

@@ -1,4 +1,10 @@
-//! Remembers all votes, because a replica keeps only its latest, and one with a bug or a wiped disk not even that.
+//! Remembers every vote of a story.
+//!
+//! A replica keeps only its latest vote, and a bug or a wiped disk can lose that too. The complete record answers
+//! claims such as `B has voted for A in term 1`, and reveals a second vote in one term.
+//!
+//! The *set-up* is the hidden run that produces the story's first logs. Its votes are marked, since the reader has not
+//! seen them.
 
 use std::collections::BTreeMap;
 
@@ -11,7 +17,7 @@ pub(crate) struct Ballots {
     cast: BTreeMap<(ReplicaId, u64), Vec<ReplicaId>>,
     /// The lost votes that have not been cast again.
     pub(crate) unused_losses: Vec<LostVote>,
-    /// The votes of the unseen run that leads to the table, in the form of `cast`.
+    /// A copy of `cast` at the end of the set-up.
     set_up: BTreeMap<(ReplicaId, u64), Vec<ReplicaId>>,
 }
 

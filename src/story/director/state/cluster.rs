@@ -1,4 +1,9 @@
 //! Answers questions about the simulated cluster, with the author's names. Nothing here changes the cluster.
+//!
+//! The methods cover groups of replicas, roles and terms, the network, configurations, and the counting of votes and
+//! copies. Those that end in `_fact` return a sentence for the reader, such as that B is a follower in term 2. Those
+//! that return an [`Outcome`] are also checks: `cluster.leading(id)?` stops a line with the reason why it cannot
+//! happen.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -25,6 +30,10 @@ pub(crate) struct Cluster<'a> {
 
 /// The state of a count among voters. In a joint configuration, it is that of the half which lacks more.
 #[derive(Default)]
+/// A count of votes or copies, and the majority that it must reach.
+///
+/// A joint configuration needs a majority of the old voters and one of the new. The tally is then that of the half
+/// which is further from its majority.
 pub(crate) struct Tally {
     pub(crate) count: usize,
     pub(crate) majority: usize,
@@ -72,7 +81,8 @@ impl<'a> Cluster<'a> {
         self.world.scenario().all_replicas()
     }
 
-    /// Returns the group or, in place of `all`, the replicas that suit.
+    /// Returns the replicas that a line names. An empty group stands for `all`, and gives those for which `suits` is
+    /// true.
     pub(crate) fn named_or(&self, group: &[ReplicaId], suits: &dyn Fn(ReplicaId) -> bool) -> Group {
         if group.is_empty() {
             self.replicas_where(suits)
@@ -146,7 +156,7 @@ impl<'a> Cluster<'a> {
         }
     }
 
-    /// Returns the lowest replica on the same side of the network.
+    /// Identifies the side of a split on which a replica is, by the lowest ID on that side.
     pub(crate) fn side(&self, id: ReplicaId) -> ReplicaId {
         let place = |id| self.sides.iter().position(|side| side.contains(&id));
         self.all()
@@ -187,6 +197,7 @@ impl<'a> Cluster<'a> {
         if let Some(replica) = self.world.running_replica(id) {
             return Arc::clone(replica.membership());
         }
+        // A restart takes the last configuration in the log, or else the snapshot's, or else the initial one.
         let disk = self.world.disk_of(id);
         let mut latest = disk.snapshot.as_ref().map(|snapshot| &snapshot.membership);
         for entry in disk.log.entries_from(disk.log.first_index()) {
@@ -248,6 +259,21 @@ impl<'a> Cluster<'a> {
         tallies
             .max_by_key(|tally| tally.majority.saturating_sub(tally.count))
             .unwrap_or_default()
+    }
+
+    /// True if a replica needs no vote or copy but its own, as the only voter does.
+    pub(crate) fn is_majority_alone(&self, id: ReplicaId) -> bool {
+        self.tally(id, &|voter| voter == id).is_enough()
+    }
+
+    /// Returns the shortest election timeout, in ticks.
+    pub(crate) fn shortest_timeout(&self) -> u32 {
+        self.world.scenario().timing.election_timeout_ticks_min
+    }
+
+    /// Returns the longest election timeout, in ticks.
+    pub(crate) fn longest_timeout(&self) -> u32 {
+        self.world.scenario().timing.election_timeout_ticks_max
     }
 
     /// Returns the flaws and variants of a running replica.
@@ -330,7 +356,7 @@ impl<'a> Cluster<'a> {
     pub(crate) fn trusted_leader(&self, id: ReplicaId) -> Option<ReplicaId> {
         let replica = self.world.running_replica(id)?;
         let (silence, _) = replica.timer();
-        if silence >= self.world.scenario().timing.election_timeout_ticks_min {
+        if silence >= self.shortest_timeout() {
             return None;
         }
         replica.leader()

@@ -1,4 +1,8 @@
 //! Remembers each leader's commits. A bug or a lost disk can make two histories, so an index may have several.
+//!
+//! A replica knows only its commit index, and forgets it in a crash. The answer to `? entry 1 is committed` also says
+//! who committed the entry, and why. If A counts a majority for entry 3, and so raises its commit index from 0 to 3,
+//! the ledger gets three commits, each with entry 3 as the `counted` one.
 
 use std::collections::BTreeMap;
 
@@ -22,7 +26,7 @@ pub(crate) struct Commit {
     pub(crate) leader_term: u64,
     /// The entry whose copies the leader has counted: this one, or a later one.
     pub(crate) counted: Position,
-    /// True if the commit belongs to the unseen run that leads to the table.
+    /// True if the commit belongs to the set-up: the hidden run that produces the story's first logs.
     pub(crate) is_set_up: bool,
 }
 

@@ -1,4 +1,8 @@
 //! Remembers the clients' requests, and how each has ended.
+//!
+//! Requests are numbered from 0, and each has a simulated client of its own. So the client's ID in an entry or a reply
+//! identifies the request. `put x=1 at A` starts as `Waiting`. It becomes `Answered` when A's OK arrives, `Refused` if
+//! A does not lead, or `Failed` if A crashes. A retry makes it `Waiting` again.
 
 use raftarium_sentence::{Text, sentence};
 
@@ -6,9 +10,9 @@ use crate::kv::{Answer, ClientId, Operation};
 use crate::raft::ReplicaId;
 use crate::story::MessageFate;
 
-/// The earlier clients stay free for a reader who takes over.
+/// The client of request 0. Lower IDs stay free for a reader who continues the story in the live simulator.
 const FIRST_CLIENT: usize = 4;
-/// The number of clients that a world allows, without those.
+/// The number of clients that the simulator allows, less the reserved ones.
 pub(crate) const REQUESTS_MAX: u16 = 998;
 
 /// A client's request, or an entry of `appends`.

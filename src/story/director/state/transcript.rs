@@ -1,4 +1,18 @@
 //! Collects the sentences, messages, harms and doubts of a performance while it is played.
+//!
+//! The director writes into the present event. Finished events move into the present step, and finished steps into the
+//! performance.
+//!
+//! | method | adds | example |
+//! |---|---|---|
+//! | `narrate` | a sentence of the narration | “A crashes.” |
+//! | `remark` | a few words in the picture | “gives up handover” |
+//! | `show_as` | an arrow | a vote request |
+//! | `doubt` | a warning to the author | the line has no effect |
+//! | `note_harm` | damage, marked in red | two leaders in one term |
+//!
+//! An event is a *cause* if the author's line dictates it, and a *result* if Raft decides it. While the reader has not
+//! answered a question, the picture shows the causes, and hides results that would give the answer away.
 
 use raftarium_sentence::Text;
 
@@ -61,6 +75,11 @@ impl Transcript {
     pub(crate) fn line_has_sent(&self) -> bool {
         self.events_of_line()
             .any(|event| !event.messages.is_empty())
+    }
+
+    /// True if the present step has events, or is the first: even a story without events has one step.
+    pub(crate) fn has_unfinished_step(&self) -> bool {
+        !self.step.events.is_empty() || self.performance.steps.is_empty()
     }
 
     /// Iterates backwards over the finished events of the present line.
@@ -130,6 +149,7 @@ impl Transcript {
         self.note_harm(HarmReport::new(HarmKind::Stalled, text, &[id], index));
     }
 
+    /// Records that the safety property with this name is broken, and the harm that shows it.
     pub(crate) fn note_broken(&mut self, property: &str, harm: HarmReport) {
         if !self
             .performance
