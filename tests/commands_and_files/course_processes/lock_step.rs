@@ -471,6 +471,10 @@ mod with_python {
                 "open('state', 'w'); open('state')",
                 "reads and writes a file",
             ),
+            (
+                "open(os.environ['RAFTARIUM_FOLDER'] + '-other', 'r+')",
+                "reads and writes a file",
+            ),
             ("open('state', 'a+').seek(0)", "reads and writes a file"),
             (
                 "open('state', 'w'); open('./state')",

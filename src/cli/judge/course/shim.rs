@@ -40,10 +40,15 @@ const FILES: &[(&str, &str)] = python_files![
     "raftarium_shim/escapes.py",
     "raftarium_shim/files.py",
     "raftarium_shim/link.py",
+    "raftarium_shim/pacing.py",
+    "raftarium_shim/pipes.py",
+    "raftarium_shim/polling.py",
     "raftarium_shim/replacing.py",
     "raftarium_shim/selecting.py",
     "raftarium_shim/sleeps.py",
+    "raftarium_shim/socket_arguments.py",
     "raftarium_shim/sockets.py",
+    "raftarium_shim/stack.py",
 ];
 /// The variable with which Python seeds the hashes of strings, and so the order of sets.
 const HASH_SEED: &str = "PYTHONHASHSEED";
@@ -65,27 +70,27 @@ impl Shim {
     }
 
     /// Runs the program against the simulator. Returns `None` if the run was interrupted.
+    ///
+    /// `wait_us` is the real time after which a silent replica counts as stuck.
     pub(super) fn run(
         &self,
         simulator: Simulator,
         program: &[OsString],
         wait_us: u64,
         stop: &AtomicBool,
-        watch: &dyn Fn(lock_step::Pace),
+        show_progress: &dyn Fn(lock_step::Pace),
     ) -> Result<Option<Finished>, RunError> {
         // The port is real, so a program without the shim shows itself with its first datagram.
         let socket = UdpSocket::bind((Ipv4Addr::LOCALHOST, 0))?;
         socket.set_nonblocking(true)?;
         let port = socket.local_addr()?.port();
         let mut cluster = self.cluster(&simulator, port)?;
-        let ids = simulator.replicas();
-        let commands = ids
-            .iter()
-            .map(|id| command_of(program, port, id, ids))
-            .collect();
+        let commands = commands(program, port, simulator.replicas());
         let goes_on = || !stop.load(Ordering::Relaxed) && !has_datagram(&socket);
         let mut nodes = Processes::new(&mut cluster, commands, wait_us, &goes_on);
-        let verdict = lock_step::run(simulator, &mut nodes, watch);
+        let verdict = lock_step::run(simulator, &mut nodes, show_progress);
+
+        // The verdict counts only if every replica has started, and has stayed in virtual time.
         let Processes { error, expiry, .. } = nodes;
         if let Some(error) = error {
             return Err(RunError::Start(error));
@@ -110,6 +115,7 @@ impl Shim {
     /// Returns a cluster whose processes will load the shim.
     fn cluster(&self, simulator: &Simulator, port: u16) -> io::Result<Cluster> {
         let mut cluster = Cluster::new(simulator.replicas())?;
+        // A replica may close its standard output. Its prints and the shim's lines share one pipe.
         cluster.needs_output = false;
         cluster.merges_output = true;
         cluster.variables.insert("PYTHONPATH", self.python_path()?);
@@ -128,10 +134,13 @@ impl Shim {
 
     /// Returns the user's `PYTHONPATH`, with the shim's folder first.
     fn python_path(&self) -> io::Result<OsString> {
-        let given = env::var_os("PYTHONPATH").filter(|paths| !paths.is_empty());
-        let given = given.iter().flat_map(env::split_paths);
-        env::join_paths([self.folder.path().into()].into_iter().chain(given))
-            .map_err(io::Error::other)
+        let mut folders = vec![self.folder.path().to_owned()];
+        if let Some(given) = env::var_os("PYTHONPATH")
+            && !given.is_empty()
+        {
+            folders.extend(env::split_paths(&given));
+        }
+        env::join_paths(folders).map_err(io::Error::other)
     }
 }
 
@@ -143,6 +152,13 @@ pub(super) fn seems_python(program: &[OsString]) -> bool {
             || path.extension().is_some_and(|extension| extension == "py")
             || script_beginning(path).is_some_and(|text| text.contains("python"))
     })
+}
+
+/// Returns the command of each replica. All get the same port.
+fn commands(program: &[OsString], port: u16, ids: &[String]) -> Vec<Vec<OsString>> {
+    ids.iter()
+        .map(|id| command_of(program, port, id, ids))
+        .collect()
 }
 
 fn has_datagram(socket: &UdpSocket) -> bool {

@@ -1,5 +1,6 @@
 """Python imports this file at its start, because the judge puts this folder into PYTHONPATH.
 
+It installs the shim, which gives a replica virtual time, and leaves other programs alone.
 Every version of Python must be able to read this file.
 """
 
@@ -7,14 +8,29 @@ import os
 import stat
 import sys
 
-folder = os.path.dirname(os.path.abspath(__file__))
-port = os.environ.get("RAFTARIUM_PORT")
-# A shell script may run other Python programs first. Only the replica gets the port.
-is_replica = port and any(word.split("=")[-1] == port for word in getattr(sys, "argv", []))
-# Python has audit hooks since 3.8.
-is_supported = is_replica and hasattr(sys, "addaudithook")
-# The judge talks to the shim through the standard input and output, so both must still be its pipes.
-if is_supported and all(stat.S_ISFIFO(os.fstat(pipe).st_mode) for pipe in (0, 1)):
+FOLDER = os.path.dirname(os.path.abspath(__file__))
+PORT = os.environ.get("RAFTARIUM_PORT")
+STANDARD_INPUT = 0
+STANDARD_OUTPUT = 1
+
+
+def is_replica():
+    """A shell script may run other Python programs first. Only the replica gets the port."""
+    # An argument may be `5000` or `--port=5000`.
+    values = [word.split("=")[-1] for word in getattr(sys, "argv", [])]
+    return bool(PORT) and PORT in values
+
+
+def can_run_shim():
+    """The shim needs the audit hooks of Python 3.8, and the pipes that the judge has opened."""
+    return hasattr(sys, "addaudithook") and is_pipe(STANDARD_INPUT) and is_pipe(STANDARD_OUTPUT)
+
+
+def is_pipe(descriptor):
+    return stat.S_ISFIFO(os.fstat(descriptor).st_mode)
+
+
+def install_shim():
     try:
         # All runs share the compiled shim, whatever the user has chosen for their own modules.
         chosen = sys.dont_write_bytecode
@@ -22,16 +38,24 @@ if is_supported and all(stat.S_ISFIFO(os.fstat(pipe).st_mode) for pipe in (0, 1)
         import raftarium_shim
 
         sys.dont_write_bytecode = chosen
-        raftarium_shim.install(port)
+        raftarium_shim.install(PORT)
     except Exception:
         # Python would go on, with only a part of the shim.
         sys.excepthook(*sys.exc_info())
         os._exit(1)
 
-# Import the file of the same name that this one hides, if there is one.
-sys.path[:] = [path for path in sys.path if os.path.abspath(path) != folder]
-this = sys.modules.pop(__name__)
-try:
-    __import__(__name__)
-except ImportError:
-    sys.modules[__name__] = this
+
+def import_hidden_namesake():
+    """Imports the system's or the user's own `sitecustomize`, which this file hides."""
+    sys.path[:] = [path for path in sys.path if os.path.abspath(path) != FOLDER]
+    this_module = sys.modules.pop(__name__)
+    try:
+        __import__(__name__)
+    except ImportError:
+        # There is none. Python expects a module of this name when the import ends.
+        sys.modules[__name__] = this_module
+
+
+if is_replica() and can_run_shim():
+    install_shim()
+import_hidden_namesake()

@@ -1,23 +1,22 @@
 """Runs an unchanged replica of the networks course in lock-step.
 
-`link` talks to the judge, and keeps the time. `clocks`, `sleeps`, `sockets`, `selecting` and `entropy`
-replace parts of the standard library. `escapes` and `files` report the calls that have no replacement.
+In lock-step, the judge and the replica take turns, and time is virtual.
+
+- `link` keeps the time, with the help of `pacing`. It talks to the judge through `pipes`.
+- `clocks`, `sleeps`, `entropy`, `sockets`, `selecting` and `polling` replace parts of the library.
+- `escapes` and `files` report the calls that have no replacement.
+- `stack` finds the replica's own line for such a report.
 """
 
 import sys
-import traceback
 
-from . import clocks, entropy, escapes, files, selecting, sleeps, sockets
-from .link import Link, is_shim
+from . import clocks, entropy, escapes, files, polling, selecting, sleeps, sockets, stack
+from .link import Link
 
 
 def install(real_port: str) -> None:
     """Waits until the judge starts this replica, and then moves the process into virtual time."""
-    if sys.version_info < (3, 9):  # noqa: UP036
-        # This starts a process the first time, which would make `import uuid` an escape.
-        import platform
-
-        platform.uname()
+    cache_system_name()
     link = Link()
     # The real port differs between runs, and a replica may use its port as a seed.
     port = str(link.port)
@@ -27,19 +26,21 @@ def install(real_port: str) -> None:
     entropy.install(link)
     sockets.install(link)
     selecting.install(link)
+    polling.install(link)
+    # This sets a timer, which `escapes` then forbids.
+    stack.watch_for_hangs(link.pipes)
     escapes.install(link)
     files.install(link)
-    hide_from_tracebacks()
-    link.tell({"started": True})
+    stack.hide_shim_from_tracebacks()
+    link.pipes.tell({"started": True})
 
 
-def hide_from_tracebacks() -> None:
-    """Leaves the shim's frames out of tracebacks, so that they end in the replica's own line."""
-    format_all = traceback.StackSummary.format
+def cache_system_name() -> None:
+    """In Python 3.8, `import uuid` asks for this name, which starts a process the first time.
 
-    def format_own(stack: traceback.StackSummary, **options: object) -> "list[str]":
-        own = traceback.StackSummary(frame for frame in stack if not is_shim(frame.filename))
-        return format_all(own, **options)
+    That must happen before the shim forbids processes.
+    """
+    if sys.version_info < (3, 9):  # noqa: UP036
+        import platform
 
-    traceback.StackSummary.format = format_own
-    sys.excepthook = traceback.print_exception
+        platform.uname()

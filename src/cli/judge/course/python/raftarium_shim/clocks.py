@@ -10,7 +10,8 @@ import datetime
 import time
 
 from .escapes import escape
-from .link import BUSY_US, Link
+from .link import US_PER_SECOND, Link
+from .pacing import BUSY_US
 from .replacing import replace
 
 # The time of day at the start of each run, in microseconds since 1970.
@@ -30,6 +31,8 @@ ORIGINS_US = {
 READINGS_MAX = 20_000
 # The same number, once the loop is known to wait.
 FURTHER_READINGS_MAX = 20
+NS_PER_US = 1_000
+NS_PER_SECOND = 10**9
 
 
 class Clock:
@@ -41,15 +44,19 @@ class Clock:
         self.readings_left = READINGS_MAX
 
     def nanoseconds(self, origin_us: int) -> int:
+        self._count_reading()
+        return (origin_us + self.link.now_us) * NS_PER_US
+
+    def _count_reading(self) -> None:
+        """Lets a little time pass if the same time has been read too often."""
         link = self.link
         if link.now_us != self.last_reading_us:
             self.readings_left = READINGS_MAX
         self.readings_left -= 1
         if self.readings_left == 0:
-            link.wait(BUSY_US / 1e6)
+            link.wait(BUSY_US / US_PER_SECOND)
             self.readings_left = FURTHER_READINGS_MAX
         self.last_reading_us = link.now_us
-        return (origin_us + link.now_us) * 1_000
 
 
 class Datetime(datetime.datetime):
@@ -83,11 +90,12 @@ def install(link: Link) -> None:
 
 
 def replace_clock(clock: Clock, name: str, origin_us: int) -> None:
-    replace(time, name, lambda: clock.nanoseconds(origin_us) / 10**9)
+    replace(time, name, lambda: clock.nanoseconds(origin_us) / NS_PER_SECOND)
     replace(time, name + "_ns", lambda: clock.nanoseconds(origin_us))
 
 
 def replace_numbered_clocks(clock: Clock) -> None:
+    """Replaces `clock_gettime`, which takes a number such as `time.CLOCK_MONOTONIC`."""
     origins_us = {getattr(time, name): us for name, us in ORIGINS_US.items() if hasattr(time, name)}
 
     def nanoseconds(number: int, /) -> int:
@@ -97,7 +105,7 @@ def replace_numbered_clocks(clock: Clock) -> None:
             escape(clock.link, "other_clock")
         return clock.nanoseconds(origins_us[number])
 
-    replace(time, "clock_gettime", lambda number, /: nanoseconds(number) / 10**9)
+    replace(time, "clock_gettime", lambda number, /: nanoseconds(number) / NS_PER_SECOND)
     replace(time, "clock_gettime_ns", nanoseconds)
 
 
@@ -120,6 +128,7 @@ def replace_formatting() -> None:
 
 
 def replace_datetime() -> None:
+    # The class must print and pickle like the real one.
     Datetime.__name__ = Datetime.__qualname__ = Datetime.__module__ = "datetime"
     # The inherited constants would not be instances of the new class.
     Datetime.min = Datetime.combine(datetime.date.min, datetime.time.min)

@@ -10,16 +10,22 @@ from .replacing import replace
 
 # No process has an id as high as this.
 PROCESS_ID_MIN = 2**30
+PROCESS_ID_RANDOM_BITS = 20
+UUID_BYTES = 16
+# The value of `uuid.SafeUUID.safe`.
+UUID_IS_SAFE = 0
 
 
 def install(link: Link) -> None:
     source = random.Random(link.seed)
     replace_default_seeds(source)
     replace_random_bytes(source)
-    replace_process_id(PROCESS_ID_MIN + source.getrandbits(20))
+    replace_time_based_uuids()
+    replace_process_id(PROCESS_ID_MIN + source.getrandbits(PROCESS_ID_RANDOM_BITS))
 
 
 def replace_default_seeds(source: random.Random) -> None:
+    """Seeds a generator from `source` if the program gives no seed, which Python calls `a`."""
     real_seed = random.Random.seed
 
     def seed(generator: random.Random, a: object = None, version: int = 2) -> None:
@@ -37,18 +43,24 @@ def replace_random_bytes(source: random.Random) -> None:
             raise ValueError("negative argument not allowed")
         return bytes(source.getrandbits(8) for _ in range(size))
 
-    # `secrets`, `SystemRandom` and `uuid4` use these, and `uuid1` uses the module `_uuid`.
+    # `secrets`, `SystemRandom` and `uuid4` use these.
     replace(os, "urandom", urandom)
     replace(os, "getrandom", lambda size, flags=0: urandom(size))
     random._urandom = os.urandom
+
+
+def replace_time_based_uuids() -> None:
+    """Replaces the module in C through which `uuid1` reads the real clock."""
+    seeded_bytes = os.urandom
     sys.modules["_uuid"] = SimpleNamespace(
-        generate_time_safe=lambda: (urandom(16), 0),
+        generate_time_safe=lambda: (seeded_bytes(UUID_BYTES), UUID_IS_SAFE),
         has_uuid_generate_time_safe=True,
         has_stable_extractable_node=True,
     )
 
 
 def replace_process_id(virtual_id: int) -> None:
+    """Programs use their id as a seed. They must still be able to signal themselves with it."""
     real_id = os.getpid()
     real_kill = os.kill
 

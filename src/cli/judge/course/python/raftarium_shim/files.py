@@ -1,8 +1,15 @@
 """Reports the files through which one run could affect another.
 
-A log is only written, and is harmless. So is a file in the replica's own folder, which is new in
-each run. Any other file is an escape once the replica has both read and written it: the run
-then ends without a verdict.
+A file is *shared* unless it lies in the replica's own folder, which is new in each run. Each of these
+is an *escape*, which ends the run without a verdict:
+
+- both reading and writing a shared file (a log is only written, and is harmless);
+- renaming or linking a file to a shared path;
+- opening an SQLite database on disk, whose reads and writes Python does not see;
+- opening a device for random numbers, or a socket as a file, which would bypass the shim.
+
+Python announces all of these to an audit hook, and the mode of `open` says whether a file is read.
+The exception is "a+", which is common for logs. Such a file is watched for an actual read.
 """
 
 from __future__ import annotations
@@ -16,72 +23,112 @@ from .escapes import escape, is_socket
 from .link import Link
 from .replacing import replace
 
+RANDOM_DEVICES = ("/dev/urandom", "/dev/random")
+# With any of these flags, a file can be written.
+WRITING_FLAGS = os.O_WRONLY | os.O_RDWR
+# With any of these flags, a file's earlier contents can't be read.
+HIDING_FLAGS = os.O_WRONLY | os.O_TRUNC | os.O_EXCL
+# Appending needs no `seek`, so that can only prepare a read.
+READING_METHODS = ("seek", "read", "readline", "readlines")
 
-class Files:
-    """The shared files that the replica has opened."""
+
+class FileUses:
+    """Ends the run once a shared file has been both read and written. All paths are absolute."""
 
     def __init__(self, link: Link) -> None:
         self.link = link
-        self.harmless = (full_path(os.environ["RAFTARIUM_FOLDER"]), full_path(os.devnull))
-        self.read: set[str] = set()
-        self.written: set[str] = set()
+        self._own_folder = full_path(os.environ["RAFTARIUM_FOLDER"])
+        self._read: set[str] = set()
+        self._written: set[str] = set()
 
-    def is_shared(self, path: str | bytes) -> bool:
-        return not full_path(path).startswith(self.harmless)
+    def is_shared(self, path: str) -> bool:
+        is_own = path == self._own_folder or path.startswith(self._own_folder + os.sep)
+        return not is_own and path != full_path(os.devnull)
 
-    def audit(self, event: str, arguments: tuple) -> None:
-        """Python calls this before each operation that it audits."""
-        if event == "open":
-            self.check_open(*arguments)
-        elif event == "sqlite3.connect" and arguments[0] not in (":memory:", b":memory:"):
-            escape(self.link, "file")
-        elif event in ("os.rename", "os.link", "os.symlink"):
-            target = full_path(arguments[1])
-            caller = sys._getframe(1).f_globals.get("__name__")
-            # Python itself renames compiled modules and full logs.
-            is_pythons = target.endswith(".pyc") or caller == "logging.handlers"
-            if self.is_shared(target) and not is_pythons:
-                escape(self.link, "rename")
+    def note_read(self, path: str) -> None:
+        self._read.add(path)
+        self._check(path)
 
-    def check_open(self, file: int | str | bytes, mode: str | None, flags: int) -> None:
-        if isinstance(file, int):
-            if is_socket(file):
-                escape(self.link, "descriptor")
-            return
-        path = full_path(file)
-        if path in ("/dev/urandom", "/dev/random"):
-            escape(self.link, "device")
-        if flags & (os.O_WRONLY | os.O_RDWR):
-            self.written.add(path)
-        # A file from `open(path, "a+")` does not count as read yet: `watch_appended_files` waits for
-        # an actual read. It can't do so for `os.open`, whose `mode` is `None`.
-        is_watched = flags & os.O_APPEND and mode is not None
-        can_read_old_contents = not flags & (os.O_WRONLY | os.O_TRUNC | os.O_EXCL)
-        if can_read_old_contents and not is_watched:
-            self.read.add(path)
-        if path in self.read and path in self.written and self.is_shared(path):
+    def note_write(self, path: str) -> None:
+        self._written.add(path)
+        self._check(path)
+
+    def _check(self, path: str) -> None:
+        if path in self._read and path in self._written and self.is_shared(path):
             escape(self.link, "file")
 
 
 def install(link: Link) -> None:
-    files = Files(link)
-    watch_appended_files(files)
-    sys.addaudithook(files.audit)
+    uses = FileUses(link)
+
+    def audit(event: str, arguments: tuple) -> None:
+        if event == "open":
+            check_open(uses, *arguments)
+        elif event == "sqlite3.connect":
+            check_database(link, name=arguments[0])
+        elif event in ("os.rename", "os.link", "os.symlink"):
+            calling_module = sys._getframe(1).f_globals.get("__name__")
+            check_rename(uses, calling_module, target=full_path(arguments[1]))
+
+    watch_appended_files(uses)
+    sys.addaudithook(audit)
 
 
-def watch_appended_files(files: Files) -> None:
-    """Logs are often opened with "a+", so such a file is an escape only when it is read back."""
+def check_open(uses: FileUses, file: int | str | bytes, mode: str | None, flags: int) -> None:
+    """Checks a call of `open`, or of `os.open`, which has no mode."""
+    if isinstance(file, int):
+        if is_socket(file):
+            escape(uses.link, "descriptor")
+        return
+    path = full_path(file)
+    if path in RANDOM_DEVICES:
+        escape(uses.link, "device")
+    if flags & WRITING_FLAGS:
+        uses.note_write(path)
+    if mode is not None and is_watched_mode(mode):
+        return
+    if not flags & HIDING_FLAGS:
+        uses.note_read(path)
+
+
+def check_database(link: Link, name: str | bytes) -> None:
+    if name not in (":memory:", b":memory:"):
+        escape(link, "file")
+
+
+def check_rename(uses: FileUses, calling_module: str | None, target: str) -> None:
+    # Python itself renames compiled modules and full logs.
+    if target.endswith(".pyc") or calling_module == "logging.handlers":
+        return
+    if uses.is_shared(target):
+        escape(uses.link, "rename")
+
+
+def is_watched_mode(mode: str) -> bool:
+    """True for a mode such as "a+", with which only an actual read counts."""
+    return "a" in mode and "+" in mode
+
+
+def watch_appended_files(uses: FileUses) -> None:
+    """Wraps `open` to see those reads, which Python does not announce."""
     real_open = open
 
     def open_watched(file: object, mode: str = "r", *more: object, **options: object) -> object:
         opened = real_open(file, mode, *more, **options)
-        if "a" in mode and "+" in mode and not isinstance(file, int) and files.is_shared(file):
-            for name in ("seek", "read", "readline", "readlines"):
-                setattr(opened, name, lambda *_arguments: escape(files.link, "file"))
+        if is_watched_mode(mode) and not isinstance(file, int):
+            watch_reads(uses, opened, full_path(file))
         return opened
 
+    # The built-in `open` is a second name of `io.open`.
     replace(io, "open", open_watched)
     builtins.open = io.open
+
+
+def watch_reads(uses: FileUses, opened: object, path: str) -> None:
+    if uses.is_shared(path):
+        # The file counts as written already, so `note_read` ends the run, and need not read.
+        for name in READING_METHODS:
+            setattr(opened, name, lambda *_arguments: uses.note_read(path))
 
 
 def full_path(path: str | bytes) -> str:

@@ -39,11 +39,25 @@ class Lock:
 
 
 def install(link: Link) -> None:
+    replace_sleep(link)
+    replace_condition_wait(link)
+    threading.Lock = Lock
+    # `threading` has kept the real clock, because it was imported before that was replaced.
+    threading._time = time.monotonic
+
+
+def replace_sleep(link: Link) -> None:
     def sleep(seconds: float, /) -> None:
         seconds = checked_timeout(seconds)
         if seconds < 0:
             raise ValueError("sleep length must be non-negative")
         link.wait(seconds)
+
+    replace(time, "sleep", sleep)
+
+
+def replace_condition_wait(link: Link) -> None:
+    """Events, semaphores and queues all wait on a condition."""
 
     def wait(condition: threading.Condition, timeout: float | None = None) -> bool:
         if not condition._is_owned():
@@ -52,11 +66,7 @@ def install(link: Link) -> None:
             timeout = checked_timeout(max(0, timeout))
         return link.wait(timeout)
 
-    replace(time, "sleep", sleep)
-    threading.Lock = Lock
-    # Events, semaphores and queues wait on a condition, except for the version of `SimpleQueue` in C.
     threading.Condition.wait = wait
-    # `queue` does without that version if it is missing. Importing `queue` here would hide a replica's own.
+    # The `SimpleQueue` in C uses no condition. This makes its import fail, so that `queue` takes the
+    # one in Python. Importing `queue` here to change it would hide a replica's own `queue.py`.
     sys.modules["_queue"] = None
-    # This module was imported before the clock was replaced.
-    threading._time = time.monotonic

@@ -13,49 +13,43 @@ import json
 import operator
 import os
 import socket
-import struct
 import sys
 from collections.abc import Iterable
 from socket import socket as RealSocket
 
 from .escapes import escape
 from .link import Link
+from .socket_arguments import PEEK, RECEIVE_FLAGS, SEND_FLAGS, as_bytes, port_of, receive_timeout
 
 DATAGRAM_BYTES_MAX = 65_507
 HOST = "127.0.0.1"
+# Binding to this port lets the system choose one.
+ANY_PORT = 0
 # A bound socket seems to have the simulator's port plus this, because its real port differs between runs.
 OWN_PORT_OFFSET = 20_000
-# The seconds and microseconds of the option `SO_RCVTIMEO` on Unix.
-TIMEVAL = struct.Struct("ll")
-# The flags that the shim follows, or that mean nothing for UDP. Windows lacks some of them.
-PEEK = int(socket.MSG_PEEK)
-DONT_WAIT = int(getattr(socket, "MSG_DONTWAIT", 0))
-SEND_FLAGS = DONT_WAIT | int(getattr(socket, "MSG_NOSIGNAL", 0))
-RECEIVE_FLAGS = PEEK | DONT_WAIT | int(getattr(socket, "MSG_WAITALL", 0))
 
 
 class Socket(RealSocket):
     """A real socket keeps the options, the addresses and the timeout, but carries nothing."""
 
     __slots__ = ()
+    # `install` sets this, because the replica calls the constructor.
     _link: Link
 
     def bind(self, address: tuple, /) -> None:
-        self._check_kind()
+        self._require_udp()
         port = port_of(address)
         if port == self._link.port:
             raise error(errno.EADDRINUSE)
-        if port != 0:
+        if port != ANY_PORT:
             # Whether the port is free depends on the other replicas and runs.
             escape(self._link, "fixed_port")
         super().bind(address)
 
     def connect(self, address: tuple, /) -> None:
-        # A replica of earlier years connects to the name that it gets as an argument.
-        if self.family == getattr(socket, "AF_UNIX", None) and self._link.listener is None:
-            if any(word in os.fsdecode(address) for word in sys.argv[1:]):
-                escape(self._link, "unix_socket")
-        self._check_kind()
+        if self._uses_old_protocol(address):
+            escape(self._link, "unix_socket")
+        self._require_udp()
         # With UDP this sends nothing.
         super().connect(address)
 
@@ -107,7 +101,9 @@ class Socket(RealSocket):
         return self.recv_into(buffer, nbytes, flags), (HOST, self._link.port)
 
     def recvmsg(self, size: int, _extra_size: int = 0, flags: int = 0, /) -> tuple:
-        return self._receive(size, flags), [], 0, (HOST, self._link.port)
+        ancillary_data = []
+        result_flags = 0
+        return self._receive(size, flags), ancillary_data, result_flags, (HOST, self._link.port)
 
     def recvmsg_into(self, *_arguments: object) -> None:
         escape(self._link, "socket_call")
@@ -123,22 +119,35 @@ class Socket(RealSocket):
             self._link.listener = None
         super().close()
 
-    def _check_kind(self) -> None:
+    def _require_udp(self) -> None:
         """Accepts only an open socket for UDP over IPv4."""
         if self.fileno() < 0:
             raise error(errno.EBADF)
         if self.family != socket.AF_INET or self.type != socket.SOCK_DGRAM:
             escape(self._link, "other_socket")
 
+    def _uses_old_protocol(self, address: object) -> bool:
+        """In earlier years, a replica began by connecting to a Unix socket named in its arguments."""
+        is_unix = self.family == getattr(socket, "AF_UNIX", None)
+        has_said_hello = self._link.listener is not None
+        if has_said_hello or not is_unix:
+            return False
+        return any(word in os.fsdecode(address) for word in sys.argv[1:])
+
+    def _bind_if_unbound(self) -> None:
+        """The system binds a socket at its first datagram, and refuses a later `bind`."""
+        if not self._is_bound():
+            super().bind((HOST, ANY_PORT))
+
     def _is_bound(self) -> bool:
         try:
-            return super().getsockname()[1] != 0
+            return super().getsockname()[1] != ANY_PORT
         except OSError:
             # Windows gives an unbound socket no name.
             return False
 
     def _peer(self) -> tuple:
-        self._check_kind()
+        self._require_udp()
         try:
             return self.getpeername()
         except OSError:
@@ -147,12 +156,11 @@ class Socket(RealSocket):
     def _send(self, data: bytes, flags: int, address: tuple) -> int:
         link = self._link
         if self.fileno() != link.listener:
-            self._check_kind()
-            # The system binds a socket at its first datagram, and refuses a later `bind`.
-            if not self._is_bound():
-                super().bind((HOST, 0))
+            self._require_udp()
+            self._bind_if_unbound()
         data = as_bytes(data)
-        if port_of(address) != link.port or not is_simulators_host(address[0]):
+        is_for_simulator = port_of(address) == link.port and is_simulators_host(address[0])
+        if not is_for_simulator:
             escape(link, "other_socket")
         if operator.index(flags) & ~SEND_FLAGS:
             escape(link, "socket_call")
@@ -171,54 +179,23 @@ class Socket(RealSocket):
             escape(link, "socket_call")
         is_listener = self.fileno() == link.listener
         if not is_listener:
-            self._check_kind()
-        if not link.wait(self._timeout(flags), for_datagram=is_listener):
+            self._require_udp()
+        if not link.wait(receive_timeout(self, flags), for_datagram=is_listener):
             # Only the timeout that Python keeps has its own error.
             raise socket.timeout("timed out") if self.gettimeout() else error(errno.EWOULDBLOCK)
-        data = link.inbox[0].data if flags & PEEK else link.receive()
+        data = link.peek() if flags & PEEK else link.receive()
         return data[:size]
-
-    def _timeout(self, flags: int) -> float | None:
-        """Returns the seconds for which the socket waits for a datagram, or `None` for ever."""
-        if self.gettimeout() is not None:
-            return self.gettimeout()
-        if os.name != "posix":
-            return self.getsockopt(socket.SOL_SOCKET, socket.SO_RCVTIMEO) / 1000 or None
-        # `fcntl` can make a socket non-blocking without Python's knowledge.
-        if flags & DONT_WAIT or not os.get_blocking(self.fileno()):
-            return 0
-        option = self.getsockopt(socket.SOL_SOCKET, socket.SO_RCVTIMEO, TIMEVAL.size)
-        seconds, microseconds = TIMEVAL.unpack(option)
-        return seconds + microseconds / 1e6 or None
 
 
 def install(link: Link) -> None:
     Socket._link = link
+    # A printed socket must look like a real one.
     Socket.__name__ = Socket.__qualname__ = Socket.__module__ = "socket"
     socket.socket = socket.SocketType = Socket
 
 
 def error(number: int) -> OSError:
     return OSError(number, os.strerror(number))
-
-
-def as_bytes(data: object) -> bytes:
-    try:
-        return bytes(memoryview(data))
-    except TypeError:
-        raise TypeError(f"a bytes-like object is required, not '{type(data).__name__}'") from None
-
-
-def port_of(address: object) -> int:
-    """Returns the port of an address, or raises the error that Python raises for the address."""
-    if not isinstance(address, tuple):
-        raise TypeError(f"AF_INET address must be tuple, not {type(address).__name__}")
-    if len(address) != 2:
-        raise TypeError("AF_INET address must be a pair (host, port)")
-    port = operator.index(address[1])
-    if not 0 <= port <= 65_535:
-        raise OverflowError("port must be 0-65535.")
-    return port
 
 
 @functools.lru_cache
