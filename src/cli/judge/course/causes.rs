@@ -6,11 +6,11 @@
 //! simple-1, seed 1 fails: No leader was elected (also in 16 files)
 //! ```
 
-use raftarium::judge::failure::{Cause, Clue};
+use raftarium::judge::failure::{Cause, Clue, Failure};
 use raftarium::judge::short;
 
 use super::results::FileResults;
-use super::table::name_files;
+use super::table::{HANGING_INDENT, name_files};
 use crate::cli::judge::failing::Failing;
 use crate::cli::terminal::{BAD, Text, UNSURE};
 
@@ -36,8 +36,7 @@ pub(super) fn distinct(files: &[FileResults]) -> Vec<Bug<'_>> {
                 .push(&file.graded.name);
         }
     }
-    // The easiest files come first, but nothing can work while a majority of votes is ignored.
-    bugs.sort_by_key(|bug| !bug.example.failure.may_be(Cause::VotesNotCounted));
+    let mut bugs = most_urgent_first(bugs);
     for file in files {
         for warning in &file.warnings {
             find_or_add(&mut bugs, file, warning)
@@ -59,35 +58,19 @@ impl Bug<'_> {
     /// Adds the bug with only its most telling sentence.
     pub(super) fn summarise(&self, text: &mut Text) {
         self.add_heading(text);
-        let failure = &self.example.failure;
-        let hints = failure.hints();
-        // The first clue of an outage only says whether a replica led, so take the second. Otherwise prefer a clue
-        // that quotes a message. Each clue has the hint with the same index.
-        let place = match failure.clues[..] {
-            [Clue::NoLeader(_) | Clue::NoWrite(_), _, ..] => 1,
-            _ => failure
-                .clues
-                .iter()
-                .position(Failing::is_quoted)
-                .unwrap_or(0),
-        };
-        let sentence = hints.get(place).unwrap_or(&failure.what);
-        text.wrap(2, &format!("  {sentence}"));
+        let sentence = most_telling_sentence(&self.example.failure);
+        text.wrap(HANGING_INDENT, &format!("  {sentence}"));
     }
 
     /// Adds a line such as “crash-1, 2 of 5 runs: seed 3 fails: Nothing was stored (also in crash-2)”.
     fn add_heading(&self, text: &mut Text) {
         let name = self.file.graded.name.as_str();
-        let (style, verdict, alike) = if self.failed.is_empty() {
+        let (style, verdict, files_of_runs) = if self.failed.is_empty() {
             (UNSURE, "passes with a warning", &self.warned)
         } else {
             (BAD, "fails", &self.failed)
         };
-        let count = alike.iter().filter(|&&other| other == name).count();
-        let share = match self.file.finished_runs {
-            1 => String::new(),
-            runs => format!("{count} of {runs} runs: "),
-        };
+        let share = self.share_of_runs(files_of_runs);
         let subject = format!(
             "{}, {share}seed {} {verdict}",
             short(name),
@@ -99,9 +82,22 @@ impl Bug<'_> {
         };
         let title = &self.example.failure.title;
         text.wrap(
-            2,
+            HANGING_INDENT,
             &format!("{}: {title}{also}", text.paint(style, &subject)),
         );
+    }
+
+    /// Returns words such as “2 of 5 runs: ” for the example's file, unless that had only one run.
+    fn share_of_runs(&self, files_of_runs: &[&str]) -> String {
+        let own_name = self.file.graded.name.as_str();
+        let count = files_of_runs
+            .iter()
+            .filter(|&&name| name == own_name)
+            .count();
+        match self.file.finished_runs {
+            1 => String::new(),
+            runs => format!("{count} of {runs} runs: "),
+        }
     }
 
     /// Returns the name of each file with this bug, except for the example's.
@@ -116,21 +112,44 @@ impl Bug<'_> {
     }
 }
 
+/// Puts uncounted votes first, since nothing works without a leader. The rest keep the order of the files.
+fn most_urgent_first(bugs: Vec<Bug<'_>>) -> Vec<Bug<'_>> {
+    let (mut urgent, others): (Vec<_>, Vec<_>) = bugs
+        .into_iter()
+        .partition(|bug| bug.example.failure.may_be(Cause::VotesNotCounted));
+    urgent.extend(others);
+    urgent
+}
+
+/// Returns the sentence of the best clue, or else the failure's own description. A clue is a piece of evidence.
+fn most_telling_sentence(failure: &Failure) -> String {
+    let best_clue = match &failure.clues[..] {
+        // The first clue of an outage only says whether a replica led, so take the second.
+        [Clue::NoLeader(_) | Clue::NoWrite(_), _, ..] => 1,
+        // Prefer a clue that quotes a message to the first one.
+        clues => clues.iter().position(Failing::is_quoted).unwrap_or(0),
+    };
+    let sentences_of_clues = failure.hints();
+    sentences_of_clues
+        .get(best_clue)
+        .unwrap_or(&failure.what)
+        .clone()
+}
+
 /// Returns the bug of a run. If the bug is new, the run becomes its example.
 fn find_or_add<'a, 'list>(
     bugs: &'list mut Vec<Bug<'a>>,
     file: &'a FileResults,
     run: &'a Failing,
 ) -> &'list mut Bug<'a> {
-    let known = bugs.iter().position(|bug| bug.example.is_same_bug(run));
-    let place = known.unwrap_or(bugs.len());
-    if known.is_none() {
-        bugs.push(Bug {
-            example: run,
-            file,
-            failed: Vec::new(),
-            warned: Vec::new(),
-        });
+    if let Some(known) = bugs.iter().position(|bug| bug.example.is_same_bug(run)) {
+        return &mut bugs[known];
     }
-    &mut bugs[place]
+    bugs.push(Bug {
+        example: run,
+        file,
+        failed: Vec::new(),
+        warned: Vec::new(),
+    });
+    bugs.last_mut().expect("one was just added")
 }

@@ -16,34 +16,38 @@ pub(super) fn print(
     out: &mut impl Write,
 ) -> Result<(), CliError> {
     for file in files {
-        let row = file.row();
-        let report = file
-            .reported
-            .is_some()
-            .then(|| file.report_path.to_string_lossy());
-        let result = json!({
-            "file": row.file,
-            "malformed": file.graded.file.as_ref().err(),
-            "lock_step": options.lock_step,
-            "passed": file.passed(),
-            "runs": file.finished_runs,
-            "undecided_because": file.undecided,
-            "undecided_failures": file.doubted,
-            "medians": file.graded.medians(),
-            "outcomes": file.graded.outcomes,
-            "unlucky": row.unlucky,
-            "remarks": row.remarks,
-            "failures": file.failures.iter().map(with_general_cause).collect::<Vec<_>>(),
-            "warnings": file.warnings,
-            "twice": file.twice,
-            "report": report,
-        });
-        write_json(&result, out)?;
+        write_json(&file_as_json(file, options), out)?;
     }
     Ok(())
 }
 
+fn file_as_json(file: &FileResults, options: &Options) -> Value {
+    let row = file.row();
+    let report = file
+        .reported
+        .is_some()
+        .then(|| file.report_path.to_string_lossy());
+    json!({
+        "file": row.file,
+        "malformed": file.graded.file.as_ref().err(),
+        "lock_step": options.lock_step,
+        "passed": file.passed(),
+        "runs": file.finished_runs,
+        "undecided_because": file.undecided,
+        "undecided_failures": file.doubted,
+        "medians": file.graded.medians(),
+        "outcomes": file.graded.outcomes,
+        "unlucky": row.unlucky,
+        "remarks": row.remarks,
+        "failures": file.failures.iter().map(with_general_cause).collect::<Vec<_>>(),
+        "warnings": file.warnings,
+        "twice": file.twice,
+        "report": report,
+    })
+}
+
 /// Returns a failure as JSON. Scripts recognise some failures by a general id, which follows the specific causes.
+/// For example, the causes of a stale read always end with `OldValue`, whatever else the judge has found out.
 fn with_general_cause(failing: &Failing) -> Value {
     let mut failure = json!(failing);
     if let Some(general) = general_cause(&failing.failure) {

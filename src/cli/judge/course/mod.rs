@@ -27,11 +27,10 @@ use raftarium::course::{Choice, SEEDS_MAX, Table};
 
 use super::options::Options;
 use super::program::check_line_endings;
-use crate::cli::course::{add, name_of};
-use crate::cli::{CliError, Exit};
+use crate::cli::{CliError, Exit, course};
 use results::FileResults;
 
-const QUICK_WAY: &str = "These runs take real time. If the replica has no threads, --lock-step makes them quick and repeatable.";
+const LOCK_STEP_HINT: &str = "These runs take real time. If the replica has no threads, --lock-step makes them quick and repeatable.";
 
 /// Judges the program on the test files. The results so far are printed even if an error ends the work.
 pub(super) fn run(
@@ -41,10 +40,7 @@ pub(super) fn run(
 ) -> Result<Exit, CliError> {
     let mut files = read_all(&paths::find(&options.course.files)?, options)?;
     check_line_endings(&options.program)?;
-    if !options.lock_step && !options.json && shim::seems_python(&options.program) {
-        // The standard error may be a closed pipe.
-        let _ = writeln!(io::stderr(), "{QUICK_WAY}");
-    }
+    suggest_lock_step(options);
     let judged = runs::judge_all(options, &mut files, stop);
     if judged.is_ok() || files.iter().any(|file| file.finished_runs > 0) {
         print(&files, options, out)?;
@@ -53,18 +49,25 @@ pub(super) fn run(
     exit_status(&files)
 }
 
+/// Tells a person with a Python replica about virtual time.
+fn suggest_lock_step(options: &Options) {
+    if options.lock_step || options.json {
+        return;
+    }
+    if shim::seems_python(&options.program) {
+        // The standard error may be a closed pipe.
+        let _ = writeln!(io::stderr(), "{LOCK_STEP_HINT}");
+    }
+}
+
 /// Reads the test files. A malformed file is no error yet, so that the others are still run.
 fn read_all(paths: &[PathBuf], options: &Options) -> Result<Vec<FileResults>, CliError> {
-    let seed_count = options.given_seeds().map(|seeds| seeds.end - seeds.start);
-    let mut table = Table::new(&[Choice::default()], seed_count).map_err(|_| {
-        CliError::option(
-            "--seeds",
-            format!("a file can be run with at most {SEEDS_MAX} seeds"),
-        )
-    })?;
+    let mut table = empty_table(options)?;
     let mut files = Vec::new();
     for (place, path) in paths.iter().enumerate() {
-        add(&mut table, path, &name_of(place, paths, &[]))?;
+        let reserved_names = [];
+        let name = course::name_of(place, paths, &reserved_names);
+        course::add(&mut table, path, &name)?;
         let mut graded = table.lines()[place].clone();
         if options.lock_step
             && let Ok(file) = &mut graded.file
@@ -76,6 +79,18 @@ fn read_all(paths: &[PathBuf], options: &Options) -> Result<Vec<FileResults>, Cl
         files.push(FileResults::new(graded, path.clone(), report_path));
     }
     Ok(files)
+}
+
+/// Returns the table of `raftarium course`, which reads and grades test files. It has a line for each file and each
+/// choice of settings for our own Raft. That Raft does not run here, so any one choice will do.
+fn empty_table(options: &Options) -> Result<Table, CliError> {
+    let seed_count = options.given_seeds().map(|seeds| seeds.end - seeds.start);
+    Table::new(&[Choice::default()], seed_count).map_err(|_| {
+        CliError::option(
+            "--seeds",
+            format!("a file can be run with at most {SEEDS_MAX} seeds"),
+        )
+    })
 }
 
 fn print(files: &[FileResults], options: &Options, out: &mut impl Write) -> Result<(), CliError> {
@@ -103,6 +118,7 @@ fn exit_status(files: &[FileResults]) -> Result<Exit, CliError> {
     Ok(if files.iter().all(FileResults::passed) {
         Exit::Clean
     } else if files.iter().all(|file| file.failures.is_empty()) {
+        // Nothing failed, but a run was undecided or interrupted.
         Exit::Cut
     } else {
         Exit::Violated

@@ -7,13 +7,15 @@ use raftarium::judge::short;
 
 use super::causes::{self, Bug};
 use super::results::FileResults;
-use super::table;
+use super::table::{self, HANGING_INDENT};
 use crate::cli::judge::options::Options;
 use crate::cli::judge::summary::SCREEN_LINES;
 use crate::cli::terminal::{BAD, GOOD, Text};
 
-/// The lines for one explanation. The rest of a screen is for the table of one file, and for the conclusion.
-const EXPLANATION_LINES: usize = SCREEN_LINES - 6;
+/// The lines that the table of one file and the conclusion need.
+const RESERVED_LINES: usize = 6;
+/// The lines that remain for one explanation.
+const EXPLANATION_LINES: usize = SCREEN_LINES - RESERVED_LINES;
 
 pub(super) fn text(files: &[FileResults], options: &Options) -> Text {
     let mut text = Text::for_stdout();
@@ -49,28 +51,26 @@ fn add_undecided(file: &FileResults, text: &mut Text) {
         return;
     };
     let name = short(&file.graded.name);
-    text.wrap(2, &format!("{name}, seed {seed} is undecided: {reason}"));
+    text.wrap(
+        HANGING_INDENT,
+        &format!("{name}, seed {seed} is undecided: {reason}"),
+    );
     if let Some(doubted) = file.doubted.iter().find(|failing| failing.seed == *seed) {
-        doubted.print(text.height() + EXPLANATION_LINES, text);
+        let last_line = text.height() + EXPLANATION_LINES;
+        doubted.print(last_line, text);
     }
 }
 
 /// Adds the number of files that pass, and the next thing to do.
 fn add_conclusion(files: &[FileResults], bugs: &[Bug], options: &Options, text: &mut Text) {
-    let passes = files.iter().filter(|file| file.passed()).count();
-    let undecided = files.iter().filter(|file| file.failures.is_empty()).count() - passes;
-    let all_pass = passes == files.len();
-    let count = match files.len() {
-        1 if all_pass => "The file passes.".to_owned(),
-        1 if undecided == 1 => "The file has no verdict.".to_owned(),
-        1 => "The file does not pass.".to_owned(),
-        all if undecided > 0 => {
-            format!("{passes} of {all} files pass, and {undecided} got no verdict.")
-        }
-        all => format!("{passes} of {all} files pass."),
-    };
-    text.line(&text.paint(if all_pass { GOOD } else { BAD }, &count));
-    if all_pass && bugs.is_empty() && options.lock_step && options.given_seeds().is_none() {
+    let all_pass = files.iter().all(FileResults::passed);
+    let style = if all_pass { GOOD } else { BAD };
+    text.line(&text.paint(style, &verdict_sentence(files)));
+
+    // A run that passes with a warning has a bug too.
+    let is_flawless = all_pass && bugs.is_empty();
+    let can_try_more_seeds = options.lock_step && options.given_seeds().is_none();
+    if is_flawless && can_try_more_seeds {
         text.line("Many bugs show only in some runs. To try more, add --seeds 20.");
     }
     if let Some(file) = report_to_open(files, bugs) {
@@ -80,17 +80,31 @@ fn add_conclusion(files: &[FileResults], bugs: &[Bug], options: &Options, text: 
     }
 }
 
+fn verdict_sentence(files: &[FileResults]) -> String {
+    let all = files.len();
+    let passed = files.iter().filter(|file| file.passed()).count();
+    let failed = files
+        .iter()
+        .filter(|file| !file.failures.is_empty())
+        .count();
+    let undecided = all - passed - failed;
+    match all {
+        1 if passed == 1 => "The file passes.".into(),
+        1 if failed == 1 => "The file does not pass.".into(),
+        1 => "The file has no verdict.".into(),
+        _ if undecided == 0 => format!("{passed} of {all} files pass."),
+        _ => format!("{passed} of {all} files pass, and {undecided} got no verdict."),
+    }
+}
+
 /// Returns the file whose report the user should open.
 ///
 /// A file's only report shows its worst run, which need not be a bug's example. So this takes the first bug whose
 /// example has a report, or else the first file with the worst result.
 fn report_to_open<'a>(files: &'a [FileResults], bugs: &[Bug<'a>]) -> Option<&'a FileResults> {
     for bug in bugs {
-        if bug
-            .file
-            .reported
-            .is_some_and(|run| run.seed == bug.example.seed)
-        {
+        let reported_seed = bug.file.reported.map(|run| run.seed);
+        if reported_seed == Some(bug.example.seed) {
             return Some(bug.file);
         }
     }

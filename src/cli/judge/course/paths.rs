@@ -55,24 +55,39 @@ fn in_usual_folder() -> Result<Vec<PathBuf>, CliError> {
 fn in_folder(folder: &Path) -> Result<Vec<PathBuf>, CliError> {
     let entries = fs::read_dir(folder).and_then(Iterator::collect::<Result<Vec<_>, _>>);
     let entries = entries.map_err(|error| CliError::file(folder, files::unread(&error)))?;
-    let mut tests = Vec::new();
-    for entry in entries {
-        let name = entry.file_name().to_string_lossy().to_lowercase();
-        let is_json = Path::new(&name)
-            .extension()
-            .is_some_and(|end| end == "json");
-        // Editors and macOS leave hidden files with the same ending.
-        if is_json && !name.starts_with('.') && !entry.path().is_dir() {
-            let family = FAMILIES.iter().position(|family| name.starts_with(family));
-            tests.push((family.unwrap_or(FAMILIES.len()), entry.path()));
-        }
-    }
+    let mut tests: Vec<PathBuf> = entries
+        .iter()
+        .map(fs::DirEntry::path)
+        .filter(|path| is_test_file(path))
+        .collect();
     if tests.is_empty() {
         return Err(CliError::file(
             folder,
             "this folder has no test file ending in .json",
         ));
     }
-    tests.sort();
-    Ok(tests.into_iter().map(|(_, path)| path).collect())
+    tests.sort_by_key(|path| (family_rank(path), path.clone()));
+    Ok(tests)
+}
+
+fn is_test_file(path: &Path) -> bool {
+    // Editors and macOS leave hidden files with the same ending.
+    let is_hidden = lower_case_name(path).starts_with('.');
+    if is_hidden || path.is_dir() {
+        return false;
+    }
+    path.extension()
+        .is_some_and(|extension| extension.eq_ignore_ascii_case("json"))
+}
+
+/// Returns the position of a file's family in `FAMILIES`. A file of no family comes last.
+fn family_rank(path: &Path) -> usize {
+    let name = lower_case_name(path);
+    let rank = FAMILIES.iter().position(|family| name.starts_with(family));
+    rank.unwrap_or(FAMILIES.len())
+}
+
+fn lower_case_name(path: &Path) -> String {
+    let name = path.file_name().unwrap_or_default();
+    name.to_string_lossy().to_lowercase()
 }

@@ -33,7 +33,7 @@ pub(super) struct FileResults {
     /// The file, with the outcomes of the runs that were not cut short by a failure.
     pub(super) graded: FileRuns,
     pub(super) path: PathBuf,
-    /// The number of seeds that have been run. `graded.runs` is the number that is planned.
+    /// The number of seeds that have been run.
     pub(super) finished_runs: u64,
     pub(super) failures: Vec<Failing>,
     /// The serious problems of runs that passed.
@@ -98,7 +98,7 @@ impl FileResults {
         self.graded.file.is_ok()
             && self.failures.is_empty()
             && self.undecided.is_empty()
-            && self.finished_runs == self.graded.runs
+            && self.finished_runs == self.planned_runs()
     }
 
     /// Records the first run of a seed, and writes its report if it is the worst so far.
@@ -107,7 +107,7 @@ impl FileResults {
         let mut run = verdict.run;
         let seed = run.seed.unwrap_or_default();
         run.source = format!("{}, {}", quoted(&options.program), self.graded.name);
-        run.again = Some(self.command(seed, options));
+        run.again = Some(self.command_to_repeat(seed, options));
 
         // The table gets only the run's own notes. Those that are added below are for the report.
         self.keep_notes(seed, &run.notes);
@@ -123,6 +123,7 @@ impl FileResults {
         if options.twice {
             self.first_run = Some(run.clone());
         }
+        // The report says which messages it leaves out.
         run.notes.extend(verdict.omission);
         self.report_if_worst(seed, &run, options)
     }
@@ -156,16 +157,26 @@ impl FileResults {
         }
         row.remarks.extend(self.twice.as_ref().map(Twice::sentence));
         if !self.failures.is_empty() {
-            let passes = self.finished_runs - (self.failures.len() + self.undecided.len()) as u64;
             row.standing = Standing::Failed;
-            row.passed = match self.graded.runs {
-                1 => "NO".into(),
-                _ => format!("{passes} of {}", self.finished_runs),
-            };
+            row.passed = self.pass_count();
         } else if !self.undecided.is_empty() {
             row.passed = "undecided".into();
         }
         row
+    }
+
+    /// Returns the column “passed” of a file that has failed, such as “1 of 4”.
+    fn pass_count(&self) -> String {
+        if self.planned_runs() == 1 {
+            return "NO".into();
+        }
+        let not_passed = self.failures.len() + self.undecided.len();
+        let passed = self.finished_runs - not_passed as u64;
+        format!("{passed} of {}", self.finished_runs)
+    }
+
+    fn planned_runs(&self) -> u64 {
+        self.graded.runs
     }
 
     /// Counts a run, and adds it to the list for its result.
@@ -183,7 +194,7 @@ impl FileResults {
     }
 
     /// Returns the command that repeats a run.
-    fn command(&self, seed: u64, options: &Options) -> String {
+    fn command_to_repeat(&self, seed: u64, options: &Options) -> String {
         let clock = if options.lock_step {
             " --lock-step"
         } else {
@@ -248,8 +259,10 @@ impl Severity {
 fn make_undecided(run: &mut Run, doubt: Doubt) {
     if let Some(failure) = &run.failure {
         let diagnosis: Vec<String> = failure.hints().into_iter().chain(failure.check()).collect();
+        // The report shows this many notes, from the first, next to the verdict.
         run.caveat_count = Some(diagnosis.len());
-        run.notes.splice(..0, diagnosis);
+        let own_notes = std::mem::replace(&mut run.notes, diagnosis);
+        run.notes.extend(own_notes);
     }
     run.leave_undecided(doubt);
 }

@@ -7,12 +7,13 @@ use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, OnceLock};
+use std::time::Duration;
 use std::{env, io};
 
 use raftarium::course::TestFile;
 use raftarium::judge::course::lock_step::Pace;
 use raftarium::judge::course::{Escape, Simulator, Verdict};
-use raftarium::judge::failure::Doubt;
+use raftarium::judge::failure::{Doubt, Failure};
 use raftarium::judge::short;
 
 use super::results::FileResults;
@@ -23,6 +24,13 @@ use crate::cli::judge::options::Options;
 use crate::cli::judge::program::{quoted, unstartable};
 use crate::cli::judge::progress::Progress;
 use crate::cli::work::{fit_open_files, side_by_side};
+
+/// The seed of a test file that names none.
+const DEFAULT_SEED: u64 = 1;
+/// The factor for the judge's time limits, unless the user gives `--stretch`.
+const DEFAULT_STRETCH: u64 = 1;
+/// Load can't change a result in virtual time, so a run reserves no share of a processor.
+const VIRTUAL_TIME_CPU_LOAD: f64 = 0.0;
 
 /// A run that has ended.
 pub(super) struct Finished {
@@ -40,20 +48,29 @@ pub(super) enum RunError {
     Escape(Escape),
 }
 
+/// The end of a run. It is `Ok(None)` if the run was interrupted.
+type RunResult = Result<Option<Finished>, RunError>;
+
 /// One run of one test file.
 struct Job {
     /// The index of the test file.
-    place: usize,
+    file_index: usize,
     file: Arc<TestFile>,
     seed: u64,
-    /// True for the second run of the seed, which `--twice` requests.
-    is_repetition: bool,
+    attempt: Attempt,
+}
+
+#[derive(Clone, Copy)]
+enum Attempt {
+    First,
+    /// The second run of a seed, which `--twice` requests.
+    Repetition,
 }
 
 /// The things that all runs share.
 struct Session<'a> {
     options: &'a Options,
-    /// The shim, in virtual time.
+    /// The Python package that gives replicas virtual time. Runs in real time have none.
     shim: Option<Shim>,
     progress: Progress,
     /// The name of the first file that failed.
@@ -79,14 +96,8 @@ pub(super) fn judge_all(
     };
     let numbers = (0..jobs.len()).take_while(|_| !session.is_stopped());
     let perform = |number: usize| (number, session.perform(&jobs[number]));
-    let mut judged = Ok(());
-    side_by_side(thread_count(&jobs, options), numbers, perform, |results| {
-        in_order(results, |number, result| {
-            let job = &jobs[number];
-            if let Err(error) = session.record(job, result, &mut files[job.place]) {
-                judged = Err(error);
-            }
-        });
+    let judged = side_by_side(thread_count(&jobs, options), numbers, perform, |results| {
+        session.record_all(results, &jobs, files)
     });
     session.progress.finish_and_clear();
     judged
@@ -123,10 +134,10 @@ impl Session<'_> {
         self.stop.load(Ordering::Relaxed)
     }
 
-    /// Performs a run. Returns `None` if it was interrupted.
-    fn perform(&self, job: &Job) -> Result<Option<Finished>, RunError> {
+    /// Performs a run.
+    fn perform(&self, job: &Job) -> RunResult {
         let program = &self.options.program;
-        let wait_us = self.options.settings(1).wait_us;
+        let wait_us = self.options.settings(DEFAULT_STRETCH).wait_us;
         let simulator = Simulator::new(TestFile::clone(&job.file), job.seed, wait_us);
         match &self.shim {
             Some(shim) => shim.run(simulator, program, wait_us, self.stop, &|pace| {
@@ -136,13 +147,25 @@ impl Session<'_> {
         }
     }
 
-    /// Records the result of a run, and stops the work if every further run would end in the same way.
-    fn record(
+    /// Records each result, which comes with its job's number. Returns the last error, once all jobs have ended.
+    fn record_all(
         &self,
-        job: &Job,
-        result: Result<Option<Finished>, RunError>,
-        file: &mut FileResults,
+        results: impl IntoIterator<Item = (usize, RunResult)>,
+        jobs: &[Job],
+        files: &mut [FileResults],
     ) -> Result<(), CliError> {
+        let mut recorded = Ok(());
+        in_order(results, |number, result| {
+            let job = &jobs[number];
+            if let Err(error) = self.record(job, result, &mut files[job.file_index]) {
+                recorded = Err(error);
+            }
+        });
+        recorded
+    }
+
+    /// Records the result of a run, and stops the work if every further run would end in the same way.
+    fn record(&self, job: &Job, result: RunResult, file: &mut FileResults) -> Result<(), CliError> {
         if self.is_stopped() {
             return Ok(());
         }
@@ -158,18 +181,23 @@ impl Session<'_> {
         if let Some(failure) = &finished.verdict.run.failure
             && finished.doubt.is_none()
         {
-            self.first_failed.get_or_init(|| short(&file.graded.name));
-            self.show_progress(None);
-            // A replica that fails as it starts would do so with every file.
-            if failure.is_at_start {
-                self.stop.store(true, Ordering::Relaxed);
-            }
+            self.note_failure(failure, file);
         }
-        if job.is_repetition {
-            file.record_repetition(&finished.verdict.run);
-            return Ok(());
+        match job.attempt {
+            Attempt::First => file.record(finished, self.options)?,
+            Attempt::Repetition => file.record_repetition(&finished.verdict.run),
         }
-        file.record(finished, self.options)
+        Ok(())
+    }
+
+    /// Names the first failed file in the line of progress, and stops the work if it is hopeless.
+    fn note_failure(&self, failure: &Failure, file: &FileResults) {
+        self.first_failed.get_or_init(|| short(&file.graded.name));
+        self.show_progress(None);
+        // A replica that fails as it starts would do so with every file.
+        if failure.is_at_start {
+            self.stop.store(true, Ordering::Relaxed);
+        }
     }
 
     /// Updates the words after the count of finished runs.
@@ -179,10 +207,8 @@ impl Session<'_> {
             parts.push(format!("; {name} failed"));
         }
         if let Some(pace) = pace {
-            parts.push(format!(
-                "; at {} s of virtual time",
-                pace.now_us / 1_000_000
-            ));
+            let seconds = Duration::from_micros(pace.now_us).as_secs();
+            parts.push(format!("; at {seconds} s of virtual time"));
             if pace.polls {
                 parts.push("; longer timeouts would be faster".into());
             }
@@ -193,23 +219,26 @@ impl Session<'_> {
 
 /// Returns a job for each seed of each valid file, and two with `--twice`.
 fn jobs(files: &[FileResults], options: &Options) -> Vec<Job> {
+    let attempts: &[Attempt] = if options.twice {
+        &[Attempt::First, Attempt::Repetition]
+    } else {
+        &[Attempt::First]
+    };
     let mut jobs = Vec::new();
-    for (place, results) in files.iter().enumerate() {
+    for (file_index, results) in files.iter().enumerate() {
         let Ok(file) = &results.graded.file else {
             continue;
         };
         let file = Arc::new(file.clone());
-        let own_seed = file.seed.unwrap_or(1);
+        let own_seed = file.seed.unwrap_or(DEFAULT_SEED);
         for seed in options.given_seeds().unwrap_or(own_seed..own_seed + 1) {
-            let job = |is_repetition| Job {
-                place,
-                file: Arc::clone(&file),
-                seed,
-                is_repetition,
-            };
-            jobs.push(job(false));
-            if options.twice {
-                jobs.push(job(true));
+            for &attempt in attempts {
+                jobs.push(Job {
+                    file_index,
+                    file: Arc::clone(&file),
+                    seed,
+                    attempt,
+                });
             }
         }
     }
@@ -220,7 +249,7 @@ fn thread_count(jobs: &[Job], options: &Options) -> usize {
     // In real time, run one cluster at a time by default, as the course does: latencies are graded, and many
     // replicas busy-wait.
     let wanted = if options.lock_step {
-        options.threads(0.0)
+        options.threads(VIRTUAL_TIME_CPU_LOAD)
     } else {
         options.threads.unwrap_or(1)
     };

@@ -24,6 +24,8 @@ use crate::cli::judge::processes::load::Meter;
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
 /// The least size of a socket's buffers, which is a little less than Linux's default.
 const BUFFER_BYTES_MIN: usize = 192 * 1024;
+/// Any UDP datagram fits into this many bytes.
+const RECEIVE_BYTES: usize = 65_536;
 
 /// The simulator with its sockets. All threads share it.
 struct Switch<'a> {
@@ -43,55 +45,54 @@ pub(super) fn run(
     stop: &AtomicBool,
 ) -> io::Result<Option<Finished>> {
     let mut cluster = Cluster::new(simulator.replicas())?;
+    // A replica may close its standard output, since it speaks UDP.
     cluster.needs_output = false;
     let sockets = start(&mut cluster, simulator.replicas(), program)?;
-    let switch = Mutex::new(Switch {
-        simulator,
-        sockets: &sockets,
-        ports: vec![None; sockets.len()],
-        to_kill: Vec::new(),
-        begin: Instant::now(),
-    });
+    let switch = Mutex::new(Switch::new(simulator, &sockets));
     let goes_on = || !stop.load(Ordering::Relaxed) && !lock(&switch).simulator.is_over();
-    // The meter notices if the machine is too busy for a verdict.
-    let mut meter = Meter::default();
-    let begin = lock(&switch).begin;
-    let now_us = || microseconds(begin.elapsed());
-    thread::scope(|scope| {
+    let meter = thread::scope(|scope| {
         for (node, socket) in sockets.iter().enumerate() {
             let switch = &switch;
             scope.spawn(move || receive(node, socket, switch, goes_on));
         }
-        // This thread owns the processes, and keeps the time.
-        while goes_on() {
-            let due_us = now_us() + microseconds(POLL_INTERVAL);
-            serve_processes(&mut cluster, &switch);
-            meter.woke(due_us, now_us());
-            if meter.is_due(now_us()) {
-                meter.sample(now_us(), cluster.thread_times());
-            }
-        }
+        supervise(&mut cluster, &switch, goes_on)
     });
     // Collect the lines that a replica printed just before it failed.
-    for Output { node, said } in cluster.listen(POLL_INTERVAL) {
-        lock(&switch).step(Input::Said(node, &said), None);
-    }
+    pass_output(&mut cluster, &switch, POLL_INTERVAL);
     let Switch { simulator, .. } = switch.into_inner().expect("no thread has panicked");
-    Ok(simulator.is_over().then(|| {
-        let mut verdict = simulator.verdict();
-        let doubt = meter.review_course(&mut verdict.run);
-        cluster.close(&mut verdict.run);
-        Finished { verdict, doubt }
-    }))
+    if !simulator.is_over() {
+        return Ok(None);
+    }
+    let mut verdict = simulator.verdict();
+    let doubt = meter.review_course(&mut verdict.run);
+    cluster.close(&mut verdict.run);
+    Ok(Some(Finished { verdict, doubt }))
+}
+
+/// Serves the processes until the run is over. The returned meter says whether the machine was too busy for a verdict.
+fn supervise(cluster: &mut Cluster, switch: &Mutex<Switch>, goes_on: impl Fn() -> bool) -> Meter {
+    let mut meter = Meter::default();
+    let begin = lock(switch).begin;
+    let now_us = || microseconds(begin.elapsed());
+    while goes_on() {
+        // A round that ends later than this is a sign of a busy machine.
+        let due_us = now_us() + microseconds(POLL_INTERVAL);
+        serve_processes(cluster, switch);
+        meter.woke(due_us, now_us());
+        if meter.is_due(now_us()) {
+            meter.sample(now_us(), cluster.thread_times());
+        }
+    }
+    meter
 }
 
 /// Passes each datagram of one replica to the simulator, until the run is over.
 fn receive(node: usize, socket: &UdpSocket, switch: &Mutex<Switch>, goes_on: impl Fn() -> bool) {
-    let mut buffer = vec![0; 65_536];
+    let mut buffer = vec![0; RECEIVE_BYTES];
     while goes_on() {
         // An error means a timeout, or that a killed replica no longer listens.
         if let Ok((length, from)) = socket.recv_from(&mut buffer) {
-            lock(switch).step(Input::Datagram(node, &buffer[..length]), Some(from.port()));
+            lock(switch).take_datagram(node, &buffer[..length], from.port());
         }
     }
 }
@@ -102,15 +103,16 @@ fn start(
     ids: &[String],
     program: &[OsString],
 ) -> io::Result<Vec<UdpSocket>> {
-    let start = |(node, id): (usize, &String)| {
+    let mut sockets = Vec::new();
+    for (node, id) in ids.iter().enumerate() {
         let socket = UdpSocket::bind((Ipv4Addr::LOCALHOST, 0))?;
         enlarge_buffers(&socket)?;
         socket.set_read_timeout(Some(POLL_INTERVAL))?;
         let port = socket.local_addr()?.port();
         cluster.start(node, &command_of(program, port, id, ids))?;
-        Ok(socket)
-    };
-    ids.iter().enumerate().map(start).collect()
+        sockets.push(socket);
+    }
+    Ok(sockets)
 }
 
 /// Makes room for the largest datagrams. By default, macOS refuses to send more than 9,216 bytes, and Windows
@@ -130,13 +132,18 @@ fn enlarge_buffers(socket: &UdpSocket) -> io::Result<()> {
 /// output and the time to the simulator, and performs the kills that the simulator has requested.
 fn serve_processes(cluster: &mut Cluster, switch: &Mutex<Switch>) {
     let wait = lock(switch).until_next_timer().min(POLL_INTERVAL);
-    for Output { node, said } in cluster.listen(wait) {
-        lock(switch).step(Input::Said(node, &said), None);
-    }
-    lock(switch).step(Input::Clock, None);
+    pass_output(cluster, switch, wait);
+    lock(switch).step(Input::Clock);
     let to_kill = std::mem::take(&mut lock(switch).to_kill);
     for node in to_kill {
         cluster.kill(node);
+    }
+}
+
+/// Waits at most this long for the processes to print or exit, and tells the simulator.
+fn pass_output(cluster: &mut Cluster, switch: &Mutex<Switch>, wait: Duration) {
+    for Output { node, said } in cluster.listen(wait) {
+        lock(switch).step(Input::Said(node, &said));
     }
 }
 
@@ -148,29 +155,60 @@ fn lock<T>(shared: &Mutex<T>) -> MutexGuard<'_, T> {
     shared.lock().expect("no thread has panicked")
 }
 
-impl Switch<'_> {
+impl<'a> Switch<'a> {
+    fn new(simulator: Simulator, sockets: &'a [UdpSocket]) -> Self {
+        Self {
+            simulator,
+            sockets,
+            ports: vec![None; sockets.len()],
+            to_kill: Vec::new(),
+            begin: Instant::now(),
+        }
+    }
+
     /// Returns the time until the simulator's next timer is due.
     fn until_next_timer(&self) -> Duration {
         Duration::from_micros(self.simulator.wakes_at_us()).saturating_sub(self.begin.elapsed())
     }
 
-    /// Passes an input to the simulator, and executes the resulting commands, except that kills are only
-    /// queued in `to_kill`. `port` is the sender's port if the input is a datagram.
-    fn step(&mut self, input: Input, port: Option<u16>) {
-        let now_us = microseconds(self.begin.elapsed());
-        for command in self.simulator.step(now_us, input) {
-            match command {
-                Command::Connect(node) => self.ports[node] = port,
-                Command::Kill(node) => self.to_kill.push(node),
-                Command::Send(node, text) => {
-                    if let Some(port) = self.ports[node] {
-                        // A datagram that can't be sent is lost, as in any network.
-                        let _ = self.sockets[node]
-                            .send_to(text.as_bytes(), (Ipv4Addr::LOCALHOST, port));
-                    }
-                }
+    /// Passes a datagram to the simulator. If that accepts it as a hello, its port becomes the replica's.
+    fn take_datagram(&mut self, node: usize, datagram: &[u8], sender_port: u16) {
+        for command in self
+            .simulator
+            .step(self.now_us(), Input::Datagram(node, datagram))
+        {
+            if let Command::Connect(node) = command {
+                self.ports[node] = Some(sender_port);
             }
+            self.execute(command);
         }
+    }
+
+    /// Passes any other input to the simulator.
+    fn step(&mut self, input: Input) {
+        for command in self.simulator.step(self.now_us(), input) {
+            self.execute(command);
+        }
+    }
+
+    fn execute(&mut self, command: Command) {
+        match command {
+            // Only a datagram causes this, and `take_datagram` has recorded its port.
+            Command::Connect(_) => {}
+            Command::Kill(node) => self.to_kill.push(node),
+            Command::Send(node, text) => self.send(node, &text),
+        }
+    }
+
+    fn send(&self, node: usize, text: &str) {
+        if let Some(port) = self.ports[node] {
+            // A datagram that can't be sent is lost, as in any network.
+            let _ = self.sockets[node].send_to(text.as_bytes(), (Ipv4Addr::LOCALHOST, port));
+        }
+    }
+
+    fn now_us(&self) -> u64 {
+        microseconds(self.begin.elapsed())
     }
 }
 

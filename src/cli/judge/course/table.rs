@@ -16,6 +16,10 @@ use crate::cli::terminal::Text;
 
 /// At most this many files are named together. More are only counted.
 const NAMES_MAX: usize = 3;
+/// The indent of a paragraph's lines after the first.
+pub(super) const HANGING_INDENT: usize = 2;
+/// The start of a remark below its row.
+const REMARK_MARGIN: &str = "    ";
 
 const VIRTUAL_TIME: &str = "In virtual time, latency gets no grade. The numbers of messages, failures and \
     duplicates depend on the modelled delays, most of all if a replica answers `fail` during an election. \
@@ -26,7 +30,7 @@ pub(super) fn add(files: &[FileResults], is_virtual: bool, text: &mut Text) {
     let rows: Vec<Row> = files.iter().map(shown_row).collect();
     add_rows(&rows, text);
     if is_virtual && rows.iter().any(|row| !row.cells.is_empty()) {
-        text.wrap(2, VIRTUAL_TIME);
+        text.wrap(HANGING_INDENT, VIRTUAL_TIME);
     }
     text.line("");
 }
@@ -56,47 +60,64 @@ fn shown_row(file: &FileResults) -> Row {
 
 /// Adds each row with its own remarks, and then the remarks that several rows share.
 fn add_rows(rows: &[Row], text: &mut Text) {
-    let files_with = |remark: &String| -> Vec<&str> {
-        let having = rows.iter().filter(|row| row.remarks.contains(remark));
-        having.map(|row| row.file.as_str()).collect()
-    };
     let lines = formats::lines(rows, with_credit);
-    let mut shared = Vec::new();
-    text.line(&lines[0]);
-    for (row, line) in rows.iter().zip(&lines[1..]) {
+    let (heading, row_lines) = lines.split_first().expect("a table has a heading");
+    let shared = shared_remarks(rows);
+    text.line(heading);
+    for (row, line) in rows.iter().zip(row_lines) {
         text.line(line);
-        let bounds: Vec<String> = row.cells.iter().filter_map(next_bound).collect();
-        if !bounds.is_empty() {
-            text.wrap(
-                6,
-                &format!("    a better grade needs {}", bounds.join(", ")),
-            );
-        }
-        for remark in &row.remarks {
-            if files_with(remark).len() == 1 {
-                text.wrap(6, &format!("    {}", printable(remark)));
-            } else if !shared.contains(&remark) {
-                shared.push(remark);
-            }
+        add_better_grades(row, text);
+        for remark in row.remarks.iter().filter(|remark| !shared.contains(remark)) {
+            add_below_row(&printable(remark), text);
         }
     }
     for remark in shared {
-        text.wrap(
-            2,
-            &format!("{}: {}", name_files(&files_with(remark)), printable(remark)),
-        );
+        let files = name_files(&files_with(remark, rows));
+        text.wrap(HANGING_INDENT, &format!("{files}: {}", printable(remark)));
     }
+}
+
+/// Returns each remark that several rows have, once.
+fn shared_remarks(rows: &[Row]) -> Vec<&String> {
+    let mut shared = Vec::new();
+    for remark in rows.iter().flat_map(|row| &row.remarks) {
+        if files_with(remark, rows).len() > 1 && !shared.contains(&remark) {
+            shared.push(remark);
+        }
+    }
+    shared
+}
+
+fn files_with<'a>(remark: &str, rows: &'a [Row]) -> Vec<&'a str> {
+    rows.iter()
+        .filter(|row| row.remarks.iter().any(|own| own == remark))
+        .map(|row| row.file.as_str())
+        .collect()
+}
+
+fn add_better_grades(row: &Row, text: &mut Text) {
+    let bounds: Vec<String> = row.cells.iter().filter_map(next_bound).collect();
+    if !bounds.is_empty() {
+        add_below_row(&format!("a better grade needs {}", bounds.join(", ")), text);
+    }
+}
+
+fn add_below_row(remark: &str, text: &mut Text) {
+    let indent = REMARK_MARGIN.len() + HANGING_INDENT;
+    text.wrap(indent, &format!("{REMARK_MARGIN}{remark}"));
 }
 
 /// Returns a figure with its grade, in the words of the course's simulator.
 fn with_credit(cell: &Cell) -> String {
     let credit = match cell.tier {
+        // The figure is not graded.
         None => "",
         Some(Tier::Bonus) => " bonus",
         Some(Tier::Full) => " full credit",
         Some(Tier::Partial) => " partial credit",
         Some(Tier::None) => " no credit",
     };
+    // Without its grades, a cell prints only its number and unit.
     let figure = Cell {
         tier: None,
         next: None,
