@@ -16,6 +16,7 @@ use crate::cli::output::{Force, Output};
 use crate::cli::{CliError, files};
 
 const ESCAPED_IN_ADDRESS: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.');
+const FOREIGN_FILE: &str = "this file is not as an earlier copy left it, and would be replaced; give --out another folder, or add --force";
 
 /// The files to write. They are collected first, because an error in any block means that none is written.
 #[derive(Default)]
@@ -32,6 +33,16 @@ struct CopiedFile {
 enum CopiedContents {
     SameAs(PathBuf),
     New(Vec<u8>),
+}
+
+/// The state of the path to which a file is to be written.
+enum Target {
+    /// It has the right contents already.
+    UpToDate,
+    /// Nobody's work is lost if it is written.
+    Replaceable,
+    /// Someone else has written or edited it.
+    Foreign,
 }
 
 impl NotesCopy {
@@ -74,34 +85,20 @@ impl NotesCopy {
         let mut manifest = CopyManifest::of(folder);
         let mut outdated = Vec::new();
         for file in &self.files {
+            let checksums = file.checksums()?;
             let target = folder.join(&file.relative);
-            let new = file.checksums()?;
-            if let Some(old) = checksums_of_existing(&target)? {
-                if old.exact == new.exact {
-                    manifest.record(&file.relative, &new);
-                    continue;
+            match file.compare_with(&target, &checksums, &manifest)? {
+                Target::UpToDate => manifest.record(&file.relative, &checksums),
+                Target::Foreign if !force.is_given() => {
+                    return Err(CliError::file(&target, FOREIGN_FILE));
                 }
-                let is_from_earlier_copy = manifest.lists(&file.relative, &old);
-                let differs_only_in_line_ends = old.without_returns == new.without_returns;
-                let may_replace =
-                    is_from_earlier_copy || differs_only_in_line_ends || force.is_given();
-                if !may_replace {
-                    let reason = "this file is not as an earlier copy left it, and would be replaced; give --out another folder, or add --force";
-                    return Err(CliError::file(&target, reason));
-                }
+                Target::Foreign | Target::Replaceable => outdated.push((file, checksums)),
             }
-            outdated.push((file, new));
         }
-
-        for (file, checksums) in outdated {
-            if let Err(error) = file.write_into(folder) {
-                // The next run must recognise the files that were written. The first error is the one to report.
-                let _ = save(&manifest, folder);
-                return Err(error);
-            }
-            manifest.record(&file.relative, &checksums);
-        }
-        save(&manifest, folder)
+        let written = write_files(&outdated, folder, &mut manifest);
+        // Even after an error, the next run must recognise the files that were written.
+        let saved = save(&manifest, folder);
+        written.and(saved)
     }
 
     /// Fails if a file would replace another of the copy, or a source. `--force` allows neither.
@@ -135,6 +132,27 @@ impl CopiedFile {
         }
     }
 
+    /// Compares this file, whose checksums are `new`, with whatever is at `target` now.
+    fn compare_with(
+        &self,
+        target: &Path,
+        new: &Checksums,
+        manifest: &CopyManifest,
+    ) -> Result<Target, CliError> {
+        let Some(old) = checksums_of_existing(target)? else {
+            return Ok(Target::Replaceable);
+        };
+        let is_from_earlier_copy = manifest.lists(&self.relative, &old);
+        let differs_only_in_line_ends = old.without_returns == new.without_returns;
+        if old.exact == new.exact {
+            Ok(Target::UpToDate)
+        } else if is_from_earlier_copy || differs_only_in_line_ends {
+            Ok(Target::Replaceable)
+        } else {
+            Ok(Target::Foreign)
+        }
+    }
+
     /// Writes the file. If that fails, an earlier version keeps its contents.
     fn write_into(&self, folder: &Path) -> Result<(), CliError> {
         let target = folder.join(&self.relative);
@@ -145,6 +163,19 @@ impl CopiedFile {
             CopiedContents::SameAs(source) => output.copy_from(source),
         }
     }
+}
+
+/// Writes the files until one fails, and records each in the manifest.
+fn write_files(
+    files: &[(&CopiedFile, Checksums)],
+    folder: &Path,
+    manifest: &mut CopyManifest,
+) -> Result<(), CliError> {
+    for (file, checksums) in files {
+        file.write_into(folder)?;
+        manifest.record(&file.relative, checksums);
+    }
+    Ok(())
 }
 
 fn save(manifest: &CopyManifest, folder: &Path) -> Result<(), CliError> {

@@ -37,7 +37,7 @@ impl PageEncoding {
     }
 
     /// Prepares new markup for the page. If the encoding is unknown, only ASCII is safe.
-    pub(super) fn adapt(self, markup: String) -> String {
+    pub(super) fn make_encodable(self, markup: String) -> String {
         if self == Self::Unknown {
             return with_references(&markup, |sign| !sign.is_ascii());
         }

@@ -2,11 +2,16 @@
 //!
 //! The parser of Markdown has an option for this, but it would also skip a slide between two rules.
 
+use super::page::BYTE_ORDER_MARK;
+
+/// YAML may also end with this line.
+const YAML_END: &str = "...";
+
 /// Returns the offset after the byte order mark and the front matter. Both may be absent.
 pub(super) fn body_start(text: &str) -> usize {
-    let unmarked = text.trim_start_matches('\u{feff}');
+    let unmarked = text.trim_start_matches(BYTE_ORDER_MARK);
     let mark_length = text.len() - unmarked.len();
-    mark_length + length_in(unmarked).unwrap_or(0)
+    mark_length + front_matter_length(unmarked).unwrap_or(0)
 }
 
 /// Returns the code in a line such as `lang: "zh-CN"` or `lang = 'de'`.
@@ -24,7 +29,7 @@ pub(super) fn language(front_matter: &str) -> Option<String> {
 }
 
 /// Returns the number of bytes of front matter with which a text begins.
-fn length_in(text: &str) -> Option<usize> {
+fn front_matter_length(text: &str) -> Option<usize> {
     let mut lines = text.split_inclusive('\n');
     let opening = lines.next()?;
     let delimiter = opening.trim_end();
@@ -38,7 +43,7 @@ fn length_in(text: &str) -> Option<usize> {
             return None;
         }
         length += line.len();
-        if line.trim_end() == delimiter || line.trim_end() == "..." {
+        if line.trim_end() == delimiter || line.trim_end() == YAML_END {
             return Some(length);
         }
     }

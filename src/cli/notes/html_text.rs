@@ -4,21 +4,17 @@
 //! |---|---|
 //! | `# theme=dark` | a heading |
 //! | `> A leads.` | a quotation |
-//! | `a: 1 _,2,_ 3` | emphasis between the two `_`, which are *gaps* in a log |
+//! | `a: 1 _,2,_ 3` | emphasis between the two `_`, which are *gaps*: missing entries of a log |
 //! | `"my node": 1 2` | a name in curled quotation marks |
 //! | rows with bars | a table |
 //!
-//! The page does the same in `written.ts`. Both are tested with `tests/commands_and_files/notes/html.json`.
+//! `written.ts` does the same in a browser. Both are tested with `tests/commands_and_files/notes/html.json`.
 
 use std::mem;
 
-use super::html_tokens::{HtmlKind, HtmlToken, StartTag, read_content};
+use super::html_tokens::{HtmlKind, HtmlToken};
 use super::page::LineIndex;
 
-/// Generators add these elements, and an author may add a picture for readers without scripts.
-const ADDITIONS: [&str; 7] = [
-    "button", "script", "style", "svg", "noscript", "template", "caption",
-];
 const HEADINGS: [&str; 6] = ["h1", "h2", "h3", "h4", "h5", "h6"];
 /// The start and the end of these elements break a line, as those of headings do.
 const BREAKING: [&str; 7] = ["p", "div", "pre", "li", "table", "blockquote", "br"];
@@ -33,35 +29,15 @@ pub(super) struct WrittenText {
     pub(super) lines: Vec<usize>,
 }
 
-/// Removes the elements that are no part of the author's text.
-pub(super) fn without_additions(tokens: Vec<HtmlToken>) -> Vec<HtmlToken> {
-    let mut kept = Vec::new();
-    let mut rest = tokens.into_iter();
-    while let Some(token) = rest.next() {
-        match &token.kind {
-            HtmlKind::Start(tag) if is_addition(tag) && !tag.is_self_closing => {
-                read_content(&tag.name, &mut rest);
-            }
-            _ => kept.push(token),
-        }
-    }
-    kept
-}
-
 /// Returns the text from which these tokens were made.
 pub(super) fn recover(tokens: &[HtmlToken], index: &LineIndex) -> WrittenText {
     let mut writer = TextWriter::default();
     for (position, token) in tokens.iter().enumerate() {
-        writer.line = index.line_at(token.range.start);
+        writer.page_line = index.line_at(token.range.start);
         match &token.kind {
             HtmlKind::Start(tag) => writer.start(&tag.name, tokens.get(position + 1)),
             HtmlKind::End(name) => writer.end(name),
-            HtmlKind::Text(text) => {
-                for line in text.split_inclusive('\n') {
-                    writer.write(&straightened(line).unwrap_or_else(|| line.into()));
-                    writer.line += 1;
-                }
-            }
+            HtmlKind::Text(text) => writer.text(text),
         }
     }
     writer.written
@@ -73,7 +49,7 @@ pub(super) fn recover(tokens: &[HtmlToken], index: &LineIndex) -> WrittenText {
 struct TextWriter {
     written: WrittenText,
     /// The page's line that is being read.
-    line: usize,
+    page_line: usize,
     /// The `#` or `>` that waits for the first words of its heading or quotation.
     prefix: String,
     /// True from a table row's first cell to the row's end.
@@ -93,7 +69,7 @@ impl TextWriter {
                 self.is_in_row = true;
                 self.write(" | ");
             }
-            // Real emphasis begins with a word.
+            // In `_,2,_` a separator follows the first gap. Real emphasis begins with a word.
             "em" if next.is_some_and(begins_with_separator) => {
                 self.is_between_gaps = true;
                 self.write("_");
@@ -105,19 +81,32 @@ impl TextWriter {
     /// Handles an end tag.
     fn end(&mut self, name: &str) {
         if name == "blockquote" || HEADINGS.contains(&name) {
-            // The prefix still waits if the element is empty. A bare `>` ends a step too.
-            let prefix = mem::take(&mut self.prefix);
-            self.write(&prefix);
+            self.write_unused_prefix();
         }
         self.break_line_at(name);
-        // Markdown has a line of dashes below a table's heading.
-        if name == "thead" {
-            self.write("|-|\n");
+        match name {
+            // Markdown has a line of dashes below a table's heading.
+            "thead" => self.write("|-|\n"),
+            "em" if self.is_between_gaps => {
+                self.is_between_gaps = false;
+                self.write("_");
+            }
+            _ => {}
         }
-        if name == "em" && self.is_between_gaps {
-            self.is_between_gaps = false;
-            self.write("_");
+    }
+
+    /// Handles the text between two tags.
+    fn text(&mut self, text: &str) {
+        for line in text.split_inclusive('\n') {
+            self.write(with_straight_quotes(line).as_deref().unwrap_or(line));
+            self.page_line += 1;
         }
+    }
+
+    /// Writes the sign of an empty heading or quotation. In a story, even a bare `>` ends a step.
+    fn write_unused_prefix(&mut self) {
+        let prefix = mem::take(&mut self.prefix);
+        self.write(&prefix);
     }
 
     /// Ends the current row or line, if a tag of this name does that.
@@ -139,7 +128,7 @@ impl TextWriter {
             if piece.trim().is_empty() {
                 return;
             }
-            lines.push(self.line);
+            lines.push(self.page_line);
             text.push_str(&mem::take(&mut self.prefix));
         }
         if self.is_in_row {
@@ -150,22 +139,16 @@ impl TextWriter {
     }
 }
 
-fn is_addition(tag: &StartTag) -> bool {
-    let has_line_numbers = tag.classes().any(|class| class == "linenos");
-    // A page that was saved from a browser has the figure that our script added.
-    let is_figure = tag.attributes.contains_key("data-raft-fence");
-    has_line_numbers || is_figure || ADDITIONS.contains(&tag.name.as_str())
-}
-
 fn begins_with_separator(token: &HtmlToken) -> bool {
     let is_separator = |sign: char| sign.is_whitespace() || sign == ',' || sign == ';';
     matches!(&token.kind, HtmlKind::Text(text) if text.starts_with(is_separator))
 }
 
 /// Turns `“my node”: 1` back into `"my node": 1`. Returns nothing for any other line.
-fn straightened(line: &str) -> Option<String> {
+fn with_straight_quotes(line: &str) -> Option<String> {
     let quoted = line.trim_start().strip_prefix('“')?;
+    // Chinese text has a wide colon.
     let (name, rest) = quoted.rsplit_once("”:").or(quoted.rsplit_once("”："))?;
-    let indent = &line[..line.len() - line.trim_start().len()];
+    let indent = line.strip_suffix(line.trim_start())?;
     Some(format!("{indent}\"{name}\":{rest}"))
 }

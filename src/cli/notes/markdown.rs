@@ -6,16 +6,18 @@
 //! | Markdown | problem | in the copy |
 //! |---|---|---|
 //! | `<raft-story>` in backticks | an example is no tag | the `<` is masked |
-//! | a tag in a quotation | each line begins with `>`, as a caption does | those `>` are spaces |
+//! | a tag in a quotation | each line begins with `>`, as a story's caption does | those `>` are spaces |
+
+use std::ops::Range;
 
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 
 use super::fences::{self, MarkdownEvent};
 use super::page::{FoundBlock, LineIndex, NotesPage};
-use super::{front_matter, html};
+use super::{dialects, front_matter, html};
 
 /// Takes the place of each `<` that opens no tag, while the tags are searched. It is one byte too, so all offsets stay
-/// the same.
+/// the same. It is a control character, which notes don't contain.
 const MASKED_BRACKET: u8 = 1;
 
 pub(super) fn read(text: String) -> NotesPage {
@@ -23,8 +25,13 @@ pub(super) fn read(text: String) -> NotesPage {
     let body_start = front_matter::body_start(&text);
     let events = parse(&text, body_start);
 
-    let (mut blocks, warnings) = fences::of_commonmark(&text, &events, &index);
-    blocks.extend(fences::of_dialects(&text, &events, &index));
+    let mut blocks = Vec::new();
+    let mut warnings = Vec::new();
+    for code in fences::code_blocks(&text, &events, &index) {
+        warnings.extend(code.warning());
+        blocks.extend(code.into_story_or_table());
+    }
+    blocks.extend(dialects::blocks(&text, &events, &index));
     blocks.extend(blocks_in_html(&text, &events, &index));
     blocks.sort_by_key(|block| block.range.start);
     // A code block inside a tag is a part of that tag.
@@ -76,10 +83,28 @@ fn with_only_real_tags(text: &str, events: &[MarkdownEvent]) -> Vec<u8> {
 
 /// Blanks the `>` of a quotation around one of our tags, because a story would read each such line as a caption.
 fn unquote_tags(page: &mut [u8], events: &[MarkdownEvent]) {
+    let mut unquoted_until = 0;
+    for QuotedTag { range, depth } in quoted_tags(events) {
+        // A second pass over a line would also blank the `>` of a real caption.
+        if range.start >= unquoted_until {
+            unquoted_until = range.end;
+            blank_markers(&mut page[range], depth);
+        }
+    }
+}
+
+/// A tag such as `<raft-story>` within a quotation.
+struct QuotedTag {
+    /// The bytes from the tag to the end of the innermost quotation.
+    range: Range<usize>,
+    /// The number of quotations around the tag.
+    depth: usize,
+}
+
+fn quoted_tags(events: &[MarkdownEvent]) -> Vec<QuotedTag> {
+    let mut tags = Vec::new();
     // The ends of the quotations around the current event, from the outermost.
     let mut quotation_ends = Vec::new();
-    // A second pass over a line would also blank the `>` of a real caption.
-    let mut unquoted_until = 0;
     for MarkdownEvent { event, range } in events {
         match event {
             Event::Start(Tag::BlockQuote(_)) => quotation_ends.push(range.end),
@@ -87,19 +112,20 @@ fn unquote_tags(page: &mut [u8], events: &[MarkdownEvent]) {
                 quotation_ends.pop();
             }
             Event::Html(tag) | Event::InlineHtml(tag) if tag.contains("raft-") => {
-                if let Some(&end) = quotation_ends.last()
-                    && range.start >= unquoted_until
-                {
-                    blank_markers(&mut page[range.start..end], quotation_ends.len());
-                    unquoted_until = end;
+                if let Some(&end) = quotation_ends.last() {
+                    tags.push(QuotedTag {
+                        range: range.start..end,
+                        depth: quotation_ends.len(),
+                    });
                 }
             }
             _ => {}
         }
     }
+    tags
 }
 
-/// Replaces up to `depth` signs `>` by spaces, at the start of each line but the first.
+/// Replaces up to `depth` signs `>` by spaces, at the start of each line but the first, which begins at the tag.
 fn blank_markers(text: &mut [u8], depth: usize) {
     for line in text.split_mut(|&byte| byte == b'\n').skip(1) {
         let indent = line.iter_mut().take_while(|byte| b"> \t".contains(byte));

@@ -13,6 +13,7 @@ use serde_json::Value;
 use super::assets::{PageAssets, data_address};
 use super::markdown;
 use super::origins::BlockOrigins;
+use super::page::FoundBlock;
 use super::report::{NotesReport, PageSettings};
 use crate::cli::{CliError, Exit, write_json};
 
@@ -47,7 +48,7 @@ struct Preprocessor<'a> {
     root: &'a Path,
     /// The folder of the chapters, within the root.
     source_folder: &'a Path,
-    /// The address of the light script, if the author serves it.
+    /// The address of Raftarium's script for live figures, if the author serves it.
     script: Option<&'a str>,
     /// False for a renderer such as EPUB, which gets still pictures.
     renders_html: bool,
@@ -95,32 +96,55 @@ impl<'a> Preprocessor<'a> {
         let page = markdown::read(chapter["content"].as_str()?.into());
         self.report.warn_of_fences(&file.to_string_lossy(), &page);
 
-        let script = self.script.map(|address| seen_from(path, address));
-        let mut origins = BlockOrigins::of(&self.root.join(&file));
-        let mut assets = PageAssets::default();
-        Some(page.replaced(|found| {
-            let mut found = found.clone();
-            let mut name = file.display().to_string();
-            // mdBook has already expanded `{{#include}}`, which shifts the lines. Findings should name those of the file.
-            if let Some(origins) = &mut origins {
-                match origins.take_lines(&found) {
-                    Some(lines) => found.lines = lines,
-                    None => name += " with its includes",
-                }
-            }
-            let report = &mut self.report;
-            if !found.is_fenced {
-                // A tag stays in the page, because the author's scripts may use it.
-                report.check(&name, &found, self.settings);
-                None
-            } else if self.renders_html {
-                let figure = report.html(&name, &found, self.settings, script.as_deref())?;
-                Some(assets.attach_to(figure))
-            } else {
-                let image = report.image(&name, &found, self.settings)?;
-                Some(found.image_markup(&image, &data_address(&image.svg)))
-            }
-        }))
+        let mut current = Chapter {
+            file: file.display().to_string(),
+            origins: BlockOrigins::of(&self.root.join(&file)),
+            script: self.script.map(|address| seen_from(path, address)),
+            assets: PageAssets::default(),
+        };
+        Some(page.replaced(|found| self.draw_block(found, &mut current)))
+    }
+
+    /// Checks a block, and returns the markup that replaces it, if any.
+    fn draw_block(&mut self, found: &FoundBlock, chapter: &mut Chapter) -> Option<String> {
+        let (file, found) = chapter.locate(found.clone());
+        if !found.is_fenced {
+            // A tag stays in the page, because the author's scripts may use it.
+            self.report.check(&file, &found, self.settings);
+            return None;
+        }
+        if self.renders_html {
+            let script = chapter.script.as_deref();
+            let figure = self.report.html(&file, &found, self.settings, script)?;
+            Some(chapter.assets.attach_to(figure))
+        } else {
+            let image = self.report.image(&file, &found, self.settings)?;
+            Some(found.image_markup(&image, &data_address(&image.svg)))
+        }
+    }
+}
+
+/// The things that the blocks of one chapter share.
+struct Chapter {
+    file: String,
+    /// The lines of the blocks in that file, if it can be read.
+    origins: Option<BlockOrigins>,
+    /// The address of the script, as seen from this chapter.
+    script: Option<String>,
+    assets: PageAssets,
+}
+
+impl Chapter {
+    /// Returns the file's name for a finding, and the block with its lines in that file. The lines in mdBook's text
+    /// differ, because it has already expanded each `{{#include}}`.
+    fn locate(&mut self, mut found: FoundBlock) -> (String, FoundBlock) {
+        if let Some(origins) = &mut self.origins {
+            let Some(lines) = origins.take_lines(&found) else {
+                return (format!("{} with its includes", self.file), found);
+            };
+            found.lines = lines;
+        }
+        (self.file.clone(), found)
     }
 }
 

@@ -1,10 +1,10 @@
-//! `raftarium notes`: checks and draws the stories and tables in course notes.
+//! `raftarium notes`: checks and draws the stories and tables in course notes. Each of them is called a *block*.
 //!
 //! | module | job |
 //! |---|---|
 //! | `sources`, `encoding` | list and read the author's files |
-//! | `markdown`, `fences`, `front_matter` | find the blocks in Markdown |
-//! | `html`, `html_tokens`, `html_text` | find the blocks in HTML |
+//! | `markdown`, `fences`, `dialects`, `front_matter` | find the blocks in Markdown |
+//! | `html`, `html_code`, `html_tokens`, `html_text` | find the blocks in HTML |
 //! | `page` | holds a page's blocks, and replaces them |
 //! | `report` | checks and draws each block, and collects the findings |
 //! | `copy`, `manifest` | write the copy for `--out` |
@@ -13,10 +13,12 @@
 
 mod assets;
 mod copy;
+mod dialects;
 mod encoding;
 mod fences;
 mod front_matter;
 mod html;
+mod html_code;
 mod html_text;
 mod html_tokens;
 mod manifest;
@@ -38,6 +40,7 @@ use raftarium::text::translation::Language;
 use super::output::{self, Force};
 use super::{CliError, Exit, picture};
 use copy::NotesCopy;
+use page::NotesPage;
 use report::{NotesReport, PageSettings};
 use sources::NotesFile;
 
@@ -69,6 +72,11 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     if options.mdbook {
         return mdbook::run(&options.paths, out);
     }
+    check_notes(options, out)
+}
+
+/// Checks all files, and writes the copy for `--out` if they have no error.
+fn check_notes(options: &Options, out: &mut impl Write) -> Result<Exit, CliError> {
     output::refuse_dash("--out", options.out.as_deref())?;
     let sources = sources::list(&options.paths)?;
     let mut report = NotesReport::default();
@@ -76,20 +84,10 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     for source in &sources {
         check_file(source, options, &mut report, &mut copy)?;
     }
-    if options.json {
-        super::write_json(&report, out)?;
-    } else {
-        report.print_findings(out)?;
-    }
+    print_findings(&report, options, out)?;
     // A check that found nothing must not look like a pass.
     if !report.has_blocks() {
-        let reason = "no story or table was found; they are code blocks marked `raft-story` or `raft-logs`, or tags of those names";
-        let paths: Vec<_> = options
-            .paths
-            .iter()
-            .map(|path| path.to_string_lossy())
-            .collect();
-        return Err(CliError::option(&paths.join(", "), reason));
+        return Err(nothing_found(&options.paths));
     }
     let mut summary = report.summary();
     if let Some(folder) = &options.out {
@@ -107,6 +105,25 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     report.exit()
 }
 
+fn print_findings(
+    report: &NotesReport,
+    options: &Options,
+    out: &mut impl Write,
+) -> Result<(), CliError> {
+    if options.json {
+        super::write_json(report, out)?;
+    } else {
+        report.print_findings(out)?;
+    }
+    Ok(())
+}
+
+fn nothing_found(paths: &[PathBuf]) -> CliError {
+    let reason = "no story or table was found; they are code blocks marked `raft-story` or `raft-logs`, or tags of those names";
+    let paths: Vec<_> = paths.iter().map(|path| path.to_string_lossy()).collect();
+    CliError::option(&paths.join(", "), reason)
+}
+
 /// Checks a file's blocks. With `--out`, also adds the file and its pictures to the copy.
 fn check_file(
     source: &NotesFile,
@@ -114,17 +131,13 @@ fn check_file(
     report: &mut NotesReport,
     copy: &mut NotesCopy,
 ) -> Result<(), CliError> {
-    let Some((page, encoding)) = source.read()? else {
+    let Some((page, encoding)) = source.read_if_page()? else {
         copy.add_unchanged(source);
         return Ok(());
     };
     let name = source.path.to_string_lossy();
     report.warn_of_fences(&name, &page);
-    let own_language = page.language.as_deref().and_then(Language::find);
-    let settings = PageSettings {
-        language: own_language.or(options.lang).unwrap_or_default(),
-        shows_answers: options.answers,
-    };
+    let settings = settings_for(&page, options);
     if options.out.is_none() {
         for found in &page.blocks {
             report.check(&name, found, settings);
@@ -137,9 +150,17 @@ fn check_file(
             let image = report.image(&name, found, settings)?;
             image_count += 1;
             let address = copy.add_image(source, image_count, &image.svg);
-            Some(encoding.adapt(found.image_markup(&image, &address)))
+            Some(encoding.make_encodable(found.image_markup(&image, &address)))
         });
         copy.add_page(source, encoding.encode(&text));
     }
     Ok(())
+}
+
+fn settings_for(page: &NotesPage, options: &Options) -> PageSettings {
+    let own_language = page.language.as_deref().and_then(Language::find);
+    PageSettings {
+        language: own_language.or(options.lang).unwrap_or_default(),
+        shows_answers: options.answers,
+    }
 }

@@ -8,6 +8,10 @@ use std::ops::Range;
 
 use raftarium::notes::{BlockKind, Image};
 
+pub(super) const BYTE_ORDER_MARK: char = '\u{feff}';
+/// The characters that have a meaning in some dialect of Markdown.
+const MARKDOWN_SIGNS: &str = "\\[]<>&{}*_`$|~^@\"";
+
 /// A file of Markdown or HTML that has been searched.
 pub(super) struct NotesPage {
     pub(super) text: String,
@@ -53,8 +57,8 @@ pub(super) struct BlockLines {
 impl BlockLines {
     /// Converts a line of the block's text, from 1, to a line of the page. A line after the end counts as the last.
     pub(super) fn in_page(&self, line: usize) -> Option<usize> {
-        let position = line.min(self.of_text.len()).checked_sub(1)?;
-        Some(self.of_text[position])
+        let index = line.checked_sub(1)?;
+        self.of_text.get(index).or(self.of_text.last()).copied()
     }
 }
 
@@ -85,7 +89,7 @@ impl FoundBlock {
             return image.html(address).into_markup();
         }
         // Not every dialect allows a backslash before each of these, but all know numeric references.
-        let alt = with_references(&image.alt, |sign| "\\[]<>&{}*_`$|~^@\"".contains(sign));
+        let alt = with_references(&image.alt, |sign| MARKDOWN_SIGNS.contains(sign));
         let anchor = image.anchor().into_markup();
         format!("{anchor}![{alt}]({address})")
     }
@@ -103,9 +107,7 @@ impl NotesPage {
             let Some(mut line) = replace(block) else {
                 continue;
             };
-            // In Markdown, a fence or a `pre` ends a paragraph by itself, but its replacement does not.
-            let is_pre = self.text[block.range.start..].starts_with("<pre");
-            if self.is_markdown && (block.is_fenced || is_pre) {
+            if self.ends_paragraph(block) {
                 line = self.kept_apart(line, &block.range);
             }
             text += &self.text[copied_until..block.range.start];
@@ -113,6 +115,12 @@ impl NotesPage {
             copied_until = block.range.end;
         }
         text + &self.text[copied_until..]
+    }
+
+    /// In Markdown, a fence or a `pre` ends a paragraph by itself, but its replacement does not.
+    fn ends_paragraph(&self, block: &FoundBlock) -> bool {
+        let is_pre = self.text[block.range.start..].starts_with("<pre");
+        self.is_markdown && (block.is_fenced || is_pre)
     }
 
     /// Adds the empty lines that keep a replacement from joining the paragraphs around it. A code block needs none.
@@ -126,18 +134,17 @@ impl NotesPage {
     /// > More                    > More
     /// ```
     fn kept_apart(&self, mut replacement: String, block: &Range<usize>) -> String {
-        let is_indent = |sign: char| sign == '>' || sign.is_ascii_whitespace();
-        let has_text = |line: &str| !line.chars().all(is_indent);
         let has_crlf = self.text[block.clone()].contains("\r\n");
         let line_end = if has_crlf { "\r\n" } else { "\n" };
 
-        let before = self.text[..block.start].trim_start_matches('\u{feff}');
+        let before = self.text[..block.start].trim_start_matches(BYTE_ORDER_MARK);
         let mut lines_upwards = before.rsplit('\n');
         // The start of the fence's own line, such as `> ` or `2. `.
         let markers = lines_upwards.next().unwrap_or_default();
         let line_above = lines_upwards.next().unwrap_or_default();
         let line_below = self.text[block.end..].split('\n').nth(1);
 
+        // New lines keep the `>` of a quotation, but must not repeat the `2.` of a list.
         let indent = markers.replace(|sign| !is_indent(sign), " ");
         let begins_list_item = has_text(markers);
         if has_text(line_above) && !begins_list_item {
@@ -149,6 +156,15 @@ impl NotesPage {
         }
         replacement
     }
+}
+
+/// True for white space, and for the marker of a quotation.
+fn is_indent(sign: char) -> bool {
+    sign == '>' || sign.is_ascii_whitespace()
+}
+
+fn has_text(line: &str) -> bool {
+    !line.chars().all(is_indent)
 }
 
 /// Writes the chosen characters as numeric references, such as `&#60;`.

@@ -22,7 +22,7 @@ use crate::cli::output::Output;
 use crate::cli::{CliError, Exit, files, write_json};
 
 /// The formats whose result is one page that may run scripts.
-const PAGES: [&str; 8] = [
+const WEB_FORMATS: [&str; 8] = [
     "html", "html4", "html5", "revealjs", "slidy", "slideous", "s5", "dzslides",
 ];
 /// At this width the smallest text keeps 7 pt in pandoc's LaTeX article, whose lines have only 345 pt.
@@ -56,11 +56,11 @@ struct PandocFilter {
     /// Present if Quarto has started pandoc.
     quarto: Option<QuartoDocument>,
     /// True if the format takes figures with steps. Any other gets pictures.
-    is_page: bool,
+    is_web_page: bool,
     /// The width of those pictures.
     width: i32,
     settings: PageSettings,
-    /// The address of the light script, if the author serves it.
+    /// The address of Raftarium's script for live figures, if the author serves it.
     script: Option<String>,
     /// The number of our blocks so far.
     block_count: usize,
@@ -90,7 +90,7 @@ impl PandocFilter {
         let language = nodes::metadata_word(&metadata["lang"]).and_then(Language::find);
         Self {
             quarto,
-            is_page: PAGES.contains(&format),
+            is_web_page: WEB_FORMATS.contains(&format),
             width: if is_article {
                 ARTICLE_WIDTH
             } else {
@@ -98,7 +98,7 @@ impl PandocFilter {
             },
             settings: PageSettings {
                 language: language.unwrap_or_default(),
-                shows_answers: metadata["raftarium-answers"]["c"] == true,
+                shows_answers: nodes::is_true(&metadata["raftarium-answers"]),
             },
             script: nodes::metadata_word(&metadata["raftarium-script"]).map(String::from),
             block_count: 0,
@@ -110,15 +110,11 @@ impl PandocFilter {
     /// Replaces our code blocks in a node or a list of nodes, at any depth.
     fn walk(&mut self, node: &mut Value) -> Result<(), CliError> {
         if let Some(code) = nodes::marked_code(node) {
-            self.block_count += 1;
-            let figure = self.draw(&code)?;
-            if !figure.is_empty() {
-                *node = nodes::div(&code.id, &figure);
+            if let Some(figure) = self.draw(&code)? {
+                *node = figure;
             }
         } else if nodes::opens_tag(node) {
-            let file = self.quarto.as_ref().map_or("the document", |it| &it.name);
-            let message = "The filter neither checks nor draws a tag. Write a code block, or use `raftarium notes`.";
-            self.report.warn(file, None, message);
+            self.warn_of_tag();
         } else if let Value::Array(items) = node {
             for item in items {
                 self.walk(item)?;
@@ -129,26 +125,47 @@ impl PandocFilter {
         Ok(())
     }
 
-    /// Returns the nodes of a block's figure. A block with an error has none.
-    fn draw(&mut self, code: &MarkedCode) -> Result<Vec<Value>, CliError> {
+    fn warn_of_tag(&mut self) {
+        let file = self
+            .quarto
+            .as_ref()
+            .map_or("the document", |quarto| &quarto.name);
+        let message = "The filter neither checks nor draws a tag. Write a code block, or use `raftarium notes`.";
+        let unknown_line = None;
+        self.report.warn(file, unknown_line, message);
+    }
+
+    /// Returns the node of a block's figure, unless the block has an error.
+    fn draw(&mut self, code: &MarkedCode) -> Result<Option<Value>, CliError> {
+        self.block_count += 1;
         let (file, found) = self.locate(code);
-        let mut figure = Vec::new();
-        if self.is_page {
-            let script = self.script.as_deref();
-            if let Some(html) = self.report.html(&file, &found, self.settings, script) {
-                figure.push(nodes::raw_html(&self.assets.attach_to(html)));
-            }
-        } else if let Some(images) = self.report.panels(&file, &found, self.settings, self.width) {
-            for image in images {
-                let address = if self.quarto.is_some() {
-                    save_for_quarto(&image.svg)?
-                } else {
-                    data_address(&image.svg)
-                };
-                figure.push(nodes::image(&image.alt, &address));
-            }
+        if self.is_web_page {
+            let html = self.draw_html(&file, &found);
+            return Ok(html.map(|html| nodes::div(&code.id, &[html])));
         }
-        Ok(figure)
+        let Some(images) = self.report.panels(&file, &found, self.settings, self.width) else {
+            return Ok(None);
+        };
+        let mut pictures = Vec::new();
+        for image in images {
+            pictures.push(nodes::image(&image.alt, &self.address_of(&image.svg)?));
+        }
+        Ok(Some(nodes::div(&code.id, &pictures)))
+    }
+
+    fn draw_html(&mut self, file: &str, found: &FoundBlock) -> Option<Value> {
+        let script = self.script.as_deref();
+        let html = self.report.html(file, found, self.settings, script)?;
+        Some(nodes::raw_html(&self.assets.attach_to(html)))
+    }
+
+    /// Returns an address for a picture: that of a new file for Quarto, or else one that holds the picture itself.
+    fn address_of(&self, svg: &str) -> Result<String, CliError> {
+        if self.quarto.is_some() {
+            save_for_quarto(svg)
+        } else {
+            Ok(data_address(svg))
+        }
     }
 
     /// Returns the name of a block's file, and the block with its lines there. If neither Quarto nor pandoc says where
@@ -156,7 +173,8 @@ impl PandocFilter {
     fn locate(&mut self, code: &MarkedCode) -> (String, FoundBlock) {
         let opening = code.position.as_ref().map(|position| position.line);
         // The filter replaces nodes, and so needs no range of bytes.
-        let mut found = FoundBlock::fenced(code.kind, code.text.clone(), 0..0, opening);
+        let no_bytes = 0..0;
+        let mut found = FoundBlock::fenced(code.kind, code.text.clone(), no_bytes, opening);
         if let Some(quarto) = &mut self.quarto
             && let Some(origins) = &mut quarto.origins
             && let Some(lines) = origins.take_lines(&found)

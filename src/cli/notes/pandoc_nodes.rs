@@ -48,7 +48,14 @@ pub(super) fn opens_tag(node: &Value) -> bool {
 
 /// Reads one word of metadata. The command line gives a string, and the front matter a list of words.
 pub(super) fn metadata_word(node: &Value) -> Option<&str> {
-    node["c"].as_str().or(node["c"][0]["c"].as_str())
+    let content = &node["c"];
+    let first_word = &content[0]["c"];
+    content.as_str().or(first_word.as_str())
+}
+
+/// Reads a switch of the metadata, which is off if it is missing.
+pub(super) fn is_true(node: &Value) -> bool {
+    node["c"] == true
 }
 
 /// Makes a `div`, to which links can refer by its id.

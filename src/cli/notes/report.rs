@@ -1,8 +1,8 @@
 //! Checks and draws each block, and collects the findings with their places. The command and every adapter go through
 //! here.
 //!
-//! A *block* is a story or a table. Its *findings* are errors and warnings, whose lines count from the top of the block.
-//! The report converts them to lines of the file, as in `week1.md:12: error: …`.
+//! A *block* is a story or a table. Its *findings* are errors, warnings and doubts. Their lines count from the top of
+//! the block. The report converts them to lines of the file, as in `week1.md:12: error: …`.
 
 use std::io::{self, Write};
 
@@ -51,7 +51,8 @@ struct PlacedFinding {
 impl NotesReport {
     /// Checks a block without drawing it.
     pub(super) fn check(&mut self, file: &str, found: &FoundBlock, settings: PageSettings) {
-        self.check_and_draw(file, found, settings, |_, _| ());
+        let draw_nothing = |_: &mut Block, _: Locale| ();
+        self.check_and_draw(file, found, settings, draw_nothing);
     }
 
     /// Checks a block, and draws it as one picture unless it has an error.
@@ -139,7 +140,7 @@ impl NotesReport {
         format!("Checked {blocks}: {errors}, {warnings}, {doubts}.")
     }
 
-    /// Returns the status that `story` has for the worst block.
+    /// Returns the exit status. An invalid block is bad input, whereas any other error is a failed check.
     pub(super) fn exit(&self) -> Result<Exit, CliError> {
         for finding in &self.findings {
             if finding.severity == Severity::Invalid {
@@ -158,37 +159,47 @@ impl NotesReport {
         settings: PageSettings,
         draw: impl FnOnce(&mut Block<'a>, Locale) -> T,
     ) -> T {
-        let mut block = Block::check(found.kind, &found.text, &found.attributes);
-        if let Some(error) = found.error {
-            // Any other finding would only follow from this one.
-            block.findings.clear();
-            block.note(None, Severity::Invalid, error);
-        }
-        if settings.shows_answers {
-            block.reveal_answers();
-        }
+        let mut block = checked(found, settings);
         let language = block.language(Language::find).unwrap_or(settings.language);
         let locale = Locale {
             code: language.code,
             translate: &|text| language.words(text),
         };
         let drawing = draw(&mut block, locale);
+        self.record(file, found, block.findings);
+        drawing
+    }
 
+    fn record(&mut self, file: &str, found: &FoundBlock, findings: Vec<BlockFinding>) {
         self.blocks.push(CheckedBlock {
             file: file.into(),
             line: found.lines.opening,
             kind: found.kind,
         });
-        for finding in block.findings {
+        for finding in findings {
             self.findings.push(placed(finding, file, found));
         }
-        drawing
     }
 
     fn count(&self, severity: Severity) -> usize {
         let findings = self.findings.iter();
         findings.filter(|it| it.severity == severity).count()
     }
+}
+
+/// Reads and checks a block, so that it is ready to be drawn.
+fn checked(found: &FoundBlock, settings: PageSettings) -> Block<'_> {
+    let mut block = Block::check(found.kind, &found.text, &found.attributes);
+    if let Some(error) = found.error {
+        // Any other finding would only follow from this one.
+        block.findings.clear();
+        let no_line = None;
+        block.note(no_line, Severity::Invalid, error);
+    }
+    if settings.shows_answers {
+        block.reveal_answers();
+    }
+    block
 }
 
 /// Gives a finding its line in the file. A finding about the whole block gets the line of the opening.

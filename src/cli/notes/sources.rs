@@ -15,7 +15,8 @@ use super::page::NotesPage;
 use super::{html, markdown};
 use crate::cli::{CliError, files};
 
-const PAGE_BYTES_MAX: u64 = 256 << 20;
+const PAGE_MIB_MAX: u64 = 256;
+const PAGE_BYTES_MAX: u64 = PAGE_MIB_MAX * 1024 * 1024;
 const MARKDOWN: [&str; 7] = ["md", "markdown", "mdown", "mkd", "mdx", "qmd", "rmd"];
 const HTML: [&str; 3] = ["html", "htm", "xhtml"];
 /// Tools keep their own files in folders of these names.
@@ -33,12 +34,12 @@ pub(super) struct NotesFile {
 
 impl NotesFile {
     /// Reads a page, and finds its blocks. Returns nothing for a file that is no page.
-    pub(super) fn read(&self) -> Result<Option<(NotesPage, PageEncoding)>, CliError> {
+    pub(super) fn read_if_page(&self) -> Result<Option<(NotesPage, PageEncoding)>, CliError> {
         let Some(read_page) = reader_for(&self.path) else {
             return Ok(None);
         };
         if fs::metadata(&self.path).is_ok_and(|file| file.len() > PAGE_BYTES_MAX) {
-            let reason = format!("a page may have at most {} MiB", PAGE_BYTES_MAX >> 20);
+            let reason = format!("a page may have at most {PAGE_MIB_MAX} MiB");
             return Err(CliError::file(&self.path, reason));
         }
         let bytes = fs::read(&self.path).map_err(|error| unread(&self.path, &error))?;
@@ -47,12 +48,8 @@ impl NotesFile {
             return Err(CliError::file(&self.path, "this text in UTF-16 is damaged"));
         };
         let mut page = read_page(text);
-        for block in &mut page.blocks {
-            if encoding == PageEncoding::Unknown && !page.text[block.range.clone()].is_ascii() {
-                let reason =
-                    "The encoding of this block's characters is unknown. Save the file as UTF-8.";
-                block.error = Some(reason);
-            }
+        if encoding == PageEncoding::Unknown {
+            refuse_blocks_beyond_ascii(&mut page);
         }
         Ok(Some((page, encoding)))
     }
@@ -67,30 +64,20 @@ pub(super) fn list(arguments: &[PathBuf]) -> Result<Vec<NotesFile>, CliError> {
     let mut earlier_copies = BTreeSet::new();
     for argument in arguments {
         let folder = folder_of(argument)?;
-        // The folder of a bare name is empty, and must be spelled `.` here.
-        let absolute = fs::canonicalize(Path::new(".").join(folder))
-            .map_err(|error| unread(argument, &error))?;
+        let absolute_folder = absolute(folder).map_err(|error| unread(argument, &error))?;
         for path in walk(argument, &mut earlier_copies)? {
-            let inner = path.strip_prefix(folder).expect("the walk began there");
-            by_absolute_path.entry(absolute.join(inner)).or_insert(path);
+            let absolute_path = absolute_folder.join(relative_to(folder, &path));
+            by_absolute_path.entry(absolute_path).or_insert(path);
         }
-        // The base moves up until it also holds this argument.
-        let so_far = base.as_ref().unwrap_or(&absolute);
-        let Some(common) = absolute
-            .ancestors()
-            .find(|parent| so_far.starts_with(parent))
-        else {
-            return Err(CliError::file(argument, "all notes must be on one drive"));
+        base = match base {
+            None => Some(absolute_folder),
+            Some(so_far) => Some(common_folder(&so_far, &absolute_folder, argument)?),
         };
-        base = Some(common.into());
     }
     let base = base.unwrap_or_default();
     let mut files = Vec::new();
-    for (absolute, path) in by_absolute_path {
-        let relative = absolute
-            .strip_prefix(&base)
-            .expect("it holds all files")
-            .into();
+    for (absolute_path, path) in by_absolute_path {
+        let relative = relative_to(&base, &absolute_path);
         files.push(NotesFile { path, relative });
     }
     Ok(files)
@@ -99,6 +86,36 @@ pub(super) fn list(arguments: &[PathBuf]) -> Result<Vec<NotesFile>, CliError> {
 /// Returns the error for a file that cannot be read.
 pub(super) fn unread(path: &Path, error: &io::Error) -> CliError {
     CliError::file(path, files::unread(error))
+}
+
+/// In an unknown encoding, any other character could be drawn wrongly.
+fn refuse_blocks_beyond_ascii(page: &mut NotesPage) {
+    for block in &mut page.blocks {
+        if !page.text[block.range.clone()].is_ascii() {
+            let reason =
+                "The encoding of this block's characters is unknown. Save the file as UTF-8.";
+            block.error = Some(reason);
+        }
+    }
+}
+
+fn absolute(folder: &Path) -> io::Result<PathBuf> {
+    // The folder of a bare name is empty, and must be spelled `.` here.
+    fs::canonicalize(Path::new(".").join(folder))
+}
+
+fn relative_to(folder: &Path, file: &Path) -> PathBuf {
+    file.strip_prefix(folder)
+        .expect("the folder holds the file")
+        .into()
+}
+
+/// Returns the nearest folder that holds both folders. If there is none, the error names `argument`.
+fn common_folder(one: &Path, other: &Path, argument: &Path) -> Result<PathBuf, CliError> {
+    match one.ancestors().find(|parent| other.starts_with(parent)) {
+        Some(common) => Ok(common.into()),
+        None => Err(CliError::file(argument, "all notes must be on one drive")),
+    }
 }
 
 /// Returns a folder itself, or the folder of a page. Any other argument is an error.
@@ -114,30 +131,45 @@ fn folder_of(argument: &Path) -> Result<&Path, CliError> {
     Ok(argument.parent().unwrap_or(argument))
 }
 
-/// Returns the files below a path. A copy may lie inside the notes; its files go into `earlier_copies` instead.
+/// Returns the author's files below a path.
+///
+/// An earlier `--out` may have written into the notes. The files in its manifest are added to `earlier_copies`, so
+/// that this walk and later ones leave them out.
 fn walk(root: &Path, earlier_copies: &mut BTreeSet<PathBuf>) -> Result<Vec<PathBuf>, CliError> {
     let mut files = Vec::new();
-    let entries = WalkDir::new(root).follow_links(true).into_iter();
-    for entry in entries.filter_entry(|entry| entry.path() == root || !belongs_to_tool(entry)) {
-        let entry = match entry {
-            Ok(entry) => entry,
-            Err(error) => match error.io_error() {
-                Some(cause) if cause.kind() != ErrorKind::NotFound => {
-                    return Err(unread(error.path().unwrap_or(root), cause));
-                }
-                // A link that leads nowhere or in a circle hides no notes. Emacs makes the first kind for its locks.
-                _ => continue,
-            },
-        };
+    for entry in entries_below(root)? {
         let path = entry.path();
         if entry.file_type().is_dir() && path != root {
-            // The walk reaches a folder before its files.
             earlier_copies.extend(CopyManifest::of(path).files().map(|file| path.join(file)));
         } else if entry.file_type().is_file() && !earlier_copies.contains(path) {
             files.push(path.into());
         }
     }
     Ok(files)
+}
+
+/// Returns a path and everything below it, except what belongs to tools. A folder comes before its files.
+fn entries_below(root: &Path) -> Result<Vec<DirEntry>, CliError> {
+    let mut entries = Vec::new();
+    let all = WalkDir::new(root).follow_links(true).into_iter();
+    for entry in all.filter_entry(|entry| entry.path() == root || !belongs_to_tool(entry)) {
+        match entry {
+            Ok(entry) => entries.push(entry),
+            Err(error) => fail_unless_broken_link(&error, root)?,
+        }
+    }
+    Ok(entries)
+}
+
+/// A broken link hides no notes, and so is no error.
+fn fail_unless_broken_link(error: &walkdir::Error, root: &Path) -> Result<(), CliError> {
+    match error.io_error() {
+        // The link leads in a circle.
+        None => Ok(()),
+        // The link leads nowhere, like those that Emacs makes for its locks.
+        Some(cause) if cause.kind() == ErrorKind::NotFound => Ok(()),
+        Some(cause) => Err(unread(error.path().unwrap_or(root), cause)),
+    }
 }
 
 fn belongs_to_tool(entry: &DirEntry) -> bool {
