@@ -3,8 +3,8 @@
 //! A log is reported as a difference. If its terms were `1 2 2` and are now `1 3`, then one entry is *kept*, and an
 //! entry of term 3 is *appended*.
 
-use super::{Director, clients};
-use crate::raft::{LogIndex, ReplicaId};
+use super::{Director, labels};
+use crate::raft::ReplicaId;
 use crate::story::{ReplicaChange, StoryEntry};
 
 /// The number of a store's keys that a picture may show.
@@ -14,6 +14,8 @@ const KEYS_SHOWN: usize = 8;
 pub(super) fn since_last_event(director: &mut Director) -> Vec<ReplicaChange> {
     let mut changes = Vec::new();
     for id in director.cluster.all() {
+        let snapshot_end = director.cluster.world.disk_of(id).log.base();
+        director.shown.remember_snapshot(id, snapshot_end);
         let change = state_of(director, id);
         if director.shown.update(&change) {
             changes.push(change);
@@ -23,65 +25,50 @@ pub(super) fn since_last_event(director: &mut Director) -> Vec<ReplicaChange> {
 }
 
 /// Returns a replica's present state, with its log as a difference from the shown one.
-fn state_of(director: &mut Director, id: ReplicaId) -> ReplicaChange {
-    let (kept, appended) = log_change(director, id);
-    let pairs = director
-        .cluster
-        .world
-        .store(id, KEYS_SHOWN)
-        .unwrap_or_default();
-    let detail = director.cluster.world.replica_detail(id, 0);
+fn state_of(director: &Director, id: ReplicaId) -> ReplicaChange {
+    let cluster = &director.cluster;
+    let kept = count_kept(director, id);
+    let appended = (kept..).map_while(|place| entry_at(director, id, place));
+    let store = cluster.world.store(id, KEYS_SHOWN).unwrap_or_default();
+    let cut_to = cluster.all().filter(|&to| cluster.cuts.contains(&(id, to)));
+    let shows_configuration = director.shown.has_configurations;
     ReplicaChange {
         id: id.0,
-        role: director.cluster.role(id),
-        term: director.cluster.term(id),
-        votes: director.cluster.votes_of(id),
-        side: director.cluster.side(id).0,
-        cut_to: director
-            .cluster
-            .all()
-            .filter(|&to| director.cluster.cuts.contains(&(id, to)))
-            .map(|to| to.0)
-            .collect(),
-        configuration: director
-            .shown
-            .has_configurations
-            .then(|| director.cluster.configuration(id)),
+        role: cluster.role(id),
+        term: cluster.term(id),
+        votes: cluster.votes_of(id),
+        side: cluster.side(id).0,
+        cut_to: cut_to.map(|to| to.0).collect(),
+        configuration: shows_configuration.then(|| cluster.configuration(id)),
         kept,
-        appended,
-        commit: director.cluster.commit_index(id),
-        snapshot: director.cluster.world.disk_of(id).log.base().index.0,
-        keys: detail.map_or(0, |detail| detail.view.keys as usize),
-        store: pairs
-            .into_iter()
-            .map(|pair| (pair.key, pair.value))
-            .collect(),
+        appended: appended.collect(),
+        commit: cluster.commit_index(id),
+        snapshot: cluster.snapshot_index(id),
+        keys: cluster.detail(id).map_or(0, |it| it.view.keys as usize),
+        store: store.into_iter().map(|it| (it.key, it.value)).collect(),
     }
 }
 
-/// Returns the number of shown entries that stay, and the entries after them.
-fn log_change(director: &mut Director, id: ReplicaId) -> (usize, Vec<StoryEntry>) {
-    let base = director.cluster.world.disk_of(id).log.base();
-    director.shown.remember_snapshot(id, base);
+/// Counts the shown entries that stay. A log changes only at its end, so the comparison starts there.
+fn count_kept(director: &Director, id: ReplicaId) -> usize {
     let shown = director.shown.log(id);
-    let prefix = director.shown.covered_by(base).unwrap_or_default();
-    // A place counts from 0. The simulator has deleted the entries that a snapshot covers, so `prefix` supplies them.
-    let entry_at = |place: usize| {
-        prefix.get(place).cloned().or_else(|| {
-            let entry = director
-                .cluster
-                .world
-                .entry(id, LogIndex(place as u64 + 1))
-                .ok()??;
-            Some(StoryEntry {
-                term: entry.term.0,
-                command: clients::command_of(director, &entry),
-            })
-        })
-    };
-    // A log changes only at its end, so the comparison starts there.
-    let kept = (0..shown.len())
-        .rfind(|&place| entry_at(place).as_ref() == Some(&shown[place]))
-        .map_or(0, |place| place + 1);
-    (kept, (kept..).map_while(entry_at).collect())
+    let last_equal = (0..shown.len())
+        .rfind(|&place| entry_at(director, id, place).as_ref() == Some(&shown[place]));
+    last_equal.map_or(0, |place| place + 1)
+}
+
+/// Returns an entry of a replica's present log. Places count from 0, and Raft's indexes from 1.
+fn entry_at(director: &Director, id: ReplicaId, place: usize) -> Option<StoryEntry> {
+    // The simulator has deleted the entries that a snapshot covers, but the picture remembers them.
+    let snapshot_end = director.cluster.world.disk_of(id).log.base();
+    let covered = director.shown.covered_by(snapshot_end).unwrap_or_default();
+    if let Some(entry) = covered.get(place) {
+        return Some(entry.clone());
+    }
+    let index = place as u64 + 1;
+    let entry = director.cluster.entry(id, index)?;
+    Some(StoryEntry {
+        term: entry.term.0,
+        command: labels::command_of(director, &entry),
+    })
 }

@@ -8,9 +8,9 @@
 
 use raftarium_sentence::{Join, Text, ToText, sentence};
 
-use super::claims::Finding;
+use super::finding::Finding;
 use super::state::{Commit, command_label};
-use super::{Director, claims};
+use super::{Director, subjects};
 use crate::flaw::Flaw;
 use crate::kv::Operation;
 use crate::raft::ReplicaId;
@@ -22,7 +22,7 @@ pub(super) fn check_entry(director: &Director, index: u64) -> Finding {
     let commits = director.ledger.at(index);
     if !commits.is_empty() {
         let reasons = commits.iter().map(|commit| how_committed(director, commit));
-        return Finding::new(true, Text::list(Join::Sentences, reasons));
+        return Finding::yes(Text::list(Join::Sentences, reasons));
     }
     let last = director.ledger.last_index();
     let fact = match last {
@@ -31,13 +31,13 @@ pub(super) fn check_entry(director: &Director, index: u64) -> Finding {
     };
     // A commit covers all earlier indexes, even those for which the ledger has no entry.
     if index <= last.unwrap_or(0) {
-        return Finding::new(true, fact);
+        return Finding::yes(fact);
     }
     let reason = match best_first(director).find(|&id| shown_entry(director, id, index).is_some()) {
         Some(holder) => why_uncommitted(director, holder, index),
         None => sentence!(in_no_log, index),
     };
-    Finding::new(false, fact.then(reason))
+    Finding::no(fact.then(reason))
 }
 
 /// Checks that some leader has committed this put, in any history.
@@ -49,12 +49,12 @@ pub(super) fn check_put(director: &Director, put: &Operation) -> Finding {
         .find(|commit| has_operation(&commit.entry, put))
     {
         let place = sentence!(put_is_entry, command, index = commit.entry.index);
-        return Finding::new(true, place.then(how_committed(director, commit)));
+        return Finding::yes(place.then(how_committed(director, commit)));
     }
     // With a bug, a follower can apply another entry than the one that its leader has committed.
     let mut applied = director.cluster.world.applied();
     if director.requests.was_answered(put) || applied.any(|entry| has_operation(&entry, put)) {
-        return Finding::new(true, sentence!(put_applied, command));
+        return Finding::yes(sentence!(put_applied, command));
     }
     let found = best_first(director).find_map(|id| Some((id, index_of(director, id, put)?)));
     let reason = if let Some((holder, index)) = found {
@@ -65,21 +65,21 @@ pub(super) fn check_put(director: &Director, put: &Operation) -> Finding {
         let refusal = director.requests.refusal_of(put).unwrap_or_default();
         sentence!(put_in_no_log, command).then(refusal)
     };
-    Finding::new(false, sentence!(put_not_committed, command).then(reason))
+    Finding::no(sentence!(put_not_committed, command).then(reason))
 }
 
 /// Checks that a replica knows of a commit at this index.
 pub(super) fn check_entry_at(director: &Director, id: ReplicaId, index: u64) -> Finding {
     let cluster = &director.cluster;
     let name = cluster.name(id);
-    if cluster.running(id).is_err() {
-        return Finding::new(false, sentence!(crash_forgets_commits, name));
+    if !cluster.is_running(id) {
+        return Finding::no(sentence!(crash_forgets_commits, name));
     }
     let fact = sentence!(commit_index, name, index = cluster.commit_index(id));
     if index <= cluster.commit_index(id) {
-        Finding::new(true, fact)
+        Finding::yes(fact)
     } else {
-        Finding::new(false, fact.then(why_unapplied(director, id, index)))
+        Finding::no(fact.then(why_unapplied(director, id, index)))
     }
 }
 
@@ -87,8 +87,8 @@ pub(super) fn check_entry_at(director: &Director, id: ReplicaId, index: u64) -> 
 pub(super) fn check_store(director: &Director, id: ReplicaId, key: &str, claimed: &str) -> Finding {
     let cluster = &director.cluster;
     let name = cluster.name(id);
-    if cluster.running(id).is_err() {
-        return Finding::new(false, sentence!(crash_forgets_commits, name));
+    if !cluster.is_running(id) {
+        return Finding::no(sentence!(crash_forgets_commits, name));
     }
     let applied = cluster.commit_index(id);
     let pairs = cluster.world.store(id, usize::MAX).unwrap_or_default();
@@ -98,22 +98,27 @@ pub(super) fn check_store(director: &Director, id: ReplicaId, key: &str, claimed
         None => sentence!(stores_nothing, name, key, index = applied),
     };
     if stored.is_some_and(|pair| pair.value == claimed) {
-        return Finding::new(true, fact);
+        return Finding::yes(fact);
     }
 
-    // The reason is about the entry that would give the key this value.
     let put = Operation::Put {
         key: key.into(),
         value: claimed.into(),
     };
-    let command = command_label(&put);
-    let reason = match index_of(director, id, &put) {
+    Finding::no(fact.then(why_not_stored(director, id, &put)))
+}
+
+/// Explains why a replica's store does not have the value of this put.
+fn why_not_stored(director: &Director, id: ReplicaId, put: &Operation) -> Text {
+    let name = director.cluster.name(id);
+    let applied = director.cluster.commit_index(id);
+    let command = command_label(put);
+    match index_of(director, id, put) {
         None => sentence!(put_not_in_log, name, command),
         Some(index) if index <= applied => sentence!(put_overwritten, command),
         Some(index) => sentence!(put_is_entry_of, command, index, name)
             .then(why_unapplied(director, id, index)),
-    };
-    Finding::new(false, fact.then(reason))
+    }
 }
 
 /// Says who has committed an entry, and by which rule.
@@ -177,21 +182,31 @@ fn why_uncommitted(director: &Director, holder: ReplicaId, index: u64) -> Text {
     {
         return sentence!(other_entry_committed, index, term = rival.entry.term);
     }
-    let names = cluster.names(&holders);
+    who_holds(director, &holders, index, entry).then(match leader {
+        Some(leader) => why_leader_waits(director, leader, index),
+        None => sentence!(no_leader_holds).then(sentence!(committed_means)),
+    })
+}
+
+/// Names the holders of an entry, and also its term if other replicas have a different entry at this index.
+fn who_holds(
+    director: &Director,
+    holders: &[ReplicaId],
+    index: u64,
+    entry: Option<&StoryEntry>,
+) -> Text {
+    let cluster = &director.cluster;
+    let names = cluster.names(holders);
     let count = holders.len();
     let has_rivals = cluster
         .all()
         .any(|id| !holders.contains(&id) && shown_entry(director, id, index).is_some());
-    let held = match entry {
+    match entry {
         Some(entry) if has_rivals => {
             sentence!(version_held_by, index, names, count, term = entry.term)
         }
         _ => sentence!(held_by, index, names, count),
-    };
-    held.then(match leader {
-        Some(leader) => why_leader_waits(director, leader, index),
-        None => sentence!(no_leader_holds).then(sentence!(committed_means)),
-    })
+    }
 }
 
 /// Explains why a leader does not commit the entry that it has at this index.
@@ -199,11 +214,8 @@ fn why_leader_waits(director: &Director, leader: ReplicaId, index: u64) -> Text 
     let cluster = &director.cluster;
     let name = cluster.name(leader);
     let tally = cluster.copies(leader, index);
-    let term_at = |index| shown_entry(director, leader, index).map(|entry| entry.term);
-    let last = director.shown.log(leader).len() as u64;
-    let first_own = (index..=last).find(|&index| term_at(index) == Some(cluster.term(leader)));
     // Only a bug stops a leader whose own entry has enough copies.
-    if let Some(index) = first_own
+    if let Some(index) = first_of_own_term(director, leader, index)
         && cluster.copies(leader, index).is_enough()
     {
         return sentence!(harm_not_committed, name, index);
@@ -220,7 +232,7 @@ fn why_leader_waits(director: &Director, leader: ReplicaId, index: u64) -> Text 
     }
     // The rule against committing entries of older terms (paper §5.4.2) is no reason for a leader that breaks it.
     if !cluster.flaws(leader).has(Flaw::CommitsOlderTerm) {
-        if let Some(term) = term_at(index)
+        if let Some(term) = term_at(director, leader, index)
             && term < cluster.term(leader)
         {
             reasons.push(sentence!(older_term, name, index, term));
@@ -230,9 +242,20 @@ fn why_leader_waits(director: &Director, leader: ReplicaId, index: u64) -> Text 
     Text::list(Join::Sentences, reasons)
 }
 
+/// Returns the first index, from `start` on, at which a leader has an entry of its own term.
+fn first_of_own_term(director: &Director, leader: ReplicaId, start: u64) -> Option<u64> {
+    let last = director.shown.log(leader).len() as u64;
+    let term = director.cluster.term(leader);
+    (start..=last).find(|&index| term_at(director, leader, index) == Some(term))
+}
+
+fn term_at(director: &Director, id: ReplicaId, index: u64) -> Option<u64> {
+    shown_entry(director, id, index).map(|entry| entry.term)
+}
+
 /// Iterates over the replicas, beginning with the one that speaks for the cluster.
 fn best_first(director: &Director) -> impl Iterator<Item = ReplicaId> + use<> {
-    [claims::best_informed(director)]
+    [subjects::best_informed(director)]
         .into_iter()
         .chain(director.cluster.all())
 }

@@ -5,8 +5,8 @@
 
 use raftarium_sentence::{Text, sentence};
 
-use super::Director;
-use super::state::command_label;
+use super::state::{Cluster, command_label};
+use super::{Director, Named};
 use crate::raft::ReplicaId;
 use crate::sim::view::{MessageKind, RoleKind};
 use crate::story::grammar::{Claim, Payload, Round, Statement};
@@ -40,59 +40,91 @@ pub(super) fn doubt_claim(director: &mut Director, claim: &Claim) {
 /// not chosen that vote. The default term is each voter's own.
 fn has_vote_from_set_up(director: &Director, voters: &[ReplicaId], term: Option<u64>) -> bool {
     let cluster = &director.cluster;
-    cluster.named_or_running(voters).into_iter().any(|id| {
-        let term = term.unwrap_or(cluster.term(id));
-        director.ballots.is_set_up(id, term)
-    })
+    cluster
+        .named_or_running(Named::of(voters))
+        .into_iter()
+        .any(|id| {
+            let term = term.unwrap_or(cluster.term(id));
+            director.ballots.is_set_up(id, term)
+        })
 }
 
 /// Doubts an event line that has had no effect, or another effect than its words say.
 pub(super) fn doubt_effect(director: &mut Director, line: &Line) {
-    let events: Vec<&PerformedEvent> = director.transcript.events_of_line().collect();
-    let sent: Vec<&StoryMessage> = events.iter().flat_map(|event| &event.messages).collect();
-    let is_idle = sent.is_empty() && events.iter().all(|event| event.changes.is_empty());
     let cluster = &director.cluster;
-    // The first arm that fits decides. Those before `_ if is_idle` are exceptions to the doubt about an idle line.
-    let doubt = match &line.statement {
-        Statement::HandOver { successor, .. } => {
-            let mut changes = events.iter().flat_map(|event| &event.changes);
-            let campaigns = changes.any(|change| {
-                change.id == successor.0
-                    && matches!(change.role, Some(RoleKind::Candidate | RoleKind::Leader))
-            });
-            // A line that loses or delays TimeoutNow does not expect the election.
-            let expects_election = line.delivery.request == MessageFate::Arrives
-                || !has(&sent, MessageKind::TimeoutNow);
-            (expects_election && !campaigns)
-                .then(|| sentence!(doubt_no_successor, name = cluster.name(*successor)))
-        }
-        // These lines may look idle, because they change state that the picture does not show.
+    let events: Vec<&PerformedEvent> = director.transcript.events_of_line().collect();
+    let is_idle = events
+        .iter()
+        .all(|event| event.messages.is_empty() && event.changes.is_empty());
+    let doubt = if let Statement::HandOver { successor, .. } = line.statement {
+        failed_handover(cluster, line, successor, &events)
+    } else if is_idle {
+        no_effect(line, &events)
+    } else {
+        other_effect(cluster, line, &events)
+    };
+    if let Some(doubt) = doubt {
+        director.transcript.doubt(&doubt);
+    }
+}
+
+/// Returns a doubt if a handover should have made the successor start an election, and has not.
+fn failed_handover(
+    cluster: &Cluster,
+    line: &Line,
+    successor: ReplicaId,
+    events: &[&PerformedEvent],
+) -> Option<Text> {
+    let campaigns = events
+        .iter()
+        .flat_map(|event| &event.changes)
+        .filter(|change| change.id == successor.0)
+        .any(|change| matches!(change.role, Some(RoleKind::Candidate | RoleKind::Leader)));
+    let is_stopped_by_author = line.delivery.request != MessageFate::Arrives
+        && has(&messages_of(events), MessageKind::TimeoutNow);
+    if campaigns || is_stopped_by_author {
+        return None;
+    }
+    Some(sentence!(
+        doubt_no_successor,
+        name = cluster.name(successor)
+    ))
+}
+
+/// Returns the doubt about a line that has sent no message and changed no replica, unless that is normal.
+fn no_effect(line: &Line, events: &[&PerformedEvent]) -> Option<Text> {
+    match line.statement {
+        // These lines change state that the picture does not show.
         Statement::GiveUpHandover(_) | Statement::Change(_) | Statement::Lose { .. } => None,
-        Statement::Links { .. } | Statement::Split(_) if is_idle => {
-            Some(sentence!(doubt_same_links))
-        }
         // Authors repeat a timeout under pre-vote to show that it changes nothing.
         Statement::TimeOut { term: None, .. } if !events.is_empty() => None,
-        _ if is_idle => Some(sentence!(doubt_no_effect)),
+        Statement::Links { .. } | Statement::Split(_) => Some(sentence!(doubt_same_links)),
+        _ => Some(sentence!(doubt_no_effect)),
+    }
+}
+
+/// Returns a doubt if a line has had another effect than its words say.
+fn other_effect(cluster: &Cluster, line: &Line, events: &[&PerformedEvent]) -> Option<Text> {
+    match &line.statement {
         // Under pre-vote, `A times out in term 2` does not begin term 2 yet.
         Statement::TimeOut {
             replicas,
             term: Some(term),
             ..
         } => {
-            let stays = |&id: &ReplicaId| cluster.is_pre_candidate(id);
-            cluster
-                .named_or_running(replicas)
-                .iter()
-                .any(stays)
-                .then(|| sentence!(doubt_only_pre_vote, term))
+            let ids = cluster.named_or_running(Named::of(replicas));
+            let is_only_pre_vote = ids.iter().any(|&id| cluster.is_pre_candidate(id));
+            is_only_pre_vote.then(|| sentence!(doubt_only_pre_vote, term))
         }
-        Statement::Ask { .. } | Statement::Send { .. } => other_messages(line, &sent),
+        Statement::Ask { .. } | Statement::Send { .. } => {
+            other_messages(line, &messages_of(events))
+        }
         _ => None,
-    };
-    if let Some(doubt) = doubt {
-        director.transcript.doubt(&doubt);
     }
+}
+
+fn messages_of<'a>(events: &[&'a PerformedEvent]) -> Vec<&'a StoryMessage> {
+    events.iter().flat_map(|event| &event.messages).collect()
 }
 
 /// Returns a doubt if a line names other messages than those that it has caused.
@@ -132,7 +164,8 @@ fn has(sent: &[&StoryMessage], kind: MessageKind) -> bool {
 /// Doubts a `first index:` that hides too much. It only crops the picture, and adds no entries unless there is a table.
 pub(super) fn doubt_hidden_entries(director: &mut Director) {
     let index = director.script.first_index;
-    let is_beyond_all_logs = director.shown.longest + 1 < index;
+    let first_free_index = director.shown.longest + 1;
+    let is_beyond_all_logs = index > first_free_index;
     let hides_put = director.requests.has_put_before(index as u64);
     if director.script.table.is_none() && (is_beyond_all_logs || hides_put) {
         director.transcript.event.line = director.script.table_line;

@@ -4,20 +4,19 @@
 //! and replaces any earlier split. A *cut*, as in `cut A -> B`, breaks single links, and outlasts later splits. `heal`
 //! ends both.
 //!
-//! An empty list of replicas stands for `all`, which means those that the verb can apply to: `all restart` restarts the
-//! crashed replicas.
+//! `all` means the replicas that the verb can apply to: `all restart` restarts the crashed ones.
 
 use raftarium_raft::directed::WHOLE_DISK;
 use raftarium_sentence::{Text, ToText, sentence};
 
-use super::state::{Cluster, LostVote};
-use super::{Director, Outcome, clients};
+use super::state::{Cluster, LostVote, Visible};
+use super::{Director, Named, Outcome, clients};
 use crate::raft::ReplicaId;
 use crate::sim::action::Action;
 use crate::story::grammar::{Group, Loss};
 use crate::story::retelling;
 
-pub(super) fn crash(director: &mut Director, replicas: &[ReplicaId]) -> Outcome {
+pub(super) fn crash(director: &mut Director, replicas: Named) -> Outcome {
     for id in director.cluster.named_or_running(replicas) {
         director.cluster.running(id)?;
         director
@@ -31,13 +30,13 @@ pub(super) fn crash(director: &mut Director, replicas: &[ReplicaId]) -> Outcome 
     Ok(())
 }
 
-pub(super) fn restart(director: &mut Director, replicas: &[ReplicaId]) -> Outcome {
+pub(super) fn restart(director: &mut Director, replicas: Named) -> Outcome {
     for id in director
         .cluster
-        .named_or(replicas, &|id| director.cluster.running(id).is_err())
+        .named_or(replicas, &|id| !director.cluster.is_running(id))
     {
         let name = director.cluster.name(id);
-        if director.cluster.running(id).is_ok() {
+        if director.cluster.is_running(id) {
             return Err(sentence!(is_running, name));
         }
         director.transcript.narrate(sentence!(restarts, name));
@@ -47,35 +46,31 @@ pub(super) fn restart(director: &mut Director, replicas: &[ReplicaId]) -> Outcom
     Ok(())
 }
 
-pub(super) fn reboot(director: &mut Director, named: &[ReplicaId]) -> Outcome {
+pub(super) fn reboot(director: &mut Director, named: Named) -> Outcome {
     let replicas = director.cluster.named_or_running(named);
     if replicas.is_empty() {
         director.transcript.doubt(&sentence!(doubt_only_restarts));
+        return restart(director, Named::All);
     }
-    crash(director, &replicas)?;
+    crash(director, Named::These(&replicas))?;
     director.end_event();
-    restart(director, &replicas)
+    restart(director, Named::These(&replicas))
 }
 
-/// Replaces any earlier split. Without sides, the network heals.
+/// Ends the split and all cuts.
+pub(super) fn heal(director: &mut Director) -> Outcome {
+    director.cluster.sides.clear();
+    director.cluster.cuts.clear();
+    director.transcript.mark_cause();
+    director.transcript.narrate(sentence!(heals));
+    director.act(Action::HealAll {}).map(drop)
+}
+
+/// Replaces any earlier split.
 pub(super) fn split(director: &mut Director, sides: &[Group]) -> Outcome {
     director.transcript.mark_cause();
     director.cluster.sides = sides.to_vec();
-    if sides.is_empty() {
-        director.cluster.cuts.clear();
-        director.transcript.narrate(sentence!(heals));
-        return director.act(Action::HealAll {}).map(drop);
-    }
-    // `split A from B` sounds like one link, but all other replicas form a third side.
-    let unnamed = director
-        .cluster
-        .replicas_where(&|id| !sides.iter().any(|side| side.contains(&id)));
-    if sides.len() > 1 && !unnamed.is_empty() {
-        director.transcript.doubt(&sentence!(
-            doubt_split,
-            names = director.cluster.names(&unnamed)
-        ));
-    }
+    doubt_unnamed_side(director, sides);
     let sentence = sentence!(splits, sides = list_sides(&director.cluster));
     director.transcript.narrate(sentence);
     let groups = sides
@@ -85,9 +80,22 @@ pub(super) fn split(director: &mut Director, sides: &[Group]) -> Outcome {
     director.act(Action::Partition { groups })?;
     // The simulator's partition heals all links within a side, so the cuts are made again.
     for (from, to) in director.cluster.cuts.clone() {
-        set_link(director, from, to, true)?;
+        cut_link(director, from, to)?;
     }
     Ok(())
+}
+
+/// Warns the author that `split A from B` cuts more than one link: all other replicas form a third side.
+fn doubt_unnamed_side(director: &mut Director, sides: &[Group]) {
+    let unnamed = director
+        .cluster
+        .replicas_where(&|id| !sides.iter().any(|side| side.contains(&id)));
+    if sides.len() > 1 && !unnamed.is_empty() {
+        director.transcript.doubt(&sentence!(
+            doubt_split,
+            names = director.cluster.names(&unnamed)
+        ));
+    }
 }
 
 /// Names the replicas on each side of the split.
@@ -100,100 +108,110 @@ fn list_sides(cluster: &Cluster) -> Text {
         .unwrap_or_default()
 }
 
-/// Cuts or heals the links from one group to another.
-pub(super) fn change_links(
-    director: &mut Director,
-    from: &[ReplicaId],
-    to: &[ReplicaId],
-    both_ways: bool,
-    cuts: bool,
-) -> Outcome {
-    // On either side, `all` means the replicas that the other side does not name.
-    let senders = director.cluster.named_or(from, &|id| !to.contains(&id));
-    let receivers = director.cluster.named_or(to, &|id| !from.contains(&id));
-    if let Some(&id) = from.iter().find(|id| to.contains(id)) {
-        return Err(sentence!(sends_to_itself, name = director.cluster.name(id)));
-    }
-    let is_named = |from, to| senders.contains(&from) && receivers.contains(&to);
-    let is_meant = |from, to| is_named(from, to) || (both_ways && is_named(to, from));
+/// A line such as `cut A -> B` or `heal A - B`.
+pub(super) struct Links<'a> {
+    pub(super) from: Named<'a>,
+    pub(super) to: Named<'a>,
+    pub(super) both_ways: bool,
+    /// True for `cut`, and false for `heal`.
+    pub(super) cuts: bool,
+}
 
-    for from in director.cluster.all() {
-        for to in director
-            .cluster
-            .replicas_where(&|to| to != from && is_meant(from, to))
-        {
-            // A single link across a split cannot be healed.
-            if !cuts && director.cluster.side(from) != director.cluster.side(to) {
-                return Err(sentence!(heals_no_split));
-            }
-            set_link(director, from, to, cuts)?;
+/// Cuts or heals the links from one group to another.
+pub(super) fn change_links(director: &mut Director, links: &Links) -> Outcome {
+    let cluster = &director.cluster;
+    // On either side, `all` means the replicas that the other side does not name.
+    let senders = cluster.named_or(links.from, &|id| !links.to.lists(id));
+    let receivers = cluster.named_or(links.to, &|id| !links.from.lists(id));
+    if let Some(&id) = senders.iter().find(|&&id| links.to.lists(id)) {
+        return Err(sentence!(sends_to_itself, name = cluster.name(id)));
+    }
+    let names = cluster.names(&senders);
+    let others = cluster.names(&receivers);
+    let change_link = if links.cuts { cut_link } else { heal_link };
+    for (from, to) in all_links(cluster) {
+        let is_forward = senders.contains(&from) && receivers.contains(&to);
+        let is_backward = senders.contains(&to) && receivers.contains(&from);
+        if is_forward || (links.both_ways && is_backward) {
+            change_link(director, from, to)?;
         }
     }
+    let sentence = retelling::links(&names, &others, links.both_ways, links.cuts);
     director.transcript.mark_cause();
-    let names = director.cluster.names(&senders);
-    let others = director.cluster.names(&receivers);
-    director
-        .transcript
-        .narrate(retelling::links(&names, &others, both_ways, cuts));
+    director.transcript.narrate(sentence);
     Ok(())
 }
 
-fn set_link(director: &mut Director, from: ReplicaId, to: ReplicaId, is_cut: bool) -> Outcome {
+/// Returns each pair of a sender and a different receiver.
+fn all_links(cluster: &Cluster) -> Vec<(ReplicaId, ReplicaId)> {
+    cluster
+        .all()
+        .flat_map(|from| cluster.all().map(move |to| (from, to)))
+        .filter(|(from, to)| from != to)
+        .collect()
+}
+
+fn cut_link(director: &mut Director, from: ReplicaId, to: ReplicaId) -> Outcome {
     director.cluster.cuts.retain(|&link| link != (from, to));
-    if is_cut {
-        director.cluster.cuts.push((from, to));
+    director.cluster.cuts.push((from, to));
+    director.act(Action::Cut {
+        from: from.into(),
+        to: to.into(),
+        both: false,
+    })?;
+    Ok(())
+}
+
+/// Ends a cut. A single link across a split cannot be healed.
+fn heal_link(director: &mut Director, from: ReplicaId, to: ReplicaId) -> Outcome {
+    if director.cluster.side(from) != director.cluster.side(to) {
+        return Err(sentence!(heals_no_split));
     }
-    let from = from.into();
-    let to = to.into();
-    let both = false;
-    director
-        .act(if is_cut {
-            Action::Cut { from, to, both }
-        } else {
-            Action::Heal { from, to, both }
-        })
-        .map(drop)
+    director.cluster.cuts.retain(|&link| link != (from, to));
+    director.act(Action::Heal {
+        from: from.into(),
+        to: to.into(),
+        both: false,
+    })?;
+    Ok(())
 }
 
 /// Lets disks lose data. A replica that is running crashes first.
-pub(super) fn lose(
-    director: &mut Director,
-    named: &[ReplicaId],
-    loss: Loss,
-    restarts: bool,
-) -> Outcome {
-    let replicas = director.cluster.named_or(named, &|_| true);
-    for &id in &replicas {
+pub(super) fn lose(director: &mut Director, named: Named, loss: Loss) -> Outcome {
+    for id in director.cluster.named_or_all(named) {
         let name = director.cluster.name(id).to_text();
         let (action, label) = disk_fault(&director.cluster, id, loss)
             .ok_or_else(|| sentence!(nothing_to_lose, name))?;
-        let term = director.cluster.term(id);
-        if matches!(loss, Loss::Vote) {
-            let line = director.transcript.event.line;
-            director.ballots.unused_losses.push(LostVote {
-                line,
-                voter: id,
-                term,
-            });
-        } else if term == 0 {
-            director
-                .transcript
-                .doubt(&sentence!(doubt_empty_disk, name));
-        }
+        watch_for_needless_loss(director, id, loss);
         // Memory would still hold the data, so the loss needs a crash.
-        if director.cluster.running(id).is_ok() {
-            crash(director, &[id])?;
+        if director.cluster.is_running(id) {
+            crash(director, Named::These(&[id]))?;
             director.end_event();
         }
         director.transcript.narrate(retelling::loss(&name, loss));
-        director.transcript.remark_cause(id, label);
+        director.transcript.label_cause(id, label, Visible::Always);
         director.act(action)?;
         director.end_event();
     }
-    if restarts {
-        restart(director, &replicas)?;
-    }
     Ok(())
+}
+
+/// Warns the author if the disk is still empty. Remembers a lost vote, which matters only if it is cast again.
+fn watch_for_needless_loss(director: &mut Director, id: ReplicaId, loss: Loss) {
+    let name = director.cluster.name(id).to_text();
+    let term = director.cluster.term(id);
+    if matches!(loss, Loss::Vote) {
+        let line = director.transcript.event.line;
+        director.ballots.unused_losses.push(LostVote {
+            line,
+            voter: id,
+            term,
+        });
+    } else if term == 0 {
+        director
+            .transcript
+            .doubt(&sentence!(doubt_empty_disk, name));
+    }
 }
 
 /// Returns the action that causes a loss, and its label. Returns `None` if the disk does not hold that data.

@@ -11,8 +11,9 @@ use std::mem::take;
 use raftarium_sentence::sentence;
 
 use super::messages::{receiver, sender};
-use super::state::Cluster;
-use super::{Director, Outcome, leadership, messages, replication};
+use super::replication::Extent;
+use super::state::{Cluster, Visible};
+use super::{Director, Named, Outcome, messages, replication};
 use crate::raft::{ReplicaId, TransferDecision};
 use crate::sim::action::Action;
 use crate::sim::scenario::Protocol;
@@ -32,6 +33,26 @@ pub(super) fn hand_over(
         director.end_event();
     }
     check_successor(&director.cluster, leader, successor)?;
+    begin(director, leader, successor)?;
+
+    // The leader sends TimeoutNow only once the successor has confirmed the whole log.
+    if !has_sent_timeout_now(director) && director.cluster.can_reach(leader, successor) {
+        let followers = Named::These(&[successor]);
+        replication::send(
+            director,
+            leader,
+            followers,
+            Extent::WholeLog,
+            Delivery::default(),
+        )?;
+    }
+    if !has_sent_timeout_now(director) && director.cluster.leads(leader) {
+        return describe_wait(director, leader, successor, fate);
+    }
+    send_timeout_now(director, fate)
+}
+
+fn begin(director: &mut Director, leader: ReplicaId, successor: ReplicaId) -> Outcome {
     let name = director.cluster.name(leader);
     let other = director.cluster.name(successor);
     director
@@ -39,30 +60,35 @@ pub(super) fn hand_over(
         .narrate(sentence!(hands_over, name, other));
     director
         .transcript
-        .remark_cause(leader, sentence!(label_hands_over, other));
+        .label_cause(leader, sentence!(label_hands_over, other), Visible::Always);
     director
         .pending
         .handovers
         .push((leader, director.cluster.term(leader)));
     let to = Some(successor.into());
-    leadership::act_at_leader(director, leader, Action::TransferLeadership { to })?;
+    director.act_at_leader(leader, Action::TransferLeadership { to })
+}
 
-    // The leader sends TimeoutNow only once the successor has confirmed the whole log.
-    if director.pending.timeouts_now.is_empty()
-        && director.cluster.reaches(leader, successor).is_ok()
-    {
-        replication::send(director, leader, &[successor], None, Delivery::default())?;
+fn has_sent_timeout_now(director: &Director) -> bool {
+    !director.pending.timeouts_now.is_empty()
+}
+
+/// Says that the handover waits. Fails if the line wants to lose or delay `TimeoutNow`, which has not been sent.
+fn describe_wait(
+    director: &mut Director,
+    leader: ReplicaId,
+    successor: ReplicaId,
+    fate: MessageFate,
+) -> Outcome {
+    let name = director.cluster.name(leader);
+    let other = director.cluster.name(successor);
+    if fate != MessageFate::Arrives {
+        return Err(sentence!(handover_has_no_fate, name, other));
     }
-    // If there is still no TimeoutNow, the handover waits, and the line has no message to lose or delay.
-    if director.pending.timeouts_now.is_empty() && director.cluster.leads(leader) {
-        if fate != MessageFate::Arrives {
-            return Err(sentence!(handover_has_no_fate, name, other));
-        }
-        director
-            .transcript
-            .narrate(sentence!(handover_waits, name, other));
-    }
-    send_timeout_now(director, fate)
+    director
+        .transcript
+        .narrate(sentence!(handover_waits, name, other));
+    Ok(())
 }
 
 /// Lets an election timeout pass at a leader, which then ends its handover and accepts commands again.
@@ -74,26 +100,18 @@ pub(super) fn give_up(director: &mut Director, leader: ReplicaId) -> Outcome {
     director.transcript.narrate(sentence!(gives_up, name));
     director
         .transcript
-        .remark_cause(leader, sentence!(label_gives_up));
+        .label_cause(leader, sentence!(label_gives_up), Visible::Always);
     director.pending.handovers.retain(|&(id, _)| id != leader);
 
     // Advancing the clock would also make check-quorum depose the leader, so that check is switched off meanwhile.
-    let replica = Some(leader);
     let protocol = director.protocol();
-    let ticks = director.cluster.longest_timeout();
-    director.act(Action::SetProtocol {
-        replica,
-        protocol: Protocol {
-            check_quorum: false,
-            ..protocol
-        },
-    })?;
-    director.act(Action::JumpClock {
-        replica: leader.into(),
-        ticks,
-    })?;
-    director.act(Action::Tick { replica: leader })?;
-    director.act(Action::SetProtocol { replica, protocol })?;
+    let unchecked = Protocol {
+        check_quorum: false,
+        ..protocol
+    };
+    director.set_protocol(leader, unchecked)?;
+    director.pass_election_timeout(leader)?;
+    director.set_protocol(leader, protocol)?;
     // No heartbeat was answered meanwhile, so until the next one the leader grants pre-votes.
     if protocol.pre_vote && !protocol.check_quorum && director.cluster.leads(leader) {
         director
@@ -114,7 +132,7 @@ pub(super) fn send_timeout_now(director: &mut Director, fate: MessageFate) -> Ou
             name = director.cluster.name(from),
             other = director.cluster.name(to)
         ));
-        let is_lost = fate == MessageFate::Arrives && director.cluster.reaches(from, to).is_err();
+        let is_lost = fate == MessageFate::Arrives && !director.cluster.can_reach(from, to);
         let request = if is_lost { MessageFate::Lost } else { fate };
         messages::exchange(
             director,

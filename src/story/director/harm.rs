@@ -3,9 +3,10 @@
 //! After each action, the simulator has a list of *notices*, such as “replica 1 is elected in term 2”. Most become a
 //! sentence. A broken safety property becomes a *harm*, which the picture marks in red.
 
-use raftarium_sentence::{ToText, sentence};
+use raftarium_sentence::{Text, ToText, sentence};
 
 use super::{Director, membership};
+use crate::raft::LogIndex;
 use crate::sim::notice::TraceEvent;
 use crate::sim::property::NO_STALE_READ;
 use crate::sim::property::harm::{HarmKind, HarmReport, Party};
@@ -21,22 +22,26 @@ pub(super) fn describe_notices(director: &mut Director) {
         TraceEvent::Committed { commit_index, .. } => Some(commit_index),
         _ => None,
     });
-    let follows_commit = |what: &TraceEvent| {
-        commit.is_some_and(|index| match what {
-            TraceEvent::MembershipAppended { membership, .. } => membership.index > index,
-            other => matches!(other, TraceEvent::SteppedDown { .. }),
-        })
-    };
     let (later, earlier): (Vec<_>, Vec<_>) = notices
         .iter()
-        .partition(|notice| follows_commit(&notice.what));
+        .partition(|notice| commit.is_some_and(|index| follows_commit(&notice.what, index)));
     for notice in earlier.into_iter().chain(later) {
-        describe_notice(director, &notice.what);
+        narrate_notice(director, &notice.what);
+        record_notice(director, &notice.what);
     }
 }
 
-/// Narrates a notice, or records it as harm. Routine notices are skipped.
-fn describe_notice(director: &mut Director, notice: &TraceEvent) {
+/// True if a notice is a consequence of the commit up to this index.
+fn follows_commit(notice: &TraceEvent, commit: LogIndex) -> bool {
+    match notice {
+        TraceEvent::MembershipAppended { membership, .. } => membership.index > commit,
+        TraceEvent::SteppedDown { .. } => true,
+        _ => false,
+    }
+}
+
+/// Narrates a change of a role or a log. Routine notices are skipped.
+fn narrate_notice(director: &mut Director, notice: &TraceEvent) {
     let script = director.script;
     let transcript = &mut director.transcript;
     match *notice {
@@ -68,10 +73,22 @@ fn describe_notice(director: &mut Director, notice: &TraceEvent) {
             commit_index: index,
         } => {
             transcript.narrate(sentence!(commits, name = script.name(replica), index));
-            director
-                .ledger
-                .record(&director.cluster, replica, index, director.is_setting_up);
         }
+        _ => {}
+    }
+}
+
+/// Remembers commits, refused messages and broken properties.
+fn record_notice(director: &mut Director, notice: &TraceEvent) {
+    let script = director.script;
+    let transcript = &mut director.transcript;
+    match *notice {
+        TraceEvent::Committed {
+            replica,
+            commit_index,
+        } => director
+            .ledger
+            .record(&director.cluster, replica, commit_index),
 
         // Events that need a bug or lost data. `reactions` describes a refusal, because it knows the message.
         TraceEvent::MessageRefused { refusal, .. } => director.refusal = Some(refusal),
@@ -96,13 +113,8 @@ fn describe_notice(director: &mut Director, notice: &TraceEvent) {
 
 /// Describes a violation with the author's names and commands.
 fn harm_of(director: &Director, violation: &Violation) -> HarmReport {
-    let mut harm = violation.harm(director.cluster.world.first_vote(violation), &|party| {
-        Some(match party {
-            Party::Replica(id) => director.cluster.name(id).to_text(),
-            Party::Client(_) => sentence!(harm_client),
-            Party::Request(client, _) => director.requests.command_by(client).to_text(),
-        })
-    });
+    let first_vote = director.cluster.world.first_vote(violation);
+    let mut harm = violation.harm(first_vote, &|party| Some(name_of(director, party)));
     harm.text = match *violation {
         // The usual clause blames the replica for the commit, though its disk may only have dropped the entry.
         Violation::CommittedOnQuorum { index, .. } => sentence!(harm_no_majority, index),
@@ -117,4 +129,12 @@ fn harm_of(director: &Director, violation: &Violation) -> HarmReport {
         harm.replicas = appliers.iter().map(|id| id.0).collect();
     }
     harm
+}
+
+fn name_of(director: &Director, party: Party) -> Text {
+    match party {
+        Party::Replica(id) => director.cluster.name(id).to_text(),
+        Party::Client(_) => sentence!(harm_client),
+        Party::Request(client, _) => director.requests.command_by(client).to_text(),
+    }
 }

@@ -6,7 +6,7 @@
 use raftarium_sentence::{Join, Text, ToText, sentence};
 
 use super::messages::sender;
-use super::{Director, clients, replication};
+use super::{Director, replication};
 use crate::figure::labels::entries;
 use crate::raft::Body;
 use crate::sim::view::{EntryView, MessageKind, MessageView};
@@ -14,6 +14,8 @@ use crate::story::MessageFate;
 
 /// The number of entries that a message's fields list.
 const LISTED_MAX: usize = 6;
+/// The number of commands that fit into an arrow's label.
+const NAMED_MAX: usize = 2;
 
 /// Adds a message between replicas to the present event.
 pub(super) fn show(director: &mut Director, message: &MessageView, fate: MessageFate) {
@@ -23,7 +25,17 @@ pub(super) fn show(director: &mut Director, message: &MessageView, fate: Message
         .message_detail(message.id)
         .map(|detail| detail.entries)
         .unwrap_or_default();
-    let (title, label) = match message.kind {
+    let (title, label) = title_and_label(director, message, &carried);
+    director.transcript.show_as(message, title, label, fate);
+    director.transcript.last_shown().fields = fields(director, message, &carried);
+}
+
+fn title_and_label(
+    director: &Director,
+    message: &MessageView,
+    carried: &[EntryView],
+) -> (Text, Text) {
+    match message.kind {
         MessageKind::RequestVote => (
             "RequestVote".to_text(),
             sentence!(label_term, term = message.term),
@@ -35,7 +47,7 @@ pub(super) fn show(director: &mut Director, message: &MessageView, fate: Message
         ),
         MessageKind::TimeoutNow => ("TimeoutNow".to_text(), sentence!(label_handover)),
         MessageKind::Heartbeat | MessageKind::AppendEntries => {
-            ("AppendEntries".to_text(), entries_label(director, &carried))
+            ("AppendEntries".to_text(), entries_label(director, carried))
         }
         MessageKind::InstallSnapshot => ("InstallSnapshot".to_text(), sentence!(label_snapshot)),
         MessageKind::VoteGranted => (sentence!(label_reply), sentence!(label_granted)),
@@ -43,9 +55,7 @@ pub(super) fn show(director: &mut Director, message: &MessageView, fate: Message
             (sentence!(label_reply), sentence!(label_refused))
         }
         _ => (sentence!(label_reply), sentence!(label_accepted)),
-    };
-    director.transcript.show_as(message, title, label, fate);
-    director.transcript.last_shown().fields = fields(director, message, &carried);
+    }
 }
 
 /// Names one or two entries by their commands, and others by their indexes.
@@ -53,15 +63,14 @@ fn entries_label(director: &Director, carried: &[EntryView]) -> Text {
     let (Some(first), Some(last)) = (carried.first(), carried.last()) else {
         return sentence!(label_heartbeat);
     };
-    let commands = || {
-        carried
-            .iter()
-            .map(|entry| clients::command_of(director, entry))
-    };
-    if carried.len() > 2 || commands().any(|command| command.is_empty()) {
+    let commands: Vec<Text> = carried
+        .iter()
+        .map(|entry| command_of(director, entry))
+        .collect();
+    if commands.len() > NAMED_MAX || commands.iter().any(Text::is_empty) {
         entries(first.index, last.index)
     } else {
-        Text::list(Join::Items, commands())
+        Text::list(Join::Items, commands)
     }
 }
 
@@ -106,7 +115,7 @@ fn fields(
 
 /// Lists entries as a table of logs does, such as `[1(x=7) 2]`.
 fn listed(director: &Director, carried: &[EntryView]) -> String {
-    let written = |entry: &EntryView| match clients::command_of(director, entry) {
+    let written = |entry: &EntryView| match command_of(director, entry) {
         command if command.is_empty() => entry.term.to_string(),
         command => format!("{}({})", entry.term, command.english()),
     };
@@ -115,4 +124,15 @@ fn listed(director: &Director, carried: &[EntryView]) -> String {
         items.push("…".into());
     }
     format!("[{}]", items.join(" "))
+}
+
+/// Returns an entry's command as the author wrote it, or the label of its configuration.
+pub(super) fn command_of(director: &Director, entry: &EntryView) -> Text {
+    if let Some(command) = &entry.command {
+        return director.requests.command_by(command.client).to_text();
+    }
+    let known = director.configuration_labels.iter().rfind(|(at, _)| {
+        entry.membership.is_some() && (at.term, at.index) == (entry.term, entry.index)
+    });
+    known.map_or_else(|| sentence!(label_no_op), |(_, label)| label.clone())
 }

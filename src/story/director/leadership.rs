@@ -13,46 +13,32 @@
 use raftarium_sentence::sentence;
 
 use super::messages::{receiver, sender};
-use super::state::Cluster;
+use super::state::{Cluster, Visible};
 use super::{Director, Outcome};
 use crate::raft::{Body, ReplicaId, VotePurpose};
 use crate::sim::action::Action;
 use crate::sim::view::{MessageView, RoleKind};
 
+/// A leader's first check of its quorum may pass on replies from earlier lines, so a second one may be needed.
+const QUORUM_CHECKS_MAX: usize = 2;
+
 /// Lets a leader's check of its quorum fail (thesis §6.2).
 pub(super) fn step_down(director: &mut Director, id: ReplicaId) -> Outcome {
     let name = director.cluster.name(id);
-    if !director.cluster.leads(id) {
-        return Err(sentence!(
-            cannot_give_up,
-            fact = director.cluster.role_fact(id)
-        ));
-    }
-    if !director.script.checks_quorum {
-        return Err(sentence!(needs_check_quorum, name));
-    }
-    if director.cluster.is_majority_alone(id) {
-        return Err(sentence!(own_majority, name));
-    }
+    check_can_step_down(director, id)?;
     director.transcript.narrate(sentence!(loses_quorum, name));
     director
         .transcript
-        .remark_cause(id, sentence!(label_no_majority));
+        .label_cause(id, sentence!(label_no_majority), Visible::Always);
     // The line still plays, since heartbeats can be lost on working links.
     if director.cluster.reaches_majority(id) {
         director
             .transcript
             .doubt(&sentence!(doubt_steps_down, name));
     }
-    // The first check may pass on replies from before this line, so a second one may be needed.
-    let ticks = director.cluster.longest_timeout();
-    for _ in 0..2 {
+    for _ in 0..QUORUM_CHECKS_MAX {
         if director.cluster.leads(id) {
-            director.act(Action::JumpClock {
-                replica: id.into(),
-                ticks,
-            })?;
-            director.act(Action::Tick { replica: id })?;
+            director.pass_election_timeout(id)?;
         }
     }
     if director.cluster.leads(id) {
@@ -62,20 +48,17 @@ pub(super) fn step_down(director: &mut Director, id: ReplicaId) -> Outcome {
     }
 }
 
-/// Applies an action that names no replica, such as a change of the members, at this leader.
-///
-/// The simulator gives such an action to the running leader with the highest term. A story may mean an older leader, so
-/// all others are paused meanwhile.
-pub(super) fn act_at_leader(director: &mut Director, leader: ReplicaId, action: Action) -> Outcome {
-    let rivals = director
-        .cluster
-        .replicas_where(&|id| id != leader && director.cluster.leads(id));
-    for &id in &rivals {
-        director.act(Action::Pause { replica: id.into() })?;
+fn check_can_step_down(director: &Director, id: ReplicaId) -> Outcome {
+    let cluster = &director.cluster;
+    let name = cluster.name(id);
+    if !cluster.leads(id) {
+        return Err(sentence!(cannot_give_up, fact = cluster.role_fact(id)));
     }
-    director.act(action)?;
-    for &id in &rivals {
-        director.act(Action::Resume { replica: id.into() })?;
+    if !director.script.checks_quorum {
+        return Err(sentence!(needs_check_quorum, name));
+    }
+    if cluster.is_majority_alone(id) {
+        return Err(sentence!(own_majority, name));
     }
     Ok(())
 }
@@ -149,7 +132,7 @@ fn trusts_silent_leader(director: &Director, id: ReplicaId) -> bool {
 
 /// True if `leader` still leads, has `follower` as a member, and can reach it.
 fn gets_heartbeats(cluster: &Cluster, leader: ReplicaId, follower: ReplicaId) -> bool {
-    cluster.progress(leader, follower).is_some() && cluster.reaches(leader, follower).is_ok()
+    cluster.progress(leader, follower).is_some() && cluster.can_reach(leader, follower)
 }
 
 /// True if a leader should begin to grant pre-votes, because no majority answers it.

@@ -1,93 +1,101 @@
 //! Performs `adds` and `removes`, and describes the configurations that a leader appends.
 //!
 //! A replica's *seat* is its place in a configuration: voter, learner or outside. A [`Change`] lists groups with their
-//! new seats, beginning with the group of the line's first verb. Its *target* is the configuration once the change is
-//! done.
+//! new seats. Its *target* is the configuration once the change is done.
 //!
 //! Raft may need several entries to get there. For `A adds D`, A can first make D a learner, labelled `(D)`, and make
 //! it a voter, `+D`, once D has caught up.
 
-use raftarium_sentence::{ToText, sentence};
+use raftarium_sentence::{Text, ToText, sentence};
 
-use super::state::Cluster;
-use super::{Director, Outcome, leadership};
+use super::state::{Cluster, Visible};
+use super::{Director, Named, Outcome};
 use crate::raft::{ChangeDecision, LogIndex, Membership, Position, ReplicaId};
 use crate::sim::action::Action;
-use crate::story::grammar::Change;
+use crate::story::grammar::{Change, Group};
 use crate::story::{Seat, retelling};
 
 /// Lets a leader begin a change. Later lines must send its entries.
 pub(super) fn change_membership(director: &mut Director, change: &Change) -> Outcome {
-    let leader = change.leader;
-    let target = target_of(director, change).map_err(|reason| {
-        // The author has probably forgotten to declare the new replica as a spare.
-        if adds_founder(director, change) {
-            reason.then(sentence!(syntax_spares))
-        } else {
-            reason
-        }
-    })?;
-    doubt_change(director, change, &target);
+    let target = target_of(&director.cluster, change)
+        .map_err(|reason| with_hint_about_spares(director, change, reason))?;
+    doubt_cancelled_promotions(director, change.leader, &target);
+    doubt_verb(director, change);
+    describe_aim(director, change);
+    let action = Action::ChangeMembership {
+        voters: director.cluster.group(&target.voters),
+        learners: director.cluster.group(&target.learners),
+    };
+    director.act_at_leader(change.leader, action)?;
+    describe_awaited_learners(director, change.leader);
+    Ok(())
+}
 
-    // The first configuration may only add learners, so the aim of the change is shown before it.
-    director
-        .transcript
-        .narrate(retelling::change(director.script, change));
+/// Shows the whole change as an event of its own, because its first entry may only add learners.
+fn describe_aim(director: &mut Director, change: &Change) {
+    let transcript = &mut director.transcript;
+    transcript.narrate(retelling::change(director.script, change));
     for part in retelling::parts_of_change(director.script, change) {
-        director.transcript.remark_cause(leader, part);
+        transcript.label_cause(change.leader, part, Visible::Always);
     }
     director.end_event();
+}
 
-    let voters = director.cluster.group(&target.voters);
-    let learners = director.cluster.group(&target.learners);
-    leadership::act_at_leader(
-        director,
-        leader,
-        Action::ChangeMembership { voters, learners },
-    )?;
-    let awaited = director
-        .cluster
-        .replicas_where(&|id| awaits(director, leader, id));
+fn describe_awaited_learners(director: &mut Director, leader: ReplicaId) {
+    let cluster = &director.cluster;
+    let awaited = awaited_learners(cluster, leader);
     if !awaited.is_empty() {
-        let name = director.cluster.name(leader);
-        let names = director.cluster.names(&awaited);
+        let name = cluster.name(leader);
+        let names = cluster.names(&awaited);
         director
             .transcript
             .narrate(sentence!(awaits_learners, name, names));
     }
-    Ok(())
 }
 
-/// True if the story's first change adds a replica that has been a voter from the start.
-fn adds_founder(director: &Director, change: &Change) -> bool {
+/// Extends an error if the story's first change adds a voter that the cluster has had from the start. The author has
+/// then probably forgotten to declare it as a spare.
+fn with_hint_about_spares(director: &Director, change: &Change, reason: Text) -> Text {
     let configuration = director.cluster.configuration(change.leader);
-    let (group, seat) = &change.seats[0];
-    director.configuration_labels.is_empty()
-        && *seat == Seat::Voter
-        && group.iter().any(|&id| configuration.votes(id))
+    let (group, seat) = first_clause(change);
+    let adds_present_voter =
+        *seat == Seat::Voter && group.iter().any(|&id| configuration.votes(id));
+    if adds_present_voter && !director.has_changed_members() {
+        reason.then(sentence!(syntax_spares))
+    } else {
+        reason
+    }
 }
 
-/// Warns the author of a change that cancels a waiting one, or whose verb does not fit the present seats.
-fn doubt_change(director: &mut Director, change: &Change, target: &Membership) {
-    let cluster = &director.cluster;
-    let abandoned = cluster
-        .replicas_where(&|id| awaits(director, change.leader, id) && target.learners.contains(&id));
-    if !abandoned.is_empty() {
-        let names = cluster.names(&abandoned);
+/// Returns the replicas after the line's first verb, and their new seat: D as a voter in `A adds D and removes C`.
+fn first_clause(change: &Change) -> &(Group, Seat) {
+    change.seats.first().expect("a change has a verb")
+}
+
+/// Warns the author if learners that were about to become voters now stay learners.
+fn doubt_cancelled_promotions(director: &mut Director, leader: ReplicaId, target: &Membership) {
+    let mut cancelled = awaited_learners(&director.cluster, leader);
+    cancelled.retain(|id| target.learners.contains(id));
+    if !cancelled.is_empty() {
+        let names = director.cluster.names(&cancelled);
         director
             .transcript
             .doubt(&sentence!(doubt_replaced_change, names));
     }
-    // Each verb expects a present seat: `promotes D` expects a learner, and really adds D if it is outside.
-    let (group, _) = &change.seats[0];
+}
+
+/// Warns the author if the verb does not fit: `promotes D` expects a learner, and really adds D if it is outside.
+fn doubt_verb(director: &mut Director, change: &Change) {
+    let Some(expected_seat) = change.expected else {
+        return;
+    };
+    let configuration = director.cluster.configuration(change.leader);
+    let (group, _) = first_clause(change);
     for &id in group {
-        let name = cluster.name(id);
-        let doubt = match (
-            change.expected,
-            Seat::of(id, &cluster.configuration(change.leader)),
-        ) {
-            (Some(Seat::Voter | Seat::Learner), Seat::Outside) => sentence!(doubt_adds, name),
-            (Some(Seat::Outside), Seat::Voter) => sentence!(doubt_demotes, name),
+        let name = director.cluster.name(id);
+        let doubt = match (expected_seat, Seat::of(id, &configuration)) {
+            (Seat::Voter | Seat::Learner, Seat::Outside) => sentence!(doubt_adds, name),
+            (Seat::Outside, Seat::Voter) => sentence!(doubt_demotes, name),
             _ => continue,
         };
         director.transcript.doubt(&doubt);
@@ -95,44 +103,70 @@ fn doubt_change(director: &mut Director, change: &Change, target: &Membership) {
 }
 
 /// Returns the configuration that a change asks for, or the reason why it cannot begin.
-pub(super) fn target_of(director: &Director, change: &Change) -> Outcome<Membership> {
-    let leader = director.cluster.running(change.leader)?;
+pub(super) fn target_of(cluster: &Cluster, change: &Change) -> Outcome<Membership> {
+    let leader = cluster.running(change.leader)?;
     if leader.leadership().is_none() {
-        return Err(sentence!(
-            change_needs_leader,
-            fact = director.cluster.role_fact(change.leader)
-        ));
+        let fact = cluster.role_fact(change.leader);
+        return Err(sentence!(change_needs_leader, fact));
     }
-    let name = director.cluster.name(change.leader);
-    // The change starts from the present configuration, or from the new half of a joint one.
-    let mut target = leader.membership().left();
-    // Raft would accept a change of which only a part is needless, but the author has probably made a mistake.
-    let mut needless = None;
-    for (group, seat) in &change.seats {
-        needless = needless.or(group.iter().find(|&&id| Seat::of(id, &target) == *seat));
-        for id in director.cluster.named_or(group, &|_| true) {
-            target.voters.remove(&id);
-            target.learners.remove(&id);
-            if *seat == Seat::Voter {
-                target.voters.insert(id);
-            } else if *seat == Seat::Learner {
-                target.learners.insert(id);
-            }
+    // Of a joint configuration, only the new voters are the starting point.
+    let mut start = Membership::clone(leader.membership());
+    start.outgoing.clear();
+    let target = with_seats(cluster, &start, &change.seats);
+    let decision = leader.change_decision(&target);
+
+    // Raft accepts a change of which only a part is needless, but the author has probably made a mistake.
+    if matches!(
+        decision,
+        ChangeDecision::Started | ChangeDecision::Unchanged
+    ) && let Some(id) = already_seated(cluster, &start, change)
+    {
+        let needless = sentence!(change_needless, name = cluster.name(id));
+        return Err(needless.then(cluster.configuration_fact(change.leader)));
+    }
+    check_decision(cluster, change.leader, decision)?;
+    Ok(target)
+}
+
+/// Fails with the leader's reason, unless it would start the change.
+fn check_decision(cluster: &Cluster, leader: ReplicaId, decision: ChangeDecision) -> Outcome {
+    let name = cluster.name(leader);
+    match decision {
+        ChangeDecision::Started => Ok(()),
+        ChangeDecision::NoOwnCommit { .. } => Err(sentence!(change_too_early, name)),
+        ChangeDecision::UnderWay { index } => Err(sentence!(change_under_way, name, index)),
+        ChangeDecision::HandingOver { to } => {
+            Err(sentence!(is_handing_over, name, other = cluster.name(to)))
+        }
+        other => Err(sentence!(change_refused, name, reason = other.text())),
+    }
+}
+
+/// Returns `start` with each group moved to its seat, in order.
+fn with_seats(cluster: &Cluster, start: &Membership, seats: &[(Group, Seat)]) -> Membership {
+    let mut moved = start.clone();
+    for (group, seat) in seats {
+        let ids = cluster.named_or_all(Named::of(group));
+        moved.voters.retain(|id| !ids.contains(id));
+        moved.learners.retain(|id| !ids.contains(id));
+        match seat {
+            Seat::Voter => moved.voters.extend(ids),
+            Seat::Learner => moved.learners.extend(ids),
+            Seat::Outside => {}
         }
     }
-    Err(match (leader.change_decision(&target), needless) {
-        (ChangeDecision::Started, None) => return Ok(target),
-        (ChangeDecision::Started | ChangeDecision::Unchanged, Some(&id)) => {
-            sentence!(change_needless, name = director.cluster.name(id))
-                .then(director.cluster.configuration_fact(change.leader))
+    moved
+}
+
+/// Finds a replica that the change moves to a seat which it has by then.
+fn already_seated(cluster: &Cluster, start: &Membership, change: &Change) -> Option<ReplicaId> {
+    for (done, (group, seat)) in change.seats.iter().enumerate() {
+        let so_far = with_seats(cluster, start, &change.seats[..done]);
+        if let Some(&id) = group.iter().find(|&&id| Seat::of(id, &so_far) == *seat) {
+            return Some(id);
         }
-        (ChangeDecision::NoOwnCommit { .. }, _) => sentence!(change_too_early, name),
-        (ChangeDecision::UnderWay { index }, _) => sentence!(change_under_way, name, index),
-        (ChangeDecision::HandingOver { to }, _) => {
-            sentence!(is_handing_over, name, other = director.cluster.name(to))
-        }
-        (other, _) => sentence!(change_refused, name, reason = other.text()),
-    })
+    }
+    None
 }
 
 /// Describes a configuration that a leader has just appended, and labels its entry by the difference.
@@ -145,13 +179,7 @@ pub(super) fn describe_configuration(director: &mut Director, leader: ReplicaId,
         return;
     };
     drop(newest_first);
-    let label = if new.is_joint() {
-        sentence!(label_joint)
-    } else if old.is_joint() {
-        sentence!(label_after_joint)
-    } else {
-        difference(&director.cluster, old, new).to_text()
-    };
+    let label = entry_label(&director.cluster, old, new);
     let position = Position {
         term: replica.term(),
         index,
@@ -168,15 +196,24 @@ pub(super) fn describe_configuration(director: &mut Director, leader: ReplicaId,
     director.configuration_labels.push((position, label));
 }
 
-/// True if a leader will make this replica a voter once it has caught up.
-fn awaits(director: &Director, leader: ReplicaId, id: ReplicaId) -> bool {
-    let target = director
-        .cluster
-        .world
-        .running_replica(leader)
-        .and_then(|it| it.leadership()?.change.as_ref());
-    target.is_some_and(|target| target.votes(id))
-        && !director.cluster.configuration(leader).votes(id)
+fn entry_label(cluster: &Cluster, old: &Membership, new: &Membership) -> Text {
+    if new.is_joint() {
+        sentence!(label_joint)
+    } else if old.is_joint() {
+        sentence!(label_after_joint)
+    } else {
+        difference(cluster, old, new).to_text()
+    }
+}
+
+/// Returns the replicas that a leader will make voters once they have caught up.
+fn awaited_learners(cluster: &Cluster, leader: ReplicaId) -> Group {
+    let replica = cluster.world.running_replica(leader);
+    let Some(target) = replica.and_then(|it| it.leadership()?.change.as_ref()) else {
+        return Group::new();
+    };
+    let present = cluster.configuration(leader);
+    cluster.replicas_where(&|id| target.votes(id) && !present.votes(id))
 }
 
 /// Writes the seats that change, such as `+D −C` for a new voter and a removal, or `(D,E)` for new learners.
@@ -184,6 +221,7 @@ fn difference(cluster: &Cluster, old: &Membership, new: &Membership) -> String {
     let moved = cluster.replicas_where(&|id| Seat::of(id, old) != Seat::of(id, new));
     let is_learner = |id| Seat::of(id, new) == Seat::Learner;
     let mut parts = Vec::new();
+    // Neighbouring learners share their brackets. Every other replica is a group by itself.
     for group in moved.chunk_by(|&one, &next| is_learner(one) && is_learner(next)) {
         let names: Vec<&str> = group.iter().map(|&id| cluster.name(id)).collect();
         let names = names.join(",");

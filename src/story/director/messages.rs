@@ -15,24 +15,15 @@ use std::mem::take;
 
 use raftarium_sentence::{Text, sentence};
 
-use super::{Director, Outcome, labels, leadership, reactions};
+use super::{Director, Named, Outcome, labels, leadership, reactions};
 use crate::raft::ReplicaId;
 use crate::sim::action::{Action, MessageId};
 use crate::sim::view::{Endpoint, MessageKind, MessageView};
-use crate::story::grammar::{Delivery, Group};
+use crate::story::grammar::Delivery;
 use crate::story::{MessageFate, Origin};
 
 /// The limit on delayed messages. It is half the number at which the simulated network begins to lose some.
 const DELAYED_MAX: usize = 50_000;
-
-/// The replicas to which a kind of message can be sent.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Audience {
-    /// Vote requests go only to voters.
-    Voters,
-    /// Entries go to learners too.
-    Members,
-}
 
 /// The messages that a line may still use.
 #[derive(Default)]
@@ -68,6 +59,37 @@ impl PendingMessages {
         self.vote_requests
             .retain(|request| sender(request) != candidate);
     }
+
+    /// Keeps any vote requests among a replica's new messages, in place of its earlier ones.
+    pub(super) fn keep_vote_requests(&mut self, candidate: ReplicaId, sent: &[MessageView]) {
+        if sent.iter().any(is_vote_request) {
+            self.forget_vote_requests(candidate);
+            self.vote_requests
+                .extend(sent.iter().copied().filter(is_vote_request));
+        }
+    }
+
+    pub(super) fn vote_request(
+        &self,
+        candidate: ReplicaId,
+        voter: ReplicaId,
+    ) -> Option<MessageView> {
+        let mut requests = self.vote_requests.iter().copied();
+        requests.find(|request| sender(request) == candidate && receiver(request) == voter)
+    }
+
+    /// True if this is the `TimeoutNow` of a handover that a line has asked for.
+    fn completes_handover(&self, message: &MessageView) -> bool {
+        message.kind == MessageKind::TimeoutNow
+            && self.handovers.contains(&(sender(message), message.term.0))
+    }
+
+    fn is_still_needed(&self, id: MessageId) -> bool {
+        [&self.vote_requests, &self.answers, &self.timeouts_now]
+            .into_iter()
+            .flatten()
+            .any(|message| message.id == id)
+    }
 }
 
 /// Returns the messages for replicas that were sent since the last call, and keeps those for clients.
@@ -80,12 +102,7 @@ pub(super) fn take_new_messages(director: &mut Director) -> Vec<MessageView> {
     let mut sent = Vec::new();
     for detail in ids.filter_map(|id| director.cluster.world.message_detail(id)) {
         director.pending.undelayed.push(detail.view.id);
-        if detail.view.kind == MessageKind::TimeoutNow
-            && director
-                .pending
-                .handovers
-                .contains(&(sender(&detail.view), detail.view.term.0))
-        {
+        if director.pending.completes_handover(&detail.view) {
             director.pending.timeouts_now.push(detail.view);
         }
         match detail.view.to {
@@ -94,93 +111,6 @@ pub(super) fn take_new_messages(director: &mut Director) -> Vec<MessageView> {
         }
     }
     sent
-}
-
-/// Returns the receivers of a line, or fails if a named one is unknown to the sender or cannot get the message.
-///
-/// An empty `named` stands for `all`: the replicas of the audience that the sender can reach.
-pub(super) fn receivers(
-    director: &Director,
-    from: ReplicaId,
-    named: &[ReplicaId],
-    fate: MessageFate,
-    audience: Audience,
-) -> Outcome<Group> {
-    let configuration = director.cluster.configuration(from);
-    let is_known = |to| match audience {
-        Audience::Voters => configuration.votes(to),
-        Audience::Members => configuration.contains(to),
-    };
-    // A delayed message needs no working link until it arrives.
-    let can_send = |to| fate == MessageFate::Delayed || director.cluster.reaches(from, to).is_ok();
-    let mut receivers = director
-        .cluster
-        .named_or(named, &|to| is_known(to) && can_send(to));
-    receivers.retain(|&to| to != from);
-    if let Some(&to) = receivers.iter().find(|&&to| !is_known(to)) {
-        let name = director.cluster.name(from);
-        let other = director.cluster.name(to);
-        return Err(if audience == Audience::Voters {
-            sentence!(no_voter_there, name, other)
-        } else {
-            sentence!(no_member_there, name, other)
-        });
-    }
-    if fate == MessageFate::Arrives {
-        receivers
-            .iter()
-            .try_for_each(|&to| director.cluster.reaches(from, to))?;
-    }
-    Ok(receivers)
-}
-
-/// Explains why a line has no [receivers].
-pub(super) fn describe_no_receivers(
-    director: &mut Director,
-    from: ReplicaId,
-    named: &[ReplicaId],
-    audience: Audience,
-) -> Text {
-    let cluster = &director.cluster;
-    let name = cluster.name(from);
-    let reachable = cluster.replicas_where(&|to| to != from && cluster.reaches(from, to).is_ok());
-    let reached = cluster.names(&reachable);
-    let (sentence, label) = if audience == Audience::Voters && cluster.candidacy(from).is_none() {
-        (sentence!(asks_nobody, name), sentence!(label_asks_nobody))
-    } else if !named.is_empty() {
-        (
-            sentence!(sends_to_itself, name),
-            sentence!(label_asks_nobody),
-        )
-    } else if reachable.is_empty() {
-        (
-            sentence!(reaches_nobody, name),
-            sentence!(label_reaches_nobody),
-        )
-    } else if audience == Audience::Voters {
-        (
-            sentence!(
-                reaches_no_voter,
-                name,
-                names = reached,
-                count = reachable.len()
-            ),
-            sentence!(label_reaches_no_voter),
-        )
-    } else {
-        (
-            sentence!(
-                reaches_no_member,
-                name,
-                names = reached,
-                count = reachable.len()
-            ),
-            sentence!(label_reaches_no_member),
-        )
-    };
-    director.transcript.narrate(sentence.clone());
-    director.transcript.remark(from, label);
-    sentence
 }
 
 /// Lets requests travel together, and then their replies. Returns the sentences about the requests' arrival.
@@ -194,7 +124,7 @@ pub(super) fn exchange(
         director.transcript.mark_cause();
     }
     let earlier = director.transcript.event.sentences.len();
-    let mut replies = travel(director, requests, delivery.request)?;
+    let replies = travel(director, requests, delivery.request)?;
     let mut sentences = director.transcript.event.sentences[earlier..].to_vec();
     let announces = matches!(director.transcript.event.origin, Origin::Announcement);
     director.end_event();
@@ -205,27 +135,33 @@ pub(super) fn exchange(
     } else if delivery.reply != MessageFate::Arrives {
         director.transcript.mark_cause();
     }
-    // A link may be cut in one direction only. Replies over it are lost, in an event of their own.
-    let is_cut = |reply: &mut MessageView| {
-        delivery.reply == MessageFate::Arrives
-            && director
-                .cluster
-                .cuts
-                .contains(&(sender(reply), receiver(reply)))
-    };
-    let lost: Vec<_> = replies.extract_if(.., is_cut).collect();
-    travel(director, &replies, delivery.reply)?;
-    if !lost.is_empty() {
-        director.end_event();
-        travel(director, &lost, MessageFate::Lost)?;
-        sentences.extend_from_slice(&director.transcript.event.sentences);
-    }
+    sentences.extend(return_replies(director, replies, delivery.reply)?);
     Ok(sentences)
 }
 
+/// Lets replies travel. A link may be cut in their direction only: such replies are lost, in an event of their own,
+/// whose sentences are returned.
+fn return_replies(
+    director: &mut Director,
+    replies: Vec<MessageView>,
+    fate: MessageFate,
+) -> Outcome<Vec<Text>> {
+    let cuts = &director.cluster.cuts;
+    let (blocked, free): (Vec<_>, Vec<_>) = replies.into_iter().partition(|reply| {
+        fate == MessageFate::Arrives && cuts.contains(&(sender(reply), receiver(reply)))
+    });
+    travel(director, &free, fate)?;
+    if blocked.is_empty() {
+        return Ok(Vec::new());
+    }
+    director.end_event();
+    travel(director, &blocked, MessageFate::Lost)?;
+    Ok(director.transcript.event.sentences.clone())
+}
+
 /// Performs `the delayed message arrives`, for these receivers or for all.
-pub(super) fn deliver_delayed(director: &mut Director, at: &[ReplicaId]) -> Outcome {
-    let is_meant = |message: &mut MessageView| at.is_empty() || at.contains(&receiver(message));
+pub(super) fn deliver_delayed(director: &mut Director, at: Named) -> Outcome {
+    let is_meant = |message: &mut MessageView| at == Named::All || at.lists(receiver(message));
     let messages: Vec<_> = director.pending.delayed.extract_if(.., is_meant).collect();
     if messages.is_empty() {
         return Err(sentence!(nothing_delayed));
@@ -251,13 +187,7 @@ pub(super) fn deliver_replies(director: &mut Director) -> Outcome {
 /// Drops the messages that no later line can use.
 pub(super) fn drop_unused(director: &mut Director) -> Outcome {
     for id in take(&mut director.pending.undelayed) {
-        let mut usable = director
-            .pending
-            .vote_requests
-            .iter()
-            .chain(&director.pending.answers)
-            .chain(&director.pending.timeouts_now);
-        if usable.any(|message| message.id == id) {
+        if director.pending.is_still_needed(id) {
             director.pending.undelayed.push(id);
         } else if director.cluster.world.message_detail(id).is_some() {
             director.act(Action::Drop { message: id })?;
@@ -268,26 +198,12 @@ pub(super) fn drop_unused(director: &mut Director) -> Outcome {
 
 /// Delivers delayed messages. Those of one broadcast arrive together, and all replies are delayed in turn.
 fn deliver_late(director: &mut Director, messages: &[MessageView]) -> Outcome {
-    // A broadcast lists its receivers in ascending order, so a lower or equal receiver begins the next one.
-    let are_together = |one: &MessageView, next: &MessageView| {
-        (one.from, one.kind, one.term) == (next.from, next.kind, next.term)
-            && receiver(one) < receiver(next)
-    };
-    for broadcast in messages.chunk_by(are_together) {
+    for broadcast in messages.chunk_by(is_same_broadcast) {
         leadership::end_trust(director, broadcast)?;
         director.transcript.mark_cause();
         let mut replies = Vec::new();
         for message in broadcast {
-            let from = sender(message);
-            let to = receiver(message);
-            director.cluster.reaches(from, to)?;
-            let name = director.cluster.name(from);
-            let other = director.cluster.name(to);
-            director
-                .transcript
-                .narrate(sentence!(arrives_late, name, other, term = message.term));
-            labels::show(director, message, MessageFate::Arrives);
-            director.transcript.last_shown().is_late = true;
+            show_late_arrival(director, message)?;
             replies.extend(reactions::deliver(director, message)?);
         }
         director.end_event();
@@ -298,6 +214,27 @@ fn deliver_late(director: &mut Director, messages: &[MessageView]) -> Outcome {
         }
         director.end_event();
     }
+    Ok(())
+}
+
+/// A broadcast lists its receivers in ascending order, so a lower or equal receiver begins the next one.
+fn is_same_broadcast(one: &MessageView, next: &MessageView) -> bool {
+    let is_alike = (one.from, one.kind, one.term) == (next.from, next.kind, next.term);
+    is_alike && receiver(one) < receiver(next)
+}
+
+/// Draws and narrates the arrival of a delayed message, or fails if it cannot arrive now.
+fn show_late_arrival(director: &mut Director, message: &MessageView) -> Outcome {
+    let from = sender(message);
+    let to = receiver(message);
+    director.cluster.check_reach(from, to)?;
+    let name = director.cluster.name(from);
+    let other = director.cluster.name(to);
+    director
+        .transcript
+        .narrate(sentence!(arrives_late, name, other, term = message.term));
+    labels::show(director, message, MessageFate::Arrives);
+    director.transcript.last_shown().is_late = true;
     Ok(())
 }
 
@@ -317,33 +254,39 @@ fn travel(
     let mut replies = Vec::new();
     for message in messages {
         labels::show(director, message, fate);
-        let name = director.cluster.name(sender(message));
-        let other = director.cluster.name(receiver(message));
         match fate {
             MessageFate::Arrives => replies.extend(reactions::deliver(director, message)?),
-            MessageFate::Lost if !is_request(message) => {
-                director
-                    .transcript
-                    .narrate(sentence!(reply_lost, name, other));
-            }
-            MessageFate::Lost => director
-                .transcript
-                .narrate(sentence!(message_lost, name, other)),
-            MessageFate::Delayed if director.pending.delayed.len() >= DELAYED_MAX => {
-                return Err(sentence!(too_many_delayed, count = DELAYED_MAX));
-            }
-            MessageFate::Delayed => {
-                director.transcript.narrate(if is_request(message) {
-                    sentence!(message_delayed, name, other)
-                } else {
-                    sentence!(reply_delayed, name, other)
-                });
-                keep_in_flight(director, message);
-                director.pending.delayed.push(*message);
-            }
+            MessageFate::Lost => describe_loss(director, message),
+            MessageFate::Delayed => delay(director, message)?,
         }
     }
     Ok(replies)
+}
+
+fn describe_loss(director: &mut Director, message: &MessageView) {
+    let name = director.cluster.name(sender(message));
+    let other = director.cluster.name(receiver(message));
+    director.transcript.narrate(if is_request(message) {
+        sentence!(message_lost, name, other)
+    } else {
+        sentence!(reply_lost, name, other)
+    });
+}
+
+fn delay(director: &mut Director, message: &MessageView) -> Outcome {
+    if director.pending.delayed.len() >= DELAYED_MAX {
+        return Err(sentence!(too_many_delayed, count = DELAYED_MAX));
+    }
+    let name = director.cluster.name(sender(message));
+    let other = director.cluster.name(receiver(message));
+    director.transcript.narrate(if is_request(message) {
+        sentence!(message_delayed, name, other)
+    } else {
+        sentence!(reply_delayed, name, other)
+    });
+    keep_in_flight(director, message);
+    director.pending.delayed.push(*message);
+    Ok(())
 }
 
 /// Returns the sender of a message that comes from a replica.
@@ -370,5 +313,12 @@ pub(super) fn is_request(message: &MessageView) -> bool {
     matches!(
         message.kind,
         RequestPreVote | TimeoutNow | RequestVote | Heartbeat | AppendEntries | InstallSnapshot
+    )
+}
+
+pub(super) fn is_vote_request(message: &MessageView) -> bool {
+    matches!(
+        message.kind,
+        MessageKind::RequestVote | MessageKind::RequestPreVote
     )
 }

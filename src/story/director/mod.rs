@@ -17,27 +17,34 @@
 //! - A *doubt* is a warning to the author about a line that plays, but may be a mistake.
 //! - A *harm* is damage that the picture marks in red, such as two leaders in one term.
 //!
-//! An empty list of replicas in a statement stands for `all`. `sentence!(key, …)` fills in a sentence of
-//! `src/text/en/narration.json`.
+//! `sentence!(key, …)` fills in a sentence of `src/text/en/narration.json`.
 
+mod actions;
+mod answers;
+mod asking;
 mod changes;
 mod claims;
 mod clients;
 mod commits;
+mod dispatch;
 mod doubts;
 mod elections;
 mod faults;
+mod finding;
 mod handovers;
 mod harm;
 mod labels;
 mod leadership;
 mod membership;
 mod messages;
+mod named;
 mod questions;
 mod reactions;
+mod receivers;
 mod replication;
 mod setup;
 mod state;
+mod subjects;
 mod timeouts;
 mod votes;
 
@@ -46,21 +53,17 @@ use std::mem::take;
 use raftarium_sentence::{Text, sentence};
 
 use crate::raft::{Position, Refusal};
-use crate::sim::action::{Action, MessageId};
-use crate::sim::scenario::Protocol;
-use crate::sim::view::MessageView;
+use crate::sim::action::MessageId;
 use crate::story::grammar::Statement;
 use crate::story::script::{Line, Script};
 use crate::story::{MessageFate, PerformedStep, StoryError, StoryPerformance};
-use claims::Finding;
+use finding::Finding;
 use messages::PendingMessages;
+use named::Named;
 use state::{Ballots, Cluster, Ledger, Requests, ShownState, Transcript};
 
 pub(super) use setup::{prepare, release};
 pub(super) use state::{LostVote, command_label};
-
-/// A bound on the work. A story of 200 lines takes a few thousand events.
-const EVENTS_MAX: u64 = 500_000;
 
 /// The error is the reason why a line cannot happen.
 type Outcome<T = ()> = Result<T, Text>;
@@ -92,44 +95,55 @@ pub(super) struct Director<'a> {
 impl Director<'_> {
     /// Performs the script, but at most `steps_max` steps of it.
     pub(super) fn play(&mut self, steps_max: usize) -> StoryPerformance {
-        let Script { lines, table, .. } = self.script;
-        let has_captions = lines.iter().any(|line| {
-            matches!(
-                line.statement,
-                Statement::Caption(_) | Statement::Question(_)
-            )
-        });
-        // Without captions, the table is a step of its own, and so is each event.
-        if !has_captions && table.is_some() {
-            self.transcript.step.last_line = lines
-                .first()
-                .map_or(self.script.table_line, |line| line.number - 1);
-            self.end_step(None);
-        }
-        for line in lines {
-            if self.transcript.performance.steps.len() >= steps_max {
-                break;
-            }
-            self.transcript.step.last_line = line.number;
-            if let Err(message) = self.perform(line) {
-                self.transcript.performance.error = Some(StoryError::new(line.number, message));
-                self.end_step(None);
-                break;
-            }
-            match &line.statement {
-                Statement::Caption(text) => questions::caption(self, text),
-                _ if !has_captions && !self.transcript.step.events.is_empty() => {
-                    self.end_step(None);
-                }
-                _ => {}
-            }
+        if let Err(error) = self.play_lines(steps_max) {
+            self.transcript.performance.error = Some(error);
+            self.end_step();
         }
         if self.transcript.has_unfinished_step() {
-            self.end_step(None);
+            self.end_step();
         }
         doubts::doubt_hidden_entries(self);
         self.transcript.keep_the_gravest();
         take(&mut self.transcript.performance)
+    }
+
+    /// Performs lines until one fails, or there are enough steps.
+    fn play_lines(&mut self, steps_max: usize) -> Result<(), StoryError> {
+        let script = self.script;
+        // Without captions or questions, the table is a step of its own, and so is each line with events.
+        let is_step_per_line =
+            !script.has(|it| matches!(it, Statement::Caption(_) | Statement::Question(_)));
+        if is_step_per_line && script.table.is_some() {
+            self.end_table_step();
+        }
+        for line in &script.lines {
+            if self.transcript.performance.steps.len() >= steps_max {
+                break;
+            }
+            self.transcript.step.last_line = line.number;
+            self.perform(line)
+                .map_err(|message| StoryError::new(line.number, message))?;
+            if let Statement::Caption(text) = &line.statement {
+                questions::caption(self, text);
+            } else if is_step_per_line && !self.transcript.step.events.is_empty() {
+                self.end_step();
+            }
+        }
+        Ok(())
+    }
+
+    /// Makes a step of everything before the first statement.
+    fn end_table_step(&mut self) {
+        self.transcript.step.last_line = match self.script.lines.first() {
+            Some(first) => first.number - 1,
+            None => self.script.table_line,
+        };
+        self.end_step();
+    }
+
+    /// True if some leader has appended a configuration. Each such entry gets a label.
+    fn has_changed_members(&self) -> bool {
+        !self.configuration_labels.is_empty()
     }
 
     /// Returns the lost votes that no replica has cast again.
@@ -161,11 +175,10 @@ impl Director<'_> {
     fn perform_event(&mut self, line: &Line) -> Outcome {
         self.narrates_votes = !matches!(line.statement, Statement::Elect { .. });
         // Any line may bring a successor's log up to date, and so complete a handover that was waiting.
-        let outcome = self
-            .dispatch(line)
+        let outcome = dispatch::perform(self, line)
             .and_then(|()| handovers::send_timeout_now(self, MessageFate::Arrives));
         self.end_event();
-        let tidied = clients::answer_clients(self).and_then(|()| messages::drop_unused(self));
+        let tidied = answers::answer_clients(self).and_then(|()| messages::drop_unused(self));
         // A violation may stop the world in the middle of a line, so that the remaining actions fail. That is no
         // mistake of the author's, so those errors are ignored.
         if self.cluster.world.violation().is_none() {
@@ -179,96 +192,6 @@ impl Director<'_> {
             questions::retell(self, line);
         }
         Ok(())
-    }
-
-    /// Passes an event line to the module that performs it.
-    fn dispatch(&mut self, line: &Line) -> Outcome {
-        let delivery = line.delivery;
-        match &line.statement {
-            Statement::Caption(_) | Statement::Question(_) | Statement::Claim(_) => Ok(()),
-
-            // Elections.
-            Statement::TimeOut {
-                replicas,
-                term,
-                count,
-            } => timeouts::time_out_each(self, replicas, *term, *count),
-            Statement::Ask {
-                candidate, voters, ..
-            } => elections::ask(self, *candidate, voters, delivery).map(drop),
-            Statement::Elect {
-                candidate,
-                voters,
-                term,
-                wins,
-            } => elections::elect(self, *candidate, voters, *term, *wins),
-
-            // Requests and replication.
-            Statement::Request { at, operation } => {
-                clients::request(self, *at, operation, delivery.reply)
-            }
-            Statement::Append {
-                leader,
-                count,
-                command,
-            } => clients::append(self, *leader, *count, command.as_deref()),
-            Statement::Retry { at, operation } => {
-                clients::retry(self, *at, operation.as_ref(), delivery.reply)
-            }
-            Statement::Send {
-                leader,
-                followers,
-                through,
-                ..
-            } => replication::send(self, *leader, followers, *through, delivery),
-            Statement::DelayedArrives { at } => messages::deliver_delayed(self, at),
-            Statement::ReplyArrives => messages::deliver_replies(self),
-
-            // Faults, and changes of the members or the leader.
-            Statement::Crash(replicas) => faults::crash(self, replicas),
-            Statement::Restart(replicas) => faults::restart(self, replicas),
-            Statement::Reboot(replicas) => faults::reboot(self, replicas),
-            Statement::Snapshot(replicas) => self
-                .cluster
-                .named_or_running(replicas)
-                .into_iter()
-                .try_for_each(|id| replication::take_snapshot(self, id)),
-            Statement::Split(sides) => faults::split(self, sides),
-            Statement::Links {
-                from,
-                to,
-                both_ways,
-                cuts,
-            } => faults::change_links(self, from, to, *both_ways, *cuts),
-            Statement::Change(change) => membership::change_membership(self, change),
-            Statement::StepDown(leader) => leadership::step_down(self, *leader),
-            Statement::HandOver { leader, successor } => {
-                handovers::hand_over(self, *leader, *successor, delivery.request)
-            }
-            Statement::GiveUpHandover(leader) => handovers::give_up(self, *leader),
-            Statement::Lose {
-                replicas,
-                loss,
-                restarts,
-            } => faults::lose(self, replicas, *loss, *restarts),
-        }
-    }
-
-    /// Applies an action, and returns the messages for replicas that it causes.
-    fn act(&mut self, action: Action) -> Outcome<Vec<MessageView>> {
-        if self.cluster.world.events() >= EVENTS_MAX {
-            return Err(sentence!(too_long, count = EVENTS_MAX));
-        }
-        let repeat = self.cluster.world.newest_repeat();
-        self.cluster
-            .world
-            .apply(action)
-            .map_err(|refused| refused.text())?;
-        harm::describe_notices(self);
-        if self.cluster.world.newest_repeat() > repeat {
-            clients::describe_repeat(self);
-        }
-        Ok(messages::take_new_messages(self))
     }
 
     /// Closes the present event, with the changes of the replicas since the last one. An empty event is dropped.
@@ -288,7 +211,7 @@ impl Director<'_> {
     }
 
     /// Closes the present step, which covers the lines since the previous one.
-    fn end_step(&mut self, caption: Option<String>) {
+    fn end_step(&mut self) {
         let first_line = self
             .transcript
             .performance
@@ -296,25 +219,14 @@ impl Director<'_> {
             .last()
             .map_or(1, |step| step.last_line + 1);
         let step = PerformedStep {
-            caption: caption.filter(|text| !text.is_empty()),
+            caption: None,
             first_line,
             last_line: self.transcript.step.last_line.max(first_line),
-            waiting: clients::waiting_requests(self),
+            waiting: answers::waiting_requests(self),
             questions: Vec::new(),
             lines: take(&mut self.transcript.step.lines),
             events: take(&mut self.transcript.step.events),
         };
         self.transcript.performance.steps.push(step);
-    }
-
-    /// Returns the present settings of the protocol. The story's switches, such as `pre-vote:`, are off during the
-    /// set-up.
-    fn protocol(&self) -> Protocol {
-        let plain = self.cluster.world.scenario().protocol;
-        if self.is_setting_up {
-            plain
-        } else {
-            setup::with_settings(plain, self.script)
-        }
     }
 }

@@ -4,15 +4,17 @@
 //! result is stored with the step, for the reader to guess. The lines before a question are also *retold*: put into
 //! sentences that say what the author wrote, without the results.
 
+use std::mem::take;
+
 use raftarium_sentence::{Join, Text, sentence};
 
-use super::claims::Finding;
-use super::state::Cluster;
-use super::{Director, Outcome, claims, doubts};
+use super::finding::Finding;
+use super::state::{Cluster, Transcript};
+use super::{Director, Named, Outcome, claims, doubts};
 use crate::story::grammar::{Claim, Statement};
 use crate::story::question::Question;
 use crate::story::script::Line;
-use crate::story::{QuestionSubject, RetoldLine, StoryQuestion, retelling};
+use crate::story::{PerformedStep, QuestionSubject, RetoldLine, StoryQuestion, retelling};
 
 /// The limit on questions. It bounds the work of the painter, which copies the story for each step that has some.
 const QUESTIONS_MAX: usize = 100;
@@ -25,18 +27,13 @@ pub(super) fn ask_reader(director: &mut Director, question: &Question) -> Outcom
         return Err(sentence!(too_many_questions, count = QUESTIONS_MAX));
     }
     if director.transcript.has_unfinished_step() {
-        director.end_step(None);
+        director.end_step();
     }
     let answered = answer(director, question);
-    let step = director
-        .transcript
-        .performance
-        .steps
-        .last_mut()
-        .expect("a step has ended");
-    step.last_line = director.transcript.step.last_line;
-    // A line without any event has not begun a new step.
-    step.lines.append(&mut director.transcript.step.lines);
+    // Lines without any event have not begun a new step, so they belong to this one.
+    let idle_lines = take(&mut director.transcript.step.lines);
+    let step = extend_last_step(&mut director.transcript);
+    step.lines.extend(idle_lines);
     step.questions.push(answered);
     Ok(())
 }
@@ -47,11 +44,9 @@ fn answer(director: &mut Director, question: &Question) -> StoryQuestion {
     let findings = claims::check(director, &question.claim);
     // If only B leads, `B C lead` and `B C do not lead` are both false. So the reader is asked whether the denial holds
     // for at least one of them. The author's own wording cannot be changed like that.
-    let denies_several = is_denial(&question.claim) && findings.len() > 1;
+    let denies_several = claims::has_not(&question.claim) && findings.len() > 1;
     let asks_for_any = denies_several && question.wording.is_none();
-    let is_mixed = findings
-        .iter()
-        .any(|finding| finding.holds != findings[0].holds);
+    let is_mixed = findings.iter().any(|it| it.holds) && findings.iter().any(|it| !it.holds);
     if denies_several && is_mixed {
         director.transcript.doubt(&sentence!(doubt_mixed_denial));
     }
@@ -96,17 +91,31 @@ pub(super) fn retell(director: &mut Director, line: &Line) {
 
 /// Ends the step with a caption. Directly after a question, the caption is that of the question's step.
 pub(super) fn caption(director: &mut Director, text: &str) {
-    match director.transcript.performance.steps.last_mut() {
-        Some(step)
-            if director.transcript.step.events.is_empty()
-                && step.caption.is_none()
-                && !step.questions.is_empty() =>
-        {
-            step.caption = Some(text.to_owned()).filter(|text| !text.is_empty());
-            step.last_line = director.transcript.step.last_line;
-        }
-        _ => director.end_step(Some(text.into())),
+    if !directly_follows_question(&director.transcript) {
+        director.end_step();
     }
+    let step = extend_last_step(&mut director.transcript);
+    step.caption = (!text.is_empty()).then(|| text.to_owned());
+}
+
+/// True if the last step has ended with a question, and no event or caption has come since.
+fn directly_follows_question(transcript: &Transcript) -> bool {
+    let Some(last) = transcript.performance.steps.last() else {
+        return false;
+    };
+    let ends_with_question = !last.questions.is_empty() && last.caption.is_none();
+    ends_with_question && transcript.step.events.is_empty()
+}
+
+/// Lets the last finished step reach to the present line, and returns it.
+fn extend_last_step(transcript: &mut Transcript) -> &mut PerformedStep {
+    let step = transcript
+        .performance
+        .steps
+        .last_mut()
+        .expect("a step has ended");
+    step.last_line = transcript.step.last_line;
+    step
 }
 
 /// Classifies a claim, which decides how much the picture hides until the reader answers (see `posing`).
@@ -120,7 +129,7 @@ fn subject_of(cluster: &Cluster, claim: &Claim) -> QuestionSubject {
             at: Some(named), ..
         }
         | Claim::Stores(named, ..)
-            if !named.is_empty() && named.iter().all(|&id| cluster.leads(id)) =>
+            if lists_only_leaders(cluster, Named::of(named)) =>
         {
             QuestionSubject::Commit
         }
@@ -133,14 +142,9 @@ fn subject_of(cluster: &Cluster, claim: &Claim) -> QuestionSubject {
     }
 }
 
-/// True if the claim has a `not`.
-fn is_denial(claim: &Claim) -> bool {
-    match claim {
-        Claim::NotLeading(_) => true,
-        Claim::EntryCommitted { holds, .. }
-        | Claim::PutCommitted { holds, .. }
-        | Claim::Voted { holds, .. }
-        | Claim::Configuration { holds, .. } => !holds,
-        _ => false,
+fn lists_only_leaders(cluster: &Cluster, named: Named) -> bool {
+    match named {
+        Named::All => false,
+        Named::These(ids) => ids.iter().all(|&id| cluster.leads(id)),
     }
 }

@@ -6,8 +6,9 @@
 
 use raftarium_sentence::sentence;
 
-use super::messages::{is_request, receiver, sender};
-use super::{Director, Outcome, elections, replication, votes};
+use super::messages::{is_request, is_vote_request, receiver, sender};
+use super::state::Cluster;
+use super::{Director, Outcome, replication, votes};
 use crate::flaw::Flaw;
 use crate::raft::variant::Variant;
 use crate::raft::{Body, Position, Refusal, ReplicaId, VotePurpose};
@@ -66,11 +67,12 @@ fn follow_candidacy(
 ) {
     let name = director.cluster.name(to);
     let term = director.cluster.term(to);
-    if elections::keep_vote_requests(director, to, sent) {
+    if sent.iter().any(is_vote_request) {
+        director.pending.keep_vote_requests(to, sent);
         director
             .transcript
             .narrate(sentence!(starts_election, name, term));
-        votes::note_vote(director, to, term, to);
+        votes::note_own_vote(director, to, term);
     } else if before.role == Some(RoleKind::PreCandidate)
         && director.cluster.role(to) == Some(RoleKind::Follower)
     {
@@ -110,55 +112,60 @@ fn describe_decision(
     if let Some(refusal) = director.refusal {
         return describe_guard(director, sender(message), to, refusal);
     }
-    match (&before.body, reply) {
-        (Some(Body::RequestVote { .. }), _)
-            if let Some(decision) = votes::vote_decision(director, message) =>
-        {
-            votes::describe_vote(director, message, decision, reply.is_some());
-        }
-        // A follower that already has the entries keeps its log.
-        (Some(Body::InstallSnapshot { .. }), Some(reply))
-            if reply.kind != MessageKind::AppendRejected
-                && director.cluster.world.disk_of(to).log.base() == before.snapshot =>
-        {
-            let name = director.cluster.name(to);
-            director
-                .transcript
-                .narrate(sentence!(needs_no_snapshot, name));
-            director
-                .transcript
-                .remark(to, sentence!(label_not_installed));
-        }
-        // Only a bug lets a replica accept entries from a leader of an older term.
-        (_, Some(reply))
-            if reply.kind == MessageKind::AppendAccepted && message.term.0 < before.term =>
-        {
-            let name = director.cluster.name(to);
-            director
-                .transcript
-                .narrate(sentence!(accepts_older_term, name, term = before.term));
-            director
-                .transcript
-                .remark(to, sentence!(label_accepts_older));
-        }
-        (Some(request), Some(reply)) => describe_rejection(director, request, reply),
-        _ => describe_silence(director, message, before),
+    if is_vote_request(message)
+        && let Some(decision) = votes::vote_decision(director, message)
+    {
+        return votes::describe_vote(director, message, decision, reply);
     }
+    match reply {
+        Some(reply) => describe_reply(director, message, reply, before),
+        None => describe_silence(director, message, before),
+    }
+}
+
+/// Explains a follower's reply to a leader, unless it is an ordinary acceptance.
+fn describe_reply(
+    director: &mut Director,
+    message: &MessageView,
+    reply: &MessageView,
+    before: &BeforeDelivery,
+) {
+    let to = receiver(message);
+    let name = director.cluster.name(to);
+    let transcript = &mut director.transcript;
+    let is_snapshot_skipped = message.kind == MessageKind::InstallSnapshot
+        && director.cluster.world.disk_of(to).log.base() == before.snapshot;
+    if is_snapshot_skipped && reply.kind != MessageKind::AppendRejected {
+        // A follower that already has the entries keeps its log.
+        transcript.narrate(sentence!(needs_no_snapshot, name));
+        transcript.remark(to, sentence!(label_not_installed));
+    } else if reply.kind == MessageKind::AppendAccepted && message.term.0 < before.term {
+        // Only a bug lets a replica accept entries from a leader of an older term.
+        transcript.narrate(sentence!(accepts_older_term, name, term = before.term));
+        transcript.remark(to, sentence!(label_accepts_older));
+    } else if let Some(request) = &before.body {
+        describe_rejection(director, request, reply);
+    }
+}
+
+/// True if a message without a reply should have had some effect, and has had none.
+fn is_ignored(cluster: &Cluster, message: &MessageView, before: &BeforeDelivery) -> bool {
+    let term = cluster.term(receiver(message));
+    if term < message.term.0 {
+        return true;
+    }
+    // A reply needs no reply, and neither does a TimeoutNow that starts an election.
+    let has_campaigned = term > before.term.max(message.term.0);
+    is_request(message) && !has_campaigned
 }
 
 /// Explains why a message has got no reply, if its receiver has ignored it.
 fn describe_silence(director: &mut Director, message: &MessageView, before: &BeforeDelivery) {
-    let Director {
-        cluster,
-        transcript,
-        ..
-    } = director;
+    let cluster = &director.cluster;
+    let transcript = &mut director.transcript;
     let to = receiver(message);
     let keeps_older_term = cluster.term(to) < message.term.0;
-    // A reply needs no reply, and neither does a TimeoutNow that starts an election.
-    let has_campaigned = cluster.term(to) > before.term.max(message.term.0);
-    let is_ignored = keeps_older_term || (is_request(message) && !has_campaigned);
-    if !is_ignored || cluster.world.violation().is_some() {
+    if !is_ignored(cluster, message, before) || cluster.world.violation().is_some() {
         return;
     }
     let name = cluster.name(to);
@@ -182,28 +189,18 @@ fn describe_silence(director: &mut Director, message: &MessageView, before: &Bef
     }
 }
 
-/// Notes the harm of `heeds-removed`: a replica gives up a live leader for a candidate that it should ignore (§6).
+/// Notes the harm of the bug `heeds-removed`: a replica gives up a live leader for a removed candidate (paper §6).
 fn note_disruption(director: &mut Director, message: &MessageView, before: &BeforeDelivery) {
-    let Director {
-        cluster,
-        transcript,
-        ..
-    } = director;
-    let Some(Body::RequestVote { last_log, purpose }) = before.body else {
-        return;
-    };
+    let cluster = &director.cluster;
+    let transcript = &mut director.transcript;
+
     let Some(leader) = before.trusted_leader else {
         return;
     };
     let to = receiver(message);
     let term = cluster.term(to);
-    // A candidate with a newer log may have a newer configuration, in which it has a vote.
-    let is_removed = !cluster.configuration(to).votes(sender(message))
-        && last_log < cluster.world.disk_of(to).log.last();
-    // A correct replica ignores such a candidate, unless the leader has handed over to it.
-    let should_ignore = is_removed && purpose != VotePurpose::Transfer;
     let heeds = cluster.flaws(to).has(Flaw::HeedsRemoved) && term > before.term;
-    let is_disrupted = should_ignore && heeds;
+    let is_disrupted = heeds && is_from_removed_candidate(cluster, message, before);
     if !is_disrupted {
         return;
     }
@@ -219,6 +216,25 @@ fn note_disruption(director: &mut Director, message: &MessageView, before: &Befo
     } else {
         transcript.note_stall(sentence!(harm_leaves_leader, name, other, term), to, None);
     }
+}
+
+/// True if this is a vote request that a correct replica ignores, because its sender is no longer a voter.
+fn is_from_removed_candidate(
+    cluster: &Cluster,
+    message: &MessageView,
+    before: &BeforeDelivery,
+) -> bool {
+    let Some(Body::RequestVote { last_log, purpose }) = before.body else {
+        return false;
+    };
+    // In a handover, the leader itself wants the election.
+    if purpose == VotePurpose::Transfer {
+        return false;
+    }
+    let to = receiver(message);
+    // A candidate with a newer log may have a newer configuration, in which it has a vote.
+    let has_older_log = last_log < cluster.world.disk_of(to).log.last();
+    has_older_log && !cluster.configuration(to).votes(sender(message))
 }
 
 /// Explains why a replica drops a message that no correct cluster sends.

@@ -8,9 +8,10 @@
 use raftarium_raft::directed;
 use raftarium_sentence::{Text, sentence};
 
-use super::messages::{Audience, receiver};
-use super::state::Cluster;
-use super::{Director, Outcome, clients, messages};
+use super::messages::receiver;
+use super::receivers::{Audience, describe_no_receivers, receivers};
+use super::state::{Cluster, Visible};
+use super::{Director, Named, Outcome, answers, messages};
 use crate::figure::labels::entries;
 use crate::raft::{Body, CommitDecision, LogIndex, Progress, ProgressState, ReplicaId};
 use crate::sim::action::Action;
@@ -19,76 +20,97 @@ use crate::sim::view::MessageView;
 use crate::story::Origin;
 use crate::story::grammar::{Delivery, Group};
 
-/// Exchanges messages until the followers have the leader's log, or its entries up to `through`.
+/// How much of its log a leader sends.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Extent {
+    WholeLog,
+    /// The entries up to this index, as in `A sends entry 2 to B`.
+    Through(u64),
+}
+
+/// Exchanges messages until the followers have this much of the leader's log.
 pub(super) fn send(
     director: &mut Director,
     leader: ReplicaId,
-    named: &[ReplicaId],
-    through: Option<u64>,
+    named: Named,
+    extent: Extent,
     delivery: Delivery,
 ) -> Outcome {
-    let last = last_to_send(&director.cluster, leader, through)?;
-    if named == [leader] {
-        return Err(sentence!(
-            sends_to_itself,
-            name = director.cluster.name(leader)
-        ));
+    let cluster = &director.cluster;
+    let last = last_to_send(cluster, leader, extent)?;
+    if named == Named::These(&[leader]) {
+        return Err(sentence!(sends_to_itself, name = cluster.name(leader)));
     }
-    let followers =
-        messages::receivers(director, leader, named, delivery.request, Audience::Members)?;
+    let followers = receivers(cluster, leader, named, delivery.request, Audience::Members)?;
     if followers.is_empty() {
-        messages::describe_no_receivers(director, leader, named, Audience::Members);
+        describe_no_receivers(director, leader, named, Audience::Members);
         return Ok(());
     }
-    // In a story, the leader's send window encodes the last index that it may send.
-    let protocol = Protocol {
-        window_bytes: directed::window_bytes(LogIndex(last)),
-        ..director.protocol()
-    };
-    director.act(Action::SetProtocol {
-        replica: Some(leader),
-        protocol,
-    })?;
-
-    let had_own_commit = director.cluster.has_own_commit(leader);
-    let mut behind = followers.clone();
-    while !behind.is_empty() {
-        behind = send_round(director, leader, behind, last, delivery)?;
-    }
-    describe_older_term(director, leader)?;
+    replicate(director, leader, &followers, last, delivery)?;
     if delivery.once {
         return Ok(());
     }
-
-    // A read that has waited for the leader's first commit needs a round that begins after it.
-    let is_first_commit = !had_own_commit && director.cluster.has_own_commit(leader);
-    if is_first_commit && director.requests.has_waiting_read(leader) {
-        send_once(director, leader, &followers, delivery, Origin::Announcement)?;
-    }
     // A change of the membership appends its next entry by itself. A plain `sends to all` sends that one too.
-    let has_grown = last_to_send(&director.cluster, leader, None).is_ok_and(|now| now > last);
-    let sends_everything = named.is_empty() && through.is_none();
+    let has_grown =
+        last_to_send(&director.cluster, leader, Extent::WholeLog).is_ok_and(|now| now > last);
+    let sends_everything = named == Named::All && extent == Extent::WholeLog;
     if has_grown && sends_everything {
-        return send(director, leader, named, None, delivery);
+        return send(director, leader, named, extent, delivery);
     }
     // Followers learn of a commit only from a later message. An author expects `to all` to fill their stores.
-    if named.is_empty() || director.is_setting_up {
+    if named == Named::All || director.is_setting_up {
         announce_commit(director, leader, followers, last)?;
     }
     Ok(())
 }
 
-/// Returns the index up to which a leader sends, or the reason why it cannot stop at `through`.
-fn last_to_send(cluster: &Cluster, leader: ReplicaId, through: Option<u64>) -> Outcome<u64> {
+/// Plays the rounds that bring the followers up to the index `last`.
+fn replicate(
+    director: &mut Director,
+    leader: ReplicaId,
+    followers: &[ReplicaId],
+    last: u64,
+    delivery: Delivery,
+) -> Outcome {
+    limit_sending(director, leader, last)?;
+    let had_own_commit = director.cluster.has_own_commit(leader);
+    let mut behind = followers.to_vec();
+    while !behind.is_empty() {
+        behind = send_round(director, leader, behind, last, delivery)?;
+    }
+    describe_older_term(director, leader)?;
+
+    // A read that has waited for the leader's first commit needs a round that begins after it.
+    let is_first_commit = !had_own_commit && director.cluster.has_own_commit(leader);
+    let read_needs_round = is_first_commit && director.requests.has_waiting_read(leader);
+    if read_needs_round && !delivery.once {
+        send_once(director, leader, followers, delivery, Origin::Announcement)?;
+    }
+    Ok(())
+}
+
+/// Stops a leader from sending entries after `last`. In a story, its send window encodes that index.
+fn limit_sending(director: &mut Director, leader: ReplicaId, last: u64) -> Outcome {
+    let protocol = Protocol {
+        window_bytes: directed::window_bytes(LogIndex(last)),
+        ..director.protocol()
+    };
+    director.set_protocol(leader, protocol)
+}
+
+/// Returns the index up to which a leader sends, or the reason why it cannot stop where the line says.
+fn last_to_send(cluster: &Cluster, leader: ReplicaId, extent: Extent) -> Outcome<u64> {
     let log = cluster.leading(leader)?.log();
     let name = cluster.name(leader);
-    match through {
-        None => Ok(log.last_index().0),
-        Some(index) if index == 0 || index > log.last_index().0 => {
+    match extent {
+        Extent::WholeLog => Ok(log.last_index().0),
+        Extent::Through(index) if index == 0 || index > log.last_index().0 => {
             Err(sentence!(lacks_entry, name, index))
         }
-        Some(index) if index < log.base().index.0 => Err(sentence!(entry_in_snapshot, name, index)),
-        Some(index) => Ok(index),
+        Extent::Through(index) if index < log.base().index.0 => {
+            Err(sentence!(entry_in_snapshot, name, index))
+        }
+        Extent::Through(index) => Ok(index),
     }
 }
 
@@ -132,33 +154,54 @@ fn send_round(
         .map(|&id| director.cluster.progress(leader, id).cloned())
         .collect();
     send_once(director, leader, &followers, delivery, Origin::Result)?;
-    let cluster = &director.cluster;
-    let snapshot_end = cluster.world.disk_of(leader).log.base().index.0;
+    if delivery.once {
+        return Ok(Group::new());
+    }
     let mut behind = Group::new();
     for (id, before) in followers.into_iter().zip(earlier) {
-        // The round may have deposed the leader, or removed the follower.
-        let Some((before, now)) = before.zip(cluster.progress(leader, id)) else {
-            continue;
-        };
-        if delivery.once || now.match_index.0 >= last {
-            continue;
-        }
-        // Another round is of use only if it would send something else: other entries, or a snapshot.
-        let has_moved =
-            now.match_index != before.match_index || now.next_index != before.next_index;
-        let turns_to_snapshot = needs_snapshot(now) && !needs_snapshot(&before);
-        if has_moved {
-            behind.push(id);
-        } else if turns_to_snapshot && cluster.commit_index(id) < snapshot_end {
-            if sends_snapshot_at_once(director) {
-                behind.push(id);
-            } else {
-                let doubt = sentence!(doubt_snapshot_waits, name = cluster.name(id));
+        match next_need(&director.cluster, leader, id, before.as_ref(), last) {
+            Need::Nothing => {}
+            Need::Snapshot if !sends_snapshot_at_once(director) => {
+                let doubt = sentence!(doubt_snapshot_waits, name = director.cluster.name(id));
                 director.transcript.doubt(&doubt);
             }
+            Need::Entries | Need::Snapshot => behind.push(id),
         }
     }
     Ok(behind)
+}
+
+/// What another round would bring a follower that the last one did not.
+enum Need {
+    Nothing,
+    Entries,
+    Snapshot,
+}
+
+/// Compares the leader's record of a follower with that from `before` the round.
+fn next_need(
+    cluster: &Cluster,
+    leader: ReplicaId,
+    follower: ReplicaId,
+    before: Option<&Progress>,
+    last: u64,
+) -> Need {
+    // The round may have deposed the leader, or removed the follower.
+    let (Some(before), Some(now)) = (before, cluster.progress(leader, follower)) else {
+        return Need::Nothing;
+    };
+    let has_moved = now.match_index != before.match_index || now.next_index != before.next_index;
+    let turns_to_snapshot = needs_snapshot(now) && !needs_snapshot(before);
+    let snapshot_helps = cluster.commit_index(follower) < cluster.snapshot_index(leader);
+    if now.match_index.0 >= last {
+        Need::Nothing
+    } else if has_moved {
+        Need::Entries
+    } else if turns_to_snapshot && snapshot_helps {
+        Need::Snapshot
+    } else {
+        Need::Nothing
+    }
 }
 
 /// True if `sends` goes on when a round's only result is that the follower needs a snapshot.
@@ -174,7 +217,14 @@ pub(super) fn needs_snapshot(progress: &Progress) -> bool {
     matches!(progress.state, ProgressState::Snapshot { .. })
 }
 
-pub(super) fn take_snapshot(director: &mut Director, id: ReplicaId) -> Outcome {
+pub(super) fn take_snapshots(director: &mut Director, named: Named) -> Outcome {
+    for id in director.cluster.named_or_running(named) {
+        take_snapshot(director, id)?;
+    }
+    Ok(())
+}
+
+fn take_snapshot(director: &mut Director, id: ReplicaId) -> Outcome {
     let replica = director.cluster.running(id)?;
     let name = director.cluster.name(id);
     let index = replica.commit_index().0;
@@ -183,7 +233,7 @@ pub(super) fn take_snapshot(director: &mut Director, id: ReplicaId) -> Outcome {
     }
     director
         .transcript
-        .name_cause(id, sentence!(label_snapshot));
+        .label_cause(id, sentence!(label_snapshot), Visible::DuringQuestion);
     director
         .transcript
         .narrate(sentence!(takes_snapshot, name, index));
@@ -243,17 +293,23 @@ fn send_once(
     origin: Origin,
 ) -> Outcome {
     director.end_event();
-    clients::answer_clients(director)?;
+    answers::answer_clients(director)?;
     messages::drop_unused(director)?;
     let mut messages = director.act(Action::Tick { replica: leader })?;
     messages.retain(|message| followers.contains(&receiver(message)));
-    // Followers that get the same contents share a sentence.
-    let mut groups: Vec<(Text, Group)> = Vec::new();
+    let commit = director.cluster.commit_index(leader);
     for message in &messages {
-        director
-            .pending
-            .leader_commits
-            .push((message.id, director.cluster.commit_index(leader)));
+        director.pending.leader_commits.push((message.id, commit));
+    }
+    director.transcript.event.origin = origin;
+    describe_sending(director, leader, &messages);
+    messages::exchange(director, &messages, delivery).map(drop)
+}
+
+/// Narrates a leader's messages. Followers that get the same contents share a sentence.
+fn describe_sending(director: &mut Director, leader: ReplicaId, messages: &[MessageView]) {
+    let mut groups: Vec<(Text, Group)> = Vec::new();
+    for message in messages {
         let contents = contents(director, message);
         let to = receiver(message);
         match groups.iter_mut().find(|(known, _)| *known == contents) {
@@ -261,7 +317,7 @@ fn send_once(
             None => groups.push((contents, vec![to])),
         }
     }
-    director.transcript.event.origin = origin;
+
     for (contents, group) in groups {
         director.transcript.narrate(sentence!(
             sends,
@@ -270,7 +326,6 @@ fn send_once(
             names = director.cluster.names(&group)
         ));
     }
-    messages::exchange(director, &messages, delivery).map(drop)
 }
 
 /// Names the contents of a leader's message, for a sentence.

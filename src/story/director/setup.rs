@@ -30,6 +30,11 @@ use crate::story::grammar::Statement;
 use crate::story::script::{Line, Rule, Script};
 use crate::story::{Bugs, StoryError, StoryPerformance, StoryRule, of_table, retelling};
 
+/// The simulator's seed. It is fixed, so that a story always plays in the same way.
+const SEED: u64 = 1;
+/// A message of this size holds any log or snapshot of a story.
+const AMPLE_BYTES: u32 = 1 << 20;
+
 /// Creates a cluster that has the script's table and rules.
 pub(in crate::story) fn prepare(script: &Script, bugs: Bugs) -> Result<Director<'_>, StoryError> {
     let at_table = |message| StoryError::new(script.table_line, message);
@@ -37,24 +42,39 @@ pub(in crate::story) fn prepare(script: &Script, bugs: Bugs) -> Result<Director<
         Some(table) => history(table).map_err(at_table)?,
         None => Vec::new(),
     };
-    let statements = || {
-        history
-            .iter()
-            .chain(&script.lines)
-            .map(|line| &line.statement)
-    };
-    let clients = clients_needed(statements());
+    let statements = history
+        .iter()
+        .chain(&script.lines)
+        .map(|line| &line.statement);
+    let clients = clients_needed(statements.clone());
     let (rules, flaws) = rules(script, bugs);
+    let world = World::with_rules(scenario(script, clients, bugs), SEED, rules);
+    let mut director = new_director(script, world);
+    open(&mut director, &history, &flaws).map_err(at_table)?;
+    // The reader does not see the set-up, so whatever it has recorded is replaced.
+    director.transcript.performance = StoryPerformance {
+        names: script.names.clone(),
+        first_index: script.first_index,
+        has_commands: statements.clone().any(names_command),
+        rules: described_rules(&director, bugs),
+        doubts: script.doubts.clone(),
+        opening: changes::since_last_event(&mut director),
+        ..StoryPerformance::default()
+    };
+    if director.last_question.is_some() {
+        director.transcript.performance.settings = retelling::settings(script);
+    }
+    Ok(director)
+}
+
+fn new_director(script: &Script, world: World) -> Director<'_> {
     let last_question = script
         .lines
         .iter()
         .rfind(|line| matches!(line.statement, Statement::Question(_)));
-    let mut director = Director {
+    Director {
         script,
-        cluster: Cluster::new(
-            script,
-            World::with_rules(scenario(script, clients, bugs), 1, rules),
-        ),
+        cluster: Cluster::new(script, world),
         newest_message: MessageId(0),
         pending: PendingMessages::default(),
         requests: Requests::default(),
@@ -67,22 +87,7 @@ pub(in crate::story) fn prepare(script: &Script, bugs: Bugs) -> Result<Director<
         shown: ShownState::new(script),
         is_setting_up: true,
         transcript: Transcript::default(),
-    };
-    open(&mut director, &history, &flaws).map_err(at_table)?;
-    // The reader does not see the set-up, so whatever it has recorded is replaced.
-    director.transcript.performance = StoryPerformance {
-        names: script.names.clone(),
-        first_index: script.first_index,
-        has_commands: statements().any(names_command),
-        rules: described_rules(&director, bugs),
-        doubts: script.doubts.clone(),
-        opening: changes::since_last_event(&mut director),
-        ..StoryPerformance::default()
-    };
-    if last_question.is_some() {
-        director.transcript.performance.settings = retelling::settings(script);
     }
-    Ok(director)
 }
 
 /// Counts the clients for these statements. Each request and each appended entry needs one of its own.
@@ -140,6 +145,7 @@ fn open(director: &mut Director, history: &[Line], flaws: &[Flaw]) -> Outcome {
     director.pending.release_all();
     director.cluster.world.advance(Rules::STORY_US);
     director.ballots.end_set_up();
+    director.ledger.end_set_up();
     director.is_setting_up = false;
     let protocol = director.protocol();
     if protocol != director.cluster.world.scenario().protocol {
@@ -194,21 +200,7 @@ fn history(table: &Table) -> Outcome<Vec<Line>> {
 ///
 /// Those flaws are switched on by an action, so that a reader who takes over can switch them off.
 fn rules(script: &Script, bugs: Bugs) -> (Rules, Vec<Flaw>) {
-    let mut rules = Rules::default().with(RuleName::Variant(Variant::Directed), None);
-    let has_timers = script.has_pre_vote
-        || script.checks_quorum
-        || script.has(|it| matches!(it, Statement::Change(_) | Statement::HandOver { .. }));
-    let loses_data = script.has(|it| matches!(it, Statement::Lose { .. }));
-    if !script.has_no_ops {
-        rules = rules.with(RuleName::Variant(Variant::OmitsNoOp), None);
-    }
-    if has_timers {
-        rules = rules.with(RuleName::Variant(Variant::StopsTimers), None);
-    }
-    if loses_data {
-        rules = rules.with(RuleName::Variant(Variant::WipesDisks), None);
-    }
-
+    let mut rules = stage_rules(script);
     let mut flaws = Vec::new();
     for rule in &script.rules {
         if bugs == Bugs::Off && rule.name.is_bug() {
@@ -228,6 +220,26 @@ fn rules(script: &Script, bugs: Bugs) -> (Rules, Vec<Flaw>) {
     (rules, flaws)
 }
 
+/// Returns the variants of Raft that let the director perform this script. They apply to all replicas.
+fn stage_rules(script: &Script) -> Rules {
+    let mut rules = Rules::default().with(RuleName::Variant(Variant::Directed), None);
+    let has_timers = script.has_pre_vote
+        || script.checks_quorum
+        || script.has(|it| matches!(it, Statement::Change(_) | Statement::HandOver { .. }));
+    let loses_data = script.has(|it| matches!(it, Statement::Lose { .. }));
+    if !script.has_no_ops {
+        rules = rules.with(RuleName::Variant(Variant::OmitsNoOp), None);
+    }
+    if has_timers {
+        rules = rules.with(RuleName::Variant(Variant::StopsTimers), None);
+    }
+    if loses_data {
+        rules = rules.with(RuleName::Variant(Variant::WipesDisks), None);
+    }
+
+    rules
+}
+
 /// Adds the story's switches to a protocol.
 pub(super) fn with_settings(protocol: Protocol, script: &Script) -> Protocol {
     Protocol {
@@ -240,7 +252,59 @@ pub(super) fn with_settings(protocol: Protocol, script: &Script) -> Protocol {
 /// Returns a cluster in which nothing takes time, and whose timed actions restore the usual settings after the story.
 fn scenario(script: &Script, clients: u16, bugs: Bugs) -> Scenario {
     let usual = Scenario::default();
-    let release = [
+
+    let has_bugs = bugs == Bugs::On && script.rules.iter().any(|rule| rule.name.is_bug());
+    let loses_data = script.has(|it| matches!(it, Statement::Lose { .. }));
+    let count = |count| u16::try_from(count).expect("a story has few replicas");
+    Scenario {
+        title: text!(title).into(),
+        replicas: count(script.names.len() - script.spares),
+        spares: count(script.spares),
+        // A bug often breaks a property long before it does the harm that the author means to show. An
+        // empty list lets no broken property stop the run.
+        stopped_by: (has_bugs || loses_data).then(Vec::new),
+        workload: Workload {
+            clients: usual.workload.clients + clients,
+            ..usual.workload
+        },
+        // These are always the next events due, so no delivery or tick of the director's advances the time.
+        actions: restoring_actions(script, &usual),
+        ..instant_scenario()
+    }
+}
+
+/// Returns the settings with which replicas and disks react at once.
+fn instant_scenario() -> Scenario {
+    let usual = Scenario::default();
+    let mut scenario = Scenario {
+        candidates_catch_up: false,
+        disk: DiskSettings {
+            write_latency: Latency::Fixed { us: 0 },
+        },
+        // A replica that does not lead turns every request away at once.
+        protocol: Protocol {
+            reads: ReadMode::ReadIndex { followers: false },
+            request_wait_us: 0,
+            leader_silence_ticks_max: 1,
+            ..usual.protocol
+        },
+        snapshots: SnapshotSettings {
+            retain_entries: 0,
+            catch_up_bytes: 0,
+            chunk_bytes: AMPLE_BYTES,
+            ..usual.snapshots
+        },
+        ..usual
+    };
+    // A leader sends at every tick, and all its entries fit into one message.
+    scenario.timing.heartbeat_ticks = 1;
+    scenario.batch.bytes_max = AMPLE_BYTES;
+    scenario
+}
+
+/// Returns the actions that restore the usual settings when time begins to pass.
+fn restoring_actions(script: &Script, usual: &Scenario) -> Vec<TimedAction> {
+    let actions = [
         Action::SetTiming {
             replica: None,
             timing: usual.timing.timers(),
@@ -260,48 +324,10 @@ fn scenario(script: &Script, clients: u16, bugs: Bugs) -> Scenario {
             workload: usual.workload,
         },
     ];
-    let has_bugs = bugs == Bugs::On && script.rules.iter().any(|rule| rule.name.is_bug());
-    let loses_data = script.has(|it| matches!(it, Statement::Lose { .. }));
-    let count = |count| u16::try_from(count).expect("a story has few replicas");
-    let mut scenario = Scenario {
-        title: text!(title).into(),
-        replicas: count(script.names.len() - script.spares),
-        spares: count(script.spares),
-        // A bug often breaks a property long before it does the harm that the author means to show. An
-        // empty list lets no broken property stop the run.
-        stopped_by: (has_bugs || loses_data).then(Vec::new),
-        candidates_catch_up: false,
-        disk: DiskSettings {
-            write_latency: Latency::Fixed { us: 0 },
-        },
-        // A replica that does not lead turns every request away at once.
-        protocol: Protocol {
-            reads: ReadMode::ReadIndex { followers: false },
-            request_wait_us: 0,
-            leader_silence_ticks_max: 1,
-            ..usual.protocol
-        },
-        snapshots: SnapshotSettings {
-            retain_entries: 0,
-            catch_up_bytes: 0,
-            chunk_bytes: 1 << 20,
-            ..usual.snapshots
-        },
-        workload: Workload {
-            clients: usual.workload.clients + clients,
-            ..usual.workload
-        },
-        // These are always the next events due, so no delivery or tick of the director's advances the time.
-        actions: release
-            .map(|action| TimedAction {
-                at_us: Rules::LIVE_US,
-                action,
-            })
-            .into(),
-        ..usual
-    };
-    // A leader sends at every tick, and all its entries fit into one message.
-    scenario.timing.heartbeat_ticks = 1;
-    scenario.batch.bytes_max = 1 << 20;
-    scenario
+    actions
+        .map(|action| TimedAction {
+            at_us: Rules::LIVE_US,
+            action,
+        })
+        .into()
 }

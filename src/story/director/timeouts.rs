@@ -4,50 +4,38 @@
 //! fails in two cases. Under pre-vote, a timeout raises no term. And a sole voter wins term 1 at once, after which it
 //! never times out. The director then forces the replica into term 4. This is a *jump*. It is no behaviour of Raft, so
 //! the picture labels it, and the author gets a warning.
-//!
-//! An action narrates its own effects, such as a won election. So the functions here note how many sentences were
-//! `narrated` before they act. They then insert the timeout's sentence there, or delete the sentences from within a
-//! jump.
 
 use raftarium_sentence::sentence;
 
-use super::{Director, Outcome, elections, messages, votes};
+use super::state::{Cluster, Visible};
+use super::{Director, Named, Outcome, messages, votes};
 use crate::raft::ReplicaId;
 use crate::sim::action::Action;
 use crate::sim::scenario::Protocol;
 use crate::sim::view::RoleKind;
 
+/// How often a replica times out.
+#[derive(Clone, Copy)]
+pub(super) enum Repeat {
+    /// `A times out 3 times`
+    Times(u64),
+    /// `A times out in term 3`
+    UntilTerm(u64),
+}
+
 /// Performs `times out`. `all` means the running voters.
-pub(super) fn time_out_each(
-    director: &mut Director,
-    named: &[ReplicaId],
-    term: Option<u64>,
-    count: u64,
-) -> Outcome {
-    let is_running_voter =
-        |id| director.cluster.running(id).is_ok() && director.cluster.configuration(id).votes(id);
-    for id in director.cluster.named_or(named, &is_running_voter) {
-        time_out(director, id, term, count)?;
+pub(super) fn time_out_each(director: &mut Director, named: Named, repeat: Repeat) -> Outcome {
+    let cluster = &director.cluster;
+    let is_running_voter = |id| cluster.is_running(id) && cluster.configuration(id).votes(id);
+    for id in cluster.named_or(named, &is_running_voter) {
+        time_out(director, id, repeat)?;
     }
     Ok(())
 }
 
-/// Lets a replica time out `count` times, or until it starts an election for `term`.
-pub(super) fn time_out(
-    director: &mut Director,
-    id: ReplicaId,
-    term: Option<u64>,
-    count: u64,
-) -> Outcome {
-    let own = director.cluster.running(id)?.term().0;
-    let name = director.cluster.name(id);
-    let count = term.map_or(count, |term| term.saturating_sub(own));
-    if director.cluster.leads(id) {
-        return Err(sentence!(still_leads, name, term = own));
-    }
-    if count == 0 {
-        return Err(sentence!(term_passed, name, term = own));
-    }
+/// Lets one replica time out, and so start an election or a pre-vote.
+pub(super) fn time_out(director: &mut Director, id: ReplicaId, repeat: Repeat) -> Outcome {
+    let count = count_timeouts(&director.cluster, id, repeat)?;
     let label = if count == 1 {
         sentence!(label_timeout)
     } else {
@@ -55,60 +43,59 @@ pub(super) fn time_out(
     };
     // The line's first timeout is the author's choice, so a question does not hide it. A later one depends on replies.
     if !director.transcript.line_has_sent() {
-        director.transcript.name_cause(id, label.clone());
+        director
+            .transcript
+            .label_cause(id, label.clone(), Visible::DuringQuestion);
     }
-    if !director.protocol().pre_vote {
-        return campaign(director, id, count);
+    if director.protocol().pre_vote {
+        if matches!(repeat, Repeat::UntilTerm(_)) && count > 1 {
+            return Err(sentence!(
+                pre_vote_keeps_term,
+                name = director.cluster.name(id)
+            ));
+        }
+        director.transcript.remark(id, label);
+        start_pre_vote(director, id, count)
+    } else if count > 1 && director.cluster.is_majority_alone(id) {
+        campaign_as_sole_voter(director, id, count)
+    } else {
+        campaign(director, id, count)
     }
-    if term.is_some() && count > 1 {
-        return Err(sentence!(pre_vote_keeps_term, name));
+}
+
+/// Returns the number of timeouts, or the reason why the replica cannot have them.
+fn count_timeouts(cluster: &Cluster, id: ReplicaId, repeat: Repeat) -> Outcome<u64> {
+    let term = cluster.running(id)?.term().0;
+    let name = cluster.name(id);
+    if cluster.leads(id) {
+        return Err(sentence!(still_leads, name, term));
     }
-    director.transcript.remark(id, label);
-    start_pre_vote(director, id, count)
+    match repeat {
+        Repeat::Times(count) if count > 0 => Ok(count),
+        Repeat::UntilTerm(wanted) if wanted > term => Ok(wanted - term),
+        _ => Err(sentence!(term_passed, name, term)),
+    }
 }
 
 /// Performs `count` timeouts under pre-vote. Each would only restart the same pre-vote, so one stands for all.
 fn start_pre_vote(director: &mut Director, id: ReplicaId, count: u64) -> Outcome {
     let name = director.cluster.name(id);
     let own = director.cluster.term(id);
-    let narrated = director.transcript.event.sentences.len();
-    expire_timer(director, id)?;
+    let effects = director.capture_narration(|director| expire_timer(director, id))?;
     let term = director.cluster.term(id);
-    let sentence = if term == own {
-        sentence!(starts_pre_vote, name, count, term)
+    if term == own {
+        director
+            .transcript
+            .narrate(sentence!(starts_pre_vote, name, count, term));
+        director.transcript.narrate_all(effects);
     } else {
         // A sole voter wins its pre-vote at once.
-        votes::note_vote(director, id, term, id);
-        sentence!(wins_own_pre_vote, name, term)
-    };
-    director
-        .transcript
-        .event
-        .sentences
-        .insert(narrated, sentence);
-    Ok(())
-}
-
-/// Forces a replica into a later term, by letting it time out with its pre-vote switched off.
-pub(super) fn jump(director: &mut Director, id: ReplicaId, term: u64) -> Outcome {
-    let replica = Some(id);
-    let protocol = director.protocol();
-    let narrated = director.transcript.event.sentences.len();
-    director.act(Action::SetProtocol {
-        replica,
-        protocol: Protocol {
-            pre_vote: false,
-            ..protocol
-        },
-    })?;
-    end_leadership(director, id)?;
-    for _ in director.cluster.term(id)..term {
-        expire_timer(director, id)?;
-        end_leadership(director, id)?;
+        director
+            .transcript
+            .narrate(sentence!(wins_own_pre_vote, name, term));
+        director.transcript.narrate_all(effects);
+        votes::note_own_vote(director, id, term);
     }
-    director.act(Action::SetProtocol { replica, protocol })?;
-    director.transcript.event.sentences.truncate(narrated);
-    describe_jump(director, id, term);
     Ok(())
 }
 
@@ -117,38 +104,66 @@ fn campaign(director: &mut Director, id: ReplicaId, count: u64) -> Outcome {
     let name = director.cluster.name(id);
     let first = director.cluster.term(id) + 1;
     let last = director.cluster.term(id) + count;
-    let narrated = director.transcript.event.sentences.len();
-    let mut has_jumped = false;
-    for term in first..=last {
-        // A sole voter has won the previous term, and can only go on by a jump.
-        if director.cluster.leads(id) {
-            end_leadership(director, id)?;
-            director.transcript.event.sentences.truncate(narrated);
-            has_jumped = true;
+    let effects = director.capture_narration(|director| {
+        for term in first..=last {
+            expire_timer(director, id)?;
+            votes::note_own_vote(director, id, term);
         }
-        expire_timer(director, id)?;
-        votes::note_vote(director, id, term, id);
-    }
-    // The timeout is narrated before its effects, but only once it is known to be possible.
-    let effects = director.transcript.event.sentences.split_off(narrated);
-    if has_jumped {
-        describe_jump(director, id, last - 1);
-    }
-    director.transcript.narrate(if count == 1 || has_jumped {
+        Ok(())
+    })?;
+    director.transcript.narrate(if count == 1 {
         sentence!(times_out, name, term = last)
     } else {
         sentence!(times_out_often, name, term = last)
     });
-    director.transcript.event.sentences.extend(effects);
+    director.transcript.narrate_all(effects);
     Ok(())
 }
 
-fn describe_jump(director: &mut Director, id: ReplicaId, term: u64) {
+/// Replaces all but the last of these elections by a jump, because a sole voter would win the first.
+fn campaign_as_sole_voter(director: &mut Director, id: ReplicaId, count: u64) -> Outcome {
+    let first = director.cluster.term(id) + 1;
+    let last_skipped = director.cluster.term(id) + count - 1;
+    jump(director, id, last_skipped)?;
+    director.without_narration(|director| {
+        for term in first..=last_skipped {
+            votes::note_own_vote(director, id, term);
+        }
+        Ok(())
+    })?;
+    campaign(director, id, 1)
+}
+
+/// Performs a jump in a story with pre-vote, which is switched off meanwhile so that timeouts raise the term.
+pub(super) fn jump_under_pre_vote(director: &mut Director, id: ReplicaId, term: u64) -> Outcome {
+    let usual = director.protocol();
+    director.set_protocol(
+        id,
+        Protocol {
+            pre_vote: false,
+            ..usual
+        },
+    )?;
+    jump(director, id, term)?;
+    director.set_protocol(id, usual)
+}
+
+/// Forces a replica into a later term, by timeouts that the reader does not see.
+fn jump(director: &mut Director, id: ReplicaId, term: u64) -> Outcome {
+    director.without_narration(|director| {
+        end_leadership(director, id)?;
+        for _ in director.cluster.term(id)..term {
+            expire_timer(director, id)?;
+            end_leadership(director, id)?;
+        }
+        Ok(())
+    })?;
     let name = director.cluster.name(id);
     let transcript = &mut director.transcript;
     transcript.narrate(sentence!(jumps, name, term));
-    transcript.remark_cause(id, sentence!(label_jump, term));
+    transcript.label_cause(id, sentence!(label_jump, term), Visible::Always);
     transcript.doubt(&sentence!(doubt_jump, name, term));
+    Ok(())
 }
 
 /// Makes a leader a follower that can time out again, by a reboot that is not shown. Does nothing to other replicas.
@@ -171,6 +186,6 @@ fn expire_timer(director: &mut Director, id: ReplicaId) -> Outcome {
         return Err(sentence!(cannot_campaign, name = cluster.name(id))
             .then(cluster.configuration_fact(id)));
     }
-    elections::keep_vote_requests(director, id, &sent);
+    director.pending.keep_vote_requests(id, &sent);
     Ok(())
 }

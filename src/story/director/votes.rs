@@ -8,39 +8,37 @@ use raftarium_sentence::{Text, sentence};
 
 use super::Director;
 use super::messages::{receiver, sender};
+use super::state::Cluster;
 use crate::raft::variant::Variant;
-use crate::raft::{Decision, ReplicaId, VoteDecision};
+use crate::raft::{Decision, Position, ReplicaId, VoteDecision};
 use crate::sim::property::harm::{HarmKind, HarmReport};
 use crate::sim::view::{MessageKind, MessageView};
 
 /// Returns the decision on a request that has just arrived.
 pub(super) fn vote_decision(director: &Director, request: &MessageView) -> Option<VoteDecision> {
-    let detail = director
-        .cluster
-        .world
-        .replica_detail(receiver(request), 0)
-        .ok()?;
-    detail
-        .decisions
-        .iter()
-        .rev()
-        .find_map(|view| match view.decision {
-            Decision::Vote {
-                candidate,
-                term,
-                decision,
-                ..
-            } if (candidate, term) == (sender(request), request.term) => Some(decision),
-            _ => None,
-        })
+    let detail = director.cluster.detail(receiver(request))?;
+    for logged in detail.decisions.iter().rev() {
+        if let Decision::Vote {
+            candidate,
+            term,
+            decision,
+            ..
+        } = logged.decision
+            && candidate == sender(request)
+            && term == request.term
+        {
+            return Some(decision);
+        }
+    }
+    None
 }
 
-/// Narrates a voter's decision. `replies` is false if the voter ignores the request.
+/// Narrates a voter's decision. There is no `reply` if the voter ignores the request.
 pub(super) fn describe_vote(
     director: &mut Director,
     request: &MessageView,
     decision: VoteDecision,
-    replies: bool,
+    reply: Option<&MessageView>,
 ) {
     let voter = receiver(request);
     let Some((label, mut sentence)) = why_refused(director, request, decision) else {
@@ -55,7 +53,7 @@ pub(super) fn describe_vote(
         let other = cluster.name(sender(request));
         sentence = sentence.then(sentence!(no_voter_there, name = cluster.name(voter), other));
     }
-    if replies {
+    if reply.is_some() {
         director.transcript.last_shown().refusal = Some(label);
     } else {
         director.transcript.remark(voter, sentence!(label_ignored));
@@ -87,71 +85,103 @@ fn why_refused(
     request: &MessageView,
     decision: VoteDecision,
 ) -> Option<(Text, Text)> {
-    let id = receiver(request);
-    let name = director.cluster.name(id);
-    let other = director.cluster.name(sender(request));
-    let term = request.term;
-    let by_length = director
-        .cluster
-        .flaws(id)
-        .has_variant(Variant::LongestLogWins);
-    Some(match decision {
-        VoteDecision::Granted => return None,
-        VoteDecision::OlderTerm { current: term } => (
+    let cluster = &director.cluster;
+    let name = cluster.name(receiver(request));
+    match decision {
+        VoteDecision::Granted => None,
+        VoteDecision::OlderTerm { current: term } => Some((
             sentence!(reason_later_term, term),
             sentence!(refuses_older_term, name, term),
-        ),
+        )),
         VoteDecision::AlreadyVoted { candidate } => {
-            let other = director.cluster.name(candidate);
-            let sentence = if candidate == id {
-                sentence!(refuses_as_candidate, name, term)
-            } else {
-                sentence!(refuses_second_vote, name, other, term)
-            };
-            (sentence!(reason_voted, name = other), sentence)
+            Some(explain_earlier_vote(cluster, request, candidate))
         }
-        VoteDecision::LogOutOfDate { ours, theirs } if theirs.index.0 == 0 && !by_length => (
-            sentence!(reason_newer_log),
-            sentence!(refuses_empty_log, name, other, term = ours.term),
-        ),
-        // The length decides only between logs that end in the same term (§5.4.1).
-        VoteDecision::LogOutOfDate { ours, theirs } if by_length || ours.term == theirs.term => (
-            sentence!(reason_longer_log),
-            sentence!(refuses_shorter_log, name, other),
-        ),
         VoteDecision::LogOutOfDate { ours, theirs } => {
-            let term = ours.term;
-            let other_term = theirs.term;
-            (
-                sentence!(reason_newer_log),
-                sentence!(refuses_older_log, name, other, term, other_term),
-            )
+            Some(explain_better_log(cluster, request, ours, theirs))
         }
-        VoteDecision::LeaderAlive {
-            leader: Some(leader),
-            ..
-        } if leader != id => {
-            let leader = director.cluster.name(leader);
-            (
-                sentence!(reason_trusts, leader),
-                sentence!(refuses_for_leader, name, other, leader),
-            )
+        VoteDecision::LeaderAlive { leader, .. } => {
+            Some(explain_live_leader(cluster, request, leader))
         }
-        // The voter is itself the leader. `Promised` needs leader leases, which stories never use.
-        VoteDecision::LeaderAlive { .. } | VoteDecision::Promised { .. } => (
-            sentence!(reason_leads),
-            sentence!(refuses_as_leader, name, other),
-        ),
-    })
+        // This needs leader leases, which stories never use.
+        VoteDecision::Promised { .. } => Some(explain_own_lead(cluster, request)),
+    }
+}
+
+fn explain_earlier_vote(
+    cluster: &Cluster,
+    request: &MessageView,
+    chosen: ReplicaId,
+) -> (Text, Text) {
+    let name = cluster.name(receiver(request));
+    let other = cluster.name(chosen);
+    let term = request.term;
+    let sentence = if chosen == receiver(request) {
+        sentence!(refuses_as_candidate, name, term)
+    } else {
+        sentence!(refuses_second_vote, name, other, term)
+    };
+    (sentence!(reason_voted, name = other), sentence)
+}
+
+/// Compares the last entries of the two logs. The length decides only if their terms are equal (paper §5.4.1).
+fn explain_better_log(
+    cluster: &Cluster,
+    request: &MessageView,
+    voter_last: Position,
+    candidate_last: Position,
+) -> (Text, Text) {
+    let voter = receiver(request);
+    let name = cluster.name(voter);
+    let other = cluster.name(sender(request));
+    let term = voter_last.term;
+    let other_term = candidate_last.term;
+    let ignores_terms = cluster.flaws(voter).has_variant(Variant::LongestLogWins);
+    if ignores_terms || term == other_term {
+        let sentence = sentence!(refuses_shorter_log, name, other);
+        return (sentence!(reason_longer_log), sentence);
+    }
+    let sentence = if candidate_last.index.0 == 0 {
+        sentence!(refuses_empty_log, name, other, term)
+    } else {
+        sentence!(refuses_older_log, name, other, term, other_term)
+    };
+    (sentence!(reason_newer_log), sentence)
+}
+
+fn explain_live_leader(
+    cluster: &Cluster,
+    request: &MessageView,
+    leader: Option<ReplicaId>,
+) -> (Text, Text) {
+    let voter = receiver(request);
+    let Some(leader) = leader.filter(|&id| id != voter) else {
+        return explain_own_lead(cluster, request);
+    };
+    let name = cluster.name(voter);
+    let other = cluster.name(sender(request));
+    let leader = cluster.name(leader);
+    (
+        sentence!(reason_trusts, leader),
+        sentence!(refuses_for_leader, name, other, leader),
+    )
+}
+
+fn explain_own_lead(cluster: &Cluster, request: &MessageView) -> (Text, Text) {
+    let name = cluster.name(receiver(request));
+    let other = cluster.name(sender(request));
+    (
+        sentence!(reason_leads),
+        sentence!(refuses_as_leader, name, other),
+    )
+}
+
+/// Records the vote that a new candidate gives itself.
+pub(super) fn note_own_vote(director: &mut Director, candidate: ReplicaId, term: u64) {
+    note_vote(director, candidate, term, candidate);
 }
 
 /// Records a vote. A second vote in one term is harm.
-pub(super) fn note_vote(
-    director: &mut Director,
-    voter: ReplicaId,
-    term: u64,
-    candidate: ReplicaId,
-) {
+fn note_vote(director: &mut Director, voter: ReplicaId, term: u64, candidate: ReplicaId) {
     let earlier = director.ballots.votes_by(voter, term).next();
     if earlier == Some(candidate) {
         return;

@@ -41,6 +41,10 @@ impl Ballots {
         Some(*term)
     }
 
+    pub(crate) fn has_voted_for(&self, voter: ReplicaId, term: u64, candidate: ReplicaId) -> bool {
+        self.votes_by(voter, term).any(|id| id == candidate)
+    }
+
     /// Marks all votes so far as part of the set-up.
     pub(crate) fn end_set_up(&mut self) {
         self.set_up = self.cast.clone();

@@ -12,9 +12,9 @@ use raftarium_sentence::{Join, Text, sentence};
 
 use crate::flaw::Flaws;
 use crate::raft::{Body, Candidate, LogIndex, Membership, Progress, Replica, ReplicaId, Role};
-use crate::sim::view::{BodyView, EntryView, MessageView, RoleKind};
+use crate::sim::view::{BodyView, EntryView, MessageView, ReplicaDetail, RoleKind};
 use crate::sim::{Recorder, World};
-use crate::story::director::Outcome;
+use crate::story::director::{Named, Outcome};
 use crate::story::grammar::Group;
 use crate::story::script::Script;
 
@@ -28,12 +28,11 @@ pub(crate) struct Cluster<'a> {
     pub(crate) cuts: Vec<(ReplicaId, ReplicaId)>,
 }
 
-/// The state of a count among voters. In a joint configuration, it is that of the half which lacks more.
-#[derive(Default)]
 /// A count of votes or copies, and the majority that it must reach.
 ///
 /// A joint configuration needs a majority of the old voters and one of the new. The tally is then that of the half
 /// which is further from its majority.
+#[derive(Default)]
 pub(crate) struct Tally {
     pub(crate) count: usize,
     pub(crate) majority: usize,
@@ -44,6 +43,11 @@ pub(crate) struct Tally {
 impl Tally {
     pub(crate) fn is_enough(&self) -> bool {
         self.count >= self.majority
+    }
+
+    /// Returns how many more are needed for the majority.
+    fn shortfall(&self) -> usize {
+        self.majority.saturating_sub(self.count)
     }
 
     /// Adds the names of the counted voters to a sentence about the count.
@@ -81,18 +85,24 @@ impl<'a> Cluster<'a> {
         self.world.scenario().all_replicas()
     }
 
-    /// Returns the replicas that a line names. An empty group stands for `all`, and gives those for which `suits` is
-    /// true.
-    pub(crate) fn named_or(&self, group: &[ReplicaId], suits: &dyn Fn(ReplicaId) -> bool) -> Group {
-        if group.is_empty() {
-            self.replicas_where(suits)
-        } else {
-            group.to_vec()
+    /// Returns the replicas that a line lists or, for `all`, those for which `suits` is true.
+    pub(crate) fn named_or(&self, named: Named, suits: &dyn Fn(ReplicaId) -> bool) -> Group {
+        match named {
+            Named::All => self.replicas_where(suits),
+            Named::These(ids) => ids.to_vec(),
         }
     }
 
-    pub(crate) fn named_or_running(&self, group: &[ReplicaId]) -> Group {
-        self.named_or(group, &|id| self.running(id).is_ok())
+    pub(crate) fn named_or_running(&self, named: Named) -> Group {
+        self.named_or(named, &|id| self.is_running(id))
+    }
+
+    pub(crate) fn named_or_all(&self, named: Named) -> Group {
+        self.named_or(named, &|_| true)
+    }
+
+    pub(crate) fn is_running(&self, id: ReplicaId) -> bool {
+        self.world.running_replica(id).is_some()
     }
 
     /// Returns the replica, or fails if it has crashed.
@@ -143,6 +153,11 @@ impl<'a> Cluster<'a> {
             .0
     }
 
+    /// Returns the index of the last entry that a replica's snapshot covers.
+    pub(crate) fn snapshot_index(&self, id: ReplicaId) -> u64 {
+        self.world.disk_of(id).log.base().index.0
+    }
+
     /// Returns a sentence with a replica's role and term.
     pub(crate) fn role_fact(&self, id: ReplicaId) -> Text {
         let name = self.name(id);
@@ -165,7 +180,7 @@ impl<'a> Cluster<'a> {
     }
 
     /// Fails with the reason if a message would not arrive now.
-    pub(crate) fn reaches(&self, from: ReplicaId, to: ReplicaId) -> Outcome {
+    pub(crate) fn check_reach(&self, from: ReplicaId, to: ReplicaId) -> Outcome {
         self.running(to)?;
         if self.cuts.contains(&(from, to)) {
             return Err(sentence!(
@@ -182,6 +197,10 @@ impl<'a> Cluster<'a> {
             ));
         }
         Ok(())
+    }
+
+    pub(crate) fn can_reach(&self, from: ReplicaId, to: ReplicaId) -> bool {
+        self.check_reach(from, to).is_ok()
     }
 
     /// Returns the contents of a message between replicas, while it is in flight.
@@ -213,7 +232,7 @@ impl<'a> Cluster<'a> {
     pub(crate) fn configuration_fact(&self, id: ReplicaId) -> Text {
         let name = self.name(id);
         let members = self.members(&self.configuration(id));
-        if self.running(id).is_ok() {
+        if self.is_running(id) {
             sentence!(uses_configuration, name, members)
         } else {
             sentence!(would_use_configuration, name, members)
@@ -256,9 +275,7 @@ impl<'a> Cluster<'a> {
                 },
             }
         });
-        tallies
-            .max_by_key(|tally| tally.majority.saturating_sub(tally.count))
-            .unwrap_or_default()
+        tallies.max_by_key(Tally::shortfall).unwrap_or_default()
     }
 
     /// True if a replica needs no vote or copy but its own, as the only voter does.
@@ -281,6 +298,12 @@ impl<'a> Cluster<'a> {
         self.world
             .running_replica(id)
             .map_or(Flaws::NONE, Replica::flaws)
+    }
+
+    /// Returns the simulator's report on a replica, without any entries of its log.
+    pub(crate) fn detail(&self, id: ReplicaId) -> Option<ReplicaDetail> {
+        let entries_max = 0;
+        self.world.replica_detail(id, entries_max).ok()
     }
 
     /// Returns an entry of a replica's log, unless a snapshot has replaced it.

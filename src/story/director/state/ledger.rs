@@ -32,40 +32,40 @@ pub(crate) struct Commit {
 
 impl Ledger {
     /// Records that a leader has just raised its commit index to `last`.
-    pub(crate) fn record(
-        &mut self,
-        cluster: &Cluster,
-        leader: ReplicaId,
-        last: LogIndex,
-        is_set_up: bool,
-    ) {
+    pub(crate) fn record(&mut self, cluster: &Cluster, leader: ReplicaId, last: LogIndex) {
         let leader_term = cluster.term(leader);
-        let before = self
-            .reached
-            .insert((leader, leader_term), last.0)
-            .unwrap_or(0);
+        let first = match self.reached.insert((leader, leader_term), last.0) {
+            Some(previous) if previous < last.0 => previous + 1,
+            // This is the term's first commit, or the leader has lost its disk and leads the same term again.
+            _ => 1,
+        };
+        let log = &cluster.world.disk_of(leader).log;
         let counted = Position {
-            term: cluster
-                .world
-                .disk_of(leader)
-                .log
-                .term_at(last)
-                .unwrap_or_default(),
+            term: log.term_at(last).unwrap_or_default(),
             index: last,
         };
-        // A leader that has lost its disk can lead the same term again, from a lower index.
-        let first = if before < last.0 { before + 1 } else { 1 };
         for entry in (first..=last.0).filter_map(|index| cluster.entry(leader, index)) {
-            let known = self.commits.entry(entry.index.0).or_default();
-            if known.iter().all(|commit| commit.entry != entry) {
-                known.push(Commit {
-                    entry,
-                    leader,
-                    leader_term,
-                    counted,
-                    is_set_up,
-                });
-            }
+            self.add_if_new(Commit {
+                entry,
+                leader,
+                leader_term,
+                counted,
+                is_set_up: false,
+            });
+        }
+    }
+
+    fn add_if_new(&mut self, commit: Commit) {
+        let known = self.commits.entry(commit.entry.index.0).or_default();
+        if known.iter().all(|other| other.entry != commit.entry) {
+            known.push(commit);
+        }
+    }
+
+    /// Marks all commits so far as part of the set-up.
+    pub(crate) fn end_set_up(&mut self) {
+        for commit in self.commits.values_mut().flatten() {
+            commit.is_set_up = true;
         }
     }
 

@@ -46,6 +46,13 @@ impl StoryRequest {
         matches!(self.state, RequestState::Answered(_))
     }
 
+    pub(crate) fn can_be_retried(&self) -> bool {
+        matches!(
+            self.state,
+            RequestState::Waiting | RequestState::Failed(_) | RequestState::Refused(_)
+        )
+    }
+
     pub(crate) fn is_read(&self) -> bool {
         matches!(self.operation, Operation::Get { .. }) && self.state != RequestState::Unseen
     }
@@ -67,15 +74,19 @@ impl Requests {
 
     /// Names the request that waits, or counts them.
     pub(crate) fn waiting_label(&self) -> Text {
-        let mut waiting = self
-            .all
-            .iter()
-            .filter(|request| request.state == RequestState::Waiting);
-        match (waiting.next(), waiting.count()) {
-            (None, _) => Text::default(),
-            (Some(request), 0) => sentence!(label_waits, command = request.label),
-            (Some(_), others) => sentence!(label_requests_wait, count = others + 1),
+        match self.waiting().as_slice() {
+            [] => Text::default(),
+            [only] => sentence!(label_waits, command = only.label),
+            several => sentence!(label_requests_wait, count = several.len()),
         }
+    }
+
+    /// Returns the requests that wait for an answer, the oldest first.
+    pub(crate) fn waiting(&self) -> Vec<&StoryRequest> {
+        self.all
+            .iter()
+            .filter(|request| request.state == RequestState::Waiting)
+            .collect()
     }
 
     pub(crate) fn latest_read(&self) -> Option<&StoryRequest> {

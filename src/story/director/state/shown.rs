@@ -37,7 +37,7 @@ impl ShownState {
     /// Returns a replica's log from index 1, including the entries that a snapshot covers.
     pub(crate) fn log(&self, id: ReplicaId) -> &[StoryEntry] {
         self.replicas
-            .get(usize::from(id.0) - 1)
+            .get(place_of(id))
             .map_or(&[], |replica| &replica.log)
     }
 
@@ -46,7 +46,7 @@ impl ShownState {
     /// The first change of each replica adds it, so the first changes must be passed in the order of their IDs.
     pub(crate) fn update(&mut self, change: &ReplicaChange) -> bool {
         self.longest = self.longest.max(change.length());
-        let Some(shown) = self.replicas.get_mut(usize::from(change.id) - 1) else {
+        let Some(shown) = self.replicas.get_mut(place_of(ReplicaId(change.id))) else {
             self.replicas.push(ReplicaState::new(change));
             return true;
         };
@@ -74,4 +74,9 @@ impl ShownState {
             .rfind(|(position, _)| *position == last)?;
         Some(entries)
     }
+}
+
+/// Returns a replica's place in `ShownState::replicas`. IDs count from 1.
+fn place_of(id: ReplicaId) -> usize {
+    usize::from(id.0) - 1
 }

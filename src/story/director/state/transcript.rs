@@ -6,7 +6,8 @@
 //! | method | adds | example |
 //! |---|---|---|
 //! | `narrate` | a sentence of the narration | “A crashes.” |
-//! | `remark` | a few words in the picture | “gives up handover” |
+//! | `remark` | a few words in the picture | “ignored” |
+//! | `label_cause` | a few words that an open question does not hide | “timeout” |
 //! | `show_as` | an arrow | a vote request |
 //! | `doubt` | a warning to the author | the line has no effect |
 //! | `note_harm` | damage, marked in red | two leaders in one term |
@@ -27,6 +28,22 @@ use crate::story::{
 /// An author reads no more than this, and a mistake may repeat in every line.
 const DOUBTS_MAX: usize = 20;
 
+/// When the picture shows the label of a cause.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Visible {
+    Always,
+    /// Only while an open question hides the effects, which otherwise speak for themselves.
+    DuringQuestion,
+}
+
+/// How bad a harm is, in ascending order.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Gravity {
+    Symptom,
+    SecondVote,
+    BrokenGuarantee,
+}
+
 /// The performance so far.
 #[derive(Default)]
 pub(crate) struct Transcript {
@@ -43,6 +60,10 @@ impl Transcript {
         self.event.sentences.push(sentence);
     }
 
+    pub(crate) fn narrate_all(&mut self, sentences: Vec<Text>) {
+        self.event.sentences.extend(sentences);
+    }
+
     /// Writes a few words beside a replica's lifeline.
     pub(crate) fn remark(&mut self, id: ReplicaId, words: Text) {
         self.event.remarks.push((id.0, words));
@@ -57,18 +78,15 @@ impl Transcript {
         }
     }
 
-    /// Marks the present event as a cause, with the words that name it while its effects are hidden.
-    pub(crate) fn name_cause(&mut self, id: ReplicaId, words: Text) {
+    /// Marks the present event as a cause, and names it beside a replica's lifeline.
+    pub(crate) fn label_cause(&mut self, id: ReplicaId, words: Text, visible: Visible) {
+        if visible == Visible::Always {
+            self.remark(id, words.clone());
+        }
         self.mark_cause();
         if let Origin::Cause { remarks } = &mut self.event.origin {
             remarks.push((id.0, words));
         }
-    }
-
-    /// Names a cause with words that the complete picture shows too.
-    pub(crate) fn remark_cause(&mut self, id: ReplicaId, words: Text) {
-        self.remark(id, words.clone());
-        self.name_cause(id, words);
     }
 
     /// True if messages of the present line have travelled. Whatever the line does after them depends on the replies.
@@ -180,12 +198,13 @@ impl Transcript {
     }
 }
 
-/// Ranks a harm: a symptom is lowest, then comes a second vote, and then a broken guarantee of Raft.
-fn gravity(harm: &HarmReport) -> u8 {
+fn gravity(harm: &HarmReport) -> Gravity {
     match harm.kind {
-        HarmKind::Broken | HarmKind::EntryLost | HarmKind::NotOnDisk | HarmKind::Stalled => 0,
-        HarmKind::TwoVotes => 1,
-        _ => 2,
+        HarmKind::Broken | HarmKind::EntryLost | HarmKind::NotOnDisk | HarmKind::Stalled => {
+            Gravity::Symptom
+        }
+        HarmKind::TwoVotes => Gravity::SecondVote,
+        _ => Gravity::BrokenGuarantee,
     }
 }
 
