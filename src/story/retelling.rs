@@ -110,14 +110,19 @@ fn event(script: &Script, statement: &Statement) -> Text {
         } => sentence!(
             given_asks,
             name = name(candidate),
-            names = receivers(script, voters)
+            names = receivers(script, *candidate, voters)
         ),
         Statement::Elect {
             candidate,
             voters,
             term,
             wins,
-        } => election(name(candidate), &receivers(script, voters), *term, *wins),
+        } => election(
+            name(candidate),
+            &receivers(script, *candidate, voters),
+            *term,
+            *wins,
+        ),
         Statement::StepDown(leader) => sentence!(loses_quorum, name = name(leader)),
         Statement::HandOver { leader, successor } => {
             sentence!(hands_over, name = name(leader), other = name(successor))
@@ -149,7 +154,7 @@ fn event(script: &Script, statement: &Statement) -> Text {
             through,
             ..
         } => {
-            let names = receivers(script, followers);
+            let names = receivers(script, *leader, followers);
             match through {
                 Some(index) => sentence!(given_sends_through, name = name(leader), names, index),
                 None => sentence!(cause_sends, name = name(leader), names),
@@ -255,12 +260,16 @@ fn each(script: &Script, group: &[ReplicaId], sentence_for: &dyn Fn(&Text) -> Te
     Text::list(Join::Sentences, sentences)
 }
 
-/// Names the receivers of a message. Here `all` means those that the sender can reach.
-fn receivers(script: &Script, group: &[ReplicaId]) -> Text {
+/// Names the receivers of a message, which never include its sender. Here `all` means those that it can reach.
+fn receivers(script: &Script, sender: ReplicaId, group: &[ReplicaId]) -> Text {
     if group.is_empty() {
-        sentence!(given_reachable)
+        return sentence!(given_reachable);
+    }
+    let others: Group = group.iter().copied().filter(|&id| id != sender).collect();
+    if others.is_empty() {
+        sentence!(given_no_other)
     } else {
-        listed(script, group)
+        listed(script, &others)
     }
 }
 

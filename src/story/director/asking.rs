@@ -99,7 +99,9 @@ fn label_old_requests(director: &mut Director, from: ReplicaId, voters: &[Replic
     let asks_again = voters
         .iter()
         .any(|&voter| director.ballots.has_voted_for(voter, term, from));
-    if cluster.leads(from) && !asks_again {
+    let is_declared = director.ballots.declared_wins.contains(&(from, term));
+    let has_won_by_asking = cluster.leads(from) && !is_declared;
+    if has_won_by_asking && !asks_again {
         // In `A asks B` and `A asks C`, A may have won before C is asked. That is no mistake, and a label that stayed
         // visible during a question would give the win away.
         transcript.remark(from, sentence!(label_old_request));

@@ -44,6 +44,11 @@ pub(super) fn elect(director: &mut Director, election: &Election) -> Outcome {
     let reasons = collect_votes(director, election)?;
     check_result(&director.cluster, election, &reasons)?;
     if election.must_win {
+        let win = (
+            election.candidate,
+            director.cluster.term(election.candidate),
+        );
+        director.ballots.declared_wins.push(win);
         doubt_refusers(director, election.candidate, election.voters, &reasons);
     }
     Ok(())

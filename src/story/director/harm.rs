@@ -118,6 +118,15 @@ fn harm_of(director: &Director, violation: &Violation) -> HarmReport {
     harm.text = match *violation {
         // The usual clause blames the replica for the commit, though its disk may only have dropped the entry.
         Violation::CommittedOnQuorum { index, .. } => sentence!(harm_no_majority, index),
+        // The usual clause blames this entry, though the difference may be in the one before it.
+        Violation::LogMatching {
+            replica,
+            index,
+            term,
+        } => {
+            let name = director.cluster.name(replica);
+            sentence!(harm_logs_differ, name, index, term)
+        }
         // The clause may begin with an author's name, which must keep its case.
         _ => sentence!(harm, what = harm.text),
     };

@@ -35,6 +35,8 @@ pub(super) fn change_membership(director: &mut Director, change: &Change) -> Out
 fn describe_aim(director: &mut Director, change: &Change) {
     let transcript = &mut director.transcript;
     transcript.narrate(retelling::change(director.script, change));
+    let heading = sentence!(label_begins_change);
+    transcript.label_cause(change.leader, heading, Visible::Always);
     for part in retelling::parts_of_change(director.script, change) {
         transcript.label_cause(change.leader, part, Visible::Always);
     }

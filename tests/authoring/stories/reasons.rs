@@ -294,3 +294,64 @@ fn a_repeated_timeout_under_pre_vote_has_no_doubt() {
             .is_empty()
     );
 }
+
+#[test]
+fn a_request_after_a_declared_win_is_old_even_during_a_question() {
+    let text = "replicas: A B C; A wins with B; >; A asks C, lost; ? C has voted for A";
+    assert!(before_answering(text, Bugs::On).contains("old request"));
+    assert_eq!(played(text).doubts.len(), 1);
+}
+
+#[test]
+fn a_sender_is_not_retold_as_its_own_receiver() {
+    for (lines, expected) in [
+        ("A times out; A asks A B, delayed", "goes to B."),
+        ("A wins with A B", "A asks B, and wins"),
+        ("A loses with A", "A asks no other replica,"),
+        ("A wins; A sends to A B", "to B."),
+    ] {
+        let story = of_three(&format!("{lines}; ? A leads"));
+        let retold = story.steps[0].lines.last().unwrap().sentence.english();
+        assert!(retold.contains(expected), "{retold}");
+    }
+}
+
+#[test]
+fn an_equal_entry_is_not_blamed_for_the_one_before_it() {
+    assert_eq!(
+        harms(
+            "bug: no-match-check; A wins; put x=1 at A; B wins with C; put x=2 at B; B -> C; \
+             C wins with B; put y=1 at C; C -> A"
+        )[0],
+        "A now has entry 2 from term 3, but an earlier log with such an entry differs at or before that index."
+    );
+}
+
+#[test]
+fn giving_up_a_handover_denies_no_earlier_reply() {
+    let story = of_three(
+        "pre-vote: yes; A wins; A hands over to B, lost; A -> all; A gives up the handover",
+    );
+    assert_narrates(
+        &story,
+        "one more election timeout. No message arrives during that wait",
+    );
+}
+
+#[test]
+fn the_premise_about_check_quorum_allows_for_a_handover() {
+    let story =
+        of_three("check-quorum: yes; A wins; A -> all; A hands over to B; B asks C; ? B leads");
+    assert!(story.steps[0].questions[0].answer);
+    assert!(story.settings.english().contains("except the successor"));
+}
+
+#[test]
+fn a_change_is_drawn_as_only_beginning() {
+    let story = of_three("no-op: yes; A wins; A -> all; A removes C");
+    assert!(
+        events(&story)
+            .flat_map(|event| &event.remarks)
+            .any(|(_, words)| words.english() == "begins a change:")
+    );
+}

@@ -17,6 +17,8 @@ pub(crate) struct Ballots {
     cast: BTreeMap<(ReplicaId, u64), Vec<ReplicaId>>,
     /// The lost votes that have not been cast again.
     pub(crate) unused_losses: Vec<LostVote>,
+    /// The winner and the term of each `wins` line.
+    pub(crate) declared_wins: Vec<(ReplicaId, u64)>,
     /// A copy of `cast` at the end of the set-up.
     set_up: BTreeMap<(ReplicaId, u64), Vec<ReplicaId>>,
 }
