@@ -352,6 +352,6 @@ fn a_change_is_drawn_as_only_beginning() {
     assert!(
         events(&story)
             .flat_map(|event| &event.remarks)
-            .any(|(_, words)| words.english() == "begins a change:")
+            .any(|(_, words)| words.english() == "begins a change")
     );
 }
