@@ -21,11 +21,16 @@ pub fn completions(text: &str) -> Vec<String> {
         return Vec::new();
     }
     let partial = body.rsplit([' ', ',']).next().unwrap_or_default();
-    let finished = &body[..body.len() - partial.len()];
-    let line_start = &line[..line.len() - partial.len()];
+    let finished = body.strip_suffix(partial).unwrap_or(body);
+    let phrases = next_phrases(finished, partial, &names_in(earlier_lines), is_question);
+    continued_lines(line, partial, &phrases)
+}
 
+/// Puts each phrase in place of the partial word. Drops results that repeat the line or each other.
+fn continued_lines(line: &str, partial: &str, phrases: &[String]) -> Vec<String> {
+    let line_start = line.strip_suffix(partial).unwrap_or(line);
     let mut lines: Vec<String> = Vec::new();
-    for phrase in next_phrases(finished, partial, &names_in(earlier_lines), is_question) {
+    for phrase in phrases {
         let longer = format!("{line_start}{phrase}");
         let adds_something = longer.trim_end() != line;
         let is_new = lines
@@ -85,6 +90,7 @@ fn is_claim(pattern: &[PatternItem]) -> bool {
     for item in required_items(pattern) {
         words.push(match item {
             PatternItem::Replica | PatternItem::Replicas => "A",
+            // `1` serves for any other placeholder: a number, a key or a value.
             _ => item.keywords().first().copied().unwrap_or("1"),
         });
     }

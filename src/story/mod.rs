@@ -66,6 +66,8 @@ use script::Script;
 const LINK_PREFIX: &str = "story.";
 /// The number of rules, and of lost votes, whose effect is checked. Each costs another performance.
 const RULES_TRIED_MAX: usize = 4;
+/// A limit on the steps to play that no story reaches.
+const ALL_STEPS: usize = usize::MAX;
 
 /// Says whether a story's `bug:` lines apply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -78,20 +80,23 @@ pub enum Bugs {
 
 /// Performs a story as far as it can happen.
 pub fn perform(text: &str, bugs: Bugs) -> StoryPerformance {
-    let performed = Script::read(text).and_then(|mut script| {
-        let mut performance = play_with_advice(text, &script, bugs)?;
-        if bugs == Bugs::On {
-            doubt_idle_rules(&mut script, &mut performance);
-        }
-        if let Some(doubt) = first_line::doubt(text) {
-            performance.doubts.insert(0, StoryDoubt::from(&doubt));
-        }
-        Ok(performance)
-    });
-    performed.unwrap_or_else(|error| StoryPerformance {
+    read_and_play(text, bugs).unwrap_or_else(|error| StoryPerformance {
         error: Some(error),
         ..StoryPerformance::default()
     })
+}
+
+/// Fails if the story cannot even begin. A later error is a part of the performance.
+fn read_and_play(text: &str, bugs: Bugs) -> Result<StoryPerformance, StoryError> {
+    let mut script = Script::read(text)?;
+    let mut performance = play_with_advice(text, &script, bugs)?;
+    if bugs == Bugs::On {
+        doubt_idle_rules(&mut script, &mut performance);
+    }
+    if let Some(doubt) = first_line::doubt(text) {
+        performance.doubts.insert(0, StoryDoubt::from(&doubt));
+    }
+    Ok(performance)
 }
 
 /// Plays a script. If it stops, adds advice to its error. If a disk loses a vote without any consequence, adds a doubt.
@@ -101,7 +106,7 @@ fn play_with_advice(
     bugs: Bugs,
 ) -> Result<StoryPerformance, StoryError> {
     let mut director = director::prepare(script, bugs)?;
-    let mut performance = director.play(usize::MAX);
+    let mut performance = director.play(ALL_STEPS);
     let adviser = Adviser { text, script, bugs };
     if let Some(error) = &mut performance.error
         && let Some(advice) = adviser.for_error(error.line)
@@ -128,7 +133,7 @@ fn doubt_idle_rules(script: &mut Script, performance: &mut StoryPerformance) {
     for place in 0..script.rules.len().min(RULES_TRIED_MAX) {
         let rule = script.rules.remove(place);
         let without_rule =
-            director::prepare(script, Bugs::On).map(|mut director| director.play(usize::MAX));
+            director::prepare(script, Bugs::On).map(|mut director| director.play(ALL_STEPS));
         if without_rule.is_ok_and(|other| other.is_like(performance)) {
             let message = sentence!(doubt_idle_rule, name = rule.name.name());
             performance.doubts.push(StoryDoubt::at(rule.line, message));
@@ -153,25 +158,37 @@ pub fn take_over(text: &str, bugs: Bugs, steps: usize) -> Result<Ruled<Recording
 /// # Errors
 /// Fails if a line is not understood or cannot happen, or if the logs cannot occur.
 pub fn recording(text: &str) -> Result<Ruled<Recording>, Text> {
-    let text = &unpacked(text).map_err(|error| error.text())?;
-    let at = |line: usize, message: Text| sentence!(error, line, message);
-    if !is_story(text) {
-        let table = text
-            .parse::<Table>()
-            .map_err(|error| at(error.line, error.text))?;
-        return table.live().map(Ruled::plain).map_err(|error| {
-            // Either the logs are possible but have no run here, or the answers say what is wrong with them.
-            let answers = table.answers(STEPS_MAX);
-            match answers.occurs {
-                Some(true) => words::no_run(&error),
-                _ => words::occurs(&table, &answers),
-            }
-        });
+    let text = unpacked(text).map_err(|error| error.text())?;
+    if is_story(&text) {
+        story_recording(&text).map_err(|error| at_line(error.line, &error.text))
+    } else {
+        table_recording(&text)
     }
-    if let Some(error) = perform(text, Bugs::On).error {
-        return Err(at(error.line, error.text));
+}
+
+fn story_recording(text: &str) -> Result<Ruled<Recording>, StoryError> {
+    match perform(text, Bugs::On).error {
+        Some(error) => Err(error),
+        None => take_over(text, Bugs::On, ALL_STEPS),
     }
-    take_over(text, Bugs::On, usize::MAX).map_err(|error| at(error.line, error.text))
+}
+
+fn table_recording(text: &str) -> Result<Ruled<Recording>, Text> {
+    let table = text
+        .parse::<Table>()
+        .map_err(|error| at_line(error.line, &error.text))?;
+    table.live().map(Ruled::plain).map_err(|error| {
+        // Either the logs are possible but have no run here, or the answers say what is wrong with them.
+        let answers = table.answers(STEPS_MAX);
+        match answers.occurs {
+            Some(true) => words::no_run(&error),
+            _ => words::occurs(&table, &answers),
+        }
+    })
+}
+
+fn at_line(line: usize, message: &Text) -> Text {
+    sentence!(error, line, message)
 }
 
 /// Reads a story without performing it.

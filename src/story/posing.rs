@@ -60,43 +60,65 @@ fn asks_about(step: &PerformedStep, subject: QuestionSubject) -> bool {
         .any(|question| question.subject == subject)
 }
 
-/// Builds the open step. `shown` holds the replicas as the reader knows them.
-fn open_step(step: &PerformedStep, mut shown: Vec<ReplicaState>) -> PerformedStep {
-    let mut events: Vec<PerformedEvent> = Vec::new();
-    for event in &step.events {
-        let mut visible = if shows_only_causes(step) {
-            cause_of(event, &shown)
-        } else {
-            replication_of(event, &shown, asks_about(step, QuestionSubject::Knowledge))
-        };
-        // Even an empty change would show that the event has an effect.
-        visible
-            .changes
-            .retain(|change| *change != shown[row(change)].no_change());
-        for change in &visible.changes {
-            shown[row(change)].apply(change);
-        }
-        if visible.messages.is_empty() && visible.changes.is_empty() && visible.remarks.is_empty() {
-            continue;
-        }
-        // The narration would give results away, so each line's first event gets the line's retelling instead.
-        let begins_line = events.last().is_none_or(|last| last.line != event.line);
-        if begins_line && let Some(line) = step.lines.iter().find(|line| line.number == event.line)
-        {
-            visible.sentences.push(line.sentence.clone());
-        }
-        visible.line = event.line;
-        events.push(visible);
-    }
+fn open_step(step: &PerformedStep, replicas_before: Vec<ReplicaState>) -> PerformedStep {
     PerformedStep {
         caption: step.caption.clone(),
         first_line: step.first_line,
         last_line: step.last_line,
         questions: step.questions.clone(),
         lines: step.lines.clone(),
-        events,
+        events: visible_events(step, replicas_before),
         waiting: Vec::new(),
     }
+}
+
+/// Returns the events of the open step. `shown` holds the replicas as the reader knows them.
+fn visible_events(step: &PerformedStep, mut shown: Vec<ReplicaState>) -> Vec<PerformedEvent> {
+    let mut events: Vec<PerformedEvent> = Vec::new();
+    for event in &step.events {
+        let mut visible = visible_part(step, event, &shown);
+        for change in &visible.changes {
+            shown[row(change)].apply(change);
+        }
+        if is_blank(&visible) {
+            continue;
+        }
+        // The narration would give results away, so each line's first event gets the line's retelling instead.
+        let begins_line = events.last().is_none_or(|last| last.line != event.line);
+        if begins_line {
+            visible.sentences.extend(retelling_of(step, event.line));
+        }
+        events.push(visible);
+    }
+    events
+}
+
+fn visible_part(
+    step: &PerformedStep,
+    event: &PerformedEvent,
+    shown: &[ReplicaState],
+) -> PerformedEvent {
+    let mut visible = if shows_only_causes(step) {
+        cause_of(event, shown)
+    } else {
+        replication_of(step, event, shown)
+    };
+    visible.line = event.line;
+    // Even an empty change would show that the event has an effect.
+    visible
+        .changes
+        .retain(|change| *change != shown[row(change)].no_change());
+    visible
+}
+
+fn is_blank(event: &PerformedEvent) -> bool {
+    event.messages.is_empty() && event.changes.is_empty() && event.remarks.is_empty()
+}
+
+/// Returns the sentence that says what a line does, without its results.
+fn retelling_of(step: &PerformedStep, number: usize) -> Option<Text> {
+    let line = step.lines.iter().find(|line| line.number == number)?;
+    Some(line.sentence.clone())
 }
 
 /// Returns the part of an event that its line dictates: arrows, crashes, restarts and faults of the network.
@@ -107,41 +129,41 @@ fn cause_of(event: &PerformedEvent, shown: &[ReplicaState]) -> PerformedEvent {
     };
     visible.remarks.clone_from(remarks);
     for message in &event.messages {
-        let mut arrow = arrow_of(message);
-        // The name of the RPC would show whether a pre-vote has been won.
-        if matches!(
-            message.kind,
-            MessageKind::RequestVote | MessageKind::RequestPreVote
-        ) {
-            arrow.title = sentence!(label_vote_request);
-        }
-        visible.messages.push(arrow);
+        visible.messages.push(neutral_arrow_of(message));
+        // A question mark stands for the receiver's hidden reaction.
         if message.fate == MessageFate::Arrives {
             visible.remarks.push((message.to, "?".to_text()));
         }
     }
     for change in &event.changes {
-        let mut replica = shown[row(change)].no_change();
-        replica.side = change.side;
-        replica.cut_to.clone_from(&change.cut_to);
-        // A crashed replica has no role.
-        let crashes_or_restarts = replica.role.is_some() != change.role.is_some();
-        if crashes_or_restarts {
-            replica.role = change.role;
-            replica.commit = replica.commit.min(change.commit);
-            replica.store.clear();
-            replica.keys = 0;
-        }
-        visible.changes.push(replica);
+        visible
+            .changes
+            .push(only_faults(change, &shown[row(change)]));
     }
     visible
 }
 
+/// Returns the part of a change that is a fault or its end: a split, a cut link, a crash or a restart.
+fn only_faults(change: &ReplicaChange, shown: &ReplicaState) -> ReplicaChange {
+    let mut replica = shown.no_change();
+    replica.side = change.side;
+    replica.cut_to.clone_from(&change.cut_to);
+    // A crashed replica has no role.
+    let crashes_or_restarts = replica.role.is_some() != change.role.is_some();
+    if crashes_or_restarts {
+        replica.role = change.role;
+        replica.commit = replica.commit.min(change.commit);
+        replica.store.clear();
+        replica.keys = 0;
+    }
+    replica
+}
+
 /// Returns the messages, roles and logs of an event, from which a reader can work out the commits.
 fn replication_of(
+    step: &PerformedStep,
     event: &PerformedEvent,
     shown: &[ReplicaState],
-    shows_announcements: bool,
 ) -> PerformedEvent {
     let mut visible = PerformedEvent::default();
     if let Origin::Cause { remarks } = &event.origin {
@@ -150,35 +172,53 @@ fn replication_of(
     // A reader needs an announcement to know what a follower stores, but it would give the commit itself away.
     let shows_messages = match event.origin {
         Origin::Cause { .. } | Origin::Result => true,
-        Origin::Announcement => shows_announcements,
+        Origin::Announcement => asks_about(step, QuestionSubject::Knowledge),
         Origin::Answer => false,
     };
     if shows_messages {
-        for message in &event.messages {
-            visible.messages.push(StoryMessage {
-                label: message.label.clone(),
-                reply: message.reply,
-                refusal: message.refusal.clone(),
-                ..arrow_of(message)
-            });
-        }
+        visible.messages = event.messages.iter().map(labelled_arrow_of).collect();
     }
-    // The commit index and the store stay those from before the step. A new snapshot would show the commit index.
     for change in &event.changes {
-        visible.changes.push(ReplicaChange {
-            role: change.role,
-            term: change.term,
-            votes: change.votes,
-            side: change.side,
-            cut_to: change.cut_to.clone(),
-            configuration: change.configuration.clone(),
-            kept: change.kept,
-            appended: change.appended.clone(),
-            snapshot: change.snapshot.min(shown[row(change)].latest.snapshot),
-            ..shown[row(change)].no_change()
-        });
+        visible
+            .changes
+            .push(without_commit(change, &shown[row(change)]));
     }
     visible
+}
+
+/// Leaves the commit index and the store as the reader knows them. A new snapshot would show the commit index too.
+fn without_commit(change: &ReplicaChange, shown: &ReplicaState) -> ReplicaChange {
+    ReplicaChange {
+        role: change.role,
+        term: change.term,
+        votes: change.votes,
+        side: change.side,
+        cut_to: change.cut_to.clone(),
+        configuration: change.configuration.clone(),
+        kept: change.kept,
+        appended: change.appended.clone(),
+        snapshot: change.snapshot.min(shown.latest.snapshot),
+        ..shown.no_change()
+    }
+}
+
+/// Returns an arrow with its contents in short, and with the receiver's acceptance or refusal.
+fn labelled_arrow_of(message: &StoryMessage) -> StoryMessage {
+    StoryMessage {
+        label: message.label.clone(),
+        reply: message.reply,
+        refusal: message.refusal.clone(),
+        ..arrow_of(message)
+    }
+}
+
+/// Returns an arrow that has one title for votes and pre-votes. The RPC's name would show whether a pre-vote was won.
+fn neutral_arrow_of(message: &StoryMessage) -> StoryMessage {
+    let mut arrow = arrow_of(message);
+    if let MessageKind::RequestVote | MessageKind::RequestPreVote = message.kind {
+        arrow.title = sentence!(label_vote_request);
+    }
+    arrow
 }
 
 /// Returns a message without its reply, and without any contents that Raft has chosen.

@@ -30,28 +30,46 @@ pub(super) struct Question {
     pub(super) wording: Option<String>,
 }
 
-/// Returns the claim and the wording of a line that begins with a question mark.
-///
-/// For `? A leads > Who leads? # yes`, these are `A leads` and `Who leads?`. The comment is dropped, because it may
-/// hold the answer.
-pub(super) fn parts(line: &str) -> Option<(&str, &str)> {
-    let rest = line.strip_prefix(MARKS)?;
-    let separator = find_separator(rest).unwrap_or(rest.len()..rest.len());
-    let end = find_comment(rest, separator.start).unwrap_or(rest.len());
-    // A separator within the comment does not count, so no part extends past `end`.
-    let claim = &rest[..separator.start.min(end)];
-    let wording = &rest[separator.end.min(end)..end];
-    Some((
-        claim.trim().trim_end_matches(MARKS),
-        wording.trim_start_matches([' ', '>']).trim(),
-    ))
+/// The pieces of a question's line. Any comment is dropped, because it may hold the answer.
+struct QuestionParts<'a> {
+    claim: &'a str,
+    wording: Option<&'a str>,
+}
+
+/// Returns the claim of a question, and any other line unchanged.
+pub(super) fn statement_in(line: &str) -> &str {
+    parts(line).map_or(line, |parts| parts.claim)
+}
+
+/// Splits a line, if it begins with a question mark.
+fn parts(line: &str) -> Option<QuestionParts<'_>> {
+    let text = line.strip_prefix(MARKS)?;
+    let (claim, wording) = match find_separator(text) {
+        Some(separator) => split_around(text, separator),
+        None => (without_comment(text, text.len()), ""),
+    };
+    let wording = wording.trim_start_matches([' ', '>']).trim();
+    Some(QuestionParts {
+        claim: claim.trim().trim_end_matches(MARKS),
+        wording: (!wording.is_empty()).then_some(wording),
+    })
+}
+
+/// Returns the texts before and after a separator. If the separator is within the comment, nothing is after it.
+fn split_around(text: &str, separator: Range<usize>) -> (&str, &str) {
+    let text = without_comment(text, separator.start);
+    let before = text.get(..separator.start).unwrap_or(text);
+    let after = text.get(separator.end..).unwrap_or_default();
+    (before, after)
 }
 
 impl Question {
     /// Returns `None` if the line is no question.
     pub(super) fn read(line: &str, names: &[String]) -> Option<Result<Self, Text>> {
-        let (text, wording) = parts(line)?;
-
+        let QuestionParts {
+            claim: text,
+            wording,
+        } = parts(line)?;
         if is_statement(line, names) {
             return None;
         }
@@ -59,7 +77,7 @@ impl Question {
             Ok((Statement::Claim(claim), _)) => Ok(Self {
                 claim,
                 text: printed(text),
-                wording: (!wording.is_empty()).then(|| printed(wording)),
+                wording: wording.map(printed),
             }),
             Ok(_) => Err(sentence!(syntax_question)),
             Err(mistake) => Err(mistake),
@@ -69,24 +87,31 @@ impl Question {
 
 /// Returns the bytes of the sign between the claim and the wording.
 fn find_separator(text: &str) -> Option<Range<usize>> {
-    let signs = text.char_indices().filter_map(|(at, _)| {
-        let sign = SEPARATORS
-            .iter()
-            .find(|sign| text[at..].starts_with(**sign))?;
-        Some(at..at + sign.len())
-    });
-    signs
+    text.char_indices()
+        .filter_map(|(at, _)| separator_at(text, at))
         .take(SIGNS_MAX)
         .find(|sign| is_outside_quotes(text, sign.start))
 }
 
-/// Returns the position of the space before a comment. Quotation marks protect a `#` only within the claim.
-fn find_comment(text: &str, claim_end: usize) -> Option<usize> {
-    text.match_indices(char::is_whitespace)
-        .filter(|&(at, space)| is_comment(&text[at + space.len()..]))
-        .take(SIGNS_MAX)
-        .map(|(at, _)| at)
-        .find(|&at| at >= claim_end || is_outside_quotes(text, at))
+/// Returns the bytes of the separator that begins at this position, if one does.
+fn separator_at(text: &str, at: usize) -> Option<Range<usize>> {
+    let sign = SEPARATORS
+        .into_iter()
+        .find(|sign| text[at..].starts_with(sign))?;
+    Some(at..at + sign.len())
+}
+
+/// Drops a comment that follows a space. Quotation marks protect a `#` only within the claim.
+fn without_comment(text: &str, claim_end: usize) -> &str {
+    let spaces = text.match_indices(char::is_whitespace);
+    let candidates = spaces.filter(|&(at, space)| is_comment(&text[at + space.len()..]));
+    for (at, _) in candidates.take(SIGNS_MAX) {
+        let is_in_wording = at >= claim_end;
+        if is_in_wording || is_outside_quotes(text, at) {
+            return &text[..at];
+        }
+    }
+    text
 }
 
 /// True if all quotation marks before this position are closed.

@@ -4,14 +4,15 @@
 //! answer away. So the reader gets a retelling instead, which is made from the line alone and says only that A sends.
 //! Lines with different effects must get different sentences, or the reader could not work out the answer.
 //!
-//! `sentence!(key, …)` fills in a sentence of `src/text/en/narration.json`. An empty group of replicas stands for `all`.
+//! `sentence!(key, …)` fills in a sentence of `src/text/en/narration.json`.
 
 use raftarium_sentence::{Join, Text, sentence};
 
 use super::director::command_label;
-use super::grammar::{Change, Claim, Group, Loss, Statement};
+use super::grammar::{ALL, Change, Claim, Group, Loss, Statement};
 use super::script::{Line, Script};
 use super::{MessageFate, Seat};
+use crate::kv::Operation;
 use crate::raft::ReplicaId;
 
 /// Describes the switches that are on, and the table. Every picture names the changed rules and the spares anyway.
@@ -53,21 +54,23 @@ pub(super) fn change(script: &Script, change: &Change) -> Text {
 pub(super) fn parts_of_change(script: &Script, change: &Change) -> Vec<Text> {
     // The grammar stores `A changes the members to B C` as “removes all, and adds B C”.
     if let [(removed, Seat::Outside), (members, Seat::Voter)] = &change.seats[..]
-        && removed.is_empty()
+        && *removed == ALL
     {
         return vec![sentence!(given_members, names = listed(script, members))];
     }
-    let part = |(group, seat): &(Group, Seat)| {
+    let mut parts = Vec::new();
+    for (group, seat) in &change.seats {
         let names = listed(script, group);
-        match (change.expected, seat) {
-            (Some(Seat::Learner), Seat::Voter) => sentence!(given_promotes, names),
-
-            (_, Seat::Voter) => sentence!(given_adds, names),
-            (_, Seat::Learner) => sentence!(given_adds_learner, names),
-            (_, Seat::Outside) => sentence!(given_removes, names),
-        }
-    };
-    change.seats.iter().map(part).collect()
+        parts.push(match seat {
+            Seat::Voter if change.expected == Some(Seat::Learner) => {
+                sentence!(given_promotes, names)
+            }
+            Seat::Voter => sentence!(given_adds, names),
+            Seat::Learner => sentence!(given_adds_learner, names),
+            Seat::Outside => sentence!(given_removes, names),
+        });
+    }
+    parts
 }
 
 /// Says that the links from some replicas to others are cut or healed.
@@ -90,7 +93,6 @@ pub(super) fn loss(name: &Text, loss: Loss) -> Text {
 }
 
 /// Describes a statement without its ending. Only events are retold.
-#[allow(clippy::too_many_lines, reason = "one arm for each statement")]
 fn event(script: &Script, statement: &Statement) -> Text {
     let name = |id: &ReplicaId| script.name(*id);
     match statement {
@@ -101,17 +103,10 @@ fn event(script: &Script, statement: &Statement) -> Text {
             replicas,
             term,
             count,
-        } => each(script, replicas, &|name| match term {
-            Some(term) => sentence!(given_timeout_for, name, term),
-            None => sentence!(given_timeouts, name, count),
-        }),
+        } => timeouts(script, replicas, *term, *count),
         Statement::Ask {
             candidate, voters, ..
-        } => sentence!(
-            given_asks,
-            name = name(candidate),
-            names = receivers(script, *candidate, voters)
-        ),
+        } => asks(name(candidate), &receivers(script, *candidate, voters)),
         Statement::Elect {
             candidate,
             voters,
@@ -131,36 +126,24 @@ fn event(script: &Script, statement: &Statement) -> Text {
         Statement::Change(wanted) => change(script, wanted),
 
         // Requests and replication.
-        Statement::Request { at, operation } => sentence!(
-            client_sends,
-            command = command_label(operation),
-            name = name(at)
-        ),
-        Statement::Retry { at, operation } => match operation.as_ref().map(command_label) {
-            Some(command) => sentence!(client_retries, command, name = name(at)),
-            None => sentence!(given_retry, name = name(at)),
-        },
+        Statement::Request { at, operation } => request(name(at), operation),
+        Statement::Retry { at, operation } => retry(name(at), operation.as_ref()),
         Statement::Append {
             leader,
             count,
             command,
-        } => match command {
-            Some(command) => sentence!(appends, name = name(leader), entries = command),
-            None => sentence!(given_appends, name = name(leader), count),
-        },
+        } => appends(name(leader), *count, command.as_deref()),
         Statement::Send {
             leader,
             followers,
             through,
             ..
-        } => {
-            let names = receivers(script, *leader, followers);
-            match through {
-                Some(index) => sentence!(given_sends_through, name = name(leader), names, index),
-                None => sentence!(cause_sends, name = name(leader), names),
-            }
-        }
-        Statement::DelayedArrives { at } if at.is_empty() => sentence!(given_arrivals),
+        } => sends(
+            name(leader),
+            &receivers(script, *leader, followers),
+            *through,
+        ),
+        Statement::DelayedArrives { at } if *at == ALL => sentence!(given_arrivals),
         Statement::DelayedArrives { at } => {
             sentence!(given_arrivals_at, names = listed(script, at))
         }
@@ -177,25 +160,17 @@ fn event(script: &Script, statement: &Statement) -> Text {
             to,
             both_ways,
             cuts,
-        } => {
-            let side = |group: &Group| match group[..] {
-                [] => sentence!(given_others),
-                _ => listed(script, group),
-            };
-            links(&side(from), &side(to), *both_ways, *cuts)
-        }
+        } => links(
+            &link_end(script, from),
+            &link_end(script, to),
+            *both_ways,
+            *cuts,
+        ),
         Statement::Lose {
             replicas,
             loss: lost,
             restarts,
-        } => each(script, replicas, &|name| {
-            let end = if *restarts {
-                sentence!(given_restarts_after, name)
-            } else {
-                sentence!(given_down_after, name)
-            };
-            loss(name, *lost).then(end)
-        }),
+        } => disk_faults(script, replicas, *lost, *restarts),
     }
 }
 
@@ -207,6 +182,17 @@ fn asks_for_current_members(statement: &Statement) -> bool {
     matches!(question.claim, Claim::Configuration { at: None, .. })
 }
 
+fn timeouts(script: &Script, replicas: &[ReplicaId], term: Option<u64>, count: u64) -> Text {
+    each(script, replicas, &|name| match term {
+        Some(term) => sentence!(given_timeout_for, name, term),
+        None => sentence!(given_timeouts, name, count),
+    })
+}
+
+fn asks(name: &str, voters: &Text) -> Text {
+    sentence!(given_asks, name, names = voters)
+}
+
 fn election(name: &str, names: &Text, term: Option<u64>, wins: bool) -> Text {
     match (wins, term) {
         (true, None) => sentence!(given_wins, name, names),
@@ -214,6 +200,42 @@ fn election(name: &str, names: &Text, term: Option<u64>, wins: bool) -> Text {
         (false, None) => sentence!(given_loses, name, names),
         (false, Some(term)) => sentence!(given_loses_term, name, names, term),
     }
+}
+
+fn request(name: &str, operation: &Operation) -> Text {
+    sentence!(client_sends, command = command_label(operation), name)
+}
+
+fn retry(name: &str, operation: Option<&Operation>) -> Text {
+    match operation.map(command_label) {
+        Some(command) => sentence!(client_retries, command, name),
+        None => sentence!(given_retry, name),
+    }
+}
+
+fn appends(name: &str, count: u64, command: Option<&str>) -> Text {
+    match command {
+        Some(command) => sentence!(appends, name, entries = command),
+        None => sentence!(given_appends, name, count),
+    }
+}
+
+fn sends(name: &str, names: &Text, last_index: Option<u64>) -> Text {
+    match last_index {
+        Some(index) => sentence!(given_sends_through, name, names, index),
+        None => sentence!(cause_sends, name, names),
+    }
+}
+
+fn disk_faults(script: &Script, replicas: &[ReplicaId], lost: Loss, restarts: bool) -> Text {
+    each(script, replicas, &|name| {
+        let end = if restarts {
+            sentence!(given_restarts_after, name)
+        } else {
+            sentence!(given_down_after, name)
+        };
+        loss(name, lost).then(end)
+    })
 }
 
 /// Describes a split. The grammar lists its sides from the last to the first. The unnamed replicas form one more side.
@@ -253,7 +275,7 @@ fn ending(line: &Line) -> Text {
 
 /// Returns a sentence for each replica of a group, or one for `all`.
 fn each(script: &Script, group: &[ReplicaId], sentence_for: &dyn Fn(&Text) -> Text) -> Text {
-    if group.is_empty() {
+    if group == ALL {
         return sentence_for(&sentence!(given_every)).capital();
     }
     let sentences = group.iter().map(|&id| sentence_for(&listed(script, &[id])));
@@ -262,7 +284,7 @@ fn each(script: &Script, group: &[ReplicaId], sentence_for: &dyn Fn(&Text) -> Te
 
 /// Names the receivers of a message, which never include its sender. Here `all` means those that it can reach.
 fn receivers(script: &Script, sender: ReplicaId, group: &[ReplicaId]) -> Text {
-    if group.is_empty() {
+    if group == ALL {
         return sentence!(given_reachable);
     }
     let others: Group = group.iter().copied().filter(|&id| id != sender).collect();
@@ -273,8 +295,17 @@ fn receivers(script: &Script, sender: ReplicaId, group: &[ReplicaId]) -> Text {
     }
 }
 
+/// Names the replicas at one end of some links. Here `all` means those that are not at the other end.
+fn link_end(script: &Script, group: &[ReplicaId]) -> Text {
+    if group == ALL {
+        sentence!(given_others)
+    } else {
+        listed(script, group)
+    }
+}
+
 fn listed(script: &Script, group: &[ReplicaId]) -> Text {
-    if group.is_empty() {
+    if group == ALL {
         sentence!(given_every)
     } else {
         Text::list(Join::And, group.iter().map(|&id| script.name(id)))

@@ -10,7 +10,8 @@
 //! | has a colon or a bar, or no word after the first | `A: 1 1`, `A 1 1` | `Row` |
 //! | anything else | `my node 1 1`, `A wnis` | `Unclear` |
 //!
-//! [`Sections::of`] then adds the context: the table ends at the first statement.
+//! [`Sections::of`] then adds the context: the table ends at the first statement. The [`Manner`] says which words
+//! count as verbs and settings.
 
 use super::lines::lines;
 use super::manner::{COLONS, Manner, Setting};
@@ -26,6 +27,7 @@ pub(super) struct Sections<'a> {
     pub(super) spares: Vec<(usize, &'a str)>,
     /// The rows of the table of logs with which a story may open.
     pub(super) table: Vec<(usize, &'a str)>,
+    table_has_colons: bool,
     /// The other settings, and all statements.
     pub(super) others: Vec<(usize, &'a str)>,
 }
@@ -34,30 +36,40 @@ impl<'a> Sections<'a> {
     pub(super) fn of(text: &'a str, manner: Manner) -> Self {
         let mut sections = Self::default();
         let mut table_has_ended = false;
-        let mut author_uses_colons = false;
         for (number, line) in lines(text) {
             let line = manner.line(line);
             let kind = classify(line, manner);
-            table_has_ended |= match kind {
-                LineKind::Statement => true,
-                // An author who uses colons would have put one into a row, so the line is a mistyped statement.
-                LineKind::Unclear => author_uses_colons,
-                _ => false,
-            };
+            if sections.ends_table(kind) {
+                table_has_ended = true;
+            }
             match kind {
                 LineKind::Setting(Setting::Replicas, names) => {
-                    author_uses_colons = true;
-                    sections.replicas.push((number, names));
+                    sections.replicas.push((number, names))
                 }
                 LineKind::Setting(Setting::Spares, names) => sections.spares.push((number, names)),
                 LineKind::Row | LineKind::Unclear if !table_has_ended => {
-                    author_uses_colons |= line.contains(COLONS);
-                    sections.table.push((number, line));
+                    sections.add_row(number, line)
                 }
                 _ => sections.others.push((number, line)),
             }
         }
         sections
+    }
+
+    fn add_row(&mut self, number: usize, line: &'a str) {
+        self.table_has_colons |= line.contains(COLONS);
+        self.table.push((number, line));
+    }
+
+    /// True if no row can follow a line of this kind.
+    fn ends_table(&self, kind: LineKind) -> bool {
+        let author_uses_colons = self.table_has_colons || !self.replicas.is_empty();
+        match kind {
+            LineKind::Statement => true,
+            // Such an author would have put a colon into a row, so the line is a mistyped statement.
+            LineKind::Unclear => author_uses_colons,
+            LineKind::Setting(..) | LineKind::Caption | LineKind::Row => false,
+        }
     }
 }
 
@@ -104,7 +116,7 @@ fn classify(line: &str, manner: Manner) -> LineKind<'_> {
 /// True if the line has a verb, and that verb is not just a part of a row.
 fn is_statement(line: &str, manner: Manner) -> bool {
     // An author's own wording of a question, and a comment, may have any words.
-    let line = question::parts(line).map_or(line, |(claim, _)| claim);
+    let line = question::statement_in(line);
     let line = line.split_once(" # ").map_or(line, |(before, _)| before);
 
     match split_at_label(line) {

@@ -60,23 +60,12 @@ pub fn of_table(table: &Table, request: RunRequest) -> Result<String, RunError> 
 /// Fails if the logs have no known history, or if the requested future is impossible.
 pub fn lines_of_table(table: &Table, request: RunRequest) -> Result<Vec<WrittenLine>, RunError> {
     let history = table.history()?;
-    let mut writer = StoryWriter {
-        table,
-        names: table
-            .rows
-            .iter()
-            .map(|row| written_name(&row.name))
-            .collect(),
-        lines: Vec::new(),
-        logs: vec![Log::new(); table.rows.len()],
-        term: 0,
-        leader: None,
-    };
+    let mut writer = StoryWriter::new(table);
     // A future needs the history too, for the logs, the term and the leader from which it starts.
     writer.history(&history.moves, history.term);
     if request != (RunRequest::History {}) {
         let moves = table.later_moves(request, &writer.logs, history.term)?;
-        writer.begin_with_table();
+        writer.start_again_from_table();
         writer.future(request, &moves);
     }
     Ok(writer.lines)
@@ -94,7 +83,19 @@ struct StoryWriter<'a> {
     leader: Option<usize>,
 }
 
-impl StoryWriter<'_> {
+impl<'a> StoryWriter<'a> {
+    fn new(table: &'a Table) -> Self {
+        let names = table.rows.iter().map(|row| written_name(&row.name));
+        Self {
+            table,
+            names: names.collect(),
+            lines: Vec::new(),
+            logs: vec![Log::new(); table.rows.len()],
+            term: 0,
+            leader: None,
+        }
+    }
+
     /// Writes the run from empty logs to the table, which ends in `term`.
     fn history(&mut self, moves: &[Move], term: u32) {
         self.write_code(format!("replicas: {}", self.names.join(" ")));
@@ -102,7 +103,7 @@ impl StoryWriter<'_> {
             self.write_code(format!("first index: {}", self.table.first_index));
         }
         for step in moves {
-            self.play(step);
+            self.write_move(step);
         }
         // The logs are now those of the table. If its term or its roles differ, one more step adjusts them.
         let line_count = self.lines.len();
@@ -111,7 +112,7 @@ impl StoryWriter<'_> {
         }
         self.adjust_roles();
         if self.lines.len() > line_count {
-            self.caption(sentence!(caption_given));
+            self.end_step(sentence!(caption_given));
         }
     }
 
@@ -122,8 +123,8 @@ impl StoryWriter<'_> {
         self.campaign(candidate, &format!("times out in term {term}"), term);
         // A single replica has won at once, and has no others to inform.
         if rows.len() > 1 {
-            self.write(candidate, "asks all, reply lost");
-            self.write(candidate, "reboots");
+            self.write_event(candidate, "asks all, reply lost");
+            self.write_event(candidate, "reboots");
             self.leader = None;
         }
     }
@@ -135,30 +136,22 @@ impl StoryWriter<'_> {
         for (row, given) in rows.iter().enumerate() {
             let leads = last_leader == Some(row);
             if given.crashed {
-                self.write(row, "crashes");
+                self.write_event(row, "crashes");
             } else if leads && given.leader {
                 self.leader = Some(row);
             } else if leads {
-                self.write(row, "reboots");
+                self.write_event(row, "reboots");
             }
         }
     }
 
     /// Replaces the lines so far by the table itself.
-    fn begin_with_table(&mut self) {
-        // A row such as `bug: 1 1` would be read as a setting, so its name gets quotation marks.
-        let unmistakable = |line: &str| match line.split_once(':') {
-            Some((name, log)) if setting(line).is_some() => format!("{}:{log}", quote(name)),
-            _ => line.to_owned(),
-        };
-        self.lines = self
-            .table
-            .to_string()
-            .lines()
-            .map(unmistakable)
-            .map(WrittenLine::Code)
-            .collect();
-        self.caption(sentence!(caption_given));
+    fn start_again_from_table(&mut self) {
+        self.lines.clear();
+        for line in self.table.to_string().lines() {
+            self.write_code(unlike_setting(line));
+        }
+        self.end_step(sentence!(caption_given));
     }
 
     /// Writes the events after the table that demonstrate the answer.
@@ -176,27 +169,27 @@ impl StoryWriter<'_> {
         let rows = &self.table.rows;
         let name = &rows[row].name;
         let term = self.term + 1;
-        let wins = self.table.wins_next(&self.logs, row);
-        self.campaign(row, if wins { "wins" } else { "loses" }, term);
-        self.caption(if wins {
-            sentence!(caption_wins, name, term)
+        if self.table.wins_next(&self.logs, row) {
+            self.campaign(row, "wins", term);
+            self.end_step(sentence!(caption_wins, name, term));
         } else {
-            sentence!(caption_loses, name, term)
-        });
+            self.campaign(row, "loses", term);
+            self.end_step(sentence!(caption_loses, name, term));
+        }
     }
 
     /// Writes the moves after which a row's entry at this index is overwritten.
     fn lose_entry(&mut self, row: usize, index: usize, moves: &[Move]) {
         let rows = &self.table.rows;
         for crashed in (0..rows.len()).filter(|&row| rows[row].crashed) {
-            self.write(crashed, "restarts");
+            self.write_event(crashed, "restarts");
         }
         for step in moves {
-            self.play(step);
+            self.write_move(step);
         }
         // The last move's caption gives way to the result.
         self.lines.pop();
-        self.caption(sentence!(caption_lost, index, name = rows[row].name));
+        self.end_step(sentence!(caption_lost, index, name = rows[row].name));
     }
 
     /// Writes how a leader makes each other log equal to its own.
@@ -204,7 +197,7 @@ impl StoryWriter<'_> {
         let rows = &self.table.rows;
         // The leader first appends without sending, so that each follower gets a step of its own.
         for step in moves.iter().filter(|step| step.appends > 0) {
-            self.play(&Move {
+            self.write_move(&Move {
                 sent: Vec::new(),
                 ..step.clone()
             });
@@ -212,10 +205,10 @@ impl StoryWriter<'_> {
         for (row, given) in rows.iter().enumerate() {
             if self.logs[row] != self.logs[leader] {
                 if given.crashed {
-                    self.write(row, "restarts");
+                    self.write_event(row, "restarts");
                 }
-                self.write(leader, &format!("sends to {}", self.names[row]));
-                self.caption(sentence!(
+                self.write_event(leader, &format!("sends to {}", self.names[row]));
+                self.end_step(sentence!(
                     caption_repaired,
                     name = given.name,
                     leader = rows[leader].name
@@ -225,7 +218,7 @@ impl StoryWriter<'_> {
     }
 
     /// Writes one term, as one step.
-    fn play(&mut self, step: &Move) {
+    fn write_move(&mut self, step: &Move) {
         let leader = step.leader;
         let term = step.term;
         if term > self.term {
@@ -238,7 +231,7 @@ impl StoryWriter<'_> {
         self.write_appends(leader, term, first..=last);
         self.write_sends(leader, &before);
         let name = &self.table.rows[leader].name;
-        self.caption(if first <= last {
+        self.end_step(if first <= last {
             sentence!(caption_appends, name, term, entries = entries(first, last))
         } else {
             sentence!(caption_wins, name, term)
@@ -257,7 +250,7 @@ impl StoryWriter<'_> {
                 [None] => "appends an entry".into(),
                 _ => format!("appends {} entries", batch.len()),
             };
-            self.write(leader, &event);
+            self.write_event(leader, &event);
         }
     }
 
@@ -265,38 +258,44 @@ impl StoryWriter<'_> {
     fn write_sends(&mut self, leader: usize, before: &[Log]) {
         // Followers that get the same prefix of the log share a line. The longest goes first, as it may commit the others.
         for length in (1..=self.logs[leader].len()).rev() {
-            let mut names = Vec::new();
-            for (row, log) in self.logs.iter().enumerate() {
-                let has_received = row != leader && *log != before[row];
-                if has_received && log.len() == length {
-                    names.push(self.names[row].as_str());
-                }
-            }
+            let names = self.receivers(leader, before, length);
             if names.is_empty() {
                 continue;
             }
             let names = names.join(" ");
             if length < self.logs[leader].len() {
-                self.write(leader, &format!("sends entry {length} to {names}"));
+                self.write_event(leader, &format!("sends entry {length} to {names}"));
             } else {
-                self.write(leader, &format!("sends to {names}"));
+                self.write_event(leader, &format!("sends to {names}"));
             }
         }
+    }
+
+    /// Names the followers whose logs have changed, and now have this length.
+    fn receivers(&self, leader: usize, before: &[Log], length: usize) -> Vec<&str> {
+        let mut names = Vec::new();
+        for (row, log) in self.logs.iter().enumerate() {
+            let has_received = row != leader && *log != before[row];
+            if has_received && log.len() == length {
+                names.push(self.names[row].as_str());
+            }
+        }
+        names
     }
 
     /// Writes an event with which a replica starts an election in `term`.
     fn campaign(&mut self, row: usize, event: &str, term: u32) {
         // A leader has no election timer, so it must first become a follower.
         if self.leader == Some(row) {
-            self.write(row, "reboots");
+            self.write_event(row, "reboots");
         }
-        self.write(row, event);
+        self.write_event(row, event);
         self.leader = Some(row);
         self.term = term;
     }
 
     /// Writes a line that begins with a row's name.
-    fn write(&mut self, row: usize, event: &str) {
+    fn write_event(&mut self, row: usize, event: &str) {
         self.write_code(format!("{} {event}", self.names[row]));
     }
 
@@ -304,7 +303,7 @@ impl StoryWriter<'_> {
         self.lines.push(WrittenLine::Code(line));
     }
 
-    fn caption(&mut self, caption: Text) {
+    fn end_step(&mut self, caption: Text) {
         self.lines.push(WrittenLine::Caption { caption });
     }
 }
@@ -316,5 +315,13 @@ pub(super) fn written_name(name: &str) -> String {
         name.into()
     } else {
         quote(name)
+    }
+}
+
+/// A row such as `bug: 1 1` would be read as a setting, so its name gets quotation marks.
+fn unlike_setting(row: &str) -> String {
+    match row.split_once(':') {
+        Some((name, log)) if setting(row).is_some() => format!("{}:{log}", quote(name)),
+        _ => row.to_owned(),
     }
 }

@@ -48,18 +48,12 @@ impl Token {
 
     /// True if the token is one of the keywords.
     pub(super) fn is_any_of(&self, keywords: &[&str]) -> bool {
-        !self.is_quoted
-            && keywords
-                .iter()
-                .any(|word| self.text.eq_ignore_ascii_case(word))
+        keywords.iter().any(|keyword| self.is(keyword))
     }
 
-    /// True if the token is one of the keywords, which are separated by `/`.
-    pub(super) fn is(&self, keywords: &str) -> bool {
-        !self.is_quoted
-            && keywords
-                .split('/')
-                .any(|word| self.text.eq_ignore_ascii_case(word))
+    /// True if the token is this keyword, in any letter case.
+    pub(super) fn is(&self, keyword: &str) -> bool {
+        !self.is_quoted && self.text.eq_ignore_ascii_case(keyword)
     }
 }
 
@@ -80,7 +74,7 @@ pub(super) fn tokens(mut rest: &str) -> Result<Vec<Token>, Text> {
             continue;
         }
         let token = take_word(&mut rest)?;
-        if is_value || !token.is("and/&") {
+        if is_value || !token.is_any_of(&["and", "&"]) {
             tokens.push(token);
         }
     }
@@ -129,24 +123,31 @@ pub(super) fn in_half_width(text: &str) -> String {
     for line in text.split_inclusive('\n') {
         if let Some(caption) = line.trim_start().strip_prefix(['>', '＞', '》']) {
             plain.extend([">", caption]);
-            continue;
+        } else {
+            plain.push_str(&line_in_half_width(line));
         }
-        let mut is_quoted = false;
-        let mut is_escaped = false;
-        for sign in line.chars() {
-            let is_quotation_mark = QUOTES.contains(&sign) || "‘’«»「」".contains(sign);
-            if is_quotation_mark && !is_escaped {
-                is_quoted = !is_quoted;
-            }
-            // A backslash escapes the next character, unless it is escaped itself.
-            is_escaped = !is_escaped && sign == '\\';
-            plain.push(match sign {
-                _ if is_quoted => sign,
-                // A Chinese input method types the arrow `->` as `-》`.
-                '》' if plain.ends_with('-') => '>',
-                _ => half_width(sign),
-            });
+    }
+    plain
+}
+
+fn line_in_half_width(line: &str) -> String {
+    let mut plain = String::new();
+    let mut is_quoted = false;
+    let mut is_escaped = false;
+    for sign in line.chars() {
+        let is_quotation_mark =
+            QUOTES.contains(&sign) || OTHER_QUOTES.as_flattened().contains(&sign);
+        if is_quotation_mark && !is_escaped {
+            is_quoted = !is_quoted;
         }
+        // A backslash escapes the next character, unless it is escaped itself.
+        is_escaped = !is_escaped && sign == '\\';
+        plain.push(match sign {
+            _ if is_quoted => sign,
+            // A Chinese input method types the arrow `->` as `-》`.
+            '》' if plain.ends_with('-') => '>',
+            _ => half_width(sign),
+        });
     }
     plain
 }
@@ -190,7 +191,7 @@ fn take_unquoted(rest: &mut &str) -> Token {
 /// Removes a word in quotation marks from the start of `rest`. A backslash escapes the next character.
 fn take_quoted(rest: &mut &str, quotes: &[char]) -> Result<Token, Text> {
     let mut characters = rest.chars();
-    characters.next();
+    let _opening_mark = characters.next();
     let mut text = String::new();
     while let Some(character) = characters.next() {
         if quotes.contains(&character) {

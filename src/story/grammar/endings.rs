@@ -16,7 +16,7 @@ pub(super) fn split_off(mut words: &[Token]) -> (&[Token], Delivery) {
     if let Some(fate) = take_fate(&mut words) {
         // The exchange cannot continue after a message that does not arrive.
         delivery.once = true;
-        if take_last(&mut words, "reply/replies") {
+        if take_last(&mut words, "reply") || take_last(&mut words, "replies") {
             delivery.reply = fate;
         } else {
             delivery.request = fate;
@@ -48,10 +48,10 @@ fn take_fate(words: &mut &[Token]) -> Option<MessageFate> {
     }
 }
 
-/// Removes the last word and returns true, if that word is one of the keywords.
-fn take_last(words: &mut &[Token], keywords: &str) -> bool {
+/// Removes the last word and returns true, if that word is the keyword.
+fn take_last(words: &mut &[Token], keyword: &str) -> bool {
     match words.split_last() {
-        Some((last, rest)) if last.is(keywords) => {
+        Some((last, rest)) if last.is(keyword) => {
             *words = rest;
             true
         }

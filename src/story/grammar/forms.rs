@@ -2,12 +2,12 @@
 //!
 //! In a pattern, `a/b` is either word, `[…]` is optional, and `<…>` is a placeholder; `pattern.rs` has the details. The
 //! function gets the values of the placeholders as `found`. For `A asks B C` and the pattern `<name> asks <names>`,
-//! `found.group(0)` is A, and `found.group(1)` is B and C.
+//! `found.first_group()` is A, and `found.second_group()` is B and C.
 //!
 //! Patterns have no commas and no “and”, because those are dropped when a line is split into words.
 
 use super::matches::{Direction, Matches};
-use super::{Claim, ConfigurationTest, Group, Loss, Payload, Round, Statement};
+use super::{Claim, ConfigurationTest, Loss, Payload, Round, Statement};
 use crate::sim::view::RoleKind;
 use crate::story::Seat;
 
@@ -21,7 +21,7 @@ pub(super) const FORMS: &[Form] = &[
     (
         "<names> times/time out [again] [in term <number>]",
         |found| Statement::TimeOut {
-            replicas: found.group(0),
+            replicas: found.first_group(),
             term: found.number(),
             count: 1,
         },
@@ -59,29 +59,31 @@ pub(super) const FORMS: &[Form] = &[
     }),
     (
         "[the] delayed message/messages arrives/arrive [at <names>]",
-        |found| Statement::DelayedArrives { at: found.group(0) },
+        |found| Statement::DelayedArrives {
+            at: found.first_group(),
+        },
     ),
     ("[the] [delayed] reply/replies arrives/arrive", |_| {
         Statement::ReplyArrives
     }),
     // Crashes, snapshots and the network.
     ("<names> crashes/crash", |found| {
-        Statement::Crash(found.group(0))
+        Statement::Crash(found.first_group())
     }),
     ("<names> restarts/restart", |found| {
-        Statement::Restart(found.group(0))
+        Statement::Restart(found.first_group())
     }),
     ("<names> reboots/reboot", |found| {
-        Statement::Reboot(found.group(0))
+        Statement::Reboot(found.first_group())
     }),
     ("<names> crashes/crash restarts/restart", |found| {
-        Statement::Reboot(found.group(0))
+        Statement::Reboot(found.first_group())
     }),
     ("<names> takes/take [a] snapshot/snapshots", |found| {
-        Statement::Snapshot(found.group(0))
+        Statement::Snapshot(found.first_group())
     }),
     ("<names> snapshots", |found| {
-        Statement::Snapshot(found.group(0))
+        Statement::Snapshot(found.first_group())
     }),
     ("[the network] heal/heals", |_| Statement::Split(Vec::new())),
     // Claims about roles and terms.
@@ -102,21 +104,21 @@ pub(super) const FORMS: &[Form] = &[
     ),
     ("nobody leads", |_| Statement::Claim(Claim::NobodyLeads)),
     ("<names> does/do not lead", |found| {
-        Statement::Claim(Claim::NotLeading(found.group(0)))
+        Statement::Claim(Claim::NotLeading(found.first_group()))
     }),
     ("<names> is/are in term <number>", |found| {
-        Statement::Claim(Claim::Term(found.group(0), found.numbers[0]))
+        Statement::Claim(Claim::Term(found.first_group(), found.numbers[0]))
     }),
     // Claims about logs, stores and reads.
     ("<names> has/have [the] [log] <numbers>", |found| {
-        Statement::Claim(Claim::Log(found.group(0), found.numbers))
+        Statement::Claim(Claim::Log(found.first_group(), found.numbers))
     }),
     ("<names> has/have [an] nothing/empty [log/logs]", |found| {
-        Statement::Claim(Claim::Log(found.group(0), Vec::new()))
+        Statement::Claim(Claim::Log(found.first_group(), Vec::new()))
     }),
     ("<names> stores/store <word> = <word>", |found| {
         Statement::Claim(Claim::Stores(
-            found.group(0),
+            found.first_group(),
             found.words[0].clone(),
             found.words[1].clone(),
         ))
@@ -145,7 +147,7 @@ pub(super) const FORMS: &[Form] = &[
     // More about elections and replication.
     ("<names> times/time out <number> times/time", |found| {
         Statement::TimeOut {
-            replicas: found.group(0),
+            replicas: found.first_group(),
             term: None,
             count: found.numbers[0],
         }
@@ -189,18 +191,10 @@ pub(super) const FORMS: &[Form] = &[
     ("<name> demotes <names>", |found| {
         found.change_from(Seat::Voter, &[Seat::Learner])
     }),
-    ("<name> removes itself", |mut found| {
-        // This is short for `A removes A`.
-        found.groups.push(found.group(0));
-        Statement::Change(found.change(&[Seat::Outside]))
-    }),
+    ("<name> removes itself", |found| found.remove_itself()),
     (
         "<name> changes [the] members/membership to <names>",
-        |mut found| {
-            // This is short for `A removes all and adds …`. An empty group means all.
-            found.groups.insert(1, Group::new());
-            Statement::Change(found.change(&[Seat::Outside, Seat::Voter]))
-        },
+        |found| found.replace_members(),
     ),
     // Single links.
     ("cut <names> -/from <names>", |found| {
@@ -233,7 +227,7 @@ pub(super) const FORMS: &[Form] = &[
     (
         "<names> restarts/restart with [an/a] empty/wiped disk/disks",
         |found| Statement::Lose {
-            replicas: found.group(0),
+            replicas: found.first_group(),
             loss: Loss::Everything,
             restarts: true,
         },
@@ -245,16 +239,14 @@ pub(super) const FORMS: &[Form] = &[
         found.lose(Loss::Entries(found.numbers[0]))
     }),
     // Claims about the membership.
-    ("[the] members [at <names>] are/is <names>", |mut found| {
-        let test = ConfigurationTest::Members(found.groups.pop().unwrap_or_default());
-        found.configuration(test)
+    ("[the] members [at <names>] are/is <names>", |found| {
+        found.listing(ConfigurationTest::Members)
     }),
-    ("[the] voters [at <names>] are/is <names>", |mut found| {
-        let test = ConfigurationTest::Voters(found.groups.pop().unwrap_or_default());
-        found.configuration(test)
+    ("[the] voters [at <names>] are/is <names>", |found| {
+        found.listing(ConfigurationTest::Voters)
     }),
     ("[the] configuration [at <names>] is [not] joint", |found| {
-        found.configuration(ConfigurationTest::Joint)
+        found.joint()
     }),
     (
         "<names> is/are [still] [not] [a] voter/voters [at <names>]",
@@ -266,14 +258,11 @@ pub(super) const FORMS: &[Form] = &[
     ),
     (
         "<names> is/are [still] [not] [a] member/members [at <names>]",
-        Matches::membership,
+        |found| found.membership(),
     ),
     (
         "<names> is/are no longer [a] member/members [at <names>]",
-        |mut found| {
-            found.is_negated = true;
-            found.membership()
-        },
+        |found| found.negated().membership(),
     ),
     ("<name> cannot add/promote <names>", |found| {
         Statement::Claim(Claim::ChangeRefused(found.change(&[Seat::Voter])))
@@ -287,14 +276,14 @@ pub(super) const FORMS: &[Form] = &[
     ),
     // Further claims.
     ("<names> is/are not [a/the] leader/leaders", |found| {
-        Statement::Claim(Claim::NotLeading(found.group(0)))
+        Statement::Claim(Claim::NotLeading(found.first_group()))
     }),
     (
         "<names> has/have [not] voted [for <name>] [in term <number>]",
         |found| {
             Statement::Claim(Claim::Voted {
-                voters: found.group(0),
-                candidate: found.group(1).pop(),
+                voters: found.first_group(),
+                candidate: found.second_group().pop(),
                 term: found.number(),
                 holds: !found.is_negated,
             })

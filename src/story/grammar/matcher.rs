@@ -4,11 +4,14 @@
 //! has a choice, it backtracks. For `<names> crash` and `A B crash`, it first takes only A, and fails because `B` is not
 //! `crash`. It then takes A and B, and succeeds.
 
+use std::ops::RangeInclusive;
+
 use super::Group;
 use super::forms::Constructor;
 use super::matches::Matches;
 use super::names::{find_name, is_keyword};
 use super::pattern::{PATTERNS, PatternItem};
+use super::statements::ALL;
 use crate::story::tokens::Token;
 
 /// Compares lines with the patterns, for a story with these names.
@@ -40,24 +43,36 @@ impl Matcher<'_> {
                 .matches(after, words)
                 .or_else(|| self.matches(&after[count..], words));
         }
-        let [first, rest @ ..] = words else {
-            return None;
-        };
+        self.item_then(item, after, words)
+    }
+
+    /// Matches one required item with the first words, and then the items after it with the remaining words.
+    fn item_then(
+        &self,
+        item: &PatternItem,
+        after: &[PatternItem],
+        words: &[Token],
+    ) -> Option<Matches> {
+        let (first, rest) = words.split_first()?;
+        // A list may have repeated or unknown names, so it can be longer than the cluster.
+        let longest_list = 2 * self.names.len();
         match item {
             PatternItem::Keyword(keywords) if first.is_any_of(keywords) => {
                 self.matches(after, rest)
             }
             PatternItem::Replicas if self.means_all(first) => {
                 let mut found = self.matches(after, rest)?;
-                found.groups.insert(0, Group::new());
+                found.groups.insert(0, ALL);
                 Some(found)
             }
-            PatternItem::Replica => self.names_then(1, after, words),
-            // A list may have repeated or unknown names, so it can be longer than the cluster.
-            PatternItem::Replicas => self.names_then(2 * self.names.len(), after, words),
-            PatternItem::Number if !first.is_quoted => self.numbers_then(1, after, words),
+            PatternItem::Replica => self.names_then(1..=1, after, words),
+            PatternItem::Replicas => self.names_then(1..=longest_list, after, words),
+            PatternItem::Number if !first.is_quoted => {
+                with_numbers(&words[..1], self.matches(after, rest)?)
+            }
+            // A list of numbers takes all remaining words.
             PatternItem::Numbers if !first.is_quoted => {
-                self.numbers_then(words.len(), after, words)
+                with_numbers(words, self.matches(after, &[])?)
             }
             PatternItem::AnyWord if !first.is("=") => {
                 let mut found = self.matches(after, rest)?;
@@ -81,29 +96,16 @@ impl Matcher<'_> {
         word.is_any_of(&["all", "everybody", "everyone"]) && find_name(word, self.names).is_none()
     }
 
-    /// Matches `count` numbers, which may be in brackets, and then the pattern.
-    fn numbers_then(
-        &self,
-        count: usize,
-        pattern: &[PatternItem],
-        words: &[Token],
-    ) -> Option<Matches> {
-        let number = |word: &Token| word.text.trim_matches(['[', ']']).parse().ok();
-        let numbers: Vec<u64> = words[..count].iter().map(number).collect::<Option<_>>()?;
-        let found = self.matches(pattern, &words[count..])?;
-        Some(Matches { numbers, ..found })
-    }
-
-    /// Takes one name after another, up to `count_max`, until the pattern matches the remaining words.
+    /// Tries each count of names, from 1 upwards, until the pattern matches the remaining words.
     fn names_then(
         &self,
-        count_max: usize,
+        counts: RangeInclusive<usize>,
         pattern: &[PatternItem],
         words: &[Token],
     ) -> Option<Matches> {
         let mut group = Group::new();
         let mut stranger = None;
-        for (count, word) in (1..=count_max).zip(words) {
+        for (count, word) in counts.zip(words) {
             match find_name(word, self.names) {
                 // A repeated name counts once.
                 Some(id) if group.contains(&id) => {}
@@ -121,4 +123,13 @@ impl Matcher<'_> {
         }
         None
     }
+}
+
+/// Adds these words to the matches, if all are numbers. They may be in brackets, as in `[1 1 2]`.
+fn with_numbers(words: &[Token], found: Matches) -> Option<Matches> {
+    let mut numbers = Vec::new();
+    for word in words {
+        numbers.push(word.text.trim_matches(['[', ']']).parse().ok()?);
+    }
+    Some(Matches { numbers, ..found })
 }

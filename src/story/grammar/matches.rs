@@ -4,6 +4,7 @@
 
 use raftarium_sentence::{Text, sentence};
 
+use super::statements::ALL;
 use super::{Change, Claim, ConfigurationTest, Group, Loss, Payload, Round, Statement};
 use crate::kv::Operation;
 use crate::raft::ReplicaId;
@@ -39,12 +40,24 @@ impl Matches {
 
     /// Returns the first replica that the line names.
     pub(super) fn replica(&self) -> ReplicaId {
-        self.groups[0][0]
+        self.first_group()[0]
     }
 
-    /// Returns a list of replicas. One that the line omits is empty, and so means `all`.
-    pub(super) fn group(&self, place: usize) -> Group {
-        self.groups.get(place).cloned().unwrap_or_default()
+    /// Returns the line's first list of replicas. A list that the line omits means all.
+    pub(super) fn first_group(&self) -> Group {
+        self.groups.first().cloned().unwrap_or(ALL)
+    }
+
+    pub(super) fn second_group(&self) -> Group {
+        self.groups.get(1).cloned().unwrap_or(ALL)
+    }
+
+    /// Returns the matches as if the line had a `not`.
+    pub(super) fn negated(self) -> Self {
+        Self {
+            is_negated: true,
+            ..self
+        }
     }
 
     pub(super) fn number(&self) -> Option<u64> {
@@ -62,20 +75,21 @@ impl Matches {
 
     /// `A wins term 3 with B C`
     pub(super) fn wins(&self) -> Statement {
-        self.election(true)
+        Statement::Elect {
+            candidate: self.replica(),
+            voters: self.second_group(),
+            term: self.number(),
+            wins: true,
+        }
     }
 
     /// `A loses term 3 with B`
     pub(super) fn loses(&self) -> Statement {
-        self.election(false)
-    }
-
-    fn election(&self, wins: bool) -> Statement {
         Statement::Elect {
             candidate: self.replica(),
-            voters: self.group(1),
+            voters: self.second_group(),
             term: self.number(),
-            wins,
+            wins: false,
         }
     }
 
@@ -83,7 +97,7 @@ impl Matches {
     pub(super) fn send(&self, payload: Payload) -> Statement {
         Statement::Send {
             leader: self.replica(),
-            followers: self.group(1),
+            followers: self.second_group(),
             through: self.number(),
             payload,
         }
@@ -108,11 +122,29 @@ impl Matches {
         })
     }
 
+    /// `A removes itself`
+    pub(super) fn remove_itself(&self) -> Statement {
+        Statement::Change(Change {
+            leader: self.replica(),
+            seats: vec![(self.first_group(), Seat::Outside)],
+            expected: None,
+        })
+    }
+
+    /// `A changes the members to B C`, which removes all and then adds B and C.
+    pub(super) fn replace_members(&self) -> Statement {
+        Statement::Change(Change {
+            leader: self.replica(),
+            seats: vec![(ALL, Seat::Outside), (self.second_group(), Seat::Voter)],
+            expected: None,
+        })
+    }
+
     /// `A asks B C`
     pub(super) fn ask(&self, round: Option<Round>) -> Statement {
         Statement::Ask {
             candidate: self.replica(),
-            voters: self.group(1),
+            voters: self.second_group(),
             round,
         }
     }
@@ -120,8 +152,8 @@ impl Matches {
     /// `cut A - B`
     pub(super) fn cut(&self, direction: Direction) -> Statement {
         Statement::Links {
-            from: self.group(0),
-            to: self.group(1),
+            from: self.first_group(),
+            to: self.second_group(),
             both_ways: direction == Direction::BothWays,
             cuts: true,
         }
@@ -130,8 +162,8 @@ impl Matches {
     /// `heal A - B`
     pub(super) fn heal(&self, direction: Direction) -> Statement {
         Statement::Links {
-            from: self.group(0),
-            to: self.group(1),
+            from: self.first_group(),
+            to: self.second_group(),
             both_ways: direction == Direction::BothWays,
             cuts: false,
         }
@@ -141,36 +173,50 @@ impl Matches {
     pub(super) fn hand_over(&self) -> Statement {
         Statement::HandOver {
             leader: self.replica(),
-            successor: self.groups[1][0],
+            successor: self.second_group()[0],
         }
     }
 
     /// `A loses its disk`
     pub(super) fn lose(&self, loss: Loss) -> Statement {
         Statement::Lose {
-            replicas: self.group(0),
+            replicas: self.first_group(),
             loss,
             restarts: false,
         }
     }
 
     /// `B is a learner at A`
-    pub(super) fn seats(mut self, seat: Seat) -> Statement {
-        let test = ConfigurationTest::Seats(self.groups.remove(0), seat);
-        self.configuration(test)
+    pub(super) fn seats(&self, seat: Seat) -> Statement {
+        let at = self.groups.get(1);
+        self.configuration(ConfigurationTest::Seats(self.first_group(), seat), at)
     }
 
     /// `B is a member at A`
-    pub(super) fn membership(mut self) -> Statement {
-        let test = ConfigurationTest::Contains(self.groups.remove(0));
-        self.configuration(test)
+    pub(super) fn membership(&self) -> Statement {
+        let at = self.groups.get(1);
+        self.configuration(ConfigurationTest::Contains(self.first_group()), at)
     }
 
-    /// Makes a claim about a configuration. The caller has moved the tested replicas into `test`, so any group that
-    /// remains is the one after `at`.
-    pub(super) fn configuration(mut self, test: ConfigurationTest) -> Statement {
+    /// `the voters at A are B C`, or `the members are B C`
+    pub(super) fn listing(&self, test: fn(Group) -> ConfigurationTest) -> Statement {
+        let (at, listed) = match &self.groups[..] {
+            [at, listed] => (Some(at), listed.clone()),
+            _ => (None, self.first_group()),
+        };
+        self.configuration(test(listed), at)
+    }
+
+    /// `the configuration at A is joint`
+    pub(super) fn joint(&self) -> Statement {
+        let at = self.groups.first();
+        self.configuration(ConfigurationTest::Joint, at)
+    }
+
+    /// Makes a claim about the configuration at some replicas, or else about that of the cluster.
+    fn configuration(&self, test: ConfigurationTest, at: Option<&Group>) -> Statement {
         Statement::Claim(Claim::Configuration {
-            at: self.groups.pop(),
+            at: at.cloned(),
             test,
             holds: !self.is_negated,
         })
@@ -197,7 +243,7 @@ impl Matches {
     /// `A is a follower in term 2`
     pub(super) fn role(&self, role: RoleKind) -> Statement {
         Statement::Claim(Claim::Role {
-            replicas: self.group(0),
+            replicas: self.first_group(),
             role,
             term: self.number(),
         })

@@ -26,7 +26,7 @@ pub(super) use endings::ENDINGS;
 pub(super) use names::{is_keyword, replica};
 pub(super) use pattern::{PatternItem, all_patterns, required_items};
 pub(super) use statements::{
-    Change, Claim, ConfigurationTest, Delivery, Group, Loss, Payload, Round, Statement,
+    ALL, Change, Claim, ConfigurationTest, Delivery, Group, Loss, Payload, Round, Statement,
 };
 pub(super) use verbs::{has_reserved_verb, has_verb};
 
@@ -37,21 +37,18 @@ use verbs::{example_for, has_any};
 
 /// Reads a line that is neither a caption nor a setting. The first of four readings that fits counts.
 pub(super) fn statement(line: &str, names: &[String]) -> Result<(Statement, Delivery), Text> {
-    // A full stop is dropped, unless it belongs to a name.
-    let ends_in_name = names.iter().any(|name| line.ends_with(name));
-    let words = tokens(if ends_in_name {
-        line
-    } else {
-        without_full_stop(line)
-    })?;
+    let words = words_of(line, names)?;
 
     // 1. The whole line matches a form. This comes before endings, because a replica may be called `lost`.
     if let Some(statement) = match_form(&words, names)? {
         return Ok((statement, Delivery::default()));
     }
     // 2. A split has any number of sides, which no pattern can express.
-    if words.len() > 1 && words[0].is("split") {
-        return Ok((split(&words[1..], names)?, Delivery::default()));
+    if let [verb, sides @ ..] = &words[..]
+        && verb.is("split")
+        && !sides.is_empty()
+    {
+        return Ok((split(sides, names)?, Delivery::default()));
     }
     // 3. The line is a form with an ending, such as `reply lost`.
     let (before_ending, delivery) = endings::split_off(&words);
@@ -66,6 +63,16 @@ pub(super) fn statement(line: &str, names: &[String]) -> Result<(Statement, Deli
         return Ok((statement, Delivery::default()));
     }
     Err(mistake_in(line, before_ending, names))
+}
+
+/// Splits a line into words. A final full stop is dropped, unless it belongs to a name.
+fn words_of(line: &str, names: &[String]) -> Result<Vec<Token>, Text> {
+    let ends_in_name = names.iter().any(|name| line.ends_with(name));
+    if ends_in_name {
+        tokens(line)
+    } else {
+        tokens(without_full_stop(line))
+    }
 }
 
 /// Returns the statement of the first form that matches. Fails if a number in it is too large.
@@ -113,25 +120,29 @@ fn with_plain_links(line: &str, names: &[String]) -> Result<Vec<Token>, Text> {
 
 /// Reads the words after `split`, such as `A B | C`. The last side comes first in the result.
 fn split(words: &[Token], names: &[String]) -> Result<Statement, Text> {
-    let mut groups = vec![Group::new()];
-    for word in words {
-        if word.is("|/from") || word.text == "/" {
-            groups.insert(0, Group::new());
-            continue;
+    let mut sides: Vec<Group> = Vec::new();
+    let mut placed = Vec::new();
+    for side_words in words.split(separates_sides).filter(|side| !side.is_empty()) {
+        let mut side = Group::new();
+        for word in side_words {
+            let id = replica(word, names)?;
+            if placed.contains(&id) {
+                return Err(sentence!(syntax_side_twice, name = word.text));
+            }
+            placed.push(id);
+            side.push(id);
         }
-        let id = replica(word, names)?;
-        if groups.iter().any(|group| group.contains(&id)) {
-            return Err(sentence!(syntax_side_twice, name = word.text));
-        }
-        groups[0].push(id);
+        sides.push(side);
     }
-    groups.retain(|group| !group.is_empty());
     // Replicas that the line omits form a side too. So one side is enough, unless it has all replicas.
-    if groups
-        .first()
-        .is_none_or(|group| group.len() == names.len())
-    {
+    let divides_cluster = sides.iter().any(|side| side.len() < names.len());
+    if !divides_cluster {
         return Err(sentence!(syntax_split));
     }
-    Ok(Statement::Split(groups))
+    sides.reverse();
+    Ok(Statement::Split(sides))
+}
+
+fn separates_sides(word: &Token) -> bool {
+    word.is_any_of(&["|", "from"]) || word.text == "/"
 }

@@ -9,8 +9,11 @@ use crate::sim::view::RoleKind;
 use crate::story::question::Question;
 use crate::story::{MessageFate, Seat};
 
-/// A list of replicas. It is empty for `all`, whose meaning depends on the state of the cluster.
+/// A list of replicas. It may be [`ALL`], whose meaning depends on the state of the cluster.
 pub(in crate::story) type Group = Vec<ReplicaId>;
+
+/// The group that the word `all` stands for.
+pub(in crate::story) const ALL: Group = Vec::new();
 
 /// The meaning of a line.
 pub(in crate::story) enum Statement {
@@ -73,7 +76,7 @@ pub(in crate::story) enum Statement {
     /// A crash and a restart in one line.
     Reboot(Group),
     Snapshot(Group),
-    /// `split A | B C`, or `heal`
+    /// `split A | B C`, with the sides from the last to the first. `heal` has no sides.
     Split(Vec<Group>),
     /// `cut A - B`, or `heal A -> B`
     Links {

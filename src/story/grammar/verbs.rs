@@ -7,13 +7,17 @@ use raftarium_sentence::{Join, Text, sentence};
 
 use crate::story::tokens::Token;
 
+// The examples for these two families need an explanation.
+const READ_VERBS: &str = "returns/waits";
+const LOG_VERBS: &str = "has/have";
+
 /// The verbs that always mark a statement, each with the examples that an error gives.
 const RESERVED_VERBS: [(&str, &[&str]); 16] = [
     ("times/time", &["A times out"]),
     ("asks", &["A asks B C"]),
     ("wins/loses", &["A wins", "A wins term 3 with B C"]),
     ("retries", &["the client retries at A"]),
-    ("returns/waits", &["the read returns 1"]),
+    (READ_VERBS, &["the read returns 1"]),
     ("put/get/gets", &["put x=1 at A", "get x at A"]),
     ("appends", &["A appends 2 entries"]),
     (
@@ -28,7 +32,7 @@ const RESERVED_VERBS: [(&str, &[&str]); 16] = [
     ("takes/take/snapshots", &["A takes a snapshot"]),
     ("split/heal/heals", &["split A B | C D E", "heal"]),
     ("leads/lead", &["A leads term 2"]),
-    ("has/have", &["A has 1 1 2"]),
+    (LOG_VERBS, &["A has 1 1 2"]),
     ("stores/store", &["A stores x=1"]),
     (
         "is/are",
@@ -36,8 +40,8 @@ const RESERVED_VERBS: [(&str, &[&str]); 16] = [
     ),
 ];
 
-/// Further words that mark a statement. A saved table may have a row such as `learner 1 1`, so they count only in the
-/// second attempt to read a text, which `manner.rs` describes.
+/// Further words that mark a statement. A saved table may have a row such as `learner 1 1`, so they count only if the
+/// text cannot be read without them.
 const UNRESERVED_VERBS: [(&str, &[&str]); 6] = [
     (
         "adds/removes/replaces/promotes/demotes/changes/cannot",
@@ -75,7 +79,9 @@ pub(in crate::story) fn has_verb(words: &[Token]) -> bool {
 
 /// True if any word is one of the keywords, which are separated by `/`.
 pub(super) fn has_any(words: &[Token], keywords: &str) -> bool {
-    words.iter().any(|word| word.is(keywords))
+    words
+        .iter()
+        .any(|word| keywords.split('/').any(|keyword| word.is(keyword)))
 }
 
 /// Returns correct lines with the same verb as these words.
@@ -85,8 +91,8 @@ pub(super) fn example_for(words: &[Token]) -> Option<Text> {
     let (verbs, examples) = all.find(|(verbs, _)| has_any(words, verbs))?;
     let example = Text::list(Join::Or, examples.iter().map(|line| format!("`{line}`")));
     Some(match *verbs {
-        "returns/waits" => sentence!(syntax_after_read, example),
-        "has/have" => sentence!(syntax_with_terms, example),
+        READ_VERBS => sentence!(syntax_after_read, example),
+        LOG_VERBS => sentence!(syntax_with_terms, example),
         _ => example,
     })
 }

@@ -42,7 +42,7 @@ pub use screen::{ScreenPictures, ScreenQuestion, ScreenStep, UnansweredStep};
 use super::{StoryPerformance, posing};
 use crate::svg::Translate;
 use content::PictureSource;
-use content::legend::{LegendKey, LegendScope};
+use content::legend::{LegendKey, LegendScope, Motion};
 use content::outline::{FixedLabels, Outline};
 use layout::grid::Grid;
 use layout::strip::Strip;
@@ -140,7 +140,7 @@ impl<'a> Painter<'a> {
     }
 
     /// Calls `draw` with a painter whose story ends at the step `open`, before that step's questions are answered.
-    fn unanswered<T>(&self, open: usize, draw: impl FnOnce(&Painter) -> T) -> T {
+    fn with_answers_hidden<T>(&self, open: usize, draw: impl FnOnce(&Painter) -> T) -> T {
         let story = posing::until_question(self.source.story, open);
         let options = PictureOptions {
             answers: false,
@@ -156,7 +156,7 @@ impl<'a> Painter<'a> {
         })
     }
 
-    /// Measures the columns of a step, if the picture has lifelines.
+    /// Returns a step's *strip*, which is its columns side by side, if the picture has lifelines.
     fn strip(&self, step: usize) -> Option<Strip> {
         if !self.grid.has_lifelines() {
             return None;
@@ -166,8 +166,8 @@ impl<'a> Painter<'a> {
         Some(Strip::new(&self.grid, columns, past))
     }
 
-    /// Returns the keys to the pictures of some steps, which either play or are at rest.
-    fn legend_keys(&self, steps: Range<usize>, plays: bool) -> Vec<LegendKey> {
+    /// Returns the keys to the pictures of some steps.
+    fn legend_keys(&self, steps: Range<usize>, motion: Motion) -> Vec<LegendKey> {
         if steps.is_empty() {
             return Vec::new();
         }
@@ -176,7 +176,7 @@ impl<'a> Painter<'a> {
             steps,
             has_lifelines: self.grid.has_lifelines(),
             earlier_columns: first_strip.map_or(0, |strip| strip.earlier_count()),
-            plays,
+            motion,
         };
         content::legend::keys(&self.source, &scope)
     }

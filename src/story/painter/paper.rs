@@ -5,6 +5,7 @@
 
 use raftarium_sentence::{Text, sentence};
 
+use super::content::legend::Motion;
 use super::content::logs::TrackedLogs;
 use super::drawing::SizedDrawing;
 use super::layout::panel::PanelFlow;
@@ -58,7 +59,8 @@ fn fit_to_paper(painter: &mut Painter) -> Result<(), Text> {
     let has_lifelines = shows_lifelines(story, painter.options, column_count);
     painter.grid.arrange(has_lifelines);
 
-    let cells_per_step = story.names.len().max(1) * (painter.grid.slot_count() + 1);
+    let cells_per_row = painter.grid.slot_count() + 1; // The role counts as a cell.
+    let cells_per_step = story.names.len().max(1) * cells_per_row;
     let most = CELLS_MAX / cells_per_step;
     if steps.len() > most {
         return Err(sentence!(picture_too_large, most));
@@ -68,32 +70,33 @@ fn fit_to_paper(painter: &mut Painter) -> Result<(), Text> {
 
 /// Lays out all panels, without anything that would answer an open question.
 fn each_panel(painter: &Painter, write: WritePanel) {
-    let steps = painter.chosen_steps();
-    // A step that the author has singled out needs no number.
-    let has_numbers = steps.len() > 1 || painter.options.range.is_none();
-    let mut lay_out = |painter: &Painter| {
-        step_panels(painter, has_numbers, write);
-        closing_panel(painter, write);
-    };
-    if steps.clone().any(|step| painter.has_open_question(step)) {
-        painter.unanswered(steps.end - 1, |open| {
-            // `open` hides the answers, but leaves room for them, so that a page does not shift when they appear. On paper,
-            // that room would only hint at a hidden entry, so a new painter measures the picture again.
-            let mut own = Painter::new(open.source.story, open.options, open.source.translate);
-            own.source.open_step = open.source.open_step;
-            own.grid.arrange(painter.grid.has_lifelines());
-            lay_out(&own);
-        });
-    } else {
-        lay_out(painter);
+    match painter
+        .chosen_steps()
+        .find(|&step| painter.has_open_question(step))
+    {
+        Some(open) => painter.with_answers_hidden(open, |hiding| {
+            write_panels(&measured_again(hiding), write);
+        }),
+        None => write_panels(painter, write),
     }
 }
 
-fn step_panels(painter: &Painter, has_numbers: bool, write: WritePanel) {
+/// A painter that hides answers leaves room for them, so that a page does not shift when they appear. On paper, that room
+/// would only hint at a hidden entry. So this returns a painter with room only for what is shown.
+fn measured_again<'a>(hiding: &Painter<'a>) -> Painter<'a> {
+    let mut painter = Painter::new(hiding.source.story, hiding.options, hiding.source.translate);
+    painter.source.open_step = hiding.source.open_step;
+    painter.grid.arrange(hiding.grid.has_lifelines());
+    painter
+}
+
+fn write_panels(painter: &Painter, write: WritePanel) {
     let Painter { source, grid, .. } = painter;
     let steps = painter.chosen_steps();
     let width = layout::panel::step_width(grid, steps.len());
     let mut logs = TrackedLogs::before(source.story, steps.start);
+    // A step that the author has singled out needs no number.
+    let has_numbers = steps.len() > 1 || painter.options.range.is_none();
     for step in steps {
         let number = if has_numbers {
             format!("{}. ", step + 1)
@@ -106,12 +109,12 @@ fn step_panels(painter: &Painter, has_numbers: bool, write: WritePanel) {
         let panel = layout::panel::of_step(grid, width, strip.as_ref(), &state, &prose);
         write(panel, &prose.caption.plain());
     }
+    write_closing_panel(painter, write);
 }
 
 /// Lays out the legend and the error, unless there is neither.
-fn closing_panel(painter: &Painter, write: WritePanel) {
-    let plays = false;
-    let keys = painter.legend_keys(painter.chosen_steps(), plays);
+fn write_closing_panel(painter: &Painter, write: WritePanel) {
+    let keys = painter.legend_keys(painter.chosen_steps(), Motion::Still);
     let error = content::prose::error(&painter.source);
     if keys.is_empty() && error.is_none() {
         return;

@@ -1,4 +1,4 @@
-//! Runs the painter's three steps for a page, where the stepper plays the result.
+//! Paints a story for a page, whose script reveals each step column by column. A *column* is one exchange of messages.
 //!
 //! A step's picture is HTML: `div.picture` holds `svg.names`, `div.lifelines` with an `svg` that may scroll, and
 //! `svg.state`. The picture's second class is `beside`, `below` or `alone`, for the place of the state. Sizes are in
@@ -10,6 +10,7 @@
 
 use serde::Serialize;
 
+use super::content::legend::Motion;
 use super::content::logs::TrackedLogs;
 use super::markup::wrappers::ScreenLifelines;
 use super::{Painter, content, layout, markup};
@@ -79,7 +80,7 @@ pub(super) fn pictures(painter: &Painter) -> ScreenPictures {
             add_picture(&mut shown, painter, step, &mut logs);
             if !shown.questions.is_empty() {
                 let draw = |hiding: &Painter| unanswered_step(hiding, step);
-                shown.unanswered = Some(painter.unanswered(step, draw));
+                shown.unanswered = Some(painter.with_answers_hidden(step, draw));
             }
         }
         steps.push(shown);
@@ -92,8 +93,7 @@ pub(super) fn pictures(painter: &Painter) -> ScreenPictures {
 
 /// Returns the legend of this many steps from the first, as HTML.
 pub(super) fn legend(painter: &Painter, step_count: usize) -> String {
-    let plays = true;
-    let keys = painter.legend_keys(0..step_count, plays);
+    let keys = painter.legend_keys(0..step_count, Motion::Playing);
     let legend = layout::legend::place(&painter.grid, &keys);
     markup::wrappers::inline("legend", &legend, painter.theme()).into_markup()
 }
@@ -113,7 +113,7 @@ fn without_picture(painter: &Painter, step: usize) -> ScreenStep {
         0
     };
     ScreenStep {
-        caption: markup::text::html(&content::prose::caption(source, step, "")),
+        caption: markup::text::html(&content::prose::caption(source, step)),
         warning: content::prose::warning_paragraph(source, step),
         picture: String::new(),
         columns,

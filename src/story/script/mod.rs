@@ -34,6 +34,8 @@ use crate::sim::scenario::RuleName;
 /// The greatest length of a story's text.
 pub const TEXT_BYTES_MAX: usize = 1024 * 1024;
 const LINES_MAX: usize = 10_000;
+/// A mistake of the whole text is reported at this line.
+const FIRST_LINE: usize = 1;
 
 /// A story that has been read, but not yet performed.
 #[derive(Default)]
@@ -91,12 +93,13 @@ pub fn is_story(text: &str) -> bool {
 }
 
 impl Script {
-    /// Reads a text literally, or else liberally. `manner.rs` explains the difference.
+    /// Reads a text literally, as saved links expect. If that fails, reads it liberally, with more keywords, and without
+    /// list markers and full stops.
     pub(super) fn read(text: &str) -> Result<Self, StoryError> {
         let text = normalised(text);
         if text.len() > TEXT_BYTES_MAX || text.lines().count() > LINES_MAX {
             return Err(syntax_error(
-                1,
+                FIRST_LINE,
                 sentence!(syntax_too_long, lines = LINES_MAX, bytes = TEXT_BYTES_MAX),
             ));
         }
@@ -132,27 +135,21 @@ impl Script {
         };
         let sections = Sections::of(text, manner);
         script.read_members(&sections)?;
-        let member_count = script.names.len();
-        for (number, names) in sections.spares {
-            script
-                .read_names(number, names)
-                .map_err(|mistake| syntax_error(number, mistake))?;
-        }
-        script.spares = script.names.len() - member_count;
-
+        script.read_spares(&sections)?;
         for (number, line) in sections.others {
             if let Err(mistake) = script.read_line(number, line, manner) {
-                let statement = question::parts(line).map_or(line, |(claim, _)| claim);
-                let meant = nearest_word(statement, &script.names);
+                let meant = nearest_word(question::statement_in(line), &script.names);
                 return Err(syntax_error(number, suggesting(meant, mistake)));
             }
         }
-        // This bug omits a new leader's no-op entry. It can only make a difference if correct leaders append one.
-        let omits_no_op = RuleName::Flaw(Flaw::NoEntryAtStart);
-        if script.rules.iter().any(|rule| rule.name == omits_no_op) {
-            script.has_no_ops = true;
-        }
+        script.has_no_ops |= script.has_bug_that_needs_no_ops();
         Ok(script)
+    }
+
+    /// One bug omits a new leader's no-op entry. It can only make a difference if correct leaders append one.
+    fn has_bug_that_needs_no_ops(&self) -> bool {
+        let omits_no_op = RuleName::Flaw(Flaw::NoEntryAtStart);
+        self.rules.iter().any(|rule| rule.name == omits_no_op)
     }
 
     /// Reads the first members, which `replicas:` or the table's rows name, and their logs.
@@ -173,8 +170,18 @@ impl Script {
             return Err(syntax_error(error.line, suggesting(meant, error.text)));
         }
         if self.names.is_empty() {
-            return Err(syntax_error(1, sentence!(syntax_no_names)));
+            return Err(syntax_error(FIRST_LINE, sentence!(syntax_no_names)));
         }
+        Ok(())
+    }
+
+    fn read_spares(&mut self, sections: &Sections) -> Result<(), StoryError> {
+        let member_count = self.names.len();
+        for &(number, names) in &sections.spares {
+            self.read_names(number, names)
+                .map_err(|mistake| syntax_error(number, mistake))?;
+        }
+        self.spares = self.names.len() - member_count;
         Ok(())
     }
 

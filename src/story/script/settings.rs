@@ -47,8 +47,7 @@ impl Script {
     /// Adds the names after `replicas:` or `spares:`.
     pub(super) fn read_names(&mut self, line: usize, text: &str) -> Result<(), Text> {
         let words = tokens(text)?;
-        let earlier_count = self.names.len();
-        if words.is_empty() || earlier_count + words.len() > REPLICAS_MAX {
+        if words.is_empty() || self.names.len() + words.len() > REPLICAS_MAX {
             return Err(sentence!(syntax_replicas, most = REPLICAS_MAX));
         }
         if self.is_count(&words) {
@@ -58,6 +57,11 @@ impl Script {
             let message = sentence!(doubt_name, name = remark.text, count = words.len());
             self.doubts.push(StoryDoubt::at(line, message));
         }
+        self.add_names(words)
+    }
+
+    fn add_names(&mut self, words: Vec<Token>) -> Result<(), Text> {
+        let earlier_count = self.names.len();
         for Token { text, .. } in words {
             if self.names[..earlier_count].contains(&text) {
                 return Err(sentence!(syntax_spare_is_member, text));
@@ -82,15 +86,7 @@ impl Script {
 
     /// Reads the words after `bug:` or `rule:`, such as `votes-twice at B C`.
     fn read_rules(&mut self, line: usize, words: &[Token]) -> Result<(), Text> {
-        let preposition = words.iter().position(|word| word.is("at/on/in/for"));
-        let (rules, holder_names) = match preposition {
-            Some(position) => (&words[..position], &words[position + 1..]),
-            None => (words, &[][..]),
-        };
-        let lacks_holders = preposition.is_some() && holder_names.is_empty();
-        if rules.is_empty() || lacks_holders {
-            return Err(sentence!(syntax_rule));
-        }
+        let (rules, holder_names) = split_at_preposition(words)?;
         let mut holders = Group::new();
         for word in holder_names {
             holders.push(replica(word, &self.names)?);
@@ -121,6 +117,18 @@ pub(in crate::story) fn rule_names() -> Vec<&'static str> {
     Flaw::all().map(Flaw::name).chain(variants).collect()
 }
 
+/// Splits `votes-twice at B C` into the rules and the replicas. Without a preposition, all words are rules.
+fn split_at_preposition(words: &[Token]) -> Result<(&[Token], &[Token]), Text> {
+    let mut parts = words.splitn(2, |word| word.is_any_of(&["at", "on", "in", "for"]));
+    let rules = parts.next().unwrap_or_default();
+    let replicas = parts.next();
+    let ends_in_preposition = matches!(replicas, Some([]));
+    if rules.is_empty() || ends_in_preposition {
+        return Err(sentence!(syntax_rule));
+    }
+    Ok((rules, replicas.unwrap_or_default()))
+}
+
 /// Returns the bug or the variant with this name, if it is offered to users.
 fn find_rule(name: &str) -> Option<RuleName> {
     match RuleName::by_name(&name.to_ascii_lowercase())? {
@@ -131,16 +139,24 @@ fn find_rule(name: &str) -> Option<RuleName> {
 
 fn read_switch(name: &str, value: &str) -> Result<bool, Text> {
     match &tokens(value)?[..] {
-        [word] if word.is("yes/on/true") => Ok(true),
-        [word] if word.is("no/off/false") => Ok(false),
+        [word] if word.is_any_of(&["yes", "on", "true"]) => Ok(true),
+        [word] if word.is_any_of(&["no", "off", "false"]) => Ok(false),
         _ => Err(sentence!(syntax_switch, name)),
     }
 }
 
 /// True if a word begins with another kind of character than the first name, as the last word of `A B (leader)` does.
 fn seems_remark(word: &Token, first_name: &Token) -> bool {
-    let differs_in =
-        |kind: fn(char) -> bool| word.text.starts_with(kind) != first_name.text.starts_with(kind);
-    let begins_differently = differs_in(char::is_alphabetic) || differs_in(char::is_numeric);
-    begins_differently && !word.is_quoted
+    let begins_alike = begins_with_letter(word) == begins_with_letter(first_name)
+        && begins_with_digit(word) == begins_with_digit(first_name);
+    let seems_name = begins_alike || word.is_quoted;
+    !seems_name
+}
+
+fn begins_with_letter(word: &Token) -> bool {
+    word.text.starts_with(char::is_alphabetic)
+}
+
+fn begins_with_digit(word: &Token) -> bool {
+    word.text.starts_with(char::is_numeric)
 }

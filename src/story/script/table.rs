@@ -32,7 +32,13 @@ impl Script {
             return Ok(());
         }
 
-        let Reading { mut table, doubts } = self.parse_table(&at_their_numbers(lines))?;
+        let reading = self.parse_table(&at_their_numbers(lines))?;
+        self.adopt_table(reading)
+    }
+
+    /// Makes the table the story's opening, and warns of anything doubtful in it.
+    fn adopt_table(&mut self, reading: Reading) -> Result<(), StoryError> {
+        let Reading { mut table, doubts } = reading;
         if self.names.is_empty() {
             self.names = table.rows.iter().map(|row| row.name.clone()).collect();
         } else {

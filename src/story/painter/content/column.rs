@@ -104,6 +104,13 @@ pub(crate) struct Annotation {
     pub notes: Vec<LifelineNote>,
 }
 
+/// The two lines above a column, before they are translated.
+#[derive(Default)]
+struct Heading {
+    title: Text,
+    label: Text,
+}
+
 pub(crate) fn of_step(source: &PictureSource, step: usize) -> StepColumns {
     let columns = source.timeline.steps[step].clone();
     StepColumns {
@@ -122,17 +129,11 @@ fn describe(source: &PictureSource, column: usize) -> Column {
     let exchange = &source.timeline.exchanges[column];
     let before = source.timeline.before(column);
     let after = source.timeline.after(column);
-    let [title, label] = match exchange.messages.first() {
+    let Heading { title, label } = match exchange.messages.first() {
         Some(first) => message_heading(exchange, first),
         None => network_heading(before, after, &source.story.names),
     };
-    let client_message = exchange.client_message();
-    let between_replicas = if client_message.is_some() {
-        &[]
-    } else {
-        exchange.messages
-    };
-    let mut cuts = network::cut_links(after, Some(before));
+    let mut cuts = network::newly_cut_links(before, after);
     cuts.truncate(CUTS_MAX);
     let ids = after.replicas.iter().map(|replica| replica.id);
     Column {
@@ -140,44 +141,55 @@ fn describe(source: &PictureSource, column: usize) -> Column {
         label: source.words(&label),
         before: cross_section(before),
         after: cross_section(after),
-        begins_delay: before.delayed < after.delayed,
-        client_arrow: client_message.map(|message| client_arrow(source, message)),
-        arrows: between_replicas
-            .iter()
-            .map(|message| arrow(exchange, message))
-            .collect(),
+        begins_delay: after.has_more_delayed_than(before),
+        client_arrow: exchange
+            .client_message()
+            .map(|message| client_arrow(source, message)),
+        arrows: arrows_between_replicas(exchange),
         cuts,
         annotations: ids.map(|id| annotation(source, column, id)).collect(),
     }
 }
 
 /// Returns the title and the label above messages. The client's labels, and labels that differ, go beside their arrows.
-fn message_heading(exchange: &Exchange, first: &StoryMessage) -> [Text; 2] {
-    if exchange.client_message().is_none() && exchange.has_one_label() {
-        [first.title.clone(), first.label.clone()]
+fn message_heading(exchange: &Exchange, first: &StoryMessage) -> Heading {
+    let shares_label = exchange.client_message().is_none() && exchange.has_one_label();
+    let label = if shares_label {
+        first.label.clone()
     } else {
-        [first.title.clone(), Text::default()]
+        Text::default()
+    };
+    Heading {
+        title: first.title.clone(),
+        label,
     }
 }
 
 /// Returns the title and the label above a change to the network. Both are empty if there is no change.
-fn network_heading(before: &ClusterState, after: &ClusterState, names: &[String]) -> [Text; 2] {
+fn network_heading(before: &ClusterState, after: &ClusterState, names: &[String]) -> Heading {
     let sides = network::list_sides(after, names);
     if sides != network::list_sides(before, names) {
-        return match sides {
-            Some(sides) if network::has_scattered_sides(after) => [sentence!(label_split), sides],
-            Some(_) => [sentence!(label_network), sentence!(label_splits)],
-            None => [sentence!(label_network), sentence!(label_heals)],
+        let (title, label) = match sides {
+            Some(sides) if network::has_scattered_sides(after) => (sentence!(label_split), sides),
+            Some(_) => (sentence!(label_network), sentence!(label_splits)),
+            None => (sentence!(label_network), sentence!(label_heals)),
         };
+        return Heading { title, label };
     }
-    let cut = network::cut_links(after, Some(before));
-    let healed = network::cut_links(before, Some(after));
+    let cut = network::newly_cut_links(before, after);
+    let healed = network::healed_links(before, after);
     if let Some(links) = network::list_links(&cut, names) {
-        [sentence!(label_cut), links]
+        Heading {
+            title: sentence!(label_cut),
+            label: links,
+        }
     } else if let Some(links) = network::list_links(&healed, names) {
-        [sentence!(label_heals), links]
+        Heading {
+            title: sentence!(label_heals),
+            label: links,
+        }
     } else {
-        [Text::default(), Text::default()]
+        Heading::default()
     }
 }
 
@@ -196,6 +208,17 @@ fn cross_section(state: &ClusterState) -> CrossSection {
             .filter(|&track| state.delayed[track] > 0)
             .collect(),
     }
+}
+
+fn arrows_between_replicas(exchange: &Exchange) -> Vec<Arrow> {
+    if exchange.client_message().is_some() {
+        return Vec::new();
+    }
+    exchange
+        .messages
+        .iter()
+        .map(|message| arrow(exchange, message))
+        .collect()
 }
 
 fn arrow(exchange: &Exchange, message: &StoryMessage) -> Arrow {

@@ -58,30 +58,34 @@ pub(crate) fn of_panels(
 ) -> Vec<Text> {
     let mut texts = Vec::new();
     for position in steps.clone() {
-        let step = &source.story.steps[position];
-        let mut parts = Vec::new();
+        let mut sentences = Vec::new();
         // Every panel shows the rules, but a listener needs them only once.
         if position == steps.start {
-            parts.extend(source.story.rules.iter().map(StoryRule::note));
+            sentences.extend(source.story.rules.iter().map(StoryRule::note));
         }
-        let number = format!("({}) ", position + 1);
-        parts.push(Text::Plain(
-            prose::caption(source, position, &number).plain(),
-        ));
-        let shows_results = shows_answers || step.questions.is_empty();
-        if shows_results {
-            parts.extend(step.harm_sentences());
-        }
-        parts.push(prose::premises(source, position));
-        for question in &step.questions {
-            parts.push(Text::Plain(prose::prompt(source, question).plain()));
-            if shows_answers {
-                parts.push(question.explanation());
-            }
-        }
-        texts.push(Text::list(Join::Sentences, parts));
+        sentences.extend(spoken_step(source, position, shows_answers));
+        texts.push(Text::list(Join::Sentences, sentences));
     }
     texts
+}
+
+/// Returns a step's caption, any broken safety properties, and its questions with the facts that they depend on.
+fn spoken_step(source: &PictureSource, position: usize, shows_answers: bool) -> Vec<Text> {
+    let step = &source.story.steps[position];
+    let caption = prose::caption(source, position).plain();
+    let mut sentences = vec![Text::Plain(format!("({}) {caption}", position + 1))];
+    let shows_results = shows_answers || step.questions.is_empty();
+    if shows_results {
+        sentences.extend(step.harm_sentences());
+    }
+    sentences.push(prose::premises(source, position));
+    for question in &step.questions {
+        sentences.push(Text::Plain(prose::prompt(source, question).plain()));
+        if shows_answers {
+            sentences.push(question.explanation());
+        }
+    }
+    sentences
 }
 
 fn details(source: &PictureSource, exchange: &Exchange) -> ColumnDetails {
@@ -142,11 +146,8 @@ fn spoken_replica(source: &PictureSource, shown: &ReplicaState, hides_commits: b
     if state.snapshot > 0 {
         facts.push(sentence!(label_snapshot_through, index = state.snapshot));
     }
-    let excess = state.length().saturating_sub(SPOKEN_ENTRIES_MAX);
-    let skipped = excess.max(source.hidden_entries());
-    if state.length() > skipped {
-        let entries = Text::list(Join::Items, shown.log[skipped..].iter().map(spoken_entry));
-        facts.push(sentence!(spoken_log, first = skipped + 1, entries));
+    if let Some(log) = spoken_log(source, &shown.log) {
+        facts.push(log);
         if !hides_commits {
             facts.push(sentence!(spoken_commit, index = state.commit));
         }
@@ -157,6 +158,17 @@ fn spoken_replica(source: &PictureSource, shown: &ReplicaState, hides_commits: b
     }
     let facts = Text::list(Join::Clauses, facts);
     sentence!(spoken_replica, name = source.name(state.id), facts)
+}
+
+/// Lists the last entries of a log, if the picture shows any.
+fn spoken_log(source: &PictureSource, log: &[StoryEntry]) -> Option<Text> {
+    let excess = log.len().saturating_sub(SPOKEN_ENTRIES_MAX);
+    let skipped = excess.max(source.hidden_entries());
+    if log.len() <= skipped {
+        return None;
+    }
+    let entries = Text::list(Join::Items, log[skipped..].iter().map(spoken_entry));
+    Some(sentence!(spoken_log, first = skipped + 1, entries))
 }
 
 fn spoken_entry(entry: &StoryEntry) -> Text {

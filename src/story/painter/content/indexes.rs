@@ -12,6 +12,7 @@ use std::ops::Range;
 use super::logs::TrackedLogs;
 use super::{PictureSource, row_of};
 use crate::sim::property::harm::HarmReport;
+use crate::story::PerformedStep;
 
 /// The place of one cell in every log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,6 +24,14 @@ pub(super) enum Slot {
     },
 }
 
+/// The course of one log during a step.
+struct LogSummary {
+    /// The index at which the step first deletes or appends an entry.
+    first_change: Option<usize>,
+    greatest_length: usize,
+    final_length: usize,
+}
+
 /// Fills at most `slot_count` slots for a step. `logs` are the logs before the step.
 pub(super) fn of_step(
     source: &PictureSource,
@@ -31,18 +40,12 @@ pub(super) fn of_step(
     slot_count: usize,
 ) -> Vec<Slot> {
     let step = &source.story.steps[step];
-    let mut lengths: Vec<usize> = logs.rows.iter().map(|log| log.replica.log.len()).collect();
-    let mut longest = lengths.iter().copied().max().unwrap_or(0);
-    let mut first_changes = vec![None; lengths.len()];
-    for change in step.events.iter().flat_map(|event| &event.changes) {
-        let row = row_of(change.id);
-        let changes_log = change.kept < lengths[row] || !change.appended.is_empty();
-        if changes_log && first_changes[row].is_none() {
-            first_changes[row] = Some(change.kept + 1);
-        }
-        lengths[row] = change.length();
-        longest = longest.max(change.length());
-    }
+    let summaries = summarise(step, logs);
+    let longest = summaries
+        .iter()
+        .map(|log| log.greatest_length)
+        .max()
+        .unwrap_or(0);
     // While the logs are short, the empty slots have their indexes too.
     let last = longest.max(source.hidden_entries() + slot_count);
 
@@ -50,9 +53,32 @@ pub(super) fn of_step(
     let mut important = Vec::new();
     important.extend(step.harms().filter_map(harmed_index));
     important.push(last);
-    important.extend(first_changes.into_iter().flatten());
-    important.extend(lengths);
+    important.extend(summaries.iter().filter_map(|log| log.first_change));
+    important.extend(summaries.iter().map(|log| log.final_length));
     choose(source.story.first_index..last + 1, &important, slot_count)
+}
+
+fn summarise(step: &PerformedStep, logs_before: &TrackedLogs) -> Vec<LogSummary> {
+    let mut summaries = Vec::new();
+    for row in &logs_before.rows {
+        let length = row.replica.log.len();
+        summaries.push(LogSummary {
+            first_change: None,
+            greatest_length: length,
+            final_length: length,
+        });
+    }
+    for change in step.events.iter().flat_map(|event| &event.changes) {
+        let log = &mut summaries[row_of(change.id)];
+        let deletes = change.kept < log.final_length;
+        let appends = !change.appended.is_empty();
+        if deletes || appends {
+            log.first_change.get_or_insert(change.kept + 1);
+        }
+        log.final_length = change.length();
+        log.greatest_length = log.greatest_length.max(change.length());
+    }
+    summaries
 }
 
 /// Takes the important indexes, then those at a distance of 1 from them, and so on, until the slots are full.
@@ -117,7 +143,7 @@ fn slot_for_omitted(omitted: Range<usize>) -> Option<Slot> {
     }
 }
 
-/// Returns the index of the entry that a harm concerns.
+/// Returns the index of the entry that a *harm*, a broken safety property, concerns.
 pub(super) fn harmed_index(harm: &HarmReport) -> Option<usize> {
     usize::try_from(harm.index?).ok()
 }

@@ -24,8 +24,15 @@ pub(crate) struct LegendScope {
     pub has_lifelines: bool,
     /// The number of faded columns before the first step.
     pub earlier_columns: usize,
-    /// True if the steps play, so that the reader also sees the logs in the middle of a step.
-    pub plays: bool,
+    pub motion: Motion,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Motion {
+    /// The reader sees the logs only at the end of each step, as on paper.
+    Still,
+    /// The reader sees the logs after each column, as on a screen.
+    Playing,
 }
 
 /// A sample with its meaning.
@@ -60,6 +67,11 @@ impl KeyList<'_> {
         self.keys.push(LegendKey { sample, words });
     }
 
+    fn add_cell(&mut self, style: CellStyle, meaning: &Text) {
+        self.add(KeySample::Cell(style), meaning);
+    }
+
+    /// Adds a lifeline in the colour of term 1. A crashed replica has no role.
     fn add_lifeline(&mut self, role: Option<RoleKind>, seat: Seat) {
         let lifeline = Lifeline {
             role,
@@ -102,7 +114,7 @@ pub(crate) fn keys(source: &PictureSource, scope: &LegendScope) -> Vec<LegendKey
 
 /// True if the network is split at a moment that the reader sees.
 fn shows_wall(timeline: &StoryTimeline, scope: &LegendScope, columns: Range<usize>) -> bool {
-    if scope.plays || scope.has_lifelines {
+    if scope.motion == Motion::Playing || scope.has_lifelines {
         return timeline.states[columns.start..=columns.end]
             .iter()
             .any(network::is_split);
@@ -149,14 +161,23 @@ fn explain_lifelines(list: &mut KeyList, replicas: &[&ReplicaChange]) {
 
 fn explain_messages(list: &mut KeyList, timeline: &StoryTimeline, columns: Range<usize>) {
     let exchanges = &timeline.exchanges[columns.clone()];
-    let messages = || exchanges.iter().flat_map(|exchange| exchange.messages);
-    if messages().any(|message| message.reply.is_some() && message.refusal.is_none()) {
+    let messages: Vec<_> = exchanges
+        .iter()
+        .flat_map(|exchange| exchange.messages)
+        .collect();
+    if messages
+        .iter()
+        .any(|message| message.reply.is_some() && message.refusal.is_none())
+    {
         list.add(KeySample::Sign(Sign::Acceptance), &sentence!(legend_yes));
     }
-    if messages().any(|message| message.refusal.is_some()) {
+    if messages.iter().any(|message| message.refusal.is_some()) {
         list.add(KeySample::Sign(Sign::Refusal), &sentence!(legend_no));
     }
-    if messages().any(|message| message.fate == MessageFate::Lost) {
+    if messages
+        .iter()
+        .any(|message| message.fate == MessageFate::Lost)
+    {
         list.add(KeySample::Sign(Sign::Loss), &sentence!(label_lost));
     }
     // A message that was delayed before these columns still has its track in them.
@@ -183,67 +204,70 @@ fn explain_signs(list: &mut KeyList, timeline: &StoryTimeline, columns: Range<us
     }
 }
 
-/// Explains the styles of the logs' cells. Entries before the author's `first index:` are hidden, and need no key.
+/// Explains the styles of the logs' cells.
 fn explain_cells(list: &mut KeyList, scope: &LegendScope) {
-    let source = list.source;
-    let hidden = source.hidden_entries() as u64;
-    let mut has_committed = false;
-    let mut has_uncommitted = false;
-    let mut has_snapshot = false;
-    for step in scope.steps.clone() {
-        let columns = &source.timeline.steps[step];
-        let first = if scope.plays {
-            columns.start
-        } else {
-            columns.end
-        };
-        for replica in replicas_in(&source.timeline.states[first..=columns.end]) {
-            has_snapshot |= replica.snapshot > hidden;
-            if !source.hides_commits(step) {
-                has_committed |= replica.commit > replica.snapshot.max(hidden);
-                has_uncommitted |= replica.length() as u64 > replica.commit.max(hidden);
-            }
-        }
+    let shown = entries_in(list.source, scope);
+    if shown.has_committed {
+        list.add_cell(CellStyle::Solid, &sentence!(legend_committed));
     }
-    if has_committed {
-        list.add(
-            KeySample::Cell(CellStyle::Solid),
-            &sentence!(legend_committed),
-        );
+    if shown.has_uncommitted {
+        list.add_cell(CellStyle::Dashed, &sentence!(legend_uncommitted));
     }
-    if has_uncommitted {
-        list.add(
-            KeySample::Cell(CellStyle::Dashed),
-            &sentence!(legend_uncommitted),
-        );
+    if shown.has_snapshot {
+        list.add_cell(CellStyle::Snapshot, &sentence!(legend_snapshot));
     }
-    if has_snapshot {
-        list.add(
-            KeySample::Cell(CellStyle::Snapshot),
-            &sentence!(legend_snapshot),
-        );
-    }
-    if source.hides_commits(scope.steps.end - 1) {
-        list.add(KeySample::Cell(CellStyle::Pale), &sentence!(legend_hidden));
+    let last_step = scope.steps.end - 1;
+    if list.source.hides_commits(last_step) {
+        list.add_cell(CellStyle::Pale, &sentence!(legend_hidden));
     }
 }
 
+/// The kinds of entry that the reader sees.
+#[derive(Default)]
+struct EntryKinds {
+    has_committed: bool,
+    has_uncommitted: bool,
+    has_snapshot: bool,
+}
+
+fn entries_in(source: &PictureSource, scope: &LegendScope) -> EntryKinds {
+    // Entries before the author's `first index:` are hidden, and need no key.
+    let last_hidden = source.hidden_entries() as u64;
+    let mut kinds = EntryKinds::default();
+    for step in scope.steps.clone() {
+        let columns = &source.timeline.steps[step];
+        let seen_states = match scope.motion {
+            Motion::Playing => columns.start..=columns.end,
+            Motion::Still => columns.end..=columns.end,
+        };
+        for replica in replicas_in(&source.timeline.states[seen_states]) {
+            // A log has the snapshot's entries, then the other committed ones, and then the uncommitted ones.
+            kinds.has_snapshot |= replica.snapshot > last_hidden;
+            if !source.hides_commits(step) {
+                kinds.has_committed |= replica.commit > replica.snapshot.max(last_hidden);
+                kinds.has_uncommitted |= replica.length() as u64 > replica.commit.max(last_hidden);
+            }
+        }
+    }
+    kinds
+}
+
 fn explain_configurations(list: &mut KeyList, replicas: &[&ReplicaChange]) {
-    let configurations = || {
-        replicas
-            .iter()
-            .filter_map(|replica| replica.configuration.as_deref())
-    };
-    let Some(first) = configurations().next() else {
-        return;
-    };
-    if configurations().any(|other| other != first) {
+    let configurations: Vec<&Membership> = replicas
+        .iter()
+        .filter_map(|replica| replica.configuration.as_deref())
+        .collect();
+    let has_changes = configurations.windows(2).any(|pair| pair[0] != pair[1]);
+    if has_changes {
         list.add(KeySample::Notation("+−"), &sentence!(legend_change));
     }
-    if configurations().any(|configuration| !configuration.learners.is_empty()) {
+    if configurations
+        .iter()
+        .any(|configuration| !configuration.learners.is_empty())
+    {
         list.add(KeySample::Notation("( )"), &sentence!(label_learner));
     }
-    if configurations().any(Membership::is_joint) {
+    if configurations.into_iter().any(Membership::is_joint) {
         list.add(KeySample::Notation("&"), &sentence!(legend_joint));
     }
 }
@@ -261,9 +285,6 @@ fn explain_log_changes(list: &mut KeyList, timeline: &StoryTimeline, columns: Ra
         list.add(KeySample::NewEntry, &sentence!(legend_new));
     }
     if deletes {
-        list.add(
-            KeySample::Cell(CellStyle::StruckOut),
-            &sentence!(legend_deleted),
-        );
+        list.add_cell(CellStyle::StruckOut, &sentence!(legend_deleted));
     }
 }

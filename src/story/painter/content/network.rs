@@ -37,42 +37,58 @@ pub(super) fn list_sides(state: &ClusterState, names: &[String]) -> Option<Text>
     if !is_split(state) {
         return None;
     }
-    let mut sides = Vec::new();
-    // A side has the ID of its lowest replica.
-    for lowest in state
+    // A side is identified by the ID of its lowest replica.
+    state
         .replicas
         .iter()
         .filter(|replica| replica.side == replica.id)
-    {
-        let members = state
-            .replicas
-            .iter()
-            .filter(|replica| replica.side == lowest.id);
-        let member_names = members.map(|member| &names[row_of(member.id)]);
-        sides.push(Text::list(Join::Items, member_names));
-    }
-    sides
-        .into_iter()
+        .map(|lowest| list_members(state, lowest.side, names))
         .reduce(|first, second| sentence!(sides, first, second))
 }
 
-/// Returns the links that are cut in `state`, without those that are also cut in `except`.
-pub(super) fn cut_links(state: &ClusterState, except: Option<&ClusterState>) -> Vec<CutLink> {
-    let counts =
-        |from, to| is_cut(state, from, to) && !except.is_some_and(|other| is_cut(other, from, to));
+fn list_members(state: &ClusterState, side: u16, names: &[String]) -> Text {
+    let members = state.replicas.iter().filter(|replica| replica.side == side);
+    Text::list(Join::Items, members.map(|member| &names[row_of(member.id)]))
+}
+
+/// Returns all links that are cut.
+pub(super) fn cut_links(state: &ClusterState) -> Vec<CutLink> {
+    as_links(&cut_directions(state))
+}
+
+pub(super) fn newly_cut_links(before: &ClusterState, after: &ClusterState) -> Vec<CutLink> {
+    let mut directions = cut_directions(after);
+    directions.retain(|&(from, to)| !is_cut(before, from, to));
+    as_links(&directions)
+}
+
+pub(super) fn healed_links(before: &ClusterState, after: &ClusterState) -> Vec<CutLink> {
+    let mut directions = cut_directions(before);
+    directions.retain(|&(from, to)| !is_cut(after, from, to));
+    as_links(&directions)
+}
+
+/// Returns the IDs of each sender and receiver between which a cut stops messages.
+fn cut_directions(state: &ClusterState) -> Vec<(u16, u16)> {
+    let mut directions = Vec::new();
+    for sender in &state.replicas {
+        directions.extend(sender.cut_to.iter().map(|&to| (sender.id, to)));
+    }
+    directions
+}
+
+/// Merges opposite directions into one link, which starts at the lower ID.
+fn as_links(directions: &[(u16, u16)]) -> Vec<CutLink> {
     let mut links = Vec::new();
-    for replica in &state.replicas {
-        let from = replica.id;
-        for &to in &replica.cut_to {
-            let is_both_ways = counts(to, from);
-            let is_listed_already = is_both_ways && to <= from;
-            if counts(from, to) && !is_listed_already {
-                links.push(CutLink {
-                    from: row_of(from),
-                    to: row_of(to),
-                    is_both_ways,
-                });
-            }
+    for &(from, to) in directions {
+        let is_both_ways = directions.contains(&(to, from));
+        let is_way_back = is_both_ways && to <= from;
+        if !is_way_back {
+            links.push(CutLink {
+                from: row_of(from),
+                to: row_of(to),
+                is_both_ways,
+            });
         }
     }
     links

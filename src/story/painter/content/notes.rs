@@ -53,32 +53,42 @@ pub(super) fn on_lifeline(source: &PictureSource, column: usize, id: u16) -> Vec
         notes: Vec::new(),
         latest: None,
     };
+    note_messages(&mut list, exchange, id);
+    note_effects(
+        &mut list,
+        exchange,
+        source.timeline.before(column).replica(id),
+    );
+    list.notes
+}
+
+fn note_messages(list: &mut NoteList, exchange: &Exchange, id: u16) {
     if !exchange.has_one_label() {
-        note_own_label(&mut list, exchange, id);
+        note_own_label(list, exchange, id);
     }
-    if let Some(message) = exchange
-        .messages
-        .iter()
-        .find(|message| noted_at(message) == id)
-    {
-        note_fate(&mut list, message);
-        note_refusal(&mut list, exchange, message);
+    let messages = exchange.messages;
+    if let Some(message) = messages.iter().find(|message| noted_at(message) == id) {
+        note_fate(list, message);
+        note_refusal(list, exchange, message);
     }
-    let mut before = source.timeline.before(column).replica(id);
+}
+
+/// Follows a replica through the events, from its state at the start of the column.
+fn note_effects(list: &mut NoteList, exchange: &Exchange, start: &ReplicaChange) {
+    let mut before = start;
     for event in exchange.events {
-        if let Some(after) = event.changes.iter().find(|change| change.id == id) {
-            note_commit(&mut list, before, after);
-            note_role(&mut list, before, after, event);
-            note_log(&mut list, before, after);
+        if let Some(after) = event.changes.iter().find(|change| change.id == start.id) {
+            note_commit(list, before, after);
+            note_role(list, before, after, event);
+            note_log(list, before, after);
             before = after;
         }
-        for (replica, remark) in &event.remarks {
-            if *replica == id {
+        for (id, remark) in &event.remarks {
+            if *id == start.id {
                 list.add(Tone::Plain, remark.clone());
             }
         }
     }
-    list.notes
 }
 
 /// Returns the replica that gets the notes about a message. The client's line has no room for notes.
@@ -136,7 +146,8 @@ fn note_refusal(list: &mut NoteList, exchange: &Exchange, message: &StoryMessage
         .iter()
         .filter(|other| other.to < noted_at(message) && other.refusal.is_some())
         .max_by_key(|other| other.to);
-    if nearest_above.is_none_or(|other| other.refusal != message.refusal) {
+    let is_repetition = nearest_above.is_some_and(|other| other.refusal == message.refusal);
+    if !is_repetition {
         list.add(Tone::Plain, reason.clone());
     }
 }
@@ -157,6 +168,7 @@ fn note_role(
     after: &ReplicaChange,
     event: &PerformedEvent,
 ) {
+    // A crashed replica has no role.
     match (before.role, after.role) {
         (Some(_), None) => list.add(Tone::Fault, sentence!(label_crash)),
         (None, Some(_)) => list.add(Tone::Plain, sentence!(label_restart)),
@@ -165,25 +177,31 @@ fn note_role(
             list.add(Tone::Success, sentence!(label_elected));
         }
         (_, Some(Candidate)) if after.term > before.term => {
-            // A message starts the election after a pre-vote or a hand-over. Otherwise each term took a timeout.
-            let count = after.term - before.term;
-            let text = if !event.messages.is_empty() {
-                sentence!(label_candidate)
-            } else if count == 1 {
-                sentence!(label_timeout)
-            } else {
-                sentence!(label_timeouts, count)
-            };
-            list.add(Tone::Plain, text);
+            let new_terms = after.term - before.term;
+            list.add(Tone::Plain, start_of_election(event, new_terms));
         }
+        // Pre-votes are no votes, so they are not counted.
         (_, Some(PreCandidate)) => {}
-        _ => {
-            if let Some(count) = after.votes
-                && after.votes > before.votes
-            {
-                list.add(Tone::Plain, sentence!(label_votes, count));
-            }
-        }
+        _ => note_votes(list, before, after),
+    }
+}
+
+/// A message starts the election after a pre-vote or a hand-over. Otherwise each new term took a timeout.
+fn start_of_election(event: &PerformedEvent, new_terms: u64) -> Text {
+    if !event.messages.is_empty() {
+        sentence!(label_candidate)
+    } else if new_terms == 1 {
+        sentence!(label_timeout)
+    } else {
+        sentence!(label_timeouts, count = new_terms)
+    }
+}
+
+fn note_votes(list: &mut NoteList, before: &ReplicaChange, after: &ReplicaChange) {
+    let Some(count) = after.votes else { return };
+    let has_grown = before.votes.is_none_or(|earlier| count > earlier);
+    if has_grown {
+        list.add(Tone::Plain, sentence!(label_votes, count));
     }
 }
 

@@ -6,9 +6,9 @@ use raftarium_sentence::sentence;
 use super::replica::{self, RoleLabel, StoreLabel, VotersLabel};
 use super::timeline::Exchange;
 use super::{PictureSource, row_of};
+use crate::story::ReplicaChange;
 
 /// Everything that the roles, logs and stores show at any time of a story.
-#[derive(Default)]
 pub(crate) struct Outline {
     pub has_client: bool,
     /// True if the picture needs room for stores.
@@ -44,42 +44,32 @@ impl Outline {
     pub(crate) fn of(source: &PictureSource) -> Self {
         let story = source.story;
         let exchanges = &source.timeline.exchanges;
-        let mut outline = Self::default();
-        let mut log_lengths = vec![0; story.names.len()];
-        let mut seen_roles = Vec::new();
         let changes = exchanges.iter().flat_map(Exchange::changes);
-        for change in story.opening.iter().chain(changes) {
-            let row = row_of(change.id);
-            outline.has_deletions |= change.kept < log_lengths[row];
-            log_lengths[row] = change.length();
-            outline.last_index = outline.last_index.max(change.length());
-            outline.highest_term = outline.highest_term.max(change.term);
-            // In the page, each translation is a call to JavaScript, so a role is translated only once.
-            if !seen_roles.contains(&(change.role, change.seat())) {
-                seen_roles.push((change.role, change.seat()));
-                outline.roles.push(RoleLabel::of(source, change));
-            }
-            outline
-                .configurations
-                .extend(VotersLabel::of(source, change));
-            for entry in &change.appended {
-                outline.commands.push(replica::command(source, entry));
-            }
-            if let Some(store) = StoreLabel::of(change) {
-                outline.store_lines.extend(store.full_lines());
-            }
-        }
-        let term = outline.highest_term;
-        outline.highest_term_label = source.words(&sentence!(label_term, term));
-        outline.index_count = outline.last_index.saturating_sub(source.hidden_entries());
-        outline.has_client = exchanges
+        // Every state of every replica, in the order of time.
+        let states: Vec<&ReplicaChange> = story.opening.iter().chain(changes).collect();
+
+        let highest_term = states.iter().map(|state| state.term).max().unwrap_or(0);
+        let last_index = states.iter().map(|state| state.length()).max().unwrap_or(0);
+        let store_lines = store_lines(&states);
+        let has_client = exchanges
             .iter()
             .any(|exchange| exchange.client_message().is_some());
         // If a story with a question had no room for stores, the reader would see that nothing is ever committed.
-        let has_questions = story.steps.iter().any(|step| !step.questions.is_empty());
-        outline.has_stores =
-            !outline.store_lines.is_empty() || (outline.has_client && has_questions);
-        outline
+        let may_hide_stores =
+            has_client && story.steps.iter().any(|step| !step.questions.is_empty());
+        Self {
+            has_client,
+            has_stores: may_hide_stores || !store_lines.is_empty(),
+            has_deletions: has_deletions(source, &states),
+            highest_term,
+            highest_term_label: source.words(&sentence!(label_term, term = highest_term)),
+            last_index,
+            index_count: last_index.saturating_sub(source.hidden_entries()),
+            roles: roles(source, &states),
+            configurations: configurations(source, &states),
+            commands: commands(source, &states),
+            store_lines,
+        }
     }
 }
 
@@ -94,4 +84,49 @@ impl FixedLabels {
             continues: source.words(&sentence!(label_continues)),
         }
     }
+}
+
+fn has_deletions(source: &PictureSource, states: &[&ReplicaChange]) -> bool {
+    let mut log_lengths = vec![0; source.story.names.len()];
+    for state in states {
+        let row = row_of(state.id);
+        if state.kept < log_lengths[row] {
+            return true;
+        }
+        log_lengths[row] = state.length();
+    }
+    false
+}
+
+/// Returns each role only once, because in the page each translation is a call to JavaScript.
+fn roles(source: &PictureSource, states: &[&ReplicaChange]) -> Vec<RoleLabel> {
+    let mut seen = Vec::new();
+    let mut labels = Vec::new();
+    for state in states {
+        let role = (state.role, state.seat());
+        if !seen.contains(&role) {
+            seen.push(role);
+            labels.push(RoleLabel::of(source, state));
+        }
+    }
+    labels
+}
+
+fn configurations(source: &PictureSource, states: &[&ReplicaChange]) -> Vec<VotersLabel> {
+    states
+        .iter()
+        .filter_map(|state| VotersLabel::of(source, state))
+        .collect()
+}
+
+fn commands(source: &PictureSource, states: &[&ReplicaChange]) -> Vec<String> {
+    let entries = states.iter().flat_map(|state| &state.appended);
+    entries
+        .map(|entry| replica::command(source, entry))
+        .collect()
+}
+
+fn store_lines(states: &[&ReplicaChange]) -> Vec<String> {
+    let stores = states.iter().filter_map(|state| StoreLabel::of(state));
+    stores.flat_map(|store| store.full_lines()).collect()
 }

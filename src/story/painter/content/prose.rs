@@ -53,7 +53,7 @@ pub(crate) fn of_panel(
     let premises = premises(source, step);
     PanelProse {
         rules: rules.collect(),
-        caption: caption(source, step, prefix),
+        caption: caption(source, step).with_prefix(prefix),
         warnings: warnings(source, step)
             .iter()
             .map(|text| source.words(text))
@@ -63,39 +63,38 @@ pub(crate) fn of_panel(
     }
 }
 
-/// Returns a prefix, followed by the author's caption or else by a generated one.
-pub(crate) fn caption(source: &PictureSource, step: usize, prefix: &str) -> StyledText {
+/// Returns the author's caption, or else a generated one.
+pub(crate) fn caption(source: &PictureSource, step: usize) -> StyledText {
     let step = &source.story.steps[step];
     let mut caption = StyledText::default();
-    caption.push_literal(prefix, TextStyle::default());
     if let Some(written) = &step.caption {
         caption.push_markdown(written);
     } else {
         caption.push_literal(&generated_caption(source, step), TextStyle::default());
     }
-
-    /// Describes the last line of a step that has no caption.
-    fn generated_caption(source: &PictureSource, step: &PerformedStep) -> String {
-        // A step with a question has its premises instead.
-        if !step.questions.is_empty() {
-            return String::new();
-        }
-        // A step has retold lines if a later step asks a question, which the narration might answer.
-        if let Some(line) = step.lines.last() {
-            return source.words(&line.sentence);
-        }
-        let last_line = step.events.last().map(|event| event.line);
-        let events = step
-            .events
-            .iter()
-            .filter(|event| Some(event.line) == last_line);
-        let sentences = events.flat_map(|event| &event.sentences);
-        source.words(&Text::list(
-            Join::Sentences,
-            sentences.take(CAPTION_SENTENCES_MAX),
-        ))
-    }
     caption
+}
+
+/// Describes the last line of a step that has no caption.
+fn generated_caption(source: &PictureSource, step: &PerformedStep) -> String {
+    // A step with a question has its premises instead.
+    if !step.questions.is_empty() {
+        return String::new();
+    }
+    // A step has retold lines if a later step asks a question, which the narration might answer.
+    if let Some(line) = step.lines.last() {
+        return source.words(&line.sentence);
+    }
+    let last_line = step.events.last().map(|event| event.line);
+    let events = step
+        .events
+        .iter()
+        .filter(|event| Some(event.line) == last_line);
+    let sentences = events.flat_map(|event| &event.sentences);
+    source.words(&Text::list(
+        Join::Sentences,
+        sentences.take(CAPTION_SENTENCES_MAX),
+    ))
 }
 
 /// Returns the author's wording of a question, or else its claim.
@@ -172,7 +171,7 @@ fn network_warning(source: &PictureSource, step: usize) -> Option<Text> {
     {
         sentences.push(sentence!(sides_now, sides));
     }
-    if let Some(links) = network::list_links(&network::cut_links(state, None), names) {
+    if let Some(links) = network::list_links(&network::cut_links(state), names) {
         sentences.push(sentence!(cuts_now, links));
     }
     sentences.into_iter().reduce(Text::then)

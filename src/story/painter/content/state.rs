@@ -2,6 +2,8 @@
 //!
 //! On a screen, the block changes while the step plays, so it holds each version of a row with its period. If the
 //! second of three columns changes B, then B's old row is visible from 0 until 2, and its new row from 2 on.
+//!
+//! A *slot* is the place of one cell in every log. A *harm* is a broken safety property.
 
 use raftarium_sentence::sentence;
 
@@ -33,6 +35,19 @@ pub(crate) struct Period {
     pub from: usize,
     /// The end, or `None` for something that remains.
     pub until: Option<usize>,
+}
+
+impl Period {
+    pub(crate) fn since(from: usize) -> Self {
+        Self { from, until: None }
+    }
+
+    fn between(from: usize, until: usize) -> Self {
+        Self {
+            from,
+            until: Some(until),
+        }
+    }
 }
 
 pub(crate) enum StatePart {
@@ -87,21 +102,9 @@ pub(crate) fn at_rest(
     slot_count: usize,
 ) -> StateBlock {
     logs.begin_step();
-    let slots = indexes::of_step(source, step, logs, slot_count);
-    let mut block = StateBlock::with_headings(&slots);
+    let builder = BlockBuilder::new(source, step, logs, slot_count);
     logs.apply(&source.story.steps[step].events);
-    block.add(
-        surroundings(source, source.timeline.after_step(step)),
-        0,
-        None,
-    );
-    for log in &logs.rows {
-        block.add(replica_row(source, step, log, &slots), 0, None);
-    }
-    for harm in source.story.steps[step].harms() {
-        block.add(harm_frames(harm, &slots), 0, None);
-    }
-    block
+    builder.finish(logs)
 }
 
 /// Returns the block with all its versions during a step. It moves `logs` from the start of the step to its end.
@@ -112,67 +115,94 @@ pub(crate) fn playing(
     slot_count: usize,
 ) -> StateBlock {
     logs.begin_step();
-    let timeline = &source.timeline;
-    let slots = indexes::of_step(source, step, logs, slot_count);
-    let mut block = StateBlock::with_headings(&slots);
-    // The times, in played columns, at which the present version of each row and the latest harm appeared.
-    let mut row_since = vec![0; logs.rows.len()];
-    let mut harm_since = 0;
+    let mut builder = BlockBuilder::new(source, step, logs, slot_count);
+    for column in source.timeline.steps[step].clone() {
+        builder.play_column(column, logs);
+        logs.apply(source.timeline.exchanges[column].events);
+    }
+    builder.finish(logs)
+}
 
-    // Each column ends the present version of the rows that it changes.
-    for (played, column) in (1..).zip(timeline.steps[step].clone()) {
-        let exchange = &timeline.exchanges[column];
-        block.add(
-            surroundings(source, timeline.before(column)),
-            played - 1,
-            Some(played),
-        );
-        for (row, log) in logs.rows.iter().enumerate() {
-            if exchange
-                .changes()
-                .any(|change| change.id == log.replica.latest.id)
-            {
-                block.add(
-                    replica_row(source, step, log, &slots),
-                    row_since[row],
-                    Some(played),
-                );
-                row_since[row] = played;
+/// Collects the versions of a block's parts. A version is added when it ends, because only then is its period known.
+struct BlockBuilder<'a> {
+    source: &'a PictureSource<'a>,
+    step: usize,
+    slots: Vec<Slot>,
+    parts: Vec<TimedPart>,
+    /// The time, which is the number of columns that have played.
+    now: usize,
+    /// The time at which the present version of each row appeared.
+    row_since: Vec<usize>,
+    /// The time at which a safety property was last broken.
+    harm_since: usize,
+}
+
+impl<'a> BlockBuilder<'a> {
+    fn new(
+        source: &'a PictureSource<'a>,
+        step: usize,
+        logs: &TrackedLogs,
+        slot_count: usize,
+    ) -> Self {
+        Self {
+            source,
+            step,
+            slots: indexes::of_step(source, step, logs, slot_count),
+            parts: Vec::new(),
+            now: 0,
+            row_since: vec![0; logs.rows.len()],
+            harm_since: 0,
+        }
+    }
+
+    /// Adds the versions that this column ends.
+    fn play_column(&mut self, column: usize, logs_before: &TrackedLogs) {
+        let source = self.source;
+        let exchange = &source.timeline.exchanges[column];
+        let end = self.now + 1;
+        let part = surroundings(source, source.timeline.before(column));
+        self.add(part, Period::between(self.now, end));
+        for (row, log) in logs_before.rows.iter().enumerate() {
+            if exchange.changes().any(|change| row_of(change.id) == row) {
+                let part = replica_row(source, self.step, log, &self.slots);
+                self.add(part, Period::between(self.row_since[row], end));
+                self.row_since[row] = end;
             }
         }
         if exchange.has_harm() {
-            harm_since = played;
+            self.harm_since = end;
         }
-        logs.apply(exchange.events);
+        self.now = end;
     }
 
-    // The last versions remain.
-    let end = timeline.steps[step].len();
-    block.add(surroundings(source, timeline.after_step(step)), end, None);
-    for (log, since) in logs.rows.iter().zip(row_since) {
-        block.add(replica_row(source, step, log, &slots), since, None);
+    /// Adds the last versions, which remain.
+    fn finish(mut self, logs_after: &TrackedLogs) -> StateBlock {
+        let source = self.source;
+        let part = surroundings(source, source.timeline.after_step(self.step));
+        self.add(part, Period::since(self.now));
+        for (row, log) in logs_after.rows.iter().enumerate() {
+            let part = replica_row(source, self.step, log, &self.slots);
+            self.add(part, Period::since(self.row_since[row]));
+        }
+        for harm in source.story.steps[self.step].harms() {
+            let part = harm_frames(harm, &self.slots);
+            self.add(part, Period::since(self.harm_since));
+        }
+        StateBlock {
+            indexes: self.slots.into_iter().map(heading).collect(),
+            parts: self.parts,
+        }
     }
-    for harm in source.story.steps[step].harms() {
-        block.add(harm_frames(harm, &slots), harm_since, None);
+
+    fn add(&mut self, part: StatePart, period: Period) {
+        self.parts.push(TimedPart { part, period });
     }
-    block
 }
 
-impl StateBlock {
-    fn with_headings(slots: &[Slot]) -> Self {
-        let indexes = slots.iter().map(|slot| match slot {
-            Slot::Index(index) => index.to_string(),
-            Slot::Gap { .. } => "…".into(),
-        });
-        Self {
-            indexes: indexes.collect(),
-            parts: Vec::new(),
-        }
-    }
-
-    fn add(&mut self, part: StatePart, from: usize, until: Option<usize>) {
-        let period = Period { from, until };
-        self.parts.push(TimedPart { part, period });
+fn heading(slot: Slot) -> String {
+    match slot {
+        Slot::Index(index) => index.to_string(),
+        Slot::Gap { .. } => "…".into(),
     }
 }
 

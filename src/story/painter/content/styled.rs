@@ -34,6 +34,15 @@ impl StyledText {
         self.characters.iter().collect()
     }
 
+    /// Returns the text with some plain words before it.
+    pub(super) fn with_prefix(self, prefix: &str) -> Self {
+        let mut text = Self::default();
+        text.push_literal(prefix, TextStyle::default());
+        text.characters.extend(self.characters);
+        text.styles.extend(self.styles);
+        text
+    }
+
     /// Divides a part of the text wherever its style changes.
     pub(crate) fn runs(&self, part: Range<usize>) -> Vec<StyledRun> {
         let mut runs: Vec<StyledRun> = Vec::new();
@@ -70,34 +79,61 @@ impl StyledText {
 
     /// Reads a caption, or the inside of a span that has this style.
     fn read(&mut self, text: &[char], style: TextStyle) {
-        // A delimiter that was not closed once is not searched for again, so the time stays linear.
-        let mut unclosed = Vec::new();
+        let mut spans = SpanFinder {
+            text,
+            style,
+            unclosed: Vec::new(),
+        };
         let mut at = 0;
         while at < text.len() {
+            let token = token_at(text, at);
             if let ['\\', escaped @ ('`' | '*' | '_'), ..] = text[at..] {
                 self.push(&[escaped], style);
                 at += 2;
-                continue;
-            }
-            let token = token_at(text, at);
-            let inner_style = style.inside(token);
-            let opens = inner_style != style && can_open(text, at) && !unclosed.contains(&token);
-            at += token.len();
-            if !opens {
-                self.push(token, style);
-            } else if let Some(end) = find_closing(text, token, at) {
-                // Delimiters mean nothing inside code.
-                if inner_style.is_code {
-                    self.push(&text[at..end], inner_style);
-                } else {
-                    self.read(&text[at..end], inner_style);
-                }
-                at = end + token.len();
+            } else if let Some(inside) = spans.opened_at(at) {
+                at = inside.end + token.len();
+                self.push_span(&text[inside], style.inside(token));
             } else {
-                unclosed.push(token);
                 self.push(token, style);
+                at += token.len();
             }
         }
+    }
+
+    fn push_span(&mut self, inside: &[char], style: TextStyle) {
+        // Delimiters mean nothing inside code.
+        if style.is_code {
+            self.push(inside, style);
+        } else {
+            self.read(inside, style);
+        }
+    }
+}
+
+/// Finds the *spans* in a text: the parts between two equal delimiters.
+struct SpanFinder<'a> {
+    text: &'a [char],
+    /// The style around the spans.
+    style: TextStyle,
+    /// The delimiters for which a search has found no end. They are not tried again, so the time stays linear.
+    unclosed: Vec<&'a [char]>,
+}
+
+impl SpanFinder<'_> {
+    /// Returns the inside of the span that opens at this position, if one does.
+    fn opened_at(&mut self, at: usize) -> Option<Range<usize>> {
+        let token = token_at(self.text, at);
+        let adds_style = self.style.inside(token) != self.style;
+        let is_opening = adds_style && can_open(self.text, at);
+        if !is_opening || self.unclosed.contains(&token) {
+            return None;
+        }
+        let start = at + token.len();
+        let Some(end) = find_closing(self.text, token, start) else {
+            self.unclosed.push(token);
+            return None;
+        };
+        Some(start..end)
     }
 }
 

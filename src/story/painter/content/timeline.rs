@@ -95,18 +95,25 @@ impl<'a> Exchange<'a> {
     /// Returns the exchange with which these events begin.
     fn first_of(events: &'a [PerformedEvent], before: &ClusterState) -> Self {
         let first = &events[0];
-        let count = if first.messages.is_empty() {
-            count_concurrent(events, before).max(1)
-        } else if events.get(1).is_some_and(|next| completes(next, first)) {
-            2
-        } else {
-            1
-        };
-        let events = &events[..count];
-        Self {
-            events,
+        let alone = Self {
+            events: &events[..1],
             messages: &first.messages,
-            replies: events.get(1).map_or(&[], |event| &event.messages),
+            replies: &[],
+        };
+        if first.messages.is_empty() {
+            let count = count_concurrent(events, before).max(1);
+            return Self {
+                events: &events[..count],
+                ..alone
+            };
+        }
+        match events.get(1) {
+            Some(next) if completes(next, first) => Self {
+                events: &events[..2],
+                replies: &next.messages,
+                ..alone
+            },
+            _ => alone,
         }
     }
 
@@ -135,6 +142,11 @@ impl<'a> Exchange<'a> {
 impl<'a> ClusterState<'a> {
     pub(super) fn replica(&self, id: u16) -> &'a ReplicaChange {
         self.replicas[row_of(id)]
+    }
+
+    /// True if the first track that differs has gained a message.
+    pub(super) fn has_more_delayed_than(&self, earlier: &ClusterState) -> bool {
+        self.delayed > earlier.delayed
     }
 
     fn apply(&mut self, event: &'a PerformedEvent) {
@@ -168,14 +180,18 @@ pub(super) fn track_of(message: &StoryMessage) -> usize {
 
 /// True if `next` comes from the same line as `first`, and has no messages but replies to it that arrive.
 fn completes(next: &PerformedEvent, first: &PerformedEvent) -> bool {
-    let is_prompt_reply = |message: &StoryMessage| {
-        let is_reply = first
+    next.line == first.line
+        && next
             .messages
             .iter()
-            .any(|request| request.reply == Some(message.id));
-        is_reply && message.fate == MessageFate::Arrives
-    };
-    next.line == first.line && next.messages.iter().all(is_prompt_reply)
+            .all(|message| is_prompt_reply(message, &first.messages))
+}
+
+fn is_prompt_reply(message: &StoryMessage, requests: &[StoryMessage]) -> bool {
+    let is_reply = requests
+        .iter()
+        .any(|request| request.reply == Some(message.id));
+    is_reply && message.fate == MessageFate::Arrives
 }
 
 /// Counts the leading events that can share a column, as `A crashes` and `B restarts` do. They occur at different
@@ -186,15 +202,19 @@ fn count_concurrent(events: &[PerformedEvent], before: &ClusterState) -> usize {
         let mut involved: Vec<u16> = event.changes.iter().map(|change| change.id).collect();
         involved.extend(event.remarks.iter().map(|&(id, _)| id));
         let repeats_replica = involved.iter().any(|id| busy.contains(id));
-        // A change to the network needs the column's heading for itself.
-        let changes_network = event.changes.iter().any(|change| {
-            let old = before.replica(change.id);
-            change.side != old.side || change.cut_to != old.cut_to
-        });
-        if repeats_replica || changes_network || !event.messages.is_empty() {
+        // Messages and changes to the network need the column's heading for themselves.
+        let needs_heading = !event.messages.is_empty() || changes_network(event, before);
+        if repeats_replica || needs_heading {
             return count;
         }
         busy.extend(involved);
     }
     events.len()
+}
+
+fn changes_network(event: &PerformedEvent, before: &ClusterState) -> bool {
+    event.changes.iter().any(|new| {
+        let old = before.replica(new.id);
+        new.side != old.side || new.cut_to != old.cut_to
+    })
 }

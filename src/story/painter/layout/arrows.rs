@@ -23,11 +23,40 @@ const STRAIGHT_DOWN: i32 = 90;
 const ARRIVAL_ANGLE: i32 = 48;
 const LATE_ARRIVAL_ANGLE: i32 = 45;
 
+/// The room between the client's box and its arrow. A lost answer stops short, and leaves room for its sign.
+const BOX_GAP: i32 = 1;
+const LOST_ANSWER_GAP: i32 = 11;
+
+// These places count back from the centre of the receiver's verdict.
+/// The tip of an arrow touches the disc of the verdict.
+const TIP: Setback = Setback { left: 5, up: 6 };
+/// Its line ends inside its head.
+const SHAFT_END: Setback = Setback { left: 8, up: 9 };
+const LOSS_SIGN: Setback = Setback { left: 5, up: 14 };
+const LOST_SHAFT_END: Setback = Setback { left: 10, up: 18 };
+
+/// A distance back along an arrow that points down and to the right.
+#[derive(Clone, Copy)]
+struct Setback {
+    left: i32,
+    up: i32,
+}
+
+impl Setback {
+    fn before(self, end: Point, down: i32) -> Point {
+        point(end.x - self.left, end.y - self.up * down)
+    }
+}
+
 /// Adds the messages between replicas. The dots and verdicts come last, so that no arrow covers them.
 pub(super) fn add_messages(drawing: &mut Drawing, grid: &Grid, arrows: &[Arrow]) {
     for arrow in arrows {
         drawing.group(GroupKind::Message(arrow.message_id), message(grid, arrow));
     }
+    add_dots_and_verdicts(drawing, grid, arrows);
+}
+
+fn add_dots_and_verdicts(drawing: &mut Drawing, grid: &Grid, arrows: &[Arrow]) {
     let sizes = &grid.sizes.column;
     let mut last_sender = None;
     for arrow in arrows {
@@ -59,29 +88,39 @@ pub(super) fn add_client_arrow(drawing: &mut Drawing, grid: &Grid, arrow: &Clien
         height,
     };
 
-    // A lost answer stops short of the box, and leaves room for its sign.
-    let gap_below_box = if is_lost { 11 } else { 1 };
-    let top = point(x, rect.top + height + gap_below_box);
+    let box_bottom = point(x, rect.top + height);
+    let mut shapes = vertical_arrow(grid, arrow, box_bottom, ink);
+    let font = sizes.label.font.bold();
+    let baseline = font.baseline(grid.client_y());
+    shapes.add(Shape::Box(BoxKind::Request { is_lost }, rect));
+    shapes.centred_label(point(x, baseline), font, ink, &arrow.label);
+    drawing.group(GroupKind::Message(arrow.message_id), shapes);
+}
+
+/// Returns the arrow between the client's box and a lifeline. A request points down, and an answer up.
+fn vertical_arrow(grid: &Grid, arrow: &ClientArrow, box_bottom: Point, ink: Ink) -> Drawing {
+    let x = box_bottom.x;
+    let gap = if arrow.is_lost {
+        LOST_ANSWER_GAP
+    } else {
+        BOX_GAP
+    };
+    let top = point(x, box_bottom.y + gap);
     let lifeline_y = grid.lifeline_y(arrow.row);
     let end_y = lifeline_y - CLEARANCE;
     let mut shapes = Drawing::default();
     shapes.shaft(top, Route::Vertical { end_y }, Pen::Solid(ink));
     if arrow.is_request {
         shapes.arrowhead(point(x, end_y), STRAIGHT_DOWN, ink);
-    } else {
-        shapes.sign(Sign::Dot, point(x, lifeline_y));
-        if is_lost {
-            shapes.sign(Sign::Loss, point(x, top.y - 1));
-        } else {
-            shapes.arrowhead(top, -STRAIGHT_DOWN, ink);
-        }
+        return shapes;
     }
-
-    let font = sizes.label.font.bold();
-    let baseline = font.baseline(grid.client_y());
-    shapes.add(Shape::Box(BoxKind::Request { is_lost }, rect));
-    shapes.centred_label(point(x, baseline), font, ink, &arrow.label);
-    drawing.group(GroupKind::Message(arrow.message_id), shapes);
+    shapes.sign(Sign::Dot, point(x, lifeline_y));
+    if arrow.is_lost {
+        shapes.sign(Sign::Loss, point(x, top.y - BOX_GAP));
+    } else {
+        shapes.arrowhead(top, -STRAIGHT_DOWN, ink);
+    }
+    shapes
 }
 
 /// Adds a vertical arrow with a cross for each cut link, side by side.
@@ -103,7 +142,8 @@ pub(super) fn add_cuts(drawing: &mut Drawing, grid: &Grid, cuts: &[CutLink]) {
         if link.is_both_ways {
             drawing.arrowhead(tail, -STRAIGHT_DOWN * down, ink);
         }
-        drawing.sign(Sign::Cut, point(x, to_y - grid.sizes.row_height / 2 * down));
+        let half_row = grid.sizes.row_height / 2;
+        drawing.sign(Sign::Cut, point(x, to_y - half_row * down));
         x += grid.sizes.column.cut_width;
     }
 }
@@ -113,11 +153,7 @@ fn message(grid: &Grid, arrow: &Arrow) -> Drawing {
     let receiver = point(grid.sizes.column.received_x, grid.lifeline_y(arrow.to));
     let track_y = grid.border_y(arrow.track);
     let down = (receiver.y - sender.y).signum();
-    // Returns a point to the left of the receiver, and towards the sender's row.
-    let short_of_receiver =
-        |left: i32, back: i32| point(receiver.x - left, receiver.y - back * down);
-    // The tip touches the disc of the verdict.
-    let tip = short_of_receiver(5, 6);
+    let tip = TIP.before(receiver, down);
 
     let mut drawing = Drawing::default();
     match arrow.fate {
@@ -128,16 +164,14 @@ fn message(grid: &Grid, arrow: &Arrow) -> Drawing {
             drawing.arrowhead(tip, LATE_ARRIVAL_ANGLE * down, Ink::Accent);
         }
         MessageFate::Arrives => {
-            let inside_head = short_of_receiver(8, 9);
-            let route = steep_curve(sender, inside_head, down);
+            let route = steep_curve(sender, SHAFT_END.before(receiver, down), down);
             drawing.shaft(sender, route, Pen::Solid(Ink::Normal));
             drawing.arrowhead(tip, ARRIVAL_ANGLE * down, Ink::Normal);
         }
         MessageFate::Lost => {
-            let before_sign = short_of_receiver(10, 18);
-            let route = steep_curve(sender, before_sign, down);
+            let route = steep_curve(sender, LOST_SHAFT_END.before(receiver, down), down);
             drawing.shaft(sender, route, Pen::Solid(Ink::Danger));
-            drawing.sign(Sign::Loss, short_of_receiver(5, 14));
+            drawing.sign(Sign::Loss, LOSS_SIGN.before(receiver, down));
         }
         MessageFate::Delayed => {
             let control = point(sender.x, track_y);
@@ -150,8 +184,12 @@ fn message(grid: &Grid, arrow: &Arrow) -> Drawing {
 
 /// Returns a curve that leaves steeply and bends late, so that it passes the verdicts of nearer receivers.
 fn steep_curve(start: Point, end: Point, down: i32) -> Route {
-    let below_start = point(start.x + 2, end.y - 22 * down);
-    let before_end = point(end.x - 14, end.y - 16 * down);
+    // The first control point is almost straight below the start. The second sets the angle of arrival.
+    const DRIFT: i32 = 2;
+    const BEND_HEIGHT: i32 = 22;
+    const APPROACH: Setback = Setback { left: 14, up: 16 };
+    let below_start = point(start.x + DRIFT, end.y - BEND_HEIGHT * down);
+    let before_end = APPROACH.before(end, down);
     Route::Curve {
         controls: [below_start, before_end],
         end,

@@ -90,23 +90,31 @@ fn add_notes(drawing: &mut Drawing, grid: &Grid, column: &MeasuredColumn, row: u
     let above = on_lifeline - sizes.label.line_height;
     let below = on_lifeline + sizes.label.line_height;
     // The word for a message that does not arrive goes on the side where its arrow ends.
-    let arrow_ends_below = column.content.arrows.iter().any(|arrow| {
-        let comes_from_below = arrow.to == row && arrow.from > row;
-        comes_from_below && arrow.fate != MessageFate::Arrives
-    });
-    let baselines: &[i32] = if notes.len() == 1 && arrow_ends_below {
+    let baselines: &[i32] = if notes.len() == 1 && has_arrow_ending_below(&column.content, row) {
         &[below]
     } else {
         &[above, below]
     };
     for (note, &baseline) in notes.iter().zip(baselines) {
-        let ink = match note.tone {
-            Tone::Plain => Ink::Normal,
-            Tone::Success => Ink::Success,
-            Tone::Fault => Ink::Danger,
-        };
+        let ink = note_ink(note.tone);
         let at = point(column.notes_x(sizes, row), baseline);
         drawing.label(at, note_font(sizes, note.tone), ink, &note.words);
+    }
+}
+
+/// True if a message to this row comes from below, and stops on the way.
+fn has_arrow_ending_below(column: &Column, row: usize) -> bool {
+    column.arrows.iter().any(|arrow| {
+        let comes_from_below = arrow.to == row && arrow.from > row;
+        comes_from_below && arrow.fate != MessageFate::Arrives
+    })
+}
+
+fn note_ink(tone: Tone) -> Ink {
+    match tone {
+        Tone::Plain => Ink::Normal,
+        Tone::Success => Ink::Success,
+        Tone::Fault => Ink::Danger,
     }
 }
 

@@ -52,12 +52,7 @@ impl Grid {
         labels: FixedLabels,
         has_lifelines: bool,
     ) -> Self {
-        let mut widest_name = sizes.name.font.widest(&labels.names);
-        if outline.has_client {
-            widest_name = widest_name.max(sizes.label.font.width(&labels.client));
-        }
-        // Long names wrap, so that a narrow picture keeps most of its width for the story.
-        let name_width = widest_name.min(width / 5).min(sizes.name_width_max);
+        let name_width = name_width(sizes, width, outline, &labels);
         let ideal_state = StateWidths::ideal(sizes, outline, &labels);
         let mut grid = Self {
             sizes: *sizes,
@@ -74,31 +69,38 @@ impl Grid {
         grid
     }
 
-    /// Chooses the arrangement, and fits the state into it. The state goes beside the lifelines if it loses little there.
+    /// Chooses the arrangement, and fits the state into it.
     pub(crate) fn arrange(&mut self, has_lifelines: bool) {
+        (self.arrangement, self.state) = if !has_lifelines {
+            (Arrangement::Alone, self.state_at_full_width())
+        } else if let Some(state) = self.state_beside_lifelines() {
+            (Arrangement::Beside, state)
+        } else {
+            (Arrangement::Below, self.state_at_full_width())
+        };
+    }
+
+    /// Returns the state's widths beside the lifelines, unless it would lose too much there.
+    fn state_beside_lifelines(&self) -> Option<StateWidths> {
         let sizes = &self.sizes;
-        let ideal = self.ideal_state;
+        let has_entries = self.ideal_state.slot_count > 0;
+        let lifelines_width = if has_entries {
+            sizes.lifelines_width_min
+        } else {
+            sizes.elections_width_min
+        };
+        let room = self.width - self.names_width - lifelines_width;
+        let state = self.ideal_state.squeezed(sizes, room);
+        let is_acceptable =
+            state.total(sizes) <= room && state.shows_enough_of(sizes, &self.ideal_state);
+        is_acceptable.then_some(state)
+    }
+
+    fn state_at_full_width(&self) -> StateWidths {
         let room = self.width - self.names_width;
-        // A story without entries shows only elections, whose lifelines have a minimum width of their own.
-        let room_beside = if ideal.slot_count == 0 {
-            room - sizes.elections_width_min
-        } else {
-            room - sizes.lifelines_width_min
-        };
-        let beside = ideal.squeezed(sizes, room_beside);
-        self.arrangement = if !has_lifelines {
-            Arrangement::Alone
-        } else if beside.total(sizes) <= room_beside && beside.shows_enough_of(sizes, &ideal) {
-            Arrangement::Beside
-        } else {
-            Arrangement::Below
-        };
-        self.state = match self.arrangement {
-            Arrangement::Beside => beside,
-            Arrangement::Below | Arrangement::Alone => {
-                ideal.without_voters_column().squeezed(sizes, room)
-            }
-        };
+        self.ideal_state
+            .without_voters_column()
+            .squeezed(&self.sizes, room)
     }
 
     pub(crate) fn has_lifelines(&self) -> bool {
@@ -158,4 +160,14 @@ impl Grid {
         };
         self.heading_height() + client + times(row, self.sizes.row_height)
     }
+}
+
+/// Returns the room for a name. Long names wrap, so that a narrow picture keeps most of its width for the story.
+fn name_width(sizes: &Sizes, picture_width: i32, outline: &Outline, labels: &FixedLabels) -> i32 {
+    let mut widest = sizes.name.font.widest(&labels.names);
+    if outline.has_client {
+        widest = widest.max(sizes.label.font.width(&labels.client));
+    }
+    let fifth_of_picture = picture_width / 5;
+    widest.min(fifth_of_picture).min(sizes.name_width_max)
 }

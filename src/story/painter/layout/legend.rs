@@ -12,11 +12,15 @@ use crate::story::painter::drawing::{
 use crate::story::painter::sizes::Sizes;
 use crate::svg::log::CellStyle;
 
+/// The number in the sample of a term's box.
+const SAMPLE_TERM: u64 = 1;
+
 /// Returns the legend. Without keys, its height is 0.
 pub(crate) fn place(grid: &Grid, keys: &[LegendKey]) -> SizedDrawing {
     let sizes = &grid.sizes;
     let font = sizes.label.font;
     let indent = sizes.sample_width + sizes.small_gap;
+    let room_for_words = grid.width - 2 * sizes.margin - indent;
     let mut drawing = Drawing::default();
     let mut x = sizes.margin;
     let mut height = if keys.is_empty() {
@@ -25,7 +29,7 @@ pub(crate) fn place(grid: &Grid, keys: &[LegendKey]) -> SizedDrawing {
         sizes.legend_line_height
     };
     for key in keys {
-        let words = font.fit(&key.words, grid.width - 2 * sizes.margin - indent);
+        let words = font.fit(&key.words, room_for_words);
         let key_width = indent + font.width(&words);
         if x + key_width > grid.width - sizes.margin {
             x = sizes.margin;
@@ -50,13 +54,7 @@ fn add_sample(drawing: &mut Drawing, sizes: &Sizes, sample: KeySample, start: Po
     let span = start.x..start.x + length;
     let centre = point(start.x + length / 2, start.y);
     let inset = sizes.tiny_gap;
-    let side = length - 2 * inset;
-    let square = Rect {
-        left: start.x + inset,
-        top: start.y - side / 2,
-        width: side,
-        height: side,
-    };
+    let square = sample_cell(sizes, start);
     match sample {
         KeySample::Sign(sign) => drawing.sign(sign, centre),
         KeySample::Lifeline(lifeline) => {
@@ -64,7 +62,9 @@ fn add_sample(drawing: &mut Drawing, sizes: &Sizes, sample: KeySample, start: Po
         }
         KeySample::Wall => drawing.horizontal(LineKind::Wall, span, start.y),
         KeySample::Delay => drawing.shaft(start, Route::Rightwards { length }, Pen::Delay),
-        KeySample::Term => lines::add_term(drawing, sizes, point(square.left, start.y), 1),
+        KeySample::Term => {
+            lines::add_term(drawing, sizes, point(square.left, start.y), SAMPLE_TERM)
+        }
         KeySample::Cell(style) => drawing.add(Shape::Box(BoxKind::Swatch(style), square)),
         KeySample::NewEntry => {
             drawing.add(Shape::Box(BoxKind::Swatch(CellStyle::Dashed), square));
@@ -75,5 +75,16 @@ fn add_sample(drawing: &mut Drawing, sizes: &Sizes, sample: KeySample, start: Po
             let at = point(centre.x, font.baseline(centre.y));
             drawing.centred_label(at, font, Ink::Normal, characters);
         }
+    }
+}
+
+/// Returns the square of a log's cell, which is a little narrower than the other samples.
+fn sample_cell(sizes: &Sizes, start: Point) -> Rect {
+    let side = sizes.sample_width - 2 * sizes.tiny_gap;
+    Rect {
+        left: start.x + sizes.tiny_gap,
+        top: start.y - side / 2,
+        width: side,
+        height: side,
     }
 }

@@ -29,30 +29,18 @@ pub(super) struct MeasuredColumn {
 impl MeasuredColumn {
     pub(super) fn new(grid: &Grid, mut content: Column) -> Self {
         let sizes = &grid.sizes;
-        // Any column must fit beside the state, even after the gap and the rounding below.
-        let width_max = sizes
-            .column
-            .width_max
-            .min(grid.last_room() - sizes.column.lead_width);
-        let room = width_max - sizes.small_gap - DASH_PERIOD;
-
+        let room = room_for_contents(grid);
         shorten_heading(sizes, &mut content, room);
         let width = width_without_annotations(sizes, &content);
-        // The event takes effect under the middle of the client's box, at once, or where its messages arrive.
-        let turn_x = if content.client_arrow.is_some() {
-            i32::midpoint(sizes.tiny_gap, width)
-        } else if content.arrows.is_empty() {
-            sizes.small_gap
-        } else {
-            sizes.column.received_x
-        };
+        let turn_x = turn_x(sizes, &content, width);
         let mut column = Self {
             content,
             width,
             turn_x,
         };
         for row in 0..grid.row_count() {
-            column.fit_annotation(sizes, row, room);
+            column.fit_notes(sizes, row, room);
+            column.width = column.width.max(column.annotation_right(sizes, row));
         }
         // With a whole number of dashes, a lifeline continues evenly in the next column.
         column.width = round_up(column.width + sizes.small_gap, DASH_PERIOD);
@@ -87,24 +75,26 @@ impl MeasuredColumn {
         self.term_x(sizes) + annotation.term.map_or(0, |term| term_width(sizes, term))
     }
 
-    /// Puts a row's notes into two lines, and widens the column for them and for the row's signs.
-    fn fit_annotation(&mut self, sizes: &Sizes, row: usize, room: i32) {
+    /// Puts a row's notes into at most two lines.
+    fn fit_notes(&mut self, sizes: &Sizes, row: usize, column_room: i32) {
+        let room = column_room - self.notes_x(sizes, row);
+        let annotation = &mut self.content.annotations[row];
+        annotation.notes = match &annotation.notes[..] {
+            [only] => wrap_note(sizes, only, room),
+            notes => join_notes(sizes, notes, room),
+        };
+    }
+
+    /// Returns the right edge of a row's signs and notes.
+    fn annotation_right(&self, sizes: &Sizes, row: usize) -> i32 {
         let annotation = &self.content.annotations[row];
         let signs_width = times(annotation.signs.len(), sizes.column.sign_width);
-        self.width = self
-            .width
-            .max(self.signs_x(sizes, annotation) + signs_width);
-
-        let left = self.notes_x(sizes, row);
-        let lines = match &annotation.notes[..] {
-            [only] => wrap_note(sizes, only, room - left),
-            notes => join_notes(sizes, notes, room - left),
-        };
-        for line in &lines {
-            let right = left + note_font(sizes, line.tone).width(&line.words);
-            self.width = self.width.max(right);
+        let mut right = self.signs_x(sizes, annotation) + signs_width;
+        for note in &annotation.notes {
+            let width = note_font(sizes, note.tone).width(&note.words);
+            right = right.max(self.notes_x(sizes, row) + width);
         }
-        self.content.annotations[row].notes = lines;
+        right
     }
 }
 
@@ -119,6 +109,25 @@ pub(super) fn note_font(sizes: &Sizes, tone: Tone) -> Font {
 /// Returns the width of the box around the client's request or answer.
 pub(super) fn request_width(sizes: &Sizes, label: &str) -> i32 {
     sizes.label.font.bold().width(label) + 2 * sizes.gap
+}
+
+/// Returns the greatest width of a column's contents. Any column must fit between the names and the logs.
+fn room_for_contents(grid: &Grid) -> i32 {
+    let sizes = &grid.sizes;
+    let available = grid.last_room() - sizes.column.lead_width;
+    let gap_and_rounding = sizes.small_gap + DASH_PERIOD;
+    available.min(sizes.column.width_max) - gap_and_rounding
+}
+
+/// An event takes effect under the middle of the client's box, at once if it has no messages, or where they arrive.
+fn turn_x(sizes: &Sizes, column: &Column, width: i32) -> i32 {
+    if column.client_arrow.is_some() {
+        i32::midpoint(sizes.tiny_gap, width)
+    } else if column.arrows.is_empty() {
+        sizes.small_gap
+    } else {
+        sizes.column.received_x
+    }
 }
 
 /// Shortens the texts above the lifelines: the title, the label, and the client's words.
@@ -152,12 +161,8 @@ fn wrap_note(sizes: &Sizes, note: &LifelineNote, room: i32) -> Vec<LifelineNote>
         return vec![note.clone()];
     }
     // The narrowest width that breaks no word gives the most even lines.
-    let fits = |width| {
-        let keeps_words = note.words.split(' ').all(|word| font.width(word) <= width);
-        keeps_words && font.wrap(&note.words, width).len() <= 2
-    };
     let mut width = sizes.column.note_width / 2;
-    while width < room && !fits(width) {
+    while width < room && !fits_two_lines(font, &note.words, width) {
         width += DASH_PERIOD;
     }
     let lines = font.two_lines(&note.words, width.min(room));
@@ -165,6 +170,11 @@ fn wrap_note(sizes: &Sizes, note: &LifelineNote, room: i32) -> Vec<LifelineNote>
         .into_iter()
         .map(|words| LifelineNote { words, tone })
         .collect()
+}
+
+fn fits_two_lines(font: Font, words: &str, width: i32) -> bool {
+    let keeps_words_whole = words.split(' ').all(|word| font.width(word) <= width);
+    keeps_words_whole && font.wrap(words, width).len() <= 2
 }
 
 /// Gives the last note the second line, and joins all others in the first.

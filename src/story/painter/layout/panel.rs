@@ -6,7 +6,7 @@
 use super::grid::{Arrangement, Grid};
 use super::state;
 use super::strip::Strip;
-use crate::story::painter::content::prose::PanelProse;
+use crate::story::painter::content::prose::{PanelProse, RuleNote};
 use crate::story::painter::content::state::StateBlock;
 use crate::story::painter::content::styled::StyledText;
 use crate::story::painter::drawing::{
@@ -28,11 +28,11 @@ pub(crate) fn step_width(grid: &Grid, step_count: usize) -> i32 {
     let gap = grid.sizes.large_gap;
     let room = grid.width + gap;
     let needed = state::width(grid).max(grid.sizes.panel_width_min) + gap;
-    // Divide the line among as many panels as fit into it.
-    share(room, fitting(room, needed).min(step_count)) - gap
+    let panels_per_line = fitting(room, needed).min(step_count);
+    share(room, panels_per_line) - gap
 }
 
-/// Returns the panel of a step. It has a strip if the grid has lifelines.
+/// Returns the panel of a step. `strip` has its lifelines, if any, and `block` its roles, logs and stores.
 pub(crate) fn of_step(
     grid: &Grid,
     width: i32,
@@ -41,44 +41,13 @@ pub(crate) fn of_step(
     prose: &PanelProse,
 ) -> SizedDrawing {
     let mut panel = PanelStack::new(&grid.sizes, width);
-    for rule in &prose.rules {
-        let ink = if rule.is_active_bug {
-            Ink::Danger
-        } else {
-            Ink::Muted
-        };
-        panel.add_remark(&rule.words, ink);
-    }
-
+    panel.add_rules(&prose.rules);
     if let Some(strip) = strip {
         panel.bottom = strip.add_bands(&mut panel.drawing, grid, panel.bottom);
     }
-    let state = state::still(grid, block);
-    if grid.arrangement == Arrangement::Beside {
-        // The last band has left this corner free.
-        let origin = point(width - state.width, panel.bottom - state.height);
-        panel
-            .drawing
-            .group_at(origin, GroupKind::Plain, state.drawing);
-    } else {
-        panel.add_block(GroupKind::Plain, state);
-    }
-
-    // The questions come last, because they ask about everything above them.
-    panel.add_styled(&prose.caption, Ink::Normal);
-    for warning in &prose.warnings {
-        panel.add_remark(warning, Ink::Danger);
-    }
-    if let Some(premises) = &prose.premises {
-        panel.add_remark(premises, Ink::Muted);
-    }
-    for question in &prose.questions {
-        panel.add_styled(&question.prompt, Ink::Accent);
-        if let Some(answer) = &question.answer {
-            panel.add_remark(answer, Ink::Normal);
-        }
-    }
-    panel.finish(grid.sizes.large_gap)
+    panel.add_state(grid, block);
+    panel.add_sentences(prose);
+    panel.finish_with_padding(grid.sizes.large_gap)
 }
 
 /// Returns the panel after the steps, with the legend and any error.
@@ -88,7 +57,7 @@ pub(crate) fn closing(grid: &Grid, legend: SizedDrawing, error: Option<&str>) ->
     if let Some(error) = error {
         panel.add_remark(error, Ink::Danger);
     }
-    panel.finish(grid.sizes.small_gap)
+    panel.finish_with_padding(grid.sizes.small_gap)
 }
 
 /// Finds the places of panels in one file. They run from left to right, and wrap as words do.
@@ -136,6 +105,50 @@ impl<'a> PanelStack<'a> {
         }
     }
 
+    fn add_rules(&mut self, rules: &[RuleNote]) {
+        for rule in rules {
+            let ink = if rule.is_active_bug {
+                Ink::Danger
+            } else {
+                Ink::Muted
+            };
+            self.add_remark(&rule.words, ink);
+        }
+    }
+
+    fn add_state(&mut self, grid: &Grid, block: &StateBlock) {
+        let state = state::still(grid, block);
+        if grid.arrangement == Arrangement::Beside {
+            // The lifelines have left the bottom right corner free.
+            let origin = point(self.width - state.width, self.bottom - state.height);
+            self.drawing
+                .group_at(origin, GroupKind::Plain, state.drawing);
+        } else {
+            self.add_block(GroupKind::Plain, state);
+        }
+    }
+
+    /// Adds the text below the picture. The questions come last, because they ask about everything above them.
+    fn add_sentences(&mut self, prose: &PanelProse) {
+        self.add_styled(&prose.caption, Ink::Normal);
+        for warning in &prose.warnings {
+            self.add_remark(warning, Ink::Danger);
+        }
+        if let Some(premises) = &prose.premises {
+            self.add_remark(premises, Ink::Muted);
+        }
+        for question in &prose.questions {
+            self.add_styled(&question.prompt, Ink::Accent);
+            if let Some(answer) = &question.answer {
+                self.add_remark(answer, Ink::Normal);
+            }
+        }
+    }
+
+    fn text_width(&self) -> i32 {
+        self.width - 2 * self.sizes.margin
+    }
+
     fn add_block(&mut self, kind: GroupKind, block: SizedDrawing) {
         let origin = point(0, self.bottom);
         self.drawing.group_at(origin, kind, block.drawing);
@@ -146,7 +159,7 @@ impl<'a> PanelStack<'a> {
     fn add_remark(&mut self, words: &str, ink: Ink) {
         let sizes = self.sizes;
         let font = sizes.remark.font;
-        for line in font.wrap(words, self.width - 2 * sizes.margin) {
+        for line in font.wrap(words, self.text_width()) {
             let at = point(sizes.margin, self.bottom + sizes.tiny_gap + font.size);
             self.drawing.label(at, font, ink, &line);
             self.bottom += sizes.remark.line_height;
@@ -158,7 +171,7 @@ impl<'a> PanelStack<'a> {
         let sizes = self.sizes;
         let font = sizes.caption.font;
         let advance = |at| styled_advance(font, text, at);
-        for line in line_ranges(&text.characters, &advance, self.width - 2 * sizes.margin) {
+        for line in line_ranges(&text.characters, &advance, self.text_width()) {
             self.bottom += sizes.caption.line_height;
             let lettering = Lettering {
                 at: point(sizes.margin, self.bottom),
@@ -173,7 +186,7 @@ impl<'a> PanelStack<'a> {
     }
 
     /// Puts the background behind the parts, with this much room below them.
-    fn finish(self, padding: i32) -> SizedDrawing {
+    fn finish_with_padding(self, padding: i32) -> SizedDrawing {
         let width = self.width;
         let height = self.bottom + padding;
         let background = Rect {

@@ -11,8 +11,8 @@
 //!     voters: A B C
 //! ```
 //!
-//! A *slot* is the position of a cell in a drawn log, from 0. `grid.state` holds the width of each part, which is 0 if
-//! the story has no such part. A *wall* is the line between the sides of a split network.
+//! A *slot* is the position of a cell in a drawn log, from 0. `grid.state` holds the width of each part.
+//! A *wall* is the line between the sides of a split network.
 
 use super::grid::{Arrangement, Grid};
 use super::names;
@@ -30,6 +30,8 @@ use crate::svg::times;
 
 /// The distance from a new entry's corner to the centre of its dot, along each edge.
 const DOT_INSET: i32 = 3;
+/// The headings are aligned with this row.
+const FIRST_ROW: usize = 0;
 
 /// Returns a block at rest, for paper.
 pub(super) fn still(grid: &Grid, block: &StateBlock) -> SizedDrawing {
@@ -84,21 +86,21 @@ fn headings(grid: &Grid, indexes: &[String]) -> Drawing {
     let y = headings_baseline(grid);
     let mut drawing = Drawing::default();
     for (slot, index) in indexes.iter().enumerate() {
-        let x = cell_rect(grid, 0, slot).centre().x;
+        let x = cell_rect(grid, FIRST_ROW, slot).centre().x;
         drawing.centred_label(point(x, y), font, Ink::Muted, index);
     }
     // There is room for only one heading to the left of the indexes.
-    if grid.state.voters_column > 0 {
+    if grid.state.has_voters_column() {
         let at = point(grid.state.role, y);
         drawing.label(at, font, Ink::Muted, &grid.labels.voters);
     } else if !indexes.is_empty() {
         let words = font.fit(&grid.labels.index, grid.state.role - sizes.gap);
-        let x = cell_rect(grid, 0, 0).left - sizes.tiny_gap - font.width(&words);
+        let x = log_left(grid) - sizes.tiny_gap - font.width(&words);
         drawing.label(point(x, y), font, Ink::Muted, &words);
     }
-    if grid.state.store > 0 {
+    if grid.state.has_store() {
         let words = font.fit(&grid.labels.store, grid.state.store);
-        let x = store_rect(grid, 0).centre().x;
+        let x = store_rect(grid, FIRST_ROW).centre().x;
         drawing.centred_label(point(x, y), font, Ink::Muted, &words);
     }
     if grid.arrangement != Arrangement::Beside {
@@ -121,28 +123,32 @@ fn place_part(grid: &Grid, part: &StatePart) -> Drawing {
                 add_walls(&mut drawing, grid, walls);
             }
         }
-        StatePart::Replica(replica) => {
-            add_role(&mut drawing, grid, replica);
-            if let Some(voters) = &replica.voters {
-                add_voters(&mut drawing, grid, replica.row, voters);
-            }
-            add_log(&mut drawing, grid, replica);
-            if let Some(store) = &replica.store {
-                add_store(&mut drawing, grid, replica.row, store);
-            }
-        }
-        // A broken safety property gets a frame around the entries at fault, or else around the roles.
-        StatePart::Harm { rows, slot } => {
-            for &row in rows {
-                let rect = match *slot {
-                    Some(slot) => cell_rect(grid, row, slot),
-                    None => role_rect(grid, row),
-                };
-                drawing.add(Shape::Box(BoxKind::Alarm, rect));
-            }
-        }
+        StatePart::Replica(replica) => add_replica(&mut drawing, grid, replica),
+        StatePart::Harm { rows, slot } => add_alarms(&mut drawing, grid, rows, *slot),
     }
     drawing
+}
+
+fn add_replica(drawing: &mut Drawing, grid: &Grid, replica: &StateRow) {
+    add_role(drawing, grid, replica);
+    if let Some(voters) = &replica.voters {
+        add_voters(drawing, grid, replica.row, voters);
+    }
+    add_log(drawing, grid, replica);
+    if let Some(store) = &replica.store {
+        add_store(drawing, grid, replica.row, store);
+    }
+}
+
+/// Marks a broken safety property by a frame around the entries at fault, or else around the roles.
+fn add_alarms(drawing: &mut Drawing, grid: &Grid, rows: &[usize], slot: Option<usize>) {
+    for &row in rows {
+        let rect = match slot {
+            Some(slot) => cell_rect(grid, row, slot),
+            None => role_rect(grid, row),
+        };
+        drawing.add(Shape::Box(BoxKind::Alarm, rect));
+    }
 }
 
 fn add_waiting(drawing: &mut Drawing, grid: &Grid, words: &str) {
@@ -182,7 +188,8 @@ fn add_voters(drawing: &mut Drawing, grid: &Grid, row: usize, voters: &VotersLab
     let sizes = &grid.sizes;
     let font = sizes.label.font;
     if has_voter_lines(grid) {
-        let at = point(text_left(grid), row_top(grid, row + 1) - 2 * sizes.gap);
+        let above_next_row = row_top(grid, row + 1) - 2 * sizes.gap;
+        let at = point(text_left(grid), above_next_row);
         let words = font.fit(&voters.sentence, grid.width - sizes.margin - at.x);
         drawing.label(at, font, Ink::Muted, &words);
     } else {
@@ -219,43 +226,52 @@ fn add_entry(drawing: &mut Drawing, sizes: &Sizes, rect: Rect, entry: &ShownEntr
         let corner = point(rect.right() - DOT_INSET, rect.top + DOT_INSET);
         drawing.sign(Sign::Dot, corner);
     }
-    // A replaced entry hangs under its successor, and is struck out.
     if let Some(replaced) = &entry.replaced {
-        let font = sizes.label.font;
-        let y = rect.top + rect.height + sizes.label.line_height - sizes.small_gap;
-        let words = font.fit(replaced, rect.width);
-        drawing.centred_label(point(rect.centre().x, y), font, Ink::Danger, &words);
-        let rise = sizes.label.line_height / 2;
-        drawing.add(Shape::Hairline {
-            from: point(rect.left + sizes.tiny_gap, y),
-            to: point(rect.right() - sizes.tiny_gap, y - rise),
-            ink: Ink::Danger,
-        });
+        add_replaced(drawing, sizes, rect, replaced);
     }
+}
+
+/// Adds a replaced entry, which hangs under the cell of its successor, and is struck out.
+fn add_replaced(drawing: &mut Drawing, sizes: &Sizes, rect: Rect, replaced: &str) {
+    let font = sizes.label.font;
+    let y = rect.top + rect.height + sizes.label.line_height - sizes.small_gap;
+    let words = font.fit(replaced, rect.width);
+    drawing.centred_label(point(rect.centre().x, y), font, Ink::Danger, &words);
+    let rise = sizes.label.line_height / 2;
+    drawing.add(Shape::Hairline {
+        from: point(rect.left + sizes.tiny_gap, y),
+        to: point(rect.right() - sizes.tiny_gap, y - rise),
+        ink: Ink::Danger,
+    });
 }
 
 fn add_store(drawing: &mut Drawing, grid: &Grid, row: usize, store: &StoreLabel) {
     let label = grid.sizes.label;
     let rect = store_rect(grid, row);
     let room = rect.width - grid.sizes.state.store_padding;
-    // Pairs are left out until the rest fits. A second and last pair stays, because `+1` would take its line anyway.
-    let least = if store.keys == 2 { 2 } else { 1 };
-    let mut count = store.pairs.len().max(least);
-    while count > least && label.font.widest(&store.lines(count)) > room {
-        count -= 1;
-    }
     drawing.add(Shape::Box(BoxKind::Store, rect));
     let centre = rect.centre();
-    let lines = store.lines(count);
+    let lines = fitting_store_lines(&grid.sizes, store, room);
     for (line, words) in lines.iter().enumerate() {
         let at = point(centre.x, label.baseline(centre.y, line, lines.len()));
         drawing.centred_label(at, label.font, Ink::Normal, &label.font.fit(words, room));
     }
 }
 
+/// Leaves out pairs such as `x=1` until the rest fits.
+fn fitting_store_lines(sizes: &Sizes, store: &StoreLabel, room: i32) -> Vec<String> {
+    // A second and last pair stays, because `+1` would take its line anyway.
+    let least = if store.keys == 2 { 2 } else { 1 };
+    let mut count = store.pairs.len().max(least);
+    while count > least && sizes.label.font.widest(&store.lines(count)) > room {
+        count -= 1;
+    }
+    store.lines(count)
+}
+
 /// True if each row has its configuration in a line below it.
 fn has_voter_lines(grid: &Grid) -> bool {
-    grid.state.voters_line > 0 && grid.arrangement != Arrangement::Beside
+    grid.state.has_configurations() && grid.arrangement != Arrangement::Beside
 }
 
 /// Returns the left edge of the room for roles, which follows any names.
@@ -271,8 +287,12 @@ fn text_left(grid: &Grid) -> i32 {
     role_left(grid) + grid.sizes.gap
 }
 
+fn log_left(grid: &Grid) -> i32 {
+    role_left(grid) + grid.state.role + grid.state.voters_column
+}
+
 fn headings_baseline(grid: &Grid) -> i32 {
-    row_top(grid, 0) - grid.sizes.gap
+    row_top(grid, FIRST_ROW) - grid.sizes.gap
 }
 
 /// Returns the top of a row's cells.
@@ -281,25 +301,36 @@ fn row_top(grid: &Grid, row: usize) -> i32 {
     if grid.arrangement == Arrangement::Beside {
         return grid.lifeline_y(row) - sizes.cell.height / 2;
     }
-    // The indexes take one line above the rows, and the client's waiting requests another.
-    let line_height = sizes.label.line_height;
-    let headings_height = if grid.has_client {
+    sizes.gap + headings_height(grid) + times(row, compact_row_height(grid))
+}
+
+/// The indexes take one line above the rows, and the client's waiting requests another.
+fn headings_height(grid: &Grid) -> i32 {
+    let line_height = grid.sizes.label.line_height;
+    if grid.has_client {
         2 * line_height
     } else if grid.slot_count() > 0 {
         line_height
     } else {
         0
-    };
+    }
+}
+
+/// Returns the distance between rows that need not be level with lifelines.
+fn compact_row_height(grid: &Grid) -> i32 {
+    let sizes = &grid.sizes;
     // A deleted entry is shown under its cell, and needs room there.
-    let mut row_height = if grid.has_deletions {
+    let log_height = if grid.has_deletions {
         sizes.row_height
     } else {
         sizes.cell.height + sizes.gap
     };
+    let line_and_a_half = sizes.label.line_height * 3 / 2;
     if has_voter_lines(grid) {
-        row_height += line_height * 3 / 2;
+        log_height + line_and_a_half
+    } else {
+        log_height
     }
-    sizes.gap + headings_height + times(row, row_height)
 }
 
 fn row_middle(grid: &Grid, row: usize) -> i32 {
@@ -321,9 +352,8 @@ fn role_rect(grid: &Grid, row: usize) -> Rect {
 }
 
 fn cell_rect(grid: &Grid, row: usize, slot: usize) -> Rect {
-    let log_left = role_left(grid) + grid.state.role + grid.state.voters_column;
     Rect {
-        left: log_left + times(slot, grid.state.cell + grid.sizes.cell.gap),
+        left: log_left(grid) + times(slot, grid.state.cell + grid.sizes.cell.gap),
         top: row_top(grid, row),
         width: grid.state.cell,
         height: grid.sizes.cell.height,

@@ -41,36 +41,31 @@ pub(super) struct StateWidths {
 impl StateWidths {
     /// Returns the widths that show every state of the story.
     pub(super) fn ideal(sizes: &Sizes, outline: &Outline, labels: &FixedLabels) -> Self {
-        let font = sizes.label.font;
-        // The role and the term are written one above the other.
-        let mut widest_role = font.width(&outline.highest_term_label);
-        for role in &outline.roles {
-            widest_role = widest_role.max(role_font(sizes, role).width(&role.words));
-        }
-
-        // The arrangement is not chosen yet, so the configurations are measured in both forms.
-        let mut voters_column = 0;
-        let mut voters_line = 0;
-        for voters in &outline.configurations {
-            if !voters.lines.is_empty() {
-                let widest = font.widest(&voters.lines).max(font.width(&labels.voters));
-                voters_column = voters_column.max(widest + 2 * sizes.gap);
-            }
-            voters_line = voters_line.max(sizes.gap + font.width(&voters.sentence) + sizes.margin);
-        }
-
         let for_commands = sizes.cell.label_font.widest(&outline.commands) + sizes.cell.padding;
         let cell = for_commands.clamp(sizes.state.cell_width, sizes.state.cell_width_max);
         let cell_min = least_cell_width(sizes, outline);
         Self {
-            role: widest_role + 2 * sizes.gap,
-            voters_column,
-            voters_line,
+            role: role_width(sizes, outline),
+            // The arrangement is not chosen yet, so the configurations are measured in both forms.
+            voters_column: voters_column_width(sizes, outline, labels),
+            voters_line: voters_line_width(sizes, outline),
             slot_count: outline.index_count,
             cell: cell.max(cell_min),
             cell_min,
             store: ideal_store_width(sizes, outline, labels),
         }
+    }
+
+    pub(super) fn has_store(&self) -> bool {
+        self.store > 0
+    }
+
+    pub(super) fn has_voters_column(&self) -> bool {
+        self.voters_column > 0
+    }
+
+    pub(super) fn has_configurations(&self) -> bool {
+        self.voters_line > 0
     }
 
     pub(super) fn without_voters_column(mut self) -> Self {
@@ -83,7 +78,8 @@ impl StateWidths {
         if self.total(sizes) <= room {
             return self;
         }
-        let room_for_store = (room / 4).max(sizes.state.store_width_min);
+        let quarter_of_room = room / 4;
+        let room_for_store = quarter_of_room.max(sizes.state.store_width_min);
         self.store = self.store.min(room_for_store);
 
         let room_for_log = room - self.total_without_log(sizes);
@@ -113,7 +109,7 @@ impl StateWidths {
     }
 
     fn total_without_log(&self, sizes: &Sizes) -> i32 {
-        let store = if self.store > 0 {
+        let store = if self.has_store() {
             sizes.gap + self.store
         } else {
             0
@@ -133,6 +129,32 @@ pub(super) fn role_font(sizes: &Sizes, role: &RoleLabel) -> Font {
     } else {
         sizes.label.font
     }
+}
+
+/// The role and the term are written one above the other, so the wider one counts.
+fn role_width(sizes: &Sizes, outline: &Outline) -> i32 {
+    let mut widest = sizes.label.font.width(&outline.highest_term_label);
+    for role in &outline.roles {
+        widest = widest.max(role_font(sizes, role).width(&role.words));
+    }
+    sizes.gap + widest + sizes.gap
+}
+
+fn voters_column_width(sizes: &Sizes, outline: &Outline, labels: &FixedLabels) -> i32 {
+    let font = sizes.label.font;
+    let heading = font.width(&labels.voters);
+    let lines = outline
+        .configurations
+        .iter()
+        .flat_map(|voters| &voters.lines);
+    let widest = lines.map(|line| font.width(line).max(heading)).max();
+    widest.map_or(0, |text| sizes.gap + text + sizes.gap)
+}
+
+fn voters_line_width(sizes: &Sizes, outline: &Outline) -> i32 {
+    let sentences = outline.configurations.iter().map(|voters| &voters.sentence);
+    let widest = sentences.map(|words| sizes.label.font.width(words)).max();
+    widest.map_or(0, |text| sizes.gap + text + sizes.margin)
 }
 
 fn least_cell_width(sizes: &Sizes, outline: &Outline) -> i32 {

@@ -61,52 +61,36 @@ impl Strip {
 
     /// Returns the strip in one piece, whose columns appear one by one. `details` has an item for each of them.
     pub(crate) fn playing(&self, grid: &Grid, details: Vec<ColumnDetails>) -> SizedDrawing {
-        let height = grid.strip_height();
-        let mut drawing = self.opening(grid, 0);
+        let mut drawing = self.opening(grid, self.lines_before(0));
         let mut x = width_with_lead(grid, &self.earlier);
         // The page counts the columns that have played. Each column appears at its own count, and then stays.
-        let mut period = Period {
-            from: 0,
-            until: None,
-        };
-        for (column, details) in self.own.iter().zip(details) {
-            // The page outlines the area, which therefore stays a pixel inside the picture.
-            let area = Rect {
-                left: 0,
-                top: 1,
-                width: column.width,
-                height: height - 2,
-            };
-            let mut exchange = Drawing::default();
-            exchange.add(Shape::Details(details));
-            exchange.add(Shape::Box(BoxKind::PointerArea, area));
-            exchange.append(column::place(grid, column));
-            period.from += 1;
-            drawing.group_at(point(x, 0), GroupKind::Exchange(period), exchange);
+        for (count, (column, details)) in (1..).zip(self.own.iter().zip(details)) {
+            let kind = GroupKind::Exchange(Period::since(count));
+            drawing.group_at(point(x, 0), kind, with_details(grid, column, details));
             x += column.width;
         }
         // The rest of the lifelines appears with the last column.
         let width = x.max(grid.last_room());
         let rest = lines::empty_stretch(grid, &self.end, x..width);
-        drawing.group(GroupKind::Timed(period), rest);
+        drawing.group(GroupKind::Timed(Period::since(self.own.len())), rest);
         SizedDrawing {
             drawing,
             width,
-            height,
+            height: grid.strip_height(),
         }
     }
 
     /// Adds the strip in bands, each with the names, from `top` downwards. Returns the bottom of the last band.
     pub(super) fn add_bands(&self, drawing: &mut Drawing, grid: &Grid, top: i32) -> i32 {
         let mut y = top;
-        for columns in self.bands(grid) {
+        for columns in self.divide_into_bands(grid) {
             let is_last = columns.end == self.own.len();
             let width = if is_last {
                 grid.last_room()
             } else {
                 grid.full_room()
             };
-            let band = self.band(grid, columns, width);
+            let band = self.place_band(grid, columns, width);
             drawing.group_at(point(0, y), GroupKind::Plain, names::place(grid).drawing);
             drawing.group_at(point(grid.names_width, y), GroupKind::Plain, band);
             y += grid.strip_height();
@@ -119,7 +103,7 @@ impl Strip {
     }
 
     /// Divides the step's columns into bands. A step without columns has one empty band.
-    fn bands(&self, grid: &Grid) -> Vec<Range<usize>> {
+    fn divide_into_bands(&self, grid: &Grid) -> Vec<Range<usize>> {
         let mut bands = Vec::new();
         let mut start = 0;
         loop {
@@ -136,8 +120,8 @@ impl Strip {
         }
     }
 
-    fn band(&self, grid: &Grid, columns: Range<usize>, width: i32) -> Drawing {
-        let mut drawing = self.opening(grid, columns.start);
+    fn place_band(&self, grid: &Grid, columns: Range<usize>, width: i32) -> Drawing {
+        let mut drawing = self.opening(grid, self.lines_before(columns.start));
         let left = width_with_lead(grid, &self.earlier);
         let end = self.lines_before(columns.end);
         let right = add_columns(&mut drawing, grid, &self.own[columns], left);
@@ -146,9 +130,9 @@ impl Strip {
     }
 
     /// Returns everything to the left of a band's first column: the lead, and any earlier columns.
-    fn opening(&self, grid: &Grid, first_column: usize) -> Drawing {
+    fn opening(&self, grid: &Grid, first_lines: &CrossSection) -> Drawing {
         let Some(earliest) = self.earlier.first() else {
-            return lines::lead(grid, self.lines_before(first_column));
+            return lines::lead(grid, first_lines);
         };
         let mut past = lines::lead(grid, &earliest.content.before);
         add_columns(&mut past, grid, &self.earlier, grid.sizes.column.lead_width);
@@ -164,6 +148,23 @@ impl Strip {
             None => &self.end,
         }
     }
+}
+
+/// Returns a column with an invisible area, at which the reader can point to see the details.
+fn with_details(grid: &Grid, column: &MeasuredColumn, details: ColumnDetails) -> Drawing {
+    // The page outlines the area, which must therefore stay inside the picture.
+    const OUTLINE: i32 = 1;
+    let area = Rect {
+        left: 0,
+        top: OUTLINE,
+        width: column.width,
+        height: grid.strip_height() - 2 * OUTLINE,
+    };
+    let mut drawing = Drawing::default();
+    drawing.add(Shape::Details(details));
+    drawing.add(Shape::Box(BoxKind::PointerArea, area));
+    drawing.append(column::place(grid, column));
+    drawing
 }
 
 fn width_with_lead(grid: &Grid, columns: &[MeasuredColumn]) -> i32 {

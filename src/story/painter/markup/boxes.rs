@@ -5,14 +5,22 @@ use crate::story::painter::drawing::{BoxKind, Rect};
 use crate::svg::log::{CellStyle, LogPainter};
 use crate::svg::{Element, Svg};
 
+// The radii of the corners, in pixels.
+const PANEL_RADIUS: i32 = 10;
+const TERM_RADIUS: i32 = 3;
+const STORE_RADIUS: i32 = 5;
+const AREA_RADIUS: i32 = 6;
+/// The layout has placed each cell, so each is drawn as the first cell of a log of its own.
+const FIRST_CELL: usize = 0;
+
 pub(super) fn write(svg: &mut Svg, theme: Theme, kind: BoxKind, rect: Rect) {
     let colours = theme.colours;
     match kind {
         BoxKind::Panel => {
-            rounded(svg, rect, 10).fill(&colours.panel);
+            rounded(svg, rect, PANEL_RADIUS).fill(&colours.panel);
         }
         BoxKind::Term(term) => {
-            rounded(svg, rect, 3)
+            rounded(svg, rect, TERM_RADIUS)
                 .fill(&colours.ground)
                 .stroke(&colours.term(term).edge, 1);
         }
@@ -25,19 +33,19 @@ pub(super) fn write(svg: &mut Svg, theme: Theme, kind: BoxKind, rect: Rect) {
             }
         }
         BoxKind::Store => {
-            rounded(svg, rect, 5)
+            rounded(svg, rect, STORE_RADIUS)
                 .fill(&colours.ground)
                 .stroke(&colours.line, 1);
         }
         // A sample cell in the legend.
         BoxKind::Swatch(style) => log_at(theme, rect).swatch(svg, rect.top, style),
         // The frame that marks a broken safety property.
-        BoxKind::Alarm => log_at(theme, rect).alarm(svg, 0, rect.top),
+        BoxKind::Alarm => log_at(theme, rect).alarm(svg, FIRST_CELL, rect.top),
         // An invisible box, by which the page knows which column the reader points at.
         BoxKind::PointerArea => {
             svg.rect(rect.left, rect.top, rect.width, rect.height)
                 .set("class", "area")
-                .set("rx", 6)
+                .set("rx", AREA_RADIUS)
                 .set("pointer-events", "all")
                 .fill("none");
         }
@@ -52,10 +60,10 @@ pub(super) fn entry(
     command: &str,
     style: CellStyle,
 ) {
-    log_at(theme, rect).entry(svg, 0, rect.top, (term, command), style);
+    log_at(theme, rect).entry(svg, FIRST_CELL, rect.top, (term, command), style);
 }
 
-/// Returns a painter of logs whose column 0 is this rectangle.
+/// Returns a painter of logs whose first cell is this rectangle.
 fn log_at(theme: Theme<'_>, rect: Rect) -> LogPainter<'_> {
     LogPainter {
         colours: theme.colours,

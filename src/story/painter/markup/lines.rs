@@ -12,6 +12,19 @@ use crate::story::painter::content::column::Lifeline;
 use crate::story::painter::drawing::{Ink, LineKind, Pen, Point, Route};
 use crate::svg::{Colours, Svg};
 
+// The widths of lines, in pixels.
+const THIN: i32 = 1;
+const NORMAL: i32 = 2;
+const CANDIDATE_WIDTH: i32 = 4;
+const PRE_CANDIDATE_WIDTH: i32 = 5;
+const LEADER_WIDTH: i32 = 8;
+
+// The lengths of a dash and of the gap after it. Their sum must divide `DASH_PERIOD`, so that columns join evenly.
+const SPARSE_DOTS: &str = "1 5";
+const DENSE_DOTS: &str = "1 2";
+const SHORT_DASHES: &str = "3 3";
+const LONG_DASHES: &str = "4 2";
+
 /// A triangle that points to the right, with its tip at the origin.
 const ARROWHEAD: &str = "M1 0l-8 3.3v-6.6z";
 
@@ -28,11 +41,11 @@ pub(super) fn horizontal(
         LineKind::Lifeline(look) => lifeline(svg, colours, &path, look),
         LineKind::Client { waits } => {
             let colour = if waits { &colours.muted } else { &colours.line };
-            svg.path(path, colour, 2);
+            svg.path(path, colour, NORMAL);
         }
         LineKind::Wall => {
             let double_line = format!("M{start} {}H{end}m0 2.5H{start}", y - 1);
-            svg.path(double_line, &colours.danger, 1);
+            svg.path(double_line, &colours.danger, THIN);
         }
         LineKind::Track => stroke(svg, colours, &path, Pen::Delay),
     }
@@ -61,13 +74,13 @@ pub(super) fn arrowhead(svg: &mut Svg, colours: &Colours, tip: Point, angle: i32
 
 pub(super) fn hairline(svg: &mut Svg, colours: &Colours, from: Point, to: Point, ink: Ink) {
     svg.line((from.x, from.y), (to.x, to.y))
-        .stroke(colour_of(colours, ink), 1);
+        .stroke(colour_of(colours, ink), THIN);
 }
 
 fn stroke(svg: &mut Svg, colours: &Colours, path: &str, pen: Pen) {
     match pen {
         Pen::Solid(ink) => svg.path(path, colour_of(colours, ink), "1.2"),
-        Pen::Delay => svg.path(path, &colours.accent, "1.5").dashed("3 3"),
+        Pen::Delay => svg.path(path, &colours.accent, "1.5").dashed(SHORT_DASHES),
     };
 }
 
@@ -79,17 +92,18 @@ fn lifeline(svg: &mut Svg, colours: &Colours, path: &str, look: Lifeline) {
     } else {
         &colours.term(look.term).edge
     };
-    // Each pattern must fit evenly into `DASH_PERIOD`.
     match look.role {
         // A crashed replica has no role.
-        None => svg.path(path, muted, 1).dashed("1 5"),
+        None => svg.path(path, muted, THIN).dashed(SPARSE_DOTS),
         Some(RoleKind::Follower) => match look.seat {
-            Seat::Voter => svg.path(path, of_term, 2),
-            Seat::Learner => svg.path(path, of_term, 2).dashed("4 2"),
-            Seat::Outside => svg.path(path, muted, 1).dashed("3 3"),
+            Seat::Voter => svg.path(path, of_term, NORMAL),
+            Seat::Learner => svg.path(path, of_term, NORMAL).dashed(LONG_DASHES),
+            Seat::Outside => svg.path(path, muted, THIN).dashed(SHORT_DASHES),
         },
-        Some(RoleKind::PreCandidate) => svg.path(path, of_term, 5).dashed("1 2"),
-        Some(RoleKind::Candidate) => svg.path(path, of_term, 4).dashed("4 2"),
-        Some(RoleKind::Leader) => svg.path(path, of_term, 8),
+        Some(RoleKind::PreCandidate) => svg
+            .path(path, of_term, PRE_CANDIDATE_WIDTH)
+            .dashed(DENSE_DOTS),
+        Some(RoleKind::Candidate) => svg.path(path, of_term, CANDIDATE_WIDTH).dashed(LONG_DASHES),
+        Some(RoleKind::Leader) => svg.path(path, of_term, LEADER_WIDTH),
     };
 }
