@@ -9,6 +9,7 @@
 //! | `script` | reads a whole text |
 //! | `lines`, `sections`, `manner` | find its lines, and sort them into settings, rows of a table and statements |
 //! | `tokens`, `grammar`, `question` | read one line |
+//! | `links` | packs a text into a link |
 //! | `attributes` | reads the values of the picture's options |
 //! | `completion`, `typos` | complete a line, and find the word that a typing error stands for |
 //! | `tables` | writes the history and the futures of a table of logs as stories |
@@ -28,6 +29,7 @@ mod director;
 mod doubt;
 mod grammar;
 mod lines;
+mod links;
 mod manner;
 mod painter;
 mod performance;
@@ -43,6 +45,7 @@ mod typos;
 pub use attributes::attributes;
 pub use completion::completions;
 pub use doubt::StoryDoubt;
+pub use links::{is_link, link, open, unpacked};
 pub use painter::{
     Painter, PictureOptions, ScreenPictures, ScreenQuestion, ScreenStep, StoryView, UnansweredStep,
 };
@@ -56,14 +59,11 @@ pub use tables::{WrittenLine, lines_of_table, of_table};
 use raftarium_sentence::{Text, sentence};
 
 use crate::figure::{STEPS_MAX, Table, first_line, words};
-use crate::link::{LinkError, is_link_of, pack_as, unpack_as};
 use crate::sim::Recording;
 use crate::sim::scenario::Ruled;
 use advice::Adviser;
 use script::Script;
 
-/// The prefix of a link's fragment. The version of the language follows it.
-const LINK_PREFIX: &str = "story.";
 /// The number of rules, and of lost votes, whose effect is checked. Each costs another performance.
 const RULES_TRIED_MAX: usize = 4;
 /// A limit on the steps to play that no story reaches.
@@ -197,41 +197,4 @@ fn at_line(line: usize, message: &Text) -> Text {
 /// Returns the first line that is not understood.
 pub fn check_syntax(text: &str) -> Result<(), StoryError> {
     Script::read(text).map(drop)
-}
-
-/// True if the text is meant as a [link]. A story with a link in a comment is none.
-pub fn is_link(text: &str) -> bool {
-    let text = text.trim_start_matches('\u{feff}').trim_start();
-    let first_line = text.lines().next().unwrap_or_default();
-    // If the other lines are a valid story, the first line only mentions a link.
-    is_link_of(LINK_PREFIX, first_line) && check_syntax(&text[first_line.len()..]).is_err()
-}
-
-/// Returns the text in a [link], and any other text unchanged.
-///
-/// # Errors
-/// Fails if the link is damaged or too new.
-pub fn unpacked(text: &str) -> Result<String, LinkError> {
-    if is_link(text) {
-        open(text.trim_start_matches('\u{feff}'))
-    } else {
-        Ok(text.to_owned())
-    }
-}
-
-/// Returns the fragment of an address that carries the text.
-///
-/// # Errors
-/// Fails if the link would be too long to open.
-pub fn link(text: &str) -> Result<String, LinkError> {
-    let fragment = pack_as(LINK_PREFIX, text.as_bytes());
-    open(&fragment).map(|_| fragment)
-}
-
-/// Returns the text in a [link], which may be a whole address.
-///
-/// # Errors
-/// Fails if the link is damaged or too new.
-pub fn open(address: &str) -> Result<String, LinkError> {
-    String::from_utf8(unpack_as(LINK_PREFIX, address)?).map_err(|_| LinkError::Nonsense)
 }

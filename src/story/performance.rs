@@ -49,6 +49,51 @@ pub struct StoryPerformance {
     pub error: Option<StoryError>,
 }
 
+impl StoryPerformance {
+    /// True if both performances have the same events, break the same properties, and stop at the same line.
+    pub(super) fn is_like(&self, other: &Self) -> bool {
+        let last_line = |story: &Self| story.error.as_ref().map(|error| error.line);
+        self.broken == other.broken
+            && last_line(self) == last_line(other)
+            && self.outline().eq(other.outline())
+    }
+
+    /// Iterates over the sentences and the changes of each event.
+    fn outline(&self) -> impl Iterator<Item = (&[Text], &[ReplicaChange])> {
+        let events = self.steps.iter().flat_map(|step| &step.events);
+        events.map(|event| (&event.sentences[..], &event.changes[..]))
+    }
+
+    /// Returns a sentence for each rule, and the doubts.
+    pub fn notes(&self) -> Vec<Text> {
+        self.rules
+            .iter()
+            .map(StoryRule::note)
+            .chain(self.doubts.iter().map(StoryDoubt::text))
+            .collect()
+    }
+
+    /// Returns the terms in each log where the story ends or stops, from its first index on.
+    pub fn logs(&self) -> Vec<Vec<u64>> {
+        let replicas = self.replicas_before(self.steps.len());
+        let terms = |replica: &ReplicaState| {
+            let shown = replica.log.iter().skip(self.first_index - 1);
+            shown.map(|entry| entry.term).collect()
+        };
+        replicas.iter().map(terms).collect()
+    }
+
+    /// Returns all replicas at the start of a step, which counts from 0.
+    pub(super) fn replicas_before(&self, step: usize) -> Vec<ReplicaState> {
+        let mut replicas: Vec<_> = self.opening.iter().map(ReplicaState::new).collect();
+        let events = self.steps[..step].iter().flat_map(|step| &step.events);
+        for change in events.flat_map(|event| &event.changes) {
+            replicas[usize::from(change.id) - 1].apply(change);
+        }
+        replicas
+    }
+}
+
 /// A `bug:` or `rule:` of a story.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
@@ -61,6 +106,16 @@ pub struct StoryRule {
     pub applies: bool,
     /// The label of the figure, which says what changes, and for which replicas.
     pub text: Text,
+}
+
+impl StoryRule {
+    pub(crate) fn note(&self) -> Text {
+        match (self.is_bug, self.applies) {
+            (true, true) => sentence!(bug, text = self.text),
+            (true, false) => sentence!(bug_off, text = self.text),
+            (false, _) => sentence!(rule, text = self.text),
+        }
+    }
 }
 
 /// The lines up to a caption. A story without captions has a step for each line.
@@ -83,6 +138,24 @@ pub struct PerformedStep {
     /// The step's event lines, if a question follows in this step or a later one.
     #[serde(skip)]
     pub lines: Vec<RetoldLine>,
+}
+
+impl PerformedStep {
+    /// Iterates over the harms of the step.
+    pub(super) fn harms(&self) -> impl Iterator<Item = &HarmReport> {
+        self.events.iter().filter_map(|event| event.harm.as_ref())
+    }
+
+    /// Returns the sentences about the step's harms, each once.
+    pub(super) fn harm_sentences(&self) -> Vec<Text> {
+        let mut sentences = Vec::new();
+        for harm in self.harms() {
+            if !sentences.contains(&harm.text) {
+                sentences.push(harm.text.clone());
+            }
+        }
+        sentences
+    }
 }
 
 /// An event line as a sentence, which says what the author has written and nothing about the results.
@@ -111,17 +184,6 @@ pub struct StoryQuestion {
     pub subject: QuestionSubject,
 }
 
-/// The kind of fact that a question asks for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum QuestionSubject {
-    /// A commit by any leader.
-    Commit,
-    /// A replica's knowledge of a commit, its store, or a read.
-    Knowledge,
-    /// A role, a term, a vote, a log or a configuration.
-    State,
-}
-
 impl StoryQuestion {
     /// Returns “Yes” or “No”, with the reason.
     pub fn explanation(&self) -> Text {
@@ -131,6 +193,17 @@ impl StoryQuestion {
             sentence!(answer_no, reason = self.reason)
         }
     }
+}
+
+/// The kind of fact that a question asks for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum QuestionSubject {
+    /// A commit by any leader.
+    Commit,
+    /// A replica's knowledge of a commit, its store, or a read.
+    Knowledge,
+    /// A role, a term, a vote, a log or a configuration.
+    State,
 }
 
 /// One movement of the picture: messages travel together, and then replicas change.
@@ -249,6 +322,20 @@ pub struct ReplicaChange {
     pub keys: usize,
 }
 
+impl ReplicaChange {
+    /// Returns the replica's seat, as far as it knows.
+    pub(super) fn seat(&self) -> Seat {
+        self.configuration
+            .as_ref()
+            .map_or(Seat::Voter, |own| Seat::of(ReplicaId(self.id), own))
+    }
+
+    /// Returns the number of entries in the log.
+    pub(super) fn length(&self) -> usize {
+        self.kept + self.appended.len()
+    }
+}
+
 /// A replica with its complete log, rebuilt from its changes.
 pub(super) struct ReplicaState {
     /// The latest change, which has the present role, term, commit index and store.
@@ -338,92 +425,5 @@ impl StoryError {
             is_syntax: false,
             text,
         }
-    }
-}
-
-impl ReplicaChange {
-    /// Returns the replica's seat, as far as it knows.
-    pub(super) fn seat(&self) -> Seat {
-        self.configuration
-            .as_ref()
-            .map_or(Seat::Voter, |own| Seat::of(ReplicaId(self.id), own))
-    }
-
-    /// Returns the number of entries in the log.
-    pub(super) fn length(&self) -> usize {
-        self.kept + self.appended.len()
-    }
-}
-
-impl StoryRule {
-    pub(crate) fn note(&self) -> Text {
-        match (self.is_bug, self.applies) {
-            (true, true) => sentence!(bug, text = self.text),
-            (true, false) => sentence!(bug_off, text = self.text),
-            (false, _) => sentence!(rule, text = self.text),
-        }
-    }
-}
-
-impl PerformedStep {
-    /// Iterates over the harms of the step.
-    pub(super) fn harms(&self) -> impl Iterator<Item = &HarmReport> {
-        self.events.iter().filter_map(|event| event.harm.as_ref())
-    }
-
-    /// Returns the sentences about the step's harms, each once.
-    pub(super) fn harm_sentences(&self) -> Vec<Text> {
-        let mut sentences = Vec::new();
-        for harm in self.harms() {
-            if !sentences.contains(&harm.text) {
-                sentences.push(harm.text.clone());
-            }
-        }
-        sentences
-    }
-}
-
-impl StoryPerformance {
-    /// True if both performances have the same events, break the same properties, and stop at the same line.
-    pub(super) fn is_like(&self, other: &Self) -> bool {
-        let last_line = |story: &Self| story.error.as_ref().map(|error| error.line);
-        self.broken == other.broken
-            && last_line(self) == last_line(other)
-            && self.outline().eq(other.outline())
-    }
-
-    /// Iterates over the sentences and the changes of each event.
-    fn outline(&self) -> impl Iterator<Item = (&[Text], &[ReplicaChange])> {
-        let events = self.steps.iter().flat_map(|step| &step.events);
-        events.map(|event| (&event.sentences[..], &event.changes[..]))
-    }
-
-    /// Returns a sentence for each rule, and the doubts.
-    pub fn notes(&self) -> Vec<Text> {
-        self.rules
-            .iter()
-            .map(StoryRule::note)
-            .chain(self.doubts.iter().map(StoryDoubt::text))
-            .collect()
-    }
-
-    /// Returns the terms in each log where the story ends or stops, from its first index on.
-    pub fn logs(&self) -> Vec<Vec<u64>> {
-        let replicas = self.replicas_before(self.steps.len());
-        let terms = |replica: &ReplicaState| {
-            let shown = replica.log.iter().skip(self.first_index - 1);
-            shown.map(|entry| entry.term).collect()
-        };
-        replicas.iter().map(terms).collect()
-    }
-
-    /// Returns all replicas at the start of a step, which counts from 0.
-    pub(super) fn replicas_before(&self, step: usize) -> Vec<ReplicaState> {
-        let mut replicas: Vec<_> = self.opening.iter().map(ReplicaState::new).collect();
-        let events = self.steps[..step].iter().flat_map(|step| &step.events);
-        for change in events.flat_map(|event| &event.changes) {
-            replicas[usize::from(change.id) - 1].apply(change);
-        }
-        replicas
     }
 }

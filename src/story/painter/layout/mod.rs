@@ -30,7 +30,7 @@
 //! | `measure` | fits a column's texts, and finds its width |
 //! | `column`, with `lines` and `arrows` | places the contents of a column |
 //! | `strip` | joins columns, which wrap on paper and play on a screen |
-//! | `names`, `state`, `legend` | place these parts |
+//! | `names`, `legend`, and `state` with `state_places` | place these parts |
 //! | `panel` | stacks the parts and the sentences, for paper |
 //!
 //! [`Drawing`]: super::drawing::Drawing
@@ -45,5 +45,6 @@ mod measure;
 pub(super) mod names;
 pub(super) mod panel;
 pub(super) mod state;
+mod state_places;
 mod state_widths;
 pub(super) mod strip;

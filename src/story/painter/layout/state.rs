@@ -16,6 +16,10 @@
 
 use super::grid::{Arrangement, Grid};
 use super::names;
+use super::state_places::{
+    FIRST_ROW, cell_rect, has_voter_lines, headings_baseline, log_left, role_left, role_rect,
+    row_middle, row_top, store_rect, text_left, two_baselines,
+};
 use super::state_widths::role_font;
 use crate::story::painter::content::replica::{StoreLabel, VotersLabel};
 use crate::story::painter::content::signs::Sign;
@@ -26,12 +30,9 @@ use crate::story::painter::drawing::{
     BoxKind, Drawing, GroupKind, Ink, LineKind, Rect, Shape, SizedDrawing, point,
 };
 use crate::story::painter::sizes::Sizes;
-use crate::svg::times;
 
 /// The distance from a new entry's corner to the centre of its dot, along each edge.
 const DOT_INSET: i32 = 3;
-/// The headings are aligned with this row.
-const FIRST_ROW: usize = 0;
 
 /// Returns a block at rest, for paper.
 pub(super) fn still(grid: &Grid, block: &StateBlock) -> SizedDrawing {
@@ -267,104 +268,4 @@ fn fitting_store_lines(sizes: &Sizes, store: &StoreLabel, room: i32) -> Vec<Stri
         count -= 1;
     }
     store.lines(count)
-}
-
-/// True if each row has its configuration in a line below it.
-fn has_voter_lines(grid: &Grid) -> bool {
-    grid.state.has_configurations() && grid.arrangement != Arrangement::Beside
-}
-
-/// Returns the left edge of the room for roles, which follows any names.
-fn role_left(grid: &Grid) -> i32 {
-    if grid.arrangement == Arrangement::Beside {
-        0
-    } else {
-        grid.names_width
-    }
-}
-
-fn text_left(grid: &Grid) -> i32 {
-    role_left(grid) + grid.sizes.gap
-}
-
-fn log_left(grid: &Grid) -> i32 {
-    role_left(grid) + grid.state.role + grid.state.voters_column
-}
-
-fn headings_baseline(grid: &Grid) -> i32 {
-    row_top(grid, FIRST_ROW) - grid.sizes.gap
-}
-
-/// Returns the top of a row's cells.
-fn row_top(grid: &Grid, row: usize) -> i32 {
-    let sizes = &grid.sizes;
-    if grid.arrangement == Arrangement::Beside {
-        return grid.lifeline_y(row) - sizes.cell.height / 2;
-    }
-    sizes.gap + headings_height(grid) + times(row, compact_row_height(grid))
-}
-
-/// The indexes take one line above the rows, and the client's waiting requests another.
-fn headings_height(grid: &Grid) -> i32 {
-    let line_height = grid.sizes.label.line_height;
-    if grid.has_client {
-        2 * line_height
-    } else if grid.slot_count() > 0 {
-        line_height
-    } else {
-        0
-    }
-}
-
-/// Returns the distance between rows that need not be level with lifelines.
-fn compact_row_height(grid: &Grid) -> i32 {
-    let sizes = &grid.sizes;
-    // A deleted entry is shown under its cell, and needs room there.
-    let log_height = if grid.has_deletions {
-        sizes.row_height
-    } else {
-        sizes.cell.height + sizes.gap
-    };
-    let line_and_a_half = sizes.label.line_height * 3 / 2;
-    if has_voter_lines(grid) {
-        log_height + line_and_a_half
-    } else {
-        log_height
-    }
-}
-
-fn row_middle(grid: &Grid, row: usize) -> i32 {
-    row_top(grid, row) + grid.sizes.cell.height / 2
-}
-
-fn two_baselines(grid: &Grid, row: usize) -> [i32; 2] {
-    [0, 1].map(|line| grid.sizes.label.baseline(row_middle(grid, row), line, 2))
-}
-
-/// Returns the box around a row's role and term.
-fn role_rect(grid: &Grid, row: usize) -> Rect {
-    Rect {
-        left: role_left(grid) + grid.sizes.gap / 2,
-        top: row_top(grid, row),
-        width: grid.state.role - grid.sizes.large_gap,
-        height: grid.sizes.cell.height,
-    }
-}
-
-fn cell_rect(grid: &Grid, row: usize, slot: usize) -> Rect {
-    Rect {
-        left: log_left(grid) + times(slot, grid.state.cell + grid.sizes.cell.gap),
-        top: row_top(grid, row),
-        width: grid.state.cell,
-        height: grid.sizes.cell.height,
-    }
-}
-
-fn store_rect(grid: &Grid, row: usize) -> Rect {
-    let after_log = cell_rect(grid, row, grid.slot_count());
-    Rect {
-        left: after_log.left + grid.sizes.gap,
-        width: grid.state.store,
-        ..after_log
-    }
 }

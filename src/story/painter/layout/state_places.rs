@@ -1,0 +1,118 @@
+//! Computes the coordinates within the block of roles, logs and stores, in pixels from its top left corner.
+//!
+//! ```text
+//!     role_left  log_left
+//!     │          │ 1     2    store     headings_baseline
+//! A    leader    ┌ 1 ┐ ┌ 1 ┐ ┌─────┐    row_top
+//!      term 1    └x=1┘ └y=2┘ └ x=1 ┘
+//! ```
+//!
+//! Each replica has a *row*, and each cell of its log a *slot*. Both count from 0. `grid.state` has the width of each part.
+//! A block that is `Beside` the lifelines has no names, and each of its rows is level with a lifeline.
+
+use super::grid::{Arrangement, Grid};
+use crate::story::painter::drawing::Rect;
+use crate::svg::times;
+
+/// The headings are aligned with this row.
+pub(super) const FIRST_ROW: usize = 0;
+
+/// True if each row has its configuration in a line below it.
+pub(super) fn has_voter_lines(grid: &Grid) -> bool {
+    grid.state.has_configurations() && grid.arrangement != Arrangement::Beside
+}
+
+/// Returns the left edge of the room for roles, which follows any names.
+pub(super) fn role_left(grid: &Grid) -> i32 {
+    if grid.arrangement == Arrangement::Beside {
+        0
+    } else {
+        grid.names_width
+    }
+}
+
+pub(super) fn text_left(grid: &Grid) -> i32 {
+    role_left(grid) + grid.sizes.gap
+}
+
+pub(super) fn log_left(grid: &Grid) -> i32 {
+    role_left(grid) + grid.state.role + grid.state.voters_column
+}
+
+pub(super) fn headings_baseline(grid: &Grid) -> i32 {
+    row_top(grid, FIRST_ROW) - grid.sizes.gap
+}
+
+/// Returns the top of a row's cells.
+pub(super) fn row_top(grid: &Grid, row: usize) -> i32 {
+    let sizes = &grid.sizes;
+    if grid.arrangement == Arrangement::Beside {
+        return grid.lifeline_y(row) - sizes.cell.height / 2;
+    }
+    sizes.gap + headings_height(grid) + times(row, compact_row_height(grid))
+}
+
+/// The indexes take one line above the rows, and the client's waiting requests another.
+fn headings_height(grid: &Grid) -> i32 {
+    let line_height = grid.sizes.label.line_height;
+    if grid.has_client {
+        2 * line_height
+    } else if grid.slot_count() > 0 {
+        line_height
+    } else {
+        0
+    }
+}
+
+/// Returns the distance between rows that need not be level with lifelines.
+fn compact_row_height(grid: &Grid) -> i32 {
+    let sizes = &grid.sizes;
+    // A deleted entry is shown under its cell, and needs room there.
+    let log_height = if grid.has_deletions {
+        sizes.row_height
+    } else {
+        sizes.cell.height + sizes.gap
+    };
+    let line_and_a_half = sizes.label.line_height * 3 / 2;
+    if has_voter_lines(grid) {
+        log_height + line_and_a_half
+    } else {
+        log_height
+    }
+}
+
+pub(super) fn row_middle(grid: &Grid, row: usize) -> i32 {
+    row_top(grid, row) + grid.sizes.cell.height / 2
+}
+
+pub(super) fn two_baselines(grid: &Grid, row: usize) -> [i32; 2] {
+    [0, 1].map(|line| grid.sizes.label.baseline(row_middle(grid, row), line, 2))
+}
+
+/// Returns the box around a row's role and term.
+pub(super) fn role_rect(grid: &Grid, row: usize) -> Rect {
+    Rect {
+        left: role_left(grid) + grid.sizes.gap / 2,
+        top: row_top(grid, row),
+        width: grid.state.role - grid.sizes.large_gap,
+        height: grid.sizes.cell.height,
+    }
+}
+
+pub(super) fn cell_rect(grid: &Grid, row: usize, slot: usize) -> Rect {
+    Rect {
+        left: log_left(grid) + times(slot, grid.state.cell + grid.sizes.cell.gap),
+        top: row_top(grid, row),
+        width: grid.state.cell,
+        height: grid.sizes.cell.height,
+    }
+}
+
+pub(super) fn store_rect(grid: &Grid, row: usize) -> Rect {
+    let after_log = cell_rect(grid, row, grid.slot_count());
+    Rect {
+        left: after_log.left + grid.sizes.gap,
+        width: grid.state.store,
+        ..after_log
+    }
+}
