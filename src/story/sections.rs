@@ -44,11 +44,11 @@ impl<'a> Sections<'a> {
             }
             match kind {
                 LineKind::Setting(Setting::Replicas, names) => {
-                    sections.replicas.push((number, names))
+                    sections.replicas.push((number, names));
                 }
                 LineKind::Setting(Setting::Spares, names) => sections.spares.push((number, names)),
                 LineKind::Row | LineKind::Unclear if !table_has_ended => {
-                    sections.add_row(number, line)
+                    sections.add_row(number, line);
                 }
                 _ => sections.others.push((number, line)),
             }

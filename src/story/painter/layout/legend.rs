@@ -63,7 +63,7 @@ fn add_sample(drawing: &mut Drawing, sizes: &Sizes, sample: KeySample, start: Po
         KeySample::Wall => drawing.horizontal(LineKind::Wall, span, start.y),
         KeySample::Delay => drawing.shaft(start, Route::Rightwards { length }, Pen::Delay),
         KeySample::Term => {
-            lines::add_term(drawing, sizes, point(square.left, start.y), SAMPLE_TERM)
+            lines::add_term(drawing, sizes, point(square.left, start.y), SAMPLE_TERM);
         }
         KeySample::Cell(style) => drawing.add(Shape::Box(BoxKind::Swatch(style), square)),
         KeySample::NewEntry => {
