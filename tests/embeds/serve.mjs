@@ -27,6 +27,8 @@ export async function serve(root, headers = {}) {
     response.writeHead(200, { ...headers, "content-type": TYPES[extname(file)] ?? "application/octet-stream" });
     createReadStream(file).pipe(response);
   });
+  // `route.fetch` fails if it reuses an idle connection just as the server closes it.
+  server.keepAliveTimeout = 0;
   await new Promise((resolve) => server.listen(0, "127.0.0.1", () => resolve(undefined)));
   const { port } = server.address();
   return { address: `http://127.0.0.1:${port}/`, close: () => server.close() };
