@@ -18,6 +18,7 @@ export class Driver {
       return () => this.#due.delete(call);
     },
     prefersStillness: () => false,
+    wantsTours: () => true,
     copy: () => Promise.resolve(true),
     download: (name) => name,
   });
@@ -46,8 +47,8 @@ export class Driver {
     this.drawFrame();
   }
 
-  drawFrame(): void {
-    this.#ms += FRAME_MS;
+  drawFrame(afterMs = FRAME_MS): void {
+    this.#ms += afterMs;
     for (const call of [...this.#due]) {
       if (this.#due.delete(call)) {
         call(this.#ms);

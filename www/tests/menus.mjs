@@ -25,7 +25,7 @@ export const MENUS = {
     ...SUBMENUS["Log entries"],
   ],
   Share: ["Copy link", "Export", "Embed", "Make an exercise"],
-  Tools: ["Split the network", "Heal all links", "Search", "Properties", "Settings"],
+  Tools: ["Partition the network", "Heal all links", "Search", "Properties", "Settings"],
   "Time:": [
     ...SUBMENUS["Go to an event"],
     "One event",

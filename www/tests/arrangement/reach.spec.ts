@@ -91,7 +91,10 @@ for (const size of ["window", "frame", "phone"] as const) {
       await subject.press("Enter");
       do {
         await expect(menu, name).toBeInViewport({ ratio: 0.99 });
-        expect(await distance(subject, menu), name).toBeLessThanOrEqual(REACH + 1);
+        // Where replicas are in the way, a dotted line leads from the menu to its subject.
+        const isNear = (await distance(subject, menu)) <= REACH + 1;
+        const end = isNear ? menu : menu.locator(".tether path").first();
+        expect(await distance(subject, end), name).toBeLessThanOrEqual(REACH + 1);
         await itemsOf(menu);
       } while (await showAllActions(cluster));
     }

@@ -170,7 +170,7 @@ test("every line of the menus does what it says", async ({ page, context }) => {
   await call(cluster, (element) => element.apply({ isolate: { replica: 1 } }));
   await click("Heal all links");
   expect((await view(cluster)).cuts).toEqual([]);
-  await click("Split the network");
+  await click("Partition the network");
   await expect(cluster.getByText("Click the replicas of one side.")).toBeVisible();
   await expectChange("Start again", ({ events }) => events === 0);
   await expectChange("New seed", (after, before) => after.seed !== before.seed);
@@ -268,7 +268,7 @@ test("the narration of a lost value is read as it plays, and its banner covers n
   });
 });
 
-test("a branch leaves room for “Why?”, and a replica's menu keeps off the logs", async ({
+test("a branch leaves room for “Why?”, and a replica's variables keep off the logs", async ({
   page,
 }) => {
   const cluster = await openPage(page, "?scenario=minority-partition");
@@ -279,9 +279,10 @@ test("a branch leaves room for “Why?”, and a replica's menu keeps off the lo
   const cell = cluster.locator("raft-stage-a11y [data-subject^=entry]").first();
   for (const id of [1, 2, 4, 5, 3]) {
     await clickOnStage(cluster, id);
+    await menu.getByRole("menuitem", { name: "Variables" }).click();
     const { x, width } = await boxOf(menu);
     expect(x + width, `R${id}`).toBeLessThan((await boxOf(cell)).x);
-    await page.keyboard.press("Escape");
+    await menu.getByRole("button", { name: "Close" }).click();
   }
   await showTab(cluster, "Why?");
   const panel = await boxOf(cluster.locator("raft-side-panel"));

@@ -2,7 +2,7 @@
 import { branchNameOf } from "../../src/base/text/branches.js";
 import { RaftNarrationPanel } from "../../src/cluster/panels/narration.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
-import { aimAtLeader, putBesideWaiting, requestAt } from "../../src/model/core/requests.js";
+import { aimAtLeader, putBesideWaiting, putHere } from "../../src/model/core/requests.js";
 import { expect } from "../cluster.js";
 import { textIn } from "../rendered.js";
 import { test } from "./model.js";
@@ -15,7 +15,7 @@ test("a direct put is one sentence in the events, a step, its branch and a link"
   };
   lab.goTo(900_000);
   lab.goTo(500_000);
-  requestAt(controller, 2);
+  putHere(controller, 2);
   lab.drawFrame();
   expectOnce(lab.journal);
   expectOnce(branchNameOf(controller.state.branches, 1));

@@ -56,11 +56,11 @@ test("three puts without a majority make three entries, and waiting requests are
   await put.click();
   const output = form.locator("output");
   await expect(output).toHaveText(
-    "Saving x = 1 … No majority can answer. 2 more wait: you send one request at a time.",
+    "Saving x = 1 … No majority can answer. R2 has 1 of the 3 copies that it needs. 2 more wait: you send one request at a time.",
   );
 
   await page.setViewportSize({ width: 360, height: 700 });
-  const brief = form.getByText("3 waiting: no majority");
+  const brief = form.getByText("3 waiting: 1 of 3 copies");
   await brief.scrollIntoViewIfNeeded();
   await expect(brief).toBeInViewport({ ratio: 0.99 });
   expect((await form.boundingBox())?.height).toBe((await put.boundingBox())?.height);
@@ -73,4 +73,27 @@ test("three puts without a majority make three entries, and waiting requests are
   await expect(output).toHaveText("Saved x = 3");
   await form.getByRole("button", { name: "Get x" }).click();
   await expect(output).toHaveText("Answer: x = 3");
+});
+
+test("stepping keeps the answer, also from a moment between two microseconds", async ({
+  sharedPage: page,
+}) => {
+  const cluster = await openElected(page);
+  await call(cluster, ({ controller }) =>
+    controller.loop?.follow({ after: () => 500_000.5, endUs: 500_000 }),
+  );
+  await expect
+    .poll(() => call(cluster, ({ controller }) => controller.frame?.nowUs))
+    .toBe(500_000.5);
+  const form = cluster.getByRole("form", { name: "Ask the cluster" });
+  await form.getByRole("button", { name: "Put" }).click();
+  await expect(form.locator("output")).toContainText("press Play");
+  await call(cluster, (element) => {
+    while (element.simulation?.view().clients[0]?.current) {
+      element.stepOverTicks();
+    }
+  });
+  await expect(form.locator("output")).toHaveText("Saved x = 1");
+  await cluster.getByRole("button", { name: "Step back" }).click();
+  await expect(form.locator("output")).toContainText("Saving x = 1");
 });

@@ -37,7 +37,7 @@ test("on a phone all of it is done by its name, one after the other", async ({ p
   await expect.poll(async () => (await storesOf(cluster))[0]?.x).toBe("2");
   await how(cluster, "Crash the leader");
   await expect.poll(down).toHaveLength(1);
-  await how(cluster, "Cut two replicas off");
+  await how(cluster, "Partition the network");
   await expect.poll(async () => (await view(cluster)).cuts).toHaveLength(12);
   // Too few replicas are left for two leaders, so a new cluster is started.
   await how(cluster, "Get two leaders");

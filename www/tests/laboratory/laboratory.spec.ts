@@ -109,7 +109,7 @@ test("what is seldom needed to start opens over the page, and closes by itself",
 test("the network is split by clicks alone, and a certain replica is asked", async ({ page }) => {
   const cluster = await openPage(page, "?scenario=leader-crash");
   await goTo(cluster, 500_000);
-  await use(cluster, "Split the network");
+  await use(cluster, "Partition the network");
   await expect(cluster.getByText("Click the replicas of one side.")).toBeVisible();
   await clickOnStage(cluster, 1);
   await clickOnStage(cluster, 2);

@@ -1,6 +1,6 @@
 /** The places of menus, computed for every layout without a browser. */
 
-import { placeNextTo, REACH, tetherOf } from "../../src/cluster/stage/menu/placing.js";
+import { placeMenu, placeNextTo, REACH, tetherOf } from "../../src/cluster/stage/menu/placing.js";
 import { LESSON_STYLE } from "../../src/features/guide/stage/style.js";
 import {
   type Disc,
@@ -73,7 +73,7 @@ function misplacedIn(layout: Layout): Rect[] {
 }
 
 for (const [name, parts] of Object.entries(PARTS)) {
-  test(`each menu opens next to its subject: ${name}`, () => {
+  test(`a box opens next to its subject: ${name}`, () => {
     for (const count of [3, 7]) {
       for (const width of WIDTHS) {
         for (const height of [heightFor(width, count, parts), goodHeightFor(width, count, parts)]) {
@@ -86,10 +86,28 @@ for (const [name, parts] of Object.entries(PARTS)) {
   });
 }
 
-test("on a laptop, a replica's menu spares the logs, and touches other replicas at most at their rims", () => {
+for (const [name, parts] of Object.entries(PARTS)) {
+  test(`no menu covers a replica or its subject: ${name}`, () => {
+    for (const count of [3, 5, 7]) {
+      for (const width of WIDTHS) {
+        const layout = plan(width, goodHeightFor(width, count, parts), count, parts);
+        // The rows of controls are below the stage.
+        const visible = { x: 0, y: 0, w: width, h: layout.height + 240 };
+        const covered = subjectsIn(layout).flatMap((subject) => {
+          const surroundings = { ...around(layout, subject), logs: undefined, visible };
+          const menu = discIn(placeMenu({ w: 204, h: 400, leastH: 220 }, surroundings));
+          return [subject, ...layout.replicas].filter((disc) => gapBetween(menu, disc) <= 4);
+        });
+        expect(covered, `${count} in ${width}`).toEqual([]);
+      }
+    }
+  });
+}
+
+test("on a laptop, a replica's variables spare the logs, and touch other replicas at most at their rims", () => {
   const layout = plan(1216, 492, 5, ALL);
   for (const subject of layout.replicas) {
-    const menu = placeNextTo(SIZES[0], around(layout, subject));
+    const menu = placeMenu(SIZES[0], around(layout, subject));
     expect(layout.replicas.filter((disc) => gapBetween(discIn(menu), disc) < -8)).toEqual([]);
     expect(menu.x + menu.w).toBeLessThanOrEqual(layout.logs?.area.x ?? 0);
   }

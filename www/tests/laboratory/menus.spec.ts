@@ -61,7 +61,9 @@ async function expectNoReplicaUnder(cluster: Locator, cover: Locator) {
   }
 }
 
-test("the buttons that partition and heal cover no replica", async ({ sharedPage: page }) => {
+test("neither a menu nor the buttons that partition and heal cover a replica", async ({
+  sharedPage: page,
+}) => {
   const cluster = await openAsVisitor(page);
   await goTo(cluster, 500_000);
   await call(cluster, (element) => element.apply({ isolate: { replica: 1 } }));
@@ -78,6 +80,14 @@ test("the buttons that partition and heal cover no replica", async ({ sharedPage
     await expectNoReplicaUnder(cluster, heal);
     const entry = cluster.locator("raft-stage-a11y [data-subject^=entry]").last();
     expect(overlap(await boxOf(heal), await boxOf(entry))).toBe(false);
+
+    const menu = cluster.locator("raft-action-menu");
+    await clickOnStage(cluster, 2);
+    await expect(menu).toBeInViewport({ ratio: 0.99 });
+    await expectNoReplicaUnder(cluster, menu);
+    await showAllActions(cluster);
+    await expectNoReplicaUnder(cluster, menu);
+    await call(cluster, ({ controller }) => controller.closeMenu());
 
     const stage = await boxOf(cluster.locator("raft-stage"));
     await call(cluster, ({ controller }) => controller.select([1, 2]));
@@ -154,6 +164,7 @@ test("the menu has the main verbs first, explains the others, and leads to the s
     "Freeze",
     "Put here",
     "Crash and restart",
+    "Variables",
     "Stored keys",
     "Why?",
     "More",
@@ -177,4 +188,39 @@ test("the menu has the main verbs first, explains the others, and leads to the s
   await expect(menu).toHaveCount(1);
   await page.getByRole("heading", { name: "Raftarium" }).click();
   await expect(menu).toHaveCount(0);
+});
+
+test("on a phone, “Why?” leaves the cluster and the time controls in sight", async ({ page }) => {
+  const cluster = await openAsVisitor(page);
+  await goTo(cluster, 500_000);
+  for (const height of [640, 844]) {
+    await page.setViewportSize({ width: 360, height });
+    await nextFrames(page, 3);
+    await clickOnStage(cluster, 4);
+    await choose(cluster, "Why?");
+    for (const part of ["raft-why .answer", "raft-stage", "raft-transport"]) {
+      await expect(cluster.locator(part)).toBeInViewport({ ratio: 0.99 });
+    }
+    await expect(cluster.locator("raft-inspector")).not.toContainText("quorum");
+    await call(cluster, ({ controller }) => controller.closePanel());
+  }
+});
+
+test("“Why?” knows at once what the user has done to a message", async ({ sharedPage: page }) => {
+  const cluster = await openAsVisitor(page);
+  await goTo(cluster, 500_000);
+  const inspector = cluster.locator("raft-inspector");
+  for (const [verb, answer] of [
+    [/^Drop/, "You dropped it at 0.500 s."],
+    [/^Deliver/, "received it at 0.500 s"],
+  ] as const) {
+    await call(cluster, ({ controller, simulation }) => {
+      controller.showTab("inspect");
+      controller.openMenu({ kind: "message", id: simulation?.messages()[0] ?? 0 });
+    });
+    await expect(inspector).toContainText(/What led here.*arrives at/s);
+    await choose(cluster, verb);
+    await expect(inspector).toContainText(answer);
+    await expect(inspector).not.toContainText("arrives at");
+  }
 });

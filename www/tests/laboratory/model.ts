@@ -1,8 +1,8 @@
 /** The laboratory in Node. A test that asks only for `lab` starts no browser. */
-import type { Action, Operation } from "../../pkg/raftarium.js";
+import type { Action, Operation, ReadMode } from "../../pkg/raftarium.js";
 import { replicaLabel } from "../../src/base/text/labels.js";
 import { RaftEventList } from "../../src/cluster/controls/event-list.js";
-import { answered } from "../../src/cluster/controls/request-state.js";
+import { answered, requestState } from "../../src/cluster/controls/request-state.js";
 import { menuFor } from "../../src/cluster/stage/menu-items.js";
 import type { Part } from "../../src/cluster/ui/part.js";
 import { FIRST_SCENARIO } from "../../src/model/core/state.js";
@@ -16,6 +16,11 @@ export class Laboratory extends Driver {
   /** The lines of the tab “Events”. */
   get journal(): string {
     return textsIn(this.render(RaftEventList), "li").join("\n");
+  }
+
+  /** The sentence in the request form. */
+  get answer(): string {
+    return textIn(requestState(this.controller.state)?.text);
   }
 
   get alarms(): string[] {
@@ -84,6 +89,18 @@ export class Laboratory extends Driver {
     const { action, refused } = this.line(of, label);
     expect(refused).toBeUndefined();
     this.apply(action);
+  }
+
+  /** Opens the link to the shown moment, as a reload of the site does. */
+  reload(): void {
+    expect(this.controller.open(this.simulation.link({ paused: true }).fragment ?? "")).toBe(true);
+    this.drawFrame();
+  }
+
+  /** Sends a request as the form does. */
+  submit(operation: Operation, reads?: ReadMode): void {
+    const { controller } = this;
+    void controller.tour.follow(1, () => controller.ask(operation, reads));
   }
 
   /** Sends a request, plays until it is answered, and returns the form's sentence. */

@@ -180,8 +180,11 @@ test("a frame shows the speed, and one press shows Figure 2's variables beside t
   const menu = cluster.locator("raft-action-menu");
   await clickOnStage(cluster, 1);
   await expect(menu.getByRole("menuitem", { name: "Time out now" })).toBeVisible();
-  await clickOnStage(cluster, 2);
-  await menu.getByRole("menuitem", { name: "Put here" }).dblclick();
+  await expect(menu.locator("dl")).toHaveCount(0);
+  for (const name of ["Put here", "Put here", "Variables"]) {
+    await clickOnStage(cluster, 2);
+    await menu.getByRole("menuitem", { name }).click();
+  }
   await expect(menu.locator("dl div")).toHaveText([
     "currentTerm 1",
     "votedFor R2",

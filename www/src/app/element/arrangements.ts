@@ -46,11 +46,14 @@ export function laboratory(controller: Controller, options: Options) {
   // Only an element with the button “Explain” can close its panel.
   const panel = full && tabbed ? controller.state.panel : "docked";
   const sided = hasPanel(parts) && hasStage(parts) && panel !== "closed";
+  // These tabs are read together with the picture. The others are tools, which need more room.
+  const explaining =
+    panel === "opened" && ["story", "inspect", "events"].includes(controller.state.tab);
   // The branches come last, so that a new branch does not move the stage.
   const branches = steps
     ? html`<raft-branches hidden .controller=${controller}></raft-branches>`
     : nothing;
-  return html`<div class="cluster laboratory ${classMap({ full, sided, steps })}" data-level=${controls} lang=${currentLanguage().code} dir="ltr" ${placeholderText()}>
+  return html`<div class="cluster laboratory ${classMap({ full, sided, steps, explaining })}" data-level=${controls} lang=${currentLanguage().code} dir="ltr" ${placeholderText()}>
     ${controls === "all" ? topRow(controller, plan) : nothing}
     ${stage(controller, plan)}
     ${messageRows(controller, plan)}
@@ -122,10 +125,13 @@ function moreMenu(controller: Controller, { controls, full, tabbed, width }: Pla
   return html`<raft-more-menu exportparts="scenario" .controller=${controller} .has=${stable({ full, tabbed })} .restarts=${controls === "all"} .alone=${width === "phone"}></raft-more-menu>`;
 }
 
+function isOnStage(sight: StageMode): boolean {
+  return sight === "both" || layoutIn(sight) !== undefined;
+}
+
 /** Returns the picture of the cluster, or the view that the user has chosen instead. */
 function stage(controller: Controller, { controls, parts, full, tabbed }: Plan) {
   const { sight } = controller.state;
-  const ringed = sight === "both" || layoutIn(sight) !== undefined;
   return html`<div class="stage" ?data-comparing=${full && sight === "comparison"}>
       <raft-flaw .controller=${controller} .explains=${!parts.has("story")} .flawsOnly=${full}></raft-flaw>
       ${
@@ -136,7 +142,7 @@ function stage(controller: Controller, { controls, parts, full, tabbed }: Plan) 
               .shown=${stable(stageParts(parts, sight))}
               .buttonless=${controls === "none"}
               .explains=${tabbed}
-              ?hidden=${full && !ringed}
+              ?hidden=${full && !isOnStage(sight)}
             ></raft-stage>`
           : nothing
       }
@@ -147,16 +153,18 @@ function stage(controller: Controller, { controls, parts, full, tabbed }: Plan) 
 
 /** Returns the form's row, and the line that shows the narration, the status or a failure. */
 function messageRows(controller: Controller, { controls, parts, full, tabbed, width }: Plan) {
-  const { failure, givenUp } = controller.state;
+  const { failure, givenUp, sight } = controller.state;
+  const showsStage = hasStage(parts) && (!full || isOnStage(sight));
   const search = tabbed ? controller.instruments?.search : undefined;
   return html`<div class="messages">
     <div class="requests">
-      ${parts.has("form") ? html`<raft-client-form part="form" .controller=${controller}></raft-client-form>` : nothing}
+      ${parts.has("form") ? html`<raft-client-form part="form" .controller=${controller} .hasStage=${showsStage}></raft-client-form>` : nothing}
       ${full && tabbed && width === "window" ? helpButton(controller) : nothing}
     </div>
     <div class="line">
       ${failure === undefined ? nothing : banner(failure, givenUp, controller, search)}
       ${statusLine(controller.state, controls !== "none")}
+      <raft-tour .controller=${controller}></raft-tour>
       ${full ? html`<raft-now .controller=${controller} .tabbed=${tabbed}></raft-now>` : nothing}
     </div>
   </div>`;

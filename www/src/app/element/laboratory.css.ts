@@ -118,13 +118,15 @@ export const laboratoryLayout = css`
     min-width: 0;
   }
   .status,
+  raft-tour,
   raft-now {
     min-height: var(--_line-row);
     padding-inline: 0.75em;
     border-radius: 0.6em;
     font: inherit;
   }
-  .status {
+  .status,
+  raft-tour {
     align-content: center;
     background: var(--_tint);
   }
@@ -137,7 +139,8 @@ export const laboratoryLayout = css`
     max-height: calc(var(--_line-row) + 2 * var(--_gap));
     overflow: auto;
   }
-  .line .status[data-quiet] {
+  .line .status[data-quiet],
+  .line raft-tour:not([shown]) {
     position: absolute;
     width: 1px;
     height: 1px;
@@ -146,7 +149,8 @@ export const laboratoryLayout = css`
     overflow: hidden;
     clip-path: inset(50%);
   }
-  :is(.banner, .status:not([data-quiet])) ~ raft-now,
+  :is(.banner, .status:not([data-quiet])) ~ :is(raft-tour, raft-now),
+  raft-tour[shown] + raft-now,
   [data-level="none"] .banner button:not(.retry) {
     display: none;
   }
@@ -269,6 +273,7 @@ export const laboratoryLayout = css`
       font-weight: 650;
     }
     .status,
+    raft-tour,
     raft-now {
       font-size: 0.875rem;
     }
@@ -280,7 +285,7 @@ export const laboratoryLayout = css`
       display: none;
     }
     /* There is room for the narration beside a message. */
-    .line:not(:has(.banner)) .status:not([data-quiet]) ~ raft-now {
+    .line:not(:has(.banner)) .status:not([data-quiet]) ~ :is(raft-tour[shown], raft-tour:not([shown]) + raft-now) {
       --_offer: none;
       display: flex;
       flex: 0.7;

@@ -186,6 +186,7 @@ export class RaftCluster extends anyDocument(LitElement) {
     this.#early.speed = speed;
     this.#call(({ controller, given }) => {
       controller.speed = speed;
+      controller.tour.hasHostSpeed = speed === FIRST_SPEED;
       given.note({ speed: speed > 0 });
     });
   }

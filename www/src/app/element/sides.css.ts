@@ -52,6 +52,32 @@ export const sidesLayout = css`
     .sided.full {
       --_panel-top: calc(max(var(--_top-row), var(--_button)) + 2 * var(--_gap));
     }
+    /* Below the controls, an explanation shares one screen with the stage and the time. */
+    @container not ${ROOM_BESIDE} {
+      .laboratory.full.explaining {
+        --_rows-above: 32.5rem;
+      }
+      .laboratory.full.explaining raft-stage {
+        flex: 0 1 20rem;
+      }
+      .explaining raft-side-panel {
+        height: clamp(9rem, 100svh - var(--_rows-above), 50svh);
+      }
+      /* On a short screen, the form and its line give way until the panel is closed. */
+      @media (height < 800px) {
+        .laboratory.full.explaining:not(:has(.banner, raft-tour[shown])) {
+          --_rows-above: 26.5rem;
+        }
+        .explaining .messages:not(:has(.banner, raft-tour[shown])) :is(.requests, raft-now) {
+          display: none;
+        }
+        /* Screen readers still get the status. */
+        .explaining .messages:not(:has(.banner, raft-tour[shown])) {
+          position: absolute;
+          clip-path: inset(50%);
+        }
+      }
+    }
     /* The rows below the stage need the whole width. */
     @container ${COLUMN} and ${ROOM_BESIDE} {
       .sided {

@@ -90,12 +90,7 @@ export function actionPhrase(action: Action | undefined): string {
   return isRoutine(action) ? words.something_else : withoutStop(actionText(action));
 }
 
-/**
- * True if the user has intervened in the displayed run at or before `nowUs`, so that its narration may
- * no longer be true. Routine actions, such as client requests, do not count.
- */
-export function isChanged({ done }: { done: readonly Intervention[] }, nowUs: number): boolean {
-  return done.some(
-    ({ at_us, action }) => at_us <= nowUs && !isRoutine(action) && !("request" in action),
-  );
+/** True if a scenario's narration may be false after these interventions. Routine ones, such as requests, do not count. */
+export function isChanged(interventions: readonly Intervention[]): boolean {
+  return interventions.some(({ action }) => !isRoutine(action));
 }

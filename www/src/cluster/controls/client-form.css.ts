@@ -79,6 +79,11 @@ export const formStyle = css`
     padding: 0.25rem 0.5rem;
     color: var(--_muted);
   }
+  .menu .setting {
+    display: flex;
+    min-height: var(--_target);
+    color: var(--_ink);
+  }
   .menu :is(input, select) {
     color: var(--_ink);
   }
@@ -109,6 +114,16 @@ export const formStyle = css`
   small {
     display: block;
     font-size: 0.75rem;
+  }
+  /* The button stands directly after the answer. */
+  [data-state="answered"] {
+    flex: 0 1 auto;
+  }
+  button.replay {
+    flex: none;
+    padding-inline: 0.25rem;
+    color: var(--_accent);
+    font-weight: 650;
   }
   [data-state="failed"] {
     color: var(--_danger);
@@ -147,9 +162,19 @@ export const formStyle = css`
     [role="form"] {
       gap: 0.25rem;
     }
+    button.replay {
+      min-width: 1.5rem;
+      margin-inline: -0.25rem;
+      padding: 0;
+    }
     .you,
-    .hint {
+    .hint,
+    .replay span {
       display: none;
+    }
+    [role="form"] > .opener {
+      min-width: 2.25rem;
+      margin-inline-end: 0;
     }
     .verb {
       padding-inline: min(0.5rem, 2cqi);

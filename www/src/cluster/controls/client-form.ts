@@ -3,8 +3,10 @@
  * state. A menu holds the other operations and the options.
  */
 import { html, nothing } from "lit";
+import { live } from "lit/directives/live.js";
 import controls from "../../../../src/text/en/controls.json" with { type: "json" };
 import words from "../../../../src/text/en/form.json" with { type: "json" };
+import tour from "../../../../src/text/en/tour.json" with { type: "json" };
 import type { Operation, ReadMode } from "../../../pkg/raftarium.js";
 import { shownError } from "../../base/text/failures.js";
 import { datum, labelled, operationText, replicaName } from "../../base/text/names.js";
@@ -20,14 +22,15 @@ import { PERSON } from "../../base/wasm/person.js";
 import { aimAtLeader, misledTo, putBesideWaiting } from "../../model/core/requests.js";
 import type { State } from "../../model/core/state.js";
 import { choiceField, select } from "../ui/fields.js";
-import { personIcon } from "../ui/icons.js";
+import { personIcon, restartIcon } from "../ui/icons.js";
 import { menu, menuLine } from "../ui/menu.js";
 import { Part } from "../ui/part.js";
 import { scrollable } from "../ui/scrollable.js";
 import { menuStyle } from "../ui/styles/menu.css.js";
 import { shared } from "../ui/styles/shared.css.js";
+import { chooseTours, wantsTours } from "../ui/tour-setting.js";
 import { formStyle } from "./client-form.css.js";
-import { answered, type RequestState, sent, waiting } from "./request-state.js";
+import { type RequestState, requestState } from "./request-state.js";
 
 type Reads = ReadModeName | "as_set";
 
@@ -35,24 +38,27 @@ const FIRST_KEY = "x";
 
 export class RaftClientForm extends Part {
   static override properties = {
+    hasStage: { attribute: false },
     key: { state: true },
     reads: { state: true },
     target: { state: true },
-    latest: { state: true },
+    unsent: { state: true },
+    refusal: { state: true },
   };
   static override readonly draws = ["playing", "run", "frame"] as const;
   static override styles = [shared, menuStyle, formStyle];
+  /** True if the stage is shown, without which a request cannot be followed. */
+  declare hasStage: boolean;
   declare private key: string;
   /** The read mode for a get. */
   declare private reads: Reads;
   /** The replica that gets the requests. By default, the leader gets them. */
   declare private target: number | undefined;
-  declare private latest: (() => RequestState) | undefined;
+  /** The latest request, until a frame shows it. */
+  declare private unsent: Operation | undefined;
+  /** The reason why the latest request was not sent. */
+  declare private refusal: (() => string) | undefined;
 
-  /** The number of the latest request. Answers to earlier requests are ignored. */
-  #asked = 0;
-  /** The virtual time at which the latest request was sent. */
-  #askedUs = 0;
   /** True until the user types a value. Each put then offers the next number, so that entries differ. */
   #counts = true;
 
@@ -60,6 +66,37 @@ export class RaftClientForm extends Part {
     super();
     this.key = FIRST_KEY;
     this.reads = "as_set";
+  }
+
+  override willUpdate(): void {
+    if (this.isConnected) {
+      this.controller.form = this;
+    }
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    if (this.controller?.form === this) {
+      this.controller.form = undefined;
+    }
+  }
+
+  /** Focuses a control that sends no request, in case the user presses a key again. */
+  override focus(): void {
+    this.renderRoot.querySelector<HTMLElement>(".opener")?.focus({ preventScroll: true });
+  }
+
+  /** Returns the put that the fields describe, and offers the next number. Without a key, asks for one. */
+  takePut(): Operation | undefined {
+    if (!this.#field("key").reportValidity()) {
+      return undefined;
+    }
+    const field = this.#field("value");
+    const { value } = field;
+    if (this.#counts && /^\d+$/.test(value)) {
+      field.value = String(Number(value) + 1);
+    }
+    return { put: { key: this.key, value } };
   }
 
   override render() {
@@ -86,32 +123,38 @@ export class RaftClientForm extends Part {
       ${request ? nothing : html`<span class="hint">${words.hint}</span>`}
       ${request?.brief ? html`<span class="brief" aria-hidden="true">${request.brief}</span>` : nothing}
       <output data-state=${request?.state ?? "none"} ${scrollable()}>${request?.text}</output>
+      ${request?.state === "answered" ? this.#replayButton() : nothing}
     </div>`;
   }
 
   override stateChanged(before: State, after: State): void {
     super.stateChanged(before, after);
-    const nowUs = after.frame?.nowUs ?? 0;
-    const wentBack = before.frame !== after.frame && nowUs < this.#askedUs;
+    if (before.frame !== after.frame) {
+      this.unsent = undefined;
+    }
+    const wentBack = (after.frame?.view.events ?? 0) < (before.frame?.view.events ?? 0);
     if (before.run !== after.run || wentBack) {
-      // The request does not exist in another world or at an earlier moment, so forget it.
-      this.#askedUs = 0;
-      this.#asked += 1;
-      this.latest = undefined;
+      this.refusal = undefined;
     }
     if (before.run !== after.run) {
       this.target = undefined;
     }
   }
 
-  /**
-   * Returns the state to show. Waiting requests are read from the world, so they also appear after a
-   * step back and in an opened link.
-   */
   #request(): RequestState | undefined {
-    const latest = this.latest?.();
-    const { frame, playing } = this.controller.state;
-    return (frame && latest?.state !== "failed" && waiting(frame.view, playing)) || latest;
+    if (this.refusal) {
+      return { state: "failed", text: this.refusal() };
+    }
+    return requestState(this.controller.state, this.unsent);
+  }
+
+  #replayButton() {
+    // A run that has stopped cannot play.
+    if (!this.hasStage || this.controller.state.frame?.view.violation) {
+      return nothing;
+    }
+    return html`<button class="replay plain" aria-label=${tour.replay} title=${tour.replay}
+      @click=${() => this.controller.tour.startReplay()}>${restartIcon}<span>${tour.replay_short}</span></button>`;
   }
 
   #more(request: RequestState | undefined) {
@@ -153,7 +196,16 @@ export class RaftClientForm extends Part {
         ${choiceField(words.read_mode, this.reads, modes, (reads) => {
           this.reads = reads;
         })}
-      </div>`;
+      </div>
+      <hr />
+      <label class="setting">
+        <input type="checkbox" .checked=${live(wantsTours())} @change=${this.#toursChosen} />${tour.setting}
+      </label>`;
+  }
+
+  #toursChosen({ target }: Event) {
+    chooseTours((target as HTMLInputElement).checked);
+    this.controller.tour.end();
   }
 
   #field(name: "key" | "value" | "expected"): HTMLInputElement {
@@ -169,10 +221,9 @@ export class RaftClientForm extends Part {
   }
 
   #put() {
-    const field = this.#field("value");
-    void this.#submit({ put: { key: this.key, value: field.value } });
-    if (this.#counts && this.key && /^\d+$/.test(field.value)) {
-      field.value = String(Number(field.value) + 1);
+    const put = this.takePut();
+    if (put) {
+      void this.#submit(put);
     }
   }
 
@@ -186,6 +237,7 @@ export class RaftClientForm extends Part {
     if (!this.#field("key").reportValidity()) {
       return;
     }
+    this.refusal = undefined;
     if ("put" in operation && putBesideWaiting(this.controller, operation, this.target)) {
       return;
     }
@@ -194,26 +246,17 @@ export class RaftClientForm extends Part {
     } else if (!misledTo(this.controller)) {
       aimAtLeader(this.controller);
     }
-    this.#asked += 1;
-    const asked = this.#asked;
-    this.#askedUs = this.controller.frame?.nowUs ?? 0;
-    const showLatest = (latest: () => RequestState) => {
-      if (asked === this.#asked) {
-        this.latest = latest;
-      }
-    };
-    showLatest(() => sent(operation));
+    const { controller } = this;
+    const reads = "get" in operation ? this.#chosenReads() : undefined;
+    this.unsent = operation;
     try {
-      const reads = "get" in operation ? this.#chosenReads() : undefined;
-      const answer = await this.controller.ask(operation, reads);
-      showLatest(() => answered(operation, answer));
+      const send = () => controller.ask(operation, reads);
+      await (this.hasStage ? controller.tour.follow(PERSON, send) : send());
     } catch (error) {
-      // Another world clears the form, so a missing world here means a move in time.
-      const hasMoved = error instanceof NoWorldError && this.controller.run;
-      showLatest(() => ({
-        text: labelled(operationText(operation), hasMoved ? words.moved_away : shownError(error)),
-        state: "failed",
-      }));
+      // After a move in time or to another run, the form shows that moment's request.
+      if (!(error instanceof NoWorldError && controller.run)) {
+        this.refusal = () => labelled(operationText(operation), shownError(error));
+      }
     }
   }
 }

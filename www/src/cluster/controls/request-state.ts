@@ -1,32 +1,55 @@
 /** Describes the user's requests, while they wait and once they are answered. */
 import { html, nothing } from "lit";
 import words from "../../../../src/text/en/form.json" with { type: "json" };
-import type { Answer, Operation, View } from "../../../pkg/raftarium.js";
+import tour from "../../../../src/text/en/tour.json" with { type: "json" };
+import type { Answer, ClientView, Notice, Operation, View } from "../../../pkg/raftarium.js";
+import { noticeText } from "../../base/text/events/notices.js";
 import { answerText, datum, operationText, replicaName } from "../../base/text/names.js";
-import { counted, say, shown } from "../../base/text/say.js";
+import { counted, joined, say, shown } from "../../base/text/say.js";
 import { obstacleOf } from "../../base/text/waiting.js";
 import { PERSON } from "../../base/wasm/person.js";
+import { copiesOf, isMajority } from "../../model/core/request-tour/hops.js";
+import type { Frame } from "../../model/core/session.js";
+import type { State } from "../../model/core/state.js";
+import { directPutIn } from "../../model/core/world/details.js";
+import type { RunningWorld } from "../../model/core/world/running-world.js";
+import { endOf } from "../../picture/scene/scene.js";
+import { copiesText, weakest } from "./tour-text.js";
 
 export interface RequestState {
-  readonly state: "waiting" | "answered" | "failed";
+  readonly state: "waiting" | "answered" | "sent" | "failed";
   readonly text: unknown;
   /** A few words that replace the text in a narrow form. */
   readonly brief?: unknown;
 }
 
+/**
+ * Describes the user's latest request. It is read from the run, so it is also right after a step and in an opened
+ * link. `unsent` is a request that no frame has shown yet.
+ */
+export function requestState(
+  { frame, playing, run, ending }: State,
+  unsent?: Operation,
+): RequestState | undefined {
+  const underWay = frame && run && waiting(frame, playing, run);
+  return underWay ?? (unsent && sent(unsent)) ?? (ending && ended(ending));
+}
+
 /** Describes a request that has just been handed to the client. */
-export function sent(operation: Operation): RequestState {
+function sent(operation: Operation): RequestState {
   return { state: "waiting", text: shown(words.under_way, { doing: doingText(operation) }) };
 }
 
 /** Describes the requests that wait in the user's client, or returns `undefined` if none does. */
-export function waiting(view: View, playing: boolean): RequestState | undefined {
+function waiting(frame: Frame, playing: boolean, run: RunningWorld): RequestState | undefined {
+  const { view } = frame;
   const client = view.clients.find(({ id }) => id === PERSON);
   if (!client || (!client.current && client.queued === 0)) {
     return undefined;
   }
   const { current, queued } = client;
-  const obstacle = obstacleOf(view, client, playing);
+  const obstacle =
+    obstacleOf(view, client, playing) ?? (isLost(frame, client, run) ? "lost" : undefined);
   const underWay = current && sent(current.operation).text;
   // While no replica can answer, the client tries one after another, and their names would flicker.
   const namesReplica = !obstacle || obstacle === "asked_is_down" || obstacle === "asked_is_cut_off";
@@ -38,13 +61,62 @@ export function waiting(view: View, playing: boolean): RequestState | undefined 
         })
       : underWay;
   const count = queued + (current ? 1 : 0);
-  const reason = obstacle ? words[`${obstacle}_briefly`] : words.one_at_a_time;
+  // A pause must not hide the count, since that is when users read it.
+  const lasting = obstacleOf(view, client, true);
+  const lacksMajority = lasting === "no_majority" || lasting === "asked_is_cut_off";
+  const copies = lacksMajority && current ? copiesState(run, view, current.sequence) : undefined;
+  const reason = copies?.brief ?? (obstacle ? words[`${obstacle}_briefly`] : words.one_at_a_time);
   return {
     state: "waiting",
-    text: html`${first} ${obstacle && html`<em>${words[obstacle]}</em>`}
+    text: html`${first} ${obstacle && html`<em>${joined("sentences", [words[obstacle], copies?.text])}</em>`}
       ${current && queued > 0 ? html`<small>${counted(words.queued, queued)}</small>` : nothing}`,
     brief: obstacle || count > 1 ? say(words.waiting_briefly, { count, reason }) : underWay,
   };
+}
+
+/** True if the client waits for its timeout, because its request or the reply was lost. */
+function isLost(
+  { recent, nowUs }: Frame,
+  { current }: ClientView,
+  { scenario }: RunningWorld,
+): boolean {
+  const sinceUs = Math.max(current?.since_us ?? nowUs, nowUs - scenario.clients.request_timeout_us);
+  return recent.some(({ at_us, what }) => {
+    const ends =
+      "message_lost" in what ? [what.message_lost.from, what.message_lost.to].map(endOf) : [];
+    return at_us >= sinceUs && ends.includes(-PERSON) && ends.includes(current?.asked ?? 0);
+  });
+}
+
+/** Says how many copies a leader has of the user's request, if it has too few. */
+function copiesState(run: RunningWorld, view: View, sequence: number) {
+  const copies = run.look((world) => copiesOf(world, view, { client: PERSON, sequence }));
+  if (!copies || isMajority(copies.tallies)) {
+    return undefined;
+  }
+  const { leader, tallies } = copies;
+  const { count, needed } = weakest(tallies);
+  return {
+    text: say(tour.has_copies, { leader: replicaName(leader), copies: copiesText(tallies) }),
+    brief: say(tour.copies_briefly, { has: count, needed }),
+  };
+}
+
+/** Describes a request that was answered, given up, or handed directly to a replica. */
+function ended(ending: Notice): RequestState {
+  const put = directPutIn(ending);
+  if (put) {
+    const pair = bold(put.key, put.value);
+    return {
+      state: "sent",
+      text: shown(words.handed_over, { pair }),
+      brief: shown(words.handed_over_briefly, { pair }),
+    };
+  }
+  const { what } = ending;
+  return "answered" in what
+    ? answered(what.answered.operation, what.answered.answer)
+    : { state: "failed", text: noticeText(ending) };
 }
 
 export function answered(operation: Operation, answer: Answer): RequestState {

@@ -1,9 +1,10 @@
 /** The sentence above the stage, which says who leads and what the cluster waits for. */
 import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/situation.json" with { type: "json" };
+import tour from "../../../../src/text/en/tour.json" with { type: "json" };
 import type { View } from "../../../pkg/raftarium.js";
 import { formFor } from "../../base/text/language.js";
-import { replicaName, replicaNames } from "../../base/text/names.js";
+import { replicaName, replicaNames, seconds } from "../../base/text/names.js";
 import { joined, say, shown } from "../../base/text/say.js";
 import { situationOf, slowTimersText, unawareText, waitOf } from "../../base/text/situation.js";
 import { space } from "../../base/text/spacing.js";
@@ -17,7 +18,7 @@ import { catchUpText } from "./catch-up.js";
 const READABLE_SPEED_MAX = 1 / 5;
 
 export class RaftSituation extends Part {
-  static override readonly draws = ["frame"] as const;
+  static override readonly draws = ["frame", "tour"] as const;
 
   static override styles = [
     shared,
@@ -48,6 +49,9 @@ export class RaftSituation extends Part {
     const view = this.controller.state.frame?.view;
     if (!view) {
       return nothing;
+    }
+    if (this.controller.state.tour?.isReplay) {
+      return html`<p>${say(tour.replaying, { time: seconds(view.now_us) })}</p>`;
     }
     const tickUs = this.controller.run?.scenario.timing.tick_us ?? 0;
     const slowTimers = view.violation ? "" : slowTimersText(view, tickUs);

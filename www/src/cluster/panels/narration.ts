@@ -10,7 +10,11 @@ import { keepPairs, seconds } from "../../base/text/names.js";
 import { say, translated } from "../../base/text/say.js";
 import { COMMANDS } from "../../model/core/commands.js";
 import type { State } from "../../model/core/state.js";
-import { narrationNow, narrationSeed } from "../../model/core/time/narration.js";
+import {
+  mayNarrateRecording,
+  narrationNow,
+  narrationSeed,
+} from "../../model/core/time/narration.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { commandButton } from "../ui/command-button.js";
 import { Part } from "../ui/part.js";
@@ -182,7 +186,11 @@ export class RaftNarrationPanel extends Part {
   }
 
   #isChanged(run: RunningWorld): boolean {
-    return isChanged(run, this.controller.state.frame?.nowUs ?? 0);
+    const { state } = this.controller;
+    return (
+      !mayNarrateRecording(state) &&
+      isChanged(run.interventionsUntil(state.frame?.view.events ?? 0))
+    );
   }
 
   /**

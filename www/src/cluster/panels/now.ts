@@ -4,13 +4,18 @@
  */
 import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/panels.json" with { type: "json" };
-import type { Action } from "../../../pkg/raftarium.js";
+import type { Action, Intervention } from "../../../pkg/raftarium.js";
 import { isChanged } from "../../base/text/branches.js";
+import { RESERVED } from "../../base/text/events/direct-puts.js";
 import { keepPairs, operationText, seconds } from "../../base/text/names.js";
-import { say, translated } from "../../base/text/say.js";
+import { joined, say, translated } from "../../base/text/say.js";
 import { PERSON } from "../../base/wasm/person.js";
 import { FIRST_SCENARIO, type State, type Tab } from "../../model/core/state.js";
-import { narrationNow, narrationSeed } from "../../model/core/time/narration.js";
+import {
+  mayNarrateRecording,
+  narrationNow,
+  narrationSeed,
+} from "../../model/core/time/narration.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { strandedNote } from "../controls/flaw.js";
 import { focusPanel } from "../ui/cluster-root.js";
@@ -128,11 +133,12 @@ export class RaftNow extends Part {
 
   #narration() {
     const { state } = this.controller;
-    const text = this.tabbed && narrationText(state);
+    const news = newsText(state);
+    const text = this.tabbed && (news ?? scenarioText(state));
     if (!text) {
       return nothing;
     }
-    const kind = state.source === FIRST_SCENARIO ? "default" : "";
+    const kind = state.source === FIRST_SCENARIO && !news ? "default" : "";
     return html`<p class="narration ${kind}">
       <span>${keepPairs(text)}</span>
       <button aria-label=${words.read_the_narration} title=${text} @click=${() => this.#show("story")}></button>
@@ -161,8 +167,36 @@ export class RaftNow extends Part {
   }
 }
 
-/** Returns the narration's current step, or the latest event once the reader has changed the run. */
-function narrationText({ run, branches, frame, journal }: State): string | undefined {
+/** Returns the latest event once the reader has acted, in this visit or before a link was made. */
+function newsText(state: State): string | undefined {
+  const { run, frame, journal, branches } = state;
+  const done = (frame && run?.interventionsUntil(frame.view.events)) ?? [];
+  const last = done.at(-1);
+  if (!run || !frame || !last) {
+    return undefined;
+  }
+  const narration = mayNarrateRecording(state) && narrationNow(run, branches?.shown);
+  // An author's steps describe the actions up to the last step.
+  if (
+    narration &&
+    narration.steps.length > 0 &&
+    last.after_events < (narration.moments.at(-1)?.events ?? Infinity)
+  ) {
+    return undefined;
+  }
+  // Requests leave a scenario's narration true, so it resumes when the scenario acts again.
+  const resumes =
+    !isChanged(done) &&
+    narrationSeed(run) === undefined &&
+    typeof run.scenario.story !== "string" &&
+    run.scenario.actions.some(({ at_us }) => at_us > last.at_us && at_us <= frame.nowUs);
+  const latest = resumes ? scenarioText(state) : journal.findLast(({ weight }) => weight > 0)?.text;
+  const warning = overwriteText(run, done, frame.nowUs);
+  return joined("sentences", [latest, warning]) || undefined;
+}
+
+/** Returns the current step of the scenario's own narration. */
+function scenarioText({ run, branches }: State): string | undefined {
   const narration = run && narrationNow(run, branches?.shown);
   const text = narration
     ? (narration.steps[narration.came - 1]?.say ?? run.scenario.title)
@@ -174,14 +208,16 @@ function narrationText({ run, branches, frame, journal }: State): string | undef
   if (seed !== undefined) {
     return say(words.other_seed_below, { written: seed, seed: run.seed });
   }
-  const nowUs = frame?.nowUs ?? 0;
-  const latest = journal.findLast(({ weight }) => weight > 0);
-  return overwriteText(run, nowUs) ?? (isChanged(run, nowUs) ? latest?.text : translated(text));
+  return translated(text);
 }
 
-/** Names the narration's write that will replace, or has replaced, the user's latest one. */
-function overwriteText({ done, scenario }: RunningWorld, nowUs: number): string | undefined {
-  const own = done.findLast(({ at_us, action }) => at_us <= nowUs && writeIn(action));
+/** Names the scenario's write that will replace, or has replaced, the user's latest one. */
+function overwriteText(
+  { scenario }: RunningWorld,
+  done: readonly Intervention[],
+  nowUs: number,
+): string | undefined {
+  const own = done.findLast(({ action }) => writeIn(action));
   if (!own) {
     return undefined;
   }
@@ -196,12 +232,13 @@ function overwriteText({ done, scenario }: RunningWorld, nowUs: number): string 
   );
 }
 
-/** Returns the write that an action sends from the user's client, if any. */
+/** Returns the write that an action sends in the user's name, if any. */
 function writeIn(action: Action) {
   if (!("request" in action)) {
     return undefined;
   }
   const { client = PERSON, operation } = action.request;
   const [fields] = Object.values<{ key: string }>(operation);
-  return client === PERSON && !("get" in operation) ? { key: fields?.key, operation } : undefined;
+  const isOwn = client === PERSON || client > RESERVED;
+  return isOwn && !("get" in operation) ? { key: fields?.key, operation } : undefined;
 }

@@ -16,7 +16,7 @@ import { counted, joined, say, worded } from "../../base/text/say.js";
 import { findMessage, readMessages } from "../../base/wasm/in-flight.js";
 import { configurationOf, standingIn } from "../../base/wasm/membership.js";
 import { COMMANDS, type Command } from "../../model/core/commands.js";
-import { requestAt } from "../../model/core/requests.js";
+import { putHere } from "../../model/core/requests.js";
 import type { Frame } from "../../model/core/session.js";
 import type { State } from "../../model/core/state.js";
 import type { Subject } from "../../picture/scene/subject.js";
@@ -31,8 +31,6 @@ export type MenuItem = (
       what: string;
       /** The name by which `Menu.first` lists the command. */
       name?: string;
-      /** True if the menu stays open, so that the command can be repeated. */
-      repeats?: boolean;
       /** An action that is refused whenever the command is impossible. */
       needs?: Action;
     }
@@ -144,14 +142,13 @@ function shortcuts({ id: replica, status, role }: ReplicaView): MenuItem[] {
     group: actions.group_machine,
     command: { run },
     needs: { crash: { replica } },
-    repeats: name === "request",
   });
   const reboot = item("reboot", (controller) => {
     if (controller.attempt({ crash: { replica } })) {
       controller.attempt({ restart: { replica } });
     }
   });
-  const request = item("request", (controller) => requestAt(controller, replica));
+  const request = item("request", (controller) => putHere(controller, replica));
   return status !== "running" ? [] : role === "leader" ? [reboot, request] : [reboot];
 }
 

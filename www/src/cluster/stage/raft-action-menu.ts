@@ -11,7 +11,7 @@ import { itemAfter } from "../ui/keys.js";
 import { pagesOf } from "../ui/menu.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { actionMenuStyle } from "./menu/action-menu.css.js";
-import { placeNextTo, type Surroundings, tetherOf } from "./menu/placing.js";
+import { placeMenu, type Surroundings, tetherOf } from "./menu/placing.js";
 import type { Variables } from "./menu/variables.js";
 import type { Menu, MenuItem } from "./menu-items.js";
 
@@ -23,6 +23,9 @@ export interface Opener {
 
 /** The height down to which the long list under “More” shrinks and scrolls, in pixels. */
 const LEAST_HEIGHT = 220;
+
+/** The number of the page that lists a replica's variables. */
+const VARIABLES = -1;
 
 export class RaftActionMenu extends LitElement {
   static override properties = {
@@ -45,7 +48,7 @@ export class RaftActionMenu extends LitElement {
   declare dismiss: () => void;
   /** The label of the item whose explanation is shown. The items themselves are rebuilt in each frame. */
   declare private explained: string | undefined;
-  /** The page that is shown: 0 for the main verbs, and from 1 for the items under “More”. */
+  /** The page that is shown: 0 for the main verbs, from 1 for the items under “More”, or `VARIABLES`. */
   declare private page: number;
   /** The receiving end of the chosen direction of a link, or `undefined` for both directions. */
   declare private towards: number | undefined;
@@ -81,8 +84,11 @@ export class RaftActionMenu extends LitElement {
     const page = Math.min(this.page, pages.length);
     const expanded = page > 0;
     const more = { label: menuWords.more, open: () => this.#turnTo(page + 1) };
-    const back = { label: menuWords.back, open: () => this.#turnTo(page - 1) };
-    const openers = [...(expanded ? [back] : this.openers), ...(page < pages.length ? [more] : [])];
+    const back = { label: menuWords.back, open: () => this.#turnTo(Math.max(0, page - 1)) };
+    const variables = { label: menuWords.variables, open: () => this.#turnTo(VARIABLES) };
+    const first = this.variables.length > 0 ? [variables, ...this.openers] : this.openers;
+    const hasMore = page !== VARIABLES && page < pages.length;
+    const openers = [...(page === 0 ? first : [back]), ...(hasMore ? [more] : [])];
     return html`
       <svg class="tether" aria-hidden="true"><path /><path class="end" /></svg>
       <header>
@@ -90,13 +96,13 @@ export class RaftActionMenu extends LitElement {
         ${closeButton(words.close_the_menu, this.dismiss)}
         ${menu.note ? html`<small>${menu.note}</small>` : nothing}
       </header>
+      ${page === VARIABLES ? this.variables.map(variableList) : nothing}
       <div role="menu" aria-labelledby="title" @keydown=${this.#keydown}>
-        ${expanded ? this.#groups(pages[page - 1] ?? []) : html`${this.#ways()}<div class="verbs" role="none">${verbs.map((item, at) => this.#item(item, at === 0))}</div>`}
+        ${page !== 0 ? this.#groups(pages[page - 1] ?? []) : html`${this.#ways()}<div class="verbs" role="none">${verbs.map((item, at) => this.#item(item, at === 0))}</div>`}
         <div class="quiet" role="none">
           ${openers.map(({ label, open }) => html`<button role="menuitem" tabindex="-1" @click=${open}>${label}</button>`)}
         </div>
       </div>
-      ${expanded ? nothing : this.variables.map(variableList)}
       ${expanded || this.explained ? html`<p class="what">${this.#explanation()}</p>` : nothing}
     `;
   }
@@ -158,10 +164,10 @@ export class RaftActionMenu extends LitElement {
   }
 
   #keydown(event: KeyboardEvent) {
-    if (event.key === "Escape" && this.page > 0) {
+    if (event.key === "Escape" && this.page !== 0) {
       event.preventDefault();
       event.stopPropagation();
-      this.#turnTo(this.page - 1);
+      this.#turnTo(Math.max(0, this.page - 1));
       return;
     }
     const items = [...this.renderRoot.querySelectorAll<HTMLElement>("[role=menu] button")];
@@ -178,7 +184,7 @@ export class RaftActionMenu extends LitElement {
   #place(): void {
     const { around, style, page } = this;
     const lines = this.renderRoot.querySelector("[role=menu]")?.textContent;
-    // Longer values only make the menu grow, so that “Put here” stays under the pointer.
+    // Longer values only make the menu grow, so that its items stay under the pointer.
     const placedFor = JSON.stringify([around, this.menu.title, lines, page || this.explained]);
     if (placedFor === this.#placedFor) {
       return;
@@ -188,9 +194,9 @@ export class RaftActionMenu extends LitElement {
     // `offsetHeight` is rounded, and a missing fraction would bring a scroll bar.
     const h = this.offsetHeight + 1;
     const leastH = page > 0 ? LEAST_HEIGHT : h;
-    // Only the first page has values that are read beside the logs.
-    const logs = page > 0 ? undefined : around.logs;
-    const place = placeNextTo(
+    // Only the variables are read beside the logs.
+    const logs = page === VARIABLES ? around.logs : undefined;
+    const place = placeMenu(
       { w: this.offsetWidth, h, leastH },
       { ...around, logs, visible: this.#visible() },
     );

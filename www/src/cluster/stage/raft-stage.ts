@@ -12,6 +12,7 @@ import { commandOf, spokenKeys } from "../../model/core/commands.js";
 import type { Frame } from "../../model/core/session.js";
 import type { State } from "../../model/core/state.js";
 import { framePicture, harmAt } from "../../model/describe/frame-picture.js";
+import { tourPicture } from "../../model/describe/tour-picture.js";
 import { pointOn } from "../../picture/canvas/pixels.js";
 import type { Disc, Layout, Rect } from "../../picture/paint/layout.js";
 import type { StageParts } from "../../picture/paint/look.js";
@@ -215,8 +216,10 @@ export class RaftStage extends Part {
   }
 
   /** Draws a frame. With reduced motion, a playing cluster is drawn at most once per `STILL_MS`. */
-  drawFrame(frame: Frame): void {
-    const { state, run } = this.controller;
+  drawFrame(present: Frame): void {
+    const { state, tour } = this.controller;
+    const frame = tour.replay?.frame ?? present;
+    const run = tour.replay?.frame ? tour.replay.run : this.controller.run;
     if (!run) {
       return;
     }
@@ -229,7 +232,8 @@ export class RaftStage extends Part {
     if (frame.view.replicas.length !== this.#fitted) {
       this.#fit();
     }
-    const describe = this.director?.describe ?? framePicture;
+    const describe =
+      this.director?.describe ?? (tour.pacer ? tourPicture(tour.pacer) : framePicture);
     const setting = { parts: this.shown, reducedMotion: this.#motion.matches };
     const { scene, look } = describe(this.controller, run, frame, setting);
     this.#stage?.draw(scene, {
@@ -343,7 +347,10 @@ export class RaftStage extends Part {
   };
   readonly #place = (subject: Subject) => this.#stage?.place(subject);
   #turnTo(subject: Subject): void {
-    if (subject.kind === "replica" && this.controller.state.splitting) {
+    if (subject.kind === "message" && this.controller.tour.replay) {
+      // The message has long arrived, so there is nothing to do to it.
+      this.controller.pause();
+    } else if (subject.kind === "replica" && this.controller.state.splitting) {
       this.controller.toggle(subject.id);
     } else if (subject.kind === "entry" || this.plain) {
       this.controller.inspect(subject);
@@ -397,7 +404,8 @@ export class RaftStage extends Part {
     if (!hovered || opened || !frame || !run || (this.plain && hovered.kind !== "entry")) {
       return nothing;
     }
-    const text = hoverText(hovered, frame, run);
+    const { replay } = this.controller.tour;
+    const text = hoverText(hovered, replay?.frame ?? frame, replay?.frame ? replay.run : run);
     const place = this.#stage?.place(hovered);
     if (!text || !place) {
       return nothing;

@@ -5,11 +5,10 @@
 import { MessageField } from "../../../pkg/raftarium.js";
 import { kindsByNumber } from "../../base/wasm/in-flight.js";
 import { PERSON } from "../../base/wasm/person.js";
+import { FLIGHT_MS, USUAL_LATENCY_US } from "../../model/core/speed.js";
 
 /** The length of the slots into which the look-ahead divides virtual time. */
 export const SLOT_US = 1000;
-/** The wall time that an important message takes to arrive on screen. */
-const FLIGHT_MS = 1000;
 /**
  * The maximum wall time of slow playback in one step. If more is needed, the end of the step gets
  * priority, because the event that the step describes occurs there.
@@ -19,8 +18,6 @@ const SLOW_MS = 5000;
 const QUIET_MS = 1500;
 /** The wall time per virtual second in a quiet stretch, up to a total of `QUIET_MS`. */
 const QUIET_MS_PER_SECOND = 4000;
-/** The message latency that is assumed if no message was observed. */
-const USUAL_US = 10_000;
 /**
  * An `append_accepted` counts as the answer to entries if it was sent within this time of their
  * arrival.
@@ -127,10 +124,13 @@ export class Traffic {
 
   /**
    * The mean latency of the important messages that were observed between replicas, in
-   * microseconds, or `USUAL_US` if there were none. It is at least `SLOT_US`.
+   * microseconds, or `USUAL_LATENCY_US` if there were none. It is at least `SLOT_US`.
    */
   get usualUs(): number {
-    return Math.max(SLOT_US, this.#flights > 0 ? this.#flightsUs / this.#flights : USUAL_US);
+    return Math.max(
+      SLOT_US,
+      this.#flights > 0 ? this.#flightsUs / this.#flights : USUAL_LATENCY_US,
+    );
   }
 
   /**

@@ -16,6 +16,7 @@ import { activityIn, type By, type CameOfIt, type Did } from "./activity.js";
 import { failureOf } from "./events.js";
 import { LogScroller } from "./log-window.js";
 import type { Platform } from "./platform.js";
+import { RequestTour } from "./request-tour/tour.js";
 import { type Frame, Session } from "./session.js";
 import { inverseOf } from "./settings.js";
 import { FIRST_SPEED, SPEED_MAX, SPEED_MIN } from "./speed.js";
@@ -69,6 +70,10 @@ export class Controller extends Store {
   /** The guide that leads through the lesson. `features/guide/controller.ts` adds it to a cluster that shows a lesson. */
   guide: GuideListener | undefined;
   readonly logs = new LogScroller(this);
+  /** @internal */
+  readonly tour = new RequestTour(this);
+  /** The request form, if the element has one. `takePut` returns its key and value, unless they are invalid. @internal */
+  form: { takePut(): Operation | undefined } | undefined;
   /** The world and its frame loop. Only the session replaces them. */
   run: RunningWorld | undefined;
   loop: FrameLoop | undefined;
@@ -248,6 +253,7 @@ export class Controller extends Store {
    */
   ask(operation: Operation, reads?: ReadMode, by: By = "person"): Promise<Answer> {
     void this.session.wake();
+    this.tour.end();
     // The host may change its objects while the request waits for a world.
     const [what, how] = [plain(operation) as Operation, plain(reads) as ReadMode | undefined];
     const answer = this.session.isComing

@@ -2,6 +2,8 @@
 export interface Platform extends Clock {
   /** True if the user has asked for reduced motion. */
   prefersStillness(): boolean;
+  /** True if the user wants their own requests shown hop by hop. */
+  wantsTours?(): boolean;
   /** Returns to the cluster's language after a wait, during which another figure may have run. */
   resumeLanguage?(): void;
   /** Puts a text on the clipboard. Returns false if access is denied. */

@@ -19,11 +19,15 @@ import { hasBug } from "../../base/wasm/rules.js";
 import type { Controller } from "./controller.js";
 import { failureOf, type When } from "./events.js";
 import { recentAfterJump, withRecent } from "./time/recent-notices.js";
+import { ownEndingIn } from "./world/details.js";
 import type { FrameSink } from "./world/frame-loop.js";
+import { isQuiet } from "./world/quiet.js";
 import type { RunningWorld } from "./world/running-world.js";
 
 /** The interval between panel updates while the world runs. The stage is updated in every frame. */
 const PANELS_MS = 125;
+/** The interval while the side panel is closed and the cluster is quiet, so that only the time changes. */
+const QUIET_PANELS_MS = 400;
 /** A sentence stays this long in the status line while the world runs. */
 const SAID_MS = 6000;
 /** The number of notices from which the journal is rebuilt after a seek. */
@@ -76,6 +80,8 @@ export class Presenter implements FrameSink {
     if (!this.#isShown) {
       return;
     }
+    const { tour } = controller.state;
+    controller.tour.observe(frame.view);
     for (const observer of controller.observers) {
       observer.drawFrame?.(frame, notices);
     }
@@ -89,15 +95,20 @@ export class Presenter implements FrameSink {
     if (isOld || (frame.view.events > 0 && startStatuses().includes(said))) {
       controller.set({ status: "" });
     }
-    if (!playing || nowMs - this.#panelsMs >= PANELS_MS) {
+    // The panels must agree with a tour's sentence.
+    const isNewHop = tour !== controller.state.tour;
+    const showsOnlyTime = controller.state.panel === "closed" && isQuiet(frame, controller.speed);
+    const intervalMs = showsOnlyTime ? QUIET_PANELS_MS : PANELS_MS;
+    if (!playing || isNewHop || nowMs - this.#panelsMs >= intervalMs) {
       this.#panelsMs = nowMs;
+      const ending = ownEndingIn(this.#unreported) ?? controller.state.ending;
       const journal = withNotices(
         controller.state.journal,
         this.#unreported.splice(0),
         this.#run.scenario.timing?.tick_us,
       );
       const slipping = controller.loop?.slipping ?? false;
-      controller.set({ ...controller.time.now(), frame, journal, slipping });
+      controller.set({ ...controller.time.now(), frame, journal, ending, slipping });
     }
 
     // Notify the host last. If a listener goes back in time, the remaining notices have not
@@ -115,6 +126,7 @@ export class Presenter implements FrameSink {
     const { done, found, now } = progress;
     this.#recent = this.#run.enter((world) => recentAfterJump(world, progress));
     this.#moves += 1;
+    controller.tour.end();
     this.#leaveHarm();
     this.#unreported = [];
     if (!done) {
@@ -122,12 +134,11 @@ export class Presenter implements FrameSink {
       return;
     }
     const branch = controller.state.branches?.shown;
-    const journal = withNotices(
-      [],
-      this.#run.look((world) => world.journal(JOURNAL_MAX)) ?? [],
-      this.#run.scenario.timing?.tick_us,
-    );
-    controller.set({ ...controller.time.now(), seeking: undefined, journal });
+    const notices = this.#run.look((world) => world.journal(JOURNAL_MAX)) ?? [];
+    const journal = withNotices([], notices, this.#run.scenario.timing?.tick_us);
+    // In a busy cluster, the journal omits some recent notices.
+    const ending = ownEndingIn(this.#recent) ?? ownEndingIn(notices);
+    controller.set({ ...controller.time.now(), seeking: undefined, journal, ending });
     const quietStatus = say(status.at, { moment: momentText(now) });
     controller.set({ quietStatus });
     controller.say(found ? quietStatus : status.there_is_none);

@@ -10,16 +10,25 @@ import { PERSON } from "../../base/wasm/person.js";
 import type { Controller } from "./controller.js";
 import type { RunningWorld } from "./world/running-world.js";
 
-/** The key of the numbered commands. It is not the form's key, so that the user's value stays. */
+/** The key of the numbered commands, which an element without a form sends. */
 const KEY = "n";
 /** Clients are added in batches, because each addition restarts the workload. */
 const BATCH = 50;
+
+/** Hands the form's put to a replica. */
+export function putHere(controller: Controller, replica: number): void {
+  const { form } = controller;
+  const put = form?.takePut();
+  if (put || !form) {
+    requestAt(controller, replica, put);
+  }
+}
 
 /**
  * Hands a new command to a replica at once. Its client is outside the workload and leaves after sending,
  * because a retry could append a second entry, or bring back one that was overwritten.
  */
-export function requestAt(controller: Controller, replica: number, put?: Operation): void {
+function requestAt(controller: Controller, replica: number, put?: Operation): void {
   controller.withWorld((run) => {
     const branch = run.call("branches").shown;
     const { clients, workload } = run.call("view");
@@ -35,7 +44,9 @@ export function requestAt(controller: Controller, replica: number, put?: Operati
     run.call("apply", aim);
     const operation = put ?? { put: { key: KEY, value: String(countNumbered(run) + 1) } };
     if (
-      controller.attempt({ request: { client, operation } }) &&
+      controller.tour.follow(client, () =>
+        controller.attempt({ request: { client, operation } }),
+      ) &&
       controller.attemptQuietly({ leave: { client } })
     ) {
       deliverRequest(controller, client, replica);
@@ -78,6 +89,8 @@ export function putBesideWaiting(controller: Controller, put: Operation, target?
     deliverRequest(controller, PERSON, leader.id);
   if (isInOrder) {
     requestAt(controller, leader.id, put);
+    // This is one of several requests.
+    controller.tour.end();
     // The status line has the reason if the put was refused.
     controller.say(
       controller.state.status || say(words.put_by_other, { request: operationText(put) }),

@@ -4,6 +4,11 @@ export const SPEED_MIN = 1 / 100;
 export const SPEED_MAX = 100;
 export const FIRST_SPEED = 1 / 10;
 
+/** The wall time that a message takes on screen, if the reader should follow it. */
+export const FLIGHT_MS = 1000;
+/** The latency that is assumed if no message was observed. */
+export const USUAL_LATENCY_US = 10_000;
+
 /**
  * The speeds that the slider offers: round numbers that are evenly spaced on a logarithmic scale.
  */

@@ -2,12 +2,13 @@
  * The state that all parts of the element render. This module does not depend on elements or on
  * Lit.
  */
-import type { Action, Recording, ShippedTitle } from "../../../pkg/raftarium.js";
+import type { Action, Notice, Recording, ShippedTitle } from "../../../pkg/raftarium.js";
 import type { JournalLine } from "../../base/text/events/journal.js";
 import type { Sort } from "../../base/text/events/sorts.js";
 import { FOLLOWING, type LogWindow } from "../../picture/paint/look.js";
 import type { Pointing, Subject } from "../../picture/scene/subject.js";
 import type { Instruments } from "./controller.js";
+import type { TourState } from "./request-tour/tour.js";
 import type { Frame } from "./session.js";
 import { NO_TIME, type TimeState } from "./time/travel.js";
 import type { RunningWorld, WorldSource } from "./world/running-world.js";
@@ -83,6 +84,10 @@ export interface State extends TimeState {
   readonly frame: Frame | undefined;
   /** The latest events, each described in a sentence. */
   readonly journal: readonly JournalLine[];
+  /** The notice with which the user's latest request ended, up to the shown moment. @internal */
+  readonly ending?: Notice | undefined;
+  /** The user's request that is shown hop by hop. @internal */
+  readonly tour?: TourState | undefined;
   readonly playing: boolean;
   /** The ratio of virtual time to wall time. */
   readonly speed: number;
@@ -161,6 +166,7 @@ export interface State extends TimeState {
 /** The values to which the state is reset whenever a new world starts. */
 export const OF_NEW_WORLD = {
   ...NO_TIME,
+  ending: undefined,
   inspected: undefined,
   pointing: undefined,
   wonder: undefined,

@@ -74,6 +74,8 @@ export interface Replica {
   readonly votedFor?: string | undefined;
   /** A candidate's votes, with one count for each half of a joint configuration. */
   readonly votes?: readonly Tally[] | undefined;
+  /** The replicas that have acknowledged the user's request, as far as this leader knows. */
+  readonly acknowledged?: readonly Tally[] | undefined;
   /** The part of the election timeout that remains, from 0 to 1. */
   readonly timer?: number | undefined;
   /** The speed of a faulty clock, where 1 would be correct and 0 is stalled. */

@@ -10,6 +10,7 @@ import { fact } from "./facts.js";
 
 export function messageFacts(message: MessageDetail, gone: boolean, why: TemplateResult) {
   const { view } = message;
+  const willArrive = !gone && view.held_us === undefined && view.lost_us === undefined;
   return html`
     <h2>${messageName(view.kind)}</h2>
     ${gone ? html`<p class="muted">${words.carried}</p>` : nothing}
@@ -20,8 +21,8 @@ export function messageFacts(message: MessageDetail, gone: boolean, why: Templat
       ${view.term > 0 ? fact(words.term, view.term) : nothing}
       ${bodyFields(message).map(([name, value]) => fact(name, value))}
       ${fact(words.sent_at, seconds(view.sent_us))}
-      ${view.held_us === undefined ? fact(words.arrives_at, seconds(view.arrive_us)) : nothing}
-      ${view.held_us === undefined ? nothing : fact(words.held_since, seconds(view.held_us))}
+      ${willArrive ? fact(words.arrives_at, seconds(view.arrive_us)) : nothing}
+      ${gone || view.held_us === undefined ? nothing : fact(words.held_since, seconds(view.held_us))}
     </dl>
     ${entriesOf(message)}
   `;

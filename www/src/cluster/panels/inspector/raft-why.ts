@@ -18,6 +18,7 @@ import { Part } from "../../ui/part.js";
 import { momentStyle } from "../../ui/styles/moments.css.js";
 import { panel } from "../../ui/styles/panel.css.js";
 import { shared } from "../../ui/styles/shared.css.js";
+import { PHONE } from "../../ui/styles/widths.css.js";
 
 /**
  * The number of causes shown at first (`CHAIN_FIRST`), and after the user asks for more
@@ -134,6 +135,19 @@ export class RaftWhy extends Part {
         font-size: 0.8125rem;
         text-align: start;
       }
+      /* The panel is low here, and a list of questions would push the answer out of sight. */
+      @container ${PHONE} {
+        :host(:not([brief])) .questions {
+          flex-wrap: nowrap;
+          overflow-x: auto;
+          scrollbar-width: thin;
+        }
+        :host(:not([brief])) .questions button {
+          flex: none;
+          max-width: 85%;
+          outline-offset: -2px;
+        }
+      }
       @media (pointer: coarse) {
         .questions button {
           min-height: 2.5rem;
@@ -181,8 +195,20 @@ export class RaftWhy extends Part {
     const why = this.controller.run?.look((world) => world.explain(asked.question));
     return html`<section aria-label=${words.why}>
       ${questions.length > 1 ? this.#choice(asked) : html`<p class="asked">${asked.label}</p>`}
-      ${why ? this.#answer(why) : html`<p class="muted">${words.there_is_no_answer_to_this}</p>`}
+      ${why ? this.#answer({ ...why, answer: this.#dropText(asked) ?? why.answer }) : html`<p class="muted">${words.there_is_no_answer_to_this}</p>`}
     </section>`;
+  }
+
+  /** Returns the answer about a message that the user has dropped. The core does not know who dropped it. */
+  #dropText({ question }: Asked): string | undefined {
+    const { run, frame } = this.controller.state;
+    if (!run || !frame || !("message" in question)) {
+      return undefined;
+    }
+    const drop = run
+      .interventionsUntil(frame.view.events)
+      .find(({ action }) => "drop" in action && action.drop.message === question.message.message);
+    return drop && say(words.you_dropped, { time: seconds(drop.at_us) });
   }
 
   #choice(asked: Asked) {

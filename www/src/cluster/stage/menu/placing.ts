@@ -31,6 +31,8 @@ export interface Surroundings {
 export const EDGE = 4;
 /** The least distance from a box to a replica, which leaves its timer visible. */
 const GAP = 8;
+/** The outer part of a disc, which holds no text. */
+const RIM = 16;
 /** The distance between the positions that are tried. */
 const STEP = 4;
 /** The difference between the heights that are tried for a menu that can scroll. */
@@ -41,7 +43,50 @@ export const REACH = 40;
 const COST = { replica: 3, logs: 3, controls: 1, scrolled: 2, invisible: 200, gap: 10 };
 const DOT_SPACING = 6;
 
-/** Places a menu next to its subject, on the side where it covers least. */
+/**
+ * Places a menu so that the replicas stay free. It prefers a place next to its subject outside the ring, then one
+ * inside, and then a farther one. Only if none is in sight, it covers replicas.
+ */
+export function placeMenu(size: Size, around: Surroundings): Rect {
+  const { subject, replicas, logs } = around;
+  const outside = placeOutside(size, around);
+  if (outside && !logs && gapBetween(discIn(outside), subject) <= REACH) {
+    return outside;
+  }
+  const near = placeNextTo(size, around);
+  // The middle of the ring is often the only place that leaves the logs free.
+  const leastGap = logs ? -RIM : GAP / 2;
+  const isFree = replicas.every((disc) => gapBetween(discIn(near), disc) > leastGap);
+  return isFree ? near : (outside ?? near);
+}
+
+/** Returns the nearest place in sight that leaves the replicas and the middle of their ring free. */
+function placeOutside(size: Size, around: Surroundings): Rect | undefined {
+  const { subject, replicas } = around;
+  const taken = [subject, ...replicas, middleOf(replicas)];
+  const stage = insideOf(around);
+  const { y, h } = around.visible ?? stage;
+  const top = Math.max(stage.y, y);
+  const inSight = { ...stage, y: top, h: y + h - top };
+  // The controls are below the stage, so a menu hangs over its edge only if it must.
+  const onStage = { ...inSight, h: Math.min(inSight.h, stage.y + stage.h - top) };
+  const leastH = Math.min(size.h, size.leastH ?? size.h);
+  let box = { w: size.w, h: size.h };
+  let free = freePlace(box, onStage, taken, subject) ?? freePlace(box, inSight, taken, subject);
+  while (!free && box.h > leastH) {
+    box = { ...box, h: Math.max(leastH, box.h - HEIGHT_STEP) };
+    free = freePlace(box, inSight, taken, subject);
+  }
+  return free;
+}
+
+function middleOf(discs: readonly Disc[]): Disc {
+  const mean = (axis: "x" | "y") =>
+    discs.reduce((sum, disc) => sum + disc[axis], 0) / Math.max(1, discs.length);
+  return { x: mean("x"), y: mean("y"), r: 0 };
+}
+
+/** Places a box next to its subject, on the side where it covers least. */
 export function placeNextTo({ w, h: fullH, leastH = fullH }: Size, around: Surroundings): Rect {
   const { subject, width } = around;
   const near = boxAround(subject);

@@ -120,9 +120,6 @@ export class StageMenu {
     const { controller } = this.#host;
     if ("command" in item) {
       item.command.run(controller, subject);
-      if (item.repeats) {
-        return;
-      }
     } else if (controller.attempt(item.action)) {
       if (item.reverse) {
         controller.attempt(item.reverse);

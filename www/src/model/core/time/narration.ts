@@ -4,6 +4,7 @@
  */
 import type { StoryMoment, StoryStep } from "../../../../pkg/raftarium.js";
 import type { DeepRequired } from "../../../base/wasm/load.js";
+import type { State } from "../state.js";
 import type { RunningWorld } from "../world/running-world.js";
 
 type Step = DeepRequired<StoryStep>;
@@ -50,4 +51,11 @@ export function narrationNow(
   const all = came.length >= before.length ? came : [...came, ...before.slice(came.length)];
   ofWorld.set(branch ?? 0, all);
   return { steps: narration, came: came.length, moments: narration.map((_, at) => all[at]) };
+}
+
+/** True if the narration may have been written for the run's recorded actions. That of a built-in scenario was not. */
+export function mayNarrateRecording({ run, shipped }: State): boolean {
+  return (
+    Boolean(run?.recorded.length) && !shipped.some(({ title }) => title === run?.scenario.title)
+  );
 }

@@ -52,6 +52,8 @@ export class Trace {
   /** The longest time that any message was in flight. */
   longestUs = 0;
 
+  /** The greatest number of events for which this trace was requested. */
+  #eventsWanted = 0;
   #rows = new Float64Array(FIRST_ROOM * STRIDE);
   /**
    * Links the two ends of each message. A receive or loss row holds the send row, and a send row
@@ -82,6 +84,11 @@ export class Trace {
     const known = run.trace;
     const enough = known && (known.fromUs <= Math.max(0, fromUs) || known.fromUs === 0);
     if (known?.branch === branch && enough && us >= known.fromUs) {
+      // An action during a pause adds an event, but no time.
+      if (events > known.#eventsWanted) {
+        known.#eventsWanted = events;
+        known.done = false;
+      }
       return known;
     }
     const lead = (EVENTS_FIRST * us) / Math.max(1, events);

@@ -11,7 +11,10 @@
 import type { Notice, SeekProgress, SeekRequest, Simulation } from "../../../../pkg/raftarium.js";
 import { Due } from "../../../../pkg/raftarium.js";
 import type { When } from "../events.js";
+import type { RequestTour } from "../request-tour/tour.js";
+import type { Frame } from "../session.js";
 import { isSlowMotion } from "../speed.js";
+import { restMs } from "./quiet.js";
 import type { RunningWorld } from "./running-world.js";
 import { EVENTS_BETWEEN_NOTICES } from "./slices.js";
 
@@ -48,7 +51,10 @@ export interface FrameSink {
 interface Transport {
   readonly playing: boolean;
   readonly speed: number;
+  readonly frame: Frame | undefined;
   readonly session: { readonly inSight: boolean };
+  /** @internal */
+  readonly tour: RequestTour;
   pause(): void;
 }
 
@@ -116,6 +122,7 @@ export class FrameLoop {
 
   /** Runs the next event of any kind immediately. */
   step(): Due {
+    this.#transport.tour.endReplay();
     this.#seeking = false;
     const dueUs = this.#run.enter((world) => world.dueAt());
     const due = dueUs === undefined ? Due.None : this.#run.enter((world) => proceed(world, dueUs));
@@ -131,6 +138,7 @@ export class FrameLoop {
    * loop.
    */
   resync(): void {
+    this.#transport.tour.endReplay();
     this.#seeking = false;
     this.#clockUs = this.#run.now.at_us;
     this.redraw();
@@ -203,20 +211,25 @@ export class FrameLoop {
   }
 
   #frame(nowMs: number): void {
+    this.#cancelRedraw?.();
+    const isBehind = nowMs - (this.#lastMs ?? 0) >= FRAME_MS_MAX;
+    const { tour } = this.#transport;
     try {
       const notices: Notice[] = [];
       if (this.#seeking) {
         this.#lastMs = undefined;
         this.#arrive(this.#run.seekOn());
+      } else if (this.#playing && tour.replay) {
+        tour.replay.advance(this.#elapsedMs(nowMs));
       } else if (this.#playing) {
-        const elapsedMs = Math.min(nowMs - (this.#lastMs ?? nowMs), FRAME_MS_MAX);
-        this.#lastMs = nowMs;
+        const elapsedMs = this.#elapsedMs(nowMs);
         this.#run.enter((world) => this.#runTo(world, this.#flowOn(elapsedMs), notices));
       }
       notices.push(...this.#run.takeNotices());
       this.#sink.frame(this.#clockUs, notices);
     } catch (error) {
       this.#flow = undefined;
+      tour.end();
       this.#sink.failed(error);
       return;
     }
@@ -224,20 +237,41 @@ export class FrameLoop {
       this.#transport.pause();
     }
     if (this.#playing || this.#seeking) {
-      this.redraw();
+      this.#redrawAfter(isBehind ? 0 : this.#restMs());
     } else if (this.#run.recordsInMs > 0) {
       // The recording lacks the latest changes, and only a frame updates it. No frames run while
       // paused, so schedule one.
-      this.#cancelRedraw?.();
-      this.#cancelRedraw = this.#run.clock.after(this.#run.recordsInMs, () => this.redraw());
+      this.#redrawAfter(this.#run.recordsInMs);
     }
+  }
+
+  /** Returns the wall time for which a playing cluster needs no new frame. */
+  #restMs(): number {
+    const { frame, speed, tour } = this.#transport;
+    return frame && !this.#flow && !this.#seeking && !tour.pacer ? restMs(frame, speed) : 0;
+  }
+
+  #redrawAfter(ms: number): void {
+    if (ms > 0) {
+      this.#cancelRedraw = this.#run.clock.after(ms, () => this.redraw());
+    } else {
+      this.redraw();
+    }
+  }
+
+  /** Returns the wall time since the last frame, and counts it as spent. */
+  #elapsedMs(nowMs: number): number {
+    const elapsedMs = Math.min(nowMs - (this.#lastMs ?? nowMs), FRAME_MS_MAX);
+    this.#lastMs = nowMs;
+    return elapsedMs;
   }
 
   /** Returns the virtual time after `elapsedMs` more wall time. */
   #flowOn(elapsedMs: number): number {
     const fromUs = this.#clockUs;
     if (!this.#flow) {
-      return fromUs + elapsedMs * 1000 * this.#transport.speed;
+      const { tour, speed } = this.#transport;
+      return tour.after(fromUs, elapsedMs) ?? fromUs + elapsedMs * 1000 * speed;
     }
     const untilUs = this.#flow.after(fromUs, elapsedMs);
     if (elapsedMs > 0) {

@@ -266,6 +266,11 @@ export class RunningWorld {
       .map(({ action }) => action);
   }
 
+  /** Returns the interventions on the displayed branch, up to a number of events. @internal */
+  interventionsUntil(events: number): Interventions {
+    return this.#done.filter(({ after_events }) => after_events < events);
+  }
+
   /**
    * The interventions on the displayed branch, if the world was opened from a recording that had
    * interventions. They are the recorded ones that the branch still follows, and those made since.

@@ -3,7 +3,7 @@ import words from "../../../../../src/text/en/stage.json" with { type: "json" };
 import { say } from "../../../base/text/say.js";
 import type { Brush } from "../../canvas/brush.js";
 import type { Point } from "../../canvas/hit.js";
-import type { Replica } from "../../scene/scene.js";
+import type { Replica, Tally } from "../../scene/scene.js";
 import type { Picture } from "../drawing.js";
 import { boxAround, clamp, type Disc, gapBetween, type Layout, NAMED_INSIDE } from "../layout.js";
 import { shownClients } from "../world/clients.js";
@@ -130,6 +130,7 @@ export function measurePill(brush: Brush, content: Content, text: string): Pill 
 /** Returns a replica's pills, the most important first. */
 export function contentsOf({
   votes,
+  acknowledged,
   receiving,
   successor,
   leaseLeftUs,
@@ -138,9 +139,13 @@ export function contentsOf({
 }: Partial<Replica>): Content[] {
   const contents: Content[] = [];
   if (votes?.[0]) {
-    const short = votes.map(({ count, needed }) => `${count}/${needed}`).join(" ");
+    const short = fractionsOf(votes);
     const long = votes.length === 1 ? [say(words.pill_votes, { ...votes[0] })] : [];
     contents.push({ texts: [...long, say(words.pill_joint_votes, { votes: short }), short] });
+  } else if (acknowledged?.[0]) {
+    const long =
+      acknowledged.length === 1 ? [say(words.pill_acknowledged, { ...acknowledged[0] })] : [];
+    contents.push({ texts: [...long, fractionsOf(acknowledged)], isBelow: true });
   } else if (receiving !== undefined) {
     contents.push({ glyph: SHEET, texts: [`${Math.floor(receiving * 100)} %`] });
   } else if (successor !== undefined) {
@@ -168,6 +173,10 @@ export function contentsOf({
     });
   }
   return contents;
+}
+
+function fractionsOf(tallies: readonly Tally[]): string {
+  return tallies.map(({ count, needed }) => `${count}/${needed}`).join(" ");
 }
 
 export function drawPill(brush: Brush, pill: Pill): void {

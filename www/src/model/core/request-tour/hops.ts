@@ -1,0 +1,301 @@
+/** Reads from a cluster how far one request has come. It changes nothing, and makes no sentences. */
+import type {
+  ClientView,
+  CommandView,
+  MessageDetail,
+  ReplicaView,
+  Simulation,
+  View,
+} from "../../../../pkg/raftarium.js";
+import { type InFlight, readMessages } from "../../../base/wasm/in-flight.js";
+import { halvesOf } from "../../../base/wasm/membership.js";
+import type { Tally } from "../../../picture/scene/scene.js";
+
+/** The number of entries at the end of a log that are searched for a request. */
+const ENTRIES_BACK = 64;
+/** The number of messages in flight that are searched. A healthy cluster has far fewer. */
+const MESSAGES_MAX = 1024;
+
+/** A request's entry in the log of a leader. */
+export interface Copies {
+  readonly leader: number;
+  readonly index: number;
+  /** The copies that the leader knows of. A joint configuration has two tallies. */
+  readonly tallies: readonly Tally[];
+}
+
+/** A leader's round of heartbeats, which must reach a majority before a read is served (thesis §6.4). */
+interface Round {
+  readonly leader: number;
+  readonly tallies: readonly Tally[];
+}
+
+export type Hop =
+  | { readonly kind: "request"; readonly replica: number; readonly leads: boolean }
+  | { readonly kind: "redirect"; readonly replica: number; readonly leader: number | undefined }
+  | ({ readonly kind: "entry" | "replies" | "commit" | "lacks_copies" } & Copies)
+  | ({ readonly kind: "round" | "confirmations" | "lacks_confirmations" } & Round)
+  | { readonly kind: "forward" | "read_index"; readonly replica: number; readonly leader: number }
+  | { readonly kind: "may_read"; readonly leader: number; readonly by: "majority" | "lease" }
+  /** `isAhead` is true if the replica has committed more than one of its followers. */
+  | { readonly kind: "answer"; readonly replica: number; readonly isAhead: boolean };
+
+export type Carrier = Omit<InFlight, "entries"> & MessageDetail;
+
+export interface Position {
+  /** The hop, or `undefined` if the request is answered, or nothing carries it now. */
+  readonly hop: Hop | undefined;
+  /** The messages in flight that belong to the hop. */
+  readonly carriers: readonly Carrier[];
+}
+
+const NOWHERE: Position = { hop: undefined, carriers: [] };
+
+/** Returns the state of a request's entry at the leader with the newest term that has one. */
+export function copiesOf(
+  world: Simulation,
+  view: View,
+  { client, sequence }: Pick<CommandView, "client" | "sequence">,
+): Copies | undefined {
+  for (const leader of leadersIn(view)) {
+    const { entries, followers } = world.replica(leader.id, ENTRIES_BACK);
+    // A leader counts copies only of its own term's entries (§5.4.2).
+    const index = entries.find(
+      ({ term, command }) =>
+        term === leader.term && command?.client === client && command.sequence === sequence,
+    )?.index;
+    if (index !== undefined) {
+      const holders = followers.filter((it) => it.match_index >= index).map(({ id }) => id);
+      return { leader: leader.id, index, tallies: talliesAt(leader, holders) };
+    }
+  }
+  return undefined;
+}
+
+/** A view omits idle clients outside the workload, so an ID is not a position. */
+export function clientIn({ clients }: View, client: number): ClientView | undefined {
+  return clients.find(({ id }) => id === client);
+}
+
+export function isMajority(tallies: readonly Tally[]): boolean {
+  return tallies.every(({ count, needed }) => count >= needed);
+}
+
+/** Follows one request. Call `locate` at least whenever one of its messages has arrived. */
+export class HopFinder {
+  readonly #request: CommandView;
+  /** The arrival of the request, or of the question that a follower forwards. A replica decides on a read then. */
+  #arrival: { replica: number; atUs: number } | undefined;
+  /** The leader's decision on a read that bypasses the log. A lease needs no round. */
+  #read: { leader: number; round: number | undefined } | undefined;
+  /** The replies to that round. The core does not report them, so they are counted as they arrive. */
+  #confirming: readonly Carrier[] = [];
+  readonly #confirmed = new Set<number>();
+
+  constructor(request: CommandView) {
+    this.#request = request;
+  }
+
+  locate(world: Simulation, view: View): Position {
+    const flight = readMessages(world.messages(), MESSAGES_MAX).flatMap((message) => {
+      const detail = world.message(message.id);
+      return detail ? [{ ...message, ...detail }] : [];
+    });
+    this.#noteRead(world, view, flight);
+    const position =
+      this.#atClient(view, flight) ??
+      this.#inLog(world, view, flight) ??
+      this.#besideLog(view, flight) ??
+      NOWHERE;
+    const [first] = position.carriers;
+    if (first?.kind === "client_request" || first?.kind === "read_index") {
+      this.#arrival = { replica: first.to, atUs: first.view.arrive_us };
+    }
+    return position;
+  }
+
+  /** Returns the reason why the leader may answer, once it has one. That takes no time, so `locate` skips it. */
+  decision(world: Simulation, view: View): Hop | undefined {
+    const copies = copiesOf(world, view, this.#request);
+    if (copies) {
+      const commitIndex = view.replicas[copies.leader - 1]?.commit_index ?? 0;
+      return commitIndex >= copies.index ? { kind: "commit", ...copies } : undefined;
+    }
+    const leader = leadersIn(view).find(({ id }) => id === this.#read?.leader);
+    if (!leader) {
+      return undefined;
+    }
+    if (this.#read?.round === undefined) {
+      return { kind: "may_read", leader: leader.id, by: "lease" };
+    }
+    return isMajority(talliesAt(leader, [...this.#confirmed]))
+      ? { kind: "may_read", leader: leader.id, by: "majority" }
+      : undefined;
+  }
+
+  #atClient(view: View, flight: readonly Carrier[]): Position | undefined {
+    const { client, sequence } = this.#request;
+    if (clientIn(view, client)?.away) {
+      return undefined;
+    }
+    // The newest message counts, because an older one may be a duplicate that lags behind.
+    for (const carrier of flight.toReversed()) {
+      const { body, from, to } = carrier;
+      if (typeof body !== "object" || Math.min(from, to) !== -client) {
+        continue;
+      }
+      const carriers = [carrier];
+      if ("answer" in body && body.answer.sequence === sequence) {
+        const committed = view.replicas[from - 1]?.commit_index ?? 0;
+        const isAhead = view.replicas.some(
+          (it) => it.leader === from && it.commit_index < committed,
+        );
+        return { hop: { kind: "answer", replica: from, isAhead }, carriers };
+      }
+      if ("redirect" in body && body.redirect.sequence === sequence) {
+        return { hop: { kind: "redirect", replica: from, leader: body.redirect.leader }, carriers };
+      }
+      if ("request" in body && body.request.command.sequence === sequence) {
+        const leads = leadersIn(view)[0]?.id === to;
+        return { hop: { kind: "request", replica: to, leads }, carriers };
+      }
+    }
+    return undefined;
+  }
+
+  #inLog(world: Simulation, view: View, flight: readonly Carrier[]): Position | undefined {
+    const copies = copiesOf(world, view, this.#request);
+    const leader = copies && view.replicas[copies.leader - 1];
+    if (!copies || !leader || leader.commit_index >= copies.index) {
+      return undefined;
+    }
+    const { index } = copies;
+    const { followers } = world.replica(leader.id, 0);
+    const awaited = followers.filter((it) => it.match_index < index).map(({ id }) => id);
+    const ofTerm = flight.filter(({ term }) => term === leader.term);
+    const sent = ofTerm.filter(
+      ({ from, entries }) => from === leader.id && entries.some((it) => it.index === index),
+    );
+    const replies = ofTerm.filter(
+      (it) => awaited.includes(it.from) && (acceptanceIn(it)?.match_index ?? 0) >= index,
+    );
+    const carriers = [...sent, ...replies];
+    // No message leaves a replica before the entry is on its disk.
+    const isWriting = view.replicas.some(
+      ({ status, term, log, writing }) =>
+        status === "running" && term === leader.term && writing && log.last_index >= index,
+    );
+    if (carriers.every(({ held }) => held) && !isWriting) {
+      return isMajority(copies.tallies)
+        ? NOWHERE
+        : { hop: { kind: "lacks_copies", ...copies }, carriers: [] };
+    }
+    const hasReplies = replies.length > 0 || awaited.length < followers.length;
+    return { hop: { kind: hasReplies ? "replies" : "entry", ...copies }, carriers };
+  }
+
+  /** Locates a read by read index or lease, which makes no entry. */
+  #besideLog(view: View, flight: readonly Carrier[]): Position | undefined {
+    const replica = clientIn(view, this.#request.client)?.current?.asked;
+    if (replica === undefined || !("get" in this.#request.operation)) {
+      return undefined;
+    }
+    const leader = leadersIn(view).find(({ id }) => id === this.#read?.leader);
+    if (!leader) {
+      const forward = flight.find(({ kind, from }) => kind === "read_index" && from === replica);
+      if (!forward) {
+        return undefined;
+      }
+      return { hop: { kind: "forward", replica, leader: forward.to }, carriers: [forward] };
+    }
+    const round = this.#read?.round;
+    const tallies = talliesAt(leader, [...this.#confirmed]);
+    if (round === undefined || isMajority(tallies)) {
+      const reply = flight.find(({ kind, to }) => kind === "read_index_answer" && to === replica);
+      return (
+        reply && { hop: { kind: "read_index", replica, leader: leader.id }, carriers: [reply] }
+      );
+    }
+    const sent = flight.filter(
+      ({ from, body }) =>
+        from === leader.id &&
+        typeof body === "object" &&
+        "append_entries" in body &&
+        body.append_entries.round >= round,
+    );
+    const carriers = [...sent, ...this.#confirming];
+    if (carriers.every(({ held }) => held)) {
+      return { hop: { kind: "lacks_confirmations", leader: leader.id, tallies }, carriers: [] };
+    }
+    const hasReplies = this.#confirming.length + this.#confirmed.size > 0;
+    const kind = hasReplies ? "confirmations" : "round";
+    return { hop: { kind, leader: leader.id, tallies }, carriers };
+  }
+
+  #noteRead(world: Simulation, view: View, flight: readonly Carrier[]): void {
+    this.#read ??= this.#readDecision(world);
+    const leader = leadersIn(view).find(({ id }) => id === this.#read?.leader);
+    const round = this.#read?.round;
+    if (!leader || round === undefined) {
+      return;
+    }
+    for (const { id, from, view: sent } of this.#confirming) {
+      if (!flight.some((it) => it.id === id) && !wasLost(world, id, sent.sent_us)) {
+        this.#confirmed.add(from);
+      }
+    }
+    this.#confirming = flight.filter(
+      (it) => it.term === leader.term && !this.#confirmed.has(it.from) && roundIn(it) >= round,
+    );
+  }
+
+  #readDecision(world: Simulation) {
+    if (!this.#arrival || !("get" in this.#request.operation)) {
+      return undefined;
+    }
+    const { replica: leader, atUs } = this.#arrival;
+    for (const { at_us, decision } of world.replica(leader, 0).decisions) {
+      const read = at_us === atUs && "read" in decision ? decision.read.decision : undefined;
+      if (typeof read === "object" && "round" in read) {
+        return { leader, round: read.round.round };
+      }
+      if (typeof read === "object" && "lease" in read) {
+        return { leader, round: undefined };
+      }
+    }
+    return undefined;
+  }
+}
+
+/** Returns the running leaders, the one with the newest term first. */
+function leadersIn({ replicas }: View): ReplicaView[] {
+  return replicas
+    .filter(({ role, status }) => role === "leader" && status === "running")
+    .sort((one, other) => other.term - one.term);
+}
+
+/** Counts the voters among a leader and some of its followers. */
+function talliesAt(leader: ReplicaView, followers: readonly number[]): Tally[] {
+  return halvesOf(leader.membership).map(({ voters, needed }) => ({
+    count: voters.filter((id) => id === leader.id || followers.includes(id)).length,
+    needed,
+  }));
+}
+
+function acceptanceIn({ body }: Carrier) {
+  return typeof body === "object" && "append_accepted" in body ? body.append_accepted : undefined;
+}
+
+/** Returns the round that a reply confirms, or 0. A follower that rejects entries still accepts the leader. */
+function roundIn(reply: Carrier): number {
+  const { body } = reply;
+  return typeof body === "object" && "append_rejected" in body
+    ? body.append_rejected.round
+    : (acceptanceIn(reply)?.round ?? 0);
+}
+
+function wasLost(world: Simulation, message: number, sentUs: number): boolean {
+  return world
+    .recent(sentUs)
+    .some(({ what }) => "message_lost" in what && what.message_lost.message === message);
+}

@@ -1,0 +1,64 @@
+/** Makes the picture of a frame during a tour, with the signs that the lessons use. */
+import speech from "../../../../src/text/en/speech.json" with { type: "json" };
+import type { View } from "../../../pkg/raftarium.js";
+import { fullWords } from "../../base/text/message-words.js";
+import type { Link, Message, Replica } from "../../picture/scene/scene.js";
+import { Spotlight } from "../../picture/scene/spotlight.js";
+import type { Carrier, Hop } from "../core/request-tour/hops.js";
+import type { Pacer } from "../core/request-tour/pacer.js";
+import { FIRST_SPEED } from "../core/speed.js";
+import { type DescribeFrame, framePicture } from "./frame-picture.js";
+
+/** The opacity of the messages that do not belong to the request. */
+const FAINT = 0.25;
+
+/** Lights single messages instead of links, since a heartbeat may share their link. */
+class MessageSpotlight extends Spotlight {
+  readonly #carriers: readonly Carrier[];
+
+  constructor(carriers: readonly Carrier[]) {
+    super();
+    this.#carriers = carriers;
+  }
+
+  override lights(link: Link): boolean {
+    return "id" in link && this.#carriers.some(({ id }) => id === link.id);
+  }
+}
+
+export function tourPicture({ hop, carriers, isWaiting }: Pacer): DescribeFrame {
+  return ({ state }, run, frame, setting) => {
+    // A replay is slow, whatever speed the cluster has.
+    const { scene, look } = framePicture({ state, tempo: FIRST_SPEED }, run, frame, setting);
+    const stressed = (message: Message): Message => {
+      const carrier = carriers.find(({ id }) => id === message.id);
+      return carrier
+        ? { ...message, label: labelOf(carrier, hop, frame.view) ?? message.label }
+        : { ...message, label: [], opacity: FAINT * (message.opacity ?? 1) };
+    };
+    return {
+      scene: {
+        ...scene,
+        messages: isWaiting ? scene.messages : scene.messages.map(stressed),
+        replicas: scene.replicas.map((replica) => withTally(replica, hop)),
+      },
+      look: { ...look, spotlight: new MessageSpotlight(carriers) },
+    };
+  };
+}
+
+/** Returns a label for a message whose usual one does not say what it means for the request. */
+function labelOf(carrier: Carrier, hop: Hop | undefined, view: View) {
+  if (hop?.kind === "round" || hop?.kind === "confirmations") {
+    return [carrier.from === hop.leader ? speech.do_i_lead : speech.you_lead];
+  }
+  return hop?.kind === "redirect"
+    ? fullWords(carrier, view, { logs: true, terms: true, cells: [] }).lines
+    : undefined;
+}
+
+function withTally(replica: Replica, hop: Hop | undefined): Replica {
+  return hop && "tallies" in hop && hop.leader === replica.id
+    ? { ...replica, acknowledged: hop.tallies }
+    : replica;
+}

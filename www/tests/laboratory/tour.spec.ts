@@ -1,0 +1,271 @@
+/** The user's own request, shown hop by hop. */
+import type { Operation, ReadMode } from "../../pkg/raftarium.js";
+import { RaftTour } from "../../src/cluster/controls/tour.js";
+import { aimAtLeader, putHere } from "../../src/model/core/requests.js";
+import { FIRST_SPEED } from "../../src/model/core/speed.js";
+import { tourPicture } from "../../src/model/describe/tour-picture.js";
+import { violations } from "../access/axe.js";
+import { button, embed } from "../arrangement/embed.js";
+import { call, choose, clickOnStage, expect, nextFrames } from "../cluster.js";
+import { textsIn } from "../rendered.js";
+import { type Laboratory, test } from "./model.js";
+
+const PUT = { put: { key: "x", value: "1" } };
+const GET = { get: { key: "x" } };
+const HOPS_OF_PUT = [
+  "Your put travels to R2, the leader.",
+  "R2 appends your request as entry 2, and sends it to the followers.",
+  "Followers say yes. With its own, R2 counts 1 of the 3 copies that it needs.",
+  "Followers say yes. With its own, R2 counts 2 of the 3 copies that it needs.",
+  "A majority has entry 2, so R2 commits it and applies it to its store.",
+  "R2 answers you. Followers learn of the commit from its next message.",
+];
+
+function begin(lab: Laboratory, scenario = "first-election"): void {
+  lab.open(scenario, 500_000);
+  lab.controller.speed = FIRST_SPEED;
+  aimAtLeader(lab.controller);
+  lab.controller.play();
+}
+
+/** Plays to the end of the tour, and returns the wall time of each sentence. */
+function watch(lab: Laboratory): Map<string, number> {
+  const times = new Map<string, number>();
+  for (let frame = 0; lab.controller.tour.pacer; frame += 1) {
+    expect(frame, "the tour ends").toBeLessThan(1000);
+    lab.drawFrame(50);
+    const [text] = textsIn(lab.render(RaftTour), "p");
+    if (text) {
+      times.set(text, (times.get(text) ?? 0) + 50);
+    }
+  }
+  return times;
+}
+
+function hopsOf(lab: Laboratory, operation: Operation, reads?: ReadMode): string[] {
+  lab.submit(operation, reads);
+  return [...watch(lab).keys()];
+}
+
+function expectUsualSpeed(lab: Laboratory): void {
+  lab.drawFrame();
+  const beforeUs = lab.view.now_us;
+  lab.drawFrame();
+  expect(lab.view.now_us - beforeUs).toBe(100_000 * lab.controller.speed);
+}
+
+test("each hop of a put takes about a second, and then the speed returns", ({ lab }) => {
+  begin(lab);
+  lab.submit(PUT);
+  const times = watch(lab);
+  expect([...times.keys()]).toEqual(HOPS_OF_PUT);
+  expect([...times].filter(([, ms]) => ms < 500 || ms > 1600)).toEqual([]);
+  expect(lab.answer).toBe("Saved x = 1");
+  expectUsualSpeed(lab);
+});
+
+test("the request's messages are lit, and the heartbeats beside them are faint", ({ lab }) => {
+  begin(lab);
+  lab.submit(PUT);
+  lab.drawFrame();
+  const { run, frame, tour } = lab.controller;
+  const setting = { parts: undefined, reducedMotion: false };
+  const picture =
+    run && frame && tour.pacer && tourPicture(tour.pacer)(lab.controller, run, frame, setting);
+  const looks = picture?.scene.messages.map(
+    (it) => `${it.kind} ${picture.look.spotlight?.lights(it)} ${it.opacity === 1}`,
+  );
+  expect([...new Set(looks)]).toEqual([
+    "heartbeat false false",
+    "append_accepted false false",
+    "client_request true true",
+  ]);
+});
+
+test("a get at a follower is redirected, and shows why the leader may answer", ({ lab }) => {
+  begin(lab);
+  lab.controller.apply({ mislead: { client: 1, replica: 4 } });
+  expect(hopsOf(lab, GET)).toEqual([
+    "Your get travels to R4.",
+    "R4 is not the leader, so it tells you to ask R2.",
+    "Your get travels to R2, the leader.",
+    "R2 must check that it still leads, so it sends your get to the followers as entry 2.",
+    ...HOPS_OF_PUT.slice(2, 4),
+    "A majority has accepted R2 as leader, so it may answer from its store.",
+    "R2 sends you the answer.",
+  ]);
+});
+
+test("a follower's read by read index counts the leader's round", ({ lab }) => {
+  begin(lab);
+  expect(hopsOf(lab, GET, { read_index: { followers: true } })).toEqual([
+    "Your get travels to R3.",
+    "R3 asks its leader, R2, which entries your get must see.",
+    "R2 must check that it still leads, so it asks the followers.",
+    "Followers confirm their leader. R2 has 1 of the 3 yeses that it needs.",
+    "Followers confirm their leader. R2 has 2 of the 3 yeses that it needs.",
+    "A majority still follows R2, so it has missed no newer write, and allows the read.",
+    "R2 tells R3 which entries to apply before it answers.",
+    "R3 sends you the answer.",
+  ]);
+});
+
+test("a read under a lease asks no follower", ({ lab }) => {
+  const protocol = { check_quorum: true, reads: { lease: { drift_ppm: 1000 } } };
+  begin(lab, JSON.stringify({ seed: 1, replicas: 5, protocol }));
+  expect(hopsOf(lab, GET).slice(1, -1)).toEqual([expect.stringContaining("still holds its lease")]);
+});
+
+test("a put in a minority says what it lacks, and time goes on", ({ lab }) => {
+  begin(lab);
+  lab.controller.apply({ partition: { groups: [[1, 2]] } });
+  expect(hopsOf(lab, PUT).at(-1)).toBe(
+    "R2 cannot commit entry 2: it counts only 2 of the 3 copies that it needs.",
+  );
+  expect(lab.view.now_us).toBeGreaterThan(900_000);
+  expect(lab.answer).toContain("R2 has 2 of the 3 copies that it needs.");
+});
+
+test("“Put here” is followed up to its commit, because its client has left", ({ lab }) => {
+  begin(lab);
+  putHere(lab.controller, 2);
+  expect([...watch(lab).keys()]).toEqual(HOPS_OF_PUT.slice(1, -1));
+});
+
+const WITHOUT_TOUR: Record<string, (lab: Laboratory) => void> = {
+  "a chosen speed": (lab) => {
+    lab.controller.speed = 1 / 20;
+    lab.submit(PUT);
+  },
+  "a speed that is chosen on the way": (lab) => {
+    lab.submit(PUT);
+    lab.controller.speed = 1 / 5;
+  },
+  "reduced motion": (lab) => {
+    lab.controller.platform.prefersStillness = () => true;
+    lab.submit(PUT);
+  },
+  "a script's or a lesson's request": (lab) => void lab.controller.ask(PUT),
+  "a script's request behind the user's": (lab) => {
+    lab.submit(PUT);
+    void lab.controller.ask(GET, undefined, "host");
+  },
+  "a row of requests": (lab) => {
+    lab.submit(PUT);
+    lab.submit(PUT);
+    lab.playUntil(() => !lab.controller.session.awaited);
+    lab.controller.play();
+    lab.submit(PUT);
+  },
+};
+for (const [name, send] of Object.entries(WITHOUT_TOUR)) {
+  test(`${name} keeps the usual timing`, ({ lab }) => {
+    begin(lab);
+    send(lab);
+    expectUsualSpeed(lab);
+    expect(lab.controller.state.tour).toBeUndefined();
+  });
+}
+
+/** Collects the events that the host gets from now on. */
+function eventsOf({ controller }: Laboratory): unknown[] {
+  const events: unknown[] = [];
+  controller.send = (name, detail) =>
+    void events.push(
+      JSON.stringify([name, detail], (key, value) => (key === "timestamp" ? "" : value)),
+    );
+  return events;
+}
+
+test("a tour changes neither the run, nor its link, nor the host's events", async ({ lab }) => {
+  const outcomes = [];
+  for (const isWanted of [true, false]) {
+    begin(lab);
+    lab.controller.platform.wantsTours = () => isWanted;
+    const events = eventsOf(lab);
+    lab.submit(PUT);
+    lab.playUntil(() => lab.view.now_us > 600_000);
+    lab.goTo(700_000);
+    await new Promise(setImmediate);
+    outcomes.push([lab.digest, lab.simulation.link({}), [...events]]);
+  }
+  expect(outcomes[0]).toEqual(outcomes[1]);
+});
+
+test("a replay shows the same hops, also in an opened link, and changes nothing", ({ lab }) => {
+  begin(lab);
+  hopsOf(lab, PUT);
+  lab.apply({ crash: { replica: 2 } });
+  lab.goTo(3_000_000);
+  lab.reload();
+  const outcome = () => [lab.digest, lab.simulation.tree(), lab.controller.playing, lab.answer];
+  const before = outcome();
+  const events = eventsOf(lab);
+  lab.controller.tour.startReplay();
+  expect([...watch(lab).keys()]).toEqual(HOPS_OF_PUT.map((hop) => `Replay: ${hop}`));
+  expect(outcome()).toEqual(before);
+  expect(events).toEqual([]);
+});
+
+test("a replay skips a long wait, and shows the attempt that succeeded", ({ lab }) => {
+  begin(lab);
+  lab.controller.apply({ partition: { groups: [[1, 2]] } });
+  lab.submit(PUT);
+  lab.goTo(5_000_000);
+  lab.controller.tour.startReplay();
+  expect([...watch(lab).keys()].join("\n")).toMatch(
+    /R2 cannot commit.*R([345]) appends.*R\1 commits.*R\1 answers you/s,
+  );
+});
+
+test("a lost answer is named, and the replay commits the put only once", ({ lab }) => {
+  begin(lab);
+  lab.submit(PUT);
+  lab.playUntil(() => lab.controller.state.tour?.hop?.kind === "answer");
+  lab.controller.apply({ drop: { message: lab.controller.tour.pacer?.carriers[0]?.id ?? 0 } });
+  lab.controller.play();
+  watch(lab);
+  expect(lab.answer).toContain("A message was lost");
+  lab.goTo(3_000_000);
+  lab.controller.tour.startReplay();
+  expect(watch(lab).get(`Replay: ${HOPS_OF_PUT[4]}`)).toBeLessThan(2000);
+});
+
+test("one press skips a tour, one replays it, and a setting turns it off", async ({ page }) => {
+  const cluster = await embed(page, "phone");
+  const line = cluster.locator("raft-tour");
+  const stage = await cluster.locator("raft-stage").boundingBox();
+  await button(cluster, "Put").click();
+  await expect(line).toContainText("Your put travels to R2");
+  expect(await cluster.locator("raft-stage").boundingBox()).toEqual(stage);
+  expect(await violations(page, { within: ["raft-cluster", ".messages"] })).toEqual([]);
+  await button(cluster, "Skip").press("Enter");
+  await expect(button(cluster, "More requests")).toBeFocused();
+  await button(cluster, "Play").click();
+  await button(cluster, "Replay this request").click();
+  await expect(line).toContainText("Replay:");
+  await button(cluster, "Pause").click();
+
+  await button(cluster, "More requests").click();
+  await cluster.getByRole("checkbox", { name: "Show my requests hop by hop" }).uncheck();
+  await expect(line).toHaveText("");
+  const later = await embed(page, "phone");
+  await button(later, "Put").click();
+  await nextFrames(page, 2);
+  await expect(later.locator("raft-tour")).toHaveText("");
+});
+
+test("“Put here” sends the form's key and value, and closes its menu", async ({
+  sharedPage: page,
+}) => {
+  const cluster = await embed(page, "frame");
+  await cluster.getByLabel("key", { exact: true }).fill("y");
+  await cluster.getByLabel("value", { exact: true }).fill("3");
+  await clickOnStage(cluster, 2);
+  await choose(cluster, "Put here");
+  await expect(cluster.locator("raft-action-menu")).toHaveCount(0);
+  await expect(cluster.locator("raft-tour")).toContainText("R2 appends");
+  expect(await call(cluster, ({ simulation }) => simulation?.logCommands(2, 2, 1))).toEqual([
+    "y=3",
+  ]);
+});
