@@ -27,7 +27,6 @@ const NOT_RUN: &[&str] = &[
     "npx ",
     "python3 tests/mutants.py ",
     "rustup ",
-    "wasm-pack test ",
 ];
 
 /// Arguments that would take minutes or leave the result to chance, each with its replacement.
