@@ -399,8 +399,14 @@ impl World {
         // the hub may still follow a leader without a quorum: see "Pre-vote alone" in `lib.rs`.
         let has_lost_vote = !self.sure_voters().contains(&hub);
         let has_pre_vote = |node: &Node| node.server.config.settings.pre_vote;
+        // Without pre-vote, a replica that misses the leader deposes it, but only if it knows that it is a voter.
+        let has_challenger = self.nodes.iter().any(|(&id, node)| {
+            let replica = node.server.replica.as_ref();
+            let votes = replica.is_some_and(|it| it.membership().votes(id));
+            votes && id != hub && Some(id) != self.leader()
+        });
         let is_blocked = !self.settings.check_quorum
-            && self.nodes.values().any(has_pre_vote)
+            && (self.nodes.values().any(has_pre_vote) || !has_challenger)
             && self.leader().is_some_and(|leader| leader != hub);
         assert!(
             has_lost_vote || is_blocked,
