@@ -57,6 +57,10 @@ const PLACES: &[(&str, &[Input])] = {
         ),
         ("tests/worlds/flaws/pins.md", &[Libraries]),
         ("tests/embeds/built/lecture.md", &[EmbedTests, NativeTests]),
+        (
+            "tests/commands_and_files/command_line/outputs.json",
+            &[EmbedTests, NativeTests],
+        ),
         ("tests/README.md", &[Manual]),
         // All other files have the kind of their folder.
         ("src/history/tests/", &[NativeTests]),
