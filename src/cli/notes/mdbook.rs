@@ -76,7 +76,7 @@ impl<'a> Preprocessor<'a> {
 
     /// Draws the figures of each chapter in a list, and of its subchapters.
     fn draw_items(&mut self, items: Option<&mut Value>) {
-        let Some(Value::Array(items)) = items else {
+        let Some(items) = items.and_then(Value::as_array_mut) else {
             return;
         };
         for chapter in items.iter_mut().filter_map(|item| item.get_mut("Chapter")) {

@@ -29,11 +29,11 @@ pub(super) fn uncancelled(timeline: &Timeline) -> Option<Diagnosis> {
     let timer_us = by_node.iter().flatten().map(|start| start.at_us).min()?;
     let pairs = by_node.iter().flat_map(|own| own.windows(2));
     let recent = pairs.filter(|pair| pair[1].at_us + RECENT_US >= timeline.end_us);
-    let mut gaps_us: Vec<u64> = recent.map(|pair| pair[1].at_us - pair[0].at_us).collect();
-    gaps_us.sort_unstable();
-    let gap_us = *gaps_us.first()?;
+    let mut intervals_us: Vec<u64> = recent.map(|pair| pair[1].at_us - pair[0].at_us).collect();
+    intervals_us.sort_unstable();
+    let gap_us = *intervals_us.first()?;
     // One short gap may be chance, if timeouts are drawn from zero upwards.
-    let short = gaps_us.partition_point(|&us| 2 * us <= timer_us);
+    let short = intervals_us.partition_point(|&us| 2 * us <= timer_us);
     if gap_us * SPREAD_MAX > timer_us || short < SHORT_GAPS_MIN {
         return None;
     }
