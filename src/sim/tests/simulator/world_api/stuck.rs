@@ -203,7 +203,7 @@ fn a_stalled_commit_index_is_reported_with_the_rule() {
     };
     assert_eq!((*leader, index.0), (R2, 1));
     assert!(
-        why.contains("A quorum has stored entry 1, but that is from term 1"),
+        why.contains("A majority has stored entry 1, but that is from term 1"),
         "{why}"
     );
     assert!(why.contains("Raft §5.4.2"), "{why}");
