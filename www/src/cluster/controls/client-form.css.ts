@@ -162,10 +162,15 @@ export const formStyle = css`
     [role="form"] {
       gap: 0.25rem;
     }
-    button.replay {
-      min-width: 1.5rem;
-      margin-inline: -0.25rem;
+    /* The answer needs the room, so the target for a finger reaches over its end. */
+    button.replay,
+    button.replay:hover:not(:disabled) {
+      justify-content: end;
+      min-width: 2.5rem;
+      margin-inline: -1.5rem 0;
       padding: 0;
+      border: 0;
+      background: none;
     }
     .you,
     .hint,
@@ -173,8 +178,8 @@ export const formStyle = css`
       display: none;
     }
     [role="form"] > .opener {
-      min-width: 2.25rem;
-      margin-inline-end: 0;
+      min-width: 2.5rem;
+      margin-inline-end: -0.125rem;
     }
     .verb {
       padding-inline: min(0.5rem, 2cqi);
