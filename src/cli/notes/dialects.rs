@@ -57,7 +57,7 @@ fn parts_to_search(text: &str, events: &[MarkdownEvent]) -> Vec<Range<usize>> {
                 }
             }
             Tag::CodeBlock(CodeBlockKind::Indented) if is_in_admonition => {
-                parts.push(range.clone())
+                parts.push(range.clone());
             }
             Tag::HtmlBlock => {
                 is_in_admonition = false;
