@@ -1,10 +1,13 @@
-//! Groups the failures and warnings of all files by their likely cause, so that each cause is explained once.
+//! Groups the failures and warnings of all test files by their likely cause, so that each cause is explained once.
 //!
 //! Such a group is called a *bug*. A replica that never counts its votes fails all 17 files, but has one bug:
 //!
 //! ```text
 //! simple-1, seed 1 fails: No leader was elected (also in 16 files)
 //! ```
+//!
+//! A file is run once for each seed. A `Failing` is one run that failed or passed with a warning. Its `Failure` has
+//! the possible *causes*, and the *clues*, which are the evidence for them.
 
 use raftarium::judge::failure::{Cause, Clue, Failure};
 use raftarium::judge::short;
@@ -37,6 +40,7 @@ pub(super) fn distinct(files: &[FileResults]) -> Vec<Bug<'_>> {
         }
     }
     let mut bugs = most_urgent_first(bugs);
+    // Warnings are added after sorting, so that a bug that fails no run comes last.
     for file in files {
         for warning in &file.warnings {
             find_or_add(&mut bugs, file, warning)
@@ -48,7 +52,7 @@ pub(super) fn distinct(files: &[FileResults]) -> Vec<Bug<'_>> {
 }
 
 impl Bug<'_> {
-    /// Adds the bug with its evidence, its advice and its command, in about this many lines.
+    /// Adds the bug with its evidence, its advice and the command that repeats its run, in about this many lines.
     pub(super) fn explain(&self, lines: usize, text: &mut Text) {
         let last_line = text.height() + lines;
         self.add_heading(text);
@@ -121,12 +125,12 @@ fn most_urgent_first(bugs: Vec<Bug<'_>>) -> Vec<Bug<'_>> {
     urgent
 }
 
-/// Returns the sentence of the best clue, or else the failure's own description. A clue is a piece of evidence.
+/// Returns the sentence of the best clue, or else the failure's own description.
 fn most_telling_sentence(failure: &Failure) -> String {
     let best_clue = match &failure.clues[..] {
         // The first clue of an outage only says whether a replica led, so take the second.
         [Clue::NoLeader(_) | Clue::NoWrite(_), _, ..] => 1,
-        // Prefer a clue that quotes a message to the first one.
+        // Otherwise take the first clue that quotes a message, or else the very first.
         clues => clues.iter().position(Failing::is_quoted).unwrap_or(0),
     };
     let sentences_of_clues = failure.hints();

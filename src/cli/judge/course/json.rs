@@ -1,4 +1,7 @@
 //! Prints the results for `--json`: one line for each test file.
+//!
+//! The values are documented where they are defined: in `FileResults`, and in `FileRuns` and `Row` of
+//! `raftarium::course`.
 
 use std::io::Write;
 
@@ -47,7 +50,8 @@ fn file_as_json(file: &FileResults, options: &Options) -> Value {
 }
 
 /// Returns a failure as JSON. Scripts recognise some failures by a general id, which follows the specific causes.
-/// For example, the causes of a stale read always end with `OldValue`, whatever else the judge has found out.
+/// For example, a stale read has the causes `["ValuesNotSent", "OldValue"]` if the judge has found that reason for it,
+/// and `["OldValue"]` if the judge has found none.
 fn with_general_cause(failing: &Failing) -> Value {
     let mut failure = json!(failing);
     if let Some(general) = general_cause(&failing.failure) {
@@ -61,7 +65,8 @@ fn with_general_cause(failing: &Failing) -> Value {
     failure
 }
 
-/// Returns the general id of an old answer or of missing answers, unless the causes already include it.
+/// Returns the general id of a stale read or of missing answers, unless the causes already include it.
+/// An id is the name of a variant of `Cause`, except for `OldValue`, which exists only in this output.
 fn general_cause(failure: &Failure) -> Option<&'static str> {
     match failure.symptom.as_deref()? {
         Symptom::WrongGet {

@@ -33,6 +33,8 @@ use results::FileResults;
 const LOCK_STEP_HINT: &str = "These runs take real time. If the replica has no threads, --lock-step makes them quick and repeatable.";
 
 /// Judges the program on the test files. The results so far are printed even if an error ends the work.
+///
+/// Setting `stop` cancels the runs, as Ctrl-C does.
 pub(super) fn run(
     options: &Options,
     stop: &AtomicBool,
@@ -65,14 +67,16 @@ fn read_all(paths: &[PathBuf], options: &Options) -> Result<Vec<FileResults>, Cl
     let mut table = empty_table(options)?;
     let mut files = Vec::new();
     for (place, path) in paths.iter().enumerate() {
+        // The name is the file's stem, such as `crash-1`, or its path if two files have the same stem.
         let reserved_names = [];
         let name = course::name_of(place, paths, &reserved_names);
         course::add(&mut table, path, &name)?;
+        // The table serves only to parse the file. Its new line has the file or its error, and no outcomes yet.
         let mut graded = table.lines()[place].clone();
         if options.lock_step
             && let Ok(file) = &mut graded.file
         {
-            // Computing takes no virtual time, so a latency says little about the replica.
+            // Computing takes no virtual time, so the latency says little about the replica, and is not graded.
             file.tests.benchmarks.median_latency = None;
         }
         let report_path = paths::report(options.report.as_deref(), &graded.name, paths.len());

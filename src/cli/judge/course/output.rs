@@ -2,6 +2,10 @@
 //!
 //! That screen has each distinct bug, the number of files that pass, and one report to open. A single bug is
 //! explained there in full. Several would not fit, so they are explained above the table, and summarised below it.
+//!
+//! A *bug* is a group of runs with the same likely cause, and its *example* is the run that is explained. A run is
+//! *undecided* if it has no verdict, for example because a busy machine may have caused its failure. Such runs belong
+//! to no bug, and are printed first.
 
 use raftarium::judge::short;
 

@@ -15,7 +15,7 @@ const FAMILIES: [&str; 5] = ["simple", "unreliable", "crash", "partition", "adva
 pub(super) fn find(arguments: &[PathBuf]) -> Result<Vec<PathBuf>, CliError> {
     let mut found = Vec::new();
     for path in arguments {
-        // A file or a folder that is really called `all` comes first.
+        // A file or a folder that is really called `all` takes precedence.
         let means_all = path == Path::new("all") && !path.exists();
         if means_all {
             found.extend(in_usual_folder()?);
@@ -28,13 +28,15 @@ pub(super) fn find(arguments: &[PathBuf]) -> Result<Vec<PathBuf>, CliError> {
     Ok(found)
 }
 
-/// Returns the path of a test file's report. With several test files, the test's name is appended to the file stem.
+/// Returns the path of a test file's report. With several test files, the test's name is appended to the file stem,
+/// as in `raftarium-report-crash-1.html`.
 pub(super) fn report(requested: Option<&Path>, name: &str, file_count: usize) -> PathBuf {
     let path = requested.unwrap_or(Path::new(USUAL_NAME));
     if file_count == 1 {
         return path.to_owned();
     }
     let stem = path.file_stem().unwrap_or_default().to_string_lossy();
+    // The name is a path if two test files have the same stem.
     let name = name.replace(['/', '\\', ':'], "_");
     path.with_file_name(format!("{stem}-{name}.html"))
 }

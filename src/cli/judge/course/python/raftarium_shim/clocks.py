@@ -1,7 +1,10 @@
 """Replaces the clocks of `time` and `datetime`.
 
 Each clock shows its origin plus the virtual time. That time passes only in waits, so a loop such as
-`while time.time() < deadline: pass` would never end. `Clock` notices such a loop, and waits for it.
+`while time.time() < deadline: pass` would never end. `Clock` notices such a loop after 20,000
+readings of the same time. It then lets about 1 ms pass, and does so again after every 20 readings.
+
+The replacements for dates call `time.time` and `time.localtime`, which by then are virtual too.
 """
 
 from __future__ import annotations
@@ -16,7 +19,8 @@ from .replacing import replace
 
 # The time of day at the start of each run, in microseconds since 1970.
 EPOCH_US = 1_700_000_000_000_000
-# The monotonic clocks count from the machine's start, so mixing them with the time of day goes wrong.
+# The origin of the monotonic clocks. It differs from the time of day, so that a replica that mixes
+# the two fails here as it would on a real machine.
 UPTIME_US = 100_000_000_000
 # The first reading of each clock that `clock_gettime` may read.
 ORIGINS_US = {
@@ -29,7 +33,7 @@ ORIGINS_US = {
 }
 # A loop that reads the same time this often is waiting for the clock.
 READINGS_MAX = 20_000
-# The same number, once the loop is known to wait.
+# The limit once the loop is known to wait. It applies until the replica itself lets time pass.
 FURTHER_READINGS_MAX = 20
 NS_PER_US = 1_000
 NS_PER_SECOND = 10**9
@@ -73,6 +77,7 @@ class Datetime(datetime.datetime):
         return cls.now(datetime.timezone.utc).replace(tzinfo=None)
 
     def __repr__(self) -> str:
+        # The real class prints as `datetime.datetime(...)`, but a subclass omits its module.
         module = "datetime." if type(self) is Datetime else ""
         return module + super().__repr__()
 
@@ -102,6 +107,7 @@ def replace_numbered_clocks(clock: Clock) -> None:
         # This raises Python's error if there is no such clock.
         time.clock_getres(number)
         if number not in origins_us:
+            # This ends the process, and the run gets no verdict.
             escape(clock.link, "other_clock")
         return clock.nanoseconds(origins_us[number])
 

@@ -1,4 +1,8 @@
-"""Derives from the seed everything that a program uses as a source of randomness."""
+"""Derives from the seed everything that a program uses as a source of randomness.
+
+The judge derives a `link.seed` for each replica from the run's seed. So the replicas choose
+different election timeouts, but the same ones whenever the run is repeated.
+"""
 
 import os
 import random
@@ -8,7 +12,7 @@ from types import SimpleNamespace
 from .link import Link
 from .replacing import replace
 
-# No process has an id as high as this.
+# No real process has an id as high as this, so `kill` cannot mistake one for the virtual id.
 PROCESS_ID_MIN = 2**30
 PROCESS_ID_RANDOM_BITS = 20
 UUID_BYTES = 16
@@ -33,6 +37,7 @@ def replace_default_seeds(source: random.Random) -> None:
 
     random.Random.seed = seed
     # The functions of `random` are methods of one generator, which the system has already seeded.
+    # `random.seed` is still bound to the old method, so bind it again.
     random.seed = random._inst.seed
     random.seed()
 
@@ -51,6 +56,7 @@ def replace_random_bytes(source: random.Random) -> None:
 
 def replace_time_based_uuids() -> None:
     """Replaces the module in C through which `uuid1` reads the real clock."""
+    # `replace_random_bytes` must have run already.
     seeded_bytes = os.urandom
     sys.modules["_uuid"] = SimpleNamespace(
         generate_time_safe=lambda: (seeded_bytes(UUID_BYTES), UUID_IS_SAFE),

@@ -28,6 +28,7 @@ PROCESS_EVENTS = {"subprocess.Popen", "os.system", "os.fork", "os.exec", "os.pos
 # The functions of C's library that read a clock or wait, which a replica can reach through `ctypes`.
 C_CLOCKS = {"time", "gettimeofday", "clock_gettime", "sleep", "usleep", "nanosleep"}
 # The functions that have no replacement, as (kind of escape, module or class, names).
+# A kind is a variant of `EscapeKind` in `escape.rs`, in snake case.
 REFUSED = [
     ("thread", threading.Thread, ["start"]),
     ("thread", _thread, ["start_new_thread", "start_new"]),
@@ -43,6 +44,7 @@ DESCRIPTOR_CALLS = ["read", "readv", "write", "writev", "dup", "dup2"]
 
 def escape(link: Link, kind: str) -> None:
     """Ends the process. An exception would not do, because the replica could catch it."""
+    # This keeps the signal handler in `stack.py` from writing into the middle of the line.
     link.pipes.is_in_use = True
     link.pipes.tell({"escape": kind, "line": own_line()})
     os._exit(1)

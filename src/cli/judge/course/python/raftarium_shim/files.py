@@ -28,7 +28,7 @@ RANDOM_DEVICES = ("/dev/urandom", "/dev/random")
 WRITING_FLAGS = os.O_WRONLY | os.O_RDWR
 # With any of these flags, a file's earlier contents can't be read.
 HIDING_FLAGS = os.O_WRONLY | os.O_TRUNC | os.O_EXCL
-# Appending needs no `seek`, so that can only prepare a read.
+# The methods that count as reading an "a+" file. Appending needs no `seek`, so a seek prepares a read.
 READING_METHODS = ("seek", "read", "readline", "readlines")
 
 
@@ -67,6 +67,7 @@ def install(link: Link) -> None:
         elif event == "sqlite3.connect":
             check_database(link, name=arguments[0])
         elif event in ("os.rename", "os.link", "os.symlink"):
+            # These functions are in C and have no frame, so the frame above this hook is their caller.
             calling_module = sys._getframe(1).f_globals.get("__name__")
             check_rename(uses, calling_module, target=full_path(arguments[1]))
 
@@ -86,6 +87,7 @@ def check_open(uses: FileUses, file: int | str | bytes, mode: str | None, flags:
     if flags & WRITING_FLAGS:
         uses.note_write(path)
     if mode is not None and is_watched_mode(mode):
+        # `watch_reads` notes the read, if one occurs.
         return
     if not flags & HIDING_FLAGS:
         uses.note_read(path)
@@ -110,7 +112,7 @@ def is_watched_mode(mode: str) -> bool:
 
 
 def watch_appended_files(uses: FileUses) -> None:
-    """Wraps `open` to see those reads, which Python does not announce."""
+    """Wraps `open` to see the reads of "a+" files, which Python does not announce."""
     real_open = open
 
     def open_watched(file: object, mode: str = "r", *more: object, **options: object) -> object:
@@ -126,7 +128,8 @@ def watch_appended_files(uses: FileUses) -> None:
 
 def watch_reads(uses: FileUses, opened: object, path: str) -> None:
     if uses.is_shared(path):
-        # The file counts as written already, so `note_read` ends the run, and need not read.
+        # Opening the file counted as a write, so `note_read` ends the process. The replacements
+        # therefore never have to return data.
         for name in READING_METHODS:
             setattr(opened, name, lambda *_arguments: uses.note_read(path))
 

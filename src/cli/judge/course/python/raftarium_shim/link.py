@@ -6,6 +6,9 @@ added print does not change the run.
 The replica and the judge take turns, and each has a clock. Suppose that the replica sleeps from 0 to
 50 ms. The judge gives it a turn at 20 ms with a datagram, which goes into the inbox, and another turn
 at 50 ms. Only then does the replica's clock advance, and its sleep end.
+
+Either clock can be ahead. The replica's gains 1 microsecond with each datagram. The judge's gains when
+`Pacing` puts off the turn of a replica that polls, whose next few waits then end without a turn.
 """
 
 from __future__ import annotations
@@ -24,7 +27,8 @@ DATAGRAM_US = 1
 # A replica polls fast if it makes this many waits of at most this length.
 SHORT_WAITS_MAX = 10_000
 SHORT_WAIT_US = 1_000
-# This many datagrams without a wait take this long. The judge then gets a turn, and can end a flood.
+# A replica that sends this many datagrams in one turn must wait this long. Otherwise an endless loop
+# of sends would never give the judge a turn.
 BURST_MAX = 1_000
 BURST_SECONDS = 0.05
 # A time that no run reaches.
@@ -69,7 +73,11 @@ class Link:
         return self._inbox[0].data
 
     def wait(self, seconds: float | None, *, for_datagram: bool = False) -> bool:
-        """Waits this long, or for ever with `None`. Returns true if a datagram has ended the wait."""
+        """Waits this long, or for ever with `None`. Returns true if a datagram has ended the wait.
+
+        Without `for_datagram`, this is a sleep, and always returns false. With it, an unread datagram
+        ends the wait, and stays in the inbox for `receive` or `peek`.
+        """
         end_us, wake_us = self._plan_wait(seconds, for_datagram)
         self._pacing.waits_since_datagram += 1
         while True:
@@ -86,7 +94,11 @@ class Link:
                 self._inbox.append(Arrival(self._judge_us, datagram))
 
     def _plan_wait(self, seconds: float | None, for_datagram: bool) -> tuple[int, int]:
-        """Returns the end of a wait, and the time of the next turn, which may be later."""
+        """Returns the end of a wait, and the time of the next turn, which may be later.
+
+        `Pacing` lets a wait end a little late, as on a real machine. It also lengthens repeated waits
+        of 0 seconds, which would otherwise never advance the clock.
+        """
         if seconds is None:
             return NEVER_US, NEVER_US
         length_us = math.ceil(min(seconds * US_PER_SECOND, NEVER_US))
@@ -108,6 +120,7 @@ class Link:
 
     def _report_unread(self) -> None:
         """Keeps the judge from blaming a crash on a datagram that the replica never read."""
+        # This keeps the signal handler in `stack.py` from writing into the middle of the line.
         self.pipes.is_in_use = True
         if self._inbox:
             self.pipes.tell({"unread_after": self._last_read.decode()})

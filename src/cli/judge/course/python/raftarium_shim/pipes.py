@@ -11,7 +11,8 @@ sent, and the time at which it wants its next turn. The judge's first line has t
     replica:  {"datagram":"<its answer>"}
     replica:  {"done":true,"wake_us":305000}
 
-A run has many thousands of turns, for which `json.dumps` and `json.loads` are too slow.
+A run has many thousands of turns, for which `json.dumps` and `json.loads` are too slow. So a
+turn's lines are formatted directly, and only the datagrams pass through the string routines of `json`.
 """
 
 from __future__ import annotations
@@ -21,12 +22,13 @@ import os
 import sys
 from json.decoder import scanstring
 from json.encoder import encode_basestring_ascii
-from os import write as real_write
+from os import write as real_write  # `escapes.py` later replaces `os.write`.
 
 STANDARD_INPUT = 0
 STANDARD_OUTPUT = 1
 STANDARD_ERROR = 2
-# Prints use the same pipe. This ends an unfinished print, and marks the next line as the shim's.
+# The judge gives standard output and standard error one pipe, so prints mix with the shim's lines.
+# The newline ends an unfinished print, and ASCII's record separator marks the next line as the shim's.
 SEPARATOR = b"\n\x1e"
 
 
@@ -39,7 +41,7 @@ class Pipes:
         redirect_standard_streams()
         # The lines that will be written when the turn ends.
         self.queued: list[bytes] = []
-        # True while the handler of a signal must not write, because it could split another line.
+        # True while the signal handler in `stack.py` must not write, because it could split another line.
         self.is_in_use = False
 
     def read_start(self) -> tuple[int, int]:
@@ -68,6 +70,7 @@ class Pipes:
         self.queued.clear()
         now_us, rest = self._read_fields()
         self.is_in_use = False
+        # The time is followed by a space even if there is no datagram.
         datagram = None if rest == b"\n" else unquoted(rest)
         return int(now_us), datagram
 

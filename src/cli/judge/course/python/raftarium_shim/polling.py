@@ -6,6 +6,7 @@ replacement has two steps:
 
 1. Ask the real function which files are ready now. It also raises Python's errors for wrong arguments.
 2. If none is ready, let virtual time pass until the timeout or until the listener's next datagram.
+   `link.wait` does that, and returns true if there is a datagram to read.
 """
 
 from __future__ import annotations
@@ -19,7 +20,7 @@ from .pipes import STANDARD_INPUT
 from .replacing import checked_timeout, replace
 from .selecting import descriptor, is_stdin_or_socket
 
-# The events of `poll` and `epoll`.
+# `POLLIN`, `POLLPRI` and `POLLOUT`, which have the same values for `epoll`.
 READABLE = 1
 URGENT = 2
 WRITABLE = 4
@@ -47,12 +48,13 @@ class Watcher:
         seconds = to_seconds(milliseconds)
         ready = {}
         for fd, events in real_events:
-            # All input must come from the judge.
+            # All input must come from the judge. Standard input is the null device, which is always readable.
             if events == READABLE and is_stdin_or_socket(fd):
                 continue
             ready[fd] = events
         listener = self._link.listener
         watches_listener = bool(self._masks.get(listener, 0) & READABLE)
+        # Even if a file is ready, a wait of 0 is needed to see whether the listener is ready too.
         if self._link.wait(0 if ready else seconds, for_datagram=watches_listener):
             ready[listener] = ready.get(listener, 0) | READABLE
         return sorted(ready.items())

@@ -6,6 +6,7 @@ replacement has two steps:
 
 1. Ask the real function which files are ready now. It also raises Python's errors for wrong arguments.
 2. If none is ready, let virtual time pass until the timeout or until the listener's next datagram.
+   `link.wait` does that, and returns true if there is a datagram to read.
 """
 
 from __future__ import annotations
@@ -24,11 +25,13 @@ from .replacing import checked_timeout, replace
 
 
 class Selector(selectors.SelectSelector):
-    """Replaces each class of `selectors`. An event loop of `asyncio` creates one before it runs."""
+    """Replaces each class of `selectors` with one that waits through the virtual `select.select`."""
 
     def __init__(self) -> None:
         super().__init__()
+        # The base class kept the real function when it was imported.
         self._select = select.select
+        # Each event loop creates a selector before it runs, and by then `asyncio` has been imported.
         adapt_asyncio()
 
 
@@ -51,7 +54,7 @@ def install(link: Link) -> None:
 def wait_for(
     link: Link, readers: list, writers: list, others: list, timeout: float | None
 ) -> tuple[list, list, list]:
-    """Does the work of `select.select`."""
+    """Does the work of `select.select`. `others` is its `xlist`, whose files are never reported."""
     # Most replicas wait only for their socket, and need no system call.
     has_only_one_reader = len(readers) == 1 and not (writers or others)
     if has_only_one_reader and descriptor(readers[0]) == link.listener:
@@ -64,6 +67,7 @@ def wait_for(
     if writable and not listeners:
         return readable, writable, []
     if readable or writable:
+        # Only check whether the listener is ready too.
         timeout = 0
     if link.wait(timeout, for_datagram=bool(listeners)):
         readable = listeners + readable

@@ -1,6 +1,9 @@
 """Replaces `sleep`, and the timeouts of locks, events and queues.
 
 A replica has only one thread, so nothing can end such a wait early. Each is therefore a sleep.
+
+`link.wait(seconds)` lets that much virtual time pass, or the rest of the run for `None`.
+`checked_timeout` raises Python's own error for a value such as a string or NaN.
 """
 
 from __future__ import annotations
@@ -15,7 +18,7 @@ from .replacing import checked_timeout, replace
 
 
 class Lock:
-    """Replaces `threading.Lock`. A real lock does everything but the waiting."""
+    """Replaces `threading.Lock`. A real lock does everything but wait for a timeout."""
 
     def __init__(self) -> None:
         self._real = _thread.allocate_lock()
@@ -24,8 +27,11 @@ class Lock:
 
     def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
         if self.locked() and blocking and timeout > 0:
+            # This is the virtual `sleep`, which `replace_sleep` has installed.
             time.sleep(timeout)
             return False
+        # Without a timeout, a held lock blocks for ever, since no other thread can release it. That is
+        # a deadlock in the replica, which the judge reports as stuck.
         return self._real.acquire(blocking, timeout)
 
     __enter__ = acquire
@@ -41,8 +47,9 @@ class Lock:
 def install(link: Link) -> None:
     replace_sleep(link)
     replace_condition_wait(link)
+    disable_c_queue()
     threading.Lock = Lock
-    # `threading` has kept the real clock, because it was imported before that was replaced.
+    # `threading` has kept the real clock, because it was imported before `clocks.py` replaced that.
     threading._time = time.monotonic
 
 
@@ -64,9 +71,19 @@ def replace_condition_wait(link: Link) -> None:
             raise RuntimeError("cannot wait on un-acquired lock")
         if timeout is not None:
             timeout = checked_timeout(max(0, timeout))
-        return link.wait(timeout)
+        link.wait(timeout)
+        # No other thread can call `notify`, so the wait has always timed out.
+        return False
 
     threading.Condition.wait = wait
-    # The `SimpleQueue` in C uses no condition. This makes its import fail, so that `queue` takes the
-    # one in Python. Importing `queue` here to change it would hide a replica's own `queue.py`.
+
+
+def disable_c_queue() -> None:
+    """Makes `queue.SimpleQueue` wait on a condition too.
+
+    `queue` takes that class from the C module `_queue`, which waits in real time. If that import
+    fails, `queue` falls back on a class in Python. A `None` in `sys.modules` makes an import fail.
+
+    Importing `queue` here to change it would hide a replica's own `queue.py`.
+    """
     sys.modules["_queue"] = None

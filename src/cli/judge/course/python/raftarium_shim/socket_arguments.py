@@ -37,7 +37,14 @@ def port_of(address: object) -> int:
 
 
 def receive_timeout(udp: socket.socket, flags: int) -> float | None:
-    """Returns the seconds for which a socket waits for a datagram, or `None` for ever."""
+    """Returns the seconds for which a socket waits for a datagram, or `None` for ever.
+
+    The first of these that applies decides:
+
+    1. Python's own timeout, from `settimeout(0.5)` or `setblocking(False)`.
+    2. The flag `MSG_DONTWAIT` or a non-blocking descriptor, which both mean 0.
+    3. The system's timeout, from `setsockopt` with `SO_RCVTIMEO`.
+    """
     if udp.gettimeout() is not None:
         return udp.gettimeout()
     if os.name == "posix":

@@ -1,8 +1,12 @@
 """Replaces UDP sockets, so that their datagrams travel through the judge in virtual time.
 
+In the networks course, a replica sends every datagram to the *simulator*, which forwards it. The first
+is a `hello`. Here the judge plays the simulator, and `link.port` is the port that it seems to have.
+
 Every way to send ends in `_send`, and every way to receive in `_receive`. Only the *listener*, the
 socket that sent `hello`, gets datagrams. A call that Python would refuse raises Python's error. A
-valid call that virtual time can't follow, such as one for TCP, ends the run through `escape`.
+valid call that virtual time can't follow, such as one for TCP, ends the run through `escape`,
+which never returns.
 """
 
 from __future__ import annotations
@@ -127,7 +131,10 @@ class Socket(RealSocket):
             escape(self._link, "other_socket")
 
     def _uses_old_protocol(self, address: object) -> bool:
-        """In earlier years, a replica began by connecting to a Unix socket named in its arguments."""
+        """True if the replica begins by connecting to a Unix socket named in its arguments.
+
+        The course used such sockets before it changed to UDP. The judge has specific advice for them.
+        """
         is_unix = self.family == getattr(socket, "AF_UNIX", None)
         has_said_hello = self._link.listener is not None
         if has_said_hello or not is_unix:
@@ -155,6 +162,7 @@ class Socket(RealSocket):
 
     def _send(self, data: bytes, flags: int, address: tuple) -> int:
         link = self._link
+        # The listener was checked and bound when it sent `hello`.
         if self.fileno() != link.listener:
             self._require_udp()
             self._bind_if_unbound()
@@ -180,8 +188,9 @@ class Socket(RealSocket):
         is_listener = self.fileno() == link.listener
         if not is_listener:
             self._require_udp()
-        if not link.wait(receive_timeout(self, flags), for_datagram=is_listener):
-            # Only the timeout that Python keeps has its own error.
+        has_datagram = link.wait(receive_timeout(self, flags), for_datagram=is_listener)
+        if not has_datagram:
+            # Only `settimeout` leads to "timed out". A non-blocking socket and `SO_RCVTIMEO` do not.
             raise socket.timeout("timed out") if self.gettimeout() else error(errno.EWOULDBLOCK)
         data = link.peek() if flags & PEEK else link.receive()
         return data[:size]

@@ -1,4 +1,4 @@
-"""Tells the replica's own lines from the shim's, so that reports point to the user's code."""
+"""Distinguishes the replica's own lines from the shim's, so that reports point to the user's code."""
 
 from __future__ import annotations
 
@@ -17,6 +17,7 @@ WATCH_SECONDS = 0.5
 
 def own_line() -> str | None:
     """Returns the innermost line of the stack that is neither the shim's nor a library's."""
+    # The standard library is in the folder of `traceback`, or built in with names like `<frozen os>`.
     library = (os.path.dirname(traceback.__file__), "<frozen")
     for frame, number in traceback.walk_stack(sys._getframe()):
         file = frame.f_code.co_filename
@@ -32,6 +33,7 @@ def watch_for_hangs(pipes: Pipes) -> None:
         return
 
     def report(_signal: int, _frame: object) -> None:
+        # A handler can interrupt any code, even the writing of another line to the judge.
         if not pipes.is_in_use:
             pipes.is_in_use = True
             pipes.tell({"line": own_line()})
@@ -52,6 +54,7 @@ def hide_shim_from_tracebacks() -> None:
         return format_all(own, **options)
 
     traceback.StackSummary.format = format_own
+    # Before Python 3.13, the default hook prints in C, and would bypass `format_own`.
     sys.excepthook = traceback.print_exception
 
 
