@@ -156,7 +156,7 @@ test("the laboratory can be translated", { tag: "@all" }, async ({ page }) => {
     .locator("raft-inspector summary")
     .evaluateAll((all: HTMLElement[]) => all.map((it) => it.click()));
   await check(cluster.getByRole("menu"));
-  await click("raft-action-menu .quiet button");
+  await click("raft-action-menu .quiet button:nth-of-type(2)");
   await check(cluster.locator("raft-store dialog"));
   await page.keyboard.press("Escape");
   await click("button.how");

@@ -36,7 +36,7 @@ test("a snapshot without sessions shows its harm before the rule is asked for", 
   await expect(guideOf(cluster)).toContainText("R3 would apply it again");
   await press(cluster, "A snapshot holds the clients’ sessions.");
   await press(cluster, "Check my answer");
-  await expect(guideOf(cluster)).toContainText("That includes the sessions");
+  await expect(guideOf(cluster)).toContainText("including the sessions");
 });
 
 test("two candidates among three replicas get a verdict", async ({ sharedPage: page }) => {
