@@ -27,6 +27,10 @@ export async function useEverything(frame) {
     await element.put("lecture", "7");
     element.pause();
     while (element.simulation.messages().length === 0) element.step();
+    // Until a frame has shown this moment, the stage's buttons stand for messages that have arrived.
+    while (element.controller.state.frame?.view.events !== element.simulation.events) {
+      await new Promise(requestAnimationFrame);
+    }
   });
 
   for (const kind of MENUS) {
