@@ -6,6 +6,9 @@
 //! to B, once` gives two events: B gets the message and its log grows; then A gets the reply and commits.
 //!
 //! Events hold only differences ([`ReplicaChange`]). Applying them in order gives the complete logs (`ReplicaState`).
+//!
+//! A `Text` is a sentence that can still be translated. A *harm* is the damage that a bug has done. A *lifeline* is a
+//! replica's line through time in the picture.
 
 use std::sync::Arc;
 
@@ -359,7 +362,7 @@ impl ReplicaState {
         self.latest.clone_from(change);
     }
 
-    /// Returns the change that leaves the replica as it is.
+    /// Returns the change that leaves the replica as it is: it keeps the whole log, and repeats all other fields.
     pub(super) fn no_change(&self) -> ReplicaChange {
         ReplicaChange {
             kept: self.log.len(),

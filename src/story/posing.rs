@@ -4,19 +4,25 @@
 //! itself. The earlier steps are shown completely. The open step starts empty, and only harmless fields are copied into it.
 //! So a field that is added to events later stays hidden by default.
 //!
-//! The director has given each event an [`Origin`]: a *cause* is dictated by the author's line, a *result* is decided by
-//! Raft, an *answer* goes to the client, and an *announcement* tells a follower of a commit. This table lists what is shown
-//! of `put x=1 at A` and `A sends to all`, before three kinds of question. An empty cell means nothing.
+//! Each event has an [`Origin`]: a `Cause` is dictated by the author's line, a `Result` is decided by Raft, an `Answer` goes
+//! to the client, and an `Announcement` tells a follower of a commit. This table lists what is shown of `put x=1 at A` and
+//! `A sends to all`, with a column for each `QuestionSubject`.
 //!
-//! | event | origin | `? B has 1` | `? x=1 is committed` | `? B stores x=1` |
+//! | event | `Origin` | `State`: `? B has 1` | `Commit`: `? x=1 is committed` | `Knowledge`: `? B stores x=1` |
 //! |---|---|---|---|---|
-//! | the request reaches A | cause | the arrow | with the new entry | with the new entry |
-//! | the entry reaches B | cause | the arrow | with the new entry | with the new entry |
-//! | B's reply reaches A | result | | without the commit | without the commit |
-//! | the client gets its OK | answer | | | |
-//! | a heartbeat tells B | announcement | | | without the commit |
+//! | the request reaches A | `Cause` | only the arrow | with the new entry | with the new entry |
+//! | the entry reaches B | `Cause` | only the arrow | with the new entry | with the new entry |
+//! | B's reply reaches A | `Result` | hidden | without the commit | without the commit |
+//! | the client gets its OK | `Answer` | hidden | hidden | hidden |
+//! | a heartbeat tells B | `Announcement` | hidden | hidden | without the commit |
+//!
+//! `cause_of` implements the `State` column, and `replication_of` the other two. If a step has questions on several
+//! subjects, `State` takes precedence over both others, and `Knowledge` over `Commit`.
 //!
 //! The choice depends only on the subjects of the questions, and never on their answers.
+//!
+//! A `ReplicaChange` holds a replica's complete new state; only its log is a difference. So a field is hidden by repeating
+//! its old value. `shown.no_change()` repeats all the values that the reader has last seen, and keeps the whole log.
 
 use raftarium_sentence::{Text, ToText, sentence};
 
@@ -49,7 +55,8 @@ pub(super) fn shows_only_causes(step: &PerformedStep) -> bool {
     asks_about(step, QuestionSubject::State)
 }
 
-/// True if the step's open questions allow no commits and no stores in its picture.
+/// True if the step's open questions allow no commits and no stores in its picture. The painter then omits even those
+/// of earlier steps.
 pub(super) fn hides_commits(step: &PerformedStep) -> bool {
     asks_about(step, QuestionSubject::Commit) || asks_about(step, QuestionSubject::Knowledge)
 }
@@ -93,6 +100,7 @@ fn visible_events(step: &PerformedStep, mut shown: Vec<ReplicaState>) -> Vec<Per
     events
 }
 
+/// Returns the part of an event that the module's table allows. It may be blank.
 fn visible_part(
     step: &PerformedStep,
     event: &PerformedEvent,
@@ -152,7 +160,9 @@ fn only_faults(change: &ReplicaChange, shown: &ReplicaState) -> ReplicaChange {
     let crashes_or_restarts = replica.role.is_some() != change.role.is_some();
     if crashes_or_restarts {
         replica.role = change.role;
+        // A restart may lower the commit index. A higher index would reveal a hidden commit earlier in this step.
         replica.commit = replica.commit.min(change.commit);
+        // The store is shown as empty. `store` lists only its first keys, and `keys` counts all of them.
         replica.store.clear();
         replica.keys = 0;
     }

@@ -64,7 +64,7 @@ fn split_around(text: &str, separator: Range<usize>) -> (&str, &str) {
 }
 
 impl Question {
-    /// Returns `None` if the line is no question.
+    /// Returns `None` if the line is no question, and an error if no valid claim follows the `?`, as in `? A crashes`.
     pub(super) fn read(line: &str, names: &[String]) -> Option<Result<Self, Text>> {
         let QuestionParts {
             claim: text,
@@ -85,7 +85,7 @@ impl Question {
     }
 }
 
-/// Returns the bytes of the sign between the claim and the wording.
+/// Returns the byte range of the sign between the claim and the wording.
 fn find_separator(text: &str) -> Option<Range<usize>> {
     text.char_indices()
         .filter_map(|(at, _)| separator_at(text, at))
@@ -93,7 +93,7 @@ fn find_separator(text: &str) -> Option<Range<usize>> {
         .find(|sign| is_outside_quotes(text, sign.start))
 }
 
-/// Returns the bytes of the separator that begins at this position, if one does.
+/// Returns the byte range of the separator that begins at this position, if one does.
 fn separator_at(text: &str, at: usize) -> Option<Range<usize>> {
     let sign = SEPARATORS
         .into_iter()
@@ -114,7 +114,7 @@ fn without_comment(text: &str, claim_end: usize) -> &str {
     text
 }
 
-/// True if all quotation marks before this position are closed.
+/// True if all quotation marks before this position are closed. `tokens` fails on an open one, and on an invalid word.
 fn is_outside_quotes(text: &str, at: usize) -> bool {
     tokens(&text[..at]).is_ok()
 }

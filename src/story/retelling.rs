@@ -4,7 +4,10 @@
 //! answer away. So the reader gets a retelling instead, which is made from the line alone and says only that A sends.
 //! Lines with different effects must get different sentences, or the reader could not work out the answer.
 //!
-//! `sentence!(key, …)` fills in a sentence of `src/text/en/narration.json`.
+//! `sentence!(key, …)` fills in a sentence of `src/text/en/narration.json`. The keys `given_…` state the facts that a
+//! question gives the reader. The usual narration also calls `change`, `parts_of_change`, `links` and `loss`.
+//!
+//! A `Group` is a list of replicas. The empty one, `ALL`, stands for the author's word `all`.
 
 use raftarium_sentence::{Join, Text, sentence};
 
@@ -62,6 +65,7 @@ pub(super) fn parts_of_change(script: &Script, change: &Change) -> Vec<Text> {
     for (group, seat) in &change.seats {
         let names = listed(script, group);
         parts.push(match seat {
+            // `expected` is the seat that the author's verb assumes before the change.
             Seat::Voter if change.expected == Some(Seat::Learner) => {
                 sentence!(given_promotes, names)
             }

@@ -77,6 +77,7 @@ struct StoryWriter<'a> {
     /// The names as a story must write them.
     names: Vec<String>,
     lines: Vec<WrittenLine>,
+    /// The terms of each row's entries.
     logs: Vec<Log>,
     term: u32,
     /// The row that has started the latest election, unless it has lost its role since.
@@ -123,6 +124,7 @@ impl<'a> StoryWriter<'a> {
         self.campaign(candidate, &format!("times out in term {term}"), term);
         // A single replica has won at once, and has no others to inform.
         if rows.len() > 1 {
+            // The requests spread the term. The votes are lost, and the reboot makes the candidate a follower again.
             self.write_event(candidate, "asks all, reply lost");
             self.write_event(candidate, "reboots");
             self.leader = None;
@@ -130,6 +132,7 @@ impl<'a> StoryWriter<'a> {
     }
 
     /// Crashes the rows that are marked as crashed. Reboots the leader, unless its row is marked as the leader.
+    /// A reboot is a crash with an immediate restart, which leaves a follower with the same log and term.
     fn adjust_roles(&mut self) {
         let rows = &self.table.rows;
         let last_leader = self.leader.take();

@@ -1,5 +1,8 @@
 //! Draws a performance as SVG. Each replica is a lifeline that ends in its role, its log and its store.
 //!
+//! A *performance* is the record of a story's events, divided into the story's steps. Time runs from left to right, and a
+//! *column* is one exchange of messages. A question is *open* while its answer is hidden from the reader.
+//!
 //! The painter works in three steps, with plain data between them. Each step's `mod.rs` has a worked example.
 //!
 //! | step | decides | from | result |
@@ -54,8 +57,10 @@ const CROSSINGS_MAX: usize = 10_000;
 
 /// A story that is measured, and ready to be drawn.
 pub struct Painter<'a> {
+    /// The performance, its columns and the reader's language.
     source: PictureSource<'a>,
     options: &'a PictureOptions,
+    /// The measures that all steps of the story share.
     grid: Grid,
 }
 
@@ -152,6 +157,7 @@ impl<'a> Painter<'a> {
                 ..PictureSource::new(&story, self.source.translate)
             },
             options: &options,
+            // The complete story's grid keeps the picture from shifting when the answers appear.
             grid: self.grid.clone(),
         })
     }
@@ -166,7 +172,7 @@ impl<'a> Painter<'a> {
         Some(Strip::new(&self.grid, columns, past))
     }
 
-    /// Returns the keys to the pictures of some steps.
+    /// Returns the legend's items for some steps. They also cover the faded earlier columns before the first of these steps.
     fn legend_keys(&self, steps: Range<usize>, motion: Motion) -> Vec<LegendKey> {
         if steps.is_empty() {
             return Vec::new();

@@ -46,7 +46,8 @@ pub(super) fn file_per_panel(mut painter: Painter) -> Result<Vec<String>, Text> 
     Ok(files)
 }
 
-/// Chooses the arrangement for all chosen steps together. Fails if there is nothing to draw, or too much.
+/// Decides, for all chosen steps together, whether lifelines are drawn, and whether the logs go beside or below them.
+/// Fails if there is nothing to draw, or too much.
 fn fit_to_paper(painter: &mut Painter) -> Result<(), Text> {
     let story = painter.source.story;
     let steps = painter.chosen_steps();
@@ -104,6 +105,7 @@ fn write_panels(painter: &Painter, write: WritePanel) {
             String::new()
         };
         let prose = content::prose::of_panel(source, step, &number, painter.options.answers);
+        // This also advances `logs` to the end of the step.
         let state = content::state::at_rest(source, step, &mut logs, grid.slot_count());
         let strip = painter.strip(step);
         let panel = layout::panel::of_step(grid, width, strip.as_ref(), &state, &prose);

@@ -7,6 +7,8 @@
 //! The markup shows the end of the step. After `n` of its columns, a group is visible if
 //! `data-from <= n < data-until`, where a missing bound is open. Hidden groups have `display="none"`. Each column is a
 //! `g.exchange`. It begins with a `desc.sentence`, a `desc.fields` for each different message, and a `rect.area`.
+//!
+//! The *chosen range* is the steps that `PictureOptions::range` selects. The other steps get their texts, but no picture.
 
 use serde::Serialize;
 

@@ -9,6 +9,7 @@ use super::sizes::Sizes;
 use super::{Painter, PictureOptions, content};
 use crate::story::{Bugs, perform};
 
+/// Checks the values that the module comments of `content`, `layout` and `markup` quote.
 #[test]
 fn the_worked_example_of_the_three_steps_is_true() {
     let text = "replicas: A B; A wins; A appends 1 entry; >; A sends to B, once; >";

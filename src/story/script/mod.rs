@@ -52,6 +52,7 @@ pub(super) struct Script {
     /// The index of the first entry that pictures show.
     pub(super) first_index: usize,
     pub(super) rules: Vec<Rule>,
+    /// True if each new leader appends a no-op entry.
     pub(super) has_no_ops: bool,
     pub(super) has_pre_vote: bool,
     pub(super) checks_quorum: bool,
@@ -70,21 +71,25 @@ pub(super) struct Rule {
 pub(super) struct Line {
     pub(super) number: usize,
     pub(super) statement: Statement,
+    /// The line's ending, such as `reply lost` or `once`.
     pub(super) delivery: Delivery,
 }
 
-/// True if the text is more than a table of logs.
+/// True if the text is a story, and false if it is only a table of logs, such as `A: 1 1`.
+///
+/// The checks follow the order of `Script::read`. A *story line* is a setting, a statement, or a caption among rows.
 pub fn is_story(text: &str) -> bool {
     let text = normalised(text);
+    // A line such as `A wins` makes the text a story, even if other lines have mistakes.
     if has_story_lines(&text, Manner::Literal) {
         return true;
     }
-    // Replacing full-width signs can make a table's commands look like a statement, so the story must also be valid.
+    // `Ａ ｗｉｎｓ` has a verb only in ASCII. But so has the row `S1：1（set x；get y）`, so the story must also be valid.
     let narrow = in_half_width(&text);
     if has_story_lines(&narrow, Manner::Literal) && Script::read(&narrow).is_ok() {
         return true;
     }
-    // The liberal reading takes some rows for settings, so a valid table remains a table.
+    // `spares: 4` is a setting in the liberal manner, but may be the log of a replica called `spares`. A valid table wins.
     if has_story_lines(&narrow, Manner::Liberal) {
         let is_table = text.parse::<Table>().is_ok();
         return !is_table && Script::read(&text).is_ok();
@@ -93,8 +98,17 @@ pub fn is_story(text: &str) -> bool {
 }
 
 impl Script {
-    /// Reads a text literally, as saved links expect. If that fails, reads it liberally, with more keywords, and without
-    /// list markers and full stops.
+    /// Reads the whole text in up to four attempts. Returns the first success, or else the last attempt's error.
+    ///
+    /// | attempt | `Manner` | full-width signs | a line that needs this attempt |
+    /// |---|---|---|---|
+    /// | 1 | `Literal` | unchanged | `A -> B` |
+    /// | 2 | `Literal` | replaced by ASCII | `A－＞B`, from a Chinese keyboard |
+    /// | 3 | `Liberal` | unchanged | `1. A -> B` |
+    /// | 4 | `Liberal` | replaced by ASCII | `1. A－＞B` |
+    ///
+    /// `Liberal` knows more keywords, and skips list markers and a setting's full stop. It comes last because users share
+    /// stories as links that contain the text. Such a text must keep its meaning if one of its names becomes a keyword.
     pub(super) fn read(text: &str) -> Result<Self, StoryError> {
         let text = normalised(text);
         if text.len() > TEXT_BYTES_MAX || text.lines().count() > LINES_MAX {

@@ -60,6 +60,7 @@ impl Script {
         self.add_names(words)
     }
 
+    /// Adds one line's names, which must be new. The members are read first, so only a spare can repeat an earlier line.
     fn add_names(&mut self, words: Vec<Token>) -> Result<(), Text> {
         let earlier_count = self.names.len();
         for Token { text, .. } in words {
@@ -110,6 +111,8 @@ impl Script {
 }
 
 /// Returns the names that may follow `bug:` or `rule:`.
+///
+/// The two settings are synonyms: each accepts any `Flaw`, and any `Variant` of Raft that is offered to users.
 pub(in crate::story) fn rule_names() -> Vec<&'static str> {
     let variants = Variant::all()
         .filter(|variant| variant.is_offered())
@@ -129,7 +132,7 @@ fn split_at_preposition(words: &[Token]) -> Result<(&[Token], &[Token]), Text> {
     Ok((rules, replicas.unwrap_or_default()))
 }
 
-/// Returns the bug or the variant with this name, if it is offered to users.
+/// Returns the bug or the variant with this name, unless `rule_names` omits it.
 fn find_rule(name: &str) -> Option<RuleName> {
     match RuleName::by_name(&name.to_ascii_lowercase())? {
         RuleName::Variant(variant) if !variant.is_offered() => None,

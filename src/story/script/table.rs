@@ -45,6 +45,7 @@ impl Script {
             table.rows = self.row_for_each_name(&table.rows)?;
         }
         self.doubts.extend(doubts.iter().map(StoryDoubt::from));
+        // A row such as `B: ?` has no log.
         for unknown in table.rows.iter().filter(|row| row.log.is_none()) {
             self.doubts.push(StoryDoubt {
                 line: None,
@@ -56,6 +57,10 @@ impl Script {
         Ok(())
     }
 
+    /// Returns the table with the parser's warnings.
+    ///
+    /// An unknown setting such as `timeout: 150` looks like a row. So the errors here and in `row_for_each_name` add that
+    /// stories have no timers.
     fn parse_table(&self, text: &str) -> Result<Reading, StoryError> {
         let error = match text.parse::<Reading>() {
             Ok(reading) => return Ok(reading),

@@ -13,6 +13,8 @@
 //!
 //! A *slot* is the position of a cell in a drawn log, from 0. `grid.state` holds the width of each part.
 //! A *wall* is the line between the sides of a split network.
+//! A *lifeline* is a replica's line through time. A `StateBlock` has a part for each version of a row during a step. The
+//! versions lie on top of each other, and each part's `period` says when it is visible.
 
 use super::grid::{Arrangement, Grid};
 use super::names;
@@ -48,6 +50,7 @@ pub(crate) fn playing(grid: &Grid, block: &StateBlock) -> SizedDrawing {
     let mut drawing = headings(grid, &block.indexes);
     for TimedPart { part, period } in &block.parts {
         let kind = match part {
+            // The last version of a row gets a CSS class of its own.
             StatePart::Replica(_) if period.until.is_none() => GroupKind::Replica(*period),
             _ => GroupKind::Timed(*period),
         };
@@ -259,7 +262,7 @@ fn add_store(drawing: &mut Drawing, grid: &Grid, row: usize, store: &StoreLabel)
     }
 }
 
-/// Leaves out pairs such as `x=1` until the rest fits.
+/// Leaves out pairs such as `x=1` until the rest fits. The omitted pairs are counted, as in `+2`.
 fn fitting_store_lines(sizes: &Sizes, store: &StoreLabel, room: i32) -> Vec<String> {
     // A second and last pair stays, because `+1` would take its line anyway.
     let least = if store.keys == 2 { 2 } else { 1 };

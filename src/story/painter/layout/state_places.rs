@@ -31,6 +31,7 @@ pub(super) fn role_left(grid: &Grid) -> i32 {
     }
 }
 
+/// Returns the position at which the words of a role and a term begin.
 pub(super) fn text_left(grid: &Grid) -> i32 {
     role_left(grid) + grid.sizes.gap
 }
@@ -85,6 +86,7 @@ pub(super) fn row_middle(grid: &Grid, row: usize) -> i32 {
     row_top(grid, row) + grid.sizes.cell.height / 2
 }
 
+/// Returns the upper and the lower baseline of two lines that are centred in a row, such as the role and the term.
 pub(super) fn two_baselines(grid: &Grid, row: usize) -> [i32; 2] {
     [0, 1].map(|line| grid.sizes.label.baseline(row_middle(grid, row), line, 2))
 }

@@ -9,6 +9,9 @@
 //! The *state* is the part of the picture that shows each replica's role, configuration, log and store. First,
 //! [`StateWidths::ideal`] measures the widest texts of the whole story. [`StateWidths::squeezed`] then fits the result into
 //! the picture. A *slot* is the place for one cell, and a *bare* cell shows a term without a command.
+//!
+//! All widths are in pixels. The `Outline` lists the texts that the state shows at any time, and `FixedLabels` has the
+//! headings. In the sketch, `A B C & A B D` is a joint configuration.
 
 use crate::sim::view::RoleKind;
 use crate::story::painter::content::outline::{FixedLabels, Outline};
@@ -96,7 +99,8 @@ impl StateWidths {
         self
     }
 
-    /// True if these widths shorten no text that the ideal ones show, and keep enough entries.
+    /// True if these widths shorten no text that the ideal ones show, and keep enough entries. Otherwise, the grid
+    /// puts the state below the lifelines, where it has the full width.
     pub(super) fn shows_enough_of(&self, sizes: &Sizes, ideal: &Self) -> bool {
         let keeps_commands = self.cell == ideal.cell || ideal.has_bare_cells(sizes);
         let keeps_entries = self.slot_count >= ideal.slot_count.min(SLOTS_ENOUGH);

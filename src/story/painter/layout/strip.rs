@@ -1,5 +1,8 @@
 //! Joins the columns of a step into a strip.
 //!
+//! Each replica has a horizontal *lifeline*, and a *column* is one exchange of messages between the lifelines. The *state*
+//! is the block of roles, logs and stores. A `CrossSection` is the look of all lifelines between two columns.
+//!
 //! A short step fills its spare room with the faded end of the earlier steps. A long one scrolls on a screen. On
 //! paper it wraps into *bands*, as a musical score does, and only the last band has the state beside it:
 //!

@@ -1,4 +1,6 @@
 //! Draws backgrounds, frames and the cells of logs.
+//!
+//! An `Element` writes into its `Svg` and closes its tag when it is dropped, so the results below need no further use.
 
 use super::Theme;
 use crate::story::painter::drawing::{BoxKind, Rect};

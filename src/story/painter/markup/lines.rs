@@ -19,7 +19,8 @@ const CANDIDATE_WIDTH: i32 = 4;
 const PRE_CANDIDATE_WIDTH: i32 = 5;
 const LEADER_WIDTH: i32 = 8;
 
-// The lengths of a dash and of the gap after it. Their sum must divide `DASH_PERIOD`, so that columns join evenly.
+// The lengths of a dash and of the gap after it. Their sum must divide `drawing::DASH_PERIOD`, so that the
+// dashes of neighbouring columns join evenly.
 const SPARSE_DOTS: &str = "1 5";
 const DENSE_DOTS: &str = "1 2";
 const SHORT_DASHES: &str = "3 3";
@@ -84,7 +85,7 @@ fn stroke(svg: &mut Svg, colours: &Colours, path: &str, pen: Pen) {
     };
 }
 
-/// Draws a piece of a lifeline. Its colour shows the term, and its width and dashes show the role, also in grey.
+/// Draws a piece of a lifeline. Its colour shows the term, and its width and dashes show the role, even in greyscale.
 fn lifeline(svg: &mut Svg, colours: &Colours, path: &str, look: Lifeline) {
     let muted = &colours.muted;
     let of_term = if look.term == 0 {

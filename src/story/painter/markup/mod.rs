@@ -87,7 +87,8 @@ fn with_kind(group: Element<'_>, kind: GroupKind) -> Element<'_> {
     }
 }
 
-/// Sets a group's period. Without a script, the markup shows the end of the step, so a group that ends is hidden.
+/// Sets the period in which the page shows a group, counted in the columns that have played (see `painter/screen.rs`).
+/// Without a script, the markup shows the end of the step, so a group that ends is hidden.
 fn with_period(group: Element<'_>, period: Period) -> Element<'_> {
     let group = group.set("data-from", period.from);
     match period.until {

@@ -1,4 +1,7 @@
-//! Draws the signs. Each stays within 10 pixels of its centre, and should be recognisable in grey.
+//! Draws the signs: the small symbols on arrows, lifelines and entries, such as the tick for an accepted request.
+//!
+//! Each stays within 10 pixels of its centre, and should be recognisable in greyscale. `colours.ground` is the colour of
+//! the page, and `colours.panel` that of the figure's background. The last argument of `path` and `stroke` is a line width.
 
 use crate::story::painter::content::signs::Sign;
 use crate::story::painter::drawing::{DISC_RADIUS, Point};

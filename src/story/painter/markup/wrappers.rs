@@ -52,7 +52,8 @@ pub(crate) fn picture(
 
 /// Wraps a drawing in an `svg` element whose size follows the page's font.
 pub(crate) fn inline(class: &str, part: &SizedDrawing, theme: Theme) -> Svg {
-    // `Svg::text` omits the usual size of type. On the `svg` element itself, that size would change the `em`.
+    // `Svg::text` omits the font size if it is the usual one, so texts must inherit it. It is set on an inner group,
+    // because on the `svg` element it would change the `em` in which the width and the height are given.
     let mut content = Svg::default();
     content
         .group(write(&part.drawing, theme))
