@@ -29,7 +29,8 @@ impl Html {
         Self(markup.into())
     }
 
-    /// Also escapes the signs that begin a template or a formula, because a generator may expand those after us.
+    /// Escapes every `{` and `$`, also in a painter's markup. A site generator may process the page later, and would
+    /// take them for the start of a template or a formula.
     pub(super) fn safe_from_templates(self) -> Self {
         Self(self.0.replace('{', "&#123;").replace('$', "&#36;"))
     }

@@ -1,6 +1,8 @@
 //! Checks and draws the stories and tables of course notes while the notes are built. This module serves
 //! `raftarium notes`, its adapters and the plugin for markdown-it, and is not a stable interface.
 //!
+//! A *block* is the text of one story, such as `A wins`, or of one table of logs. A *doubt* is a warning to its author.
+//!
 //! | module | job |
 //! |---|---|
 //! | `options` | the author's choices for one block |
@@ -15,7 +17,7 @@
 //!
 //! The callers find the blocks. So no parser of Markdown or HTML enters a wasm module.
 
-// The submodules use the macro that this defines.
+// This generated file lets the submodules write `sentence!(key, …)` for the sentences of `src/text/en/notes.json`.
 include!(concat!(env!("OUT_DIR"), "/notes.rs"));
 
 mod block;
@@ -41,7 +43,8 @@ use raftarium_sentence::Text;
 use crate::svg::Translate;
 use crate::text::printable::one_line;
 
-/// At this width the smallest text keeps 7 pt, even if the page shrinks the picture to 15 cm.
+/// The width of a printed picture, in pixels. The smallest text then keeps 7 pt, even if the page shrinks the picture
+/// to 15 cm.
 pub const PAPER_WIDTH: i32 = 660;
 
 /// The language in which a block is drawn.

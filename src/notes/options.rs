@@ -73,7 +73,8 @@ impl BlockOptions {
         }
     }
 
-    /// Returns the positions, from 0, of the steps in the author's range. The range must have been checked.
+    /// Returns the positions, from 0, of the steps in the author's range: `1..4` for `range=2-4`. Call `check_range`
+    /// first.
     pub fn shown_steps(&self, step_count: usize) -> Range<usize> {
         match self.picture.range {
             Some((first, last)) => first - 1..last.min(step_count),

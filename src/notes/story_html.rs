@@ -8,6 +8,9 @@
 //!     .raft-controls
 //! .raft-paper           a panel for each step, because a long step scrolls on a screen but wraps on paper
 //! ```
+//!
+//! A *frame* is the view between two presses of “Next”. A step that asks the reader has two frames with the same
+//! number: one before the answer, and one after it. The style sheet shows the picture whose width fits.
 
 use raftarium_sentence::{Text, sentence};
 
@@ -17,7 +20,7 @@ use super::html::{Element, Html, details, div};
 use super::{BlockOptions, Locale, PAPER_WIDTH, controls};
 use crate::story::{Painter, StoryPerformance};
 
-/// Each step adds some tens of kilobytes to its page.
+/// The limit on the shown steps, each of which adds some tens of kilobytes to its page.
 const STEPS_MAX: usize = 200;
 
 /// Draws the story that was performed from `text`, or says why it can't.
@@ -64,6 +67,7 @@ fn screen(story: &StoryPerformance, text: &str, options: &BlockOptions, locale: 
         .set("role", "group")
         // A click gives the story the focus, and so the arrow keys.
         .set("tabindex", "-1")
+        // No animation is running yet. The script also sets `playing` and `paused`.
         .set("data-motion", "ended")
         .set("aria-label", &locale.plain(&sentence!(story)))
         .containing(content)
@@ -143,7 +147,8 @@ fn changed_rules(story: &StoryPerformance, locale: Locale) -> Html {
 /// Returns the row of buttons, without those that would do nothing in this story.
 fn buttons(frames: &[StoryFrame], locale: Locale) -> Html {
     let mut moves = Html::default();
-    if frames.iter().any(|frame| frame.step.columns > 0) {
+    let has_animation = frames.iter().any(|frame| frame.step.columns > 0);
+    if has_animation {
         moves += controls::playback(locale);
     }
     if frames.len() > 1 {

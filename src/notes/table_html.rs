@@ -1,4 +1,7 @@
 //! Draws a table of logs for a built page. Only its rows are a picture, so that its sentences wrap as the page's do.
+//!
+//! A table's `Answers` say whether Raft can produce these logs (`occurs`), which replicas can win an election
+//! (`winners`), and what can become of the entries (`fates`).
 
 use raftarium_sentence::{Join, Text, sentence};
 

@@ -30,7 +30,14 @@ enum Placement {
 }
 
 impl Adviser<'_> {
-    /// Returns advice for the line at which the story stops.
+    /// Returns advice for the line with this number, at which the story stops. The first accepted proposal wins:
+    ///
+    /// | attempt | failed line | proposal | `Placement` |
+    /// |---|---|---|---|
+    /// | other verb | `A leads` | `A wins` | `Instead` |
+    /// | earlier event | `A asks B` | `A times out` | `Before` |
+    /// | lost message | `A sends to B` | `A sends to B, lost` | `Instead` |
+    /// | setting | `A steps down` | `check-quorum: yes` | `AmongSettings` |
     pub(super) fn for_error(&self, number: usize) -> Option<Text> {
         let lines = &self.script.lines;
         let failed = lines.iter().find(|line| line.number == number)?;

@@ -11,6 +11,8 @@ const OF_A_PICTURE: [&str; 5] = ["range", "width", "theme", "view", "lang"];
 const PIXELS_PER_INCH: f64 = 96.0;
 
 /// Returns the names and values of the picture's options in a text's first line.
+///
+/// The caller must handle `lang` itself, and can pass the others to `PictureOptions::set`.
 pub fn attributes(text: &str) -> Vec<(&str, &str)> {
     let mut options = first_line::options(text);
     options.retain(|(name, _)| OF_A_PICTURE.contains(name));

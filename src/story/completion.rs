@@ -79,6 +79,7 @@ fn next_phrases(finished: &str, partial: &str, names: &[String], is_question: bo
     completer.phrases
 }
 
+/// True if the line is a valid statement, and the grammar reads its last words as an ending.
 fn has_valid_ending(line: &str, names: &[String]) -> bool {
     // Every ending sets `once`. In `A appends lost`, the last word is a command instead.
     statement(line, names).is_ok_and(|(_, delivery)| delivery.once)
@@ -112,7 +113,7 @@ impl Completer<'_> {
             return;
         };
         if let PatternItem::Optional(count) = *item {
-            // The author may omit the optional items, or write them.
+            // This item is an opening bracket around the next `count` items, which the author may omit or write.
             self.follow(&later_items[count..], words);
             self.follow(later_items, words);
             return;

@@ -15,18 +15,20 @@ const EVENTS_MAX: u64 = 500_000;
 
 impl Director<'_> {
     /// Applies an action, and returns the messages for replicas that it causes.
+    ///
+    /// Those messages stay in flight for the caller to deliver. Replies to clients go to `pending.answers` instead.
     pub(super) fn act(&mut self, action: Action) -> Outcome<Vec<MessageView>> {
         if self.cluster.world.events() >= EVENTS_MAX {
             return Err(sentence!(too_long, count = EVENTS_MAX));
         }
-        let repeat = self.cluster.world.newest_repeat();
+        let last_repeat_index = self.cluster.world.newest_repeat();
         self.cluster
             .world
             .apply(action)
             .map_err(|refused| refused.text())?;
         harm::describe_notices(self);
         // The index rises when a store skips a request that a client's retry has put into the log twice.
-        if self.cluster.world.newest_repeat() > repeat {
+        if self.cluster.world.newest_repeat() > last_repeat_index {
             answers::describe_repeat(self);
         }
         Ok(messages::take_new_messages(self))

@@ -3,6 +3,9 @@
 //! After `put x=1 at A`, [`waiting_requests`] says at the end of each step why the request still waits. Once a line
 //! commits the entry, A replies. [`answer_clients`] shows that reply, and records the result. A claim such as `the read
 //! waits` gets the same sentences as its reason.
+//!
+//! Each request has a client of its own, so a reply's receiver identifies the request. A request's `number` is its
+//! position in `requests.all`. Its `index` is that of its log entry, if the replica has appended one.
 
 use std::mem::take;
 
@@ -57,7 +60,8 @@ fn answer_client(director: &mut Director, number: usize, message: &MessageView) 
         Some(_) if fate == MessageFate::Lost => RequestState::Failed(sentence!(answer_lost)),
         Some(answer) => RequestState::Answered(answer),
     };
-    // A redirect is only shown, because the simulator's client would follow it.
+    // Only an answer that arrives is delivered. The simulator's client would follow a redirect, but in a story only a
+    // line may cause a retry.
     if director.requests.all[number].is_answered() {
         director.act(Action::Deliver {
             message: message.id,
@@ -106,19 +110,19 @@ fn describe_answer(
         Some(_) => (sentence!(label_ok), sentence!(answers_saved, name, command)),
         // A leader refuses requests during a handover.
         None if director.cluster.leads(request.at) => {
-            (sentence!(label_refused), turned_away(director, request))
+            (sentence!(label_refused), why_refused(director, request))
         }
         // A deposed leader has appended the entry, which its successor may still commit.
         None if request.index.is_some() => (
             sentence!(label_fate_unknown),
-            turned_away(director, request),
+            why_refused(director, request),
         ),
-        None => (sentence!(label_not_leader), turned_away(director, request)),
+        None => (sentence!(label_not_leader), why_refused(director, request)),
     }
 }
 
 /// Explains why a replica refuses a request.
-fn turned_away(director: &Director, request: &StoryRequest) -> Text {
+fn why_refused(director: &Director, request: &StoryRequest) -> Text {
     let name = director.cluster.name(request.at);
     let command = &request.label;
     if let Some(to) = director.cluster.successor(request.at) {

@@ -92,6 +92,8 @@ fn describe_requests(
 }
 
 /// Labels the requests of an election that is over, and warns the author if they look like a mistake.
+///
+/// For example, `A wins` includes the asking, so a following `A asks B` gets the warning.
 fn label_old_requests(director: &mut Director, from: ReplicaId, voters: &[ReplicaId]) {
     let cluster = &director.cluster;
     let transcript = &mut director.transcript;
@@ -99,8 +101,8 @@ fn label_old_requests(director: &mut Director, from: ReplicaId, voters: &[Replic
     let asks_again = voters
         .iter()
         .any(|&voter| director.ballots.has_voted_for(voter, term, from));
-    let is_declared = director.ballots.declared_wins.contains(&(from, term));
-    let has_won_by_asking = cluster.leads(from) && !is_declared;
+    let has_wins_line = director.ballots.declared_wins.contains(&(from, term));
+    let has_won_by_asking = cluster.leads(from) && !has_wins_line;
     if has_won_by_asking && !asks_again {
         // In `A asks B` and `A asks C`, A may have won before C is asked. That is no mistake, and a label that stayed
         // visible during a question would give the win away.

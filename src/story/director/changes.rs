@@ -15,9 +15,11 @@ pub(super) fn since_last_event(director: &mut Director) -> Vec<ReplicaChange> {
     let mut changes = Vec::new();
     for id in director.cluster.all() {
         let snapshot_end = director.cluster.world.disk_of(id).log.base();
+        // This must come first, because `entry_at` looks up the entries that the snapshot covers.
         director.shown.remember_snapshot(id, snapshot_end);
         let change = state_of(director, id);
-        if director.shown.update(&change) {
+        let has_changed = director.shown.update(&change);
+        if has_changed {
             changes.push(change);
         }
     }

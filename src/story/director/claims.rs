@@ -2,6 +2,9 @@
 //!
 //! Each check finds out a positive fact, such as “B leads”. A claim with `not` inverts the result and keeps the reason,
 //! so the two cannot disagree. Readers see the reasons, which therefore give no advice.
+//!
+//! A `Finding` is a yes or no with its reason. `B C do not lead` has one for B and one for C. Each is inverted by
+//! itself, and the caller combines them.
 
 use raftarium_sentence::{Text, sentence};
 
@@ -176,7 +179,8 @@ fn check_vote(
     Finding::new(holds, reason)
 }
 
-/// Checks the configuration of the [best-informed](best_informed) replica, and says why that one counts.
+/// Checks the configuration of the [best-informed](best_informed) replica, and says why that one counts: it is the
+/// latest leader, or else has the most up-to-date log.
 fn check_current_configuration(director: &Director, test: &ConfigurationTest) -> Vec<Finding> {
     let cluster = &director.cluster;
     let id = best_informed(director);

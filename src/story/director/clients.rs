@@ -3,6 +3,8 @@
 //! Each request gets a simulated client of its own, which retries only if a line says so. For `put x=1 at A`, the
 //! client's message is delivered, and A appends an entry. The request then waits until a later line commits that entry.
 //! The module `answers` shows the reply.
+//!
+//! A request's `number` is its position in `requests.all`, and determines the ID of its client.
 
 use raftarium_sentence::{Text, ToText, sentence};
 
@@ -82,6 +84,7 @@ pub(super) fn append(
     (first_new..=last_new).try_for_each(|index| append_one(director, leader, index, command))
 }
 
+/// Makes the leader append the entry at `index`. A command such as `x=1` is a put, and any other is only a label.
 fn append_one(
     director: &mut Director,
     leader: ReplicaId,
@@ -175,7 +178,8 @@ fn add_client(director: &mut Director, request: StoryRequest) -> Outcome<Message
     }
     let client = client_of(director.requests.all.len());
     let operation = request.operation.clone();
-    // The placeholder reads of `appends` must become entries, which ordinary reads do not.
+    // The placeholder reads of `appends` must become entries, which ordinary reads do not. `is_read` is false for them,
+    // because their state is `Unseen`.
     let fills_log = matches!(operation, Operation::Get { .. }) && !request.is_read();
     let reads = fills_log.then_some(ReadMode::Log {});
     // A client sends to the replica that it takes for the leader.
@@ -211,6 +215,7 @@ fn deliver_request(
     let delivery = Action::Deliver {
         message: message.id,
     };
+    // The append is known only after the delivery, but must be narrated before its effects, such as a commit.
     let effects = director.capture_narration(|director| director.act(delivery).map(drop))?;
     if director.cluster.running(at)?.log().last_index().0 == next {
         director.requests.all[number].index = Some(next);

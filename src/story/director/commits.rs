@@ -40,7 +40,7 @@ pub(super) fn check_entry(director: &Director, index: u64) -> Finding {
     Finding::no(fact.then(reason))
 }
 
-/// Checks that some leader has committed this put, in any history.
+/// Checks that some leader has committed this put, even if a bug or a lost disk has erased the entry since.
 pub(super) fn check_put(director: &Director, put: &Operation) -> Finding {
     let command = command_label(put);
     if let Some(commit) = director
@@ -122,6 +122,9 @@ fn why_not_stored(director: &Director, id: ReplicaId, put: &Operation) -> Text {
 }
 
 /// Says who has committed an entry, and by which rule.
+///
+/// The `counted` entry is the one whose copies the leader has counted. If its commit index jumps from 0 to 3, that is
+/// entry 3 for all three commits. Only a leader with a bug counts an entry of an older term (paper §5.4.2).
 fn how_committed(director: &Director, commit: &Commit) -> Text {
     let index = commit.entry.index;
     if commit.is_set_up {
@@ -253,7 +256,8 @@ fn term_at(director: &Director, id: ReplicaId, index: u64) -> Option<u64> {
     shown_entry(director, id, index).map(|entry| entry.term)
 }
 
-/// Iterates over the replicas, beginning with the one that speaks for the cluster.
+/// Iterates over the replicas for a search. The latest leader, or else the replica with the most up-to-date log, is
+/// first, and also appears again in its usual place.
 fn best_first(director: &Director) -> impl Iterator<Item = ReplicaId> + use<> {
     [subjects::best_informed(director)]
         .into_iter()

@@ -1,4 +1,7 @@
 //! Passes each line that makes something happen, such as `A wins` or `B crashes`, to the module that performs it.
+//!
+//! `line.delivery` holds a line's ending, such as `reply lost`: the fates of the request and of the reply. `Named::of`
+//! distinguishes a list of replicas from `all`, which the grammar stores as an empty group.
 
 use super::elections::Election;
 use super::faults::Links;

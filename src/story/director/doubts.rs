@@ -27,6 +27,7 @@ pub(super) fn doubt_claim(director: &mut Director, claim: &Claim) {
         Claim::Voted { voters, term, .. } if has_vote_from_set_up(director, voters, *term) => {
             sentence!(vote_is_set_up)
         }
+        // After `put X=1`, a read of `x` returns nothing, because letter case counts.
         Claim::ReadReturns(None) => match director.requests.misspelt_key() {
             Some(key) => sentence!(doubt_other_key, key),
             None => return,
@@ -50,6 +51,14 @@ fn has_vote_from_set_up(director: &Director, voters: &[ReplicaId], term: Option<
 }
 
 /// Doubts an event line that has had no effect, or another effect than its words say.
+///
+/// Call it after the line's last event has ended. Only the first case that fits is checked:
+///
+/// | case | example of a doubt |
+/// |---|---|
+/// | a handover | `A hands over to B`, but B starts no election |
+/// | no message and no change | `heal`, but no link was broken |
+/// | any other line | `A sends entry 1 to B`, but the message is only a heartbeat |
 pub(super) fn doubt_effect(director: &mut Director, line: &Line) {
     let cluster = &director.cluster;
     let events: Vec<&PerformedEvent> = director.transcript.events_of_line().collect();

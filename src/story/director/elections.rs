@@ -24,6 +24,7 @@ pub(super) struct Election<'a> {
     pub(super) voters: Named<'a>,
     /// The term, if the line names one.
     pub(super) term: Option<u64>,
+    /// True for `wins`, and false for `loses`.
     pub(super) must_win: bool,
 }
 
@@ -55,6 +56,9 @@ pub(super) fn elect(director: &mut Director, election: &Election) -> Outcome {
 }
 
 /// True if the candidate is already in an election that can end as the line says.
+///
+/// After `A times out`, `A wins with B` continues that election. If B has voted for a rival meanwhile, A needs a new
+/// term instead. A line that names a term continues only the election for that term.
 fn continues_open_election(director: &Director, election: &Election, voters: &[ReplicaId]) -> bool {
     let Some(open) = open_term(director, election.candidate, voters) else {
         return false;
@@ -74,6 +78,7 @@ fn collect_votes(director: &mut Director, election: &Election) -> Outcome<Text> 
     let began_with_pre_vote = director.cluster.is_pre_candidate(candidate);
     let configuration = director.cluster.configuration(candidate);
     let mut reasons = Vec::new();
+    // A sole voter has no other replica to ask.
     if configuration.all_voters().any(|id| id != candidate) {
         reasons = ask(director, candidate, election.voters, Delivery::default())?;
     }
@@ -165,13 +170,13 @@ fn reach_term(
 ) -> Outcome {
     let cluster = &director.cluster;
     let own = cluster.term(candidate);
-    let audible = voters
+    let voters_that_can_reply = voters
         .iter()
         .filter(|&&voter| cluster.can_reach(voter, candidate));
-    let learnable = audible
+    let refusal_term = voters_that_can_reply
         .map(|&voter| cluster.term(voter))
         .fold(own, u64::max);
-    let refusal_helps = own < learnable && learnable <= term;
+    let refusal_helps = own < refusal_term && refusal_term <= term;
     // A replica that is a majority alone would win before any refusal arrived.
     if refusal_helps && !cluster.is_majority_alone(candidate) {
         let has_open_pre_vote = open_term(director, candidate, voters) == Some(own + 1);

@@ -5,6 +5,10 @@
 //! ends both.
 //!
 //! `all` means the replicas that the verb can apply to: `all restart` restarts the crashed ones.
+//!
+//! The director keeps the split and the cuts in `cluster.sides` and `cluster.cuts`, so a network fault changes both
+//! that record and the simulator. `mark_cause` keeps an event visible while a question hides the results. A *doubt* is
+//! a warning to the author.
 
 use raftarium_raft::directed::WHOLE_DISK;
 use raftarium_sentence::{Text, ToText, sentence};
@@ -16,6 +20,7 @@ use crate::sim::action::Action;
 use crate::story::grammar::{Group, Loss};
 use crate::story::retelling;
 
+/// Crashes replicas, and abandons their vote requests and waiting clients. Fails if a named one has already crashed.
 pub(super) fn crash(director: &mut Director, replicas: Named) -> Outcome {
     for id in director.cluster.named_or_running(replicas) {
         director.cluster.running(id)?;
@@ -46,6 +51,7 @@ pub(super) fn restart(director: &mut Director, replicas: Named) -> Outcome {
     Ok(())
 }
 
+/// Crashes replicas, and restarts them in a second event. If `all` finds none running, it only restarts them.
 pub(super) fn reboot(director: &mut Director, named: Named) -> Outcome {
     let replicas = director.cluster.named_or_running(named);
     if replicas.is_empty() {

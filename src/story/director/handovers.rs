@@ -122,6 +122,8 @@ pub(super) fn give_up(director: &mut Director, leader: ReplicaId) -> Outcome {
 }
 
 /// Lets the last message of a handover travel, if the present line has caused it.
+///
+/// The director also calls this after each event line, which completes a handover that was waiting.
 pub(super) fn send_timeout_now(director: &mut Director, fate: MessageFate) -> Outcome {
     for message in take(&mut director.pending.timeouts_now) {
         let from = sender(&message);
@@ -152,6 +154,7 @@ fn check_successor(cluster: &Cluster, leader: ReplicaId, successor: ReplicaId) -
     let other = cluster.name(successor);
     match cluster.running(leader)?.transfer_decision(Some(successor)) {
         TransferDecision::Started { .. } => Ok(()),
+        // In a joint configuration, an outgoing voter still votes, but only one of the new voters may take over.
         TransferDecision::NotAVoter { .. } if cluster.configuration(leader).votes(successor) => {
             Err(sentence!(successor_leaves, name, other))
         }

@@ -53,7 +53,8 @@ fn narrate_notice(director: &mut Director, notice: &TraceEvent) {
             transcript.narrate(sentence!(steps_down, name = script.name(replica), term));
         }
 
-        // Logs. A write may truncate a log at its very end, which deletes nothing.
+        // Logs. A write may truncate a log at its very end, which deletes nothing. The shown log reveals that, because
+        // it is updated only at the end of the event.
         TraceEvent::LogTruncated {
             replica,
             last_index,
@@ -115,6 +116,7 @@ fn record_notice(director: &mut Director, notice: &TraceEvent) {
 fn harm_of(director: &Director, violation: &Violation) -> HarmReport {
     let first_vote = director.cluster.world.first_vote(violation);
     let mut harm = violation.harm(first_vote, &|party| Some(name_of(director, party)));
+    // `harm.text` is now the simulator's usual clause for this violation, which must become a sentence.
     harm.text = match *violation {
         // The usual clause blames the replica for the commit, though its disk may only have dropped the entry.
         Violation::CommittedOnQuorum { index, .. } => sentence!(harm_no_majority, index),

@@ -87,6 +87,7 @@ fn fields(
             ("lastLogIndex", last_log.index.to_string()),
             ("lastLogTerm", last_log.term.to_string()),
         ],
+        // Our leaders limit the message's commit index to its last entry, so the paper's value is looked up instead.
         Some(Body::AppendEntries { prev_log, .. }) => vec![
             ("leaderId", sender),
             ("prevLogIndex", prev_log.index.to_string()),
@@ -126,7 +127,8 @@ fn listed(director: &Director, carried: &[EntryView]) -> String {
     format!("[{}]", items.join(" "))
 }
 
-/// Returns an entry's command as the author wrote it, or the label of its configuration.
+/// Returns an entry's command as the author wrote it, or else the label of its configuration or of a no-op. The text is
+/// empty for an entry of `appends` without a command.
 pub(super) fn command_of(director: &Director, entry: &EntryView) -> Text {
     if let Some(command) = &entry.command {
         return director.requests.command_by(command.client).to_text();

@@ -97,9 +97,10 @@ pub(super) fn shown_leader(director: &Director, id: ReplicaId) -> Option<Replica
     let opening = &director.transcript.performance.opening;
     let at_start = opening.iter().find(|replica| replica.id == leader.0)?;
     let led_at_start = at_start.role == Some(RoleKind::Leader);
-    let led_in_other_term = at_start.term != director.cluster.term(id);
+    // The trusted leader is that of the replica's term. If it began the story in another term, it has won since.
+    let won_during_story = at_start.term != director.cluster.term(id);
     let leads_now = director.cluster.leads(leader);
-    (led_at_start || led_in_other_term || leads_now).then_some(leader)
+    (led_at_start || won_during_story || leads_now).then_some(leader)
 }
 
 /// True if this is a vote request that its receiver refuses as long as it trusts a leader.

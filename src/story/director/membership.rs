@@ -56,7 +56,7 @@ fn describe_awaited_learners(director: &mut Director, leader: ReplicaId) {
 }
 
 /// Extends an error if the story's first change adds a voter that the cluster has had from the start. The author has
-/// then probably forgotten to declare it as a spare.
+/// then probably forgotten to list it under `spares:`, the replicas that begin outside the configuration.
 fn with_hint_about_spares(director: &Director, change: &Change, reason: Text) -> Text {
     let configuration = director.cluster.configuration(change.leader);
     let (group, seat) = first_clause(change);
@@ -160,7 +160,7 @@ fn with_seats(cluster: &Cluster, start: &Membership, seats: &[(Group, Seat)]) ->
     moved
 }
 
-/// Finds a replica that the change moves to a seat which it has by then.
+/// Finds a replica that already has its new seat, after the line's earlier clauses: B in `A adds B D`, if B is a voter.
 fn already_seated(cluster: &Cluster, start: &Membership, change: &Change) -> Option<ReplicaId> {
     for (done, (group, seat)) in change.seats.iter().enumerate() {
         let so_far = with_seats(cluster, start, &change.seats[..done]);
@@ -198,6 +198,7 @@ pub(super) fn describe_configuration(director: &mut Director, leader: ReplicaId,
     director.configuration_labels.push((position, label));
 }
 
+/// Labels a configuration's entry. The two entries of a joint change have fixed labels, and others show the difference.
 fn entry_label(cluster: &Cluster, old: &Membership, new: &Membership) -> Text {
     if new.is_joint() {
         sentence!(label_joint)

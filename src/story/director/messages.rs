@@ -2,14 +2,15 @@
 //!
 //! Each message has a *fate*, which the ending of its line chooses:
 //!
-//! | line | request | reply |
+//! | line | `MessageFate` of the request | `MessageFate` of the reply |
 //! |---|---|---|
-//! | `A sends to B` | arrives | arrives |
-//! | `A sends to B, reply lost` | arrives | is lost |
-//! | `A sends to B, delayed` | stays in the network | none yet |
-//! | `the delayed message arrives` | arrives | stays, until `the reply arrives` |
+//! | `A sends to B` | `Arrives` | `Arrives` |
+//! | `A sends to B, reply lost` | `Arrives` | `Lost` |
+//! | `A sends to B, delayed` | `Delayed`: it stays in the network | none yet |
+//! | `the delayed message arrives` | `Arrives` | `Delayed`, until `the reply arrives` |
 //!
-//! Replicas also send messages that no line mentions, such as A's message to C above. [`drop_unused`] removes those.
+//! Replicas also send messages that no line mentions: for `A sends to B`, the leader sends to C too. [`drop_unused`]
+//! removes those at the end of the line, together with the lost ones.
 
 use std::mem::take;
 
@@ -129,7 +130,8 @@ pub(super) fn exchange(
     let announces = matches!(director.transcript.event.origin, Origin::Announcement);
     director.end_event();
 
-    // Replies to the announcement of a commit are hidden with it. A lost or delayed reply is dictated by the author.
+    // An announcement is a further heartbeat that follows only from a commit. Its replies would reveal that commit too,
+    // so a question hides them with it. A lost or delayed reply is dictated by the author.
     if announces {
         director.transcript.event.origin = Origin::Announcement;
     } else if delivery.reply != MessageFate::Arrives {
@@ -169,7 +171,7 @@ pub(super) fn deliver_delayed(director: &mut Director, at: Named) -> Outcome {
     deliver_late(director, &messages)
 }
 
-/// Performs `the reply arrives`.
+/// Performs `the reply arrives`, for the replies to late messages and for those that a line has delayed itself.
 pub(super) fn deliver_replies(director: &mut Director) -> Outcome {
     let mut replies = take(&mut director.pending.late_replies);
     replies.extend(

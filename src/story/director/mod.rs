@@ -13,6 +13,7 @@
 //! - An *event* is one movement of the picture. A *step* is the events up to a caption or a question.
 //! - The *table* is the logs with which the author lets the story begin. The *set-up* is a hidden run that produces
 //!   them.
+//! - An event is a *cause* if its line dictates it, and a *result* if Raft decides it. An open question hides results.
 //! - A *remark* is a few words in the picture, beside a replica's lifeline.
 //! - A *doubt* is a warning to the author about a line that plays, but may be a mistake.
 //! - A *harm* is damage that the picture marks in red, such as two leaders in one term.
@@ -65,7 +66,7 @@ use state::{Ballots, Cluster, Ledger, Requests, ShownState, Transcript};
 pub(super) use setup::{prepare, release};
 pub(super) use state::{LostVote, command_label};
 
-/// The error is the reason why a line cannot happen.
+/// The result of performing a line, or a part of one. The error is the reason why the line cannot happen.
 type Outcome<T = ()> = Result<T, Text>;
 
 /// A story that is being performed. The functions of the other modules act on it, one module for each kind of line.
@@ -82,7 +83,8 @@ pub(super) struct Director<'a> {
     last_question: Option<usize>,
     /// The label of each entry that holds a configuration.
     configuration_labels: Vec<(Position, Text)>,
-    /// The reason why the latest action's message was dropped as impossible.
+    /// The reason why a replica has refused the latest action's message, which needs a bug or lost data. `harm` sets
+    /// it, and `reactions` narrates it.
     refusal: Option<Refusal>,
     /// True if each granted vote gets a sentence. `wins` and `loses` narrate only the refusals.
     narrates_votes: bool,

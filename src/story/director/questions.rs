@@ -42,8 +42,9 @@ pub(super) fn ask_reader(director: &mut Director, question: &Question) -> Outcom
 fn answer(director: &mut Director, question: &Question) -> StoryQuestion {
     doubts::doubt_claim(director, &question.claim);
     let findings = claims::check(director, &question.claim);
-    // If only B leads, `B C lead` and `B C do not lead` are both false. So the reader is asked whether the denial holds
-    // for at least one of them. The author's own wording cannot be changed like that.
+    // A claim must hold for each named replica. So if only B leads, `B C lead` and `B C do not lead` are both false,
+    // which would confuse the reader. The second is therefore asked about at least one of them, unless the author has
+    // worded the question.
     let denies_several = claims::has_not(&question.claim) && findings.len() > 1;
     let asks_for_any = denies_several && question.wording.is_none();
     let is_mixed = findings.iter().any(|it| it.holds) && findings.iter().any(|it| !it.holds);
@@ -119,6 +120,9 @@ fn extend_last_step(transcript: &mut Transcript) -> &mut PerformedStep {
 }
 
 /// Classifies a claim, which decides how much the picture hides until the reader answers (see `posing`).
+///
+/// `Commit` asks whether a leader has committed an entry. `Knowledge` asks about the consequences: a follower's commit
+/// index or store, or a read. `State` is a role, a term, a vote, a log or a configuration.
 fn subject_of(cluster: &Cluster, claim: &Claim) -> QuestionSubject {
     match claim {
         Claim::EntryCommitted { at: None, .. } | Claim::PutCommitted { .. } => {
