@@ -1,6 +1,9 @@
-//! The data between the second step and the third: shapes that have their places, but no colours or markup yet.
+//! The data that `layout` passes to `markup`: shapes that have their places, but no colours or markup yet.
 //!
-//! Coordinates are CSS pixels from the top left corner of the enclosing group.
+//! Coordinates are CSS pixels from the top left corner of the nearest enclosing group that has an origin.
+//!
+//! Time runs from left to right. Each replica has a horizontal *lifeline*, and each exchange of messages a *column*. On a
+//! screen the columns appear one by one, and a `Period` says when a group is visible, counted in columns.
 
 use std::ops::Range;
 
@@ -117,6 +120,7 @@ pub(crate) enum Ink {
 #[derive(Clone, Copy)]
 pub(crate) enum LineKind {
     Lifeline(Lifeline),
+    /// The client's line. `waits` is true while a request waits.
     Client {
         waits: bool,
     },
@@ -167,7 +171,7 @@ pub(crate) enum BoxKind {
     Store,
     /// An empty cell, for the legend.
     Swatch(CellStyle),
-    /// The frame around a harmed entry or replica.
+    /// The frame around an entry or a replica that breaks a safety property.
     Alarm,
     /// The invisible area in which the reader can point at a column.
     PointerArea,
@@ -181,9 +185,9 @@ pub(crate) enum GroupKind {
     Legend,
     /// The faded columns of earlier steps.
     Earlier,
-    /// The arrow or the verdict of the message with this ID.
+    /// The arrow of the message with this ID, or the tick or cross that stands for it if it is a reply.
     Message(u64),
-    /// A column that plays.
+    /// A column that appears while its step plays.
     Exchange(Period),
     /// The last version of a replica's row.
     Replica(Period),

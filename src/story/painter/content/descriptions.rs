@@ -1,4 +1,7 @@
 //! Writes the texts that are not drawn: the details of a column, and the descriptions for screen readers.
+//!
+//! A *column* shows one exchange of messages, and a *panel* is the picture of one step on paper. A `Text` is not yet
+//! translated, and `source.words` turns it into a `String` in the reader's language.
 
 use std::ops::Range;
 
@@ -31,7 +34,7 @@ pub(crate) fn of_columns(source: &PictureSource, step: usize) -> Vec<ColumnDetai
         .collect()
 }
 
-/// Describes all roles, logs and stores.
+/// Describes all roles, logs and stores as `logs` has them. `step` decides only whether a question hides the commits.
 pub(crate) fn of_state(source: &PictureSource, step: usize, logs: &TrackedLogs) -> String {
     let replicas = logs
         .rows
@@ -105,7 +108,7 @@ fn details(source: &PictureSource, exchange: &Exchange) -> ColumnDetails {
     }
 }
 
-/// Writes messages that have equal fields as one line.
+/// Writes messages that have equal fields as one line. There must be at least one, and none from or to the client.
 fn fields_line(source: &PictureSource, messages: &[StoryMessage]) -> String {
     let mut senders = Vec::new();
     let mut receivers = Vec::new();

@@ -24,7 +24,7 @@ pub(super) enum Slot {
     },
 }
 
-/// The course of one log during a step.
+/// The changes to one log during a step.
 struct LogSummary {
     /// The index at which the step first deletes or appends an entry.
     first_change: Option<usize>,
@@ -49,7 +49,8 @@ pub(super) fn of_step(
     // While the logs are short, the empty slots have their indexes too.
     let last = longest.max(source.hidden_entries() + slot_count);
 
-    // In order of importance: the harmed entry, the last index, each log's first change, and each log's end.
+    // In order of importance: any entry that breaks a safety property, the last index, each log's first change, and
+    // each log's end.
     let mut important = Vec::new();
     important.extend(step.harms().filter_map(harmed_index));
     important.push(last);
@@ -58,6 +59,7 @@ pub(super) fn of_step(
     choose(source.story.first_index..last + 1, &important, slot_count)
 }
 
+/// Returns a summary for each replica. A change truncates the log to `kept` entries, and then adds `appended`.
 fn summarise(step: &PerformedStep, logs_before: &TrackedLogs) -> Vec<LogSummary> {
     let mut summaries = Vec::new();
     for row in &logs_before.rows {
@@ -105,7 +107,8 @@ fn choose(all: Range<usize>, important: &[usize], slot_count: usize) -> Vec<Slot
     with_gaps(&all, &chosen)
 }
 
-/// Lists the indexes that are nearer than `reach` to an important one, the nearest first.
+/// Lists the indexes that are nearer than `reach` to an important one, the nearest first. The list has duplicates,
+/// and may go beyond the logs.
 fn by_distance(important: &[usize], reach: usize) -> Vec<usize> {
     let mut indexes = Vec::new();
     for distance in 0..reach {

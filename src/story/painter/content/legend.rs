@@ -3,6 +3,9 @@
 //! A *key* is a small sample with its meaning, such as a tick for an accepted request. Each `explain_` function looks
 //! for one family of signs in the chosen steps, and adds a key for each that it finds. Column `n` lies between the
 //! states `n` and `n + 1` of the timeline, so the columns `a..b` show the states `a..=b`.
+//!
+//! A *lifeline* is a replica's line through time, and a *wall* separates the sides of a split network. A `ReplicaChange`
+//! holds a replica's whole state, except that its log is a difference: the first `kept` entries stay, and `appended` follow.
 
 use std::ops::Range;
 
@@ -22,7 +25,7 @@ pub(crate) struct LegendScope {
     /// The steps. There is at least one.
     pub steps: Range<usize>,
     pub has_lifelines: bool,
-    /// The number of faded columns before the first step.
+    /// The number of columns from earlier steps that fill the first picture's spare room. They are faded.
     pub earlier_columns: usize,
     pub motion: Motion,
 }
@@ -180,7 +183,7 @@ fn explain_messages(list: &mut KeyList, timeline: &StoryTimeline, columns: Range
     {
         list.add(KeySample::Sign(Sign::Loss), &sentence!(label_lost));
     }
-    // A message that was delayed before these columns still has its track in them.
+    // A message that was delayed before these columns is still drawn in them, as a line between two rows.
     let states = &timeline.states[columns.start..=columns.end];
     if states
         .iter()
@@ -252,11 +255,13 @@ fn entries_in(source: &PictureSource, scope: &LegendScope) -> EntryKinds {
     kinds
 }
 
+/// Explains the notation for added and removed members (`+−`), for learners (`( )`) and for joint consensus (`&`).
 fn explain_configurations(list: &mut KeyList, replicas: &[&ReplicaChange]) {
     let configurations: Vec<&Membership> = replicas
         .iter()
         .filter_map(|replica| replica.configuration.as_deref())
         .collect();
+    // The list mixes replicas and moments. Comparing neighbours only finds out whether all configurations are equal.
     let has_changes = configurations.windows(2).any(|pair| pair[0] != pair[1]);
     if has_changes {
         list.add(KeySample::Notation("+−"), &sentence!(legend_change));

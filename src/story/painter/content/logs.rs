@@ -1,4 +1,5 @@
-//! Rebuilds the complete logs from the events, which hold only differences.
+//! Rebuilds the complete logs from the events, which hold only differences: a `ReplicaChange` truncates a log to `kept`
+//! entries, and then appends others. Indexes count from 1, and entries that a snapshot covers stay in these logs.
 //!
 //! A picture also shows what its step has done to a log. If the step turns the terms `1 2 2` into `1 3`, then entry 2
 //! is new, and the old entries 2 and 3 are deleted. The next step forgets both facts.
@@ -77,6 +78,7 @@ impl TrackedLog {
             self.deleted.push(DeletedEntry { index, entry });
         }
         self.untouched = self.untouched.min(change.kept);
+        // This truncates again, without effect, and then appends the new entries.
         self.replica.apply(change);
     }
 }

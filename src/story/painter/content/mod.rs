@@ -1,6 +1,9 @@
 //! The painter's first step decides what is shown. Its results are plain data in the reader's language, without pixels
 //! or colours.
 //!
+//! The input is a *performance*: the events that the *director* has recorded while it ran an author's story. The story has
+//! *steps* of its own, each with one picture. In the code, `step` always means one of those.
+//!
 //! Suppose that the leader A has one new entry, and the story goes on with `A sends to B, once`. The director reports
 //! two events: the request arrives, and the reply arrives. A reader sees them as one exchange, so they become one
 //! [`Column`]:
@@ -12,7 +15,7 @@
 //! annotations:  the note "commit 1" in row 0, and nothing in row 1
 //! ```
 //!
-//! The step ends with a [`StateBlock`]. Only A knows of the commit yet, so the two cells differ:
+//! The step's picture ends with a [`StateBlock`]. Only A knows of the commit yet, so the two cells differ:
 //!
 //! ```text
 //! row 0:  "leader",   "term 1", a solid cell
@@ -60,7 +63,8 @@ pub(crate) struct PictureSource<'a> {
     pub story: &'a StoryPerformance,
     pub timeline: StoryTimeline<'a>,
     pub translate: Translate<'a>,
-    /// The step whose questions the reader has not answered yet.
+    /// The step whose questions the reader has not answered yet. If there is one, `story` comes from
+    /// `posing::until_question`, which has already removed the events and fields that give the answers away.
     pub open_step: Option<usize>,
 }
 
@@ -99,7 +103,7 @@ impl<'a> PictureSource<'a> {
     }
 }
 
-/// Returns the row of the replica with this ID. IDs count from 1.
+/// Returns the row of the replica with this ID. IDs count from 1. The client has the ID 0, and must not be passed.
 fn row_of(id: u16) -> usize {
     usize::from(id) - 1
 }

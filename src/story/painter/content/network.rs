@@ -2,6 +2,9 @@
 //!
 //! Each replica has a *row* of the picture. A *wall* is a line between neighbouring rows on different sides, so `split
 //! A B | C` has one wall, above row 2.
+//!
+//! A replica's `side` is the lowest ID on its side, and IDs count from 1. So `A B | C` has the sides 1, 1, 3, and `A C | B`
+//! has 1, 2, 1. A *cut* is a separate fault with a direction: a sender's `cut_to` lists the IDs that it cannot reach.
 
 use raftarium_sentence::{Join, Text, sentence};
 
@@ -37,7 +40,6 @@ pub(super) fn list_sides(state: &ClusterState, names: &[String]) -> Option<Text>
     if !is_split(state) {
         return None;
     }
-    // A side is identified by the ID of its lowest replica.
     state
         .replicas
         .iter()

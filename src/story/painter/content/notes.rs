@@ -1,8 +1,11 @@
 //! Chooses the few words beside a lifeline, such as `timeout`, `lost` or `commit 2`.
 //!
 //! A *lifeline* is a replica's horizontal line in the picture. Most notes come from comparing the replica before and
-//! after an event: a follower of term 0 that becomes a candidate of term 5 gets `5 timeouts`. The director adds
-//! *remarks* for whatever such a comparison cannot show.
+//! after an event: a follower of term 0 that becomes a candidate of term 5 gets `5 timeouts`. An event also
+//! carries ready-made *remarks* for whatever such a comparison cannot show.
+//!
+//! A column shows one *exchange*: messages that travel together, with their replies. A `ReplicaChange` holds a replica's
+//! whole state, except that its log is a difference, in which the first `kept` entries stay.
 
 use raftarium_sentence::{Text, sentence};
 
@@ -31,6 +34,7 @@ pub(crate) enum Tone {
 struct NoteList<'a> {
     source: &'a PictureSource<'a>,
     notes: Vec<LifelineNote>,
+    /// The last note before its translation.
     latest: Option<Text>,
 }
 
@@ -100,7 +104,8 @@ fn noted_at(message: &StoryMessage) -> u16 {
     }
 }
 
-/// Labels one of several different messages, at the end where their arrows are apart.
+/// Labels one of several different messages, at the end where their arrows are apart. If A sends different entries to B
+/// and C, the labels go to the receivers. If B and C send to A, they go to the senders.
 fn note_own_label(list: &mut NoteList, exchange: &Exchange, id: u16) {
     let messages = exchange.messages;
     let first = &messages[0];
@@ -124,7 +129,7 @@ fn note_fate(list: &mut NoteList, message: &StoryMessage) {
     match message.fate {
         MessageFate::Lost => list.add(Tone::Fault, sentence!(label_lost)),
         MessageFate::Delayed => list.add(Tone::Plain, sentence!(label_delayed)),
-        // The start of a late arrow may be far to the left, or in another step.
+        // A late message was delayed in an earlier column. Its start may be far to the left, or in another step.
         MessageFate::Arrives if message.is_late => {
             let name = list.source.name(message.from);
             list.add(
@@ -136,7 +141,7 @@ fn note_fate(list: &mut NoteList, message: &StoryMessage) {
     }
 }
 
-/// Gives the reason for a refusal, unless the nearest refusal above has the same reason.
+/// Gives the reason for a refusal, unless the nearest refusal above has the same reason. Lower IDs are drawn higher up.
 fn note_refusal(list: &mut NoteList, exchange: &Exchange, message: &StoryMessage) {
     let Some(reason) = &message.refusal else {
         return;
@@ -186,7 +191,8 @@ fn note_role(
     }
 }
 
-/// A message starts the election after a pre-vote or a hand-over. Otherwise each new term took a timeout.
+/// Returns the note for a new candidate. If the event has messages, a pre-vote or a hand-over has started the election.
+/// Otherwise each new term took a timeout.
 fn start_of_election(event: &PerformedEvent, new_terms: u64) -> Text {
     if !event.messages.is_empty() {
         sentence!(label_candidate)

@@ -18,6 +18,7 @@ pub(crate) struct Outline {
     pub highest_term: u64,
     /// The label of the highest term, such as `term 12`.
     pub highest_term_label: String,
+    /// The greatest index that any log reaches.
     pub last_index: usize,
     /// The number of indexes from the first one that is shown to the last.
     pub index_count: usize,
@@ -86,6 +87,7 @@ impl FixedLabels {
     }
 }
 
+/// True if a change keeps fewer entries than its log had. Taking a snapshot does not count, since the entries stay listed.
 fn has_deletions(source: &PictureSource, states: &[&ReplicaChange]) -> bool {
     let mut log_lengths = vec![0; source.story.names.len()];
     for state in states {

@@ -12,7 +12,7 @@ use crate::story::{PerformedStep, StoryQuestion, posing};
 /// The number of sentences that stand in for a missing caption. The picture shows the rest.
 const CAPTION_SENTENCES_MAX: usize = 3;
 
-/// The sentences of a step's panel, from top to bottom. The picture follows the rules.
+/// The sentences of a step's panel, from top to bottom. The picture goes between the rules and the caption.
 pub(crate) struct PanelProse {
     pub rules: Vec<RuleNote>,
     pub caption: StyledText,
@@ -22,7 +22,7 @@ pub(crate) struct PanelProse {
     pub questions: Vec<PrintedQuestion>,
 }
 
-/// The sentence about a `bug:` or a `rule:`.
+/// The sentence about a story's `bug:` line, which breaks Raft, or its `rule:` line, which selects a correct variant.
 pub(crate) struct RuleNote {
     pub words: String,
     pub is_active_bug: bool,
@@ -75,13 +75,16 @@ pub(crate) fn caption(source: &PictureSource, step: usize) -> StyledText {
     caption
 }
 
-/// Describes the last line of a step that has no caption.
+/// Describes the last line of a step that has no caption. The first case that applies decides:
+///
+/// 1. This step asks a question. The caption is empty, because the premises describe the step.
+/// 2. A later step asks one, so `step.lines` is filled. The last line is retold without its results, which might give
+///    the answer away.
+/// 3. Otherwise the caption has the first sentences about the last line's events, including their results.
 fn generated_caption(source: &PictureSource, step: &PerformedStep) -> String {
-    // A step with a question has its premises instead.
     if !step.questions.is_empty() {
         return String::new();
     }
-    // A step has retold lines if a later step asks a question, which the narration might answer.
     if let Some(line) = step.lines.last() {
         return source.words(&line.sentence);
     }
@@ -97,7 +100,7 @@ fn generated_caption(source: &PictureSource, step: &PerformedStep) -> String {
     ))
 }
 
-/// Returns the author's wording of a question, or else its claim.
+/// Returns the author's wording of a question, or else its claim, as in “Is this true? **x=1 is committed**”.
 pub(crate) fn prompt(source: &PictureSource, question: &StoryQuestion) -> StyledText {
     let mut prompt = StyledText::default();
     if let Some(wording) = &question.wording {
@@ -142,6 +145,7 @@ pub(super) fn premises(source: &PictureSource, position: usize) -> Text {
             step.lines.iter().map(|line| &line.sentence),
         );
         sentences.push(sentence!(given_lines, lines));
+        // A question about roles, terms or logs leaves them drawn as they were before the step. The reader must be told.
         if source.open_step == Some(position) && posing::shows_only_causes(step) {
             sentences.push(sentence!(shown_before));
         }
@@ -161,7 +165,8 @@ fn warnings(source: &PictureSource, step: usize) -> Vec<Text> {
     warnings
 }
 
-/// Names the faults of the network at the end of a step that walls cannot show: scattered sides, and cut links.
+/// Names the faults of the network at the end of a step that a line between two rows cannot show: a split such as
+/// `A, C | B`, and cut links.
 fn network_warning(source: &PictureSource, step: usize) -> Option<Text> {
     let state = source.timeline.after_step(step);
     let names = &source.story.names;

@@ -26,7 +26,7 @@ pub(crate) struct VotersLabel {
 pub(crate) struct StoreLabel {
     /// The first keys with their values, such as `x=1`.
     pub pairs: Vec<String>,
-    /// The number of all keys.
+    /// The number of all keys, including those that `pairs` omits.
     pub keys: usize,
 }
 
@@ -80,6 +80,7 @@ impl StoreLabel {
     }
 }
 
+/// Names a role, where `None` means crashed. A follower is named by its *seat*, which is its place in its own configuration.
 pub(super) fn role_name(role: Option<RoleKind>, seat: Seat) -> Text {
     match role {
         None => sentence!(label_crashed),
@@ -104,6 +105,7 @@ pub(super) fn command(source: &PictureSource, entry: &StoryEntry) -> String {
 }
 
 /// Returns [`VotersLabel::lines`]: the old voters of a joint configuration, the voters, and the learners in brackets.
+/// Returns `None` if the story shows no configurations.
 pub(super) fn voter_lines(source: &PictureSource, replica: &ReplicaChange) -> Option<Vec<String>> {
     let configuration = replica.configuration.as_ref()?;
     let outgoing = list_names(source, &configuration.outgoing);

@@ -1,9 +1,10 @@
-//! Describes the block of roles, logs and stores in which the lifelines end.
+//! Describes the block of roles, logs and stores in which the *lifelines*, the replicas' lines through time, end.
 //!
 //! On a screen, the block changes while the step plays, so it holds each version of a row with its period. If the
 //! second of three columns changes B, then B's old row is visible from 0 until 2, and its new row from 2 on.
 //!
-//! A *slot* is the place of one cell in every log. A *harm* is a broken safety property.
+//! A *column* is one exchange of messages. A *slot* is the place of one cell in every log: an index or, if the logs are too
+//! long, a gap that stands for several. A *harm* is a broken safety property.
 
 use raftarium_sentence::sentence;
 
@@ -133,7 +134,7 @@ struct BlockBuilder<'a> {
     now: usize,
     /// The time at which the present version of each row appeared.
     row_since: Vec<usize>,
-    /// The time at which a safety property was last broken.
+    /// The time at which a safety property was last broken. The frames of all the step's harms appear then.
     harm_since: usize,
 }
 
@@ -155,7 +156,7 @@ impl<'a> BlockBuilder<'a> {
         }
     }
 
-    /// Adds the versions that this column ends.
+    /// Adds the versions that this column ends: the rows that it changes, and the surroundings even if they stay the same.
     fn play_column(&mut self, column: usize, logs_before: &TrackedLogs) {
         let source = self.source;
         let exchange = &source.timeline.exchanges[column];
@@ -252,7 +253,7 @@ fn cell(source: &PictureSource, log: &TrackedLog, index: usize, hides_commits: b
             is_new: log.is_new(index),
             replaced: deleted.map(|old| command_or_term(source, old)),
         }),
-        // A deleted entry without a successor keeps its slot for this step.
+        // A deleted entry that no other has replaced keeps its slot for this step.
         (None, Some(deleted)) => LogCell::Entry(ShownEntry {
             term: deleted.term,
             command: replica::command(source, deleted),
@@ -264,6 +265,7 @@ fn cell(source: &PictureSource, log: &TrackedLog, index: usize, hides_commits: b
     }
 }
 
+/// Returns the look of an entry. While a question hides the commits, committed and uncommitted entries are both pale.
 fn style(log: &TrackedLog, index: u64, hides_commits: bool) -> CellStyle {
     if index <= log.replica.latest.snapshot {
         CellStyle::Snapshot
@@ -276,7 +278,7 @@ fn style(log: &TrackedLog, index: u64, hides_commits: bool) -> CellStyle {
     }
 }
 
-/// Names a replaced entry. It hangs under its successor, where only one line fits.
+/// Names a replaced entry. The name is drawn under the new entry's cell, where only one line fits.
 fn command_or_term(source: &PictureSource, entry: &StoryEntry) -> String {
     let command = replica::command(source, entry);
     if command.is_empty() {

@@ -3,6 +3,9 @@
 //! In `**not** 2*f`, the two pairs of stars are *delimiters*, and make `not` strong. The last star follows a digit, so
 //! it opens nothing, and is shown.
 //!
+//! A *token* is a character with its repetitions. A span closes only at a token equal to the one that opened it, so `**a*`
+//! stays text.
+//!
 //! A Markdown library would be larger than the painter, and every reader would download it.
 
 use std::ops::Range;
@@ -182,7 +185,8 @@ fn find_closing(text: &[char], delimiter: &[char], start: usize) -> Option<usize
     None
 }
 
-/// True if a delimiter with these neighbours can bound a span. Those in `a * b` and `next_index` cannot.
+/// True if a delimiter with these neighbours can bound a span. Those in `a * b` and `next_index` cannot, but backticks
+/// always can. `inside` is the neighbour on the span's side, and `outside` the other. Each is `None` at the text's edge.
 fn can_bound(delimiter: &[char], inside: Option<&char>, outside: Option<&char>) -> bool {
     let is_code = delimiter[0] == '`';
     let touches_span = inside.is_some_and(|&next| !next.is_whitespace() && next != '\\');

@@ -41,7 +41,7 @@ pub(crate) struct Exchange<'a> {
 /// The cluster between two exchanges.
 #[derive(Clone)]
 pub(crate) struct ClusterState<'a> {
-    /// The latest change of each replica, by row.
+    /// The latest change of each replica, by row. It holds the replica's whole state, but only a difference for the log.
     pub replicas: Vec<&'a ReplicaChange>,
     /// The number of delayed messages on each [track](track_of).
     pub delayed: Vec<usize>,
@@ -92,7 +92,14 @@ impl<'a> StoryTimeline<'a> {
 }
 
 impl<'a> Exchange<'a> {
-    /// Returns the exchange with which these events begin.
+    /// Returns the exchange with which these events begin. There must be at least one event.
+    ///
+    /// | the first event | example | the exchange |
+    /// |---|---|---|
+    /// | has no messages, and changes the network | a split | that event |
+    /// | has no messages otherwise | a crash | the events that `count_concurrent` counts |
+    /// | has messages, and the next event `completes` it | a request whose reply arrives | both events |
+    /// | has messages otherwise | a request whose reply is lost | that event |
     fn first_of(events: &'a [PerformedEvent], before: &ClusterState) -> Self {
         let first = &events[0];
         let alone = Self {
@@ -144,7 +151,7 @@ impl<'a> ClusterState<'a> {
         self.replicas[row_of(id)]
     }
 
-    /// True if the first track that differs has gained a message.
+    /// True if the first track that differs has gained a message. Vectors compare lexicographically.
     pub(super) fn has_more_delayed_than(&self, earlier: &ClusterState) -> bool {
         self.delayed > earlier.delayed
     }
@@ -157,6 +164,7 @@ impl<'a> ClusterState<'a> {
             if message.fate == MessageFate::Delayed {
                 self.delayed[track_of(message)] += 1;
             } else if message.is_late {
+                // A message that was delayed earlier leaves its track.
                 // The count may be 0, if a question hides the event that delayed the message.
                 let count = &mut self.delayed[track_of(message)];
                 *count = count.saturating_sub(1);
@@ -167,7 +175,8 @@ impl<'a> ClusterState<'a> {
 }
 
 /// Returns the track on which a message between replicas waits if it is delayed. Track `n` is a line along the top of
-/// row `n`. A message waits next to its receiver, on the sender's side.
+/// row `n`. A message waits next to its receiver, on the sender's side: one for row 1 waits on track 1 if it comes from
+/// row 0, and on track 2 if it comes from row 2.
 pub(super) fn track_of(message: &StoryMessage) -> usize {
     let receiver = row_of(message.to);
     let comes_from_above = message.from < message.to;
@@ -178,7 +187,8 @@ pub(super) fn track_of(message: &StoryMessage) -> usize {
     }
 }
 
-/// True if `next` comes from the same line as `first`, and has no messages but replies to it that arrive.
+/// True if `next` comes from the same line of the story as `first`, and all its messages are replies to `first` that
+/// arrive. An event without messages qualifies too.
 fn completes(next: &PerformedEvent, first: &PerformedEvent) -> bool {
     next.line == first.line
         && next

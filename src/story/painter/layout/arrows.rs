@@ -2,6 +2,7 @@
 //!
 //! The offsets in this file shape an arrow around its head or its sign, so they don't depend on the sizes of type.
 //! Each is written for an arrow that points down. The factor `down` is 1 for such an arrow, and -1 mirrors it.
+//! `x` counts from the column's left edge, and `y` grows downwards.
 //!
 //! A message runs from a dot on the sender's lifeline to the receiver's *verdict*, which is a tick or a cross. A delayed
 //! message ends on a *track* between two rows instead. It continues from there in a later column, as a *late* message.
@@ -18,7 +19,8 @@ use crate::story::painter::drawing::{
 
 /// A vertical arrow ends this far from the middle of a lifeline, which clears a leader's thick line.
 const CLEARANCE: i32 = 5;
-/// The angles of arrowheads, in degrees. The last two continue the line of a message and of a late message.
+/// The angles of arrowheads, in degrees clockwise from the right. The last two continue the line of a message and of a
+/// late message.
 const STRAIGHT_DOWN: i32 = 90;
 const ARRIVAL_ANGLE: i32 = 48;
 const LATE_ARRIVAL_ANGLE: i32 = 45;
@@ -32,6 +34,7 @@ const LOST_ANSWER_GAP: i32 = 11;
 const TIP: Setback = Setback { left: 5, up: 6 };
 /// Its line ends inside its head.
 const SHAFT_END: Setback = Setback { left: 8, up: 9 };
+/// A lost message has its sign short of the receiver, and its line ends before that sign.
 const LOSS_SIGN: Setback = Setback { left: 5, up: 14 };
 const LOST_SHAFT_END: Setback = Setback { left: 10, up: 18 };
 
@@ -68,6 +71,7 @@ fn add_dots_and_verdicts(drawing: &mut Drawing, grid: &Grid, arrows: &[Arrow]) {
         if let Some(sign) = arrow.verdict {
             let mut verdict = Drawing::default();
             verdict.sign(sign, point(sizes.received_x, grid.lifeline_y(arrow.to)));
+            // A reply that arrives at once has no arrow, so the verdict carries its ID.
             let kind = arrow.reply_id.map_or(GroupKind::Plain, GroupKind::Message);
             drawing.group(kind, verdict);
         }

@@ -83,6 +83,7 @@ fn add_heading(drawing: &mut Drawing, grid: &Grid, column: &MeasuredColumn) {
     }
 }
 
+/// Adds a row's notes above and below its lifeline. `MeasuredColumn::new` has already reduced them to at most two.
 fn add_notes(drawing: &mut Drawing, grid: &Grid, column: &MeasuredColumn, row: usize) {
     let sizes = &grid.sizes;
     let notes = &column.content.annotations[row].notes;

@@ -8,6 +8,9 @@
 //!   A             ━━━━●━━━━━━━━━━━━━   leader    1 1  x=1
 //!   B             ─────▸✓───────────   follower  1 1
 //! ```
+//!
+//! On paper, the lifelines of a long step wrap. Only their last part has the state beside it, and gets `last_room()`. The
+//! earlier parts get `full_room()`. From the top, each has a two-line heading, the client's row if any, and the rows.
 
 use super::state_widths::StateWidths;
 use crate::story::painter::content::outline::{FixedLabels, Outline};
@@ -69,7 +72,7 @@ impl Grid {
         grid
     }
 
-    /// Chooses the arrangement, and fits the state into it.
+    /// Chooses the arrangement, and fits the state into it. It starts from the ideal widths, so it may be called again.
     pub(crate) fn arrange(&mut self, has_lifelines: bool) {
         (self.arrangement, self.state) = if !has_lifelines {
             (Arrangement::Alone, self.state_at_full_width())
@@ -80,7 +83,8 @@ impl Grid {
         };
     }
 
-    /// Returns the state's widths beside the lifelines, unless it would lose too much there.
+    /// Returns the state's widths beside the lifelines, unless a command or a store would be shortened there, or too few
+    /// entries would fit. `squeezed` keeps some minimum widths, so its result may still exceed the room.
     fn state_beside_lifelines(&self) -> Option<StateWidths> {
         let sizes = &self.sizes;
         let has_entries = self.ideal_state.slot_count > 0;
@@ -96,6 +100,7 @@ impl Grid {
         is_acceptable.then_some(state)
     }
 
+    /// Returns the state's widths for `Below` and `Alone`, where the voters go under each row and need no column.
     fn state_at_full_width(&self) -> StateWidths {
         let room = self.width - self.names_width;
         self.ideal_state

@@ -1,7 +1,8 @@
 //! Places the horizontal lines: the lifelines with their terms, the client's line, walls and tracks.
 //!
 //! A *lifeline* is a replica's line through time. A *wall* separates the sides of a split network. A *track* is the line
-//! between two rows on which a delayed message waits.
+//! between two rows on which a delayed message waits. A `CrossSection` lists the lines that exist at one moment, and a
+//! `span` is the range of `x` over which they are drawn.
 
 use std::ops::Range;
 
@@ -10,7 +11,8 @@ use crate::story::painter::content::column::CrossSection;
 use crate::story::painter::drawing::{BoxKind, Drawing, Ink, LineKind, Point, Rect, Shape, point};
 use crate::story::painter::sizes::Sizes;
 
-/// Returns the start of the lifelines, where each has its term.
+/// Returns the short piece of the lifelines before the first column. Each shows its term there, unless the replica has
+/// crashed (it has no role), or the term is 0 or too wide.
 pub(super) fn lead(grid: &Grid, lines: &CrossSection) -> Drawing {
     let sizes = &grid.sizes;
     let mut drawing = empty_stretch(grid, lines, 0..sizes.column.lead_width);

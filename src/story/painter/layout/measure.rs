@@ -119,7 +119,8 @@ fn room_for_contents(grid: &Grid) -> i32 {
     available.min(sizes.column.width_max) - gap_and_rounding
 }
 
-/// An event takes effect under the middle of the client's box, at once if it has no messages, or where they arrive.
+/// Returns the place where a column's events take effect. A client's message does so under the middle of its box, an event
+/// without messages near the left edge, and messages between replicas where they arrive.
 fn turn_x(sizes: &Sizes, column: &Column, width: i32) -> i32 {
     if column.client_arrow.is_some() {
         i32::midpoint(sizes.tiny_gap, width)
@@ -130,7 +131,8 @@ fn turn_x(sizes: &Sizes, column: &Column, width: i32) -> i32 {
     }
 }
 
-/// Shortens the texts above the lifelines: the title, the label, and the client's words.
+/// Shortens the texts above the lifelines: the title, the label, and the client's words. `fit` replaces the middle of a
+/// text that is too wide with `…`.
 fn shorten_heading(sizes: &Sizes, column: &mut Column, room: i32) {
     let bold = sizes.label.font.bold();
     let room = room.min(sizes.column.heading_width_max);
@@ -177,7 +179,7 @@ fn fits_two_lines(font: Font, words: &str, width: i32) -> bool {
     keeps_words_whole && font.wrap(words, width).len() <= 2
 }
 
-/// Gives the last note the second line, and joins all others in the first.
+/// Gives the last note the second line, and joins all others in the first, which keeps the first note's tone.
 fn join_notes(sizes: &Sizes, notes: &[LifelineNote], room: i32) -> Vec<LifelineNote> {
     let mut lines = notes.to_vec();
     while lines.len() > 2 {

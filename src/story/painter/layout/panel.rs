@@ -2,6 +2,8 @@
 //!
 //! A step's panel has, from the top: the changed rules, the lifelines, the state, the caption, the warnings and the
 //! questions. It repeats the rules and has its own background, so it stays true and legible when it is cut out.
+//!
+//! The *lifelines* are the replicas' lines through time, with their messages. The *state* is their roles, logs and stores.
 
 use super::grid::{Arrangement, Grid};
 use super::state;
@@ -19,7 +21,8 @@ use crate::svg::{fitting, share};
 /// The width of a character of code, in hundredths of the font's size.
 const CODE_ADVANCE: i32 = 61;
 
-/// Returns the width of the panel of each of this many steps. Panels without lifelines share a line evenly.
+/// Returns the width of the panel of each of this many steps. Panels without lifelines share a line evenly. If not
+/// even one fits, `share` treats the count as 1, and each panel gets the full width.
 pub(crate) fn step_width(grid: &Grid, step_count: usize) -> i32 {
     if grid.has_lifelines() {
         return grid.width;
@@ -119,7 +122,7 @@ impl<'a> PanelStack<'a> {
     fn add_state(&mut self, grid: &Grid, block: &StateBlock) {
         let state = state::still(grid, block);
         if grid.arrangement == Arrangement::Beside {
-            // The lifelines have left the bottom right corner free.
+            // `add_bands` wraps long lifelines into several bands, and leaves room for the state to the right of the last.
             let origin = point(self.width - state.width, self.bottom - state.height);
             self.drawing
                 .group_at(origin, GroupKind::Plain, state.drawing);
