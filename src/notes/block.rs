@@ -1,4 +1,5 @@
-//! A *block* is one story or table of logs in an author's notes. A *finding* is an error or a warning about it.
+//! A *block* is one story or table of logs in an author's notes. A *finding* is an error, a warning or a doubt about it.
+//! A *doubt* says that a line may not mean what it says.
 //!
 //! A caller uses a block in three steps:
 //!
@@ -18,7 +19,7 @@ use crate::figure::{Answers, Reading, STEPS_MAX, Table, words};
 use crate::story::{self, Bugs, PictureOptions, StoryPerformance, StoryView};
 use crate::text::printable::one_line;
 
-/// The language of a block.
+/// The notation in which a block is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum BlockKind {
@@ -62,7 +63,8 @@ enum BlockContent {
 }
 
 impl<'a> Block<'a> {
-    /// Checks a text. The attributes of its tag, if it has one, win over its first line.
+    /// Checks a text. Options come from its first line, such as `# range=2-4`, and from the attributes of its tag, if
+    /// it has one. The attributes win.
     pub fn check(kind: BlockKind, text: &'a str, attributes: &[(String, String)]) -> Self {
         let mut block = Self {
             kind,
@@ -81,7 +83,7 @@ impl<'a> Block<'a> {
         block
     }
 
-    /// Returns the language that the block names, as `find` resolves it. An unknown one gets a warning.
+    /// Returns the language of the option `lang`, as `find` resolves it. An unknown one gets a warning.
     pub fn language<T>(&mut self, find: impl FnOnce(&str) -> Option<T>) -> Option<T> {
         let code = self.options.language.as_ref()?;
         let language = find(code);
@@ -108,7 +110,8 @@ impl<'a> Block<'a> {
         self.findings.insert(position, finding);
     }
 
-    /// Draws the block for a page. `script` is the address of the light script, if the author serves it.
+    /// Draws the block for a page. `script` is the address of the script that runs live clusters, if the author serves
+    /// it. The manual calls it the light script.
     pub fn html(&mut self, locale: Locale, script: Option<&str>) -> Option<Html> {
         let drawing = match self.content.as_ref()? {
             BlockContent::Story(story) => {
@@ -135,6 +138,7 @@ impl<'a> Block<'a> {
         if self.options.theme.is_some() {
             return self.whole_image(&options, locale);
         }
+        // The picture is drawn in light colours, which its own style sheet exchanges for dark ones.
         options.colours = image::exchangeable_colours();
         self.whole_image(&options, locale)
             .map(Image::with_dark_style)
@@ -156,11 +160,13 @@ impl<'a> Block<'a> {
     }
 
     fn check_story(&mut self) -> Option<BlockContent> {
+        // `Bugs::On` applies the story's own `bug:` lines. The performance ends at the first line that cannot happen.
         let mut story = story::perform(self.text, Bugs::On);
         for doubt in &story.doubts {
             self.note(doubt.line, Severity::Doubt, &doubt.message.english());
         }
-        // With the option `stops`, the author wants to show a line that cannot happen. Then no error is the failure.
+        // With the option `stops`, the author wants to show a line that cannot happen. Such a story fails if it
+        // plays to its end.
         match &story.error {
             Some(error) if error.is_syntax => {
                 self.note(Some(error.line), Severity::Invalid, &error.message);
@@ -198,6 +204,7 @@ impl<'a> Block<'a> {
             self.note(Some(doubt.line), Severity::Doubt, &message);
         }
         let answers = table.answers(STEPS_MAX);
+        // Warn if a correct Raft can't produce these logs, or if the search did not decide that in `STEPS_MAX` steps.
         // This is no error, because quizzes have impossible logs on purpose.
         if answers.occurs != Some(true) {
             let message = words::occurs(&table, &answers).english();

@@ -1,8 +1,13 @@
-//! Writes a story's buttons and questions, for both `<raft-story>` and built notes. In the page, `controls.ts` makes
-//! this markup work, and `controls.css.ts` styles it.
+//! Writes a story's buttons and questions, for both `<raft-story>` and the pages that mdBook or pandoc builds. In the
+//! page, `controls.ts` makes this markup work, and `controls.css.ts` styles it.
 //!
 //! The markup holds every state, such as the verdict on each possible guess. So a script needs no words of its own,
-//! and only chooses what is shown.
+//! and only chooses what is shown:
+//!
+//! | the script sets | to | the style sheet shows the element with that value in |
+//! |---|---|---|
+//! | `data-motion` of the story | `ended`, `playing` or `paused` | `data-while` |
+//! | `data-guess` of a question | `yes`, `no` or `skip` | `data-after` |
 
 use raftarium_sentence::{Text, sentence};
 
@@ -72,6 +77,7 @@ pub fn answered(questions: &[ScreenQuestion], locale: Locale) -> Html {
                 .set("data-after", guess)
                 .containing(verdict + Html::text(&question.explanation))
         };
+        // `question.answer` is true if “yes” is correct.
         let versions = version("skip", Html::default())
             + version("yes", verdict(question.answer, locale))
             + version("no", verdict(!question.answer, locale));

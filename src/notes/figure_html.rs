@@ -1,7 +1,9 @@
 //! The parts that stories and tables have in common on a built page: the outermost element, the widths and the colours.
 //!
+//! A *built* page is one that mdBook or pandoc writes, and a *figure* is the HTML that replaces a story or a table there.
+//!
 //! A figure needs no wasm, and can be read without scripts. Its elements are mostly `div`s with classes that begin
-//! with `raft-`, because a host styles paragraphs, figures and common class names.
+//! with `raft-`, because the author's site styles paragraphs, figures and common class names.
 
 use raftarium_sentence::sentence;
 
@@ -16,6 +18,7 @@ pub(super) const WIDE: i32 = 688;
 pub(super) const NARROW: i32 = 328;
 
 /// Puts the drawing of a block into the figure's outermost element. `text` is the block as its author wrote it.
+/// `script` is the address of the script that runs live clusters, if the author serves it.
 pub(super) fn wrap(
     drawing: Html,
     kind: BlockKind,
@@ -36,7 +39,8 @@ pub(super) fn wrap(
     if let Some(theme) = &options.theme {
         figure = figure.set("data-raft-theme", theme);
     }
-    // The rest serves `live.ts`, which replaces the figure by its tag when the reader needs a cluster.
+    // The rest serves `live.ts`, which replaces the figure by a `<raft-story>` or `<raft-logs>` with the same text when
+    // the reader needs a running cluster.
     if options.shows_answers() {
         figure = figure.set("data-answers", "shown");
     }
@@ -51,7 +55,8 @@ pub(super) fn wrap(
 
 /// Returns colours that follow the page's theme, through the variables of `figure.css.ts`.
 pub(super) fn page_colours() -> Colours {
-    let mut colours = Colours::of(false);
+    let is_dark = false;
+    let mut colours = Colours::of(is_dark);
     for (name, colour) in colours.themed() {
         *colour = format!("var(--_{name})");
     }

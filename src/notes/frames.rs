@@ -1,4 +1,5 @@
-//! Lists the frames of a built story. A frame is what the reader sees between two presses of “Next”.
+//! Lists the frames of a story in a page that mdBook or pandoc builds. A frame is what the reader sees between two
+//! presses of “Next”.
 //!
 //! A step with questions has two frames. For example, these are the frames if the second of three steps asks:
 //!
@@ -8,6 +9,8 @@
 //! | 2 | 2, asking | without the results | steps 1 and 2, without those results |
 //! | 3 | 2, answered | complete | all steps |
 //! | 4 | 3 | complete | all steps |
+//!
+//! With the option `answers`, the asking frames are left out, and every legend explains all steps.
 
 use raftarium_sentence::{Join, Text};
 
@@ -51,6 +54,7 @@ pub(super) fn frames(
         if !shown.contains(&position) {
             continue;
         }
+        // This is the step's version without results. Its frame is pushed second, and so comes first after the reversal.
         let unanswered = step.unanswered.take();
         let asked = controls::asked(&step.questions, locale);
         frames.push(StoryFrame {
@@ -85,6 +89,7 @@ pub fn legend_before(painter: &Painter, position: usize) -> Html {
     Html::from_painter(&painter.inline_legend(position))
 }
 
+/// Returns a step in sentences: each event with the harm that it does, and then the requests that still wait.
 fn narration_of(step: &PerformedStep) -> Text {
     let mut sentences: Vec<&Text> = Vec::new();
     for event in &step.events {

@@ -31,6 +31,7 @@ struct CopiedFile {
 }
 
 enum CopiedContents {
+    /// The contents of the source at this path.
     SameAs(PathBuf),
     New(Vec<u8>),
 }
@@ -39,7 +40,7 @@ enum CopiedContents {
 enum Target {
     /// It has the right contents already.
     UpToDate,
-    /// Nobody's work is lost if it is written.
+    /// It is missing, empty, unchanged since an earlier copy, or differs only in its line ends. So no work is lost.
     Replaceable,
     /// Someone else has written or edited it.
     Foreign,

@@ -25,6 +25,7 @@ const ADMONITIONS: &[&str] = &["!!! ", "???", "=== "];
 /// The HTML whose contents no generator reads as Markdown.
 const VERBATIM: &[&str] = &["<!--", "<pre", "<script"];
 
+/// Returns the blocks that `fences` does not find. `events` is the result of parsing `text` as standard Markdown.
 pub(super) fn blocks(text: &str, events: &[MarkdownEvent], index: &LineIndex) -> Vec<FoundBlock> {
     let mut blocks = Vec::new();
     let mut cursor = LineCursor { text, offset: 0 };
@@ -79,12 +80,13 @@ struct LineCursor<'a> {
 }
 
 impl<'a> LineCursor<'a> {
-    /// Passes one line, or the whole code block that it opens. Returns that block if it is a story or a table.
+    /// Consumes one line, or the whole code block that it opens. Returns that block if it is a story or a table.
+    /// A block without a closing fence consumes the rest of the page, and is not returned.
     fn read_block(&mut self, index: &LineIndex) -> Option<FoundBlock> {
         let opening = self.next_line()?.trim_start();
         let start = self.offset - opening.len();
         let (fence, info) = split_opening(opening)?;
-        // A block in another language is passed too, because it may quote one of ours.
+        // A block in another language is consumed too, because it may quote one of ours.
         let code = self.read_code_until(fence)?;
         let kind = kind_in(info)?;
         let end = self.text[..self.offset].trim_end().len();

@@ -36,7 +36,7 @@ impl PageEncoding {
         Some(text.into_owned())
     }
 
-    /// Prepares new markup for the page. If the encoding is unknown, only ASCII is safe.
+    /// Prepares new markup for the page. If the encoding is unknown, only ASCII is safe, so `é` becomes `&#233;`.
     pub(super) fn make_encodable(self, markup: String) -> String {
         if self == Self::Unknown {
             return with_references(&markup, |sign| !sign.is_ascii());

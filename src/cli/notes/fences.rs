@@ -73,6 +73,7 @@ pub(super) fn code_blocks<'a>(
                 code: leading_text(later_events),
                 range: range.start..range.start + written.len(),
                 line: index.line_at(range.start),
+                // The parser also ends a block at the end of its page or list item, and does not report that.
                 is_closed: written.trim_end().ends_with(FENCE_SIGNS),
             });
         }

@@ -5,6 +5,9 @@
 //! | a tag | `<raft-story>…</raft-story>` |
 //! | a code block | `<pre class="raft-story">…</pre>`, or `<pre><code class="language-raft-story">…</code></pre>` |
 //! | a generator's frame around one | `<div class="highlight-raft-story"><b>Title</b><pre>…</pre></div>` |
+//!
+//! If the forms are nested, the outermost is the block. `html_code` then selects the author's part of its tokens, and
+//! `html_text` turns those into text.
 
 use std::ops::Range;
 
@@ -65,6 +68,7 @@ fn next_opening(rest: &mut impl Iterator<Item = HtmlToken>) -> Option<Opening> {
     None
 }
 
+/// Returns the opening if this tag begins a block. `pre_start` is the offset of the `pre` around the tag, if any.
 fn as_opening(tag: StartTag, mut range: Range<usize>, pre_start: Option<usize>) -> Option<Opening> {
     if is_empty_block(&tag) {
         return None;
@@ -118,7 +122,8 @@ fn is_empty_block(tag: &StartTag) -> bool {
     tag.is_self_closing && BlockKind::named(&tag.name).is_some()
 }
 
-/// Returns the kind of block that a tag's name or one of its classes gives.
+/// Returns the kind of block that a tag's name gives, or else one of its classes. The classes `language-raft-story` and
+/// `highlight-raft-story` count on any element, and a bare `raft-story` only on `pre` and `code`.
 fn kind_of(tag: &StartTag) -> Option<BlockKind> {
     if let Some(kind) = BlockKind::named(&tag.name) {
         return Some(kind);

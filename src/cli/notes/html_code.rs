@@ -17,12 +17,14 @@ const ADDITIONS: [&str; 7] = [
 ];
 
 /// Returns the part of a block's content that its author wrote. Generators put titles and line numbers around it.
+/// `content` has the tokens after the start tag `marked`.
 pub(super) fn authors_part(marked: &StartTag, content: Vec<HtmlToken>) -> Vec<HtmlToken> {
     let content = without_additions(content);
     if BlockKind::named(&marked.name).is_some() {
         return content;
     }
     match marked.name.as_str() {
+        // For a marked `code`, the caller has read on to `</pre>`. The author's part ends at `</code>`.
         "code" => read_content("code", &mut content.into_iter()).tokens,
         "pre" => code_in_pre(content),
         _ => code_in_frame(content),

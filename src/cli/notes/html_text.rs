@@ -8,6 +8,8 @@
 //! | `"my node": 1 2` | a name in curled quotation marks |
 //! | rows with bars | a table |
 //!
+//! This happens to the text between tags such as `<raft-story>`, which a generator may read as Markdown.
+//!
 //! `written.ts` does the same in a browser. Both are tested with `tests/commands_and_files/notes/html.json`.
 
 use std::mem;
@@ -120,7 +122,8 @@ impl TextWriter {
         }
     }
 
-    /// Appends a piece of one line. A row stays one line, whatever its cells hold.
+    /// Appends a piece of one line. A blank piece at the start of a line is dropped, so repeated breaks make no empty
+    /// lines. A row stays one line, whatever its cells hold.
     fn write(&mut self, piece: &str) {
         let WrittenText { text, lines } = &mut self.written;
         let begins_line = text.is_empty() || text.ends_with('\n');

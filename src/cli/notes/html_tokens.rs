@@ -46,6 +46,7 @@ pub(super) fn tokens(html: &[u8]) -> impl Iterator<Item = HtmlToken> {
     // The contents of scripts and text areas are then text.
     emitter.naively_switch_states(true);
     Tokenizer::new_with_emitter(html, emitter)
+        // Each token comes in a `Result`, but reading from memory can't fail.
         .flatten()
         .filter_map(converted)
 }

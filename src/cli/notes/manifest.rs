@@ -1,4 +1,5 @@
-//! The list that a copy keeps of its files. A later run learns from it which files are ours and unchanged.
+//! The *manifest* lists the files that `raftarium notes --out` has written into a folder, as a JSON object from paths to
+//! checksums. A later run may replace a file that still has its checksum, because the author has not edited it.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -28,7 +29,8 @@ impl CopyManifest {
         self.checksums.keys().map(PathBuf::from)
     }
 
-    /// True if a run wrote these contents into this file. Earlier versions recorded the exact checksum.
+    /// True if a run wrote these contents into this file. `record` stores the checksum without carriage returns, but a
+    /// manifest from an older version of Raftarium has the exact one, so either counts.
     pub(super) fn lists(&self, relative: &Path, contents: &Checksums) -> bool {
         let recorded = self.checksums.get(&key_of(relative));
         recorded == Some(&contents.without_returns) || recorded == Some(&contents.exact)

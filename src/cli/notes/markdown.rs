@@ -1,6 +1,6 @@
 //! Finds the stories and tables in Markdown: its code blocks, and the tags in its HTML.
 //!
-//! Tags are found by the reader of HTML. It gets a copy of the page in which two kinds of bytes are overwritten, so that
+//! Tags are found by the module `html`. It gets a copy of the page in which two kinds of bytes are overwritten, so that
 //! all offsets stay valid:
 //!
 //! | Markdown | problem | in the copy |
@@ -34,7 +34,7 @@ pub(super) fn read(text: String) -> NotesPage {
     blocks.extend(dialects::blocks(&text, &events, &index));
     blocks.extend(blocks_in_html(&text, &events, &index));
     blocks.sort_by_key(|block| block.range.start);
-    // A code block inside a tag is a part of that tag.
+    // A code block inside a tag is a part of that tag. `dedup_by` passes the later block first, and removes that one.
     blocks.dedup_by(|inner, outer| inner.range.start < outer.range.end);
 
     NotesPage {

@@ -17,6 +17,7 @@ use super::page::FoundBlock;
 use super::report::{NotesReport, PageSettings};
 use crate::cli::{CliError, Exit, write_json};
 
+/// Answers one of mdBook's two calls: `supports RENDERER`, whose words are parsed as paths, or the one with the book.
 pub(super) fn run(arguments: &[PathBuf], out: &mut impl Write) -> Result<Exit, CliError> {
     // mdBook first asks whether its renderer is supported. All are.
     if matches!(arguments, [question, _renderer] if question == Path::new("supports")) {
@@ -28,7 +29,7 @@ pub(super) fn run(arguments: &[PathBuf], out: &mut impl Write) -> Result<Exit, C
     };
     let mut preprocessor = Preprocessor::new(&context);
     preprocessor.draw_items(book.get_mut("items"));
-    // mdBook 0.4 has this name for the list.
+    // A book has only one of the two lists: mdBook 0.4 calls it `sections`, and later versions `items`.
     preprocessor.draw_items(book.get_mut("sections"));
     preprocessor.report.print_findings(&mut io::stderr())?;
     write_json(&book, out)?;
@@ -131,12 +132,16 @@ struct Chapter {
     origins: Option<BlockOrigins>,
     /// The address of the script, as seen from this chapter.
     script: Option<String>,
+    /// Adds the figures' style sheet and the script for their buttons to the chapter's first figure.
     assets: PageAssets,
 }
 
 impl Chapter {
     /// Returns the file's name for a finding, and the block with its lines in that file. The lines in mdBook's text
     /// differ, because it has already expanded each `{{#include}}`.
+    ///
+    /// A block that is not in the file must come from an include, and keeps its lines in mdBook's text. So do all
+    /// blocks if the file can't be read.
     fn locate(&mut self, mut found: FoundBlock) -> (String, FoundBlock) {
         if let Some(origins) = &mut self.origins {
             let Some(lines) = origins.take_lines(&found) else {

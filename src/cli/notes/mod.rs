@@ -1,5 +1,8 @@
 //! `raftarium notes`: checks and draws the stories and tables in course notes. Each of them is called a *block*.
 //!
+//! A story (`raft-story`) is a script of events in a cluster, and a table (`raft-logs`) lists the replicas' logs.
+//! `raftarium::notes` checks and draws one block. These modules find the blocks, and put the drawings in their place.
+//!
 //! | module | job |
 //! |---|---|
 //! | `sources`, `encoding` | list and read the author's files |
@@ -9,7 +12,8 @@
 //! | `report` | checks and draws each block, and collects the findings |
 //! | `copy`, `manifest` | write the copy for `--out` |
 //! | `mdbook`, `pandoc`, `pandoc_nodes` | the adapters for those generators |
-//! | `assets`, `origins` | serve both adapters |
+//! | `assets` | embeds styles, scripts and pictures in an adapter's output |
+//! | `origins` | finds an adapter's blocks in the author's file, for their line numbers |
 
 mod assets;
 mod copy;
@@ -124,7 +128,7 @@ fn nothing_found(paths: &[PathBuf]) -> CliError {
     CliError::option(&paths.join(", "), reason)
 }
 
-/// Checks a file's blocks. With `--out`, also adds the file and its pictures to the copy.
+/// Checks a file's blocks. With `--out`, also adds the file and its pictures to the copy, which writes nothing yet.
 fn check_file(
     source: &NotesFile,
     options: &Options,

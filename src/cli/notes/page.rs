@@ -96,7 +96,7 @@ impl FoundBlock {
 }
 
 impl NotesPage {
-    /// Returns the text with a line in place of each block for which `replace` returns one.
+    /// Returns the page's text with its blocks replaced. `replace` returns one line of markup, or `None` to keep a block.
     pub(super) fn replaced(
         &self,
         mut replace: impl FnMut(&FoundBlock) -> Option<String>,

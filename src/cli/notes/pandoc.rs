@@ -27,7 +27,7 @@ const WEB_FORMATS: [&str; 8] = [
 ];
 /// At this width the smallest text keeps 7 pt in pandoc's LaTeX article, whose lines have only 345 pt.
 const ARTICLE_WIDTH: i32 = 540;
-/// Quarto converts a picture for LaTeX only if it is a file.
+/// The folder for the pictures under Quarto, which converts a picture for LaTeX only if it is a file.
 const QUARTO_PICTURES: &str = "raftarium_files";
 
 /// Returns the output format, if pandoc has started the program as a filter. pandoc passes no other argument.
@@ -62,8 +62,9 @@ struct PandocFilter {
     settings: PageSettings,
     /// The address of Raftarium's script for live figures, if the author serves it.
     script: Option<String>,
-    /// The number of our blocks so far.
+    /// The number of stories and tables so far.
     block_count: usize,
+    /// Adds the figures' style sheet and the script for their buttons to the first figure.
     assets: PageAssets,
     report: NotesReport,
 }
@@ -71,6 +72,7 @@ struct PandocFilter {
 /// The author's file, which Quarto names although pandoc does not.
 struct QuartoDocument {
     name: String,
+    /// The lines of the blocks in that file, if it can be read.
     origins: Option<BlockOrigins>,
 }
 
@@ -125,6 +127,7 @@ impl PandocFilter {
         Ok(())
     }
 
+    /// Warns of a `<raft-story>` or `<raft-logs>` in raw HTML, which stays unchanged.
     fn warn_of_tag(&mut self) {
         let file = self
             .quarto
@@ -168,8 +171,11 @@ impl PandocFilter {
         }
     }
 
-    /// Returns the name of a block's file, and the block with its lines there. If neither Quarto nor pandoc says where
-    /// the block is, its number serves as the name.
+    /// Returns the name of a block's file, and the block with its lines there. The first case that applies wins:
+    ///
+    /// 1. Quarto's file has a block with the same text. A finding then begins with `week1.qmd:12`.
+    /// 2. pandoc supplies a position, with its extension `sourcepos`: `week1.md:12`.
+    /// 3. The block's number serves as the name, and lines count from the top of the block: `block 3:2`.
     fn locate(&mut self, code: &MarkedCode) -> (String, FoundBlock) {
         let opening = code.position.as_ref().map(|position| position.line);
         // The filter replaces nodes, and so needs no range of bytes.

@@ -28,6 +28,7 @@ pub(super) fn marked_code(node: &Value) -> Option<MarkedCode> {
     if node["t"] != "CodeBlock" {
         return None;
     }
+    // The content is `[attributes, code]`. The code lacks its last line feed.
     let (id, classes, pairs) = NodeAttributes::deserialize(&node["c"][0]).ok()?;
     let code = node["c"][1].as_str()?;
     let position = pairs.iter().find(|(name, _)| name == "data-pos");
@@ -40,6 +41,7 @@ pub(super) fn marked_code(node: &Value) -> Option<MarkedCode> {
 }
 
 /// True if a node is raw HTML that opens one of our tags.
+/// The content of such a node is, for example, `["html", "<raft-story>"]`.
 pub(super) fn opens_tag(node: &Value) -> bool {
     let format = &node["c"][0];
     let markup = node["c"][1].as_str().unwrap_or_default();
@@ -47,6 +49,11 @@ pub(super) fn opens_tag(node: &Value) -> bool {
 }
 
 /// Reads one word of metadata. The command line gives a string, and the front matter a list of words.
+///
+/// ```text
+/// -M lang=de   {"t": "MetaString", "c": "de"}
+/// lang: de     {"t": "MetaInlines", "c": [{"t": "Str", "c": "de"}]}
+/// ```
 pub(super) fn metadata_word(node: &Value) -> Option<&str> {
     let content = &node["c"];
     let first_word = &content[0]["c"];

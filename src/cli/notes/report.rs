@@ -1,8 +1,15 @@
-//! Checks and draws each block, and collects the findings with their places. The command and every adapter go through
-//! here.
+//! Checks and draws each block, and collects the findings with their places. `raftarium notes` and the adapters for
+//! mdBook and pandoc all use this module.
 //!
 //! A *block* is a story or a table. Its *findings* are errors, warnings and doubts. Their lines count from the top of
 //! the block. The report converts them to lines of the file, as in `week1.md:12: error: …`.
+//!
+//! | `Severity` | printed as | meaning |
+//! |---|---|---|
+//! | `Doubt` | doubt | a line may not mean what it says |
+//! | `Warning` | warning | the result may not be what the author expects |
+//! | `Failure` | error | a line of a story cannot happen, or a claim is false |
+//! | `Invalid` | error | the block cannot be read or drawn |
 
 use std::io::{self, Write};
 
@@ -79,6 +86,7 @@ impl NotesReport {
     }
 
     /// Checks a block, and draws it for a page unless it has an error.
+    /// `script` is the address of Raftarium's script for live figures, if the author serves it.
     pub(super) fn html(
         &mut self,
         file: &str,
@@ -141,6 +149,7 @@ impl NotesReport {
     }
 
     /// Returns the exit status. An invalid block is bad input, whereas any other error is a failed check.
+    /// Bad input wins if both occur. Warnings and doubts don't change the status.
     pub(super) fn exit(&self) -> Result<Exit, CliError> {
         for finding in &self.findings {
             if finding.severity == Severity::Invalid {

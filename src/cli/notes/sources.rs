@@ -88,7 +88,7 @@ pub(super) fn unread(path: &Path, error: &io::Error) -> CliError {
     CliError::file(path, files::unread(error))
 }
 
-/// In an unknown encoding, any other character could be drawn wrongly.
+/// Gives an error to each block with a character beyond ASCII, which could be drawn wrongly in an unknown encoding.
 fn refuse_blocks_beyond_ascii(page: &mut NotesPage) {
     for block in &mut page.blocks {
         if !page.text[block.range.clone()].is_ascii() {
@@ -134,7 +134,8 @@ fn folder_of(argument: &Path) -> Result<&Path, CliError> {
 /// Returns the author's files below a path.
 ///
 /// An earlier `--out` may have written into the notes. The files in its manifest are added to `earlier_copies`, so
-/// that this walk and later ones leave them out.
+/// that this walk and later ones leave them out. The manifest of `root` itself is ignored, since the user has named
+/// that folder.
 fn walk(root: &Path, earlier_copies: &mut BTreeSet<PathBuf>) -> Result<Vec<PathBuf>, CliError> {
     let mut files = Vec::new();
     for entry in entries_below(root)? {

@@ -42,7 +42,7 @@ pub(super) struct FileResults {
     pub(super) undecided: BTreeMap<u64, String>,
     /// The failures of undecided runs.
     pub(super) doubted: Vec<Failing>,
-    /// The comparison that `--twice` requests.
+    /// With `--twice`, the comparison for the last seed whose two runs differed, or else for the first seed.
     pub(super) twice: Option<Twice>,
     /// The path of the file's report, if it gets one.
     pub(super) report_path: PathBuf,
@@ -69,7 +69,7 @@ pub(super) enum Severity {
     Failed,
 }
 
-/// A note, with the first seed that had it.
+/// A remark of the judge on a run, with the first seed that had it. The table prints it as `seed 3: …`.
 struct SeedNote {
     seed: u64,
     text: String,
@@ -93,7 +93,7 @@ impl FileResults {
         }
     }
 
-    /// True if every planned run has passed.
+    /// True if the file could be parsed, and every planned run has passed. A run with a warning counts as passed.
     pub(super) fn passed(&self) -> bool {
         self.graded.file.is_ok()
             && self.failures.is_empty()
@@ -111,6 +111,7 @@ impl FileResults {
 
         // The table gets only the run's own notes. Those that are added below are for the report.
         self.keep_notes(seed, &run.notes);
+        // A doubted run gets no grades. Its failure is saved first, because `make_undecided` removes it from the run.
         match doubt {
             Some(doubt) => {
                 self.doubted.extend(Failing::of(&run));

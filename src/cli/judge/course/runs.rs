@@ -2,6 +2,8 @@
 //!
 //! A *job* is one run of one file with one seed. Two files with `--seeds 3` make six jobs, and twelve with `--twice`.
 //! Worker threads perform the jobs, and the calling thread records their results.
+//!
+//! With `--lock-step`, `shim` performs a run in virtual time. Otherwise `sockets` performs it in real time.
 
 use std::collections::BTreeMap;
 use std::ffi::OsString;
@@ -35,15 +37,17 @@ const VIRTUAL_TIME_CPU_LOAD: f64 = 0.0;
 /// A run that has ended.
 pub(super) struct Finished {
     pub(super) verdict: Verdict,
-    /// The reason why the run's failure does not count.
+    /// Present if a busy machine may have caused the run's failure. `results` then makes the run undecided.
     pub(super) doubt: Option<Doubt>,
 }
 
 /// The reason why a program can't be judged at all.
 #[derive(Debug, thiserror::Error)]
 pub(super) enum RunError {
+    /// A process, or something that it needs, such as a socket, could not be set up.
     #[error(transparent)]
     Start(#[from] io::Error),
+    /// A replica did something that the shim can't control, such as starting a thread.
     #[error("{0}")]
     Escape(Escape),
 }
@@ -94,6 +98,8 @@ pub(super) fn judge_all(
         first_failed: OnceLock::new(),
         stop,
     };
+    // `side_by_side` takes the next number only when a thread is free, so no job starts after a stop. It calls
+    // `perform` on the workers, and the last closure on this thread, with the results in the order in which they finish.
     let numbers = (0..jobs.len()).take_while(|_| !session.is_stopped());
     let perform = |number: usize| (number, session.perform(&jobs[number]));
     let judged = side_by_side(thread_count(&jobs, options), numbers, perform, |results| {
@@ -104,6 +110,7 @@ pub(super) fn judge_all(
 }
 
 /// Passes numbered results on in the order 0, 1, 2, …, so that the output does not depend on which thread is faster.
+/// `FileResults` also relies on this order: a repetition must directly follow its seed's first run.
 fn in_order<T>(results: impl IntoIterator<Item = (usize, T)>, mut take: impl FnMut(usize, T)) {
     let mut waiting = BTreeMap::new();
     let mut next = 0;
@@ -209,6 +216,7 @@ impl Session<'_> {
         if let Some(pace) = pace {
             let seconds = Duration::from_micros(pace.now_us).as_secs();
             parts.push(format!("; at {seconds} s of virtual time"));
+            // A replica that polls makes many short waits, and each costs real time.
             if pace.polls {
                 parts.push("; longer timeouts would be faster".into());
             }
@@ -245,6 +253,7 @@ fn jobs(files: &[FileResults], options: &Options) -> Vec<Job> {
     jobs
 }
 
+/// Returns the number of runs to perform at once, which the system's limit of open files may reduce.
 fn thread_count(jobs: &[Job], options: &Options) -> usize {
     // In real time, run one cluster at a time by default, as the course does: latencies are graded, and many
     // replicas busy-wait.

@@ -1,8 +1,8 @@
-//! Runs one test file of the networks course in virtual time, by putting the shim in `python` under an unchanged
-//! replica.
+//! Runs one test file of the networks course in virtual time, by loading the shim into an unchanged replica.
 //!
-//! The *shim* is a Python package that replaces clocks and sockets with ones that the judge controls. An *escape* is
-//! anything that it can't control, such as a thread, and ends the command without a verdict.
+//! The *shim* is the package in the folder `python`. It replaces clocks and sockets with ones that the judge controls,
+//! and exchanges the time and the datagrams with the judge through the replica's standard input and output. An *escape*
+//! is anything that the shim can't control, such as a thread, and ends the command without a verdict.
 //!
 //! Python imports `sitecustomize` from `PYTHONPATH` before it reads the program. So the command is never rewritten, and
 //! may be a shell script or the Python of a virtual environment.
@@ -80,7 +80,7 @@ impl Shim {
         stop: &AtomicBool,
         show_progress: &dyn Fn(lock_step::Pace),
     ) -> Result<Option<Finished>, RunError> {
-        // The port is real, so a program without the shim shows itself with its first datagram.
+        // The shim sends nothing to this socket. So a datagram here proves that a replica runs without the shim.
         let socket = UdpSocket::bind((Ipv4Addr::LOCALHOST, 0))?;
         socket.set_nonblocking(true)?;
         let port = socket.local_addr()?.port();
@@ -101,7 +101,8 @@ impl Shim {
         let Some(mut verdict) = verdict.map_err(RunError::Escape)? else {
             return Ok(None);
         };
-        // A replica that got no processor only seemed to be stuck.
+        // A replica that got no processor only seemed to be stuck. The run becomes undecided right here, so
+        // `Finished` needs no doubt.
         if let Some(Expiry::Starved(load)) = expiry {
             verdict.run.leave_undecided(Doubt::Crowded(load));
         }
@@ -161,6 +162,7 @@ fn commands(program: &[OsString], port: u16, ids: &[String]) -> Vec<Vec<OsString
         .collect()
 }
 
+/// True if a datagram has arrived. It stays in the socket, so later calls see it too.
 fn has_datagram(socket: &UdpSocket) -> bool {
     match socket.peek_from(&mut [0]) {
         Ok(_) => true,

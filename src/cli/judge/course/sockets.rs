@@ -1,8 +1,13 @@
 //! Runs one test file of the networks course with real processes, each with a UDP port on the loopback
 //! interface.
 //!
+//! Replicas never send to each other directly. Each sends to its own port of the judge, beginning with a `hello`.
+//! The *simulator* plays the network and the clients, without I/O: a step takes the time and an `Input`, and returns
+//! the commands that this module executes.
+//!
 //! Each port has a thread that steps the simulator itself. Latencies are graded in fractions of a
-//! millisecond, and handing a datagram to another thread would add to them.
+//! millisecond, and handing a datagram to another thread would add to them. The calling thread owns the processes,
+//! and steps the simulator for their output and for its timers.
 
 use std::ffi::OsString;
 use std::io;
@@ -30,8 +35,9 @@ const RECEIVE_BYTES: usize = 65_536;
 /// The simulator with its sockets. All threads share it.
 struct Switch<'a> {
     simulator: Simulator,
+    /// The judge's socket for each replica.
     sockets: &'a [UdpSocket],
-    /// The port of each replica, once the replica has said hello.
+    /// The port on which each replica itself listens, once the replica has said hello.
     ports: Vec<Option<u16>>,
     /// The replicas that the thread which owns the processes still has to kill.
     to_kill: Vec<usize>,

@@ -6,6 +6,9 @@
 //!     a better grade needs messages < 1200
 //! crash-1   NO
 //! ```
+//!
+//! A *figure* is one of the four measured numbers, and has a `Cell`. Its grade is a `Tier`, whose bounds the test file
+//! sets.
 
 use raftarium::course::{Cell, Row, Tier, formats};
 use raftarium::judge::short;
@@ -51,7 +54,9 @@ fn shown_row(file: &FileResults) -> Row {
         && let Ok(test) = &file.graded.file
     {
         row.cells.clear();
+        // This counts the gets that were drawn before there was a key to read.
         row.unlucky = 0;
+        // Only the remarks on the test file itself and on `--twice` stay.
         row.remarks.clone_from(&test.remarks);
         row.remarks.extend(file.twice.as_ref().map(Twice::sentence));
     }

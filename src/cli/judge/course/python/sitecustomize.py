@@ -1,6 +1,7 @@
 """Python imports this file at its start, because the judge puts this folder into PYTHONPATH.
 
 It installs the shim, which gives a replica virtual time, and leaves other programs alone.
+A replica that can't run the shim sends a real datagram, by which `shim.rs` notices that.
 Every version of Python must be able to read this file.
 """
 
@@ -9,6 +10,7 @@ import stat
 import sys
 
 FOLDER = os.path.dirname(os.path.abspath(__file__))
+# The judge's UDP port. `shim.rs` puts it both here and into the replica's arguments.
 PORT = os.environ.get("RAFTARIUM_PORT")
 STANDARD_INPUT = 0
 STANDARD_OUTPUT = 1
@@ -48,6 +50,7 @@ def install_shim():
 def import_hidden_namesake():
     """Imports the system's or the user's own `sitecustomize`, which this file hides."""
     sys.path[:] = [path for path in sys.path if os.path.abspath(path) != FOLDER]
+    # Otherwise the import would return this module again, without a search.
     this_module = sys.modules.pop(__name__)
     try:
         __import__(__name__)
