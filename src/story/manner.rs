@@ -1,6 +1,9 @@
 //! The two ways to read a story's text, for lines that could mean two things.
 //!
-//! | line | literal reading | liberal reading |
+//! A story may begin with a *table* of logs. Each *row* has a replica's name and the terms of its entries, as in
+//! `A: 1 1 2`. Almost any word can be a name, so a row can look like a setting or a statement.
+//!
+//! | line | `Manner::Literal` | `Manner::Liberal` |
 //! |---|---|---|
 //! | `spares: 4` | the log of a replica called `spares` | a setting |
 //! | `cut 1 - 2` | a row of a table, since `cut` is no reserved verb | a statement |

@@ -4,6 +4,8 @@
 //! [`perform`] reads the text into a *script*, which the *director* plays on a simulated cluster. The result is a
 //! *performance*: the events of each step, any error, and *doubts*, which are warnings to the author.
 //!
+//! A *table* lists the terms in each replica's log, as in `A: 1 1 2`. It is a text of its own, or a story's beginning.
+//!
 //! | module | job |
 //! |---|---|
 //! | `script` | reads a whole text |
@@ -74,7 +76,7 @@ const ALL_STEPS: usize = usize::MAX;
 pub enum Bugs {
     /// The cluster has the bugs.
     On,
-    /// The reader has switched the rules back on.
+    /// The cluster ignores the bugs, so that the reader can compare it with correct Raft.
     Off,
 }
 
@@ -93,6 +95,7 @@ fn read_and_play(text: &str, bugs: Bugs) -> Result<StoryPerformance, StoryError>
     if bugs == Bugs::On {
         doubt_idle_rules(&mut script, &mut performance);
     }
+    // A comment in the first line may hold the picture's options. This warns of misspelt or misplaced ones.
     if let Some(doubt) = first_line::doubt(text) {
         performance.doubts.insert(0, StoryDoubt::from(&doubt));
     }
@@ -167,6 +170,7 @@ pub fn recording(text: &str) -> Result<Ruled<Recording>, Text> {
 }
 
 fn story_recording(text: &str) -> Result<Ruled<Recording>, StoryError> {
+    // `take_over` stops silently at a line that cannot happen, so a first performance looks for such a line.
     match perform(text, Bugs::On).error {
         Some(error) => Err(error),
         None => take_over(text, Bugs::On, ALL_STEPS),

@@ -3,6 +3,9 @@
 //! The receiver is compared before and after the delivery, and its reply is inspected. For example, if B lacks the
 //! entry before those that A sends, B's reply is a rejection, and the narration names the missing entry. When that
 //! reply is delivered in turn, A's `nextIndex` falls, and the narration says so.
+//!
+//! In the transcript, `narrate` adds a sentence, `remark` adds a few words to the picture, and `note_stall` marks a
+//! bug that prevents progress.
 
 use raftarium_sentence::sentence;
 
@@ -21,6 +24,7 @@ struct BeforeDelivery {
     body: Option<Body>,
     role: Option<RoleKind>,
     term: u64,
+    /// The leader that the receiver believes to be alive. It may be the receiver itself.
     trusted_leader: Option<ReplicaId>,
     /// The receiver's `nextIndex` for the sender.
     next_index: Option<u64>,
@@ -29,6 +33,9 @@ struct BeforeDelivery {
 }
 
 /// Delivers a message, describes the receiver's reaction, and returns its reply.
+///
+/// The caller must just have shown the message, because the reaction is attached to the transcript's last arrow. The
+/// reply is still in the network, and the caller decides its fate.
 pub(super) fn deliver(
     director: &mut Director,
     message: &MessageView,
@@ -102,6 +109,14 @@ fn describe_next_index(director: &mut Director, message: &MessageView, before: &
 }
 
 /// Says how the receiver has decided, unless it has simply accepted the message.
+///
+/// The first case that applies counts:
+///
+/// 1. A *guard* has dropped a message that no correct cluster sends, such as entries from a second leader of the term.
+///    `Director::act` has left the reason in `director.refusal`.
+/// 2. The message asks for a vote, which is granted or refused.
+/// 3. There is a reply, such as a rejection of entries.
+/// 4. There is no reply, as when a candidate ignores a `TimeoutNow`.
 fn describe_decision(
     director: &mut Director,
     message: &MessageView,
@@ -151,6 +166,7 @@ fn describe_reply(
 /// True if a message without a reply should have had some effect, and has had none.
 fn is_ignored(cluster: &Cluster, message: &MessageView, before: &BeforeDelivery) -> bool {
     let term = cluster.term(receiver(message));
+    // A receiver that heeds a message adopts its higher term.
     if term < message.term.0 {
         return true;
     }
@@ -289,7 +305,7 @@ fn describe_rejection(director: &mut Director, request: &Body, reply: &MessageVi
     describe_stranded_follower(director, reply);
 }
 
-/// Says so if the sender of a rejection has lost entries that it had confirmed. A leader never goes back behind
+/// Says so if the sender of a rejection has lost entries that it had confirmed. A leader never goes back below
 /// `matchIndex`, so the follower will reject all its further messages.
 fn describe_stranded_follower(director: &mut Director, reply: &MessageView) {
     let follower = sender(reply);

@@ -21,6 +21,8 @@ pub(super) enum Audience {
 }
 
 /// Returns the receivers of a line, or fails if a named one is unknown to the sender or cannot get the message.
+///
+/// The sender is never among them. A named receiver may be out of reach if the message is to be lost or delayed.
 pub(super) fn receivers(
     cluster: &Cluster,
     from: ReplicaId,
@@ -65,6 +67,8 @@ fn check_audience(
 }
 
 /// Tells the reader why a line has no receivers, and returns that sentence.
+///
+/// The sender has no open election, or `all` reaches none of the audience, or the line names only the sender.
 pub(super) fn describe_no_receivers(
     director: &mut Director,
     from: ReplicaId,
@@ -92,6 +96,7 @@ pub(super) fn describe_no_receivers(
 /// Returns the sentence and the label for a sender that reaches none of its audience.
 fn explain_out_of_reach(cluster: &Cluster, from: ReplicaId, audience: Audience) -> (Text, Text) {
     let name = cluster.name(from);
+    // The line has no receivers, so any replica within reach is outside the audience.
     let outsiders = cluster.replicas_where(&|to| to != from && cluster.can_reach(from, to));
     if outsiders.is_empty() {
         return (

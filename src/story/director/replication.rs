@@ -4,6 +4,9 @@
 //! A's, then B rejects the first message, A lowers `nextIndex`, and a later round succeeds. The ending `once` allows
 //! only one round. `A sends to all` adds an *announcement*: a heartbeat that tells the followers of the new commit
 //! index.
+//!
+//! A story's leader sends each follower one message whenever its clock is ticked, and advances `nextIndex` only on a
+//! reply. A round is therefore one tick. The messages for followers that the line omits are dropped unseen.
 
 use raftarium_raft::directed;
 use raftarium_sentence::{Text, sentence};
@@ -89,7 +92,8 @@ fn replicate(
     Ok(())
 }
 
-/// Stops a leader from sending entries after `last`. In a story, its send window encodes that index.
+/// Stops a leader from sending entries after `last`. A story's leader needs no send window, so it reads the
+/// setting `window_bytes` as that index.
 fn limit_sending(director: &mut Director, leader: ReplicaId, last: u64) -> Outcome {
     let protocol = Protocol {
         window_bytes: directed::window_bytes(LogIndex(last)),
@@ -171,8 +175,9 @@ fn send_round(
     Ok(behind)
 }
 
-/// What another round would bring a follower that the last one did not.
+/// The data that a follower would gain from another round.
 enum Need {
+    /// The follower is up to date, or another round would not help it.
     Nothing,
     Entries,
     Snapshot,
@@ -206,8 +211,8 @@ fn next_need(
 
 /// True if `sends` goes on when a round's only result is that the follower needs a snapshot.
 ///
-/// Earlier versions stopped there, and saved stories must keep their logs. So the line goes on only in stories with
-/// configurations or lost data. In the others, the author is warned that the snapshot still waits.
+/// The line goes on if the story has spares or changes its members, or if a disk has lost data. Otherwise it stops, and
+/// the author is warned that the snapshot still waits. Stories in saved links rely on that stop for their logs.
 fn sends_snapshot_at_once(director: &Director) -> bool {
     let has_lost_data = !director.cluster.world.forgetful().is_empty();
     director.shown.has_configurations || has_lost_data
@@ -217,6 +222,7 @@ pub(super) fn needs_snapshot(progress: &Progress) -> bool {
     matches!(progress.state, ProgressState::Snapshot { .. })
 }
 
+/// Performs `takes a snapshot`. `all` means the running replicas.
 pub(super) fn take_snapshots(director: &mut Director, named: Named) -> Outcome {
     for id in director.cluster.named_or_running(named) {
         take_snapshot(director, id)?;
@@ -252,7 +258,8 @@ pub(super) fn leader_commit(director: &Director, message: &MessageView) -> u64 {
         .map_or(0, |place| commits[place].1)
 }
 
-/// Explains why an entry that a majority has is not committed.
+/// Explains why an entry that a majority has is not committed, if there is one: a leader counts copies only for entries
+/// of its own term (paper §5.4.2).
 fn describe_older_term(director: &mut Director, id: ReplicaId) -> Outcome {
     let leader = director.cluster.running(id)?;
     let name = director.cluster.name(id);
@@ -283,8 +290,10 @@ fn describe_older_term(director: &mut Director, id: ReplicaId) -> Outcome {
     Ok(())
 }
 
-/// Lets the leader send one message to each follower, and the replies travel back. A line's first messages are
-/// its cause, and later ones have this `origin`.
+/// Lets the leader send one message to each follower, and the replies travel back.
+///
+/// The `origin` lets the picture hide the messages while a question is open. `messages::exchange` replaces it by
+/// `Origin::Cause` for a line's first messages, which the author has dictated and which are never hidden.
 fn send_once(
     director: &mut Director,
     leader: ReplicaId,

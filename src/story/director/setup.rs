@@ -9,6 +9,9 @@
 //! | 0 | The *set-up* performs the history. It is not shown, and the story's bugs and switches are off. |
 //! | [`Rules::STORY_US`] | The author's lines are performed, while time stands still. |
 //! | [`Rules::LIVE_US`] | After [`release`], time passes with the usual settings, and the reader can take over. |
+//!
+//! A *switch* is `pre-vote:` or `check-quorum:`. A *rule* is a change to Raft that a `bug:` or `rule:` line names. It
+//! is either a `Flaw`, which an action can switch on and off, or a `Variant`, which is built into the world.
 
 use raftarium_sentence::sentence;
 
@@ -111,10 +114,10 @@ fn names_command(statement: &Statement) -> bool {
     }
 }
 
-/// Lets time begin to pass, and returns the recording.
+/// Lets time begin to pass, and returns a recording that opens at that moment, with the rules needed to replay it.
 pub(in crate::story) fn release(mut director: Director) -> Ruled<Recording> {
     director.pending.vote_requests.clear();
-    // A world that its harm has stopped refuses these actions, and is shown as it is.
+    // A world that a violation has stopped refuses these actions, and is shown unchanged.
     let _ = messages::drop_unused(&mut director);
     // Clients without an answer leave, or they would retry as soon as time passes.
     for number in (0..director.requests.all.len())
@@ -186,6 +189,7 @@ fn described_rules(director: &Director, bugs: Bugs) -> Vec<StoryRule> {
 /// Returns the lines that lead from empty logs to the table.
 fn history(table: &Table) -> Outcome<Vec<Line>> {
     let text = of_table(table, RunRequest::History {}).map_err(|_| {
+        // Either the logs can occur and their history is too long, or the error reports what the search has found.
         let answers = table.answers(STEPS_MAX);
         if answers.occurs == Some(true) {
             sentence!(table_too_long, most = RUN_FIRST_INDEX_MAX)
@@ -221,6 +225,13 @@ fn rules(script: &Script, bugs: Bugs) -> (Rules, Vec<Flaw>) {
 }
 
 /// Returns the variants of Raft that let the director perform this script. They apply to all replicas.
+///
+/// | `Variant` | effect |
+/// |---|---|
+/// | `Directed` | A leader advances `nextIndex` only on a reply, and sends no entry after a given index. |
+/// | `OmitsNoOp` | A new leader appends no entry, so that the indexes are those of the author. |
+/// | `StopsTimers` | The ticks that make a leader send do not advance its other timers, such as that of check-quorum. |
+/// | `WipesDisks` | A replica can lose its whole disk. |
 fn stage_rules(script: &Script) -> Rules {
     let mut rules = Rules::default().with(RuleName::Variant(Variant::Directed), None);
     let has_timers = script.has_pre_vote
@@ -277,6 +288,7 @@ fn scenario(script: &Script, clients: u16, bugs: Bugs) -> Scenario {
 fn instant_scenario() -> Scenario {
     let usual = Scenario::default();
     let mut scenario = Scenario {
+        // As in the paper, a candidate gets no entries from the replicas that refuse it their votes.
         candidates_catch_up: false,
         disk: DiskSettings {
             write_latency: Latency::Fixed { us: 0 },
@@ -288,6 +300,7 @@ fn instant_scenario() -> Scenario {
             leader_silence_ticks_max: 1,
             ..usual.protocol
         },
+        // A snapshot replaces all the entries that it covers, and travels in one message.
         snapshots: SnapshotSettings {
             retain_entries: 0,
             catch_up_bytes: 0,

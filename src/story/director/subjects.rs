@@ -16,6 +16,7 @@ pub(super) fn subjects(director: &Director, claim: &Claim) -> Group {
     }
 }
 
+/// Returns the replicas as the claim names them, or `None` if it is about the whole cluster.
 fn named_by(claim: &Claim) -> Option<Named<'_>> {
     match claim {
         Claim::Role { replicas, .. }
@@ -49,7 +50,8 @@ fn able_to_answer(director: &Director, claim: &Claim) -> Group {
     }
 }
 
-/// Keeps only members and leaders. A group without any member stays whole, so that something is checked.
+/// Keeps only members and leaders, since a leader that removes itself leads until that change is committed. A group
+/// without any member is unchanged, so that something is checked.
 fn without_outsiders(director: &Director, mut replicas: Group) -> Group {
     let cluster = &director.cluster;
     let members = cluster.configuration(best_informed(director));

@@ -4,6 +4,8 @@
 //! fails in two cases. Under pre-vote, a timeout raises no term. And a sole voter wins term 1 at once, after which it
 //! never times out. The director then forces the replica into term 4. This is a *jump*. It is no behaviour of Raft, so
 //! the picture labels it, and the author gets a warning.
+//!
+//! A timeout delivers nothing. Its vote requests wait in `director.pending` until the candidate asks the voters.
 
 use raftarium_sentence::sentence;
 
@@ -80,10 +82,10 @@ fn count_timeouts(cluster: &Cluster, id: ReplicaId, repeat: Repeat) -> Outcome<u
 /// Performs `count` timeouts under pre-vote. Each would only restart the same pre-vote, so one stands for all.
 fn start_pre_vote(director: &mut Director, id: ReplicaId, count: u64) -> Outcome {
     let name = director.cluster.name(id);
-    let own = director.cluster.term(id);
+    let term_before = director.cluster.term(id);
     let effects = director.capture_narration(|director| expire_timer(director, id))?;
     let term = director.cluster.term(id);
-    if term == own {
+    if term == term_before {
         director
             .transcript
             .narrate(sentence!(starts_pre_vote, name, count, term));
@@ -104,6 +106,7 @@ fn campaign(director: &mut Director, id: ReplicaId, count: u64) -> Outcome {
     let name = director.cluster.name(id);
     let first = director.cluster.term(id) + 1;
     let last = director.cluster.term(id) + count;
+    // An action narrates its effects at once, such as a sole voter's win. They are held back to follow the timeout.
     let effects = director.capture_narration(|director| {
         for term in first..=last {
             expire_timer(director, id)?;
@@ -182,6 +185,7 @@ fn expire_timer(director: &mut Director, id: ReplicaId) -> Outcome {
     let before = director.cluster.term(id);
     let sent = director.act(Action::TimeOut { replica: id.into() })?;
     let cluster = &director.cluster;
+    // A replica that may not campaign, such as a learner, ignores the timeout.
     if cluster.term(id) == before && cluster.role(id) == Some(RoleKind::Follower) {
         return Err(sentence!(cannot_campaign, name = cluster.name(id))
             .then(cluster.configuration_fact(id)));

@@ -29,6 +29,9 @@ pub(super) fn split_off(mut words: &[Token]) -> (&[Token], Delivery) {
 }
 
 /// True if the statement can have this ending.
+///
+/// `asks` and `sends` take any ending. `hands over` takes `lost` or `delayed`, for its `TimeoutNow`. A client's request
+/// or retry takes `reply lost`.
 pub(super) fn allows(statement: &Statement, delivery: Delivery) -> bool {
     match statement {
         Statement::Ask { .. } | Statement::Send { .. } => true,

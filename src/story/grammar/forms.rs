@@ -2,7 +2,8 @@
 //!
 //! In a pattern, `a/b` is either word, `[…]` is optional, and `<…>` is a placeholder; `pattern.rs` has the details. The
 //! function gets the values of the placeholders as `found`. For `A asks B C` and the pattern `<name> asks <names>`,
-//! `found.first_group()` is A, and `found.second_group()` is B and C.
+//! `found.first_group()` is A, and `found.second_group()` is B and C. A group that the line omits means
+//! `all`, so `isolate A` cuts A from all others.
 //!
 //! Patterns have no commas and no “and”, because those are dropped when a line is split into words.
 
@@ -15,7 +16,8 @@ use crate::story::Seat;
 pub(super) type Form = (&'static str, Constructor);
 pub(super) type Constructor = fn(Matches) -> Statement;
 
-/// All forms. A line takes the first whose pattern matches, so their order matters.
+/// All forms. A line takes the first whose pattern matches, so their order matters: `A appends 2` appends two
+/// entries, because the form with `<number>` precedes that with `<word>`.
 pub(super) const FORMS: &[Form] = &[
     // Elections.
     (
@@ -76,6 +78,7 @@ pub(super) const FORMS: &[Form] = &[
     ("<names> reboots/reboot", |found| {
         Statement::Reboot(found.first_group())
     }),
+    // `A crashes and restarts`
     ("<names> crashes/crash restarts/restart", |found| {
         Statement::Reboot(found.first_group())
     }),
@@ -172,7 +175,8 @@ pub(super) const FORMS: &[Form] = &[
         "<name> becomes [the] leader [in/of term <number>] [with <names>]",
         |found| found.wins(),
     ),
-    // Changes of the membership.
+    // Changes of the membership. The slice has the new seat of each `<names>`, in order. The first argument of
+    // `change_from` is the seat that the first `<names>` should have before the change.
     ("<name> adds <names> [removes <names>]", |found| {
         Statement::Change(found.change(&[Seat::Voter, Seat::Outside]))
     }),
@@ -283,6 +287,7 @@ pub(super) const FORMS: &[Form] = &[
         |found| {
             Statement::Claim(Claim::Voted {
                 voters: found.first_group(),
+                // An omitted group is empty, so a line without `for` has no candidate.
                 candidate: found.second_group().pop(),
                 term: found.number(),
                 holds: !found.is_negated,

@@ -126,6 +126,8 @@ impl Matcher<'_> {
 }
 
 /// Adds these words to the matches, if all are numbers. They may be in brackets, as in `[1 1 2]`.
+///
+/// No pattern has two placeholders for numbers, so `found` has none yet.
 fn with_numbers(words: &[Token], found: Matches) -> Option<Matches> {
     let mut numbers = Vec::new();
     for word in words {

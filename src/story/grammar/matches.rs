@@ -20,10 +20,12 @@ const NUMBER_MAX: u64 = 9_999;
 /// `[A]` and `[B, C]`, and the number 3.
 #[derive(Default)]
 pub(super) struct Matches {
+    /// One group for each `<name>` or `<names>` that the line fills. The word `all` gives `ALL`, the empty group.
     pub(super) groups: Vec<Group>,
     pub(super) numbers: Vec<u64>,
+    /// The text of each `<word>`, such as `x` and `1` for `x=1`. Keywords are not kept.
     pub(super) words: Vec<String>,
-    /// The first word that is in the place of a name, but is none.
+    /// The first word that is in the place of a name, but is none. Only the search for a line's mistake sets it.
     pub(super) stranger: Option<String>,
     /// True if the pattern has matched the word `not`.
     pub(super) is_negated: bool,

@@ -36,14 +36,17 @@ use names::no_such_replica;
 use verbs::{example_for, has_any};
 
 /// Reads a line that is neither a caption nor a setting. The first of four readings that fits counts.
+///
+/// `names` are the names of the story's replicas, in the order of their IDs.
 pub(super) fn statement(line: &str, names: &[String]) -> Result<(Statement, Delivery), Text> {
     let words = words_of(line, names)?;
 
-    // 1. The whole line matches a form. This comes before endings, because a replica may be called `lost`.
+    // 1. The whole line matches a form, as `A sends to B` does. This comes before endings, because a replica may be
+    // called `lost`.
     if let Some(statement) = match_form(&words, names)? {
         return Ok((statement, Delivery::default()));
     }
-    // 2. A split has any number of sides, which no pattern can express.
+    // 2. A split, such as `split A | B | C`, has any number of sides, which no pattern can express.
     if let [verb, sides @ ..] = &words[..]
         && verb.is("split")
         && !sides.is_empty()

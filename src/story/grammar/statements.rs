@@ -12,7 +12,7 @@ use crate::story::{MessageFate, Seat};
 /// A list of replicas. It may be [`ALL`], whose meaning depends on the state of the cluster.
 pub(in crate::story) type Group = Vec<ReplicaId>;
 
-/// The group that the word `all` stands for.
+/// The group that the word `all` stands for. It is empty, because a line cannot list zero replicas.
 pub(in crate::story) const ALL: Group = Vec::new();
 
 /// The meaning of a line.
@@ -21,7 +21,7 @@ pub(in crate::story) enum Statement {
     Caption(String),
     /// `? A leads`
     Question(Question),
-    /// `A times out 3 times`
+    /// `A times out 3 times`, or `A times out in term 3`. If there is a `term`, `count` is ignored.
     TimeOut {
         replicas: Group,
         term: Option<u64>,
@@ -46,7 +46,7 @@ pub(in crate::story) enum Statement {
         at: ReplicaId,
         operation: Operation,
     },
-    /// Entries whose clients are not shown.
+    /// `A appends 2 entries`, or `A appends x=1`. The clients of these entries are not shown.
     Append {
         leader: ReplicaId,
         count: u64,
@@ -55,6 +55,7 @@ pub(in crate::story) enum Statement {
     /// `the client retries at B`
     Retry {
         at: ReplicaId,
+        /// The operation to repeat, if the line names one. Otherwise, the latest unanswered request is repeated.
         operation: Option<Operation>,
     },
     /// `A sends entry 2 to B`
@@ -83,6 +84,7 @@ pub(in crate::story) enum Statement {
         from: Group,
         to: Group,
         both_ways: bool,
+        /// True for `cut`, and false for `heal`.
         cuts: bool,
     },
     /// `A adds D`
@@ -97,6 +99,7 @@ pub(in crate::story) enum Statement {
     Lose {
         replicas: Group,
         loss: Loss,
+        /// True for `A restarts with an empty disk`.
         restarts: bool,
     },
     Claim(Claim),
@@ -109,7 +112,7 @@ pub(in crate::story) enum Round {
     Vote,
 }
 
-/// The contents that a line expects a leader to send. Raft alone decides them.
+/// The contents that a line expects a leader to send. Raft alone decides them, and the author is warned if they differ.
 #[derive(Clone, Copy)]
 pub(in crate::story) enum Payload {
     Any,
@@ -120,7 +123,7 @@ pub(in crate::story) enum Payload {
 /// A change of the membership.
 pub(in crate::story) struct Change {
     pub(in crate::story) leader: ReplicaId,
-    /// The new seats. A later group overrides an earlier one.
+    /// The new *seat* of each group: voter, learner or outside. A later group overrides an earlier one.
     pub(in crate::story) seats: Vec<(Group, Seat)>,
     /// The seat that the verb assumes the first group to have now: `promotes` is for learners.
     pub(in crate::story) expected: Option<Seat>,
@@ -131,6 +134,7 @@ pub(in crate::story) struct Change {
 pub(in crate::story) enum Loss {
     Everything,
     Vote,
+    /// This many entries at the end of the log.
     Entries(u64),
 }
 
@@ -145,7 +149,7 @@ pub(in crate::story) enum Claim {
     NotLeading(Group),
     NobodyLeads,
     Term(Group, u64),
-    /// `A has 1 1 2`
+    /// `A has 1 1 2`, which lists the term of each entry.
     Log(Group, Vec<u64>),
     /// `A stores x=1`
     Stores(Group, String, String),
@@ -199,6 +203,6 @@ pub(in crate::story) enum ConfigurationTest {
 pub(in crate::story) struct Delivery {
     pub(in crate::story) request: MessageFate,
     pub(in crate::story) reply: MessageFate,
-    /// True if the line is a single exchange.
+    /// True if the line is a single exchange. Otherwise, `sends` repeats until the followers have caught up.
     pub(in crate::story) once: bool,
 }

@@ -1,7 +1,7 @@
 //! Recognises a statement by its verb alone, even if the rest of the line is wrong.
 //!
-//! `A sends B` matches no form. But its verb shows that it is no row of a table, and its error can give the example
-//! `A sends to B C`. In the lists below, `/` separates verbs that share their examples.
+//! `A sends B` matches no form. But its verb shows that it is no row of a table of logs, such as `A 1 1 2`, and its
+//! error can give the example `A sends to B C`. In the lists below, `/` separates verbs that share their examples.
 
 use raftarium_sentence::{Join, Text, sentence};
 
@@ -40,8 +40,8 @@ const RESERVED_VERBS: [(&str, &[&str]); 16] = [
     ),
 ];
 
-/// Further words that mark a statement. A saved table may have a row such as `learner 1 1`, so they count only if the
-/// text cannot be read without them.
+/// Further words that mark a statement. They may also name a replica, as in the row `learner 1 1`. So a text is first
+/// read with only the reserved verbs, and these count only if that reading fails; see `manner.rs`.
 const UNRESERVED_VERBS: [(&str, &[&str]); 6] = [
     (
         "adds/removes/replaces/promotes/demotes/changes/cannot",

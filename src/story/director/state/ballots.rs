@@ -15,9 +15,9 @@ use crate::raft::ReplicaId;
 pub(crate) struct Ballots {
     /// The candidates that each voter has voted for in each term, in order.
     cast: BTreeMap<(ReplicaId, u64), Vec<ReplicaId>>,
-    /// The lost votes that have not been cast again.
+    /// The lost votes that have not been cast again. The author is warned that losing them had no effect.
     pub(crate) unused_losses: Vec<LostVote>,
-    /// The winner and the term of each `wins` line.
+    /// The winner and the term of each `wins` line. An `asks` after such a win is probably a mistake.
     pub(crate) declared_wins: Vec<(ReplicaId, u64)>,
     /// A copy of `cast` at the end of the set-up.
     set_up: BTreeMap<(ReplicaId, u64), Vec<ReplicaId>>,

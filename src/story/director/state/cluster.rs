@@ -21,6 +21,7 @@ use crate::story::script::Script;
 /// The simulated world, and the faults of its network as the story has named them.
 pub(crate) struct Cluster<'a> {
     script: &'a Script,
+    /// The world, in a wrapper that records the actions on it and dereferences to `World`.
     pub(crate) world: Recorder,
     /// The sides of a split network. Replicas that are in none of them form one more.
     pub(crate) sides: Vec<Group>,
@@ -81,6 +82,7 @@ impl<'a> Cluster<'a> {
         Text::list(Join::And, ids.iter().map(|&id| self.name(id)))
     }
 
+    /// Iterates over all replicas, including spares and crashed ones.
     pub(crate) fn all(&self) -> impl Iterator<Item = ReplicaId> + use<> {
         self.world.scenario().all_replicas()
     }
@@ -138,6 +140,7 @@ impl<'a> Cluster<'a> {
         })
     }
 
+    /// Returns a replica's term; for a crashed one, that on its disk.
     pub(crate) fn term(&self, id: ReplicaId) -> u64 {
         self.world
             .running_replica(id)
@@ -262,6 +265,7 @@ impl<'a> Cluster<'a> {
 
     /// Counts the replicas that agree, as this replica does with its configuration and its flaws.
     pub(crate) fn tally(&self, id: ReplicaId, agrees: &dyn Fn(ReplicaId) -> bool) -> Tally {
+        // Each half is a set of voters, with the size of its majority. Only a joint configuration has two.
         let halves = self.configuration(id).majorities(self.flaws(id));
         let tallies = halves.iter().map(|(half, majority)| {
             let names = self.names(&self.group(half));
@@ -375,7 +379,7 @@ impl<'a> Cluster<'a> {
             .is_ok_and(|leader| leader.log().term_at(leader.commit_index()) == Some(leader.term()))
     }
 
-    /// Returns the leader that a replica has heard from within the shortest election timeout.
+    /// Returns the leader that a replica has heard from within the shortest election timeout. A leader trusts itself.
     pub(crate) fn trusted_leader(&self, id: ReplicaId) -> Option<ReplicaId> {
         let replica = self.world.running_replica(id)?;
         let (silence, _) = replica.timer();

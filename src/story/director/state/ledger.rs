@@ -37,6 +37,7 @@ impl Ledger {
         let first = match self.reached.insert((leader, leader_term), last.0) {
             Some(previous) if previous < last.0 => previous + 1,
             // This is the term's first commit, or the leader has lost its disk and leads the same term again.
+            // Entries that an earlier leader has committed are skipped by `add_if_new`.
             _ => 1,
         };
         let log = &cluster.world.disk_of(leader).log;
@@ -69,6 +70,7 @@ impl Ledger {
         }
     }
 
+    /// Returns the commits at an index, the oldest first. A correct cluster has at most one.
     pub(crate) fn at(&self, index: u64) -> &[Commit] {
         self.commits.get(&index).map_or(&[], Vec::as_slice)
     }

@@ -31,7 +31,7 @@ pub(crate) struct StoryRequest {
 
 #[derive(PartialEq, Eq)]
 pub(crate) enum RequestState {
-    /// The request only fills a log, and its client is not shown.
+    /// The request comes from `appends`. It only fills a log, and its client is not shown.
     Unseen,
     Waiting,
     /// No answer will come, unless the client retries. The sentence says why.
@@ -53,6 +53,7 @@ impl StoryRequest {
         )
     }
 
+    /// True for a `get` line. `appends` also uses `Get`, as a filler that changes no store, but that is no read.
     pub(crate) fn is_read(&self) -> bool {
         matches!(self.operation, Operation::Get { .. }) && self.state != RequestState::Unseen
     }
@@ -148,6 +149,7 @@ pub(crate) fn client_of(number: usize) -> ClientId {
     ClientId(u16::try_from(FIRST_CLIENT + number).expect("requests are limited"))
 }
 
+/// Returns the number of a client's request. The client must come from `client_of`.
 pub(crate) fn number_of(client: ClientId) -> usize {
     usize::from(client.0) - FIRST_CLIENT
 }

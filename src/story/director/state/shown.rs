@@ -50,6 +50,8 @@ impl ShownState {
             self.replicas.push(ReplicaState::new(change));
             return true;
         };
+        // A change holds the replica's whole state, except that the log is a difference. `no_change` is the shown
+        // state, with all entries kept and none appended.
         let differs = *change != shown.no_change();
         shown.apply(change);
         differs

@@ -1,6 +1,7 @@
 //! Collects the sentences, messages, harms and doubts of a performance while it is played.
 //!
-//! The director writes into the present event. Finished events move into the present step, and finished steps into the
+//! An *event* is one movement of the picture, and a *step* is the events up to a caption or a question. The director
+//! writes into the present event. It moves finished events into the present step, and finished steps into the
 //! performance.
 //!
 //! | method | adds | example |
@@ -25,7 +26,7 @@ use crate::story::{
     MessageFate, Origin, PerformedEvent, PerformedStep, StoryDoubt, StoryMessage, StoryPerformance,
 };
 
-/// An author reads no more than this, and a mistake may repeat in every line.
+/// The limit on doubts, since a mistake may repeat in every line.
 const DOUBTS_MAX: usize = 20;
 
 /// When the picture shows the label of a cause.
@@ -39,8 +40,10 @@ pub(crate) enum Visible {
 /// How bad a harm is, in ascending order.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
 enum Gravity {
+    /// A lesser harm, such as an unsaved vote or a lack of progress.
     Symptom,
     SecondVote,
+    /// An outcome that Raft exists to prevent, such as two leaders in one term or a stale read.
     BrokenGuarantee,
 }
 
@@ -109,7 +112,7 @@ impl Transcript {
             .take_while(|event| event.line == self.event.line)
     }
 
-    /// Adds any message to the present event.
+    /// Adds a message's arrow to the present event, with a title such as `AppendEntries` and a label such as `entry 1`.
     pub(crate) fn show_as(
         &mut self,
         message: &MessageView,
@@ -133,6 +136,7 @@ impl Transcript {
         });
     }
 
+    /// Returns the present event's latest message, so that its reply or refusal can be filled in.
     pub(crate) fn last_shown(&mut self) -> &mut StoryMessage {
         self.event
             .messages

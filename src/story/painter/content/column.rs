@@ -6,6 +6,9 @@
 //!
 //! If A asks B and C for their votes, the column has the title `RequestVote`, two arrows from row 0, and a tick or a
 //! cross at the end of each.
+//!
+//! Columns are numbered through the whole story. `source.timeline` has each column's exchange, and the cluster's state
+//! before and after it. An exchange may have no messages, as for a crash or a split.
 
 use raftarium_sentence::{Text, sentence};
 
@@ -54,7 +57,7 @@ pub(crate) struct CrossSection {
     pub lifelines: Vec<Lifeline>,
     /// The rows that have the wall of a split above them.
     pub walls: Vec<usize>,
-    /// The rows that have the track of a delayed message above them.
+    /// The rows that have the track of a delayed message above them. Track `n` runs along the top of row `n`.
     pub tracks: Vec<usize>,
 }
 
@@ -169,6 +172,8 @@ fn message_heading(exchange: &Exchange, first: &StoryMessage) -> Heading {
 fn network_heading(before: &ClusterState, after: &ClusterState, names: &[String]) -> Heading {
     let sides = network::list_sides(after, names);
     if sides != network::list_sides(before, names) {
+        // `sides` is `None` without a split. The sides are named only if the walls would mislead: for `A, C | B`, the
+        // two walls around B suggest three sides.
         let (title, label) = match sides {
             Some(sides) if network::has_scattered_sides(after) => (sentence!(label_split), sides),
             Some(_) => (sentence!(label_network), sentence!(label_splits)),
