@@ -45,12 +45,12 @@ pub(super) struct PendingMessages {
     /// The replies to the delayed messages that have arrived.
     late_replies: Vec<MessageView>,
     /// The messages that [`drop_unused`] examines, sorted by ID: all that may be in flight, except the delayed ones.
-    undelayed: Vec<MessageId>,
+    drop_candidates: Vec<MessageId>,
 }
 
 impl PendingMessages {
     /// Forgets the messages of the set-up, so that the story cannot use them. The set-up delays none.
-    pub(super) fn release_all(&mut self) {
+    pub(super) fn forget_setup_messages(&mut self) {
         self.vote_requests.clear();
         self.answers.clear();
     }
@@ -102,7 +102,7 @@ pub(super) fn take_new_messages(director: &mut Director) -> Vec<MessageView> {
     director.newest_message = MessageId(newest);
     let mut sent = Vec::new();
     for detail in ids.filter_map(|id| director.cluster.world.message_detail(id)) {
-        director.pending.undelayed.push(detail.view.id);
+        director.pending.drop_candidates.push(detail.view.id);
         if director.pending.completes_handover(&detail.view) {
             director.pending.timeouts_now.push(detail.view);
         }
@@ -114,7 +114,8 @@ pub(super) fn take_new_messages(director: &mut Director) -> Vec<MessageView> {
     sent
 }
 
-/// Lets requests travel together, and then their replies. Returns the sentences about the requests' arrival.
+/// Lets requests travel together, and then their replies. Returns copies of the transcript's sentences about the requests'
+/// arrival, and about replies that a cut link has blocked.
 pub(super) fn exchange(
     director: &mut Director,
     requests: &[MessageView],
@@ -188,9 +189,9 @@ pub(super) fn deliver_replies(director: &mut Director) -> Outcome {
 
 /// Drops the messages that no later line can use.
 pub(super) fn drop_unused(director: &mut Director) -> Outcome {
-    for id in take(&mut director.pending.undelayed) {
+    for id in take(&mut director.pending.drop_candidates) {
         if director.pending.is_still_needed(id) {
-            director.pending.undelayed.push(id);
+            director.pending.drop_candidates.push(id);
         } else if director.cluster.world.message_detail(id).is_some() {
             director.act(Action::Drop { message: id })?;
         }
@@ -242,8 +243,8 @@ fn show_late_arrival(director: &mut Director, message: &MessageView) -> Outcome 
 
 /// Protects a message from [`drop_unused`].
 fn keep_in_flight(director: &mut Director, message: &MessageView) {
-    if let Ok(place) = director.pending.undelayed.binary_search(&message.id) {
-        director.pending.undelayed.remove(place);
+    if let Ok(place) = director.pending.drop_candidates.binary_search(&message.id) {
+        director.pending.drop_candidates.remove(place);
     }
 }
 

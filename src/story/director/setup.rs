@@ -145,7 +145,7 @@ pub(in crate::story) fn release(mut director: Director) -> Ruled<Recording> {
 /// Performs the history of the table unseen, and then switches the story's settings and flaws on.
 fn open(director: &mut Director, history: &[Line], flaws: &[Flaw]) -> Outcome {
     history.iter().try_for_each(|line| director.perform(line))?;
-    director.pending.release_all();
+    director.pending.forget_setup_messages();
     director.cluster.world.advance(Rules::STORY_US);
     director.ballots.end_set_up();
     director.ledger.end_set_up();

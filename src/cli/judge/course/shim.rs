@@ -88,7 +88,7 @@ impl Shim {
         let commands = commands(program, port, simulator.replicas());
         let goes_on = || !stop.load(Ordering::Relaxed) && !has_datagram(&socket);
         let mut nodes = Processes::new(&mut cluster, commands, wait_us, &goes_on);
-        let verdict = lock_step::run(simulator, &mut nodes, show_progress);
+        let outcome = lock_step::run(simulator, &mut nodes, show_progress);
 
         // The verdict counts only if every replica has started, and has stayed in virtual time.
         let Processes { error, expiry, .. } = nodes;
@@ -98,7 +98,7 @@ impl Shim {
         if has_datagram(&socket) {
             return Err(RunError::Escape(Escape::NoShim));
         }
-        let Some(mut verdict) = verdict.map_err(RunError::Escape)? else {
+        let Some(mut verdict) = outcome.map_err(RunError::Escape)? else {
             return Ok(None);
         };
         // A replica that got no processor only seemed to be stuck. The run becomes undecided right here, so

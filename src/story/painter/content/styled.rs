@@ -93,9 +93,9 @@ impl StyledText {
             if let ['\\', escaped @ ('`' | '*' | '_'), ..] = text[at..] {
                 self.push(&[escaped], style);
                 at += 2;
-            } else if let Some(inside) = spans.opened_at(at) {
-                at = inside.end + token.len();
-                self.push_span(&text[inside], style.inside(token));
+            } else if let Some(span) = spans.opened_at(at) {
+                at = span.end + token.len();
+                self.push_span(&text[span], style.with_delimiter(token));
             } else {
                 self.push(token, style);
                 at += token.len();
@@ -126,7 +126,7 @@ impl SpanFinder<'_> {
     /// Returns the inside of the span that opens at this position, if one does.
     fn opened_at(&mut self, at: usize) -> Option<Range<usize>> {
         let token = token_at(self.text, at);
-        let adds_style = self.style.inside(token) != self.style;
+        let adds_style = self.style.with_delimiter(token) != self.style;
         let is_opening = adds_style && can_open(self.text, at);
         if !is_opening || self.unclosed.contains(&token) {
             return None;
@@ -142,7 +142,7 @@ impl SpanFinder<'_> {
 
 impl TextStyle {
     /// Returns the style between two such tokens. It is unchanged if the token is no delimiter.
-    fn inside(mut self, token: &[char]) -> Self {
+    fn with_delimiter(mut self, token: &[char]) -> Self {
         match (token[0], token.len()) {
             ('`', 1..=3) => self.is_code = true,
             ('*' | '_', 1) => self.is_emphasised = true,
@@ -166,8 +166,8 @@ fn token_at(text: &[char], at: usize) -> &[char] {
 fn can_open(text: &[char], at: usize) -> bool {
     let delimiter = token_at(text, at);
     let outside = text[..at].last();
-    let inside = text.get(at + delimiter.len());
-    can_bound(delimiter, inside, outside)
+    let inner = text.get(at + delimiter.len());
+    can_bound(delimiter, inner, outside)
 }
 
 /// Returns the position of the delimiter that closes a span, whose inside begins at `start`.
@@ -175,9 +175,9 @@ fn find_closing(text: &[char], delimiter: &[char], start: usize) -> Option<usize
     let mut at = start;
     while at < text.len() {
         let token = token_at(text, at);
-        let inside = text[..at].last();
+        let inner = text[..at].last();
         let outside = text.get(at + token.len());
-        if token == delimiter && can_bound(delimiter, inside, outside) {
+        if token == delimiter && can_bound(delimiter, inner, outside) {
             return Some(at);
         }
         at += token.len();
@@ -186,10 +186,10 @@ fn find_closing(text: &[char], delimiter: &[char], start: usize) -> Option<usize
 }
 
 /// True if a delimiter with these neighbours can bound a span. Those in `a * b` and `next_index` cannot, but backticks
-/// always can. `inside` is the neighbour on the span's side, and `outside` the other. Each is `None` at the text's edge.
-fn can_bound(delimiter: &[char], inside: Option<&char>, outside: Option<&char>) -> bool {
+/// always can. `inner` is the neighbour on the span's side, and `outside` the other. Each is `None` at the text's edge.
+fn can_bound(delimiter: &[char], inner: Option<&char>, outside: Option<&char>) -> bool {
     let is_code = delimiter[0] == '`';
-    let touches_span = inside.is_some_and(|&next| !next.is_whitespace() && next != '\\');
+    let touches_span = inner.is_some_and(|&next| !next.is_whitespace() && next != '\\');
     let is_within_word = outside.is_some_and(char::is_ascii_alphanumeric);
     is_code || (touches_span && !is_within_word)
 }
