@@ -24,6 +24,14 @@ export function halvesOf({ voters, outgoing }: MembershipView): Half[] {
     : [half("new", voters)];
 }
 
+/** Counts the voters among some replicas, for each half of a configuration. */
+export function talliesOf(membership: MembershipView, ids: readonly number[]) {
+  return halvesOf(membership).map(({ voters, needed }) => ({
+    count: voters.filter((id) => ids.includes(id)).length,
+    needed,
+  }));
+}
+
 export function majorityOf(voters: number): number {
   return Math.floor(voters / 2) + 1;
 }

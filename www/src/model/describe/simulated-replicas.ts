@@ -1,13 +1,13 @@
 /** Makes the replicas of a simulated scene, with their logs, stores and disks. */
-import type { MembershipView, ReplicaView, Simulation, View } from "../../../pkg/raftarium.js";
+import type { ReplicaView, Simulation, View } from "../../../pkg/raftarium.js";
 import { replicaName, replicaSpans } from "../../base/text/names.js";
 import { joined } from "../../base/text/say.js";
-import { configurationOf, halvesOf, isJoint, standingIn } from "../../base/wasm/membership.js";
+import { configurationOf, isJoint, standingIn, talliesOf } from "../../base/wasm/membership.js";
 import { hasBug } from "../../base/wasm/rules.js";
 import { LINKED_MAX } from "../../picture/paint/layout.js";
 import { CALM_MS } from "../../picture/paint/logs/window.js";
 import type { EntryReader } from "../../picture/scene/logs.js";
-import type { Disk, Log, Replica, Slot, Store, Tally } from "../../picture/scene/scene.js";
+import type { Disk, Log, Replica, Slot, Store } from "../../picture/scene/scene.js";
 import type { Frame } from "../core/session.js";
 import type { DetailCache } from "../core/world/detail-cache.js";
 import { SLOW_US } from "../core/world/latencies.js";
@@ -229,13 +229,6 @@ function timerOf(
   const left =
     (timer.due_us - Math.max(nowUs, stalledUs)) / Math.max(1, timer.due_us - timer.set_us);
   return Math.max(0, Math.min(1, left));
-}
-
-function talliesOf(membership: MembershipView, ids: readonly number[]): Tally[] {
-  return halvesOf(membership).map(({ voters, needed }) => ({
-    count: voters.filter((id) => ids.includes(id)).length,
-    needed,
-  }));
 }
 
 function nameOf(id: number | undefined): string | undefined {

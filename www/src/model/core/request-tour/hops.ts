@@ -8,7 +8,7 @@ import type {
   View,
 } from "../../../../pkg/raftarium.js";
 import { type InFlight, readMessages } from "../../../base/wasm/in-flight.js";
-import { halvesOf } from "../../../base/wasm/membership.js";
+import { talliesOf } from "../../../base/wasm/membership.js";
 import type { Tally } from "../../../picture/scene/scene.js";
 
 /** The number of entries at the end of a log that are searched for a request. */
@@ -276,10 +276,7 @@ function leadersIn({ replicas }: View): ReplicaView[] {
 
 /** Counts the voters among a leader and some of its followers. */
 function talliesAt(leader: ReplicaView, followers: readonly number[]): Tally[] {
-  return halvesOf(leader.membership).map(({ voters, needed }) => ({
-    count: voters.filter((id) => id === leader.id || followers.includes(id)).length,
-    needed,
-  }));
+  return talliesOf(leader.membership, [leader.id, ...followers]);
 }
 
 function acceptanceIn({ body }: Carrier) {
