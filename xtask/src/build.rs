@@ -89,6 +89,12 @@ const PLAYER: Module = Module {
     name: "player",
 };
 
+/// The part of the core that performs and draws stories.
+const STORIES: Module = Module {
+    package: "raftarium-wasm-stories",
+    name: "stories",
+};
+
 /// The part of the core that reads and answers tables of logs.
 const TABLES: Module = Module {
     package: "raftarium-wasm-tables",
@@ -139,8 +145,10 @@ fn make(build: &Build) -> Outcome {
             // The judge is already built. Naming it keeps the features of all other crates, so they are reused.
             // No code of that crate runs for each event or frame in these modules, so its size counts most.
             let smallest = "profile.web.package.raftarium.opt-level='z'";
-            run(compile(&[&PLAYER, &TABLES, &JUDGE], build)?.args(["--config", smallest]))?;
+            let modules = [&PLAYER, &STORIES, &TABLES, &JUDGE];
+            run(compile(&modules, build)?.args(["--config", smallest]))?;
             finish(&TABLES, build)?;
+            finish(&STORIES, build)?;
             finish(&PLAYER, build)?;
         }
         core.join().expect("it returns its failure")

@@ -1,6 +1,8 @@
-//! The live clusters of tables of logs, which need the simulator.
+//! Turns tables of logs and stories into runs, which needs the simulator.
 
+use raftarium::entrance::InputKind;
 use raftarium::figure::{self, Table, words};
+use raftarium::story;
 use serde_wasm_bindgen::to_value;
 use wasm_bindgen::prelude::*;
 
@@ -26,4 +28,35 @@ pub fn omits_no_ops(
     #[wasm_bindgen(unchecked_param_type = "Scenario")] scenario: &JsValue,
 ) -> Result<bool, JsError> {
     Ok(figure::omits_no_ops(&take(scenario)?))
+}
+
+/// Returns the story that demonstrates an answer about a table, or the reason why there is none.
+///
+/// # Errors
+/// If the text is not a table, or the request is malformed.
+#[wasm_bindgen(js_name = storyOfFigure, unchecked_return_type = "{ Ok: WrittenLine[] } | { Err: Text }")]
+pub fn story_of_figure(
+    text: &str,
+    #[wasm_bindgen(unchecked_param_type = "FigureRunRequest")] request: &JsValue,
+) -> Result<JsValue, JsError> {
+    let lines = story::lines_of_table(&text.parse::<Table>()?, take(request)?);
+    Ok(to_value(&lines.as_ref().map_err(words::no_run))?)
+}
+
+/// Returns the kind of a file or a link, if it is one of Raftarium's.
+///
+/// # Errors
+/// If the result can't be passed to JavaScript.
+#[wasm_bindgen(js_name = inputKind, unchecked_return_type = "InputKind | undefined")]
+pub fn input_kind(text: &str) -> Result<JsValue, JsError> {
+    Ok(to_value(&InputKind::of(text))?)
+}
+
+/// Returns the run of a story, a table or their link as JSON, or the reason why there is none.
+///
+/// # Errors
+/// If the result can't be passed to JavaScript.
+#[wasm_bindgen(js_name = recordingOfFigure, unchecked_return_type = "{ Ok: string } | { Err: Text }")]
+pub fn recording_of_figure(text: &str) -> Result<JsValue, JsError> {
+    Ok(to_value(&story::recording(text).map(|run| run.to_json()))?)
 }

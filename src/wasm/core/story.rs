@@ -1,8 +1,6 @@
 //! Stories. Each call keeps no state and does a bounded amount of work, so it runs in the page itself.
 
 use js_sys::{Error, Function, Reflect};
-use raftarium::entrance::InputKind;
-use raftarium::figure::{Table, words};
 use raftarium::link::LinkError;
 use raftarium::notes::{BlockOptions, Locale, PAPER_WIDTH, controls, legend_before};
 use raftarium::story::{self, Bugs, Painter, PictureOptions, ScreenStep, StoryView};
@@ -249,37 +247,6 @@ pub fn story_completions(text: &str) -> Vec<String> {
 #[wasm_bindgen(js_name = takeOverStory)]
 pub fn take_over_story(text: &str, is_mended: bool, steps: usize) -> Result<String, JsError> {
     Ok(story::take_over(text, bugs(is_mended), steps)?.to_json())
-}
-
-/// Returns the story that demonstrates an answer about a table, or the reason why there is none.
-///
-/// # Errors
-/// If the text is not a table, or the request is malformed.
-#[wasm_bindgen(js_name = storyOfFigure, unchecked_return_type = "{ Ok: WrittenLine[] } | { Err: Text }")]
-pub fn story_of_figure(
-    text: &str,
-    #[wasm_bindgen(unchecked_param_type = "FigureRunRequest")] request: &JsValue,
-) -> Result<JsValue, JsError> {
-    let lines = story::lines_of_table(&text.parse::<Table>()?, take(request)?);
-    Ok(to_value(&lines.as_ref().map_err(words::no_run))?)
-}
-
-/// Returns the kind of a file or a link, if it is one of Raftarium's.
-///
-/// # Errors
-/// If the result can't be passed to JavaScript.
-#[wasm_bindgen(js_name = inputKind, unchecked_return_type = "InputKind | undefined")]
-pub fn input_kind(text: &str) -> Result<JsValue, JsError> {
-    Ok(to_value(&InputKind::of(text))?)
-}
-
-/// Returns the run of a story, a table or their link as JSON, or the reason why there is none.
-///
-/// # Errors
-/// If the result can't be passed to JavaScript.
-#[wasm_bindgen(js_name = recordingOfFigure, unchecked_return_type = "{ Ok: string } | { Err: Text }")]
-pub fn recording_of_figure(text: &str) -> Result<JsValue, JsError> {
-    Ok(to_value(&story::recording(text).map(|run| run.to_json()))?)
 }
 
 /// Returns the text of a story or a table from a file, which may hold its link.

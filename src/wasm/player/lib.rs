@@ -1,5 +1,5 @@
-//! The player: the core without the instruments, the grader, the course's table and `Node`. It is compiled from the
-//! core's own sources, so each of its exports behaves as the core's does.
+//! The player: the core without the stories' painter, the instruments, the grader, the course's table and `Node`. It is
+//! compiled from the core's own sources, so each of its exports behaves as the core's does.
 
 #![cfg(target_family = "wasm")]
 
@@ -12,8 +12,6 @@ pub mod figure;
 pub mod foresight;
 #[path = "../core/json.rs"]
 pub mod json;
-#[path = "../core/story.rs"]
-pub mod story;
 #[path = "../tables/lib.rs"]
 pub mod tables;
 #[path = "../mod.rs"]

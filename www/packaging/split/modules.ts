@@ -5,5 +5,6 @@ import { compile } from "../../src/base/wasm/compile.js";
 const moduleAt = (url: URL) => new Lazy(() => fetch(url).then(compile));
 
 export const PLAYER_MODULE = moduleAt(new URL("../../pkg/player_bg.wasm", import.meta.url));
+export const STORIES_MODULE = moduleAt(new URL("../../pkg/stories_bg.wasm", import.meta.url));
 export const TABLES_MODULE = moduleAt(new URL("../../pkg/tables_bg.wasm", import.meta.url));
 export const TOOLS_MODULE = moduleAt(new URL("../../pkg/raftarium_bg.wasm", import.meta.url));

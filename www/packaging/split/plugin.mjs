@@ -1,4 +1,4 @@
-// Makes a build run on the player, and fetch the tables' module and the complete core only when they are used.
+// Makes a build run on the player, and fetch each other wasm module only when it is used.
 
 import { fileURLToPath } from "node:url";
 import { normalizePath } from "vite";
@@ -13,6 +13,7 @@ const REPLACEMENTS = new Map(
   Object.entries({
     "pkg/raftarium.js": "pkg/player.js",
     "src/base/wasm/modules.ts": "packaging/split/modules.ts",
+    "src/base/wasm/stories.ts": "packaging/split/stories.ts",
     "src/base/wasm/tables.ts": "packaging/split/tables.ts",
     "src/base/wasm/tools.ts": "packaging/split/tools.ts",
   }).map(([usual, split]) => [inWww(usual), inWww(split)]),
@@ -27,7 +28,7 @@ export function splitCore() {
     enforce: "pre",
     apply: "build",
     resolveId: {
-      filter: { id: /\/(raftarium|modules|tables|tools)\.js$/ },
+      filter: { id: /\/(raftarium|modules|stories|tables|tools)\.js$/ },
       async handler(id, importer = "") {
         const usual = await this.resolve(id, importer);
         return usual && !EXEMPT.includes(importer) ? REPLACEMENTS.get(usual.id) : undefined;
@@ -37,7 +38,7 @@ export function splitCore() {
     outputOptions: (options) => ({
       ...options,
       assetFileNames: ({ names: [name = ""] }) =>
-        `${/^(player|tables|raftarium)_bg\./.test(name) ? PARTS : "assets"}/[name]-[hash][extname]`,
+        `${/^(player|stories|tables|raftarium)_bg\./.test(name) ? PARTS : "assets"}/[name]-[hash][extname]`,
     }),
   };
 }

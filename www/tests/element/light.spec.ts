@@ -45,7 +45,17 @@ test("a table fetches the simulator only for a run", async ({ page }) => {
   await expect(page.locator(".run li").first()).toBeVisible();
   await page.getByRole("button", { name: "Take over from here" }).click();
   await ready(page.locator("raft-cluster"));
-  expect(modulesIn(parts)).toEqual(["tables_bg", "player_bg"]);
+  expect(modulesIn(parts).sort()).toEqual(["player_bg", "stories_bg", "tables_bg"]);
+});
+
+test("a story fetches the player only when the reader takes over", async ({ page }) => {
+  const parts = await openLight(page, "<raft-story>replicas: A B C\nA wins</raft-story>");
+  const takeOver = page.getByRole("button", { name: "Take over from here" });
+  await expect(takeOver).toBeVisible();
+  expect(modulesIn(parts)).toEqual(["stories_bg"]);
+  await takeOver.click();
+  await ready(page.locator("raft-cluster"));
+  expect(modulesIn(parts)).toEqual(["stories_bg", "player_bg"]);
 });
 
 test("a script can use a new cluster at once, also in a shadow root", async ({ page }) => {

@@ -11,6 +11,7 @@ import { say } from "../../base/text/say.js";
 import { errorText } from "../../base/wasm/errors.js";
 import { loadCore } from "../../base/wasm/load.js";
 import type { RaftEditorPage } from "../../features/authoring/story/editor/raft-editor-page.js";
+import { STORY_PLAYER } from "../../features/authoring/story/raft-story.js";
 import type { RaftTeachers } from "../../features/grading/raft-teachers.js";
 import type { GuidedController } from "../../features/guide/controller.js";
 import {
@@ -85,6 +86,7 @@ export async function loadEditor(): Promise<RaftEditorPage | null> {
     const [code] = await Promise.all([
       import("../../features/authoring/story/editor/raft-editor-page.js"),
       loadCore(),
+      STORY_PLAYER.load(),
     ]);
     code.RaftEditorPage.define();
     return editor;

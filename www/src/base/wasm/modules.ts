@@ -8,6 +8,8 @@ import { fetchCore } from "./wasm-source.js";
 
 /** Plays clusters and lessons. */
 export const PLAYER_MODULE = new Lazy(() => fetchCore().then(compile));
+/** Performs and draws stories. */
+export const STORIES_MODULE = PLAYER_MODULE;
 /** Reads and answers tables of logs. */
 export const TABLES_MODULE = PLAYER_MODULE;
 /** Also has the instruments, the grader and the course's table. Each worker makes its own instance. */

@@ -12,13 +12,17 @@ import { Part } from "../../../cluster/ui/part.js";
 import { notLoadedText, retryButton } from "../../../cluster/ui/retry.js";
 import { dialog } from "../../../cluster/ui/styles/dialog.css.js";
 import { shared } from "../../../cluster/ui/styles/shared.css.js";
+import { STORY_PLAYER } from "../story/raft-story.js";
 import { PAPER_FIGURES } from "./examples.js";
 import { tableOf } from "./from-cluster.js";
 import { Given } from "./given.js";
 import { originOf } from "./to-cluster.js";
 
 const EDITOR = new Lazy(async () => {
-  const { RaftEditor } = await import("../story/editor/raft-editor.js");
+  const [{ RaftEditor }] = await Promise.all([
+    import("../story/editor/raft-editor.js"),
+    STORY_PLAYER.load(),
+  ]);
   RaftEditor.define();
   return RaftEditor;
 });

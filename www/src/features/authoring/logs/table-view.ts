@@ -10,6 +10,7 @@ import { inLanguageOf, loadLanguage } from "../../../base/languages/languages.js
 import { Lazy } from "../../../base/loading/lazy.js";
 import { joined, say, worded } from "../../../base/text/say.js";
 import { errorText } from "../../../base/wasm/errors.js";
+import { loadCore } from "../../../base/wasm/load.js";
 import { savePicture } from "../../../cluster/controls/save-picture.js";
 import { dialogHeader } from "../../../cluster/ui/dialog.js";
 import { Printout } from "../../../cluster/ui/printout.js";
@@ -37,7 +38,7 @@ export { tablesInstance } from "../../../base/wasm/tables.js";
 
 /** Only a run needs the simulator and the player of stories. */
 const RUNS = new Lazy(
-  async () => (await Promise.all([import("./run.js"), STORY_PLAYER.load()]))[0],
+  async () => (await Promise.all([import("./run.js"), loadCore(), STORY_PLAYER.load()]))[0],
 );
 
 /** A hidden element is laid out for the usual width, and a very narrow one is scaled down. */

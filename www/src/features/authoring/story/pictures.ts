@@ -1,4 +1,7 @@
-/** The core's pictures of a story, in the current language. Call these within `enterCore`. */
+/** The core's pictures of a story, in the current language. Call these within `STORY_CORE.enter`. */
+
+import { currentLanguage } from "../../../base/text/language.js";
+import { translated, worded } from "../../../base/text/say.js";
 import {
   type Colours,
   type PictureOptions,
@@ -8,9 +11,7 @@ import {
   storyPanels,
   storySvg,
   type Text,
-} from "../../../../pkg/raftarium.js";
-import { currentLanguage } from "../../../base/text/language.js";
-import { translated, worded } from "../../../base/text/say.js";
+} from "../../../base/wasm/stories.js";
 import type { Theme } from "../../../picture/canvas/palette.js";
 
 type Options = Partial<StoryOptions>;

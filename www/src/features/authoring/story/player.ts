@@ -5,16 +5,16 @@ import { live } from "lit/directives/live.js";
 import { unsafeHTML } from "lit/directives/unsafe-html.js";
 import logs from "../../../../../src/text/en/logs.json" with { type: "json" };
 import words from "../../../../../src/text/en/story-player.json" with { type: "json" };
-import {
-  type PlayerMarkup,
-  performStory,
-  type StoryPerformance,
-  takeOverStory,
-} from "../../../../pkg/raftarium.js";
 import { inLanguageOf } from "../../../base/languages/languages.js";
 import { say } from "../../../base/text/say.js";
 import { errorText } from "../../../base/wasm/errors.js";
-import { enterCore, loadCore } from "../../../base/wasm/load.js";
+import {
+  type PlayerMarkup,
+  performStory,
+  STORY_CORE,
+  type StoryPerformance,
+  takeOverStory,
+} from "../../../base/wasm/stories.js";
 import { definePart } from "../../../cluster/ui/define.js";
 import { download } from "../../../cluster/ui/files/download.js";
 import { backIcon } from "../../../cluster/ui/icons.js";
@@ -58,7 +58,7 @@ const NEARBY_STEPS = 10;
 const NUMBERS = { each: 40, others: 330 };
 
 export async function definePlayer(): Promise<void> {
-  await loadCore();
+  await STORY_CORE.load();
   definePart("raft-story-player", StoryPlayer);
 }
 
@@ -532,7 +532,9 @@ export class StoryPlayer extends LitElement implements StoryActions {
     this.requestUpdate();
     try {
       this.#status = "";
-      return inLanguageOf(this, () => enterCore(() => call(this.#text ?? "", this.#isMended)));
+      return inLanguageOf(this, () =>
+        STORY_CORE.enter(() => call(this.#text ?? "", this.#isMended)),
+      );
     } catch (error) {
       this.#status = inLanguageOf(this, () => say(words.failed, { reason: errorText(error) }));
       return undefined;

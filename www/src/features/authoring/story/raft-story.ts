@@ -9,7 +9,7 @@ import { css, html, LitElement, nothing } from "lit";
 import type { StoryError } from "../../../../pkg/raftarium.js";
 import { inLanguageOf, loadLanguage } from "../../../base/languages/languages.js";
 import { Lazy } from "../../../base/loading/lazy.js";
-import { PLAYER_MODULE } from "../../../base/wasm/modules.js";
+import { STORIES_MODULE } from "../../../base/wasm/modules.js";
 import { anyDocument } from "../../../cluster/ui/any-document.js";
 import { defineOwnRem, inOwnRem } from "../../../cluster/ui/own-rem.js";
 import { PageScheme } from "../../../cluster/ui/page-scheme.js";
@@ -34,7 +34,7 @@ export interface RaftStepDetail {
 /** @internal */
 export const STORY_PLAYER = new Lazy(async () => {
   // The wasm downloads beside the script.
-  PLAYER_MODULE.prefetch();
+  STORIES_MODULE.prefetch();
   await (await import("./player.js")).definePlayer();
 });
 
@@ -131,8 +131,8 @@ export class RaftStory extends anyDocument(LitElement) {
   /** @internal The frames open links through this class, because their own script has no core. */
   static async figureIn(address: string) {
     STORY_PLAYER.prefetch();
-    const { figureIn, loadCore } = await import("./link.js");
-    await loadCore();
+    const { figureIn, STORY_CORE } = await import("./link.js");
+    await STORY_CORE.load();
     return figureIn(address);
   }
 

@@ -2,8 +2,7 @@
 
 import { html, type LitElement, nothing, type ReactiveController } from "lit";
 import words from "../../../../../../src/text/en/editor.json" with { type: "json" };
-import { storyCompletions } from "../../../../../pkg/raftarium.js";
-import { enterCore } from "../../../../base/wasm/load.js";
+import { STORY_CORE, storyCompletions } from "../../../../base/wasm/stories.js";
 
 export class Completions implements ReactiveController {
   readonly #host: LitElement;
@@ -104,7 +103,9 @@ export class Completions implements ReactiveController {
       // The core changes only the last word.
       const kept = Math.max(line.lastIndexOf(" "), line.lastIndexOf(",")) + 1;
       this.#start = before.length - line.length + kept;
-      this.#phrases = enterCore(() => storyCompletions(before)).map((whole) => whole.slice(kept));
+      this.#phrases = STORY_CORE.enter(() => storyCompletions(before)).map((whole) =>
+        whole.slice(kept),
+      );
     }
   }
 

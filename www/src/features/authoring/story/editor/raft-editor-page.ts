@@ -4,12 +4,11 @@ import { css, html, LitElement, nothing } from "lit";
 import { live } from "lit/directives/live.js";
 import words from "../../../../../../src/text/en/editor.json" with { type: "json" };
 import logs from "../../../../../../src/text/en/logs.json" with { type: "json" };
-import { type Recording, storyLink } from "../../../../../pkg/raftarium.js";
 import { currentLanguage } from "../../../../base/text/language.js";
 import { say } from "../../../../base/text/say.js";
 import { space } from "../../../../base/text/spacing.js";
 import { errorText } from "../../../../base/wasm/errors.js";
-import { enterCore } from "../../../../base/wasm/load.js";
+import { type Recording, STORY_CORE, storyLink } from "../../../../base/wasm/stories.js";
 import { anyLanguage } from "../../../../cluster/ui/any-language.js";
 import { manual } from "../../../../cluster/ui/manual.js";
 import { palette, shared } from "../../../../cluster/ui/styles/shared.css.js";
@@ -77,7 +76,7 @@ export class RaftEditorPage extends anyLanguage(LitElement) {
   readonly #drafts = new Drafts();
   #pause: ReturnType<typeof setTimeout> | undefined;
 
-  /** The core must be loaded. */
+  /** `STORY_CORE` must be loaded. */
   static define(): void {
     RaftEditor.define();
     if (!customElements.get("raft-editor-page")) {
@@ -157,7 +156,7 @@ export class RaftEditorPage extends anyLanguage(LitElement) {
   #writeAddress(): void {
     try {
       if (location.hash === BARE && this.text !== "") {
-        history.replaceState(null, "", `#${enterCore(() => storyLink(this.text))}`);
+        history.replaceState(null, "", `#${STORY_CORE.enter(() => storyLink(this.text))}`);
       }
     } catch {
       // The text is too long for a link. The editor says so when the author asks for one.

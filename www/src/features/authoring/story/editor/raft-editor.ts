@@ -9,12 +9,11 @@ import { live } from "lit/directives/live.js";
 import controls from "../../../../../../src/text/en/controls.json" with { type: "json" };
 import words from "../../../../../../src/text/en/editor.json" with { type: "json" };
 import logs from "../../../../../../src/text/en/logs.json" with { type: "json" };
-import { type Recording, storyLink } from "../../../../../pkg/raftarium.js";
 import { inLanguageOf } from "../../../../base/languages/languages.js";
 import { shownError } from "../../../../base/text/failures.js";
 import { say, worded } from "../../../../base/text/say.js";
 import { errorText } from "../../../../base/wasm/errors.js";
-import { enterCore } from "../../../../base/wasm/load.js";
+import { type Recording, STORY_CORE, storyLink } from "../../../../base/wasm/stories.js";
 import { copyText } from "../../../../cluster/ui/clipboard.js";
 import { definePart } from "../../../../cluster/ui/define.js";
 import { download } from "../../../../cluster/ui/files/download.js";
@@ -235,7 +234,7 @@ export class RaftEditor extends LitElement {
       return { value: steps ? storyTag(shown) : (table?.tag() ?? "") };
     }
     try {
-      return { value: `${this.base}#${enterCore(() => storyLink(text))}` };
+      return { value: `${this.base}#${STORY_CORE.enter(() => storyLink(text))}` };
     } catch (error) {
       return { refusal: say(words.no_link, { reason: shownError(error) }) };
     }

@@ -1,15 +1,15 @@
-/** Reads the editor's text as a story or as a table. The core must be loaded. */
+/** Reads the editor's text as a story or as a table. `STORY_CORE` must be loaded. */
 
 import words from "../../../../../../src/text/en/editor.json" with { type: "json" };
+import { say, worded } from "../../../../base/text/say.js";
+import { errorText } from "../../../../base/wasm/errors.js";
 import {
   isStory,
   type PerformedStep,
   performStory,
+  STORY_CORE,
   type Text,
-} from "../../../../../pkg/raftarium.js";
-import { say, worded } from "../../../../base/text/say.js";
-import { errorText } from "../../../../base/wasm/errors.js";
-import { enterCore } from "../../../../base/wasm/load.js";
+} from "../../../../base/wasm/stories.js";
 import { Given, TableError } from "../../logs/given.js";
 
 export interface Reading {
@@ -27,7 +27,7 @@ export function read(text: string): Reading {
     return { text };
   }
   try {
-    return enterCore(() => isStory(text)) ? readStory(text) : readTable(text);
+    return STORY_CORE.enter(() => isStory(text)) ? readStory(text) : readTable(text);
   } catch (error) {
     // The text must stay editable even if the core fails on it.
     return { text, mistake: { line: undefined, message: errorText(error) } };
@@ -39,7 +39,7 @@ export function hasPicture({ table, steps }: Reading): boolean {
 }
 
 function readStory(text: string): Reading {
-  const { steps, doubts, error } = enterCore(() => performStory(text, false));
+  const { steps, doubts, error } = STORY_CORE.enter(() => performStory(text, false));
   const mistake = error && {
     line: error.line,
     message: say(words.mistake, { line: error.line, reason: worded(error.text) }),

@@ -1,0 +1,17 @@
+//! The part of the core that performs and draws stories. A page with a story then needs no player, and a page with a
+//! cluster downloads no painter. It is compiled from the core's own sources.
+
+#![cfg(target_family = "wasm")]
+
+use wasm_bindgen::prelude::wasm_bindgen;
+
+#[path = "../core/json.rs"]
+pub mod json;
+#[path = "../core/story.rs"]
+pub mod story;
+
+/// Panics become readable messages on the console.
+#[wasm_bindgen(start)]
+pub fn start() {
+    console_error_panic_hook::set_once();
+}
