@@ -667,7 +667,7 @@ async function showsFourMoments(browser, address) {
 
 /** The manual's tables need no script until a link asks for a run, and its page for printing has them all. */
 async function hasBuiltFigures(browser, address) {
-  const { page, complaints } = await open(browser, `${address}docs/lecture-notes.html`);
+  const { page, complaints } = await open(browser, `${address}docs/logs.html`);
   await page.emulateMedia({ reducedMotion: "reduce" });
   assert.equal(await page.locator("script[src*=raftarium], script[src$='tags.js']").count(), 0);
   await page.getByRole("link", { name: "Let S1 try" }).click();

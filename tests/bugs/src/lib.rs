@@ -1,7 +1,7 @@
 //! A benchmark for testers of Raft: one small node, and the published bugs of real Rafts as its switches.
 //!
 //! Without a switch, the [`Node`] is a correct Raft. [`Bug::all`] returns the bugs, and `list/mod.rs` says how to add
-//! one. `docs/src/score.md` describes the method.
+//! one. `docs/src/measurements.md` describes the method.
 //!
 //! | program | job |
 //! |---|---|

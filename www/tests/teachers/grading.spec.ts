@@ -194,6 +194,6 @@ test("each link to the manual leads to a page, and not to the redirect of a remo
   await expect(links.first()).toBeVisible();
   const targets = await links.evaluateAll((all) => all.map((link) => link.getAttribute("href")));
   const sourceOf = (href: string | null) =>
-    new URL(`../../../${href?.replace(/^docs\/(.*)\.html$/, "docs/src/$1.md")}`, import.meta.url);
+    new URL(`../../../${href?.replace(/^docs\/(.*)\.html.*/, "docs/src/$1.md")}`, import.meta.url);
   expect(targets.filter((href) => !existsSync(sourceOf(href)))).toEqual([]);
 });

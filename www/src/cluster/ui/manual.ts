@@ -1,11 +1,11 @@
 import { html, nothing } from "lit";
 
 /**
- * Renders a link to a page of the manual. Renders nothing in the single-file page, which has no
- * manual.
+ * Renders a link to a page of the manual, such as `grading`, or to a section, such as `grading#points`.
+ * Renders nothing in the single-file page, which has no manual.
  */
-export function manual(page: string, label: string) {
-  return document.querySelector("[data-manual]")
-    ? html`<a href="docs/${page}.html">${label}</a>`
-    : nothing;
+export function manual(place: string, label: string) {
+  const [page, section] = place.split("#");
+  const address = section ? `docs/${page}.html#${section}` : `docs/${page}.html`;
+  return document.querySelector("[data-manual]") ? html`<a href=${address}>${label}</a>` : nothing;
 }

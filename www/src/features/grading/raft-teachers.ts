@@ -112,7 +112,7 @@ function manualLinks() {
   const links = [
     manual("teachers", words.manual_teaching),
     manual("embedding", words.manual_embedding),
-    manual("study", words.manual_study),
+    manual("grading#a-study-in-an-hour", words.manual_study),
   ];
   return links.includes(nothing)
     ? nothing
