@@ -96,7 +96,14 @@ pub(super) fn why(timeline: &Timeline, &LastEvent { notice, led }: &LastEvent<'_
     let why = match &notice.what {
         TraceEvent::Violated { violation } => violated(world, violation, &at),
         TraceEvent::Stuck { why, .. } => {
-            Explanation::new(timeline.report_text(why)).broken(broken_anywhere(world))
+            // The report is in the present tense, but the cluster may have recovered since.
+            let report = timeline.report_text(why);
+            let answer = if notice.event < world.events() {
+                sentence!(was_stuck, at, report)
+            } else {
+                report
+            };
+            Explanation::new(answer).broken(broken_anywhere(world))
         }
         &TraceEvent::StaleRead {
             replica,

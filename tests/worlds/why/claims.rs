@@ -8,7 +8,7 @@ use raftarium::sim::Timeline;
 use raftarium::sim::view::{ReplicaView, RoleKind, Status, View};
 use raftarium::sim::why::{Question, Why};
 
-use super::questions;
+use super::{OLD_REPORT, questions};
 use crate::life;
 use crate::seeds::{has_few_seeds, seeds};
 
@@ -154,6 +154,9 @@ fn whoever_is_called_crashed_cut_off_unknown_or_a_leader_is_so() {
                 .chain([Question::Moment {}])
             {
                 let why = timeline.why(asked, None).expect("it is there");
+                if why.answer.contains(OLD_REPORT) {
+                    continue;
+                }
                 let mut moment = Moment {
                     view: &view,
                     asked,

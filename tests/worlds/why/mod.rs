@@ -24,6 +24,9 @@ use raftarium::sim::{Timeline, Tracing, World};
 use crate::life;
 use crate::seeds::{has_few_seeds, seeds};
 
+/// These words introduce the watchdog's report about an earlier moment.
+const OLD_REPORT: &str = "the cluster was stuck. The report from that time says";
+
 /// Returns the decisions that the event graph records for an event.
 fn decided_in(timeline: &Timeline, event: u64, at_us: u64) -> Vec<Decision> {
     let tracing = traced(timeline, at_us, at_us);
@@ -151,14 +154,20 @@ fn what_is_foretold_of_a_message_is_what_its_receiver_decides() {
             if !received {
                 continue;
             }
+            // A message that reveals a leader also resumes the clients' waiting reads, which get decisions of their own.
+            let asks_to_read = all.clone().any(|it| {
+                matches!(&it.what, What::Received { letter, .. } if letter.kind == raftarium::sim::view::MessageKind::ReadIndex)
+            });
             let decided: Vec<Decision> = all
                 .filter_map(|it| match it.what {
                     What::Decided(
                         decision @ (Decision::Vote { .. }
                         | Decision::Match { .. }
-                        | Decision::Commit { .. }
-                        | Decision::Read { .. }),
+                        | Decision::Commit { .. }),
                     ) => Some(decision),
+                    What::Decided(decision @ Decision::Read { .. }) if asks_to_read => {
+                        Some(decision)
+                    }
                     _ => None,
                 })
                 .collect();

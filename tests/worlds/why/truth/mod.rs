@@ -199,7 +199,9 @@ impl Audit {
             {
                 let why = timeline.why(question, None).expect("it is there");
                 // The watchdog's report on a stuck cluster is only passed on, and has tests of its own.
-                if question == (Question::Moment {}) && why.answer.starts_with("For ") {
+                let is_report =
+                    why.answer.starts_with("For ") || why.answer.contains(super::OLD_REPORT);
+                if question == (Question::Moment {}) && is_report {
                     continue;
                 }
                 let parts = [&why.answer].into_iter().chain(&why.needs);
