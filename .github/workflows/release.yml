@@ -45,6 +45,23 @@ jobs:
           name: ${{ matrix.target }}
           path: target/shipped/program
           if-no-files-found: error
+  # One download with the wheels of all systems, for a teacher to hand out.
+  wheels:
+    needs: program
+    # If one system fails, the other systems' wheels are still useful.
+    if: ${{ !cancelled() }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    steps:
+      - uses: actions/download-artifact@v7
+        with:
+          pattern: "{x86_64,aarch64}-*"
+          merge-multiple: true
+      - uses: actions/upload-artifact@v7
+        with:
+          name: wheels
+          path: "*.whl"
+          if-no-files-found: error
   pages:
     runs-on: ubuntu-24.04
     timeout-minutes: 40
@@ -72,6 +89,8 @@ jobs:
     steps:
       - uses: actions/download-artifact@v7
         with:
+          # The systems' own artifacts have the wheels already.
+          pattern: "!wheels"
           merge-multiple: true
       - name: The tag names the version that was built
         run: test -f "raftarium-${GITHUB_REF_NAME#v}.tgz"

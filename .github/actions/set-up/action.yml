@@ -39,6 +39,9 @@ runs:
         sudo apt-get update
         sudo apt-get install --yes webkit2gtk-driver || sudo apt-get install --yes webkitgtk-webdriver
       shell: bash
+    - name: Install rsvg-convert, with which pandoc puts figures into documents
+      run: sudo apt-get install --yes librsvg2-bin
+      shell: bash
     # AppArmor denies the runner's Chromium its sandbox (actions/runner-images#12096).
     - name: Use the runner's Chrome, and the driver of the same version
       run: |
