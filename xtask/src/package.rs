@@ -30,6 +30,14 @@ const LIGHT: &str = "raftarium-light.zip";
 /// The npm archive, under the name that `npm pack` gives it.
 const ARCHIVE: &str = concat!("raftarium-", env!("CARGO_PKG_VERSION"), ".tgz");
 
+/// The files that a site also offers under a name with their version. The manual's page on installing links both names.
+pub(crate) const DOWNLOADS: [&str; 3] = ["raftarium.html", "raftarium.js", "raftarium.tgz"];
+
+/// Returns a download's name with the version: `raftarium-1.2.3.js` for `raftarium.js`.
+pub(crate) fn with_version(name: &str) -> String {
+    name.replacen('.', concat!("-", env!("CARGO_PKG_VERSION"), "."), 1)
+}
+
 /// Returns the output folder of the packaged files.
 pub(crate) fn folder() -> PathBuf {
     target().join("shipped")
@@ -78,11 +86,20 @@ pub(crate) fn into_site() -> Outcome {
     for name in names {
         copy(&folder().join(name), &site.join(name))?;
     }
+    // The guide to the judge offers this replica to readers who have no checkout.
+    copy(
+        &root().join("examples/replica.py"),
+        &site.join("replica.py"),
+    )?;
     for name in language_files()? {
         copy(&folder().join(&name), &site.join(&name))?;
     }
     // The archive has the same name in every version, because users pass its URL to `npx`.
-    copy(&folder().join(ARCHIVE), &site.join("raftarium.tgz"))
+    copy(&folder().join(ARCHIVE), &site.join("raftarium.tgz"))?;
+    for name in DOWNLOADS {
+        copy(&site.join(name), &site.join(with_version(name)))?;
+    }
+    Ok(())
 }
 
 /// Makes the files for pages, and an archive of the whole site with its manual.

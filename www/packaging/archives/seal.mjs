@@ -2,8 +2,8 @@
 //
 //     node packaging/archives/seal.mjs FOLDER FILE...
 //
-// The site serves the npm archive under a name without its version, so that archive is listed under
-// both names.
+// The site serves three downloads both with and without the version in their names, so these are
+// listed twice.
 
 import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -11,12 +11,18 @@ import { join } from "node:path";
 import { argv } from "node:process";
 import { gzipSync } from "node:zlib";
 
+const { version } = JSON.parse(readFileSync(new URL("../../package.json", import.meta.url)));
+const DOWNLOADS = ["html", "js", "tgz"].map((type) => [
+  `raftarium.${type}`,
+  `raftarium-${version}.${type}`,
+]);
+
 const [folder = "", ...files] = argv.slice(2);
 let sums = "";
 for (const file of files) {
   const bytes = readFileSync(join(folder, file));
   const sum = createHash("sha384").update(bytes).digest("base64");
-  for (const name of file.endsWith(".tgz") ? [file, "raftarium.tgz"] : [file]) {
+  for (const name of DOWNLOADS.find((names) => names.includes(file)) ?? [file]) {
     sums += `sha384-${sum}  ${name}\n`;
   }
   const packed = gzipSync(bytes, { level: 9 }).length;

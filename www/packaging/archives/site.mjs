@@ -2,6 +2,7 @@
 //
 //     node packaging/archives/site.mjs SITE ARCHIVE
 
+import { readFileSync } from "node:fs";
 import { argv, exit } from "node:process";
 import { filesIn, writeZip } from "./zip.mjs";
 
@@ -10,10 +11,17 @@ const REQUIRED = ["index.html", "raftarium.js", "raftarium.tgz", "docs/index.htm
 
 const [site = "", archive = ""] = argv.slice(2);
 const files = filesIn(site);
-const missing = REQUIRED.filter((name) => !files.some(([path]) => path === name));
+const required = [...REQUIRED, ...offeredDownloads()];
+const missing = required.filter((name) => !files.some(([path]) => path === name));
 if (missing.length > 0) {
   console.error(`the site in ${site} is incomplete: it has no ${missing.join(", ")}`);
   exit(1);
 }
 writeZip(archive, files);
 console.log(`  ${archive}: ${files.length} files`);
+
+/** Returns the files that the manual's page on installing links. */
+function offeredDownloads() {
+  const page = readFileSync(new URL("../../../docs/src/install.md", import.meta.url), "utf8");
+  return Array.from(page.matchAll(/href="\.\.\/([^"]+)" download/g), ([, name]) => name);
+}
