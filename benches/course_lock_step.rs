@@ -6,6 +6,11 @@
 //!
 //! A replica's folder has a Python program named as in the course. A run that ends early, by a wrong answer or a crash,
 //! counts only with the time that it reached, and one that ends in a packet storm or undecided counts with none.
+//!
+//! The figure in the manual is for these replicas on GitHub: pjanosky/distributed-consensus-database,
+//! The0919/RAFT, Tvcz/raft, sebytremblay/raft-protocol, anthonyfong100/raft-python,
+//! housecatlover/raft-starter-code, victorvalchez/proj6-Raft, Caohanwen0/raft-kvstore,
+//! nic3245/RAFT-Protocol-Database and jam-khan/RAFT.
 
 #![expect(clippy::disallowed_types, reason = "a benchmark measures real time")]
 

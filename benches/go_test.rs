@@ -8,6 +8,11 @@
 //! The figures are for one run of every test. A test that fails in real time is left out. One that lacks a verdict for a
 //! seed counts with its real time on both sides. The tests in real time mostly sleep, so all labs run them at once.
 //! The judge uses all cores.
+//!
+//! The figure in the manual is for these solutions on GitHub, whose first three use the tester of 2026:
+//! HungUnicorn/6.5840-labs, HowardRao/MIT-6.5840-Lab-Implementation, MichaelHart23/6.5840-2026-spring,
+//! dqkqd/6.5840-golabs-2025, siyaoL1/FT-KV-Store, Andrew-wong-ty/6.5840, INnoVationv2/6.5840,
+//! ColorsWind/6.824-LABS-2022, YakultGo/6.824 and Jyjays/MIT-6.5840.
 
 #![expect(clippy::disallowed_types, reason = "a benchmark measures real time")]
 

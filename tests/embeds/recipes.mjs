@@ -9,13 +9,20 @@ export function checkRecipes(folder) {
   const files = readdirSync(folder, { recursive: true }).map((name) => join(folder, name));
   const sites = files.filter((file) => statSync(file).isFile()).map((file) => flat(sourceOf(file)));
   const blocksIn = (page, heading) => {
-    const sections = readFileSync(join(folder, "../../docs/src", page), "utf8").split("\n## ");
-    const section = sections.find((text) => text.startsWith(`${heading}\n`)) ?? "";
+    const text = readFileSync(join(folder, "../../docs/src", page), "utf8");
+    // A section ends at the next heading of its own level.
+    const [level] = heading.split(" ");
+    const section = text.split(`\n${heading}\n`)[1]?.split(`\n${level} `)[0] ?? "";
     const found = [...section.matchAll(/^(`{3,})\w+$(.*?)^\1$/gms)].map(([, , code]) => flat(code));
     assert.ok(found.length > 0, `${page} has no code under ${heading}`);
     return found;
   };
-  const blocks = [...blocksIn("publishing.md", "Recipes"), ...["mdBook", "VitePress, VuePress and Marp"].flatMap((heading) => blocksIn("notes.md", heading)), ...blocksIn("element.md", "Messages")];
+  const recipes = ["### mdBook", "### VitePress", "## Drawn in the browser", "### Canvas", "### Jupyter"];
+  const blocks = [
+    ...recipes.flatMap((heading) => blocksIn("publishing.md", heading)),
+    ...blocksIn("notes.md", "## Make a book"),
+    ...blocksIn("element.md", "## Messages"),
+  ];
   assert.deepEqual(blocks.filter((code) => !sites.some((site) => site.includes(code))), [], "no site has these recipes");
 }
 

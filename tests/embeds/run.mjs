@@ -148,7 +148,7 @@ const SYSTEMS = {
       run(join(here, "../.."), "mdbook", "build", "docs", "--dest-dir", join(site, "docs"));
     },
     pages: ["docs/ten-minutes.html"],
-    files: ["docs/embedding.html"],
+    files: ["docs/notes.html"],
     async more(browser, address) {
       await showsFourMoments(browser, address);
       await hasBuiltFigures(browser, address);

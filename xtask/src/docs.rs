@@ -4,6 +4,7 @@
 //! `links` checks every reference before the build.
 
 mod links;
+mod redirects;
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -62,6 +63,7 @@ fn check() -> Outcome {
     files.extend(BESIDE_THE_BOOK.iter().map(|name| root().join(name)));
     let mut faults = links::faults(root(), &pages, &files)?;
     faults.extend(left_out(&pages, &files)?);
+    faults.extend(redirects::faults(&root().join("docs"))?);
     if faults.is_empty() {
         return Ok(());
     }

@@ -38,14 +38,8 @@ const SHORTER: &[(&str, &str)] = &[
     ("--seeds 20 -- ./3700", "--seeds 2 --wait 60 -- ./3700"),
     ("--twice -- ", "--twice --wait 60 -- "),
     ("--time-limit 20 --test-count 5", "--time-limit 1"),
-    (
-        "--strict -- ",
-        "--strict --lock-step --seed 1 --time 1 --wait 60 -- ",
-    ),
-    (
-        "judge -- env ",
-        "judge --lock-step --seed 2 --time 3 --wait 60 -- env ",
-    ),
+    ("--strict --seeds 3", "--strict --seed 1 --time 1 --wait 60"),
+    ("--seed 2 -- env ", "--seed 2 --wait 60 -- env "),
     (
         "judge -- python3 ",
         "judge --seed 1 --time 1 --wait 60 -- python3 ",
@@ -79,6 +73,7 @@ const FILES: &[(&str, &str)] = &[
         "examples/replica.py",
         include_str!("../../../examples/replica.py"),
     ),
+    ("replica.py", include_str!("../../../examples/replica.py")),
     ("logs.txt", "S1: 5 6 7\nS2: 5 8\nS3: 5 8\n"),
     ("lecture.md", include_str!("../../embeds/built/lecture.md")),
     ("story.txt", "replicas: A B C\nA wins\n"),

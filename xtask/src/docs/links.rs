@@ -13,6 +13,7 @@ use std::path::{Component, Path, PathBuf};
 
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 
+use crate::package::{DOWNLOADS, with_version};
 use crate::process::Failure;
 
 /// The prefixes that identify inline code as the path of a file in the checkout.
@@ -42,13 +43,14 @@ const SITE: &[&str] = &[
     "../#learn.rules",
     "../#own",
     "../#own.stage.store",
+    "../#story",
     "../#teachers",
     "../#teachers.exam",
     "../#teachers.ready",
     "../?scenario=first-election",
     "../examples/store/",
     "../raftarium-light.zip",
-    "../raftarium.js",
+    "../replica.py",
 ];
 
 /// The headings, links and file references of a Markdown page.
@@ -94,6 +96,11 @@ pub(crate) fn faults(root: &Path, book: &Path, files: &[PathBuf]) -> Result<Vec<
         );
     }
     Ok(faults)
+}
+
+/// Returns the ids of a Markdown page's headings.
+pub(super) fn anchors(text: &str) -> BTreeSet<String> {
+    read(text).anchors
 }
 
 fn read(text: &str) -> Page {
@@ -177,7 +184,7 @@ fn wrong_link(
     book: &Path,
     pages: &BTreeMap<PathBuf, Page>,
 ) -> Option<String> {
-    let is_site = from.starts_with(book) && SITE.contains(&link);
+    let is_site = from.starts_with(book) && (SITE.contains(&link) || is_download(link));
     if is_site || link.contains("://") || link.starts_with("mailto:") {
         return None;
     }
@@ -200,6 +207,16 @@ fn wrong_link(
             .get(&target)
             .is_some_and(|page| page.anchors.contains(anchor));
     (!known).then(|| format!("`{link}`: no such heading"))
+}
+
+/// True if the link leads to one of the site's downloads. A link to an earlier version's file does not.
+fn is_download(link: &str) -> bool {
+    let Some(file) = link.strip_prefix("../") else {
+        return false;
+    };
+    DOWNLOADS
+        .iter()
+        .any(|name| file == *name || file == with_version(name))
 }
 
 fn wrong_file(root: &Path, file: &str, name: Option<&str>) -> Option<String> {
@@ -298,6 +315,14 @@ mod tests {
         assert_eq!(wrong("../raftarium.js", &from), None);
         assert_eq!(wrong("README.md#here", &root.join("x.md")), None);
         assert!(wrong("README.md#there", &root.join("x.md")).is_some());
+        assert_eq!(
+            wrong(
+                concat!("../raftarium-", env!("CARGO_PKG_VERSION"), ".tgz"),
+                &from
+            ),
+            None
+        );
+        assert!(wrong("../raftarium-0.1.0.tgz", &from).is_some());
         assert!(wrong("nowhere.md", &from).is_some());
         assert!(wrong("../../README.md", &from).is_some());
     }
