@@ -25,11 +25,11 @@ impl Appearance {
     ) -> io::Result<(PictureOptions, Language)> {
         let (mut options, mut written) = (PictureOptions::default(), Language::default());
         let flags = flags.iter().copied().chain([("theme", &self.theme)]);
-        let flags = flags.filter_map(|(name, value)| Some((name, value.as_deref()?)));
+        let flags = flags.filter_map(|(name, value)| Some((name, value.clone()?)));
         for (name, value) in attributes(text).into_iter().chain(flags) {
             let outcome = match name {
-                "lang" => language(value).map(|language| written = language),
-                _ => options.set(name, value).map_err(String::from),
+                "lang" => language(&value).map(|language| written = language),
+                _ => options.set(name, &value).map_err(String::from),
             };
             // The line is also a comment, which never makes a text wrong.
             if let Err(advice) = outcome {

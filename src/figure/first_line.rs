@@ -9,10 +9,14 @@ use super::{Doubt, DoubtKind};
 /// The options that are a single word.
 const FLAGS: [&str; 4] = ["answers", "editable", "quiz", "stops"];
 /// The options that are written as `name=value`.
-const WITH_VALUE: [&str; 7] = ["id", "lang", "range", "step", "theme", "view", "width"];
+const WITH_VALUE: [&str; 10] = [
+    "hide", "id", "lang", "layout", "print", "range", "step", "theme", "view", "width",
+];
+/// The words that `hide=` can list.
+const HIDDEN_PARTS: [&str; 3] = ["legend", "store", "voters"];
 
 /// Returns the name and the value of each option. The value of a flag is empty.
-pub fn options(text: &str) -> Vec<(&str, &str)> {
+pub fn options(text: &str) -> Vec<(&str, String)> {
     match opening_comments(text).first() {
         Some((_, comment)) => options_in(comment).unwrap_or_default(),
         None => Vec::new(),
@@ -57,9 +61,18 @@ fn opening_comments(text: &str) -> Vec<(usize, &str)> {
 }
 
 /// Returns a comment's options, or the first word that is none.
-fn options_in(comment: &str) -> Result<Vec<(&str, &str)>, &str> {
-    let mut options = Vec::new();
+fn options_in(comment: &str) -> Result<Vec<(&str, String)>, &str> {
+    let mut options: Vec<(&str, String)> = Vec::new();
     for word in words(comment, ",") {
+        // Commas separate options, but the `store` of `hide=legend,store` continues a list.
+        let part = word.trim_matches('"');
+        if let Some(("hide", list)) = options.last_mut()
+            && HIDDEN_PARTS.contains(&part)
+        {
+            list.push(',');
+            list.push_str(part);
+            continue;
+        }
         let (name, value) = word.split_once('=').unwrap_or((word, ""));
         let known: &[&str] = if value.is_empty() {
             &FLAGS
@@ -69,7 +82,7 @@ fn options_in(comment: &str) -> Result<Vec<(&str, &str)>, &str> {
         if !known.contains(&name) {
             return Err(word);
         }
-        options.push((name, value.trim_matches('"')));
+        options.push((name, value.trim_matches('"').into()));
     }
     Ok(options)
 }

@@ -7,7 +7,7 @@ use std::ops::Range;
 
 use super::Locale;
 use crate::figure::first_line;
-use crate::story::PictureOptions;
+use crate::story::{Layout, PictureOptions, StoryView};
 
 /// The options of one block. `docs/src/notes.md` explains them to authors.
 #[derive(Default)]
@@ -16,6 +16,12 @@ pub struct BlockOptions {
     pub picture: PictureOptions,
     /// The width in pixels, if the author has chosen one.
     pub width: Option<i32>,
+    /// The view, if the author has chosen one.
+    pub view: Option<StoryView>,
+    /// The view on paper alone, if the author has chosen one with `print=`.
+    pub print_view: Option<StoryView>,
+    /// The layout, if the author has chosen one. By default, the document's format decides.
+    pub layout: Option<Layout>,
     /// `light` or `dark`. By default, a figure follows its page.
     pub theme: Option<String>,
     /// The code of a language. By default, a figure follows its page.
@@ -50,11 +56,11 @@ impl BlockOptions {
     pub fn read(text: &str, attributes: &[(String, String)]) -> Self {
         let mut written = first_line::options(text);
         for (name, value) in attributes {
-            written.push((name, value.trim()));
+            written.push((name, value.trim().into()));
         }
         let mut options = Self::default();
         for (name, value) in written {
-            if let Err(advice) = options.set(name, value) {
+            if let Err(advice) = options.set(name, &value) {
                 let warning = format!("{name}={value} is ignored: {advice}.");
                 options.warnings.push(warning);
             }
@@ -107,7 +113,13 @@ impl BlockOptions {
             "stops" => self.must_stop = true,
             // Templates write an empty attribute for a choice that was not made.
             _ if value.is_empty() => {}
-            "range" | "view" => self.picture.set(name, value)?,
+            "range" | "hide" => self.picture.set(name, value)?,
+            "view" => {
+                self.picture.set(name, value)?;
+                self.view = Some(self.picture.view);
+            }
+            "print" => self.print_view = Some(value.parse()?),
+            "layout" => self.layout = Some(value.parse()?),
             "width" => {
                 self.picture.set(name, value)?;
                 self.width = Some(self.picture.width);

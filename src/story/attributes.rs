@@ -1,26 +1,28 @@
 //! Reads the values of a picture's options, such as the `2-4` of `range=2-4`. A block's first line, a tag's attributes
 //! and the command line's flags all take the same values.
 
-use super::{PictureOptions, StoryView};
+use std::str::FromStr;
+
+use super::{Hidden, Layout, PictureOptions, StoryView};
 use crate::figure::first_line;
 use crate::svg::Colours;
 
 /// The options of a first line that apply to an SVG file.
-const OF_A_PICTURE: [&str; 5] = ["range", "width", "theme", "view", "lang"];
+const OF_A_PICTURE: [&str; 6] = ["range", "width", "theme", "view", "hide", "lang"];
 /// CSS fixes this ratio.
 const PIXELS_PER_INCH: f64 = 96.0;
 
 /// Returns the names and values of the picture's options in a text's first line.
 ///
 /// The caller must handle `lang` itself, and can pass the others to `PictureOptions::set`.
-pub fn attributes(text: &str) -> Vec<(&str, &str)> {
+pub fn attributes(text: &str) -> Vec<(&str, String)> {
     let mut options = first_line::options(text);
     options.retain(|(name, _)| OF_A_PICTURE.contains(name));
     options
 }
 
 impl PictureOptions {
-    /// Sets the option `range`, `width`, `theme` or `view` from its text.
+    /// Sets the option `range`, `width`, `theme`, `view` or `hide` from its text.
     ///
     /// # Errors
     /// Says which values the option takes.
@@ -36,12 +38,55 @@ impl PictureOptions {
             }
             ("theme", "light" | "dark") => self.colours = Colours::of(value == "dark"),
             ("theme", _) => return Err("write light or dark"),
-            ("view", "lifelines") => self.view = StoryView::Lifelines,
-            ("view", "logs") => self.view = StoryView::Logs,
-            ("view", _) => return Err("write lifelines or logs"),
+            ("view", _) => self.view = value.parse()?,
+            ("hide", _) => self.hide = value.parse()?,
             _ => return Err("there is no such option"),
         }
         Ok(())
+    }
+}
+
+impl FromStr for StoryView {
+    type Err = &'static str;
+
+    fn from_str(text: &str) -> Result<Self, Self::Err> {
+        match text {
+            "lifelines" => Ok(Self::Lifelines),
+            "logs" => Ok(Self::Logs),
+            _ => Err("write lifelines or logs"),
+        }
+    }
+}
+
+impl FromStr for Layout {
+    type Err = &'static str;
+
+    fn from_str(text: &str) -> Result<Self, Self::Err> {
+        match text {
+            "page" => Ok(Self::Page),
+            "slide" => Ok(Self::Slide),
+            _ => Err("write slide or page"),
+        }
+    }
+}
+
+impl FromStr for Hidden {
+    type Err = &'static str;
+
+    /// Reads a list such as `legend,store` or `legend store`.
+    fn from_str(text: &str) -> Result<Self, Self::Err> {
+        let mut hidden = Self::default();
+        for part in text.split([',', ' ']) {
+            match part {
+                "legend" => hidden.legend = true,
+                "store" => hidden.store = true,
+                "voters" => hidden.voters = true,
+                // With `none`, a flag or an attribute can overrule the first line.
+                "" | "none" => {}
+                _ => return Err("write legend, store or voters, or several with commas"),
+            }
+        }
+        Ok(hidden)
     }
 }
 

@@ -49,11 +49,13 @@ pub use completion::completions;
 pub use doubt::StoryDoubt;
 pub use links::{is_link, link, open, unpacked};
 pub use painter::{
-    Painter, PictureOptions, ScreenPictures, ScreenQuestion, ScreenStep, StoryView, UnansweredStep,
+    Hidden, Layout, Painter, PictureOptions, ScreenPictures, ScreenQuestion, ScreenStep, StoryView,
+    UnansweredStep,
 };
 pub use performance::{
-    MessageFate, Origin, PerformedEvent, PerformedStep, QuestionSubject, ReplicaChange, RetoldLine,
-    Seat, StoryEntry, StoryError, StoryMessage, StoryPerformance, StoryQuestion, StoryRule,
+    Mark, MessageFate, Origin, PerformedEvent, PerformedStep, QuestionSubject, ReplicaChange,
+    RetoldLine, Seat, StoryEntry, StoryError, StoryMessage, StoryPerformance, StoryQuestion,
+    StoryRule,
 };
 pub use script::{TEXT_BYTES_MAX, is_story};
 pub use tables::{WrittenLine, lines_of_table, of_table};

@@ -135,6 +135,9 @@ pub struct PerformedStep {
     pub events: Vec<PerformedEvent>,
     /// A sentence for each request that still waits at the end of the step, with the reason.
     pub waiting: Vec<Text>,
+    /// The author's marks, which refer to the state at the end of the step.
+    #[serde(skip)]
+    pub marks: Vec<Mark>,
     /// The questions about the end of the step.
     #[serde(skip)]
     pub questions: Vec<StoryQuestion>,
@@ -159,6 +162,18 @@ impl PerformedStep {
         }
         sentences
     }
+}
+
+/// A ring with which the author points at something, as in `mark entry 2 at A B > 2 of 3`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Mark {
+    /// The replicas, in ascending order. There is at least one.
+    pub replicas: Vec<u16>,
+    /// The first and the last index of the ringed entries, which each of these replicas has. Without entries, the
+    /// replicas themselves are ringed.
+    pub entries: Option<(usize, usize)>,
+    /// The author's words, which may be empty.
+    pub words: String,
 }
 
 /// An event line as a sentence, which says what the author has written and nothing about the results.

@@ -76,6 +76,8 @@ fn open_step(step: &PerformedStep, replicas_before: Vec<ReplicaState>) -> Perfor
         lines: step.lines.clone(),
         events: visible_events(step, replicas_before),
         waiting: Vec::new(),
+        // A ring or its words may point at the answer.
+        marks: Vec::new(),
     }
 }
 

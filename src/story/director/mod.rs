@@ -225,6 +225,7 @@ impl Director<'_> {
             first_line,
             last_line: self.transcript.step.last_line.max(first_line),
             waiting: answers::waiting_requests(self),
+            marks: Vec::new(),
             questions: Vec::new(),
             lines: take(&mut self.transcript.step.lines),
             events: take(&mut self.transcript.step.events),

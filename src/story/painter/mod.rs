@@ -39,7 +39,7 @@ use std::ops::Range;
 
 use raftarium_sentence::Text;
 
-pub use options::{PictureOptions, StoryView};
+pub use options::{Hidden, Layout, PictureOptions, StoryView};
 pub use screen::{ScreenPictures, ScreenQuestion, ScreenStep, UnansweredStep};
 
 use super::{StoryPerformance, posing};

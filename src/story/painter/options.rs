@@ -1,6 +1,6 @@
 //! The choices that an author makes about a story's picture.
 
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 use crate::svg::Colours;
 
@@ -15,6 +15,8 @@ pub struct PictureOptions {
     pub range: Option<(usize, usize)>,
     /// The kind of picture.
     pub view: StoryView,
+    /// The parts that the picture leaves out.
+    pub hide: Hidden,
     /// False for a file that ends with its first question, and hides the answer.
     pub answers: bool,
     /// The colours.
@@ -34,6 +36,28 @@ pub enum StoryView {
     Logs,
 }
 
+/// The parts of a picture that an author leaves out, as with `hide=legend,store`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
+#[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+pub struct Hidden {
+    /// True to leave out the explanation of the signs.
+    pub legend: bool,
+    /// True to leave out each replica's keys and values.
+    pub store: bool,
+    /// True to leave out each replica's list of voters and learners.
+    pub voters: bool,
+}
+
+/// The medium for which a story is arranged.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Layout {
+    /// A web page or a sheet of paper, on which a figure is as tall as it needs to be.
+    #[default]
+    Page,
+    /// Slides, each with one step in large type.
+    Slide,
+}
+
 impl PictureOptions {
     /// The least width. A smaller one counts as this.
     pub const WIDTH_MIN: i32 = 280;
@@ -47,6 +71,7 @@ impl Default for PictureOptions {
             width: 760,
             range: None,
             view: StoryView::Lifelines,
+            hide: Hidden::default(),
             answers: true,
             colours: Colours::of(false),
             language: "en".into(),

@@ -28,7 +28,7 @@ fn a_first_line_gives_its_options_and_one_that_is_almost_valid_gets_a_doubt() {
     for case in cases {
         let mut options = BTreeMap::new();
         for (name, value) in first_line::options(&case.text) {
-            options.insert(name.to_owned(), value.to_owned());
+            options.insert(name.to_owned(), value);
         }
         assert_eq!(options, case.options, "{:?}", case.text);
         let doubt = first_line::doubt(&case.text).map(|doubt| (doubt.line, doubt.text));
