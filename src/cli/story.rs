@@ -132,10 +132,28 @@ fn report(performance: &StoryPerformance) -> Value {
         "logs": logs,
         "first_index": performance.first_index.max(1),
         "broken": performance.broken,
+        "marks": marks(performance),
         "harms": harms(performance),
         "error": error,
         "doubts": performance.doubts.iter().map(story::StoryDoubt::english).collect::<Vec<_>>(),
     })
+}
+
+/// Lists the marks of all steps.
+fn marks(performance: &StoryPerformance) -> Vec<Value> {
+    let name = |id: &u16| &performance.names[usize::from(*id) - 1];
+    let mut marks = Vec::new();
+    for (number, step) in (1..).zip(&performance.steps) {
+        for mark in &step.marks {
+            marks.push(json!({
+                "step": number,
+                "replicas": mark.replicas.iter().map(name).collect::<Vec<_>>(),
+                "entries": mark.entries.map(|(first, last)| json!({ "first": first, "last": last })),
+                "words": mark.words,
+            }));
+        }
+    }
+    marks
 }
 
 /// Lists each harm that the picture draws.
@@ -191,6 +209,9 @@ fn print(performance: &StoryPerformance, out: &mut impl Write) -> io::Result<()>
                 question.claim,
                 question.explanation().english()
             )?;
+        }
+        for mark in &step.marks {
+            writeln!(out, "  {}", mark.sentence(&performance.names).english())?;
         }
         writeln!(out)?;
     }

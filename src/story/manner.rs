@@ -1,4 +1,4 @@
-//! The two ways to read a story's text, for lines that could mean two things.
+//! The three ways to read a story's text, for lines that could mean two things.
 //!
 //! A story may begin with a *table* of logs. Each *row* has a replica's name and the terms of its entries, as in
 //! `A: 1 1 2`. Almost any word can be a name, so a row can look like a setting or a statement.
@@ -10,10 +10,12 @@
 //! | `replicas: A B C.` | the last name is `C.` | the last name is `C` |
 //! | `1. A crashes` | `1.` is a name | an item of a numbered list |
 //!
-//! The author does not choose. `Script::read` reads the whole text literally, and only if that fails, liberally. Saved
-//! links may rely on the literal reading, so this order lets the language gain words without changing their meaning.
+//! `Manner::Extended` is like `Liberal`, with a few more verbs. Only in that manner is `mark 1` never a row.
+//!
+//! The author does not choose. `Script::read` tries the manners in this order, until one fits the whole text. Saved
+//! links may rely on an earlier manner, so this order lets the language gain words without changing their meaning.
 
-use super::grammar::{has_reserved_verb, has_verb};
+use super::grammar::{has_extended_verb, has_reserved_verb, has_verb};
 use super::lines::without_marker;
 use super::tokens::{Token, without_full_stop};
 
@@ -25,6 +27,7 @@ pub(super) const COLONS: [char; 2] = [':', '：'];
 pub(super) enum Manner {
     Literal,
     Liberal,
+    Extended,
 }
 
 /// The kind of a line such as `no-op: yes`.
@@ -43,7 +46,7 @@ impl Manner {
     pub(super) fn line(self, line: &str) -> &str {
         match self {
             Self::Literal => line,
-            Self::Liberal => without_marker(line),
+            Self::Liberal | Self::Extended => without_marker(line),
         }
     }
 
@@ -52,6 +55,7 @@ impl Manner {
         match self {
             Self::Literal => has_reserved_verb(words),
             Self::Liberal => has_verb(words),
+            Self::Extended => has_verb(words) || has_extended_verb(words),
         }
     }
 
@@ -65,7 +69,7 @@ impl Manner {
                     matches!(setting, Setting::Replicas | Setting::Rule | Setting::NoOp);
                 is_reserved.then_some((setting, value))
             }
-            Self::Liberal => {
+            Self::Liberal | Self::Extended => {
                 // In `replicas: A. B. C.`, the last full stop belongs to its name, as the others do.
                 let names_have_stops = value.contains(". ");
                 if names_have_stops {

@@ -10,7 +10,7 @@
 //! |---|---|
 //! | `script` | reads a whole text |
 //! | `lines`, `sections`, `manner` | find its lines, and sort them into settings, rows of a table and statements |
-//! | `tokens`, `grammar`, `question` | read one line |
+//! | `tokens`, `grammar`, `question`, `wording` | read one line |
 //! | `links` | packs a text into a link |
 //! | `attributes` | reads the values of the picture's options |
 //! | `completion`, `typos` | complete a line, and find the word that a typing error stands for |
@@ -43,6 +43,7 @@ mod sections;
 mod tables;
 mod tokens;
 mod typos;
+mod wording;
 
 pub use attributes::attributes;
 pub use completion::completions;

@@ -12,10 +12,11 @@
 
 use std::sync::Arc;
 
-use raftarium_sentence::{Text, sentence};
+use raftarium_sentence::{Join, Text, sentence};
 use serde::Serialize;
 
 use super::StoryDoubt;
+use crate::figure::labels::entries;
 use crate::raft::{Membership, ReplicaId};
 use crate::sim::property::harm::HarmReport;
 use crate::sim::view::{MessageKind, RoleKind};
@@ -35,7 +36,7 @@ pub struct StoryPerformance {
     pub has_commands: bool,
     /// The changed rules that the text names, even if its bugs are switched off.
     pub rules: Vec<StoryRule>,
-    /// The switches and the table in words, if the story has a question.
+    /// The switches, the table and the set-up in words, if the story has a question.
     #[serde(skip)]
     pub settings: Text,
     /// The doubts about lines that may not mean what they say.
@@ -44,6 +45,9 @@ pub struct StoryPerformance {
     /// All replicas before the first step.
     #[serde(skip)]
     pub opening: Vec<ReplicaChange>,
+    /// The messages that are delayed before the first step, and the requests that wait then.
+    #[serde(skip)]
+    pub under_way: PerformedEvent,
     /// The steps. There is at least one, unless the text is not understood or its table cannot occur.
     pub steps: Vec<PerformedStep>,
     /// The names of the properties that were broken.
@@ -57,6 +61,7 @@ impl StoryPerformance {
     pub(super) fn is_like(&self, other: &Self) -> bool {
         let last_line = |story: &Self| story.error.as_ref().map(|error| error.line);
         self.broken == other.broken
+            && self.opening == other.opening
             && last_line(self) == last_line(other)
             && self.outline().eq(other.outline())
     }
@@ -174,6 +179,23 @@ pub struct Mark {
     pub entries: Option<(usize, usize)>,
     /// The author's words, which may be empty.
     pub words: String,
+}
+
+impl Mark {
+    /// Describes the mark to a reader who does not see the picture. `names` are those of all replicas.
+    pub fn sentence(&self, names: &[String]) -> Text {
+        let marked = self.replicas.iter().map(|&id| &names[usize::from(id) - 1]);
+        let names = Text::list(Join::And, marked);
+        let target = match self.entries {
+            Some((first, last)) => sentence!(marked_entries, entries = entries(first, last), names),
+            None => names,
+        };
+        if self.words.is_empty() {
+            sentence!(marked, target)
+        } else {
+            sentence!(marked_with_words, target, words = self.words)
+        }
+    }
 }
 
 /// An event line as a sentence, which says what the author has written and nothing about the results.

@@ -45,6 +45,7 @@ pub(super) fn until_question(story: &StoryPerformance, open: usize) -> StoryPerf
         rules: story.rules.clone(),
         settings: story.settings.clone(),
         opening: story.opening.clone(),
+        under_way: story.under_way.clone(),
         steps,
         ..StoryPerformance::default()
     }

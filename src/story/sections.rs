@@ -13,6 +13,7 @@
 //! [`Sections::of`] then adds the context: the table ends at the first statement. The [`Manner`] says which words
 //! count as verbs and settings.
 
+use super::grammar::begins_like_mark;
 use super::lines::lines;
 use super::manner::{COLONS, Manner, Setting};
 use super::question;
@@ -118,6 +119,9 @@ fn is_statement(line: &str, manner: Manner) -> bool {
     // An author's own wording of a question, and a comment, may have any words.
     let line = question::statement_in(line);
     let line = line.split_once(" # ").map_or(line, |(before, _)| before);
+    if is_mark_with_words(line) {
+        return true;
+    }
 
     match split_at_label(line) {
         // `store: 1 1` is the log of a replica called `store`.
@@ -128,6 +132,12 @@ fn is_statement(line: &str, manner: Manner) -> bool {
         None if line.starts_with('|') => false,
         None => has_verb(line, manner),
     }
+}
+
+/// True for `mark A > term: 2`, whose words could make it look like a row.
+fn is_mark_with_words(line: &str) -> bool {
+    let before_colon = line.split(COLONS).next().unwrap_or(line);
+    begins_like_mark(line) && (before_colon.contains(" >") || before_colon.contains('＞'))
 }
 
 /// Splits `A: 1 1` into the label `A` and the rest. The colons in `host:80` and in `"a: b"` end no label.

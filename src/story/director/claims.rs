@@ -11,7 +11,7 @@ use raftarium_sentence::{Text, sentence};
 use super::finding::Finding;
 use super::state::Cluster;
 use super::subjects::{best_informed, current_lead, subjects};
-use super::{Director, Named, answers, commits, membership};
+use super::{Director, Named, answers, commits, membership, rehearsal};
 use crate::raft::ReplicaId;
 use crate::sim::view::RoleKind;
 use crate::story::Seat;
@@ -34,6 +34,7 @@ pub(super) fn has_not(claim: &Claim) -> bool {
         Claim::NotLeading(_)
             | Claim::EntryCommitted { holds: false, .. }
             | Claim::PutCommitted { holds: false, .. }
+            | Claim::CanWin { holds: false, .. }
             | Claim::Voted { holds: false, .. }
             | Claim::Configuration { holds: false, .. }
     )
@@ -79,6 +80,7 @@ fn check_positive(director: &Director, claim: &Claim) -> Vec<Finding> {
         Claim::ReadReturns(_) | Claim::ReadWaits | Claim::ReadRefused => {
             vec![answers::check_read(director, claim)]
         }
+        Claim::CanWin { candidate, .. } => vec![rehearsal::check_can_win(director, *candidate)],
         Claim::ChangeRefused(change) => vec![check_change_refused(cluster, change)],
     }
 }

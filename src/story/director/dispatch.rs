@@ -18,7 +18,7 @@ use crate::story::script::Line;
 pub(super) fn perform(director: &mut Director, line: &Line) -> Outcome {
     let delivery = line.delivery;
     match &line.statement {
-        Statement::Caption(_) | Statement::Question(_) | Statement::Claim(_) => Ok(()),
+        Statement::Caption(_) | Statement::Question(_) | Statement::Claim(_) | Statement::Mark(_) | Statement::BeginHere => Ok(()),
 
         // Elections.
         Statement::TimeOut {

@@ -11,8 +11,9 @@
 //! # Terms
 //!
 //! - An *event* is one movement of the picture. A *step* is the events up to a caption or a question.
-//! - The *table* is the logs with which the author lets the story begin. The *set-up* is a hidden run that produces
+//! - The *table* is the logs with which the author lets the story begin. Its *history* is a hidden run that produces
 //!   them.
+//! - The *set-up* is the author's lines before `begin here`, which are hidden too.
 //! - An event is a *cause* if its line dictates it, and a *result* if Raft decides it. An open question hides results.
 //! - A *remark* is a few words in the picture, beside a replica's lifeline.
 //! - A *doubt* is a warning to the author about a line that plays, but may be a mistake.
@@ -36,12 +37,15 @@ mod handovers;
 mod harm;
 mod labels;
 mod leadership;
+mod marks;
 mod membership;
 mod messages;
 mod named;
+mod opening;
 mod questions;
 mod reactions;
 mod receivers;
+mod rehearsal;
 mod replication;
 mod setup;
 mod state;
@@ -57,7 +61,7 @@ use crate::raft::{Position, Refusal};
 use crate::sim::action::MessageId;
 use crate::story::grammar::Statement;
 use crate::story::script::{Line, Script};
-use crate::story::{MessageFate, PerformedStep, StoryError, StoryPerformance};
+use crate::story::{Bugs, MessageFate, PerformedStep, StoryError, StoryPerformance};
 use finding::Finding;
 use messages::PendingMessages;
 use named::Named;
@@ -72,6 +76,7 @@ type Outcome<T = ()> = Result<T, Text>;
 /// A story that is being performed. The functions of the other modules act on it, one module for each kind of line.
 pub(super) struct Director<'a> {
     script: &'a Script,
+    bugs: Bugs,
     cluster: Cluster<'a>,
     /// The newest message that the director has seen.
     newest_message: MessageId,
@@ -89,7 +94,7 @@ pub(super) struct Director<'a> {
     /// True if each granted vote gets a sentence. `wins` and `loses` narrate only the refusals.
     narrates_votes: bool,
     shown: ShownState,
-    /// True during the set-up, whose events are not recorded.
+    /// True during the table's history, whose events are not recorded.
     is_setting_up: bool,
     transcript: Transcript,
 }
@@ -99,6 +104,8 @@ impl Director<'_> {
     pub(super) fn play(&mut self, steps_max: usize) -> StoryPerformance {
         if let Err(error) = self.play_lines(steps_max) {
             self.transcript.performance.error = Some(error);
+            // The failed line may have removed marked entries.
+            self.transcript.step.marks.clear();
             self.end_step();
         }
         if self.transcript.has_unfinished_step() {
@@ -111,27 +118,35 @@ impl Director<'_> {
 
     /// Performs lines until one fails, or there are enough steps.
     fn play_lines(&mut self, steps_max: usize) -> Result<(), StoryError> {
+        opening::play_set_up(self)?;
         let script = self.script;
         // Without captions or questions, the table is a step of its own, and so is each line with events.
-        let is_step_per_line =
-            !script.has(|it| matches!(it, Statement::Caption(_) | Statement::Question(_)));
-        if is_step_per_line && script.table.is_some() {
+        let ends_step = |line: &Line| matches!(line.statement, Statement::Caption(_) | Statement::Question(_));
+        let is_step_per_line = !script.shown_lines().iter().any(ends_step);
+        if is_step_per_line && script.table.is_some() && script.set_up().is_empty() {
             self.end_table_step();
         }
-        for line in &script.lines {
+        for line in script.shown_lines() {
             if self.transcript.performance.steps.len() >= steps_max {
                 break;
             }
-            self.transcript.step.last_line = line.number;
-            self.perform(line)
-                .map_err(|message| StoryError::new(line.number, message))?;
+            self.play_line(line)?;
+            let step = &self.transcript.step;
+            let has_contents = !step.events.is_empty() || !step.marks.is_empty();
             if let Statement::Caption(text) = &line.statement {
                 questions::caption(self, text);
-            } else if is_step_per_line && !self.transcript.step.events.is_empty() {
+            } else if is_step_per_line && has_contents {
                 self.end_step();
             }
         }
         Ok(())
+    }
+
+    /// Performs one of the author's lines, and gives any error that line's number.
+    fn play_line(&mut self, line: &Line) -> Result<(), StoryError> {
+        self.perform(line)
+            .and_then(|()| marks::check_still_there(self))
+            .map_err(|message| StoryError::new(line.number, message))
     }
 
     /// Makes a step of everything before the first statement.
@@ -155,9 +170,10 @@ impl Director<'_> {
 
     /// Performs one line of any kind. Captions are left to the caller.
     fn perform(&mut self, line: &Line) -> Outcome {
-        self.transcript.event.line = line.number;
+        self.transcript.begin_line(line.number);
         match &line.statement {
-            Statement::Caption(_) => Ok(()),
+            Statement::Caption(_) | Statement::BeginHere => Ok(()),
+            Statement::Mark(mark) => marks::add(self, mark),
             Statement::Question(question) => questions::ask_reader(self, question),
             Statement::Claim(claim) => {
                 doubts::doubt_claim(self, claim);
@@ -219,13 +235,13 @@ impl Director<'_> {
             .performance
             .steps
             .last()
-            .map_or(1, |step| step.last_line + 1);
+            .map_or(self.transcript.step.first_line, |step| step.last_line + 1);
         let step = PerformedStep {
             caption: None,
             first_line,
             last_line: self.transcript.step.last_line.max(first_line),
             waiting: answers::waiting_requests(self),
-            marks: Vec::new(),
+            marks: take(&mut self.transcript.step.marks),
             questions: Vec::new(),
             lines: take(&mut self.transcript.step.lines),
             events: take(&mut self.transcript.step.events),

@@ -9,12 +9,12 @@ use std::mem::take;
 use raftarium_sentence::{Join, Text, sentence};
 
 use super::finding::Finding;
-use super::state::{Cluster, Transcript};
+use super::state::Cluster;
 use super::{Director, Named, Outcome, claims, doubts};
 use crate::story::grammar::{Claim, Statement};
 use crate::story::question::Question;
 use crate::story::script::Line;
-use crate::story::{PerformedStep, QuestionSubject, RetoldLine, StoryQuestion, retelling};
+use crate::story::{QuestionSubject, RetoldLine, StoryQuestion, retelling};
 
 /// The limit on questions. It bounds the work of the painter, which copies the story for each step that has some.
 const QUESTIONS_MAX: usize = 100;
@@ -32,7 +32,7 @@ pub(super) fn ask_reader(director: &mut Director, question: &Question) -> Outcom
     let answered = answer(director, question);
     // Lines without any event have not begun a new step, so they belong to this one.
     let idle_lines = take(&mut director.transcript.step.lines);
-    let step = extend_last_step(&mut director.transcript);
+    let step = director.transcript.extend_last_step();
     step.lines.extend(idle_lines);
     step.questions.push(answered);
     Ok(())
@@ -92,31 +92,11 @@ pub(super) fn retell(director: &mut Director, line: &Line) {
 
 /// Ends the step with a caption. Directly after a question, the caption is that of the question's step.
 pub(super) fn caption(director: &mut Director, text: &str) {
-    if !directly_follows_question(&director.transcript) {
+    if !director.transcript.directly_follows_question() {
         director.end_step();
     }
-    let step = extend_last_step(&mut director.transcript);
+    let step = director.transcript.extend_last_step();
     step.caption = (!text.is_empty()).then(|| text.to_owned());
-}
-
-/// True if the last step has ended with a question, and no event or caption has come since.
-fn directly_follows_question(transcript: &Transcript) -> bool {
-    let Some(last) = transcript.performance.steps.last() else {
-        return false;
-    };
-    let ends_with_question = !last.questions.is_empty() && last.caption.is_none();
-    ends_with_question && transcript.step.events.is_empty()
-}
-
-/// Lets the last finished step reach to the present line, and returns it.
-fn extend_last_step(transcript: &mut Transcript) -> &mut PerformedStep {
-    let step = transcript
-        .performance
-        .steps
-        .last_mut()
-        .expect("a step has ended");
-    step.last_line = transcript.step.last_line;
-    step
 }
 
 /// Classifies a claim, which decides how much the picture hides until the reader answers (see `posing`).
@@ -125,7 +105,8 @@ fn extend_last_step(transcript: &mut Transcript) -> &mut PerformedStep {
 /// index or store, or a read. `State` is a role, a term, a vote, a log or a configuration.
 fn subject_of(cluster: &Cluster, claim: &Claim) -> QuestionSubject {
     match claim {
-        Claim::EntryCommitted { at: None, .. } | Claim::PutCommitted { .. } => {
+        // To judge who can win, the reader needs the same picture as for a commit: the roles and the logs.
+        Claim::EntryCommitted { at: None, .. } | Claim::PutCommitted { .. } | Claim::CanWin { .. } => {
             QuestionSubject::Commit
         }
         // A leader needs no announcement to know of its own commit.

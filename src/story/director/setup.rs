@@ -31,7 +31,7 @@ use crate::sim::scenario::{
 use crate::sim::{FORMAT, Moment, Recording, ShownMoment, World};
 use crate::story::grammar::Statement;
 use crate::story::script::{Line, Rule, Script};
-use crate::story::{Bugs, StoryError, StoryPerformance, StoryRule, of_table, retelling};
+use crate::story::{Bugs, PerformedStep, StoryError, StoryPerformance, StoryRule, of_table, retelling};
 
 /// The simulator's seed. It is fixed, so that a story always plays in the same way.
 const SEED: u64 = 1;
@@ -52,7 +52,7 @@ pub(in crate::story) fn prepare(script: &Script, bugs: Bugs) -> Result<Director<
     let clients = clients_needed(statements.clone());
     let (rules, flaws) = rules(script, bugs);
     let world = World::with_rules(scenario(script, clients, bugs), SEED, rules);
-    let mut director = new_director(script, world);
+    let mut director = new_director(script, bugs, world);
     open(&mut director, &history, &flaws).map_err(at_table)?;
     // The reader does not see the set-up, so whatever it has recorded is replaced.
     director.transcript.performance = StoryPerformance {
@@ -64,19 +64,21 @@ pub(in crate::story) fn prepare(script: &Script, bugs: Bugs) -> Result<Director<
         opening: changes::since_last_event(&mut director),
         ..StoryPerformance::default()
     };
+    director.transcript.step = PerformedStep { first_line: 1, ..PerformedStep::default() };
     if director.last_question.is_some() {
         director.transcript.performance.settings = retelling::settings(script);
     }
     Ok(director)
 }
 
-fn new_director(script: &Script, world: World) -> Director<'_> {
+fn new_director(script: &Script, bugs: Bugs, world: World) -> Director<'_> {
     let last_question = script
         .lines
         .iter()
         .rfind(|line| matches!(line.statement, Statement::Question(_)));
     Director {
         script,
+        bugs,
         cluster: Cluster::new(script, world),
         newest_message: MessageId(0),
         pending: PendingMessages::default(),

@@ -31,6 +31,7 @@ fn named_by(claim: &Claim) -> Option<Named<'_>> {
         }
         Claim::PutCommitted { .. }
         | Claim::ReadReturns(_)
+        | Claim::CanWin { .. }
         | Claim::ReadWaits
         | Claim::ReadRefused
         | Claim::ChangeRefused(_) => None,
@@ -52,7 +53,7 @@ fn able_to_answer(director: &Director, claim: &Claim) -> Group {
 
 /// Keeps only members and leaders, since a leader that removes itself leads until that change is committed. A group
 /// without any member is unchanged, so that something is checked.
-fn without_outsiders(director: &Director, mut replicas: Group) -> Group {
+pub(super) fn without_outsiders(director: &Director, mut replicas: Group) -> Group {
     let cluster = &director.cluster;
     let members = cluster.configuration(best_informed(director));
     if replicas.iter().any(|&id| members.contains(id)) {

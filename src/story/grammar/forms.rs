@@ -305,4 +305,7 @@ pub(super) const FORMS: &[Form] = &[
         "<name> aborts/abandons/cancels [the/its] handover/transfer",
         |found| Statement::GiveUpHandover(found.replica()),
     ),
+    ("begin/start here", |_| Statement::BeginHere),
+    ("<name> can [still] [not] win", |found| found.can_win()),
+    ("<name> cannot win", |found| found.negated().can_win()),
 ];

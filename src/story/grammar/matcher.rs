@@ -9,7 +9,7 @@ use std::ops::RangeInclusive;
 use super::Group;
 use super::forms::Constructor;
 use super::matches::Matches;
-use super::names::{find_name, is_keyword};
+use super::names::{find_name, is_keyword, means_all};
 use super::pattern::{PATTERNS, PatternItem};
 use super::statements::ALL;
 use crate::story::tokens::Token;
@@ -60,7 +60,7 @@ impl Matcher<'_> {
             PatternItem::Keyword(keywords) if first.is_any_of(keywords) => {
                 self.matches(after, rest)
             }
-            PatternItem::Replicas if self.means_all(first) => {
+            PatternItem::Replicas if means_all(first, self.names) => {
                 let mut found = self.matches(after, rest)?;
                 found.groups.insert(0, ALL);
                 Some(found)
@@ -89,11 +89,6 @@ impl Matcher<'_> {
             }),
             _ => None,
         }
-    }
-
-    /// True for a word such as `all`, unless a replica has that name.
-    fn means_all(&self, word: &Token) -> bool {
-        word.is_any_of(&["all", "everybody", "everyone"]) && find_name(word, self.names).is_none()
     }
 
     /// Tries each count of names, from 1 upwards, until the pattern matches the remaining words.

@@ -95,6 +95,11 @@ impl Matches {
         }
     }
 
+    /// `A can win`
+    pub(super) fn can_win(&self) -> Statement {
+        Statement::Claim(Claim::CanWin { candidate: self.replica(), holds: !self.is_negated })
+    }
+
     /// `A sends entry 2 to B C`
     pub(super) fn send(&self, payload: Payload) -> Statement {
         Statement::Send {

@@ -9,10 +9,12 @@
 //! | `forms`, `pattern` | the ways to write each statement, and their notation |
 //! | `matcher`, `matches` | find a line's form, and make its statement |
 //! | `names`, `endings` | read those parts of a line |
+//! | `marks` | reads `mark entry 2 at A > words`, which no pattern can express |
 //! | `verbs` | recognises a line that is meant as a statement, even a wrong one |
 
 mod endings;
 mod forms;
+mod marks;
 mod matcher;
 mod matches;
 mod names;
@@ -23,22 +25,35 @@ mod verbs;
 use raftarium_sentence::{Text, sentence};
 
 pub(super) use endings::ENDINGS;
+pub(super) use marks::{MarkTarget, WrittenMark, begins_like_mark};
 pub(super) use names::{is_keyword, replica};
 pub(super) use pattern::{PatternItem, all_patterns, required_items};
 pub(super) use statements::{
     ALL, Change, Claim, ConfigurationTest, Delivery, Group, Loss, Payload, Round, Statement,
 };
-pub(super) use verbs::{has_reserved_verb, has_verb};
+pub(super) use verbs::{has_extended_verb, has_reserved_verb, has_verb};
 
 use super::tokens::{Token, excerpt, tokens, without_full_stop};
 use matcher::Matcher;
 use names::no_such_replica;
 use verbs::{example_for, has_any};
 
-/// Reads a line that is neither a caption nor a setting. The first of four readings that fits counts.
+/// Reads a line that is neither a caption nor a setting.
 ///
 /// `names` are the names of the story's replicas, in the order of their IDs.
 pub(super) fn statement(line: &str, names: &[String]) -> Result<(Statement, Delivery), Text> {
+    // A replica may be called `mark`, as in `mark wins`. So a line is a mark only if it is nothing else.
+    match unmarked_statement(line, names) {
+        Err(_) if begins_like_mark(line) => {
+            let mark = marks::read(line, names)?;
+            Ok((Statement::Mark(mark), Delivery::default()))
+        }
+        result => result,
+    }
+}
+
+/// Reads any statement but a mark. The first of four readings that fits counts.
+fn unmarked_statement(line: &str, names: &[String]) -> Result<(Statement, Delivery), Text> {
     let words = words_of(line, names)?;
 
     // 1. The whole line matches a form, as `A sends to B` does. This comes before endings, because a replica may be
@@ -104,6 +119,10 @@ fn mistake_in(line: &str, words: &[Token], names: &[String]) -> Text {
             return mistake.then(sentence!(syntax_spares));
         }
         return mistake;
+    }
+    // Tables of logs answer this, so authors expect it of stories too.
+    if has_any(words, "safe") {
+        return sentence!(syntax_safe);
     }
     let example = example_for(words).unwrap_or_else(|| sentence!(syntax_examples));
     sentence!(syntax_unknown, line = excerpt(line), example).then(sentence!(syntax_no_timers))

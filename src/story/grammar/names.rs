@@ -25,6 +25,11 @@ pub(super) fn find_name(word: &Token, names: &[String]) -> Option<ReplicaId> {
     u16::try_from(place + 1).ok().map(ReplicaId)
 }
 
+/// True for a word such as `all`, unless a replica has that name.
+pub(super) fn means_all(word: &Token, names: &[String]) -> bool {
+    word.is_any_of(&["all", "everybody", "everyone"]) && find_name(word, names).is_none()
+}
+
 /// Returns the error for an unknown name, which lists the known ones.
 pub(super) fn no_such_replica(name: &str, names: &[String]) -> Text {
     let mistake = sentence!(

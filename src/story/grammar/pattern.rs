@@ -25,10 +25,13 @@ pub(super) static PATTERNS: LazyLock<Vec<(Vec<PatternItem>, Constructor)>> = Laz
         .collect()
 });
 
-/// Splits and settings have readers of their own. These patterns only serve to complete and correct them.
-static OTHER_PATTERNS: LazyLock<[Vec<PatternItem>; 6]> = LazyLock::new(|| {
+/// Splits, marks and settings have readers of their own. These patterns only serve to complete and correct them.
+static OTHER_PATTERNS: LazyLock<[Vec<PatternItem>; 9]> = LazyLock::new(|| {
     [
         "split <names> [| <names>]",
+        "mark <names>",
+        "mark entry <number> [at <names>]",
+        "mark entries <word> [at <names>]",
         "replicas: <word>",
         "spares: <word>",
         "bug:/rule: <rule> [at <names>]",

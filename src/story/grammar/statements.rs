@@ -3,6 +3,7 @@
 //! Most statements are *events*, which make something happen: `A wins`. A *claim* changes nothing, and stops the story if
 //! it is false: `A leads`. A *question* asks the reader about a claim: `? A leads`. A *caption* ends a step.
 
+use super::WrittenMark;
 use crate::kv::Operation;
 use crate::raft::ReplicaId;
 use crate::sim::view::RoleKind;
@@ -21,6 +22,10 @@ pub(in crate::story) enum Statement {
     Caption(String),
     /// `? A leads`
     Question(Question),
+    /// `mark entry 2 at A B > 2 of 3`
+    Mark(WrittenMark),
+    /// `begin here`, which hides the lines before it from the reader.
+    BeginHere,
     /// `A times out 3 times`, or `A times out in term 3`. If there is a `term`, `count` is ignored.
     TimeOut {
         replicas: Group,
@@ -105,6 +110,21 @@ pub(in crate::story) enum Statement {
     Claim(Claim),
 }
 
+impl Statement {
+    /// True if the line makes something happen in the cluster.
+    pub(in crate::story) fn is_event(&self) -> bool {
+        !matches!(self, Self::Caption(_) | Self::Question(_) | Self::Claim(_) | Self::Mark(_) | Self::BeginHere)
+    }
+
+    /// True for `A can win`, as a claim or as a question.
+    pub(in crate::story) fn asks_who_can_win(&self) -> bool {
+        match self {
+            Self::Claim(claim) | Self::Question(Question { claim, .. }) => matches!(claim, Claim::CanWin { .. }),
+            _ => false,
+        }
+    }
+}
+
 /// One of the two rounds of an election with pre-vote.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(in crate::story) enum Round {
@@ -181,6 +201,8 @@ pub(in crate::story) enum Claim {
         test: ConfigurationTest,
         holds: bool,
     },
+    /// `A can win`
+    CanWin { candidate: ReplicaId, holds: bool },
     /// `A cannot add D`
     ChangeRefused(Change),
 }

@@ -64,6 +64,18 @@ const UNRESERVED_VERBS: [(&str, &[&str]); 6] = [
     ),
 ];
 
+/// Words that mark a statement only if the second reading fails too.
+const EXTENDED_VERBS: [(&str, &[&str]); 3] = [
+    ("mark", &["mark A", "mark entry 2 at A B"]),
+    ("begin/start/setup/set-up", &["begin here"]),
+    ("can", &["A can win"]),
+];
+
+/// True if the words have one of the [`EXTENDED_VERBS`].
+pub(in crate::story) fn has_extended_verb(words: &[Token]) -> bool {
+    EXTENDED_VERBS.iter().any(|(verbs, _)| has_any(words, verbs))
+}
+
 /// True if the words have one of the [`RESERVED_VERBS`].
 pub(in crate::story) fn has_reserved_verb(words: &[Token]) -> bool {
     RESERVED_VERBS
@@ -71,7 +83,7 @@ pub(in crate::story) fn has_reserved_verb(words: &[Token]) -> bool {
         .any(|(verbs, _)| has_any(words, verbs))
 }
 
-/// True if the words have any verb of the language.
+/// True if the words have a reserved or an unreserved verb.
 pub(in crate::story) fn has_verb(words: &[Token]) -> bool {
     let mut all = RESERVED_VERBS.iter().chain(&UNRESERVED_VERBS);
     all.any(|(verbs, _)| has_any(words, verbs))
@@ -87,7 +99,7 @@ pub(super) fn has_any(words: &[Token], keywords: &str) -> bool {
 /// Returns correct lines with the same verb as these words.
 pub(super) fn example_for(words: &[Token]) -> Option<Text> {
     // The unreserved words are more specific: `A loses disk` is about a disk, and not about an election.
-    let mut all = UNRESERVED_VERBS.iter().chain(&RESERVED_VERBS);
+    let mut all = UNRESERVED_VERBS.iter().chain(&RESERVED_VERBS).chain(&EXTENDED_VERBS);
     let (verbs, examples) = all.find(|(verbs, _)| has_any(words, verbs))?;
     let example = Text::list(Join::Or, examples.iter().map(|line| format!("`{line}`")));
     Some(match *verbs {

@@ -34,6 +34,8 @@ use crate::sim::scenario::RuleName;
 /// The greatest length of a story's text.
 pub const TEXT_BYTES_MAX: usize = 1024 * 1024;
 const LINES_MAX: usize = 10_000;
+/// The limit on claims such as `A can win`, each of which costs another performance.
+const CAN_WIN_MAX: usize = 20;
 /// A mistake of the whole text is reported at this line.
 const FIRST_LINE: usize = 1;
 
@@ -57,6 +59,8 @@ pub(super) struct Script {
     pub(super) has_pre_vote: bool,
     pub(super) checks_quorum: bool,
     pub(super) lines: Vec<Line>,
+    /// The number of `lines` up to and including `begin here`, or 0 without that line.
+    set_up_length: usize,
 }
 
 /// A rule of Raft that a `bug:` or `rule:` line changes.
@@ -67,7 +71,7 @@ pub(super) struct Rule {
     pub(super) line: usize,
 }
 
-/// An event, a claim, a question or a caption.
+/// An event, a claim, a question, a mark or a caption.
 pub(super) struct Line {
     pub(super) number: usize,
     pub(super) statement: Statement,
@@ -90,7 +94,7 @@ pub fn is_story(text: &str) -> bool {
         return true;
     }
     // `spares: 4` is a setting in the liberal manner, but may be the log of a replica called `spares`. A valid table wins.
-    if has_story_lines(&narrow, Manner::Liberal) {
+    if has_story_lines(&narrow, Manner::Extended) {
         let is_table = text.parse::<Table>().is_ok();
         return !is_table && Script::read(&text).is_ok();
     }
@@ -98,7 +102,7 @@ pub fn is_story(text: &str) -> bool {
 }
 
 impl Script {
-    /// Reads the whole text in up to four attempts. Returns the first success, or else the last attempt's error.
+    /// Reads the whole text in up to six attempts. Returns the first success, or else the last attempt's error.
     ///
     /// | attempt | `Manner` | full-width signs | a line that needs this attempt |
     /// |---|---|---|---|
@@ -106,8 +110,9 @@ impl Script {
     /// | 2 | `Literal` | replaced by ASCII | `A－＞B`, from a Chinese keyboard |
     /// | 3 | `Liberal` | unchanged | `1. A -> B` |
     /// | 4 | `Liberal` | replaced by ASCII | `1. A－＞B` |
+    /// | 5, 6 | `Extended` | as above | `mark 1`, directly after `replicas: 1 2 3` |
     ///
-    /// `Liberal` knows more keywords, and skips list markers and a setting's full stop. It comes last because users share
+    /// `Liberal` knows more keywords, and skips list markers and a setting's full stop. It comes later because users share
     /// stories as links that contain the text. Such a text must keep its meaning if one of its names becomes a keyword.
     pub(super) fn read(text: &str) -> Result<Self, StoryError> {
         let text = normalised(text);
@@ -119,11 +124,22 @@ impl Script {
         }
         Self::read_in_either_width(&text, Manner::Literal)
             .or_else(|_| Self::read_in_either_width(&text, Manner::Liberal))
+            .or_else(|_| Self::read_in_either_width(&text, Manner::Extended))
     }
 
     /// Returns the author's name for a replica.
     pub(super) fn name(&self, id: ReplicaId) -> &str {
         &self.names[usize::from(id.0) - 1]
+    }
+
+    /// Returns the lines that are performed unseen. The last of them is `begin here`.
+    pub(super) fn set_up(&self) -> &[Line] {
+        &self.lines[..self.set_up_length]
+    }
+
+    /// Returns the lines after the set-up.
+    pub(super) fn shown_lines(&self) -> &[Line] {
+        &self.lines[self.set_up_length..]
     }
 
     /// True if any line passes the test.
@@ -155,6 +171,10 @@ impl Script {
                 let meant = nearest_word(question::statement_in(line), &script.names);
                 return Err(syntax_error(number, suggesting(meant, mistake)));
             }
+        }
+        let mut costly = script.lines.iter().filter(|line| line.statement.asks_who_can_win());
+        if let Some(line) = costly.nth(CAN_WIN_MAX) {
+            return Err(syntax_error(line.number, sentence!(syntax_can_win, most = CAN_WIN_MAX)));
         }
         script.has_no_ops |= script.has_bug_that_needs_no_ops();
         Ok(script)
@@ -211,6 +231,12 @@ impl Script {
         } else {
             statement(line, &self.names)?
         };
+        if matches!(statement, Statement::BeginHere) {
+            if self.set_up_length > 0 {
+                return Err(sentence!(syntax_begins_again));
+            }
+            self.set_up_length = self.lines.len() + 1;
+        }
         self.lines.push(Line {
             number,
             statement,

@@ -41,6 +41,16 @@ impl ShownState {
             .map_or(&[], |replica| &replica.log)
     }
 
+    /// Returns each replica as a change that lists its whole log.
+    pub(crate) fn complete_replicas(&self) -> Vec<ReplicaChange> {
+        let complete = |replica: &ReplicaState| ReplicaChange {
+            kept: 0,
+            appended: replica.log.clone(),
+            ..replica.no_change()
+        };
+        self.replicas.iter().map(complete).collect()
+    }
+
     /// Applies a change, and returns true if the replica now looks different.
     ///
     /// The first change of each replica adds it, so the first changes must be passed in the order of their IDs.

@@ -59,6 +59,12 @@ pub(crate) struct Transcript {
 }
 
 impl Transcript {
+    /// Attributes the following events and doubts to this line.
+    pub(crate) fn begin_line(&mut self, number: usize) {
+        self.event.line = number;
+        self.step.last_line = number;
+    }
+
     pub(crate) fn narrate(&mut self, sentence: Text) {
         self.event.sentences.push(sentence);
     }
@@ -101,6 +107,28 @@ impl Transcript {
     /// True if the present step has events, or is the first: even a story without events has one step.
     pub(crate) fn has_unfinished_step(&self) -> bool {
         !self.step.events.is_empty() || self.performance.steps.is_empty()
+    }
+
+    /// True if the last step has ended with a question, and no event or caption has come since.
+    pub(crate) fn directly_follows_question(&self) -> bool {
+        let Some(last) = self.performance.steps.last() else {
+            return false;
+        };
+        let ends_with_question = !last.questions.is_empty() && last.caption.is_none();
+        ends_with_question && self.step.events.is_empty()
+    }
+
+    /// Lets the last finished step reach to the present line, and returns it.
+    pub(crate) fn extend_last_step(&mut self) -> &mut PerformedStep {
+        let step = self.performance.steps.last_mut().expect("a step has ended");
+        step.last_line = self.step.last_line;
+        step
+    }
+
+    /// True if the present line has done a harm of the gravest kind.
+    pub(crate) fn line_breaks_guarantee(&self) -> bool {
+        let mut harms = self.events_of_line().filter_map(|event| event.harm.as_ref());
+        harms.any(|harm| gravity(harm) == Gravity::BrokenGuarantee)
     }
 
     /// Iterates backwards over the finished events of the present line.

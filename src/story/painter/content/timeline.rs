@@ -56,6 +56,7 @@ impl<'a> StoryTimeline<'a> {
             delayed: vec![0; story.names.len()],
             waiting: None,
         };
+        state.apply(&story.under_way);
         let mut timeline = Self {
             exchanges: Vec::new(),
             states: vec![state.clone()],
