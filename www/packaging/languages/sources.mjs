@@ -73,7 +73,8 @@ function contentIn(value, field) {
 
 /** Returns the title and the captions of an example story. @param {string} file @returns {Message[]} */
 function captionsIn(file) {
-  const texts = readFileSync(join(ROOT, file), "utf8").match(/(?<=^[#>] |^\? [^>\n]*> ).+/gm) ?? [];
+  const texts =
+    readFileSync(join(ROOT, file), "utf8").match(/(?<=^[#>] |^(?:\?|mark) [^>\n]*> ).+/gm) ?? [];
   return texts.map((english) => ({ key: "", english, file }));
 }
 
