@@ -115,6 +115,22 @@ test("the editor keeps its picture during a line, and completes the line only wh
   await expect(list).toBeHidden();
 });
 
+test("Tab finishes a word, which is no mistake while it has suggestions", async ({ page }) => {
+  await page.goto("./#story");
+  await field(page).fill(`${STORY}\n`);
+  await page.keyboard.type("mar");
+  await expect(page.locator(".result[inert]")).toBeVisible();
+  await expect(page.locator("#mistake, .lines .wrong")).toHaveCount(0);
+  await page.keyboard.press("Escape");
+  await expect(page.locator("#mistake")).toBeVisible();
+  await page.keyboard.press("Control+Space");
+  await page.keyboard.press("Tab");
+  await page.keyboard.type("C > next in line");
+  await expect(page.locator(".lines .directs")).toHaveText("mark C > next in line");
+  await expect(page.locator(".result:not([inert])")).toBeVisible();
+  expect(await violations(page)).toEqual([]);
+});
+
 test("the editor shows a doubt once, and saves or copies a PNG that fits a canvas", async ({
   page,
 }) => {

@@ -7,7 +7,18 @@
  */
 
 const FLAGS = ["answers", "editable", "quiz", "stops"];
-const WITH_VALUE = ["hide", "id", "lang", "layout", "print", "range", "step", "theme", "view", "width"];
+const WITH_VALUE = [
+  "hide",
+  "id",
+  "lang",
+  "layout",
+  "print",
+  "range",
+  "step",
+  "theme",
+  "view",
+  "width",
+];
 const HIDDEN_PARTS = ["legend", "store", "voters"];
 
 /** Returns the options as a tag's attributes. A line that has any other word is only a comment. */

@@ -21,6 +21,11 @@ export class Completions implements ReactiveController {
     return this.#chosen < 0 ? undefined : `completion-${this.#chosen}`;
   }
 
+  /** True if the list offers to continue the line with this number. */
+  isOpenAt(line: number | undefined): boolean {
+    return this.#phrases.length > 0 && line === this.#line;
+  }
+
   /** Only typing opens the list. Pasting, undoing and an input method close it. */
   follow(event: Event): void {
     const { inputType, isComposing } = event as InputEvent;
@@ -64,9 +69,8 @@ export class Completions implements ReactiveController {
   readonly place = (): void => {
     const [list, box] = [this.#find("#completions:not([hidden])"), this.#find(".field")];
     if (list && box) {
-      const number = this.#field.value.slice(0, this.#start).split("\n").length;
       const { offsetTop = 0, offsetHeight = 0 } =
-        this.#find(`.lines > :nth-child(${number})`) ?? {};
+        this.#find(`.lines > :nth-child(${this.#line})`) ?? {};
       list.style.top = `${Math.max(0, Math.min(offsetTop + offsetHeight - box.scrollTop, box.offsetHeight))}px`;
     }
   };
@@ -75,6 +79,9 @@ export class Completions implements ReactiveController {
   #obey({ key, ctrlKey, shiftKey, altKey, metaKey }: KeyboardEvent): boolean {
     const [count, phrase] = [this.#phrases.length, this.#phrases[this.#chosen]];
     const listens = count > 0 && !(ctrlKey || shiftKey || altKey || metaKey);
+    // Tab finishes a word that is begun. Between words it leaves the field, as users of a keyboard need.
+    const isInWord = this.#start < this.#field.selectionEnd;
+    const phraseForTab = phrase ?? (isInWord ? this.#phrases[0] : undefined);
     if (key === " " && ctrlKey) {
       this.#open(true);
     } else if (listens && key === "ArrowDown") {
@@ -83,6 +90,8 @@ export class Completions implements ReactiveController {
       this.#chosen -= 1;
     } else if (listens && key === "Enter" && phrase) {
       this.#accept(phrase);
+    } else if (listens && key === "Tab" && phraseForTab) {
+      this.#accept(phraseForTab);
     } else if (listens && key === "Escape") {
       this.close();
     } else {
@@ -115,6 +124,10 @@ export class Completions implements ReactiveController {
     field.setSelectionRange(this.#start, field.selectionEnd);
     // This command is deprecated, but every other way to insert text clears the history for undo.
     field.ownerDocument.execCommand("insertText", false, phrase);
+  }
+
+  get #line(): number {
+    return this.#field.value.slice(0, this.#start).split("\n").length;
   }
 
   get #field() {

@@ -104,6 +104,9 @@ export const editorStyle = css`
   .asks {
     color: var(--_accent);
   }
+  .directs {
+    color: color-mix(in srgb, var(--_accent) 50%, var(--_danger));
+  }
   .doubt {
     padding-inline-start: 0.625rem;
     border-inline-start: 3px solid var(--_accent);

@@ -25,7 +25,7 @@ import type { Given } from "../../logs/given.js";
 import { filePicture } from "../../logs/picture.js";
 import { RaftLogs } from "../../logs/raft-logs.js";
 import { clusterOf } from "../../logs/to-cluster.js";
-import { QUESTION } from "../lines.js";
+import { DIRECTION, QUESTION } from "../lines.js";
 import { type RaftStepDetail, RaftStory } from "../raft-story.js";
 import { Completions } from "./completions.js";
 import { editorStyle } from "./editor.css.js";
@@ -82,6 +82,13 @@ export class RaftEditor extends LitElement {
     return this.renderRoot.querySelector<HTMLTextAreaElement>("#text");
   }
 
+  /** A line that is not understood is no mistake yet, while there are suggestions to finish it. */
+  get #mistake() {
+    const { mistake } = this.reading;
+    const isUnfinished = !hasPicture(this.reading) && this.#completions.isOpenAt(mistake?.line);
+    return isUnfinished ? undefined : mistake;
+  }
+
   #shown(text = this.text): string {
     return this.shownAs?.(text) ?? text;
   }
@@ -100,7 +107,8 @@ export class RaftEditor extends LitElement {
   }
 
   override render() {
-    const { mistake, table, doubts } = this.reading;
+    const { table, doubts } = this.reading;
+    const mistake = this.#mistake;
     return html`<div class="sides">
       <div class="source">
         <slot></slot>
@@ -135,7 +143,8 @@ export class RaftEditor extends LitElement {
 
   /** A text area can't mark lines, so it lies over a marked copy of its text. */
   #lines() {
-    const { mistake, steps } = this.reading;
+    const { steps } = this.reading;
+    const mistake = this.#mistake;
     const { firstLine = 0, lastLine = 0 } = (steps?.length && this.marked) || {};
     const lines = this.#shown()
       .split("\n")
@@ -145,6 +154,7 @@ export class RaftEditor extends LitElement {
           wrong: at + 1 === mistake?.line,
           caption: /^\s*[>＞》]/.test(line),
           asks: QUESTION.test(line),
+          directs: DIRECTION.test(line),
           muted: /^\s*[#＃]/.test(line),
         });
         return html`<div class=${looks}>${line}</div>`;
@@ -272,13 +282,13 @@ export class RaftEditor extends LitElement {
     void this.#showLine(this.#shown().slice(0, this.#field?.selectionStart).split("\n").length);
   }
 
-  /** Shows the step that has this line, or else the last one. */
   /** Another story begins at its first step, with all its questions open. */
   async #showStart(): Promise<void> {
     await this.#showLine(1);
     this.renderRoot.querySelector("raft-story")?.player?.stopAt({ step: 1, isOpen: true });
   }
 
+  /** Shows the step that has this line, or else the last one. */
   async #showLine(line: number): Promise<void> {
     await this.updateComplete;
     const story = this.renderRoot.querySelector("raft-story");
