@@ -100,7 +100,11 @@ pub(super) fn loss(name: &Text, loss: Loss) -> Text {
 fn event(script: &Script, statement: &Statement) -> Text {
     let name = |id: &ReplicaId| script.name(*id);
     match statement {
-        Statement::Caption(_) | Statement::Question(_) | Statement::Claim(_) | Statement::Mark(_) | Statement::BeginHere => Text::default(),
+        Statement::Caption(_)
+        | Statement::Question(_)
+        | Statement::Claim(_)
+        | Statement::Mark(_)
+        | Statement::BeginHere => Text::default(),
 
         // Elections and leaders.
         Statement::TimeOut {

@@ -77,4 +77,3 @@ fn without_comment(text: &str, statement_end: usize) -> &str {
 fn is_outside_quotes(text: &str, at: usize) -> bool {
     tokens(&text[..at]).is_ok()
 }
-

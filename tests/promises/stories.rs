@@ -91,3 +91,15 @@ fn each_way_to_give_up_a_handover_still_plays() {
         &earlier,
     );
 }
+
+#[test]
+fn marks_and_a_set_up_keep_their_steps() {
+    let marks = serde_json::json!([
+        { "step": 1, "replicas": ["A", "B"], "entries": { "first": 1, "last": 2 }, "words": "2 of 3" },
+        { "step": 1, "replicas": ["C"], "entries": null, "words": "" },
+        { "step": 2, "replicas": ["A", "B"], "entries": { "first": 2, "last": 2 } },
+        { "step": 2, "replicas": ["A", "B", "C"] },
+    ]);
+    let earlier = serde_json::json!({ "error": null, "doubts": [], "marks": marks });
+    assert_prints("story", &format!("{FOLDER}/stories/marks.txt"), &earlier);
+}

@@ -18,7 +18,11 @@ use crate::story::script::Line;
 pub(super) fn perform(director: &mut Director, line: &Line) -> Outcome {
     let delivery = line.delivery;
     match &line.statement {
-        Statement::Caption(_) | Statement::Question(_) | Statement::Claim(_) | Statement::Mark(_) | Statement::BeginHere => Ok(()),
+        Statement::Caption(_)
+        | Statement::Question(_)
+        | Statement::Claim(_)
+        | Statement::Mark(_)
+        | Statement::BeginHere => Ok(()),
 
         // Elections.
         Statement::TimeOut {

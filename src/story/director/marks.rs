@@ -111,7 +111,10 @@ fn holders_of(director: &Director, first: usize, last: usize) -> Outcome<Group> 
 fn check_entry(director: &Director, id: ReplicaId, index: usize) -> Outcome {
     let name = director.cluster.name(id);
     if index < director.script.first_index {
-        Err(sentence!(given_first_index, index = director.script.first_index))
+        Err(sentence!(
+            given_first_index,
+            index = director.script.first_index
+        ))
     } else if index as u64 <= director.cluster.snapshot_index(id) {
         Err(sentence!(entry_in_snapshot, name, index))
     } else if index > director.shown.log(id).len() {

@@ -121,7 +121,12 @@ impl Director<'_> {
         opening::play_set_up(self)?;
         let script = self.script;
         // Without captions or questions, the table is a step of its own, and so is each line with events.
-        let ends_step = |line: &Line| matches!(line.statement, Statement::Caption(_) | Statement::Question(_));
+        let ends_step = |line: &Line| {
+            matches!(
+                line.statement,
+                Statement::Caption(_) | Statement::Question(_)
+            )
+        };
         let is_step_per_line = !script.shown_lines().iter().any(ends_step);
         if is_step_per_line && script.table.is_some() && script.set_up().is_empty() {
             self.end_table_step();

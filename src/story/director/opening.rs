@@ -25,7 +25,9 @@ pub(super) fn play_set_up(director: &mut Director) -> Result<(), StoryError> {
     if lines.is_empty() {
         return Ok(());
     }
-    let outcome = lines.iter().try_for_each(|line| play_unseen(director, line));
+    let outcome = lines
+        .iter()
+        .try_for_each(|line| play_unseen(director, line));
     open_with_present_state(director);
     outcome
 }
@@ -35,7 +37,9 @@ fn play_unseen(director: &mut Director, line: &Line) -> Result<(), StoryError> {
     match line.statement {
         // Here a caption is only a comment.
         Statement::Caption(_) => {}
-        Statement::Question(_) | Statement::Mark(_) => director.transcript.doubt(&sentence!(doubt_in_set_up)),
+        Statement::Question(_) | Statement::Mark(_) => {
+            director.transcript.doubt(&sentence!(doubt_in_set_up))
+        }
         _ => director.play_line(line)?,
     }
     if director.transcript.line_breaks_guarantee() {
@@ -60,7 +64,10 @@ fn open_with_present_state(director: &mut Director) {
     };
     // Lines are retold only if a question follows. Its answer may depend on facts that no picture shows, such as votes.
     if !retold_lines.is_empty() {
-        let lines = Text::list(Join::Sentences, retold_lines.iter().map(|line| &line.sentence));
+        let lines = Text::list(
+            Join::Sentences,
+            retold_lines.iter().map(|line| &line.sentence),
+        );
         performance.settings = take(&mut performance.settings).then(sentence!(given_set_up, lines));
     }
 }

@@ -106,9 +106,9 @@ pub(super) fn caption(director: &mut Director, text: &str) {
 fn subject_of(cluster: &Cluster, claim: &Claim) -> QuestionSubject {
     match claim {
         // To judge who can win, the reader needs the same picture as for a commit: the roles and the logs.
-        Claim::EntryCommitted { at: None, .. } | Claim::PutCommitted { .. } | Claim::CanWin { .. } => {
-            QuestionSubject::Commit
-        }
+        Claim::EntryCommitted { at: None, .. }
+        | Claim::PutCommitted { .. }
+        | Claim::CanWin { .. } => QuestionSubject::Commit,
         // A leader needs no announcement to know of its own commit.
         Claim::EntryCommitted {
             at: Some(named), ..

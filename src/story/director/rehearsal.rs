@@ -26,13 +26,25 @@ fn try_election(director: &Director, candidate: ReplicaId) -> Outcome<Text> {
     if rehearsal.cluster.leads(candidate) {
         perform(&mut rehearsal, Statement::Reboot(vec![candidate]))?;
     }
-    let election = Statement::Elect { candidate, voters: ALL, term: None, wins: true };
+    let election = Statement::Elect {
+        candidate,
+        voters: ALL,
+        term: None,
+        wins: true,
+    };
     perform(&mut rehearsal, election)?;
 
     let cluster = &rehearsal.cluster;
     let term = cluster.term(candidate);
-    let voters = cluster.replicas_where(&|id| id == candidate || rehearsal.ballots.has_voted_for(id, term, candidate));
-    Ok(sentence!(would_win, name = cluster.name(candidate), term, names = cluster.names(&voters)))
+    let voters = cluster.replicas_where(&|id| {
+        id == candidate || rehearsal.ballots.has_voted_for(id, term, candidate)
+    });
+    Ok(sentence!(
+        would_win,
+        name = cluster.name(candidate),
+        term,
+        names = cluster.names(&voters)
+    ))
 }
 
 /// Returns a second director, which has performed the events before the present line.

@@ -31,7 +31,9 @@ use crate::sim::scenario::{
 use crate::sim::{FORMAT, Moment, Recording, ShownMoment, World};
 use crate::story::grammar::Statement;
 use crate::story::script::{Line, Rule, Script};
-use crate::story::{Bugs, PerformedStep, StoryError, StoryPerformance, StoryRule, of_table, retelling};
+use crate::story::{
+    Bugs, PerformedStep, StoryError, StoryPerformance, StoryRule, of_table, retelling,
+};
 
 /// The simulator's seed. It is fixed, so that a story always plays in the same way.
 const SEED: u64 = 1;
@@ -64,7 +66,10 @@ pub(in crate::story) fn prepare(script: &Script, bugs: Bugs) -> Result<Director<
         opening: changes::since_last_event(&mut director),
         ..StoryPerformance::default()
     };
-    director.transcript.step = PerformedStep { first_line: 1, ..PerformedStep::default() };
+    director.transcript.step = PerformedStep {
+        first_line: 1,
+        ..PerformedStep::default()
+    };
     if director.last_question.is_some() {
         director.transcript.performance.settings = retelling::settings(script);
     }

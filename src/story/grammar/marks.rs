@@ -27,7 +27,11 @@ pub(in crate::story) struct WrittenMark {
 pub(in crate::story) enum MarkTarget {
     Replicas(Group),
     /// The entries from one index to another. Without `at`, they are ringed wherever they are.
-    Entries { first: usize, last: usize, at: Option<Group> },
+    Entries {
+        first: usize,
+        last: usize,
+        at: Option<Group>,
+    },
 }
 
 /// True if the line's first word is `mark`.
@@ -54,7 +58,9 @@ pub(super) fn read(line: &str, names: &[String]) -> Result<WrittenMark, Text> {
 /// True for the word `entry`. If a replica has that name, a number must follow.
 fn introduces_entries(noun: &Token, rest: &[Token], names: &[String]) -> bool {
     let is_name = find_name(noun, names).is_some();
-    let has_number = rest.first().is_some_and(|word| word.text.starts_with(char::is_numeric));
+    let has_number = rest
+        .first()
+        .is_some_and(|word| word.text.starts_with(char::is_numeric));
     noun.is_any_of(&["entry", "entries"]) && (has_number || !is_name)
 }
 

@@ -97,7 +97,10 @@ impl Matches {
 
     /// `A can win`
     pub(super) fn can_win(&self) -> Statement {
-        Statement::Claim(Claim::CanWin { candidate: self.replica(), holds: !self.is_negated })
+        Statement::Claim(Claim::CanWin {
+            candidate: self.replica(),
+            holds: !self.is_negated,
+        })
     }
 
     /// `A sends entry 2 to B C`

@@ -113,13 +113,18 @@ pub(in crate::story) enum Statement {
 impl Statement {
     /// True if the line makes something happen in the cluster.
     pub(in crate::story) fn is_event(&self) -> bool {
-        !matches!(self, Self::Caption(_) | Self::Question(_) | Self::Claim(_) | Self::Mark(_) | Self::BeginHere)
+        !matches!(
+            self,
+            Self::Caption(_) | Self::Question(_) | Self::Claim(_) | Self::Mark(_) | Self::BeginHere
+        )
     }
 
     /// True for `A can win`, as a claim or as a question.
     pub(in crate::story) fn asks_who_can_win(&self) -> bool {
         match self {
-            Self::Claim(claim) | Self::Question(Question { claim, .. }) => matches!(claim, Claim::CanWin { .. }),
+            Self::Claim(claim) | Self::Question(Question { claim, .. }) => {
+                matches!(claim, Claim::CanWin { .. })
+            }
             _ => false,
         }
     }
@@ -202,7 +207,10 @@ pub(in crate::story) enum Claim {
         holds: bool,
     },
     /// `A can win`
-    CanWin { candidate: ReplicaId, holds: bool },
+    CanWin {
+        candidate: ReplicaId,
+        holds: bool,
+    },
     /// `A cannot add D`
     ChangeRefused(Change),
 }

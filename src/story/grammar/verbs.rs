@@ -73,7 +73,9 @@ const EXTENDED_VERBS: [(&str, &[&str]); 3] = [
 
 /// True if the words have one of the [`EXTENDED_VERBS`].
 pub(in crate::story) fn has_extended_verb(words: &[Token]) -> bool {
-    EXTENDED_VERBS.iter().any(|(verbs, _)| has_any(words, verbs))
+    EXTENDED_VERBS
+        .iter()
+        .any(|(verbs, _)| has_any(words, verbs))
 }
 
 /// True if the words have one of the [`RESERVED_VERBS`].
@@ -99,7 +101,10 @@ pub(super) fn has_any(words: &[Token], keywords: &str) -> bool {
 /// Returns correct lines with the same verb as these words.
 pub(super) fn example_for(words: &[Token]) -> Option<Text> {
     // The unreserved words are more specific: `A loses disk` is about a disk, and not about an election.
-    let mut all = UNRESERVED_VERBS.iter().chain(&RESERVED_VERBS).chain(&EXTENDED_VERBS);
+    let mut all = UNRESERVED_VERBS
+        .iter()
+        .chain(&RESERVED_VERBS)
+        .chain(&EXTENDED_VERBS);
     let (verbs, examples) = all.find(|(verbs, _)| has_any(words, verbs))?;
     let example = Text::list(Join::Or, examples.iter().map(|line| format!("`{line}`")));
     Some(match *verbs {

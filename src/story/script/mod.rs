@@ -172,9 +172,15 @@ impl Script {
                 return Err(syntax_error(number, suggesting(meant, mistake)));
             }
         }
-        let mut costly = script.lines.iter().filter(|line| line.statement.asks_who_can_win());
+        let mut costly = script
+            .lines
+            .iter()
+            .filter(|line| line.statement.asks_who_can_win());
         if let Some(line) = costly.nth(CAN_WIN_MAX) {
-            return Err(syntax_error(line.number, sentence!(syntax_can_win, most = CAN_WIN_MAX)));
+            return Err(syntax_error(
+                line.number,
+                sentence!(syntax_can_win, most = CAN_WIN_MAX),
+            ));
         }
         script.has_no_ops |= script.has_bug_that_needs_no_ops();
         Ok(script)

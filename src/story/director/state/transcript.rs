@@ -127,7 +127,9 @@ impl Transcript {
 
     /// True if the present line has done a harm of the gravest kind.
     pub(crate) fn line_breaks_guarantee(&self) -> bool {
-        let mut harms = self.events_of_line().filter_map(|event| event.harm.as_ref());
+        let mut harms = self
+            .events_of_line()
+            .filter_map(|event| event.harm.as_ref());
         harms.any(|harm| gravity(harm) == Gravity::BrokenGuarantee)
     }
 
