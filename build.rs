@@ -28,15 +28,15 @@ fn main() {
     for subject in SUBJECTS {
         generate::sentences(&sources.join("text/en"), subject);
     }
-    #[cfg(feature = "cli")]
+    #[cfg(feature = "adapters")]
     generate::write(
         "translations.rs",
         &translations::list(&sources.join("text")),
     );
 }
 
-/// Only the command line has translations, so editing one rebuilds no wasm.
-#[cfg(feature = "cli")]
+/// Only the command line and the adapters have translations, so editing one rebuilds nothing for `serve`.
+#[cfg(feature = "adapters")]
 mod translations {
     use std::collections::BTreeSet;
     use std::fmt::Write as _;

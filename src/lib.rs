@@ -45,6 +45,9 @@
 
 #![cfg_attr(not(target_family = "wasm"), forbid(unsafe_code))]
 
+#[cfg(feature = "adapters")]
+#[doc(hidden)]
+pub mod adapters;
 pub mod adversary;
 pub mod course;
 pub mod document;

@@ -1,7 +1,8 @@
 //! Puts what a figure needs into the page itself, because an adapter returns only text to its generator.
 
 use base64ct::{Base64, Encoding as _};
-use raftarium::notes::Html;
+
+use crate::notes::Html;
 
 // `cargo xtask viewer` builds these two from `www/src/app/notes`.
 const STYLE: &str = include_str!("figure.css");

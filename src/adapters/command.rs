@@ -1,55 +1,28 @@
-//! `raftarium notes`: checks and draws the stories and tables in course notes. Each of them is called a *block*.
+//! `raftarium notes`: checks the stories and tables in files of Markdown and HTML. Each of them is called a *block*.
 //!
-//! A story (`raft-story`) is a script of events in a cluster, and a table (`raft-logs`) lists the replicas' logs.
-//! `raftarium::notes` checks and draws one block. These modules find the blocks, and put the drawings in their place.
+//! ```text
+//! $ raftarium notes week1.md --out site
+//! Checked 2 blocks: 0 errors, 0 warnings, 0 doubts. The copy is in site.
+//! ```
 //!
-//! | module | job |
-//! |---|---|
-//! | `sources`, `encoding` | list and read the author's files |
-//! | `markdown`, `fences`, `dialects`, `front_matter` | find the blocks in Markdown |
-//! | `html`, `html_code`, `html_tokens`, `html_text` | find the blocks in HTML |
-//! | `page` | holds a page's blocks, and replaces them |
-//! | `report` | checks and draws each block, and collects the findings |
-//! | `copy`, `manifest` | write the copy for `--out` |
-//! | `mdbook`, `pandoc`, `pandoc_nodes` | the adapters for those generators |
-//! | `assets` | embeds styles, scripts and pictures in an adapter's output |
-//! | `origins` | finds an adapter's blocks in the author's file, for their line numbers |
-
-mod assets;
-mod copy;
-mod dialects;
-mod encoding;
-mod fences;
-mod front_matter;
-mod html;
-mod html_code;
-mod html_text;
-mod html_tokens;
-mod manifest;
-mod markdown;
-mod mdbook;
-mod origins;
-mod page;
-pub(super) mod pandoc;
-mod pandoc_nodes;
-mod report;
-mod sources;
+//! The native program and the npm package both parse their arguments into [`Options`], so a new flag reaches both.
 
 use std::io::Write;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use clap::Args;
-use raftarium::text::translation::Language;
 
-use super::output::{self, Force};
-use super::{CliError, Exit, picture};
-use copy::NotesCopy;
-use page::NotesPage;
-use report::{NotesReport, PageSettings};
-use sources::NotesFile;
+use super::copy::{ForeignFiles, NotesCopy};
+use super::pages::page::NotesPage;
+use super::report::{NotesReport, PageSettings};
+use super::sources::{self, NotesFile};
+use super::{AdapterError, Host, Verdict, mdbook};
+use crate::text::translation::Language;
 
+/// Check or draw all stories and tables in course notes.
 #[derive(Args)]
-pub(super) struct Options {
+#[allow(clippy::struct_excessive_bools, reason = "each is a flag")]
+pub struct Options {
     /// Markdown and HTML files, or folders that hold them.
     #[arg(required_unless_present = "mdbook", value_name = "PATH")]
     paths: Vec<PathBuf>,
@@ -63,30 +36,44 @@ pub(super) struct Options {
     #[arg(long, requires = "out")]
     answers: bool,
     /// The pictures' language, unless a page or a block names its own [default: en].
-    #[arg(long, value_name = "CODE", value_parser = picture::language, requires = "out")]
+    #[arg(long, value_name = "CODE", value_parser = Language::parse, requires = "out")]
     lang: Option<Language>,
-    #[command(flatten)]
-    force: Force,
+    /// Let an output replace a file that Raftarium did not write. Inputs stay protected.
+    #[arg(long)]
+    force: bool,
     /// Act as a preprocessor of mdBook.
     #[arg(long, conflicts_with_all = ["json", "out"])]
     mdbook: bool,
 }
 
-pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliError> {
-    if options.mdbook {
-        return mdbook::run(&options.paths, out);
+impl Options {
+    fn foreign_files(&self) -> ForeignFiles {
+        if self.force { ForeignFiles::Replace } else { ForeignFiles::Keep }
     }
-    check_notes(options, out)
+}
+
+/// Runs the command. `out` is the standard output.
+///
+/// # Errors
+/// If a file or a block cannot be read, or an output cannot be written.
+pub fn run(host: &dyn Host, options: &Options, out: &mut impl Write) -> Result<Verdict, AdapterError> {
+    if options.mdbook {
+        return mdbook::run(host, &options.paths, out);
+    }
+    check_notes(host, options, out)
 }
 
 /// Checks all files, and writes the copy for `--out` if they have no error.
-fn check_notes(options: &Options, out: &mut impl Write) -> Result<Exit, CliError> {
-    output::refuse_dash("--out", options.out.as_deref())?;
-    let sources = sources::list(&options.paths)?;
+fn check_notes(host: &dyn Host, options: &Options, out: &mut impl Write) -> Result<Verdict, AdapterError> {
+    if options.out.as_deref().map(Path::as_os_str) == Some("-".as_ref()) {
+        let reason = "this output cannot be printed; give a name instead of -";
+        return Err(AdapterError::option("--out", reason));
+    }
+    let sources = sources::list(host, &options.paths)?;
     let mut report = NotesReport::default();
     let mut copy = NotesCopy::default();
     for source in &sources {
-        check_file(source, options, &mut report, &mut copy)?;
+        check_file(host, source, options, &mut report, &mut copy)?;
     }
     print_findings(&report, options, out)?;
     // A check that found nothing must not look like a pass.
@@ -96,7 +83,7 @@ fn check_notes(options: &Options, out: &mut impl Write) -> Result<Exit, CliError
     let mut summary = report.summary();
     if let Some(folder) = &options.out {
         if report.error_count() == 0 {
-            copy.write(folder, &sources, options.force)?;
+            copy.write(host, folder, &sources, options.foreign_files())?;
             summary = format!("{summary} The copy is in {}.", folder.display());
         } else {
             summary += " No copy was written.";
@@ -113,7 +100,7 @@ fn print_findings(
     report: &NotesReport,
     options: &Options,
     out: &mut impl Write,
-) -> Result<(), CliError> {
+) -> Result<(), AdapterError> {
     if options.json {
         super::write_json(report, out)?;
     } else {
@@ -122,20 +109,20 @@ fn print_findings(
     Ok(())
 }
 
-fn nothing_found(paths: &[PathBuf]) -> CliError {
+fn nothing_found(paths: &[PathBuf]) -> AdapterError {
     let reason = "no story or table was found; they are code blocks marked `raft-story` or `raft-logs`, or tags of those names";
     let paths: Vec<_> = paths.iter().map(|path| path.to_string_lossy()).collect();
-    CliError::option(&paths.join(", "), reason)
+    AdapterError::option(&paths.join(", "), reason)
 }
 
 /// Checks a file's blocks. With `--out`, also adds the file and its pictures to the copy, which writes nothing yet.
-fn check_file(
+fn check_file(host: &dyn Host, 
     source: &NotesFile,
     options: &Options,
     report: &mut NotesReport,
     copy: &mut NotesCopy,
-) -> Result<(), CliError> {
-    let Some((page, encoding)) = source.read_if_page()? else {
+) -> Result<(), AdapterError> {
+    let Some((page, encoding)) = source.read_if_page(host)? else {
         copy.add_unchanged(source);
         return Ok(());
     };

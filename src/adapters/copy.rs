@@ -4,16 +4,14 @@
 //! *manifest* in that folder records a checksum for each written file, by which the next run recognises the file.
 
 use std::collections::BTreeSet;
-use std::fs::{self, File};
 use std::io::BufReader;
 use std::path::{Path, PathBuf};
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 use super::manifest::{Checksums, CopyManifest, MANIFEST};
-use super::sources::{NotesFile, unread};
-use crate::cli::output::{Force, Output};
-use crate::cli::{CliError, files};
+use super::sources::NotesFile;
+use super::{AdapterError, Host, PathKind};
 
 const ESCAPED_IN_ADDRESS: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.');
 const FOREIGN_FILE: &str = "this file is not as an earlier copy left it, and would be replaced; give --out another folder, or add --force";
@@ -22,6 +20,14 @@ const FOREIGN_FILE: &str = "this file is not as an earlier copy left it, and wou
 #[derive(Default)]
 pub(super) struct NotesCopy {
     files: Vec<CopiedFile>,
+}
+
+/// What to do with a file in the copy's folder that someone else has written or edited.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum ForeignFiles {
+    /// Stop with an error if the copy needs its name.
+    Keep,
+    Replace,
 }
 
 struct CopiedFile {
@@ -77,36 +83,36 @@ impl NotesCopy {
 
     /// Checks all files before it writes the first. A file that is already right is left alone.
     pub(super) fn write(
-        &self,
+        &self,host: &dyn Host, 
         folder: &Path,
         sources: &[NotesFile],
-        force: Force,
-    ) -> Result<(), CliError> {
-        self.check_names(folder, sources)?;
-        let mut manifest = CopyManifest::of(folder);
+        foreign_files: ForeignFiles,
+    ) -> Result<(), AdapterError> {
+        self.check_names(host, folder, sources)?;
+        let mut manifest = CopyManifest::of(host, folder);
         let mut outdated = Vec::new();
         for file in &self.files {
-            let checksums = file.checksums()?;
+            let checksums = file.checksums(host)?;
             let target = folder.join(&file.relative);
-            match file.compare_with(&target, &checksums, &manifest)? {
+            match file.compare_with(host, &target, &checksums, &manifest)? {
                 Target::UpToDate => manifest.record(&file.relative, &checksums),
-                Target::Foreign if !force.is_given() => {
-                    return Err(CliError::file(&target, FOREIGN_FILE));
+                Target::Foreign if foreign_files == ForeignFiles::Keep => {
+                    return Err(AdapterError::file(&target, FOREIGN_FILE));
                 }
                 Target::Foreign | Target::Replaceable => outdated.push((file, checksums)),
             }
         }
-        let written = write_files(&outdated, folder, &mut manifest);
+        let written = write_files(host, &outdated, folder, &mut manifest);
         // Even after an error, the next run must recognise the files that were written.
-        let saved = save(&manifest, folder);
+        let saved = host.save(&folder.join(MANIFEST), manifest.to_json().as_bytes());
         written.and(saved)
     }
 
     /// Fails if a file would replace another of the copy, or a source. `--force` allows neither.
-    fn check_names(&self, folder: &Path, sources: &[NotesFile]) -> Result<(), CliError> {
+    fn check_names(&self, host: &dyn Host, folder: &Path, sources: &[NotesFile]) -> Result<(), AdapterError> {
         let originals: BTreeSet<PathBuf> = sources
             .iter()
-            .filter_map(|source| fs::canonicalize(&source.path).ok())
+            .filter_map(|source| host.canonical(&source.path).ok())
             .collect();
         let mut names = BTreeSet::new();
         for file in &self.files {
@@ -114,11 +120,11 @@ impl NotesCopy {
             if !names.insert(&file.relative) {
                 let reason =
                     "a picture would get the name of this file of the notes; rename that file";
-                return Err(CliError::file(&target, reason));
+                return Err(AdapterError::file(&target, reason));
             }
-            if fs::canonicalize(&target).is_ok_and(|path| originals.contains(&path)) {
+            if host.canonical(&target).is_ok_and(|path| originals.contains(&path)) {
                 let reason = "the copy would replace its own source; give --out another folder";
-                return Err(CliError::file(&target, reason));
+                return Err(AdapterError::file(&target, reason));
             }
         }
         Ok(())
@@ -126,21 +132,21 @@ impl NotesCopy {
 }
 
 impl CopiedFile {
-    fn checksums(&self) -> Result<Checksums, CliError> {
+    fn checksums(&self, host: &dyn Host) -> Result<Checksums, AdapterError> {
         match &self.contents {
             CopiedContents::New(bytes) => Ok(Checksums::of(bytes.as_slice())?),
-            CopiedContents::SameAs(source) => checksums_of_file(source),
+            CopiedContents::SameAs(source) => checksums_of_file(host, source),
         }
     }
 
     /// Compares this file, whose checksums are `new`, with whatever is at `target` now.
     fn compare_with(
-        &self,
+        &self,host: &dyn Host, 
         target: &Path,
         new: &Checksums,
         manifest: &CopyManifest,
-    ) -> Result<Target, CliError> {
-        let Some(old) = checksums_of_existing(target)? else {
+    ) -> Result<Target, AdapterError> {
+        let Some(old) = checksums_of_existing(host, target)? else {
             return Ok(Target::Replaceable);
         };
         let is_from_earlier_copy = manifest.lists(&self.relative, &old);
@@ -155,49 +161,43 @@ impl CopiedFile {
     }
 
     /// Writes the file. If that fails, an earlier version keeps its contents.
-    fn write_into(&self, folder: &Path) -> Result<(), CliError> {
+    fn write_into(&self, host: &dyn Host, folder: &Path) -> Result<(), AdapterError> {
         let target = folder.join(&self.relative);
-        files::make_folder(target.parent().unwrap_or(folder))?;
-        let output = Output::in_copy(&target)?;
         match &self.contents {
-            CopiedContents::New(bytes) => output.write(bytes),
-            CopiedContents::SameAs(source) => output.copy_from(source),
+            CopiedContents::New(bytes) => host.save(&target, bytes),
+            CopiedContents::SameAs(source) => host.save_copy(source, &target),
         }
     }
 }
 
 /// Writes the files until one fails, and records each in the manifest.
-fn write_files(
+fn write_files(host: &dyn Host, 
     files: &[(&CopiedFile, Checksums)],
     folder: &Path,
     manifest: &mut CopyManifest,
-) -> Result<(), CliError> {
+) -> Result<(), AdapterError> {
     for (file, checksums) in files {
-        file.write_into(folder)?;
+        file.write_into(host, folder)?;
         manifest.record(&file.relative, checksums);
     }
     Ok(())
 }
 
-fn save(manifest: &CopyManifest, folder: &Path) -> Result<(), CliError> {
-    Output::in_copy(&folder.join(MANIFEST))?.write(manifest.to_json())
-}
-
 /// Returns nothing if the file is missing or empty, and so has nothing to lose.
-fn checksums_of_existing(path: &Path) -> Result<Option<Checksums>, CliError> {
-    match fs::metadata(path) {
-        Ok(existing) if !existing.is_file() => {
+fn checksums_of_existing(host: &dyn Host, path: &Path) -> Result<Option<Checksums>, AdapterError> {
+    match host.inspect(path) {
+        Ok(PathKind::Folder | PathKind::Other) => {
             let reason =
                 "this is no ordinary file, but the copy needs its name; give --out another folder";
-            Err(CliError::file(path, reason))
+            Err(AdapterError::file(path, reason))
         }
-        Ok(existing) if existing.len() > 0 => Ok(Some(checksums_of_file(path)?)),
+        Ok(PathKind::File { bytes }) if bytes > 0 => Ok(Some(checksums_of_file(host, path)?)),
         _ => Ok(None),
     }
 }
 
-fn checksums_of_file(path: &Path) -> Result<Checksums, CliError> {
-    File::open(path)
+fn checksums_of_file(host: &dyn Host, path: &Path) -> Result<Checksums, AdapterError> {
+    host.open(path)
         .and_then(|file| Checksums::of(BufReader::new(file)))
-        .map_err(|error| unread(path, &error))
+        .map_err(|error| AdapterError::unread(path, &error))
 }

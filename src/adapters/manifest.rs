@@ -2,11 +2,12 @@
 //! checksums. A later run may replace a file that still has its checksum, because the author has not edited it.
 
 use std::collections::BTreeMap;
-use std::fs;
 use std::io::{self, BufRead};
 use std::path::{Path, PathBuf};
 
 use xxhash_rust::xxh64::Xxh64;
+
+use super::Host;
 
 /// The name of the list, in the folder of the copy.
 pub(super) const MANIFEST: &str = ".raftarium-notes";
@@ -19,8 +20,8 @@ pub(super) struct CopyManifest {
 
 impl CopyManifest {
     /// Reads a folder's list. If it is missing or damaged, no file counts as ours.
-    pub(super) fn of(folder: &Path) -> Self {
-        let json = fs::read(folder.join(MANIFEST)).unwrap_or_default();
+    pub(super) fn of(host: &dyn Host, folder: &Path) -> Self {
+        let json = host.read(&folder.join(MANIFEST)).unwrap_or_default();
         let checksums = serde_json::from_slice(&json).unwrap_or_default();
         Self { checksums }
     }

@@ -4,47 +4,45 @@
 //! `{"Chapter": {"path": "a.md", "content": "…", "sub_items": […]}}`. It stays untyped JSON, so that the fields of any
 //! version of mdBook pass through.
 
-use std::io::{self, IsTerminal as _, Write};
+use std::io::Write;
 use std::path::{Path, PathBuf};
 
-use raftarium::text::translation::Language;
 use serde_json::Value;
 
 use super::assets::{PageAssets, data_address};
-use super::markdown;
+use super::pages::markdown;
 use super::origins::BlockOrigins;
-use super::page::FoundBlock;
+use super::pages::page::FoundBlock;
 use super::report::{NotesReport, PageSettings};
-use crate::cli::{CliError, Exit, write_json};
+use super::{AdapterError, Host, Verdict, write_json};
+use crate::text::translation::Language;
 
 /// Answers one of mdBook's two calls: `supports RENDERER`, whose words are parsed as paths, or the one with the book.
-pub(super) fn run(arguments: &[PathBuf], out: &mut impl Write) -> Result<Exit, CliError> {
+pub(super) fn run(host: &dyn Host, arguments: &[PathBuf], out: &mut impl Write) -> Result<Verdict, AdapterError> {
     // mdBook first asks whether its renderer is supported. All are.
     if matches!(arguments, [question, _renderer] if question == Path::new("supports")) {
-        return Ok(Exit::Clean);
+        return Ok(Verdict::Passed);
     }
-    let Some((context, mut book)) = read_input() else {
+    let Some((context, mut book)) = read_input(host, ) else {
         let reason = "--mdbook takes a book from mdBook; `raftarium notes --help` shows the lines for book.toml";
-        return Err(CliError::option("the standard input", reason));
+        return Err(AdapterError::option("the standard input", reason));
     };
-    let mut preprocessor = Preprocessor::new(&context);
+    let mut preprocessor = Preprocessor::new(host, &context);
     preprocessor.draw_items(book.get_mut("items"));
     // A book has only one of the two lists: mdBook 0.4 calls it `sections`, and later versions `items`.
     preprocessor.draw_items(book.get_mut("sections"));
-    preprocessor.report.print_findings(&mut io::stderr())?;
+    preprocessor.report.print_findings(&mut host.standard_error())?;
     write_json(&book, out)?;
     preprocessor.report.exit()
 }
 
-/// Returns the context and the book. A user who has typed the command should not be left waiting.
-fn read_input() -> Option<(Value, Value)> {
-    if io::stdin().is_terminal() {
-        return None;
-    }
-    serde_json::from_reader(io::stdin().lock()).ok()
+/// Returns the context and the book.
+fn read_input(host: &dyn Host, ) -> Option<(Value, Value)> {
+    serde_json::from_slice(&host.standard_input().ok()?).ok()
 }
 
 struct Preprocessor<'a> {
+host: &'a dyn Host,
     /// The folder of `book.toml`.
     root: &'a Path,
     /// The folder of the chapters, within the root.
@@ -58,12 +56,13 @@ struct Preprocessor<'a> {
 }
 
 impl<'a> Preprocessor<'a> {
-    fn new(context: &'a Value) -> Self {
+    fn new(host: &'a dyn Host, context: &'a Value) -> Self {
         let book = &context["config"]["book"];
         let ours = &context["config"]["preprocessor"]["raftarium"];
         let language = book["language"].as_str().and_then(Language::find);
         Self {
-            root: Path::new(context["root"].as_str().unwrap_or(".")),
+host,
+root: Path::new(host: &'a dyn Host, context["root"].as_str().unwrap_or(".")),
             source_folder: Path::new(book["src"].as_str().unwrap_or("src")),
             script: ours["script"].as_str(),
             renders_html: context["renderer"] == "html",
@@ -99,7 +98,7 @@ impl<'a> Preprocessor<'a> {
 
         let mut current = Chapter {
             file: file.display().to_string(),
-            origins: BlockOrigins::of(&self.root.join(&file)),
+            origins: BlockOrigins::of(self.host, &self.root.join(&file)),
             script: self.script.map(|address| seen_from(path, address)),
             assets: PageAssets::default(),
         };

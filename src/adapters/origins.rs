@@ -2,11 +2,11 @@
 //! and mdBook passes a chapter after it has included other files.
 
 use std::collections::{BTreeMap, VecDeque};
-use std::fs;
 use std::path::Path;
 
-use super::markdown;
-use super::page::{BlockLines, FoundBlock};
+use super::Host;
+use super::pages::markdown;
+use super::pages::page::{BlockLines, FoundBlock};
 
 /// The places of the blocks in one file.
 pub(super) struct BlockOrigins {
@@ -16,8 +16,9 @@ pub(super) struct BlockOrigins {
 
 impl BlockOrigins {
     /// Returns nothing if the file cannot be read.
-    pub(super) fn of(file: &Path) -> Option<Self> {
-        let page = markdown::read(fs::read_to_string(file).ok()?);
+    pub(super) fn of(host: &dyn Host, file: &Path) -> Option<Self> {
+        let bytes = host.read(file).ok()?;
+let page = markdown::read(String::from_utf8(bytes).ok()?);
         let mut by_text: BTreeMap<String, VecDeque<BlockLines>> = BTreeMap::new();
         for block in page.blocks {
             let queue = by_text.entry(key_of(&block)).or_default();

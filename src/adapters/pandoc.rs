@@ -4,22 +4,21 @@
 //! is marked `raft-story` or `raft-logs` is replaced: by HTML with buttons for a web page, and by pictures for any other
 //! format. Quarto is a publishing tool that runs pandoc, and so this filter too.
 
-use std::env;
-use std::io::{self, Write};
+use std::ffi::OsString;
+use std::io::Write;
 use std::path::Path;
 
-use raftarium::notes::PAPER_WIDTH;
-use raftarium::text::translation::Language;
 use serde_json::Value;
 use xxhash_rust::xxh64::xxh64;
 
 use super::assets::{PageAssets, data_address};
 use super::origins::BlockOrigins;
-use super::page::FoundBlock;
+use super::pages::page::FoundBlock;
 use super::pandoc_nodes::{self as nodes, MarkedCode};
 use super::report::{NotesReport, PageSettings};
-use crate::cli::output::Output;
-use crate::cli::{CliError, Exit, files, write_json};
+use super::{AdapterError, Host, Verdict, write_json};
+use crate::notes::PAPER_WIDTH;
+use crate::text::translation::Language;
 
 /// The formats whose result is one page that may run scripts.
 const WEB_FORMATS: [&str; 8] = [
@@ -31,28 +30,33 @@ const ARTICLE_WIDTH: i32 = 540;
 const QUARTO_PICTURES: &str = "raftarium_files";
 
 /// Returns the output format, if pandoc has started the program as a filter. pandoc passes no other argument.
-pub(in crate::cli) fn format() -> Option<String> {
-    if env::var_os("PANDOC_VERSION").is_none() || env::var_os("PANDOC_READER_OPTIONS").is_none() {
-        return None;
+pub fn format(host: &dyn Host, arguments: &[OsString]) -> Option<String> {
+    let is_set = |name| host.variable(name).is_some();
+    match arguments {
+        [format] if is_set("PANDOC_VERSION") && is_set("PANDOC_READER_OPTIONS") => format.to_str().map(String::from),
+        _ => None,
     }
-    let mut arguments = env::args_os().skip(1);
-    let format = arguments.next()?.into_string().ok()?;
-    arguments.next().is_none().then_some(format)
 }
 
-pub(in crate::cli) fn run(format: &str, out: &mut impl Write) -> Result<Exit, CliError> {
-    let mut document: Value = serde_json::from_reader(io::stdin().lock())
-        .map_err(|error| CliError::option("pandoc's document", error))?;
-    let mut filter = PandocFilter::new(format, &document["meta"]);
+/// Reads the document from the standard input, and writes it to `out` with its figures.
+///
+/// # Errors
+/// If the document or a block cannot be read, or an output cannot be written.
+pub fn run(host: &dyn Host, format: &str, out: &mut impl Write) -> Result<Verdict, AdapterError> {
+    let input = host.standard_input().map_err(|error| AdapterError::unread(Path::new("pandoc's document"), &error))?;
+    let mut document: Value = serde_json::from_slice(&input)
+        .map_err(|error| AdapterError::option("pandoc's document", error))?;
+    let mut filter = PandocFilter::new(host, format, &document["meta"]);
     if let Some(blocks) = document.get_mut("blocks") {
         filter.walk(blocks)?;
     }
-    filter.report.print_findings(&mut io::stderr())?;
+    filter.report.print_findings(&mut host.standard_error())?;
     write_json(&document, out)?;
     filter.report.exit()
 }
 
-struct PandocFilter {
+struct PandocFilter<'a> {
+host: &'a dyn Host,
     /// Present if Quarto has started pandoc.
     quarto: Option<QuartoDocument>,
     /// True if the format takes figures with steps. Any other gets pictures.
@@ -77,21 +81,21 @@ struct QuartoDocument {
 }
 
 impl QuartoDocument {
-    fn from_environment() -> Option<Self> {
-        let name = env::var("QUARTO_DOCUMENT_FILE").ok()?;
-        let origins = env::var_os("QUARTO_DOCUMENT_PATH")
-            .and_then(|folder| BlockOrigins::of(&Path::new(&folder).join(&name)));
+    fn from_environment(host: &dyn Host, ) -> Option<Self> {
+        let name = host.variable("QUARTO_DOCUMENT_FILE")?;
+        let origins = host.variable("QUARTO_DOCUMENT_PATH")
+            .and_then(|folder| BlockOrigins::of(host, &Path::new(&folder).join(&name)));
         Some(Self { name, origins })
     }
 }
 
-impl PandocFilter {
-    fn new(format: &str, metadata: &Value) -> Self {
-        let quarto = QuartoDocument::from_environment();
+impl<'a> PandocFilter<'a> {
+    fn new(host: &'a dyn Host, format: &str, metadata: &Value) -> Self {
+        let quarto = QuartoDocument::from_environment(host, );
         let is_article = format == "latex" && quarto.is_none();
         let language = nodes::metadata_word(&metadata["lang"]).and_then(Language::find);
         Self {
-            quarto,
+host, quarto,
             is_web_page: WEB_FORMATS.contains(&format),
             width: if is_article {
                 ARTICLE_WIDTH
@@ -110,7 +114,7 @@ impl PandocFilter {
     }
 
     /// Replaces our code blocks in a node or a list of nodes, at any depth.
-    fn walk(&mut self, node: &mut Value) -> Result<(), CliError> {
+    fn walk(&mut self, node: &mut Value) -> Result<(), AdapterError> {
         if let Some(code) = nodes::marked_code(node) {
             if let Some(figure) = self.draw(&code)? {
                 *node = figure;
@@ -139,7 +143,7 @@ impl PandocFilter {
     }
 
     /// Returns the node of a block's figure, unless the block has an error.
-    fn draw(&mut self, code: &MarkedCode) -> Result<Option<Value>, CliError> {
+    fn draw(&mut self, code: &MarkedCode) -> Result<Option<Value>, AdapterError> {
         self.block_count += 1;
         let (file, found) = self.locate(code);
         if self.is_web_page {
@@ -163,9 +167,9 @@ impl PandocFilter {
     }
 
     /// Returns an address for a picture: that of a new file for Quarto, or else one that holds the picture itself.
-    fn address_of(&self, svg: &str) -> Result<String, CliError> {
+    fn address_of(&self, svg: &str) -> Result<String, AdapterError> {
         if self.quarto.is_some() {
-            save_for_quarto(svg)
+            save_for_quarto(self.host, svg)
         } else {
             Ok(data_address(svg))
         }
@@ -196,9 +200,8 @@ impl PandocFilter {
 }
 
 /// Writes a picture, and returns its path. The name is a hash of the picture, so it replaces no other file.
-fn save_for_quarto(svg: &str) -> Result<String, CliError> {
+fn save_for_quarto(host: &dyn Host, svg: &str) -> Result<String, AdapterError> {
     let file = format!("{QUARTO_PICTURES}/{:016x}.svg", xxh64(svg.as_bytes(), 0));
-    files::make_folder(Path::new(QUARTO_PICTURES))?;
-    Output::in_copy(Path::new(&file))?.write(svg)?;
+    host.save(Path::new(&file), svg.as_bytes())?;
     Ok(file)
 }

@@ -3,9 +3,10 @@
 //! A node is `{"t": TYPE, "c": CONTENT}`, and its content is usually a list without names. Attributes are the list
 //! `[id, classes, pairs]`. The document stays untyped JSON, so that the nodes of any version of pandoc pass through.
 
-use raftarium::notes::BlockKind;
 use serde::Deserialize as _;
 use serde_json::{Value, json};
+
+use crate::notes::BlockKind;
 
 type NodeAttributes = (String, Vec<String>, Vec<(String, String)>);
 

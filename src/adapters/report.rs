@@ -13,13 +13,13 @@
 
 use std::io::{self, Write};
 
-use raftarium::notes::{Block, BlockFinding, BlockKind, Html, Image, Locale, Severity};
-use raftarium::text::translation::Language;
 use raftarium_input::plain::{counted, echo};
 use serde::{Serialize, Serializer};
 
-use super::page::{FoundBlock, NotesPage};
-use crate::cli::{CliError, Exit};
+use super::pages::page::{FoundBlock, NotesPage};
+use super::{AdapterError, Verdict};
+use crate::notes::{Block, BlockFinding, BlockKind, Html, Image, Locale, Severity};
+use crate::text::translation::Language;
 
 /// The choices for all blocks of a page.
 #[derive(Clone, Copy)]
@@ -150,14 +150,15 @@ impl NotesReport {
 
     /// Returns the exit status. An invalid block is bad input, whereas any other error is a failed check.
     /// Bad input wins if both occur. Warnings and doubts don't change the status.
-    pub(super) fn exit(&self) -> Result<Exit, CliError> {
+    pub(super) fn exit(&self) -> Result<Verdict, AdapterError> {
         for finding in &self.findings {
             if finding.severity == Severity::Invalid {
                 let reason = "a block cannot be read or drawn";
-                return Err(CliError::option(&echo(&finding.file), reason));
+                return Err(AdapterError::option(&echo(&finding.file), reason));
             }
         }
-        Ok(Exit::clean_if(self.error_count() == 0))
+        if self.error_count() > 0 { return Ok(Verdict::Failed); }
+Ok(Verdict::Passed)
     }
 
     /// Records a block's findings after `draw` has run, because drawing may add some.

@@ -97,7 +97,7 @@ enum Command {
     Figure(figure::Options),
     /// Check a story with a real cluster, or draw it.
     Story(story::Options),
-    /// Check or draw all stories and tables in course notes.
+    // The summary is at the options, which the npm package shares.
     Notes(notes::Options),
     /// Write a simulated run as a diagram, a trace or a history.
     Export(export::Options),
@@ -218,8 +218,8 @@ const CLOSED_PIPE_STATUS: u8 = 141;
 /// Runs the subcommand that the arguments of the process name.
 pub(crate) fn main() -> ExitCode {
     let mut out: io::BufWriter<Box<dyn Write>> = io::BufWriter::new(Box::new(io::stdout().lock()));
-    if let Some(format) = notes::pandoc::format() {
-        return status(notes::pandoc::run(&format, &mut out), out.flush()).into();
+    if let Some(format) = notes::pandoc_format() {
+        return status(notes::run_filter(&format, &mut out), out.flush()).into();
     }
     let matches = help::command().try_get_matches();
     let command = match matches.and_then(|matches| CommandLine::from_arg_matches(&matches)) {

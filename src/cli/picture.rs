@@ -12,7 +12,7 @@ pub(super) struct Appearance {
     #[arg(long, value_parser = ["light", "dark"], requires = "svg", conflicts_with_all = ["json", "link"])]
     theme: Option<String>,
     /// The picture's language, such as zh-Hans [default: en].
-    #[arg(long, value_name = "CODE", value_parser = language, requires = "svg", conflicts_with_all = ["json", "link"])]
+    #[arg(long, value_name = "CODE", value_parser = Language::parse, requires = "svg", conflicts_with_all = ["json", "link"])]
     lang: Option<Language>,
 }
 
@@ -52,9 +52,4 @@ pub(super) fn checked(name: &'static str) -> impl Fn(&str) -> Result<String, &'s
             .set(name, value)
             .map(|()| value.to_owned())
     }
-}
-
-pub(super) fn language(code: &str) -> Result<Language, String> {
-    let codes: Vec<&str> = Language::all().map(|language| language.code).collect();
-    Language::find(code).ok_or_else(|| format!("the languages are {}", codes.join(", ")))
 }

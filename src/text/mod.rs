@@ -11,7 +11,7 @@ mod interventions;
 mod notices;
 pub(crate) mod printable;
 mod requests;
-#[cfg(feature = "cli")]
+#[cfg(feature = "adapters")]
 #[doc(hidden)]
 pub mod translation;
 

@@ -48,6 +48,15 @@ impl Language {
         exact.or_else(|| Self::all().find(|language| base(language.code) == base(code)))
     }
 
+    /// Like [`find`](Self::find), for the value of a flag.
+    ///
+    /// # Errors
+    /// If there is no such language. The message lists the languages.
+    pub fn parse(code: &str) -> Result<Self, String> {
+        let codes: Vec<&str> = Self::all().map(|language| language.code).collect();
+        Self::find(code).ok_or_else(|| format!("the languages are {}", codes.join(", ")))
+    }
+
     /// Spells out a text. A sentence without a translation stays English.
     pub fn words(self, text: &Text) -> String {
         match text {

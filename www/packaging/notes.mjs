@@ -14,8 +14,8 @@ export async function notesAssets() {
     minify: true,
   });
   return {
-    "src/cli/notes/figure.css": oneLine(code.toString()),
-    "src/cli/notes/stepper.js": oneLine(await bundle("script.ts", "iife")),
+    "src/adapters/figure.css": oneLine(code.toString()),
+    "src/adapters/stepper.js": oneLine(await bundle("script.ts", "iife")),
   };
 }
 

@@ -6,7 +6,7 @@ use super::page::with_references;
 
 /// The encoding of a page. A byte order mark counts as a part of the page's text.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum PageEncoding {
+pub(crate) enum PageEncoding {
     Utf8,
     Utf16LittleEndian,
     Utf16BigEndian,
@@ -15,7 +15,7 @@ pub(super) enum PageEncoding {
 }
 
 impl PageEncoding {
-    pub(super) fn of(bytes: &[u8]) -> Self {
+    pub(crate) fn of(bytes: &[u8]) -> Self {
         match bytes {
             [0xff, 0xfe, ..] => Self::Utf16LittleEndian,
             [0xfe, 0xff, ..] => Self::Utf16BigEndian,
@@ -25,7 +25,7 @@ impl PageEncoding {
     }
 
     /// Returns the text, unless it is damaged UTF-16.
-    pub(super) fn decode(self, bytes: &[u8]) -> Option<String> {
+    pub(crate) fn decode(self, bytes: &[u8]) -> Option<String> {
         let encoding: &Encoding = match self {
             Self::Utf8 => UTF_8,
             Self::Utf16LittleEndian => UTF_16LE,
@@ -37,14 +37,14 @@ impl PageEncoding {
     }
 
     /// Prepares new markup for the page. If the encoding is unknown, only ASCII is safe, so `é` becomes `&#233;`.
-    pub(super) fn make_encodable(self, markup: String) -> String {
+    pub(crate) fn make_encodable(self, markup: String) -> String {
         if self == Self::Unknown {
             return with_references(&markup, |sign| !sign.is_ascii());
         }
         markup
     }
 
-    pub(super) fn encode(self, text: &str) -> Vec<u8> {
+    pub(crate) fn encode(self, text: &str) -> Vec<u8> {
         match self {
             Self::Utf8 => text.into(),
             Self::Utf16LittleEndian => text.encode_utf16().flat_map(u16::to_le_bytes).collect(),

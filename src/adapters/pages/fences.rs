@@ -6,9 +6,9 @@
 use std::ops::Range;
 
 use pulldown_cmark::{CodeBlockKind, Event, Tag};
-use raftarium::notes::BlockKind;
 
 use super::page::{FenceWarning, FoundBlock, LineIndex};
+use crate::notes::BlockKind;
 
 pub(super) const FENCE_SIGNS: [char; 2] = ['`', '~'];
 const UNCLOSED: &str = "This block has no closing fence, so it takes in the text after it.";

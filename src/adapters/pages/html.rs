@@ -11,14 +11,14 @@
 
 use std::ops::Range;
 
-use raftarium::notes::BlockKind;
 
 use super::html_code::authors_part;
 use super::html_text::recover;
 use super::html_tokens::{HtmlKind, HtmlToken, StartTag, read_content, tokens};
 use super::page::{BlockLines, FoundBlock, LineIndex, NotesPage};
+use crate::notes::BlockKind;
 
-pub(super) fn read(text: String) -> NotesPage {
+pub(crate) fn read(text: String) -> NotesPage {
     NotesPage {
         blocks: blocks_in(text.as_bytes(), &LineIndex::of(&text)),
         language: language_of(text.as_bytes()),

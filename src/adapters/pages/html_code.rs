@@ -7,9 +7,9 @@
 //! <div class="highlight-raft-logs"><b>Title</b><pre>1</pre><pre><code>a: 1 1</code></pre></div>
 //! ```
 
-use raftarium::notes::BlockKind;
 
 use super::html_tokens::{HtmlKind, HtmlToken, StartTag, read_content};
+use crate::notes::BlockKind;
 
 /// Generators add these elements, and an author may add a picture for readers without scripts.
 const ADDITIONS: [&str; 7] = [

@@ -20,7 +20,7 @@ use super::{dialects, front_matter, html};
 /// the same. It is a control character, which notes don't contain.
 const MASKED_BRACKET: u8 = 1;
 
-pub(super) fn read(text: String) -> NotesPage {
+pub(crate) fn read(text: String) -> NotesPage {
     let index = LineIndex::of(&text);
     let body_start = front_matter::body_start(&text);
     let events = parse(&text, body_start);

@@ -6,57 +6,58 @@
 use std::fmt::Write as _;
 use std::ops::Range;
 
-use raftarium::notes::{BlockKind, Image};
 
-pub(super) const BYTE_ORDER_MARK: char = '\u{feff}';
+use crate::notes::{BlockKind, Image};
+
+pub(crate) const BYTE_ORDER_MARK: char = '\u{feff}';
 /// The characters that have a meaning in some dialect of Markdown.
 const MARKDOWN_SIGNS: &str = "\\[]<>&{}*_`$|~^@\"";
 
 /// A file of Markdown or HTML that has been searched.
-pub(super) struct NotesPage {
-    pub(super) text: String,
+pub(crate) struct NotesPage {
+    pub(crate) text: String,
     /// The blocks in the order of the text. They don't overlap.
-    pub(super) blocks: Vec<FoundBlock>,
-    pub(super) warnings: Vec<FenceWarning>,
-    pub(super) is_markdown: bool,
+    pub(crate) blocks: Vec<FoundBlock>,
+    pub(crate) warnings: Vec<FenceWarning>,
+    pub(crate) is_markdown: bool,
     /// The language in the front matter, or of the element `html`.
-    pub(super) language: Option<String>,
+    pub(crate) language: Option<String>,
 }
 
 /// A warning about a code block whose fence seems to be mistyped.
-pub(super) struct FenceWarning {
-    pub(super) line: usize,
-    pub(super) message: &'static str,
+pub(crate) struct FenceWarning {
+    pub(crate) line: usize,
+    pub(crate) message: &'static str,
 }
 
 /// A story or a table in a page.
 #[derive(Clone)]
-pub(super) struct FoundBlock {
-    pub(super) kind: BlockKind,
-    pub(super) text: String,
+pub(crate) struct FoundBlock {
+    pub(crate) kind: BlockKind,
+    pub(crate) text: String,
     /// The names and values of a tag's attributes.
-    pub(super) attributes: Vec<(String, String)>,
+    pub(crate) attributes: Vec<(String, String)>,
     /// The bytes of the page, with the fences or the tags.
-    pub(super) range: Range<usize>,
-    pub(super) lines: BlockLines,
+    pub(crate) range: Range<usize>,
+    pub(crate) lines: BlockLines,
     /// True for a code block of Markdown, and false for HTML.
-    pub(super) is_fenced: bool,
+    pub(crate) is_fenced: bool,
     /// The reason why the block cannot be read.
-    pub(super) error: Option<&'static str>,
+    pub(crate) error: Option<&'static str>,
 }
 
 /// The lines of a page in which a block is written.
 #[derive(Clone)]
-pub(super) struct BlockLines {
+pub(crate) struct BlockLines {
     /// The line of the opening fence or tag. pandoc may not supply it.
-    pub(super) opening: Option<usize>,
+    pub(crate) opening: Option<usize>,
     /// The page's line for each line of the block's text.
-    pub(super) of_text: Vec<usize>,
+    pub(crate) of_text: Vec<usize>,
 }
 
 impl BlockLines {
     /// Converts a line of the block's text, from 1, to a line of the page. A line after the end counts as the last.
-    pub(super) fn in_page(&self, line: usize) -> Option<usize> {
+    pub(crate) fn in_page(&self, line: usize) -> Option<usize> {
         let index = line.checked_sub(1)?;
         self.of_text.get(index).or(self.of_text.last()).copied()
     }
@@ -64,7 +65,7 @@ impl BlockLines {
 
 impl FoundBlock {
     /// Returns a code block. If the line of its opening fence is unknown, its text keeps its own line numbers.
-    pub(super) fn fenced(
+    pub(crate) fn fenced(
         kind: BlockKind,
         text: String,
         range: Range<usize>,
@@ -84,7 +85,7 @@ impl FoundBlock {
     }
 
     /// Returns the markup of an image: Markdown in place of a code block, and HTML in place of a tag.
-    pub(super) fn image_markup(&self, image: &Image, address: &str) -> String {
+    pub(crate) fn image_markup(&self, image: &Image, address: &str) -> String {
         if !self.is_fenced {
             return image.html(address).into_markup();
         }
@@ -97,7 +98,7 @@ impl FoundBlock {
 
 impl NotesPage {
     /// Returns the page's text with its blocks replaced. `replace` returns one line of markup, or `None` to keep a block.
-    pub(super) fn replaced(
+    pub(crate) fn replaced(
         &self,
         mut replace: impl FnMut(&FoundBlock) -> Option<String>,
     ) -> String {
@@ -168,7 +169,7 @@ fn has_text(line: &str) -> bool {
 }
 
 /// Writes the chosen characters as numeric references, such as `&#60;`.
-pub(super) fn with_references(text: &str, is_chosen: impl Fn(char) -> bool) -> String {
+pub(crate) fn with_references(text: &str, is_chosen: impl Fn(char) -> bool) -> String {
     let mut markup = String::new();
     for sign in text.chars() {
         if is_chosen(sign) {
@@ -181,19 +182,19 @@ pub(super) fn with_references(text: &str, is_chosen: impl Fn(char) -> bool) -> S
 }
 
 /// Converts the parsers' byte offsets to line numbers.
-pub(super) struct LineIndex {
+pub(crate) struct LineIndex {
     /// The offset of each `\n`.
     line_feeds: Vec<usize>,
 }
 
 impl LineIndex {
-    pub(super) fn of(text: &str) -> Self {
+    pub(crate) fn of(text: &str) -> Self {
         let line_feeds = text.match_indices('\n').map(|(offset, _)| offset).collect();
         Self { line_feeds }
     }
 
     /// Returns the line of a byte, from 1.
-    pub(super) fn line_at(&self, offset: usize) -> usize {
+    pub(crate) fn line_at(&self, offset: usize) -> usize {
         self.line_feeds.partition_point(|&feed| feed < offset) + 1
     }
 }

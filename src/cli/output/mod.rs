@@ -1,12 +1,12 @@
-//! Writes the files that the user asks for. Only an [`Output`] can write, and making one checks that nothing would
-//! be destroyed. A command therefore makes its outputs before its work.
+//! Writes the files that the user asks for. Making an [`Output`] checks that nothing would be destroyed, so a command
+//! makes its outputs before its work. Only `notes` calls `replace` itself, since it keeps a list of its own files.
 
 mod format;
-mod replace;
+pub(super) mod replace;
 mod stream;
 
-use std::fs::{self, File, Permissions};
-use std::io::{Cursor, ErrorKind, Read, Seek};
+use std::fs::{self, File};
+use std::io::{Cursor, Read};
 use std::path::{Path, PathBuf};
 
 use same_file::Handle;
@@ -107,19 +107,6 @@ impl Output {
         Ok(Self { name, target })
     }
 
-    /// Returns the output for a file in a copy of notes, which the caller has compared with the copy's manifest. A
-    /// symbolic link is replaced, because writing through it would change a file outside the copy.
-    pub(super) fn in_copy(file: &Path) -> Result<Self, CliError> {
-        if file.is_dir() {
-            let error = files::unwritten(&ErrorKind::IsADirectory.into());
-            return Err(CliError::file(file, error));
-        }
-        Ok(Self {
-            name: file.to_owned(),
-            target: Some(file.to_owned()),
-        })
-    }
-
     /// Fails if another output of the same command would replace this one.
     pub(super) fn keep_apart(&self, other: &Self) -> Result<(), CliError> {
         if self.target.is_some() && self.target == other.target {
@@ -133,24 +120,9 @@ impl Output {
 
     /// Writes the file. If that fails, an existing file keeps its contents.
     pub(super) fn write(&self, contents: impl AsRef<[u8]>) -> Result<(), CliError> {
-        self.fill(&mut Cursor::new(contents.as_ref()), None)
-    }
-
-    /// Like [`write`](Self::write), with the contents and the permissions of a file of any size.
-    pub(super) fn copy_from(&self, source: &Path) -> Result<(), CliError> {
-        let unread = |error| CliError::file(source, files::unread(&error));
-        let mut contents = File::open(source).map_err(unread)?;
-        let permissions = contents.metadata().map_err(unread)?.permissions();
-        self.fill(&mut contents, Some(permissions))
-    }
-
-    fn fill(
-        &self,
-        contents: &mut (impl Read + Seek),
-        permissions: Option<Permissions>,
-    ) -> Result<(), CliError> {
+        let contents = &mut Cursor::new(contents.as_ref());
         let written = match &self.target {
-            Some(target) => replace::write(target, contents, permissions),
+            Some(target) => replace::write(target, contents, None),
             None => stream::append(&self.name, contents),
         };
         match written {

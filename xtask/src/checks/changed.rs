@@ -41,8 +41,8 @@ const PLACES: &[(&str, &[Input])] = {
     &[
         // These files are used far from their folders.
         ("src/cli/judge/viewer.html", &[CommandLine, Page]),
-        ("src/cli/notes/figure.css", &[CommandLine, Page]),
-        ("src/cli/notes/stepper.js", &[CommandLine, Page]),
+        ("src/adapters/figure.css", &[CommandLine, Page]),
+        ("src/adapters/stepper.js", &[CommandLine, Page]),
         (
             "www/src/features/own/judge/runtime.js",
             &[CommandLine, Page],

@@ -1,7 +1,7 @@
 /** The entry point of `raftarium/markdown-it`: checks and draws a page's stories and tables while it is built. */
 import { readFileSync } from "node:fs";
-import style from "../../../../src/cli/notes/figure.css?raw";
-import stepper from "../../../../src/cli/notes/stepper.js?raw";
+import style from "../../../../src/adapters/figure.css?raw";
+import stepper from "../../../../src/adapters/stepper.js?raw";
 import { type BuildOptions, build } from "./build.js";
 
 export type { BuildOptions };

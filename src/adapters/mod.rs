@@ -1,0 +1,55 @@
+//! Checks and draws the stories and tables in course notes. Each of them is called a *block*.
+//!
+//! A story (`raft-story`) is a script of events in a cluster, and a table (`raft-logs`) lists the replicas' logs.
+//! [`crate::notes`] checks and draws one block. An *adapter* finds the blocks in the input of a tool such as mdBook, and
+//! puts the drawings in their place.
+//!
+//! This code runs in the native program, and as wasm in the npm package. So it reaches files and the environment only
+//! through a [`Host`]. It is not a stable interface.
+//!
+//! | module | job |
+//! |---|---|
+//! | `command` | `raftarium notes` and its flags |
+//! | `mdbook`, `pandoc` | the adapters for those tools |
+//! | `sources`, `walk` | list and read the author's files |
+//! | `pages` | finds the blocks in Markdown and HTML |
+//! | `report` | checks and draws each block, and collects the findings |
+//! | `copy`, `manifest` | write the copy for `--out` |
+//! | `assets` | embeds styles, scripts and pictures in an adapter's output |
+//! | `origins` | finds an adapter's blocks in the author's file, for their line numbers |
+//! | `host`, `error` | the access to files, and its errors |
+
+mod assets;
+pub mod command;
+mod copy;
+pub mod error;
+mod host;
+mod manifest;
+mod mdbook;
+mod origins;
+mod pages;
+pub mod pandoc;
+mod pandoc_nodes;
+mod report;
+mod sources;
+mod walk;
+
+use std::io::{self, Write};
+
+pub use error::AdapterError;
+pub use host::{Host, PathKind};
+
+/// The result of checking notes whose blocks could all be read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Verdict {
+    /// There are at most warnings and doubts.
+    Passed,
+    /// A line of a story cannot happen, or a claim is false.
+    Failed,
+}
+
+/// Writes one JSON value as one line.
+fn write_json(value: &impl serde::Serialize, out: &mut impl Write) -> io::Result<()> {
+    serde_json::to_writer(&mut *out, value)?;
+    writeln!(out)
+}

@@ -1,0 +1,22 @@
+//! Finds the stories and tables in a page of notes. Each of them is called a *block*.
+//!
+//! `markdown::read` and `html::read` take a page's text, and return a `NotesPage`, which lists the blocks with their
+//! bytes and lines.
+//!
+//! | module | job |
+//! |---|---|
+//! | `encoding` | turns a file's bytes into text, and back |
+//! | `markdown`, `fences`, `dialects`, `front_matter` | find the blocks in Markdown |
+//! | `html`, `html_code`, `html_tokens`, `html_text` | find the blocks in HTML |
+//! | `page` | holds a page's blocks, and replaces them |
+
+mod dialects;
+pub(super) mod encoding;
+pub(super) mod fences;
+mod front_matter;
+pub(super) mod html;
+mod html_code;
+mod html_text;
+mod html_tokens;
+pub(super) mod markdown;
+pub(super) mod page;
