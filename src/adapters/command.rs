@@ -48,7 +48,11 @@ pub struct Options {
 
 impl Options {
     fn foreign_files(&self) -> ForeignFiles {
-        if self.force { ForeignFiles::Replace } else { ForeignFiles::Keep }
+        if self.force {
+            ForeignFiles::Replace
+        } else {
+            ForeignFiles::Keep
+        }
     }
 }
 
@@ -56,7 +60,11 @@ impl Options {
 ///
 /// # Errors
 /// If a file or a block cannot be read, or an output cannot be written.
-pub fn run(host: &dyn Host, options: &Options, out: &mut impl Write) -> Result<Verdict, AdapterError> {
+pub fn run(
+    host: &dyn Host,
+    options: &Options,
+    out: &mut impl Write,
+) -> Result<Verdict, AdapterError> {
     if options.mdbook {
         return mdbook::run(host, &options.paths, out);
     }
@@ -64,7 +72,11 @@ pub fn run(host: &dyn Host, options: &Options, out: &mut impl Write) -> Result<V
 }
 
 /// Checks all files, and writes the copy for `--out` if they have no error.
-fn check_notes(host: &dyn Host, options: &Options, out: &mut impl Write) -> Result<Verdict, AdapterError> {
+fn check_notes(
+    host: &dyn Host,
+    options: &Options,
+    out: &mut impl Write,
+) -> Result<Verdict, AdapterError> {
     if options.out.as_deref().map(Path::as_os_str) == Some("-".as_ref()) {
         let reason = "this output cannot be printed; give a name instead of -";
         return Err(AdapterError::option("--out", reason));
@@ -116,7 +128,8 @@ fn nothing_found(paths: &[PathBuf]) -> AdapterError {
 }
 
 /// Checks a file's blocks. With `--out`, also adds the file and its pictures to the copy, which writes nothing yet.
-fn check_file(host: &dyn Host, 
+fn check_file(
+    host: &dyn Host,
     source: &NotesFile,
     options: &Options,
     report: &mut NotesReport,

@@ -83,7 +83,8 @@ impl NotesCopy {
 
     /// Checks all files before it writes the first. A file that is already right is left alone.
     pub(super) fn write(
-        &self,host: &dyn Host, 
+        &self,
+        host: &dyn Host,
         folder: &Path,
         sources: &[NotesFile],
         foreign_files: ForeignFiles,
@@ -109,7 +110,12 @@ impl NotesCopy {
     }
 
     /// Fails if a file would replace another of the copy, or a source. `--force` allows neither.
-    fn check_names(&self, host: &dyn Host, folder: &Path, sources: &[NotesFile]) -> Result<(), AdapterError> {
+    fn check_names(
+        &self,
+        host: &dyn Host,
+        folder: &Path,
+        sources: &[NotesFile],
+    ) -> Result<(), AdapterError> {
         let originals: BTreeSet<PathBuf> = sources
             .iter()
             .filter_map(|source| host.canonical(&source.path).ok())
@@ -122,7 +128,10 @@ impl NotesCopy {
                     "a picture would get the name of this file of the notes; rename that file";
                 return Err(AdapterError::file(&target, reason));
             }
-            if host.canonical(&target).is_ok_and(|path| originals.contains(&path)) {
+            if host
+                .canonical(&target)
+                .is_ok_and(|path| originals.contains(&path))
+            {
                 let reason = "the copy would replace its own source; give --out another folder";
                 return Err(AdapterError::file(&target, reason));
             }
@@ -141,7 +150,8 @@ impl CopiedFile {
 
     /// Compares this file, whose checksums are `new`, with whatever is at `target` now.
     fn compare_with(
-        &self,host: &dyn Host, 
+        &self,
+        host: &dyn Host,
         target: &Path,
         new: &Checksums,
         manifest: &CopyManifest,
@@ -171,7 +181,8 @@ impl CopiedFile {
 }
 
 /// Writes the files until one fails, and records each in the manifest.
-fn write_files(host: &dyn Host, 
+fn write_files(
+    host: &dyn Host,
     files: &[(&CopiedFile, Checksums)],
     folder: &Path,
     manifest: &mut CopyManifest,

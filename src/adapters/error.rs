@@ -81,4 +81,3 @@ fn in_words(error: &io::Error) -> io::Error {
     };
     io::Error::new(error.kind(), words)
 }
-

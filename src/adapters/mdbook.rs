@@ -10,20 +10,24 @@ use std::path::{Path, PathBuf};
 use serde_json::Value;
 
 use super::assets::{PageAssets, data_address};
-use super::pages::markdown;
 use super::origins::BlockOrigins;
+use super::pages::markdown;
 use super::pages::page::FoundBlock;
 use super::report::{NotesReport, PageSettings};
 use super::{AdapterError, Host, Verdict, write_json};
 use crate::text::translation::Language;
 
 /// Answers one of mdBook's two calls: `supports RENDERER`, whose words are parsed as paths, or the one with the book.
-pub(super) fn run(host: &dyn Host, arguments: &[PathBuf], out: &mut impl Write) -> Result<Verdict, AdapterError> {
+pub(super) fn run(
+    host: &dyn Host,
+    arguments: &[PathBuf],
+    out: &mut impl Write,
+) -> Result<Verdict, AdapterError> {
     // mdBook first asks whether its renderer is supported. All are.
     if matches!(arguments, [question, _renderer] if question == Path::new("supports")) {
         return Ok(Verdict::Passed);
     }
-    let Some((context, mut book)) = read_input(host, ) else {
+    let Some((context, mut book)) = read_input(host) else {
         let reason = "--mdbook takes a book from mdBook; `raftarium notes --help` shows the lines for book.toml";
         return Err(AdapterError::option("the standard input", reason));
     };
@@ -31,18 +35,20 @@ pub(super) fn run(host: &dyn Host, arguments: &[PathBuf], out: &mut impl Write) 
     preprocessor.draw_items(book.get_mut("items"));
     // A book has only one of the two lists: mdBook 0.4 calls it `sections`, and later versions `items`.
     preprocessor.draw_items(book.get_mut("sections"));
-    preprocessor.report.print_findings(&mut host.standard_error())?;
+    preprocessor
+        .report
+        .print_findings(&mut host.standard_error())?;
     write_json(&book, out)?;
     preprocessor.report.exit()
 }
 
 /// Returns the context and the book.
-fn read_input(host: &dyn Host, ) -> Option<(Value, Value)> {
+fn read_input(host: &dyn Host) -> Option<(Value, Value)> {
     serde_json::from_slice(&host.standard_input().ok()?).ok()
 }
 
 struct Preprocessor<'a> {
-host: &'a dyn Host,
+    host: &'a dyn Host,
     /// The folder of `book.toml`.
     root: &'a Path,
     /// The folder of the chapters, within the root.
@@ -61,8 +67,8 @@ impl<'a> Preprocessor<'a> {
         let ours = &context["config"]["preprocessor"]["raftarium"];
         let language = book["language"].as_str().and_then(Language::find);
         Self {
-host,
-root: Path::new(host: &'a dyn Host, context["root"].as_str().unwrap_or(".")),
+            host,
+            root: Path::new(context["root"].as_str().unwrap_or(".")),
             source_folder: Path::new(book["src"].as_str().unwrap_or("src")),
             script: ours["script"].as_str(),
             renders_html: context["renderer"] == "html",

@@ -18,7 +18,7 @@ impl BlockOrigins {
     /// Returns nothing if the file cannot be read.
     pub(super) fn of(host: &dyn Host, file: &Path) -> Option<Self> {
         let bytes = host.read(file).ok()?;
-let page = markdown::read(String::from_utf8(bytes).ok()?);
+        let page = markdown::read(String::from_utf8(bytes).ok()?);
         let mut by_text: BTreeMap<String, VecDeque<BlockLines>> = BTreeMap::new();
         for block in page.blocks {
             let queue = by_text.entry(key_of(&block)).or_default();

@@ -33,7 +33,9 @@ const QUARTO_PICTURES: &str = "raftarium_files";
 pub fn format(host: &dyn Host, arguments: &[OsString]) -> Option<String> {
     let is_set = |name| host.variable(name).is_some();
     match arguments {
-        [format] if is_set("PANDOC_VERSION") && is_set("PANDOC_READER_OPTIONS") => format.to_str().map(String::from),
+        [format] if is_set("PANDOC_VERSION") && is_set("PANDOC_READER_OPTIONS") => {
+            format.to_str().map(String::from)
+        }
         _ => None,
     }
 }
@@ -43,7 +45,9 @@ pub fn format(host: &dyn Host, arguments: &[OsString]) -> Option<String> {
 /// # Errors
 /// If the document or a block cannot be read, or an output cannot be written.
 pub fn run(host: &dyn Host, format: &str, out: &mut impl Write) -> Result<Verdict, AdapterError> {
-    let input = host.standard_input().map_err(|error| AdapterError::unread(Path::new("pandoc's document"), &error))?;
+    let input = host
+        .standard_input()
+        .map_err(|error| AdapterError::unread(Path::new("pandoc's document"), &error))?;
     let mut document: Value = serde_json::from_slice(&input)
         .map_err(|error| AdapterError::option("pandoc's document", error))?;
     let mut filter = PandocFilter::new(host, format, &document["meta"]);
@@ -56,7 +60,7 @@ pub fn run(host: &dyn Host, format: &str, out: &mut impl Write) -> Result<Verdic
 }
 
 struct PandocFilter<'a> {
-host: &'a dyn Host,
+    host: &'a dyn Host,
     /// Present if Quarto has started pandoc.
     quarto: Option<QuartoDocument>,
     /// True if the format takes figures with steps. Any other gets pictures.
@@ -81,9 +85,10 @@ struct QuartoDocument {
 }
 
 impl QuartoDocument {
-    fn from_environment(host: &dyn Host, ) -> Option<Self> {
+    fn from_environment(host: &dyn Host) -> Option<Self> {
         let name = host.variable("QUARTO_DOCUMENT_FILE")?;
-        let origins = host.variable("QUARTO_DOCUMENT_PATH")
+        let origins = host
+            .variable("QUARTO_DOCUMENT_PATH")
             .and_then(|folder| BlockOrigins::of(host, &Path::new(&folder).join(&name)));
         Some(Self { name, origins })
     }
@@ -91,11 +96,12 @@ impl QuartoDocument {
 
 impl<'a> PandocFilter<'a> {
     fn new(host: &'a dyn Host, format: &str, metadata: &Value) -> Self {
-        let quarto = QuartoDocument::from_environment(host, );
+        let quarto = QuartoDocument::from_environment(host);
         let is_article = format == "latex" && quarto.is_none();
         let language = nodes::metadata_word(&metadata["lang"]).and_then(Language::find);
         Self {
-host, quarto,
+            host,
+            quarto,
             is_web_page: WEB_FORMATS.contains(&format),
             width: if is_article {
                 ARTICLE_WIDTH

@@ -157,8 +157,10 @@ impl NotesReport {
                 return Err(AdapterError::option(&echo(&finding.file), reason));
             }
         }
-        if self.error_count() > 0 { return Ok(Verdict::Failed); }
-Ok(Verdict::Passed)
+        if self.error_count() > 0 {
+            return Ok(Verdict::Failed);
+        }
+        Ok(Verdict::Passed)
     }
 
     /// Records a block's findings after `draw` has run, because drawing may add some.

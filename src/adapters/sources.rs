@@ -7,9 +7,9 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 use super::pages::encoding::PageEncoding;
-use super::walk::FolderWalk;
 use super::pages::page::NotesPage;
 use super::pages::{html, markdown};
+use super::walk::FolderWalk;
 use super::{AdapterError, Host, PathKind};
 
 const PAGE_MIB_MAX: u64 = 256;
@@ -27,18 +27,28 @@ pub(super) struct NotesFile {
 
 impl NotesFile {
     /// Reads a page, and finds its blocks. Returns nothing for a file that is no page.
-    pub(super) fn read_if_page(&self, host: &dyn Host) -> Result<Option<(NotesPage, PageEncoding)>, AdapterError> {
+    pub(super) fn read_if_page(
+        &self,
+        host: &dyn Host,
+    ) -> Result<Option<(NotesPage, PageEncoding)>, AdapterError> {
         let Some(read_page) = reader_for(&self.path) else {
             return Ok(None);
         };
-        if let Ok(PathKind::File { bytes }) = host.inspect(&self.path) && bytes > PAGE_BYTES_MAX {
+        if let Ok(PathKind::File { bytes }) = host.inspect(&self.path)
+            && bytes > PAGE_BYTES_MAX
+        {
             let reason = format!("a page may have at most {PAGE_MIB_MAX} MiB");
             return Err(AdapterError::file(&self.path, reason));
         }
-        let bytes = host.read(&self.path).map_err(|error| AdapterError::unread(&self.path, &error))?;
+        let bytes = host
+            .read(&self.path)
+            .map_err(|error| AdapterError::unread(&self.path, &error))?;
         let encoding = PageEncoding::of(&bytes);
         let Some(text) = encoding.decode(&bytes) else {
-            return Err(AdapterError::file(&self.path, "this text in UTF-16 is damaged"));
+            return Err(AdapterError::file(
+                &self.path,
+                "this text in UTF-16 is damaged",
+            ));
         };
         let mut page = read_page(text);
         if encoding == PageEncoding::Unknown {
@@ -57,7 +67,8 @@ pub(super) fn list(host: &dyn Host, arguments: &[PathBuf]) -> Result<Vec<NotesFi
     let mut walk = FolderWalk::new(host);
     for argument in arguments {
         let folder = folder_of(host, argument)?;
-        let absolute_folder = absolute(host, folder).map_err(|error| AdapterError::unread(argument, &error))?;
+        let absolute_folder =
+            absolute(host, folder).map_err(|error| AdapterError::unread(argument, &error))?;
         for path in walk.files_at(argument)? {
             let absolute_path = absolute_folder.join(relative_to(folder, &path));
             by_absolute_path.entry(absolute_path).or_insert(path);
@@ -89,8 +100,10 @@ fn refuse_blocks_beyond_ascii(page: &mut NotesPage) {
 
 fn absolute(host: &dyn Host, folder: &Path) -> io::Result<PathBuf> {
     // The folder of a bare name is empty, and must be spelled `.` here.
-    if folder == Path::new("") { return host.canonical(Path::new(".")); }
-host.canonical(folder)
+    if folder == Path::new("") {
+        return host.canonical(Path::new("."));
+    }
+    host.canonical(folder)
 }
 
 fn relative_to(folder: &Path, file: &Path) -> PathBuf {
@@ -103,14 +116,19 @@ fn relative_to(folder: &Path, file: &Path) -> PathBuf {
 fn common_folder(one: &Path, other: &Path, argument: &Path) -> Result<PathBuf, AdapterError> {
     match one.ancestors().find(|parent| other.starts_with(parent)) {
         // Wasm takes `C:/a` and `D:/b` for relative paths, which have the empty path in common.
-Some(common) if common != Path::new("") => Ok(common.into()),
-        _ => Err(AdapterError::file(argument, "all notes must be on one drive")),
+        Some(common) if common != Path::new("") => Ok(common.into()),
+        _ => Err(AdapterError::file(
+            argument,
+            "all notes must be on one drive",
+        )),
     }
 }
 
 /// Returns a folder itself, or the folder of a page. Any other argument is an error.
 fn folder_of(host: &dyn Host, argument: &Path) -> Result<&Path, AdapterError> {
-    let kind = host.inspect(argument).map_err(|error| AdapterError::unread(argument, &error))?;
+    let kind = host
+        .inspect(argument)
+        .map_err(|error| AdapterError::unread(argument, &error))?;
     if kind == PathKind::Folder {
         return Ok(argument);
     }

@@ -11,7 +11,6 @@
 
 use std::ops::Range;
 
-
 use super::html_code::authors_part;
 use super::html_text::recover;
 use super::html_tokens::{HtmlKind, HtmlToken, StartTag, read_content, tokens};

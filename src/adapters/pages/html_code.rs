@@ -7,7 +7,6 @@
 //! <div class="highlight-raft-logs"><b>Title</b><pre>1</pre><pre><code>a: 1 1</code></pre></div>
 //! ```
 
-
 use super::html_tokens::{HtmlKind, HtmlToken, StartTag, read_content};
 use crate::notes::BlockKind;
 

@@ -6,7 +6,6 @@
 use std::fmt::Write as _;
 use std::ops::Range;
 
-
 use crate::notes::{BlockKind, Image};
 
 pub(crate) const BYTE_ORDER_MARK: char = '\u{feff}';
