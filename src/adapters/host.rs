@@ -1,5 +1,5 @@
 //! The *host* is the process in which an adapter runs: the native program (`src/cli/notes.rs`), or Node.js
-//! (`src/wasm/notes/host.rs`). It only carries out simple requests, such as "list this folder". The adapters make all
+//! (`src/wasm/notes/host.rs`). It only performs simple requests, such as "list this folder". The adapters make all
 //! decisions and word all errors, so both hosts give the same results.
 //!
 //! In wasm, `std::fs`, `std::env` and methods such as `Path::exists` compile, but find nothing. Ask the host instead.
@@ -43,6 +43,12 @@ pub trait Host {
 
     /// Like [`write`](Self::write), with the contents and the permissions of a file of any size.
     fn copy(&self, source: &Path, target: &Path) -> io::Result<()>;
+
+    /// Runs `rsvg-convert` with a picture as its input, and returns its output, unless it is missing or fails.
+    fn convert_svg(&self, svg: &str, arguments: &[&str]) -> Option<Vec<u8>>;
+
+    /// Returns the folder of the npm package, which has our scripts for browsers. The native program has none.
+    fn package_folder(&self) -> Option<PathBuf>;
 }
 
 /// The thing that a path names.

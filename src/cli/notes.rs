@@ -6,6 +6,8 @@ use std::ffi::OsString;
 use std::fs::{self, File};
 use std::io::{self, Cursor, IsTerminal as _, Read, Write};
 use std::path::{Path, PathBuf};
+use std::process::{Command, Stdio};
+use std::thread;
 
 pub(super) use raftarium::adapters::command::Options;
 use raftarium::adapters::{AdapterError, Host, PathKind, Verdict, command, pandoc};
@@ -91,5 +93,26 @@ impl Host for NativeHost {
         let mut contents = File::open(source)?;
         let permissions = contents.metadata()?.permissions();
         replace::write(target, &mut contents, Some(permissions))
+    }
+
+    fn convert_svg(&self, svg: &str, arguments: &[&str]) -> Option<Vec<u8>> {
+        let mut converter = Command::new("rsvg-convert")
+            .args(arguments)
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .stderr(Stdio::null())
+            .spawn()
+            .ok()?;
+        let mut input = converter.stdin.take()?;
+        // Either pipe may fill up, so one thread writes while the other reads.
+        let output = thread::scope(|scope| {
+            scope.spawn(move || input.write_all(svg.as_bytes()));
+            converter.wait_with_output().ok()
+        })?;
+        output.status.success().then_some(output.stdout)
+    }
+
+    fn package_folder(&self) -> Option<PathBuf> {
+        None
     }
 }
