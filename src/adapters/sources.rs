@@ -125,7 +125,7 @@ fn common_folder(one: &Path, other: &Path, argument: &Path) -> Result<PathBuf, A
 }
 
 /// Returns a folder itself, or the folder of a page. Any other argument is an error.
-fn folder_of(host: &dyn Host, argument: &Path) -> Result<&Path, AdapterError> {
+fn folder_of<'a>(host: &dyn Host, argument: &'a Path) -> Result<&'a Path, AdapterError> {
     let kind = host
         .inspect(argument)
         .map_err(|error| AdapterError::unread(argument, &error))?;
