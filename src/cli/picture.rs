@@ -28,7 +28,7 @@ impl Appearance {
         let flags = flags.filter_map(|(name, value)| Some((name, value.clone()?)));
         for (name, value) in attributes(text).into_iter().chain(flags) {
             let outcome = match name {
-                "lang" => language(&value).map(|language| written = language),
+                "lang" => Language::parse(&value).map(|language| written = language),
                 _ => options.set(name, &value).map_err(String::from),
             };
             // The line is also a comment, which never makes a text wrong.
