@@ -26,10 +26,8 @@ pub(super) fn print(
 
 fn file_as_json(file: &FileResults, options: &Options) -> Value {
     let row = file.row();
-    let report = file
-        .reported
-        .is_some()
-        .then(|| file.report_path.to_string_lossy());
+    let has_report = file.report.shown.is_some();
+    let report = has_report.then(|| file.report.path.to_string_lossy());
     json!({
         "file": row.file,
         "malformed": file.graded.file.as_ref().err(),
@@ -37,14 +35,14 @@ fn file_as_json(file: &FileResults, options: &Options) -> Value {
         "passed": file.passed(),
         "runs": file.finished_runs,
         "undecided_because": file.undecided,
-        "undecided_failures": file.doubted,
+        "undecided_failures": file.uncertain_failures,
         "medians": file.graded.medians(),
         "outcomes": file.graded.outcomes,
         "unlucky": row.unlucky,
         "remarks": row.remarks,
         "failures": file.failures.iter().map(with_general_cause).collect::<Vec<_>>(),
         "warnings": file.warnings,
-        "twice": file.twice,
+        "twice": file.repetitions.shown,
         "report": report,
     })
 }

@@ -5,19 +5,27 @@
 //! judges each run, and records it in the same form as the engine, for the same report.
 //!
 //! 1. `paths` finds the test files.
-//! 2. `runs` performs their runs, through `sockets` in real time or through `shim` in virtual time.
+//! 2. `jobs` lists their runs, and `runs` performs them, in `real_time` or in `virtual_time`.
 //! 3. `results` collects the verdicts of each file, and writes its report.
-//! 4. `json` or `output` prints them. The text consists of the `causes` and the `table`.
+//! 4. `json` or `output` prints them. The text consists of the `table`, and the `causes` of the `bugs`.
 
+mod bugs;
 mod causes;
+mod commands;
+mod ending;
+mod jobs;
 mod json;
 mod output;
 mod paths;
+mod progress;
+mod real_time;
 mod results;
 mod runs;
 mod shim;
-mod sockets;
+mod switch;
 mod table;
+mod virtual_time;
+mod workers;
 
 use std::io::{self, ErrorKind, Write};
 use std::path::PathBuf;
@@ -56,7 +64,7 @@ fn suggest_lock_step(options: &Options) {
     if options.lock_step || options.json {
         return;
     }
-    if shim::seems_python(&options.program) {
+    if commands::seems_python(&options.program) {
         // The standard error may be a closed pipe.
         let _ = writeln!(io::stderr(), "{LOCK_STEP_HINT}");
     }
@@ -135,7 +143,7 @@ mod tests {
     use raftarium::judge::course::{Input, Simulator};
     use raftarium::judge::failure::{Doubt, Load};
 
-    use super::runs::Finished;
+    use super::ending::Finished;
     use super::*;
 
     #[test]
@@ -155,7 +163,7 @@ mod tests {
         }
         let folder = tempfile::tempdir().unwrap();
         let report = folder.path().join("report.html");
-        file.report_path.clone_from(&report);
+        file.report.path.clone_from(&report);
         let finished = Finished {
             verdict: simulator.verdict(),
             doubt: Some(Doubt::Crowded(Load::default())),

@@ -9,7 +9,8 @@
 
 use raftarium::judge::short;
 
-use super::causes::{self, Bug};
+use super::bugs::{self, Bug};
+use super::causes;
 use super::results::FileResults;
 use super::table::{self, HANGING_INDENT};
 use crate::cli::judge::options::Options;
@@ -23,7 +24,7 @@ const EXPLANATION_LINES: usize = SCREEN_LINES - RESERVED_LINES;
 
 pub(super) fn text(files: &[FileResults], options: &Options) -> Text {
     let mut text = Text::for_stdout();
-    let bugs = causes::distinct(files);
+    let bugs = bugs::distinct(files);
     for file in files {
         add_undecided(file, &mut text);
     }
@@ -31,15 +32,15 @@ pub(super) fn text(files: &[FileResults], options: &Options) -> Text {
         [] => table::add(files, options.lock_step, &mut text),
         [only] => {
             table::add(files, options.lock_step, &mut text);
-            only.explain(EXPLANATION_LINES, &mut text);
+            causes::explain(only, EXPLANATION_LINES, &mut text);
         }
         several => {
             for bug in several {
-                bug.explain(EXPLANATION_LINES, &mut text);
+                causes::explain(bug, EXPLANATION_LINES, &mut text);
             }
             table::add(files, options.lock_step, &mut text);
             for bug in several {
-                bug.summarise(&mut text);
+                causes::summarise(bug, &mut text);
             }
             text.line("The evidence and the advice for each are above the table.");
             text.line("");
@@ -59,9 +60,10 @@ fn add_undecided(file: &FileResults, text: &mut Text) {
         HANGING_INDENT,
         &format!("{name}, seed {seed} is undecided: {reason}"),
     );
-    if let Some(doubted) = file.doubted.iter().find(|failing| failing.seed == *seed) {
+    let mut failures = file.uncertain_failures.iter();
+    if let Some(failure) = failures.find(|failing| failing.seed == *seed) {
         let last_line = text.height() + EXPLANATION_LINES;
-        doubted.print(last_line, text);
+        failure.print(last_line, text);
     }
 }
 
@@ -79,7 +81,7 @@ fn add_conclusion(files: &[FileResults], bugs: &[Bug], options: &Options, text: 
     }
     if let Some(file) = report_to_open(files, bugs) {
         let name = short(&file.graded.name);
-        let path = short(&file.report_path.to_string_lossy());
+        let path = short(&file.report.path.to_string_lossy());
         text.line(&format!("Open the report of {name}: {path}"));
     }
 }
@@ -107,12 +109,12 @@ fn verdict_sentence(files: &[FileResults]) -> String {
 /// example has a report, or else the first file with the worst result.
 fn report_to_open<'a>(files: &'a [FileResults], bugs: &[Bug<'a>]) -> Option<&'a FileResults> {
     for bug in bugs {
-        let reported_seed = bug.file.reported.map(|run| run.seed);
+        let reported_seed = bug.file.report.shown.map(|run| run.seed);
         if reported_seed == Some(bug.example.seed) {
             return Some(bug.file);
         }
     }
-    let severity = |file: &FileResults| file.reported.map(|run| run.severity);
+    let severity = |file: &FileResults| file.report.shown.map(|run| run.severity);
     let worst = files.iter().filter_map(severity).max()?;
     files.iter().find(|file| severity(file) == Some(worst))
 }

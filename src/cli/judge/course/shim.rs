@@ -1,29 +1,20 @@
-//! Runs one test file of the networks course in virtual time, by loading the shim into an unchanged replica.
+//! Makes an unchanged Python replica load the shim: our package that replaces its clocks and sockets.
 //!
-//! The *shim* is the package in the folder `python`. It replaces clocks and sockets with ones that the judge controls,
-//! and exchanges the time and the datagrams with the judge through the replica's standard input and output. An *escape*
-//! is anything that the shim can't control, such as a thread, and ends the command without a verdict.
+//! The shim's source is in the folder `python`, and is compiled into this program as text. Loading it takes two steps:
 //!
-//! Python imports `sitecustomize` from `PYTHONPATH` before it reads the program. So the command is never rewritten, and
-//! may be a shell script or the Python of a virtual environment.
+//! 1. [`Shim::unpack`] writes the files into a temporary folder.
+//! 2. [`Shim::set_environment`] puts that folder into the replicas' `PYTHONPATH`.
+//!
+//! Python imports `sitecustomize.py` from there before it reads the user's program. So the user's command stays
+//! unchanged, and may be a shell script or the Python of a virtual environment.
 
-use std::env;
 use std::ffi::OsString;
-use std::fs;
-use std::io;
-use std::net::{Ipv4Addr, UdpSocket};
-use std::path::Path;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::{env, fs, io};
 
-use raftarium::judge::course::{Escape, Simulator, lock_step};
-use raftarium::judge::failure::Doubt;
+use raftarium::judge::course::Simulator;
 use tempfile::TempDir;
 
-use super::runs::{Finished, RunError, command_of};
 use crate::cli::judge::processes::cluster::Cluster;
-use crate::cli::judge::processes::deadline::Expiry;
-use crate::cli::judge::processes::nodes::Processes;
-use crate::cli::judge::program::script_beginning;
 
 /// Expands to the path and the text of each of these files in the folder `python`.
 macro_rules! python_files {
@@ -50,6 +41,7 @@ const FILES: &[(&str, &str)] = python_files![
     "raftarium_shim/sockets.py",
     "raftarium_shim/stack.py",
 ];
+
 /// The variable with which Python seeds the hashes of strings, and so the order of sets.
 const HASH_SEED: &str = "PYTHONHASHSEED";
 
@@ -69,68 +61,25 @@ impl Shim {
         Ok(Self { folder })
     }
 
-    /// Runs the program against the simulator. Returns `None` if the run was interrupted.
-    ///
-    /// `wait_us` is the real time after which a silent replica counts as stuck.
-    pub(super) fn run(
+    /// Sets the environment variables with which the cluster's processes will start.
+    pub(super) fn set_environment(
         &self,
-        simulator: Simulator,
-        program: &[OsString],
-        wait_us: u64,
-        stop: &AtomicBool,
-        show_progress: &dyn Fn(lock_step::Pace),
-    ) -> Result<Option<Finished>, RunError> {
-        // The shim sends nothing to this socket. So a datagram here proves that a replica runs without the shim.
-        let socket = UdpSocket::bind((Ipv4Addr::LOCALHOST, 0))?;
-        socket.set_nonblocking(true)?;
-        let port = socket.local_addr()?.port();
-        let mut cluster = self.cluster(&simulator, port)?;
-        let commands = commands(program, port, simulator.replicas());
-        let goes_on = || !stop.load(Ordering::Relaxed) && !has_datagram(&socket);
-        let mut nodes = Processes::new(&mut cluster, commands, wait_us, &goes_on);
-        let outcome = lock_step::run(simulator, &mut nodes, show_progress);
+        cluster: &mut Cluster,
+        simulator: &Simulator,
+        port: u16,
+    ) -> io::Result<()> {
+        let shared = &mut cluster.variables;
+        shared.insert("PYTHONPATH", self.python_path()?);
+        // A script may start several Python programs. The replica is the one with this port among its arguments.
+        shared.insert("RAFTARIUM_PORT", port.to_string().into());
 
-        // The verdict counts only if every replica has started, and has stayed in virtual time.
-        let Processes { error, expiry, .. } = nodes;
-        if let Some(error) = error {
-            return Err(RunError::Start(error));
-        }
-        if has_datagram(&socket) {
-            return Err(RunError::Escape(Escape::NoShim));
-        }
-        let Some(mut verdict) = outcome.map_err(RunError::Escape)? else {
-            return Ok(None);
-        };
-        // A replica that got no processor only seemed to be stuck. The run becomes undecided right here, so
-        // `Finished` needs no doubt.
-        if let Some(Expiry::Starved(load)) = expiry {
-            verdict.run.leave_undecided(Doubt::Crowded(load));
-        }
-        cluster.close(&mut verdict.run);
-        Ok(Some(Finished {
-            verdict,
-            doubt: None,
-        }))
-    }
-
-    /// Returns a cluster whose processes will load the shim.
-    fn cluster(&self, simulator: &Simulator, port: u16) -> io::Result<Cluster> {
-        let mut cluster = Cluster::new(simulator.replicas())?;
-        // A replica may close its standard output. Its prints and the shim's lines share one pipe.
-        cluster.needs_output = false;
-        cluster.merges_output = true;
-        cluster.variables.insert("PYTHONPATH", self.python_path()?);
-        cluster
-            .variables
-            .insert("RAFTARIUM_PORT", port.to_string().into());
-        // Hashes differ between replicas, as in real time, unless the user has fixed them.
-        let is_fixed = env::var(HASH_SEED).is_ok_and(|seed| seed.parse::<u32>().is_ok());
-        if !is_fixed {
-            for (node, variables) in cluster.own_variables.iter_mut().enumerate() {
-                variables.insert(HASH_SEED, simulator.hash_seed(node).to_string().into());
+        // Python would choose random hashes, and a run would not repeat. These differ only between replicas and seeds.
+        if !has_user_fixed_hashes() {
+            for (replica, variables) in cluster.own_variables.iter_mut().enumerate() {
+                variables.insert(HASH_SEED, simulator.hash_seed(replica).to_string().into());
             }
         }
-        Ok(cluster)
+        Ok(())
     }
 
     /// Returns the user's `PYTHONPATH`, with the shim's folder first.
@@ -145,28 +94,6 @@ impl Shim {
     }
 }
 
-/// True if the command names Python, or a script that does.
-pub(super) fn seems_python(program: &[OsString]) -> bool {
-    program.iter().map(Path::new).any(|path| {
-        let name = path.file_name().unwrap_or_default().to_string_lossy();
-        name.starts_with("python")
-            || path.extension().is_some_and(|extension| extension == "py")
-            || script_beginning(path).is_some_and(|text| text.contains("python"))
-    })
-}
-
-/// Returns the command of each replica. All get the same port.
-fn commands(program: &[OsString], port: u16, ids: &[String]) -> Vec<Vec<OsString>> {
-    ids.iter()
-        .map(|id| command_of(program, port, id, ids))
-        .collect()
-}
-
-/// True if a datagram has arrived. It stays in the socket, so later calls see it too.
-fn has_datagram(socket: &UdpSocket) -> bool {
-    match socket.peek_from(&mut [0]) {
-        Ok(_) => true,
-        // Windows reports an error for a datagram that is longer than the buffer.
-        Err(error) => error.kind() != io::ErrorKind::WouldBlock,
-    }
+fn has_user_fixed_hashes() -> bool {
+    env::var(HASH_SEED).is_ok_and(|seed| seed.parse::<u32>().is_ok())
 }

@@ -14,7 +14,6 @@ use raftarium::course::{Cell, Row, Tier, formats};
 use raftarium::judge::short;
 
 use super::results::FileResults;
-use crate::cli::judge::summary::Twice;
 use crate::cli::terminal::Text;
 
 /// At most this many files are named together. More are only counted.
@@ -30,7 +29,7 @@ const VIRTUAL_TIME: &str = "In virtual time, latency gets no grade. The numbers 
 
 /// Adds the table. The remarks are wrapped, and the rows are not.
 pub(super) fn add(files: &[FileResults], is_virtual: bool, text: &mut Text) {
-    let rows: Vec<Row> = files.iter().map(shown_row).collect();
+    let rows: Vec<Row> = files.iter().map(FileResults::printed_row).collect();
     add_rows(&rows, text);
     if is_virtual && rows.iter().any(|row| !row.cells.is_empty()) {
         text.wrap(HANGING_INDENT, VIRTUAL_TIME);
@@ -45,22 +44,6 @@ pub(super) fn name_files(names: &[&str]) -> String {
     } else {
         short(&names.join(", "))
     }
-}
-
-/// Returns a file's row. The course does not grade a failed file, and its runs' remarks would only be consequences.
-fn shown_row(file: &FileResults) -> Row {
-    let mut row = file.row();
-    if !file.failures.is_empty()
-        && let Ok(test) = &file.graded.file
-    {
-        row.cells.clear();
-        // This counts the gets that were drawn before there was a key to read.
-        row.unlucky = 0;
-        // Only the remarks on the test file itself and on `--twice` stay.
-        row.remarks.clone_from(&test.remarks);
-        row.remarks.extend(file.twice.as_ref().map(Twice::sentence));
-    }
-    row
 }
 
 /// Adds each row with its own remarks, and then the remarks that several rows share.

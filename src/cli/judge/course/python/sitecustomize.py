@@ -1,7 +1,7 @@
 """Python imports this file at its start, because the judge puts this folder into PYTHONPATH.
 
 It installs the shim, which gives a replica virtual time, and leaves other programs alone.
-A replica that can't run the shim sends a real datagram, by which `shim.rs` notices that.
+A replica that can't run the shim sends a real datagram, by which `virtual_time.rs` notices that.
 Every version of Python must be able to read this file.
 """
 
@@ -10,7 +10,7 @@ import stat
 import sys
 
 FOLDER = os.path.dirname(os.path.abspath(__file__))
-# The judge's UDP port. `shim.rs` puts it both here and into the replica's arguments.
+# The judge's UDP port. The judge puts it both here and into the replica's arguments.
 PORT = os.environ.get("RAFTARIUM_PORT")
 STANDARD_INPUT = 0
 STANDARD_OUTPUT = 1

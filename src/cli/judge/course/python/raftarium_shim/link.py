@@ -3,12 +3,15 @@
 Only waiting, sending and receiving take time. Printing and reading a clock take none, so that an
 added print does not change the run.
 
-The replica and the judge take turns, and each has a clock. Suppose that the replica sleeps from 0 to
-50 ms. The judge gives it a turn at 20 ms with a datagram, which goes into the inbox, and another turn
-at 50 ms. Only then does the replica's clock advance, and its sleep end.
+The replica and the judge take turns. A replica that waits ends its turn, and the judge gives it the
+next one when a datagram arrives or the wait is over. Suppose that the replica sleeps for 50 ms:
 
-Either clock can be ahead. The replica's gains 1 microsecond with each datagram. The judge's gains when
-`Pacing` puts off the turn of a replica that polls, whose next few waits then end without a turn.
+    judge's time   event                            replica's time
+     0 ms          the sleep begins                  0 ms
+    20 ms          a datagram goes into the inbox    0 ms
+    50 ms          the sleep ends                   50 ms
+
+A wait on the socket would have ended at 20 ms instead.
 """
 
 from __future__ import annotations
@@ -17,7 +20,7 @@ import atexit
 import math
 from collections import deque, namedtuple
 
-from .pacing import Pacing
+from .pacing import Pacing, Plan
 from .pipes import Pipes
 
 # The seed chooses the port that the simulator seems to have.
@@ -78,29 +81,30 @@ class Link:
         Without `for_datagram`, this is a sleep, and always returns false. With it, an unread datagram
         ends the wait, and stays in the inbox for `receive` or `peek`.
         """
-        end_us, wake_us = self._plan_wait(seconds, for_datagram)
-        self._pacing.waits_since_datagram += 1
+        plan = self._plan_wait(seconds, for_datagram)
+        self._pacing.count_wait()
         while True:
-            has_datagram_in_time = self._inbox and self._inbox[0].at_us <= end_us
+            has_datagram_in_time = self._inbox and self._inbox[0].at_us <= plan.end_us
             if for_datagram and has_datagram_in_time:
                 self.now_us = max(self.now_us, self._inbox[0].at_us)
                 return True
-            has_timed_out = end_us <= max(self._judge_us, self.now_us)
+            # The replica's time may be ahead of the judge's, since sending and receiving advance it.
+            has_timed_out = plan.end_us <= max(self._judge_us, self.now_us)
             if has_timed_out:
-                self.now_us = end_us
+                self.now_us = plan.end_us
                 return False
-            self._judge_us, datagram = self.pipes.finish_turn(wake_us)
-            if datagram is not None:
-                self._inbox.append(Arrival(self._judge_us, datagram))
+            self._await_next_turn(plan.wake_us)
 
-    def _plan_wait(self, seconds: float | None, for_datagram: bool) -> tuple[int, int]:
-        """Returns the end of a wait, and the time of the next turn, which may be later.
+    def _await_next_turn(self, wake_us: int) -> None:
+        """Lets the judge run until `wake_us`, or until it has a datagram for this replica."""
+        self._judge_us, datagram = self.pipes.finish_turn(wake_us)
+        if datagram is not None:
+            self._inbox.append(Arrival(self._judge_us, datagram))
 
-        `Pacing` lets a wait end a little late, as on a real machine. It also lengthens repeated waits
-        of 0 seconds, which would otherwise never advance the clock.
-        """
+    def _plan_wait(self, seconds: float | None, for_datagram: bool) -> Plan:
+        """Returns the end of a wait, and the time at which the judge is to wake the replica."""
         if seconds is None:
-            return NEVER_US, NEVER_US
+            return Plan(end_us=NEVER_US, wake_us=NEVER_US)
         length_us = math.ceil(min(seconds * US_PER_SECOND, NEVER_US))
         if 0 < length_us <= SHORT_WAIT_US:
             self._count_short_wait()
@@ -110,7 +114,7 @@ class Link:
 
     def _count_datagram(self) -> None:
         self.now_us += DATAGRAM_US
-        self._pacing.waits_since_datagram = 0
+        self._pacing.count_datagram()
 
     def _count_short_wait(self) -> None:
         """Tells the judge once about fast polling, so that it can suggest longer timeouts."""
