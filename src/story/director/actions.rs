@@ -4,7 +4,7 @@
 
 use raftarium_sentence::{Text, sentence};
 
-use super::{Director, Outcome, answers, harm, messages, setup};
+use super::{Director, Outcome, answers, messages, notices, setup};
 use crate::raft::ReplicaId;
 use crate::sim::action::Action;
 use crate::sim::scenario::Protocol;
@@ -26,7 +26,7 @@ impl Director<'_> {
             .world
             .apply(action)
             .map_err(|refused| refused.text())?;
-        harm::describe_notices(self);
+        notices::describe_notices(self);
         // The index rises when a store skips a request that a client's retry has put into the log twice.
         if self.cluster.world.newest_repeat() > last_repeat_index {
             answers::describe_repeat(self);

@@ -21,7 +21,7 @@ pub(super) fn ask(
     named: Named,
     delivery: Delivery,
 ) -> Outcome<Vec<Text>> {
-    director.cluster.running(candidate)?;
+    director.cluster.check_running(candidate)?;
     let fate = delivery.request;
     let voters = receivers(&director.cluster, candidate, named, fate, Audience::Voters)?;
     if voters.is_empty() {
@@ -49,7 +49,7 @@ fn copy_requests(
     let name = director.cluster.name(candidate);
     let mut copies = Vec::new();
     for &voter in voters {
-        let Some(request) = director.pending.vote_request(candidate, voter) else {
+        let Some(request) = director.pending.vote_requests.find(candidate, voter) else {
             return Err(sentence!(no_candidate, name));
         };
         copies.extend(director.act(Action::Duplicate {
@@ -106,10 +106,10 @@ fn label_old_requests(director: &mut Director, from: ReplicaId, voters: &[Replic
     if has_won_by_asking && !asks_again {
         // In `A asks B` and `A asks C`, A may have won before C is asked. That is no mistake, and a label that stayed
         // visible during a question would give the win away.
-        transcript.remark(from, sentence!(label_old_request));
+        transcript.write_beside(from, sentence!(label_old_request));
     } else {
         transcript.label_cause(from, sentence!(label_old_request), Visible::Always);
-        transcript.doubt(&sentence!(doubt_old_request, name = cluster.name(from)));
+        transcript.warn_author(&sentence!(doubt_old_request, name = cluster.name(from)));
     }
 }
 

@@ -1,16 +1,19 @@
 //! Performs `hands over` and `gives up the handover` (thesis §3.10).
 //!
-//! In `A hands over to B`, A stops accepting commands, sends B any missing entries, and then sends `TimeoutNow`, which
-//! makes B start an election at once. If A cannot reach B, the handover waits until a later line brings B up to date,
-//! or A gives up.
+//! `A hands over to B` takes three steps:
 //!
-//! Whenever an action makes A send `TimeoutNow`, that message appears in `pending.timeouts_now`.
+//! 1. A stops accepting commands.
+//! 2. A sends B any missing entries.
+//! 3. Once B has confirmed them, A sends `TimeoutNow`, which makes B start an election at once. That message waits in
+//!    `pending.timeouts_now` until [`send_timeout_now`] delivers it.
+//!
+//! If A cannot reach B, the handover stops before step 2, until a later line brings B up to date, or A gives up.
 
 use std::mem::take;
 
 use raftarium_sentence::sentence;
 
-use super::messages::{receiver, sender};
+use super::messages::{Handover, receiver, sender};
 use super::replication::Extent;
 use super::state::{Cluster, Visible};
 use super::{Director, Named, Outcome, messages, replication};
@@ -20,7 +23,9 @@ use crate::sim::scenario::Protocol;
 use crate::story::MessageFate;
 use crate::story::grammar::Delivery;
 
-/// Brings the successor up to date, and tells it to start an election. `fate` is that of this last message.
+/// Brings the successor up to date, and tells it to start an election.
+///
+/// `fate` says whether that last message arrives, is lost or is delayed.
 pub(super) fn hand_over(
     director: &mut Director,
     leader: ReplicaId,
@@ -61,10 +66,8 @@ fn begin(director: &mut Director, leader: ReplicaId, successor: ReplicaId) -> Ou
     director
         .transcript
         .label_cause(leader, sentence!(label_hands_over, other), Visible::Always);
-    director
-        .pending
-        .handovers
-        .push((leader, director.cluster.term(leader)));
+    let term = director.cluster.term(leader);
+    director.pending.handovers.push(Handover { leader, term });
     let to = Some(successor.into());
     director.act_at_leader(leader, Action::TransferLeadership { to })
 }
@@ -101,24 +104,31 @@ pub(super) fn give_up(director: &mut Director, leader: ReplicaId) -> Outcome {
     director
         .transcript
         .label_cause(leader, sentence!(label_gives_up), Visible::Always);
-    director.pending.handovers.retain(|&(id, _)| id != leader);
+    let handovers = &mut director.pending.handovers;
+    handovers.retain(|handover| handover.leader != leader);
+    wait_without_stepping_down(director, leader)?;
 
-    // Advancing the clock would also make check-quorum depose the leader, so that check is switched off meanwhile.
+    // No heartbeat was answered during the wait, so until the next one the leader grants pre-votes.
     let protocol = director.protocol();
-    let unchecked = Protocol {
-        check_quorum: false,
-        ..protocol
-    };
-    director.set_protocol(leader, unchecked)?;
-    director.pass_election_timeout(leader)?;
-    director.set_protocol(leader, protocol)?;
-    // No heartbeat was answered meanwhile, so until the next one the leader grants pre-votes.
-    if protocol.pre_vote && !protocol.check_quorum && director.cluster.leads(leader) {
+    let has_only_pre_vote = protocol.pre_vote && !protocol.check_quorum;
+    if has_only_pre_vote && director.cluster.leads(leader) {
         director
             .transcript
             .narrate(sentence!(grants_pre_votes, name));
     }
     Ok(())
+}
+
+/// Lets an election timeout pass. Check-quorum would depose the leader meanwhile, so it is switched off for that time.
+fn wait_without_stepping_down(director: &mut Director, leader: ReplicaId) -> Outcome {
+    let usual = director.protocol();
+    let unchecked = Protocol {
+        check_quorum: false,
+        ..usual
+    };
+    director.set_protocol(leader, unchecked)?;
+    director.pass_election_timeout(leader)?;
+    director.set_protocol(leader, usual)
 }
 
 /// Lets the last message of a handover travel, if the present line has caused it.
@@ -136,14 +146,11 @@ pub(super) fn send_timeout_now(director: &mut Director, fate: MessageFate) -> Ou
         ));
         let is_lost = fate == MessageFate::Arrives && !director.cluster.can_reach(from, to);
         let request = if is_lost { MessageFate::Lost } else { fate };
-        messages::exchange(
-            director,
-            &[message],
-            Delivery {
-                request,
-                ..Delivery::default()
-            },
-        )?;
+        let delivery = Delivery {
+            request,
+            ..Delivery::default()
+        };
+        messages::exchange(director, &[message], delivery)?;
     }
     Ok(())
 }

@@ -18,7 +18,7 @@ const LISTED_MAX: usize = 6;
 const NAMED_MAX: usize = 2;
 
 /// Adds a message between replicas to the present event.
-pub(super) fn show(director: &mut Director, message: &MessageView, fate: MessageFate) {
+pub(super) fn draw_message(director: &mut Director, message: &MessageView, fate: MessageFate) {
     let carried = director
         .cluster
         .world
@@ -26,8 +26,8 @@ pub(super) fn show(director: &mut Director, message: &MessageView, fate: Message
         .map(|detail| detail.entries)
         .unwrap_or_default();
     let (title, label) = title_and_label(director, message, &carried);
-    director.transcript.show_as(message, title, label, fate);
-    director.transcript.last_shown().fields = fields(director, message, &carried);
+    director.transcript.draw_arrow(message, title, label, fate);
+    director.transcript.last_arrow().fields = fields(director, message, &carried);
 }
 
 fn title_and_label(
@@ -92,10 +92,10 @@ fn fields(
             ("leaderId", sender),
             ("prevLogIndex", prev_log.index.to_string()),
             ("prevLogTerm", prev_log.term.to_string()),
-            ("entries", listed(director, carried)),
+            ("entries", list_entries(director, carried)),
             (
                 "leaderCommit",
-                replication::leader_commit(director, message).to_string(),
+                replication::commit_index_when_sent(director, message).to_string(),
             ),
         ],
         Some(Body::InstallSnapshot { last, .. }) => vec![
@@ -115,7 +115,7 @@ fn fields(
 }
 
 /// Lists entries as a table of logs does, such as `[1(x=7) 2]`.
-fn listed(director: &Director, carried: &[EntryView]) -> String {
+fn list_entries(director: &Director, carried: &[EntryView]) -> String {
     let written = |entry: &EntryView| match command_of(director, entry) {
         command if command.is_empty() => entry.term.to_string(),
         command => format!("{}({})", entry.term, command.english()),
@@ -133,8 +133,12 @@ pub(super) fn command_of(director: &Director, entry: &EntryView) -> Text {
     if let Some(command) = &entry.command {
         return director.requests.command_by(command.client).to_text();
     }
-    let known = director.configuration_labels.iter().rfind(|(at, _)| {
-        entry.membership.is_some() && (at.term, at.index) == (entry.term, entry.index)
-    });
-    known.map_or_else(|| sentence!(label_no_op), |(_, label)| label.clone())
+    if entry.membership.is_some() {
+        for (position, label) in director.configuration_labels.iter().rev() {
+            if position.term == entry.term && position.index == entry.index {
+                return label.clone();
+            }
+        }
+    }
+    sentence!(label_no_op)
 }

@@ -41,6 +41,7 @@ mod marks;
 mod membership;
 mod messages;
 mod named;
+mod notices;
 mod opening;
 mod questions;
 mod reactions;
@@ -88,7 +89,7 @@ pub(super) struct Director<'a> {
     last_question: Option<usize>,
     /// The label of each entry that holds a configuration.
     configuration_labels: Vec<(Position, Text)>,
-    /// The reason why a replica has refused the latest action's message, which needs a bug or lost data. `harm` sets
+    /// The reason why a replica has refused the latest action's message, which needs a bug or lost data. `notices` sets
     /// it, and `reactions` narrates it.
     refusal: Option<Refusal>,
     /// True if each granted vote gets a sentence. `wins` and `loses` narrate only the refusals.

@@ -38,12 +38,14 @@ fn play_unseen(director: &mut Director, line: &Line) -> Result<(), StoryError> {
         // Here a caption is only a comment.
         Statement::Caption(_) => {}
         Statement::Question(_) | Statement::Mark(_) => {
-            director.transcript.doubt(&sentence!(doubt_in_set_up))
+            director.transcript.warn_author(&sentence!(doubt_in_set_up))
         }
         _ => director.play_line(line)?,
     }
     if director.transcript.line_breaks_guarantee() {
-        director.transcript.doubt(&sentence!(doubt_harm_in_set_up));
+        director
+            .transcript
+            .warn_author(&sentence!(doubt_harm_in_set_up));
     }
     Ok(())
 }

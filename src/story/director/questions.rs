@@ -49,7 +49,9 @@ fn answer(director: &mut Director, question: &Question) -> StoryQuestion {
     let asks_for_any = denies_several && question.wording.is_none();
     let is_mixed = findings.iter().any(|it| it.holds) && findings.iter().any(|it| !it.holds);
     if denies_several && is_mixed {
-        director.transcript.doubt(&sentence!(doubt_mixed_denial));
+        director
+            .transcript
+            .warn_author(&sentence!(doubt_mixed_denial));
     }
     let finding = if asks_for_any {
         Finding::of_any(findings)

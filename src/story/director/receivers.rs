@@ -5,7 +5,7 @@
 
 use raftarium_sentence::{Text, sentence};
 
-use super::state::Cluster;
+use super::state::{Cluster, Explanation};
 use super::{Director, Named, Outcome};
 use crate::raft::ReplicaId;
 use crate::story::MessageFate;
@@ -78,42 +78,45 @@ pub(super) fn describe_no_receivers(
     let cluster = &director.cluster;
     let name = cluster.name(from);
     let has_no_election = audience == Audience::Voters && cluster.candidacy(from).is_none();
-    let (sentence, label) = if has_no_election {
-        (sentence!(asks_nobody, name), sentence!(label_asks_nobody))
+    let reason = if has_no_election {
+        Explanation {
+            label: sentence!(label_asks_nobody),
+            sentence: sentence!(asks_nobody, name),
+        }
     } else if named == Named::All {
         explain_out_of_reach(cluster, from, audience)
     } else {
-        (
-            sentence!(sends_to_itself, name),
-            sentence!(label_asks_nobody),
-        )
+        Explanation {
+            label: sentence!(label_asks_nobody),
+            sentence: sentence!(sends_to_itself, name),
+        }
     };
-    director.transcript.narrate(sentence.clone());
-    director.transcript.remark(from, label);
-    sentence
+    director.transcript.narrate(reason.sentence.clone());
+    director.transcript.write_beside(from, reason.label);
+    reason.sentence
 }
 
-/// Returns the sentence and the label for a sender that reaches none of its audience.
-fn explain_out_of_reach(cluster: &Cluster, from: ReplicaId, audience: Audience) -> (Text, Text) {
+/// Explains that a sender reaches none of its audience.
+fn explain_out_of_reach(cluster: &Cluster, from: ReplicaId, audience: Audience) -> Explanation {
     let name = cluster.name(from);
     // The line has no receivers, so any replica within reach is outside the audience.
     let outsiders = cluster.replicas_where(&|to| to != from && cluster.can_reach(from, to));
     if outsiders.is_empty() {
-        return (
-            sentence!(reaches_nobody, name),
-            sentence!(label_reaches_nobody),
-        );
+        return Explanation {
+            label: sentence!(label_reaches_nobody),
+            sentence: sentence!(reaches_nobody, name),
+        };
     }
     let names = cluster.names(&outsiders);
     let count = outsiders.len();
     match audience {
-        Audience::Voters => (
-            sentence!(reaches_no_voter, name, names, count),
-            sentence!(label_reaches_no_voter),
-        ),
-        Audience::Members => (
-            sentence!(reaches_no_member, name, names, count),
-            sentence!(label_reaches_no_member),
-        ),
+        Audience::Voters => Explanation {
+            label: sentence!(label_reaches_no_voter),
+            sentence: sentence!(reaches_no_voter, name, names, count),
+        },
+        Audience::Members => Explanation {
+            label: sentence!(label_reaches_no_member),
+            sentence: sentence!(reaches_no_member, name, names, count),
+        },
     }
 }

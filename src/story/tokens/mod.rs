@@ -8,10 +8,13 @@
 //!
 //! Authors paste from word processors and type with Chinese input methods, so most signs have several spellings.
 
+mod input_methods;
+
 use raftarium_sentence::{Text, sentence};
 
-use crate::figure::half_width;
 use crate::text::printable::{is_printed, printed};
+
+pub(super) use input_methods::in_half_width;
 
 /// The greatest length of a name, a key or a value. Any key then fits into the store.
 const CHARACTERS_MAX: usize = 64;
@@ -115,41 +118,6 @@ pub(super) fn excerpt(text: &str) -> String {
 pub(super) fn caption(line: &str) -> Option<String> {
     line.strip_prefix(['>', '＞'])
         .map(|text| printed(text.trim()))
-}
-
-/// Replaces the signs that an input method types by their ASCII forms, except in captions and quotation marks.
-pub(super) fn in_half_width(text: &str) -> String {
-    let mut plain = String::new();
-    for line in text.split_inclusive('\n') {
-        if let Some(caption) = line.trim_start().strip_prefix(['>', '＞', '》']) {
-            plain.extend([">", caption]);
-        } else {
-            plain.push_str(&line_in_half_width(line));
-        }
-    }
-    plain
-}
-
-fn line_in_half_width(line: &str) -> String {
-    let mut plain = String::new();
-    let mut is_quoted = false;
-    let mut is_escaped = false;
-    for sign in line.chars() {
-        let is_quotation_mark =
-            QUOTES.contains(&sign) || OTHER_QUOTES.as_flattened().contains(&sign);
-        if is_quotation_mark && !is_escaped {
-            is_quoted = !is_quoted;
-        }
-        // A backslash escapes the next character, unless it is escaped itself.
-        is_escaped = !is_escaped && sign == '\\';
-        plain.push(match sign {
-            _ if is_quoted => sign,
-            // A Chinese input method types the arrow `->` as `-》`.
-            '》' if plain.ends_with('-') => '>',
-            _ => half_width(sign),
-        });
-    }
-    plain
 }
 
 fn is_space(character: char) -> bool {

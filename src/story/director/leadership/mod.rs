@@ -1,23 +1,19 @@
-//! Lets replicas notice that a leader has lost contact with them.
+//! Performs `A steps down`, in which a leader notices that no majority answers it (check-quorum, thesis §6.2).
 //!
-//! A real replica notices this when an election timeout passes in silence. Time stands still in a story, so the
-//! director advances that one replica's clock instead. It does so in two cases:
+//! A real leader notices this when an election timeout passes in silence. Time stands still in a story, so the line
+//! advances the clock of A alone, and delivers none of its heartbeats.
 //!
-//! - `A steps down`: the leader A has not heard from a majority (check-quorum, thesis §6.2).
-//! - A vote request is about to reach a replica that *trusts* a leader which it can no longer hear. Trust is leader
-//!   stickiness (thesis §4.2.3): a replica that has recently heard from a leader refuses candidates.
-//!
-//! For example, with pre-vote on, take `A wins`, `A sends to all`, `A crashes` and `B wins`. By its frozen clock, C has
-//! only just heard from A, and would refuse B for ever. So [`end_trust`] advances C's clock before B's request arrives.
+//! `trust` does the same for a follower that no longer hears from its leader.
+
+mod trust;
 
 use raftarium_sentence::sentence;
 
-use super::messages::{receiver, sender};
-use super::state::{Cluster, Visible};
+use super::state::Visible;
 use super::{Director, Outcome};
-use crate::raft::{Body, ReplicaId, VotePurpose};
-use crate::sim::action::Action;
-use crate::sim::view::{MessageView, RoleKind};
+use crate::raft::ReplicaId;
+
+pub(super) use trust::{end_trust, shown_leader};
 
 /// A leader's first check of its quorum may pass on replies from earlier lines, so a second one may be needed.
 const QUORUM_CHECKS_MAX: usize = 2;
@@ -34,7 +30,7 @@ pub(super) fn step_down(director: &mut Director, id: ReplicaId) -> Outcome {
     if director.cluster.reaches_majority(id) {
         director
             .transcript
-            .doubt(&sentence!(doubt_steps_down, name));
+            .warn_author(&sentence!(doubt_steps_down, name));
     }
     for _ in 0..QUORUM_CHECKS_MAX {
         if director.cluster.leads(id) {
@@ -61,104 +57,4 @@ fn check_can_step_down(director: &Director, id: ReplicaId) -> Outcome {
         return Err(sentence!(own_majority, name));
     }
     Ok(())
-}
-
-/// Ends the trust of these requests' receivers in leaders that they can no longer hear. Call it before the delivery.
-pub(super) fn end_trust(director: &mut Director, requests: &[MessageView]) -> Outcome {
-    let ticks = director.cluster.shortest_timeout();
-    let mut is_shown = false;
-    for request in requests {
-        let id = receiver(request);
-        let must_expire = depends_on_trust(director, request) && trusts_silent_leader(director, id);
-        if !must_expire {
-            continue;
-        }
-        if let Some(leader) = shown_leader(director, id) {
-            describe_lost_trust(director, id, leader);
-            is_shown = true;
-        }
-        director.act(Action::JumpClock {
-            replica: id.into(),
-            ticks,
-        })?;
-    }
-    if is_shown {
-        director.end_event();
-    }
-    Ok(())
-}
-
-/// Returns the leader that a replica trusts, if the reader has seen it lead.
-///
-/// A replica may still trust a leader from the hidden run that produced the story's first logs. Naming that one would
-/// confuse the reader.
-pub(super) fn shown_leader(director: &Director, id: ReplicaId) -> Option<ReplicaId> {
-    let leader = director.cluster.trusted_leader(id)?;
-    let opening = &director.transcript.performance.opening;
-    let at_start = opening.iter().find(|replica| replica.id == leader.0)?;
-    let led_at_start = at_start.role == Some(RoleKind::Leader);
-    // The trusted leader is that of the replica's term. If it began the story in another term, it has won since.
-    let won_during_story = at_start.term != director.cluster.term(id);
-    let leads_now = director.cluster.leads(leader);
-    (led_at_start || won_during_story || leads_now).then_some(leader)
-}
-
-/// True if this is a vote request that its receiver refuses as long as it trusts a leader.
-fn depends_on_trust(director: &Director, request: &MessageView) -> bool {
-    let Some(Body::RequestVote { purpose, .. }) = director.cluster.body(request) else {
-        return false;
-    };
-    // In a handover, the leader itself wants the election.
-    if purpose == VotePurpose::Transfer {
-        return false;
-    }
-    // Each of these switches protects a leader against all candidates.
-    let protocol = director.protocol();
-    if protocol.pre_vote || protocol.check_quorum {
-        return true;
-    }
-    // Plain Raft protects it only against candidates without a vote, such as removed replicas (paper §6).
-    let configuration = director.cluster.configuration(receiver(request));
-    !configuration.votes(sender(request))
-}
-
-/// True if a replica trusts a leader, but would stop if time passed. A leader trusts itself.
-fn trusts_silent_leader(director: &Director, id: ReplicaId) -> bool {
-    match director.cluster.trusted_leader(id) {
-        None => false,
-        Some(leader) if leader == id => stops_trusting_itself(director, leader),
-        Some(leader) => !gets_heartbeats(&director.cluster, leader, id),
-    }
-}
-
-/// True if `leader` still leads, has `follower` as a member, and can reach it.
-fn gets_heartbeats(cluster: &Cluster, leader: ReplicaId, follower: ReplicaId) -> bool {
-    cluster.progress(leader, follower).is_some() && cluster.can_reach(leader, follower)
-}
-
-/// True if a leader should begin to grant pre-votes, because no majority answers it.
-fn stops_trusting_itself(director: &Director, leader: ReplicaId) -> bool {
-    let protocol = director.protocol();
-    // With check-quorum, the leader would step down instead. The author decides that, with `steps down`.
-    if protocol.check_quorum {
-        return false;
-    }
-    // Advancing the clock would also let a handover time out, which has a line of its own too.
-    if director.cluster.successor(leader).is_some() {
-        return false;
-    }
-    protocol.pre_vote && !director.cluster.reaches_majority(leader)
-}
-
-fn describe_lost_trust(director: &mut Director, id: ReplicaId, leader: ReplicaId) {
-    let name = director.cluster.name(id);
-    let other = director.cluster.name(leader);
-    let transcript = &mut director.transcript;
-    if leader == id {
-        transcript.narrate(sentence!(loses_quorum, name));
-        transcript.remark(id, sentence!(label_no_majority));
-    } else {
-        transcript.narrate(sentence!(stops_trusting, name, other));
-        transcript.remark(id, sentence!(label_stops_trusting, other));
-    }
 }

@@ -16,4 +16,4 @@ pub(super) use requests::{
     REQUESTS_MAX, RequestState, Requests, StoryRequest, client_of, number_of,
 };
 pub(super) use shown::ShownState;
-pub(super) use transcript::{Transcript, Visible};
+pub(super) use transcript::{Explanation, Transcript, Visible};

@@ -7,10 +7,10 @@
 //! | method | adds | example |
 //! |---|---|---|
 //! | `narrate` | a sentence of the narration | “A crashes.” |
-//! | `remark` | a few words in the picture | “ignored” |
+//! | `write_beside` | a few words in the picture | “ignored” |
 //! | `label_cause` | a few words that an open question does not hide | “timeout” |
-//! | `show_as` | an arrow | a vote request |
-//! | `doubt` | a warning to the author | the line has no effect |
+//! | `draw_arrow` | an arrow | a vote request |
+//! | `warn_author` | a warning to the author | the line has no effect |
 //! | `note_harm` | damage, marked in red | two leaders in one term |
 //!
 //! An event is a *cause* if the author's line dictates it, and a *result* if Raft decides it. While the reader has not
@@ -35,6 +35,14 @@ pub(crate) enum Visible {
     Always,
     /// Only while an open question hides the effects, which otherwise speak for themselves.
     DuringQuestion,
+}
+
+/// One fact in two lengths.
+pub(crate) struct Explanation {
+    /// A few words for the picture, such as “voted for C”.
+    pub(crate) label: Text,
+    /// A sentence for the narration, such as “B refuses, because it has voted for C in term 2.”
+    pub(crate) sentence: Text,
 }
 
 /// How bad a harm is, in ascending order.
@@ -74,12 +82,12 @@ impl Transcript {
     }
 
     /// Writes a few words beside a replica's lifeline.
-    pub(crate) fn remark(&mut self, id: ReplicaId, words: Text) {
+    pub(crate) fn write_beside(&mut self, id: ReplicaId, words: Text) {
         self.event.remarks.push((id.0, words));
     }
 
-    /// Marks the present event as one that its line dictates.
-    pub(crate) fn mark_cause(&mut self) {
+    /// Marks the present event as a cause, which stays visible while a question hides the results.
+    pub(crate) fn show_during_question(&mut self) {
         if !matches!(self.event.origin, Origin::Cause { .. }) {
             self.event.origin = Origin::Cause {
                 remarks: Vec::new(),
@@ -90,9 +98,9 @@ impl Transcript {
     /// Marks the present event as a cause, and names it beside a replica's lifeline.
     pub(crate) fn label_cause(&mut self, id: ReplicaId, words: Text, visible: Visible) {
         if visible == Visible::Always {
-            self.remark(id, words.clone());
+            self.write_beside(id, words.clone());
         }
-        self.mark_cause();
+        self.show_during_question();
         if let Origin::Cause { remarks } = &mut self.event.origin {
             remarks.push((id.0, words));
         }
@@ -143,7 +151,7 @@ impl Transcript {
     }
 
     /// Adds a message's arrow to the present event, with a title such as `AppendEntries` and a label such as `entry 1`.
-    pub(crate) fn show_as(
+    pub(crate) fn draw_arrow(
         &mut self,
         message: &MessageView,
         title: Text,
@@ -167,7 +175,7 @@ impl Transcript {
     }
 
     /// Returns the present event's latest message, so that its reply or refusal can be filled in.
-    pub(crate) fn last_shown(&mut self) -> &mut StoryMessage {
+    pub(crate) fn last_arrow(&mut self) -> &mut StoryMessage {
         self.event
             .messages
             .last_mut()
@@ -175,7 +183,7 @@ impl Transcript {
     }
 
     /// Notes a doubt about the present line.
-    pub(crate) fn doubt(&mut self, message: &Text) {
+    pub(crate) fn warn_author(&mut self, message: &Text) {
         let doubt = StoryDoubt::at(self.event.line, message.clone());
         let doubts = &mut self.performance.doubts;
         if doubts.len() < DOUBTS_MAX && !doubts.contains(&doubt) {
@@ -196,7 +204,7 @@ impl Transcript {
     }
 
     /// Notes a bug that breaks no safety property, but prevents progress.
-    pub(crate) fn note_stall(&mut self, text: Text, id: ReplicaId, index: Option<u64>) {
+    pub(crate) fn note_liveness_bug(&mut self, text: Text, id: ReplicaId, index: Option<u64>) {
         let index = index.map(LogIndex);
         self.note_harm(HarmReport::new(HarmKind::Stalled, text, &[id], index));
     }

@@ -1,20 +1,26 @@
 //! Performs `times out`, and the timeouts with which `wins` and `loses` begin.
 //!
-//! In plain Raft, each timeout raises the term by one, so `A wins term 5` takes five real timeouts from term 0. That
-//! fails in two cases. Under pre-vote, a timeout raises no term. And a sole voter wins term 1 at once, after which it
-//! never times out. The director then forces the replica into term 4. This is a *jump*. It is no behaviour of Raft, so
-//! the picture labels it, and the author gets a warning.
+//! For a replica in term 0, `A times out 3 times` has one of three results:
 //!
-//! A timeout delivers nothing. Its vote requests wait in `director.pending` until the candidate asks the voters.
+//! | case | result |
+//! |---|---|
+//! | plain Raft | A starts three elections, and is a candidate in term 3. |
+//! | pre-vote is on | A starts a pre-vote, and stays in term 0. |
+//! | A is the only voter | A would win term 1 and stop timing out. So it skips two terms, and wins term 3. |
+//!
+//! A timeout delivers nothing. Its vote requests wait until a line such as `A asks B`.
 
-use raftarium_sentence::sentence;
+mod jumps;
+
+use raftarium_sentence::{Text, sentence};
 
 use super::state::{Cluster, Visible};
 use super::{Director, Named, Outcome, messages, votes};
 use crate::raft::ReplicaId;
 use crate::sim::action::Action;
-use crate::sim::scenario::Protocol;
 use crate::sim::view::RoleKind;
+
+pub(super) use jumps::jump_under_pre_vote;
 
 /// How often a replica times out.
 #[derive(Clone, Copy)]
@@ -38,30 +44,24 @@ pub(super) fn time_out_each(director: &mut Director, named: Named, repeat: Repea
 /// Lets one replica time out, and so start an election or a pre-vote.
 pub(super) fn time_out(director: &mut Director, id: ReplicaId, repeat: Repeat) -> Outcome {
     let count = count_timeouts(&director.cluster, id, repeat)?;
-    let label = if count == 1 {
-        sentence!(label_timeout)
-    } else {
-        sentence!(label_timeouts, count)
-    };
-    // The line's first timeout is the author's choice, so a question does not hide it. A later one depends on replies.
-    if !director.transcript.line_has_sent() {
-        director
-            .transcript
-            .label_cause(id, label.clone(), Visible::DuringQuestion);
+    // A reader who is to predict the result may see the line's first timeout. A later one would reveal the replies.
+    let transcript = &mut director.transcript;
+    if !transcript.line_has_sent() {
+        transcript.label_cause(id, label(count), Visible::DuringQuestion);
     }
+
     if director.protocol().pre_vote {
-        if matches!(repeat, Repeat::UntilTerm(_)) && count > 1 {
-            return Err(sentence!(
-                pre_vote_keeps_term,
-                name = director.cluster.name(id)
-            ));
+        let must_raise_term = matches!(repeat, Repeat::UntilTerm(_)) && count > 1;
+        if must_raise_term {
+            let name = director.cluster.name(id);
+            return Err(sentence!(pre_vote_keeps_term, name));
         }
-        director.transcript.remark(id, label);
         start_pre_vote(director, id, count)
     } else if count > 1 && director.cluster.is_majority_alone(id) {
-        campaign_as_sole_voter(director, id, count)
+        jumps::skip_elections(director, id, count - 1)?;
+        start_elections(director, id, 1)
     } else {
-        campaign(director, id, count)
+        start_elections(director, id, count)
     }
 }
 
@@ -79,30 +79,17 @@ fn count_timeouts(cluster: &Cluster, id: ReplicaId, repeat: Repeat) -> Outcome<u
     }
 }
 
-/// Performs `count` timeouts under pre-vote. Each would only restart the same pre-vote, so one stands for all.
-fn start_pre_vote(director: &mut Director, id: ReplicaId, count: u64) -> Outcome {
-    let name = director.cluster.name(id);
-    let term_before = director.cluster.term(id);
-    let effects = director.capture_narration(|director| expire_timer(director, id))?;
-    let term = director.cluster.term(id);
-    if term == term_before {
-        director
-            .transcript
-            .narrate(sentence!(starts_pre_vote, name, count, term));
-        director.transcript.narrate_all(effects);
+/// Returns “timeout”, or words such as “3 timeouts”.
+fn label(count: u64) -> Text {
+    if count == 1 {
+        sentence!(label_timeout)
     } else {
-        // A sole voter wins its pre-vote at once.
-        director
-            .transcript
-            .narrate(sentence!(wins_own_pre_vote, name, term));
-        director.transcript.narrate_all(effects);
-        votes::note_own_vote(director, id, term);
+        sentence!(label_timeouts, count)
     }
-    Ok(())
 }
 
 /// Starts this many elections in a row, without pre-vote.
-fn campaign(director: &mut Director, id: ReplicaId, count: u64) -> Outcome {
+fn start_elections(director: &mut Director, id: ReplicaId, count: u64) -> Outcome {
     let name = director.cluster.name(id);
     let first = director.cluster.term(id) + 1;
     let last = director.cluster.term(id) + count;
@@ -123,64 +110,32 @@ fn campaign(director: &mut Director, id: ReplicaId, count: u64) -> Outcome {
     Ok(())
 }
 
-/// Replaces all but the last of these elections by a jump, because a sole voter would win the first.
-fn campaign_as_sole_voter(director: &mut Director, id: ReplicaId, count: u64) -> Outcome {
-    let first = director.cluster.term(id) + 1;
-    let last_skipped = director.cluster.term(id) + count - 1;
-    jump(director, id, last_skipped)?;
-    director.without_narration(|director| {
-        for term in first..=last_skipped {
-            votes::note_own_vote(director, id, term);
-        }
-        Ok(())
-    })?;
-    campaign(director, id, 1)
-}
-
-/// Performs a jump in a story with pre-vote, which is switched off meanwhile so that timeouts raise the term.
-pub(super) fn jump_under_pre_vote(director: &mut Director, id: ReplicaId, term: u64) -> Outcome {
-    let usual = director.protocol();
-    director.set_protocol(
-        id,
-        Protocol {
-            pre_vote: false,
-            ..usual
-        },
-    )?;
-    jump(director, id, term)?;
-    director.set_protocol(id, usual)
-}
-
-/// Forces a replica into a later term, by timeouts that the reader does not see.
-fn jump(director: &mut Director, id: ReplicaId, term: u64) -> Outcome {
-    director.without_narration(|director| {
-        end_leadership(director, id)?;
-        for _ in director.cluster.term(id)..term {
-            expire_timer(director, id)?;
-            end_leadership(director, id)?;
-        }
-        Ok(())
-    })?;
+/// Performs `count` timeouts under pre-vote. Each would only restart the same pre-vote, so one stands for all.
+fn start_pre_vote(director: &mut Director, id: ReplicaId, count: u64) -> Outcome {
     let name = director.cluster.name(id);
-    let transcript = &mut director.transcript;
-    transcript.narrate(sentence!(jumps, name, term));
-    transcript.label_cause(id, sentence!(label_jump, term), Visible::Always);
-    transcript.doubt(&sentence!(doubt_jump, name, term));
-    Ok(())
-}
-
-/// Makes a leader a follower that can time out again, by a reboot that is not shown. Does nothing to other replicas.
-fn end_leadership(director: &mut Director, id: ReplicaId) -> Outcome {
-    if director.cluster.leads(id) {
-        director.act(Action::crash(id))?;
-        director.act(Action::Restart { replica: id.into() })?;
+    let term_before = director.cluster.term(id);
+    director.transcript.write_beside(id, label(count));
+    let effects = director.capture_narration(|director| expire_timer(director, id))?;
+    let term = director.cluster.term(id);
+    if term == term_before {
+        director
+            .transcript
+            .narrate(sentence!(starts_pre_vote, name, count, term));
+        director.transcript.narrate_all(effects);
+    } else {
+        // A sole voter wins its pre-vote at once.
+        director
+            .transcript
+            .narrate(sentence!(wins_own_pre_vote, name, term));
+        director.transcript.narrate_all(effects);
+        votes::note_own_vote(director, id, term);
     }
     Ok(())
 }
 
 /// Lets the election timer run out once, and keeps the new vote requests in place of the old ones.
 fn expire_timer(director: &mut Director, id: ReplicaId) -> Outcome {
-    director.pending.forget_vote_requests(id);
+    director.pending.vote_requests.forget(id);
     messages::drop_unused(director)?;
     let before = director.cluster.term(id);
     let sent = director.act(Action::TimeOut { replica: id.into() })?;
@@ -190,6 +145,6 @@ fn expire_timer(director: &mut Director, id: ReplicaId) -> Outcome {
         return Err(sentence!(cannot_campaign, name = cluster.name(id))
             .then(cluster.configuration_fact(id)));
     }
-    director.pending.keep_vote_requests(id, &sent);
+    director.pending.vote_requests.keep(id, &sent);
     Ok(())
 }

@@ -1,21 +1,25 @@
-//! Describes and remembers the voters' decisions.
+//! Narrates and records how a voter has decided on a candidate's request.
 //!
-//! Raft logs each decision on a vote request, with its reason. This module turns a refusal into a short label for the
-//! picture and a sentence for the narration: if C asks B, which has voted for A, both name that earlier vote. Granted
-//! votes are recorded, so that a second vote in one term is noticed.
+//! - A granted vote becomes “B votes for A.” It is recorded in `director.ballots`, so that a second vote of B in the
+//!   same term is noticed.
+//! - A refusal becomes “B refuses, because it has voted for C in term 1.” The request's arrow gets the short label
+//!   “voted for C”.
 
-use raftarium_sentence::{Text, sentence};
+mod refusals;
+
+use raftarium_sentence::sentence;
 
 use super::Director;
-use super::messages::{receiver, sender};
-use super::state::Cluster;
-use crate::raft::variant::Variant;
-use crate::raft::{Decision, Position, ReplicaId, VoteDecision};
+use super::messages::{is_vote_request, receiver, sender};
+use crate::raft::{Decision, ReplicaId, VoteDecision};
 use crate::sim::property::harm::{HarmKind, HarmReport};
 use crate::sim::view::{MessageKind, MessageView};
 
-/// Returns the decision on a request that has just arrived.
+/// Looks up the decision that the receiver has logged on a message. Returns `None` unless that is a vote request.
 pub(super) fn vote_decision(director: &Director, request: &MessageView) -> Option<VoteDecision> {
+    if !is_vote_request(request) {
+        return None;
+    }
     let detail = director.cluster.detail(receiver(request))?;
     for logged in detail.decisions.iter().rev() {
         if let Decision::Vote {
@@ -40,26 +44,18 @@ pub(super) fn describe_vote(
     decision: VoteDecision,
     reply: Option<&MessageView>,
 ) {
-    let voter = receiver(request);
-    let Some((label, mut sentence)) = why_refused(director, request, decision) else {
+    let Some(refusal) = refusals::explain(&director.cluster, request, decision) else {
         return describe_grant(director, request);
     };
-    // Even in plain Raft, a replica with a live leader refuses a candidate that is not among its voters (paper §6).
-    // The reader needs that fact to understand the refusal.
-    let cluster = &director.cluster;
-    if matches!(decision, VoteDecision::LeaderAlive { .. })
-        && !cluster.configuration(voter).votes(sender(request))
-    {
-        let other = cluster.name(sender(request));
-        sentence = sentence.then(sentence!(no_voter_there, name = cluster.name(voter), other));
-    }
+    let transcript = &mut director.transcript;
     if reply.is_some() {
-        director.transcript.last_shown().refusal = Some(label);
+        transcript.last_arrow().refusal = Some(refusal.label);
     } else {
-        director.transcript.remark(voter, sentence!(label_ignored));
-        director.transcript.remark(voter, label);
+        let voter = receiver(request);
+        transcript.write_beside(voter, sentence!(label_ignored));
+        transcript.write_beside(voter, refusal.label);
     }
-    director.transcript.narrate(sentence);
+    transcript.narrate(refusal.sentence);
 }
 
 fn describe_grant(director: &mut Director, request: &MessageView) {
@@ -79,108 +75,12 @@ fn describe_grant(director: &mut Director, request: &MessageView) {
     }
 }
 
-/// Returns the reason for a refusal, as a label and as a sentence. Returns `None` if the vote is granted.
-fn why_refused(
-    director: &Director,
-    request: &MessageView,
-    decision: VoteDecision,
-) -> Option<(Text, Text)> {
-    let cluster = &director.cluster;
-    let name = cluster.name(receiver(request));
-    match decision {
-        VoteDecision::Granted => None,
-        VoteDecision::OlderTerm { current: term } => Some((
-            sentence!(reason_later_term, term),
-            sentence!(refuses_older_term, name, term),
-        )),
-        VoteDecision::AlreadyVoted { candidate } => {
-            Some(explain_earlier_vote(cluster, request, candidate))
-        }
-        VoteDecision::LogOutOfDate { ours, theirs } => {
-            Some(explain_better_log(cluster, request, ours, theirs))
-        }
-        VoteDecision::LeaderAlive { leader, .. } => {
-            Some(explain_live_leader(cluster, request, leader))
-        }
-        // This needs leader leases, which stories never use.
-        VoteDecision::Promised { .. } => Some(explain_own_lead(cluster, request)),
-    }
-}
-
-fn explain_earlier_vote(
-    cluster: &Cluster,
-    request: &MessageView,
-    chosen: ReplicaId,
-) -> (Text, Text) {
-    let name = cluster.name(receiver(request));
-    let other = cluster.name(chosen);
-    let term = request.term;
-    let sentence = if chosen == receiver(request) {
-        sentence!(refuses_as_candidate, name, term)
-    } else {
-        sentence!(refuses_second_vote, name, other, term)
-    };
-    (sentence!(reason_voted, name = other), sentence)
-}
-
-/// Compares the last entries of the two logs. The length decides only if their terms are equal (paper §5.4.1).
-fn explain_better_log(
-    cluster: &Cluster,
-    request: &MessageView,
-    voter_last: Position,
-    candidate_last: Position,
-) -> (Text, Text) {
-    let voter = receiver(request);
-    let name = cluster.name(voter);
-    let other = cluster.name(sender(request));
-    let term = voter_last.term;
-    let other_term = candidate_last.term;
-    let ignores_terms = cluster.flaws(voter).has_variant(Variant::LongestLogWins);
-    if ignores_terms || term == other_term {
-        let sentence = sentence!(refuses_shorter_log, name, other);
-        return (sentence!(reason_longer_log), sentence);
-    }
-    let sentence = if candidate_last.index.0 == 0 {
-        sentence!(refuses_empty_log, name, other, term)
-    } else {
-        sentence!(refuses_older_log, name, other, term, other_term)
-    };
-    (sentence!(reason_newer_log), sentence)
-}
-
-fn explain_live_leader(
-    cluster: &Cluster,
-    request: &MessageView,
-    leader: Option<ReplicaId>,
-) -> (Text, Text) {
-    let voter = receiver(request);
-    let Some(leader) = leader.filter(|&id| id != voter) else {
-        return explain_own_lead(cluster, request);
-    };
-    let name = cluster.name(voter);
-    let other = cluster.name(sender(request));
-    let leader = cluster.name(leader);
-    (
-        sentence!(reason_trusts, leader),
-        sentence!(refuses_for_leader, name, other, leader),
-    )
-}
-
-fn explain_own_lead(cluster: &Cluster, request: &MessageView) -> (Text, Text) {
-    let name = cluster.name(receiver(request));
-    let other = cluster.name(sender(request));
-    (
-        sentence!(reason_leads),
-        sentence!(refuses_as_leader, name, other),
-    )
-}
-
 /// Records the vote that a new candidate gives itself.
 pub(super) fn note_own_vote(director: &mut Director, candidate: ReplicaId, term: u64) {
     note_vote(director, candidate, term, candidate);
 }
 
-/// Records a vote. A second vote in one term is harm.
+/// Records a vote. A second vote in one term breaks Raft's rules, so the picture shows it in red, as a harm.
 fn note_vote(director: &mut Director, voter: ReplicaId, term: u64, candidate: ReplicaId) {
     let earlier = director.ballots.votes_by(voter, term).next();
     if earlier == Some(candidate) {

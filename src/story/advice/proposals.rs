@@ -1,0 +1,183 @@
+//! Guesses which line an author should have written. The caller tries each guess before the author sees it.
+//!
+//! | failed line | proposed line | `Placement` |
+//! |---|---|---|
+//! | `A leads` | `A wins` | `Instead` |
+//! | `A asks B` | `A times out` | `Before` |
+//! | `A sends to B` | `A sends to B, lost` | `Instead` |
+//! | `A steps down` | `check-quorum: yes` | `AmongSettings` |
+
+use raftarium_sentence::{Text, sentence};
+
+use crate::raft::ReplicaId;
+use crate::sim::view::RoleKind;
+use crate::story::director::LostVote;
+use crate::story::grammar::{ALL, Claim, Statement};
+use crate::story::script::Script;
+use crate::story::tables::written_name;
+
+/// A line that may mend a story.
+pub(super) struct Proposal {
+    pub(super) line: String,
+    pub(super) placement: Placement,
+    /// The sentence for the author, such as: Write “A times out” before this line.
+    pub(super) advice: Text,
+}
+
+/// The place of a proposed line, relative to the line that it is to mend.
+#[derive(Clone, Copy)]
+pub(super) enum Placement {
+    Instead,
+    Before,
+    AmongSettings,
+}
+
+/// Returns the proposals for a statement that has failed, the best first.
+pub(super) fn for_failed(script: &Script, failed: &Statement) -> Vec<Proposal> {
+    let mut proposals = Vec::new();
+    proposals.extend(other_verb(script, failed));
+    for line in missing_events(script, failed) {
+        proposals.push(Proposal {
+            advice: sentence!(advice_before, line),
+            line,
+            placement: Placement::Before,
+        });
+    }
+    if let Some(line) = with_lost_message(script, failed) {
+        proposals.push(replacement(sentence!(advice_attempt, line), line));
+    }
+    if let Some(line) = missing_setting(failed) {
+        proposals.push(Proposal {
+            advice: sentence!(advice_setting, line),
+            line,
+            placement: Placement::AmongSettings,
+        });
+    }
+    proposals
+}
+
+/// Authors confuse the event `wins` with the claim `leads`, so this proposes one for the other.
+fn other_verb(script: &Script, failed: &Statement) -> Option<Proposal> {
+    match failed {
+        Statement::Claim(Claim::Role {
+            replicas,
+            role: RoleKind::Leader,
+            term: None,
+        }) => {
+            let line = format!("{} wins", names(script, replicas));
+            Some(replacement(sentence!(advice_elect, line), line))
+        }
+        Statement::Elect {
+            candidate,
+            wins: true,
+            ..
+        } => {
+            let line = format!("{} leads", name(script, *candidate));
+            Some(replacement(sentence!(advice_claim, line), line))
+        }
+        _ => None,
+    }
+}
+
+/// Returns the lines of which one may have to come first.
+fn missing_events(script: &Script, failed: &Statement) -> Vec<String> {
+    let event = |id: ReplicaId, action: &str| format!("{} {action}", name(script, id));
+    match failed {
+        Statement::Ask { candidate, .. } => vec![event(*candidate, "times out")],
+        Statement::DelayedArrives { .. } | Statement::ReplyArrives => vec!["heal".into()],
+        // A leader accepts no new entries while it hands over.
+        Statement::Append { leader, .. } => vec![event(*leader, "gives up the handover")],
+        // A change of the membership must also wait until the previous one is committed.
+        Statement::Change(change) => vec![
+            event(change.leader, "gives up the handover"),
+            event(change.leader, "sends to all"),
+        ],
+        _ => Vec::new(),
+    }
+}
+
+/// Returns the failed line with the ending `lost`, for a message that cannot arrive.
+fn with_lost_message(script: &Script, failed: &Statement) -> Option<String> {
+    match failed {
+        Statement::Ask {
+            candidate, voters, ..
+        } => {
+            let candidate = name(script, *candidate);
+            let voters = names(script, voters);
+            Some(format!("{candidate} asks {voters}, lost"))
+        }
+        Statement::Send {
+            leader,
+            followers,
+            through,
+            ..
+        } => {
+            let leader = name(script, *leader);
+            let followers = names(script, followers);
+            Some(match through {
+                Some(index) => format!("{leader} sends entry {index} to {followers}, lost"),
+                None => format!("{leader} sends to {followers}, lost"),
+            })
+        }
+        _ => None,
+    }
+}
+
+/// Returns a setting that the failed line may need.
+fn missing_setting(failed: &Statement) -> Option<String> {
+    match failed {
+        Statement::StepDown(_) => Some("check-quorum: yes".into()),
+        // The story can begin in the term before the wanted one.
+        Statement::TimeOut {
+            term: Some(term), ..
+        } if *term > 1 => Some(format!("term: {}", term - 1)),
+        // A leader changes the membership only after it has committed an entry of its own term.
+        Statement::Change(_) => Some("no-op: yes".into()),
+        _ => None,
+    }
+}
+
+/// Rewrites `B wins with C` as `B wins term 2 with C`, if C has lost its vote of term 2.
+pub(super) fn in_lost_term(
+    script: &Script,
+    statement: &Statement,
+    lost: &LostVote,
+) -> Option<Proposal> {
+    let Statement::Elect {
+        candidate,
+        voters,
+        term: None,
+        wins: true,
+    } = statement
+    else {
+        return None;
+    };
+    let asks_voter = *voters == ALL || voters.contains(&lost.voter);
+    if !asks_voter {
+        return None;
+    }
+    let candidate = name(script, *candidate);
+    let voters = names(script, voters);
+    let line = format!("{candidate} wins term {} with {voters}", lost.term);
+    Some(replacement(sentence!(advice_same_term, line), line))
+}
+
+fn replacement(advice: Text, line: String) -> Proposal {
+    Proposal {
+        line,
+        placement: Placement::Instead,
+        advice,
+    }
+}
+
+fn name(script: &Script, id: ReplicaId) -> String {
+    written_name(script.name(id))
+}
+
+fn names(script: &Script, group: &[ReplicaId]) -> String {
+    if group == ALL {
+        return "all".into();
+    }
+    let names: Vec<String> = group.iter().map(|&id| name(script, id)).collect();
+    names.join(" ")
+}
