@@ -23,9 +23,14 @@ impl PageAssets {
         }
         self.are_included = true;
         let style = STYLE.trim_end();
-        let script = SCRIPT.trim_end();
-        format!("<div><style>{style}</style>{figure}<script>{script}</script></div>")
+        let script = inline_script();
+        format!("<div><style>{style}</style>{figure}{script}</div>")
     }
+}
+
+/// Returns the element with the small script that works the figures' buttons.
+pub(super) fn inline_script() -> String {
+    format!("<script>{}</script>", SCRIPT.trim_end())
 }
 
 /// Returns an address that holds the picture itself.

@@ -10,12 +10,19 @@ use std::path::{Path, PathBuf};
 use serde_json::Value;
 
 use super::assets::{PageAssets, data_address};
+use super::live::mdbook::{ADVICE, BookScript};
+use super::live::tags;
 use super::origins::BlockOrigins;
 use super::pages::markdown;
-use super::pages::page::FoundBlock;
+use super::pages::page::{FoundBlock, NotesPage};
+use super::pages::tags::waiting_in_page;
 use super::report::{NotesReport, PageSettings};
 use super::{AdapterError, Host, Verdict, write_json};
 use crate::text::translation::Language;
+
+/// The settings under `[preprocessor.raftarium]`: ours, and those that mdBook reads itself.
+const SETTINGS: [&str; 2] = ["answers", "script"];
+const MDBOOK_SETTINGS: [&str; 5] = ["after", "before", "command", "optional", "renderers"];
 
 /// Answers one of mdBook's two calls: `supports RENDERER`, whose words are parsed as paths, or the one with the book.
 pub(super) fn run(
@@ -32,6 +39,7 @@ pub(super) fn run(
         return Err(AdapterError::option("the standard input", reason));
     };
     let mut preprocessor = Preprocessor::new(host, &context);
+    warn_of_unknown_settings(&context, &mut preprocessor.report);
     preprocessor.draw_items(book.get_mut("items"));
     // A book has only one of the two lists: mdBook 0.4 calls it `sections`, and later versions `items`.
     preprocessor.draw_items(book.get_mut("sections"));
@@ -47,14 +55,27 @@ fn read_input(host: &dyn Host) -> Option<(Value, Value)> {
     serde_json::from_slice(&host.standard_input().ok()?).ok()
 }
 
+fn warn_of_unknown_settings(context: &Value, report: &mut NotesReport) {
+    let Some(settings) = context["config"]["preprocessor"]["raftarium"].as_object() else {
+        return;
+    };
+    for name in settings.keys().map(String::as_str) {
+        if !SETTINGS.contains(&name) && !MDBOOK_SETTINGS.contains(&name) {
+            let known = SETTINGS.join(" and ");
+            let message = format!("The setting {name:?} is ignored: there are only {known}.");
+            report.warn("book.toml", None, &message);
+        }
+    }
+}
+
 struct Preprocessor<'a> {
     host: &'a dyn Host,
     /// The folder of `book.toml`.
     root: &'a Path,
     /// The folder of the chapters, within the root.
     source_folder: &'a Path,
-    /// The address of Raftarium's script for live figures, if the author serves it.
-    script: Option<&'a str>,
+    /// The script for "Take over" and for tags.
+    script: BookScript<'a>,
     /// False for a renderer such as EPUB, which gets still pictures.
     renders_html: bool,
     settings: PageSettings,
@@ -66,11 +87,13 @@ impl<'a> Preprocessor<'a> {
         let book = &context["config"]["book"];
         let ours = &context["config"]["preprocessor"]["raftarium"];
         let language = book["language"].as_str().and_then(Language::find);
+        let root = Path::new(context["root"].as_str().unwrap_or("."));
+        let source_folder = Path::new(book["src"].as_str().unwrap_or("src"));
         Self {
             host,
-            root: Path::new(context["root"].as_str().unwrap_or(".")),
-            source_folder: Path::new(book["src"].as_str().unwrap_or("src")),
-            script: ours["script"].as_str(),
+            root,
+            source_folder,
+            script: BookScript::new(host, root, source_folder, &context["config"]),
             renders_html: context["renderer"] == "html",
             settings: PageSettings {
                 language: language.unwrap_or_default(),
@@ -105,10 +128,31 @@ impl<'a> Preprocessor<'a> {
         let mut current = Chapter {
             file: file.display().to_string(),
             origins: BlockOrigins::of(self.host, &self.root.join(&file)),
-            script: self.script.map(|address| seen_from(path, address)),
+            path: path.into(),
             assets: PageAssets::default(),
         };
-        Some(page.replaced(|found| self.draw_block(found, &mut current)))
+        let text = page.replaced(|found| self.draw_block(found, &mut current));
+        match self.loader_for_tags(&page, &current) {
+            Some(loader) => Some(format!("{text}\n\n{loader}\n")),
+            None => Some(text),
+        }
+    }
+
+    /// Returns the markup that loads the script for tags such as `<raft-cluster>`, or warns if that is impossible.
+    fn loader_for_tags(&mut self, page: &NotesPage, chapter: &Chapter) -> Option<String> {
+        let waiting = waiting_in_page(page);
+        if !self.renders_html {
+            tags::warn(&waiting, &chapter.file, tags::NO_SCRIPTS, &mut self.report);
+            return None;
+        }
+        if waiting.is_empty() || self.script.is_in_every_page() {
+            return None;
+        }
+        let Some(address) = self.script.seen_from(&chapter.path, &mut self.report) else {
+            tags::warn(&waiting, &chapter.file, ADVICE, &mut self.report);
+            return None;
+        };
+        Some(tags::loader(&address, self.settings.language))
     }
 
     /// Checks a block, and returns the markup that replaces it, if any.
@@ -120,8 +164,10 @@ impl<'a> Preprocessor<'a> {
             return None;
         }
         if self.renders_html {
-            let script = chapter.script.as_deref();
-            let figure = self.report.html(&file, &found, self.settings, script)?;
+            let script = self.script.seen_from(&chapter.path, &mut self.report);
+            let figure = self
+                .report
+                .html(&file, &found, self.settings, script.as_deref())?;
             Some(chapter.assets.attach_to(figure))
         } else {
             let image = self.report.image(&file, &found, self.settings)?;
@@ -135,8 +181,8 @@ struct Chapter {
     file: String,
     /// The lines of the blocks in that file, if it can be read.
     origins: Option<BlockOrigins>,
-    /// The address of the script, as seen from this chapter.
-    script: Option<String>,
+    /// The path within the book, from which the page gets its address.
+    path: String,
     /// Adds the figures' style sheet and the script for their buttons to the chapter's first figure.
     assets: PageAssets,
 }
@@ -156,14 +202,4 @@ impl Chapter {
         }
         (self.file.clone(), found)
     }
-}
-
-/// Converts an address that is relative to the book into one for a chapter: `a.js` is `../a.js` for `week/one.md`.
-fn seen_from(chapter: &str, address: &str) -> String {
-    if address.starts_with('/') || address.contains("://") {
-        return address.into();
-    }
-    let names = Path::new(chapter).iter().filter(|name| *name != ".");
-    let folder_count = names.count().saturating_sub(1);
-    "../".repeat(folder_count) + address
 }

@@ -10,12 +10,13 @@
 //! | module | job |
 //! |---|---|
 //! | `command` | `raftarium notes` and its flags |
-//! | `mdbook`, `pandoc` | the adapters for those tools |
+//! | `mdbook`, `pandoc`, `markdown_it` | the adapters for those tools |
 //! | `sources`, `walk` | list and read the author's files |
 //! | `pages` | finds the blocks in Markdown and HTML |
 //! | `report` | checks and draws each block, and collects the findings |
 //! | `copy`, `manifest` | write the copy for `--out` |
 //! | `assets` | embeds styles, scripts and pictures in an adapter's output |
+//! | `live` | connects a page to the script for "Take over" and for tags |
 //! | `origins` | finds an adapter's blocks in the author's file, for their line numbers |
 //! | `host`, `error` | the access to files, and its errors |
 
@@ -24,7 +25,9 @@ pub mod command;
 mod copy;
 pub mod error;
 mod host;
+mod live;
 mod manifest;
+pub mod markdown_it;
 mod mdbook;
 mod origins;
 mod pages;

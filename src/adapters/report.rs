@@ -31,7 +31,7 @@ pub(super) struct PageSettings {
 
 /// The blocks and findings of all pages, as `--json` prints them.
 #[derive(Default, Serialize)]
-pub(super) struct NotesReport {
+pub(crate) struct NotesReport {
     blocks: Vec<CheckedBlock>,
     findings: Vec<PlacedFinding>,
 }

@@ -1,8 +1,11 @@
 // Builds `built/lecture.md` with each adapter, and checks the figures, which need no wasm.
 
 import assert from "node:assert/strict";
-import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, cpSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { showsChinese } from "./languages.mjs";
+import { checksPlugin } from "./plugin.mjs";
 import { serve } from "./serve.mjs";
 
 const LECTURE = readFileSync(new URL("built/lecture.md", import.meta.url), "utf8");
@@ -10,9 +13,10 @@ const LECTURE = readFileSync(new URL("built/lecture.md", import.meta.url), "utf8
 const WRONG = LECTURE.replace("S1 wins", "S1 is leader");
 const MARKUP = String.raw`Markup stays text: <b>x</b> & {{ 1 + 1 }} \input{x} 50% $y$.`;
 
-/** `tools` has the functions of `run.mjs`, and its folder `work`. */
+/** `tools` has the functions of `run.mjs`, and its folders `work` and `shipped`. */
 export async function buildsInMdBook(browser, tools) {
   const site = copyOf("mdbook", tools);
+  appendFileSync(join(site, "book.toml"), 'script = "raftarium.mjs"\n');
   const build = (text) => {
     writeFileSync(join(site, "src/lecture.md"), text);
     tools.run(site, "mdbook", "build");
@@ -26,6 +30,36 @@ export async function buildsInMdBook(browser, tools) {
     await keepsItsSize(browser, `${address}lecture.html`);
     await readsWithoutScripts(browser, `${address}print.html`);
   });
+}
+
+/** With the npm package, "Take over" and tags need no setting, and also work from a disk. */
+export async function suppliesScriptToMdBook(browser, tools) {
+  const site = copyOf("mdbook", tools);
+  const command = `node '${join(tools.shipped, "npm/command-line.mjs")}' notes --mdbook`;
+  writeFileSync(join(site, "book.toml"), `book.language = "zh-CN"\npreprocessor.raftarium.command = ${JSON.stringify(command)}\n`);
+  writeFileSync(join(site, "src/lecture.md"), LECTURE);
+  appendFileSync(join(site, "src/SUMMARY.md"), "- [Exercise](week/tag.md)\n");
+  mkdirSync(join(site, "src/week"));
+  writeFileSync(join(site, "src/week/tag.md"), "<raft-cluster paused></raft-cluster>\n");
+  const script = join(site, "src/raftarium_files/standalone.js");
+  const build = () => {
+    tools.run(site, "mdbook", "build");
+    return statSync(script).mtimeMs;
+  };
+  assert.equal(build(), build(), "a second write would make `mdbook serve` build for ever");
+
+  const page = await browser.newPage();
+  await page.goto(pathToFileURL(join(site, "book/week/tag.html")).href);
+  await showsChinese(page, "raft-cluster");
+  await page.goto(pathToFileURL(join(site, "book/lecture.html")).href);
+  assert.equal(await page.locator("script[src*=raftarium]").count(), 0);
+  await page.locator("#story[data-started] [data-do=live]").click();
+  await showsChinese(page, "raft-story raft-cluster");
+  await page.close();
+
+  writeFileSync(script, "// Edited");
+  build();
+  assert.equal(readFileSync(script, "utf8"), "// Edited");
 }
 
 export async function buildsInPandoc(browser, tools, site, pandoc) {
@@ -49,6 +83,8 @@ export async function buildsInPandoc(browser, tools, site, pandoc) {
 export async function buildsInVitePress(browser, tools) {
   const site = copyOf("vitepress", tools);
   tools.installPackage(site);
+  await checksPlugin(site, tools.work);
+  addChinesePart(site);
   const build = (text) => {
     writeFileSync(join(site, "lecture.md"), `---\ntitle: Commits\n---\n${text}`.replaceAll("\n", "\r\n"));
     tools.run(site, join(tools.work, "node_modules/.bin/vitepress"), "build");
@@ -67,7 +103,24 @@ export async function buildsInVitePress(browser, tools) {
       await steps(page);
       await page.goBack();
     }
+    await page.goto(`${address}zh/`);
+    for (const id of ["verbatim", "imported"]) {
+      await page.locator(`#${id}[lang=zh-Hans][data-started] .raft-caption:visible`).getByText("{{ 1 + 1 }}").waitFor();
+    }
+    await page.locator("#verbatim [data-do=live]").click();
+    await showsChinese(page, "raft-story raft-cluster");
   });
+}
+
+/** Gives a VitePress site a locale, with one story inside `v-pre` and one from a file. */
+function addChinesePart(site) {
+  const config = join(site, ".vitepress/config.mjs");
+  const locales = 'locales: { root: { label: "English" }, zh: { label: "中文", lang: "zh-CN" } },';
+  writeFileSync(config, readFileSync(config, "utf8").replace("markdown:", `${locales} markdown:`));
+  const story = (id) => `# id=${id}\nreplicas: A B C\nA wins\n> {{ 1 + 1 }}`;
+  writeFileSync(join(site, "story.txt"), story("imported"));
+  mkdirSync(join(site, "zh"));
+  writeFileSync(join(site, "zh/index.md"), `::: v-pre\n~~~raft-story\n${story("verbatim")}\n~~~\n:::\n\n<<< @/story.txt{raft-story}\n`);
 }
 
 /** Each press of a clicker is one step or one answer, and the next press turns the slide. */

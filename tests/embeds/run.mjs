@@ -18,13 +18,14 @@ import { argv, env, exit } from "node:process";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { launchBrowser } from "./browser.mjs";
-import { buildsInMdBook, buildsInPandoc, buildsInVitePress, presentsBuiltStory } from "./built.mjs";
+import { buildsInMdBook, buildsInPandoc, buildsInVitePress, presentsBuiltStory, suppliesScriptToMdBook } from "./built.mjs";
 import { useEverything } from "./everything.mjs";
 import { addFences, keepsFencesAfterNavigation, showsFences, showsOneTab } from "./fences.mjs";
 import { isAFigure } from "./figure.mjs";
 import { explainsThePolicy, useInstruments, usePlots } from "./instruments.mjs";
 import { LANGUAGE_FILE, showsChinese, usesLanguageFile } from "./languages.mjs";
 import { showsLessons } from "./lessons.mjs";
+import { matchesProgram } from "./node-command.mjs";
 import { guardsOutputs } from "./outputs.mjs";
 import { checkPromisedExports } from "./promised-exports.mjs";
 import { checkRecipes } from "./recipes.mjs";
@@ -40,7 +41,7 @@ const [shipped, work] = [resolve(shippedAt), resolve(workAt)];
 const venv = join(work, "venv");
 const python = (name) => join(venv, "bin", name);
 const node = (name) => join(work, "node_modules/.bin", name);
-const tools = { work, run, open, putLight, installPackage };
+const tools = { work, shipped, run, open, putLight, installPackage };
 // mdBook and pandoc start the program by its name.
 if (env.RAFTARIUM_PROGRAM) env.PATH = dirname(env.RAFTARIUM_PROGRAM) + delimiter + env.PATH;
 
@@ -135,7 +136,10 @@ const SYSTEMS = {
     },
     root: "book",
     pages: ["figure-8.html"],
-    more: (browser) => buildsInMdBook(browser, tools),
+    async more(browser) {
+      await buildsInMdBook(browser, tools);
+      await suppliesScriptToMdBook(browser, tools);
+    },
     tables: ["table.html"],
     firefox: true,
   },
@@ -306,6 +310,7 @@ const SYSTEMS = {
       run(site, node("vite"), "build", "--logLevel", "warn");
       onServersToo(site);
       gradesCodes(site);
+      matchesProgram(join(site, "node_modules/raftarium/command-line.mjs"), join(work, "notes-compared"));
     },
     root: "dist",
     pages: ["index.html"],

@@ -15,6 +15,7 @@ import { firstPicture } from "./first-picture.mjs";
 import { languageCodes } from "./languages/catalogue.mjs";
 import { languageFile, languages } from "./languages/plugin.mjs";
 import { putLight } from "./light.mjs";
+import { putNodeTools } from "./node-tools.mjs";
 import { oneFile, wasmGiven, wasmInside, workersInside } from "./plugins.mjs";
 import { script, wasmBeside } from "./script.mjs";
 import { words } from "./words.mjs";
@@ -78,12 +79,9 @@ copyFileSync(join(folder, "raftarium.js"), join(npm, "standalone.js"));
 await putCoreAndExample(npm);
 await script("src/app/embed/core.inline.ts", "core.inline.js", "es", [wasmInside()], npm);
 await script("src/app/embed/core.node.ts", "core.node.js", "es", [wasmBeside()], npm);
-await script("src/app/notes/markdown-it.ts", "markdown-it.js", "es", [wasmGiven()], npm);
+await putNodeTools(npm);
 copyFileSync(join(www, "../examples/replica.mjs"), join(npm, "examples/replica.mjs"));
 copyFileSync(join(www, "packaging/README.md"), join(npm, "README.md"));
-for (const name of ["command-line.mjs", "output-file.mjs"]) {
-  copyFileSync(join(www, "packaging", name), join(npm, name));
-}
 cpSync(join(www, "pkg/raftarium.d.ts"), join(npm, "types/pkg/raftarium.d.ts"));
 
 const languageFiles = languageCodes().map((code) => {

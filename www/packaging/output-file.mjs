@@ -3,30 +3,21 @@
 import {
   accessSync,
   appendFileSync,
-  chmodSync,
-  chownSync,
   constants,
   fstatSync,
   lstatSync,
-  readFileSync,
   readlinkSync,
   realpathSync,
-  renameSync,
-  rmSync,
   statSync,
-  truncateSync,
-  writeFileSync,
 } from "node:fs";
-import { dirname, join, resolve } from "node:path";
-import { pid } from "node:process";
+import { dirname, resolve } from "node:path";
+import { replaceFile } from "./replace-file.js";
 
 const STDIN = 0;
 const STDOUT = 1;
 const STDERR = 2;
 /** The names of the process's own open files, and of Windows' devices and pipes. */
 const STREAM = /^(\/dev\/(stdout$|stderr$|fd\/)|\/proc\/self\/fd\/|\\\\\.\\)/;
-/** These errors mean that the folder allows no temporary file, or that the file is a mount point. */
-const NO_RENAME = ["EACCES", "EPERM", "EROFS", "EBUSY", "EXDEV"];
 
 /**
  * Checks that a file can be written, and returns the function that writes it. If the file is one of
@@ -71,39 +62,11 @@ export function outputTo(file, inputs, isForced, reasonToKeep) {
         : "you do not have permission to write it",
     );
   }
-  return (text) => {
-    const beside = join(dirname(target), `.raftarium-${pid}.part`);
-    try {
-      writeFileSync(beside, text, { flag: "wx", flush: true });
-      if (old) {
-        // If the owner can't be kept, the file is written in place.
-        chownSync(beside, Number(old.uid), Number(old.gid));
-        chmodSync(beside, Number(old.mode));
-      }
-      renameSync(beside, target);
-    } catch (error) {
-      rmSync(beside, { force: true });
-      if (!old || !NO_RENAME.includes(error.code)) throw error;
-      writeInPlace(target, text);
-    }
-  };
+  return (text) => replaceFile(target, Buffer.from(text));
 }
 
 /** Follows symbolic links, also to a file that does not exist yet. @returns {string} */
 function targetOf(/** @type {string} */ file) {
   const isLink = lstatSync(file, { throwIfNoEntry: false })?.isSymbolicLink();
   return isLink ? targetOf(resolve(realpathSync(dirname(file)), readlinkSync(file))) : file;
-}
-
-/** Overwrites a file without truncating it first, so that a full disk still has room for the old contents. */
-function writeInPlace(/** @type {string} */ file, /** @type {string} */ text) {
-  const old = readFileSync(file);
-  try {
-    writeFileSync(file, text, { flag: "r+" });
-    truncateSync(file, Buffer.byteLength(text));
-  } catch (error) {
-    truncateSync(file, old.length);
-    writeFileSync(file, old, { flag: "r+" });
-    throw error;
-  }
 }

@@ -101,6 +101,19 @@ const TABLES: Module = Module {
     name: "tables",
 };
 
+/// The adapters for course notes, which only Node.js loads.
+const NOTES: Module = Module {
+    package: "raftarium-wasm-notes",
+    name: "notes",
+};
+
+impl Module {
+    /// True if a page may wait for this module before its first picture. Only those are worth the time of `wasm-opt`.
+    fn draws_pages(&self) -> bool {
+        *self != JUDGE && *self != NOTES
+    }
+}
+
 /// A build configuration for the wasm modules.
 pub(crate) struct Build {
     /// The folder in which Cargo puts the output of the build's profile.
@@ -145,8 +158,9 @@ fn make(build: &Build) -> Outcome {
             // The judge is already built. Naming it keeps the features of all other crates, so they are reused.
             // No code of that crate runs for each event or frame in these modules, so its size counts most.
             let smallest = "profile.web.package.raftarium.opt-level='z'";
-            let modules = [&PLAYER, &STORIES, &TABLES, &JUDGE];
+            let modules = [&PLAYER, &STORIES, &TABLES, &NOTES, &JUDGE];
             run(compile(&modules, build)?.args(["--config", smallest]))?;
+            finish(&NOTES, build)?;
             finish(&TABLES, build)?;
             finish(&STORIES, build)?;
             finish(&PLAYER, build)?;
@@ -198,8 +212,7 @@ fn finish(module: &Module, build: &Build) -> Outcome {
     let _ = fs::remove_file(&mark);
     bind(module, build, raw, &package)?;
     let wasm = package.join(format!("{}_bg.wasm", module.name));
-    // No page waits for the judge's module before its first picture.
-    if build.is_shipped && *module != JUDGE {
+    if build.is_shipped && module.draws_pages() {
         // `-Oz` takes three times as long. Its modules are no faster, and are larger after compression.
         // Functions with similar names have similar code, which compresses better side by side.
         run(node_tool("wasm-opt")
@@ -226,13 +239,12 @@ fn bind(module: &Module, build: &Build, raw: &Path, package: &Path) -> Outcome {
         bindgen
             .out_name(module.name)
             .typescript(true)
-            // Remove the function names only from the shipped judge. The others keep them, because `wasm-opt`
-            // reads them and then removes them itself.
-            .remove_name_section(build.is_shipped && *module == JUDGE)
+            // `wasm-opt` reads the function names, and then removes them itself.
+            .remove_name_section(build.is_shipped && !module.draws_pages())
             // The generated script looks for the module beside itself, as with the `wasm-bindgen` program.
             .omit_default_module_path(false)
             // Lets the page reset the core after a trap, whatever state the trap left.
-            .reset_state_function(*module != JUDGE)
+            .reset_state_function(module.draws_pages())
             .generate(package)
     });
     bound.map_err(|error| {

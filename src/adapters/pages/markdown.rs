@@ -46,6 +46,12 @@ pub(crate) fn read(text: String) -> NotesPage {
     }
 }
 
+/// Returns the page for a parser of HTML: it has the same lines, but only real tags begin with `<`.
+pub(super) fn as_html(text: &str) -> String {
+    let events = parse(text, front_matter::body_start(text));
+    String::from_utf8_lossy(&with_only_real_tags(text, &events)).into_owned()
+}
+
 /// Parses the text after the front matter. The ranges refer to the whole text.
 fn parse(text: &str, body_start: usize) -> Vec<MarkdownEvent<'_>> {
     // Footnotes and definitions are indented, and would otherwise count as code.

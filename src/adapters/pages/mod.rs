@@ -9,6 +9,7 @@
 //! | `markdown`, `fences`, `dialects`, `front_matter` | find the blocks in Markdown |
 //! | `html`, `html_code`, `html_tokens`, `html_text` | find the blocks in HTML |
 //! | `page` | holds a page's blocks, and replaces them |
+//! | `tags` | finds the tags that need a script in the browser |
 
 mod dialects;
 pub(super) mod encoding;
@@ -20,3 +21,4 @@ mod html_text;
 mod html_tokens;
 pub(super) mod markdown;
 pub(super) mod page;
+pub(super) mod tags;

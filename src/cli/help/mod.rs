@@ -1,21 +1,17 @@
 //! The help, the shell completions and the man page. All three are made from the same description of the arguments.
 
 mod groups;
+mod layout;
 mod man;
 mod topics;
 
-use std::fmt::Write as _;
 use std::io::Write;
 
 use clap::{Args, Command, CommandFactory as _};
 use clap_complete::Shell;
 
 use super::{CliError, CommandLine, Exit};
-
-/// The beginning of each help's layout, which puts the examples before the usage.
-const OPENING: &str = "{about-with-newline}\n{before-help}{usage-heading} {usage}\n\n";
-/// The maximum width of the help, in columns. Longer lines are hard to read, even in a wide terminal.
-const WIDTH_MAX: usize = 100;
+use layout::{OPENING, WIDTH_MAX, with_topic};
 
 #[derive(Args)]
 pub(super) struct CompletionsOptions {
@@ -28,28 +24,6 @@ pub(super) fn command() -> Command {
     let program = with_topic(CommandLine::command().max_term_width(WIDTH_MAX));
     let template = groups::template(&program);
     program.help_template(template).mut_subcommands(with_topic)
-}
-
-fn with_topic(command: Command) -> Command {
-    let Some(topic) = topics::of(command.get_name()) else {
-        return command;
-    };
-    let heading = command.get_styles().get_header();
-    let mut examples = format!("{heading}Examples:{heading:#}");
-    for example in topic.examples {
-        let (purpose, line) = (example.purpose, example.command);
-        write!(examples, "\n  # {purpose}\n  {line}").expect("it is a string");
-    }
-    if cfg!(windows) {
-        // There, `python3` usually opens the Microsoft Store.
-        examples = examples.replace(" python3 ", " py ");
-    }
-    let template = format!("{OPENING}{{all-args}}{{after-help}}");
-    let command = command.help_template(template).before_help(examples);
-    match topic.details {
-        [] => command,
-        details => command.after_long_help(details.join("\n\n")),
-    }
 }
 
 pub(super) fn completions(

@@ -18,7 +18,6 @@ pub mod follow;
 pub mod foresight;
 pub mod json;
 pub mod node;
-pub mod notes;
 pub mod search;
 pub mod story;
 #[path = "../tables/lib.rs"]

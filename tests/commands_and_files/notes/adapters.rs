@@ -49,7 +49,8 @@ fn filtered(format: &str, text: &str, pairs: &Value) -> (Value, Output) {
 fn a_chapter_gets_its_figures_and_one_script_and_keeps_its_tags() {
     let tag = format!("\n<raft-logs>\n{TABLE}</raft-logs>\n");
     let (html, _) = chapter("html", &(table(TABLE) + "\n" + &story(MARKUP) + &tag));
-    let figures: Vec<_> = html.strip_suffix(&tag).unwrap().split("\n\n").collect();
+    let (html, _loader) = html.split_once(&tag).unwrap();
+    let figures: Vec<_> = html.split("\n\n").collect();
     assert_eq!((figures.len(), html.matches("<script").count()), (2, 1));
     assert!(figures[1].contains("href=\"../raftarium.mjs\""));
     assert!(!figures[1].trim_end().contains(['{', '$', '\n']));

@@ -3,6 +3,7 @@
 mod adapters;
 mod checking;
 mod copies;
+mod live;
 mod shared_cases;
 
 use std::fs;

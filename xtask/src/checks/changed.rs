@@ -41,6 +41,8 @@ const PLACES: &[(&str, &[Input])] = {
     &[
         // These files are used far from their folders.
         ("src/cli/judge/viewer.html", &[CommandLine, Page]),
+        ("src/cli/help/layout.rs", &[Libraries]),
+        ("src/cli/help/topics.rs", &[Libraries]),
         ("src/adapters/figure.css", &[CommandLine, Page]),
         ("src/adapters/stepper.js", &[CommandLine, Page]),
         (

@@ -90,7 +90,15 @@ pub(super) fn lint_wasm() -> Commands {
         cargo.arg("--package").arg(format!("raftarium{package}"));
     }
     cargo.args(["--lib", "--test", "wasm", "--", "-D", "warnings"]);
-    Ok(vec![cargo])
+    // This module needs the root package without its bindings. Naming the judge keeps the features of all other crates.
+    let mut notes = cargo_with("clippy --locked --no-deps --target");
+    notes.arg(setup::WASM).args(build::shipped_options()?);
+    notes.args([
+        "--package=raftarium-wasm-notes",
+        "--package=raftarium-wasm-judge",
+    ]);
+    notes.args(["--", "-D", "warnings"]);
+    Ok(vec![cargo, notes])
 }
 
 pub(super) fn doc() -> Command {

@@ -1,8 +1,9 @@
-/** Replaces a built figure by its tag when the reader needs a cluster, and fetches the light script for that. */
+/** Replaces a built figure by its tag when the reader needs a cluster, and fetches the script for that. */
 import { focusRegion } from "../../cluster/ui/focus.js";
 import { attributesIn } from "../../features/authoring/first-line.js";
 import { followLinks } from "../../features/authoring/logs/links.js";
 import type { RaftStory } from "../../features/authoring/story/raft-story.js";
+import { defineTag } from "./live-script.js";
 import type { BuiltStory } from "./story.js";
 
 export function offerLiveTag(
@@ -16,7 +17,7 @@ export function offerLiveTag(
     figure.setAttribute("aria-busy", "true");
     figure.querySelector("[role=alert]")?.remove();
     try {
-      await defined(tag, address);
+      await defineTag(tag, address, figure.lang);
       return "live" in figure.dataset ? undefined : replace(figure, tag, text);
     } catch {
       reportFailure(figure);
@@ -54,15 +55,6 @@ export function offerLiveTag(
   } else {
     // The page may load one of our scripts for its own tags.
     void customElements.whenDefined(tag).then(offer);
-  }
-}
-
-async function defined(tag: string, src = ""): Promise<void> {
-  if (!customElements.get(tag)) {
-    await import(/* @vite-ignore */ src);
-  }
-  if (!customElements.get(tag)) {
-    throw new Error(`${src} does not define <${tag}>`);
   }
 }
 

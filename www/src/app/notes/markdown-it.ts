@@ -1,116 +1,153 @@
-/** The entry point of `raftarium/markdown-it`: checks and draws a page's stories and tables while it is built. */
-import { readFileSync } from "node:fs";
-import style from "../../../../src/adapters/figure.css?raw";
-import stepper from "../../../../src/adapters/stepper.js?raw";
-import { type BuildOptions, build } from "./build.js";
+/**
+ * The entry point of `raftarium/markdown-it`: checks and draws a page's stories and tables while it is built.
+ * `src/adapters/markdown_it.rs` does that work, and this file connects it to the renderer.
+ */
+import { ask } from "./node/adapters.js";
+import { assetsForVue, figureForVue, withAssets } from "./node/markup.js";
+import {
+  fileOf,
+  isSetUpForTags,
+  linesBeforeContent,
+  type Page,
+  publishedSite,
+  siteLanguage,
+} from "./node/site.js";
+import { infoOf, markdownOf, rawHtmlOf, type Token } from "./node/tokens.js";
 
-export type { BuildOptions };
+export interface BuildOptions {
+  /** The figures' language, unless a page's front matter or a block names its own. The default is VitePress's, or English. */
+  lang?: string;
+  /** `"slide"` fits each step of a story to a slide, as for Marp, unless a block names its own layout. */
+  layout?: "page" | "slide";
+  /**
+   * The address of `raftarium.mjs` or `raftarium.js`. A page fetches it when its reader first needs a cluster.
+   * In VitePress, the plugin supplies a script by default, which `""` turns off.
+   */
+  script?: string;
+}
 
 /** The parts of markdown-it that the plugin uses. */
 export interface MarkdownIt {
-  renderer: { rules: { fence?: unknown } };
-}
-
-interface Token {
-  type: string;
-  info: string;
-  content: string;
-  map: [number, number] | null;
-}
-
-/** The facts that VitePress and VuePress give about a page. */
-interface Page {
-  path?: string;
-  realPath?: string;
-  filePath?: string | null;
-  /** The text after the front matter, to which the tokens' lines refer. */
-  content?: string;
-  frontmatter?: { lang?: unknown };
-  /** Present if the result becomes a template of Vue. */
-  sfcBlocks?: unknown;
+  renderer: { rules: { fence?: unknown }; render?: unknown };
 }
 
 type Rule = (
   tokens: Token[],
   at: number,
-  options: unknown,
+  settings: unknown,
   page: Page | undefined,
   self: unknown,
 ) => string;
+type Render = (tokens: Token[], settings: unknown, page: Page | undefined) => string;
+
+const OPTIONS = ["lang", "layout", "script"];
+const TAG_ADVICE =
+  'Put raftarium.js beside the page, and give the plugin `script: "raftarium.js"`.';
+const TAG_ADVICE_FOR_VUE =
+  "Add raftarium.js to the site's `head`, and name the tag in Vue's `isCustomElement`.";
 
 /** Turns each code block that is marked `raft-story` or `raft-logs` into a figure. An error in one fails the build. */
-export default function raftarium(
-  { renderer: { rules } }: MarkdownIt,
-  options: BuildOptions = {},
-): void {
-  const other = rules.fence as Rule;
+export default function raftarium({ renderer }: MarkdownIt, options: BuildOptions = {}): void {
+  warnOfUnknown(options);
+  const builder = new Builder(options);
+  /** The position of each page's first figure, by the page's tokens. */
+  const firstFigures = new WeakMap<Token[], number>();
+
+  const renderCode = renderer.rules.fence as Rule;
   const fence: Rule = (tokens, at, settings, page, self) => {
-    const token = tokens[at];
-    const tag = token && tagOf(token);
-    if (!tag) {
-      return other(tokens, at, settings, page, self);
+    const token = tokens[at] as Token;
+    const asCode = () => renderCode(tokens, at, settings, page, self);
+    if (!/raft/i.test(infoOf(token) + token.content)) {
+      return asCode();
     }
-    const lang = String(page?.frontmatter?.lang ?? options.lang ?? "en");
-    const { html, findings } = build(tag, token.content, { ...options, lang });
-    const report = findings.map(
-      ({ line, label, message }) =>
-        `${placeOf(page, (token.map?.[0] ?? 0) + 1 + line)}: ${label}: ${message}`,
-    );
-    if (html === undefined) {
-      throw new Error(report.join("\n"));
+    if (token.src) {
+      // VitePress reads an imported file only when it renders the block. It has no colours for our languages.
+      const plain = { ...token, info: "txt" };
+      renderCode([Object.setPrototypeOf(plain, token)], 0, settings, page, self);
+      token.content = plain.content;
     }
-    for (const line of report) {
-      console.warn(line);
+    const figure = builder.figure(token, page ?? {});
+    if (figure === undefined) {
+      return asCode();
     }
-    const isFirst = tokens.find(tagOf) === token;
-    return page?.sfcBlocks ? forVue(html, isFirst, tabClasses(tokens, at)) : forHtml(html, isFirst);
+    if (!firstFigures.has(tokens)) {
+      firstFigures.set(tokens, at);
+    }
+    if (page?.sfcBlocks) {
+      return figureForVue(figure, tokens, at);
+    }
+    return firstFigures.get(tokens) === at ? withAssets(figure) : `${figure}\n`;
   };
-  rules.fence = fence;
+  renderer.rules.fence = fence;
+
+  const renderPage = renderer.render as Render;
+  const render: Render = (tokens, settings, page) => {
+    const html =
+      renderPage.call(renderer, tokens, settings, page) + builder.loaderForTags(tokens, page ?? {});
+    // The top of the page is outside every `v-pre`.
+    return page?.sfcBlocks && firstFigures.has(tokens) ? assetsForVue() + html : html;
+  };
+  renderer.render = render;
 }
 
-function tagOf({ type, info }: Token): string | undefined {
-  return type === "fence" ? /^[\s{.]*(raft-(?:story|logs))(?![\w-])/.exec(info)?.[1] : undefined;
-}
-
-function forHtml(figure: string, isFirst: boolean): string {
-  return isFirst
-    ? `<div><style>${style.trimEnd()}</style>${figure}<script>${stepper.trimEnd()}</script></div>\n`
-    : `${figure}\n`;
-}
-
-/** Vue would evaluate a caption, and allows no `<style>` or `<script>` in a template. So it gets all three as strings. */
-function forVue(figure: string, isFirst: boolean, classes: string): string {
-  const literal = (text: string) =>
-    JSON.stringify(text).replaceAll(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
-  const html = isFirst ? `<style>${style}</style>${figure}` : figure;
-  const script = isFirst ? `<component is="script" :innerHTML="${literal(stepper)}" />` : "";
-  // Vue makes static HTML only of five or more elements. VitePress would send any other figure twice: in the page,
-  // and in the page's script.
-  const padding = "<span hidden></span>".repeat(4);
-  return `<div class="${classes}"><div v-html="${literal(html)}"></div>${padding}${script}</div>\n`;
-}
-
-/** VitePress shows and hides the tabs of a code group by these classes. */
-function tabClasses(tokens: Token[], at: number): string {
-  const container = tokens.findLast(({ type }, place) => place < at && type !== "fence");
-  const active = tokens[at]?.info.endsWith(" active") ? " active" : "";
-  return container?.type === "container_code-group_open" ? `vp-block${active}` : "";
-}
-
-/** Returns `FILE:LINE`, as far as the host has named the file. */
-function placeOf({ realPath, filePath, path, content = "" }: Page = {}, line = 0): string {
-  const file = realPath ?? filePath ?? path;
-  if (!file) {
-    return `line ${line}`;
+function warnOfUnknown(options: BuildOptions): void {
+  for (const name of Object.keys(options)) {
+    if (!OPTIONS.includes(name)) {
+      console.warn(
+        `raftarium: warning: The option "${name}" is ignored: there are only ${OPTIONS.join(", ")}.`,
+      );
+    }
   }
-  try {
-    const frontMatter =
-      /^\uFEFF?---[^\n]*\n(?:.*?\n)??---[^\n]*\n/s.exec(
-        content && readFileSync(file, "utf8"),
-      )?.[0] ?? "";
-    return `${file}:${line + frontMatter.split("\n").length - 1}`;
-  } catch {
-    // A generated page has no file.
-    return `${file}:${line}`;
+}
+
+/** Sends the requests for one site. */
+class Builder {
+  readonly #options: BuildOptions;
+  /** The script is chosen on first use, so that a site without figures gets no new files. */
+  #script: { address: string | undefined } | undefined;
+
+  constructor(options: BuildOptions) {
+    this.#options = options;
+  }
+
+  /** Returns the figure for a code block, unless it is neither a story nor a table. */
+  figure(token: Token, page: Page): string | undefined {
+    const script = /raft-/.test(infoOf(token)) && this.#scriptAddress(page);
+    const request = { ...this.#settings(page), script };
+    const markdown = markdownOf(token);
+    if (token.src) {
+      const file = token.src.filter(Boolean).join("#");
+      return ask({ ...request, file, task: { block: { markdown, line: 0 } } });
+    }
+    const line = linesBeforeContent(page) + (token.map?.[0] ?? 0) + 1;
+    return ask({ ...request, task: { block: { markdown, line } } });
+  }
+
+  /** Returns the markup that loads the script for tags such as `<raft-cluster>`, or warns if that is impossible. */
+  loaderForTags(tokens: Token[], page: Page): string {
+    const content = rawHtmlOf(tokens);
+    if (!/<raft-/i.test(content) || isSetUpForTags()) {
+      return "";
+    }
+    const html = "\n".repeat(linesBeforeContent(page)) + content;
+    // Vue takes an unknown tag for a missing component, so a script alone would not help.
+    const script = !page.sfcBlocks && this.#scriptAddress(page);
+    const advice = page.sfcBlocks ? TAG_ADVICE_FOR_VUE : TAG_ADVICE;
+    return ask({ ...this.#settings(page), script, task: { tags: { html, advice } } }) ?? "";
+  }
+
+  #scriptAddress(page: Page): string | undefined {
+    if (!this.#script) {
+      const task = { script: { site: publishedSite() } };
+      this.#script = {
+        address: ask({ ...this.#settings(page), script: this.#options.script, task }),
+      };
+    }
+    return this.#script.address;
+  }
+
+  #settings(page: Page) {
+    const lang = page.frontmatter?.lang ?? this.#options.lang ?? siteLanguage(page) ?? "en";
+    return { file: fileOf(page), lang: String(lang), layout: this.#options.layout };
   }
 }

@@ -6,6 +6,7 @@ import { PageScheme } from "../../cluster/ui/page-scheme.js";
 import { whenHydrated } from "../embed/hydration.js";
 import { followClicker } from "./clicker.js";
 import { offerLiveTag } from "./live.js";
+import { followLoaders } from "./live-script.js";
 import { BuiltStory } from "./story.js";
 
 /** A page has several copies of this script if it joins chapters, as for printing, or if a router loads them. */
@@ -22,6 +23,7 @@ if (!(STARTED in window)) {
 }
 
 function update(): void {
+  followLoaders();
   for (const [figure, life] of started) {
     if (!figure.isConnected) {
       started.delete(figure);

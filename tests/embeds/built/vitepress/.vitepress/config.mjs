@@ -1,3 +1,3 @@
 import raftarium from "raftarium/markdown-it";
 
-export default { markdown: { config: (md) => md.use(raftarium, { script: "/raftarium.mjs" }) } };
+export default { markdown: { config: (md) => md.use(raftarium) } };

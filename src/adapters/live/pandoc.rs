@@ -1,0 +1,75 @@
+//! Connects pandoc's document to the *live script*, which runs clusters in the reader's browser.
+//!
+//! A filter does not learn where pandoc will write its page, and so cannot put the script beside it. The author does
+//! that, and names the script in the metadata: `raftarium-script: raftarium.js`.
+
+use serde_json::{Value, json};
+
+use super::{script, tags};
+use crate::adapters::Host;
+use crate::adapters::pages::tags::{CLUSTER, WaitingTag, waiting_in_html};
+use crate::adapters::report::NotesReport;
+use crate::text::translation::Language;
+
+/// The name in warnings, since pandoc does not name the file.
+const DOCUMENT: &str = "the document";
+const ADVICE: &str =
+    "Put raftarium.js beside the page, and add `-M raftarium-script=raftarium.js`.";
+
+/// Checks the script's address, and makes the page load it if it has tags. `address` is empty if the author gave none.
+pub(crate) fn finish_web_page(
+    host: &dyn Host,
+    document: &mut Value,
+    address: &str,
+    language: Language,
+    report: &mut NotesReport,
+) {
+    if address.is_empty() {
+        warn_of_clusters(document, ADVICE, report);
+        return;
+    }
+    script::warn_unless_nearby(host, address, DOCUMENT, report);
+    if !waiting_tags(document).is_empty()
+        && let Some(Value::Array(blocks)) = document.get_mut("blocks")
+    {
+        blocks.push(json!({ "t": "RawBlock", "c": ["html", tags::loader(address, language)] }));
+    }
+}
+
+/// Warns of the clusters in a format such as PDF, which drops them.
+pub(crate) fn finish_other_format(document: &Value, report: &mut NotesReport) {
+    warn_of_clusters(document, tags::NO_SCRIPTS, report);
+}
+
+/// The filter has its own warning for the tag of a story or a table.
+fn warn_of_clusters(document: &Value, advice: &str, report: &mut NotesReport) {
+    let mut clusters = waiting_tags(document);
+    clusters.retain(|tag| tag.name == CLUSTER);
+    tags::warn(&clusters, DOCUMENT, advice, report);
+}
+
+fn waiting_tags(document: &Value) -> Vec<WaitingTag> {
+    let html = raw_html_in(document);
+    // The figures are raw HTML too. Parsing them would take long, and is rarely needed.
+    if !html.to_ascii_lowercase().contains("<raft-") {
+        return Vec::new();
+    }
+    let mut waiting = waiting_in_html(&html);
+    for tag in &mut waiting {
+        // These are lines of the joined HTML, and not of the author's file.
+        tag.line = None;
+    }
+    waiting
+}
+
+/// Joins all nodes such as `{"t": "RawBlock", "c": ["html", "<p>"]}`. Those in the metadata may load a script.
+fn raw_html_in(node: &Value) -> String {
+    if node["c"][0] == "html" {
+        return node["c"][1].as_str().unwrap_or_default().into();
+    }
+    match node {
+        Value::Array(items) => items.iter().map(raw_html_in).collect(),
+        Value::Object(fields) => fields.values().map(raw_html_in).collect(),
+        _ => String::new(),
+    }
+}

@@ -1,0 +1,96 @@
+//! Tests that a tag gets the script for live clusters or a warning, and that a missing script is reported.
+
+use std::fs::File;
+use std::process::{Command, Output};
+
+use serde_json::{Value, json};
+
+use super::{Notes, TABLE, table};
+use crate::program::{command, stderr, stdout};
+
+const TAG: &str = "<raft-cluster></raft-cluster>\n";
+/// The beginning of the link that loads the script, as it appears in JSON.
+const LOADER: &str = r#"<a class=\"raft-loader\""#;
+
+/// Runs an adapter in a folder that has the script `src/here.js`.
+fn adapt(command: &mut Command, input: &Value) -> Output {
+    let notes = Notes::with("input", input.to_string());
+    notes.write("src/here.js", "");
+    let input = File::open(notes.0.path().join("input")).unwrap();
+    let output = command.current_dir(&notes.0).stdin(input).output().unwrap();
+    assert!(output.status.success(), "{output:?}");
+    output
+}
+
+fn book(config: &Value, text: &str) -> Output {
+    let context = json!({ "renderer": "html", "config": config });
+    let book = json!({ "items": [{ "Chapter": { "path": "a.md", "content": text } }] });
+    adapt(
+        command().args(["notes", "--mdbook"]),
+        &json!([context, book]),
+    )
+}
+
+fn with_script(address: &str) -> Value {
+    json!({ "preprocessor": { "raftarium": { "script": address } } })
+}
+
+fn document_with_tag(format: &str, script: &str) -> Output {
+    let meta = json!({ "raftarium-script": { "t": "MetaString", "c": script } });
+    let document = json!({ "meta": meta, "blocks": [{ "t": "RawBlock", "c": ["html", TAG] }] });
+    let of_pandoc = [("PANDOC_VERSION", "3"), ("PANDOC_READER_OPTIONS", "{}")];
+    adapt(command().arg(format).envs(of_pandoc), &document)
+}
+
+#[test]
+fn a_tag_loads_the_authors_script() {
+    for output in [
+        book(&with_script("here.js?v=2"), TAG),
+        document_with_tag("html", "here.js"),
+    ] {
+        assert!(stdout(&output).contains(LOADER));
+        assert_eq!(stderr(&output), "");
+    }
+}
+
+#[test]
+fn a_tag_that_gets_no_script_gets_a_warning() {
+    let warning = "warning: <raft-cluster> is not drawn";
+    for output in [
+        book(&json!({}), TAG),
+        document_with_tag("html", ""),
+        document_with_tag("latex", "here.js"),
+    ] {
+        assert!(stderr(&output).contains(warning), "{output:?}");
+    }
+    let copied = Notes::with("a.md", table(TABLE) + TAG).run("a.md --out copy", 0);
+    assert!(stdout(&copied).contains(&format!("a.md:6: {warning}")));
+}
+
+#[test]
+fn an_example_or_a_page_with_its_own_script_is_left_alone() {
+    let in_every_page = json!({ "output": { "html": { "additional-js": ["raftarium.js"] } } });
+    for output in [
+        book(&in_every_page, TAG),
+        book(&json!({}), "Write `<raft-cluster>`."),
+        book(
+            &json!({}),
+            &format!("{TAG}<script src=\"raftarium.js\"></script>"),
+        ),
+    ] {
+        assert!(!stdout(&output).contains(LOADER));
+        assert_eq!(stderr(&output), "");
+    }
+}
+
+#[test]
+fn a_script_that_points_nowhere_gets_one_warning() {
+    let figures = table(TABLE).repeat(2);
+    for output in [
+        book(&with_script("gone.js"), &figures),
+        document_with_tag("html", "gone.js"),
+    ] {
+        assert_eq!(stderr(&output).matches("`gone.js`").count(), 1);
+    }
+    assert_eq!(stderr(&book(&with_script("/shared.js"), &figures)), "");
+}
