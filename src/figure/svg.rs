@@ -37,6 +37,26 @@ pub fn svg(
     language: &str,
     translate: Translate,
 ) -> String {
+    sized_svg(table, answers, colours, language, translate).svg
+}
+
+/// An SVG file with its size in CSS pixels.
+#[doc(hidden)]
+pub struct SizedSvg {
+    pub svg: String,
+    pub width: i32,
+    pub height: i32,
+}
+
+/// Draws the table as [`svg`] does, and also returns its size.
+#[doc(hidden)]
+pub fn sized_svg(
+    table: &Table,
+    answers: Option<&Answers>,
+    colours: &Colours,
+    language: &str,
+    translate: Translate,
+) -> SizedSvg {
     let (logs, columns) = log_painter(table, colours);
     let mut svg = Svg::default();
     draw_indexes(&mut svg, &logs, table, columns);
@@ -87,7 +107,11 @@ pub fn svg(
         .titled(&table.to_string().trim_end().replace('\n', "; "))
         .containing(panel)
         .containing(svg);
-    file.into_file()
+    SizedSvg {
+        svg: file.into_file(),
+        width,
+        height: y + MARGIN,
+    }
 }
 
 /// Returns a painter whose cells fit all entries, and the number of columns.

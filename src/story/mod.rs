@@ -50,8 +50,8 @@ pub use completion::completions;
 pub use doubt::StoryDoubt;
 pub use links::{is_link, link, open, unpacked};
 pub use painter::{
-    Hidden, Layout, Painter, PictureOptions, ScreenPictures, ScreenQuestion, ScreenStep, StoryView,
-    UnansweredStep,
+    FigurePart, Hidden, Layout, Painter, PictureOptions, ScreenPictures, ScreenQuestion,
+    ScreenStep, StoryView, UnansweredStep,
 };
 pub use performance::{
     Mark, MessageFate, Origin, PerformedEvent, PerformedStep, QuestionSubject, ReplicaChange,

@@ -5,6 +5,7 @@
 
 mod colours;
 pub(crate) mod log;
+pub(crate) mod scripts;
 pub(crate) mod typeset;
 
 use std::fmt::{Display, Write as _};
@@ -95,6 +96,12 @@ impl Svg {
         self.0 += &escaped(words);
     }
 
+    /// Returns the contents of a line of text, in Unicode's right-to-left embedding. Unlike the attribute `direction`,
+    /// this also works in viewers that are no browsers.
+    pub(crate) fn right_to_left(self) -> Self {
+        Self(format!("&#x202b;{}&#x202c;", self.0))
+    }
+
     pub(crate) fn append(&mut self, other: Self) {
         if self.0.is_empty() {
             *self = other;
@@ -154,11 +161,10 @@ impl Element<'_> {
         self.set("transform", format_args!("translate({x} {y})"))
     }
 
-    /// Names the language, without which a viewer may draw Chinese with Japanese glyphs.
+    /// Names the language, without which a viewer may draw Chinese with Japanese glyphs. EPUB 3.2 allows only
+    /// `xml:lang` in SVG, and no `lang`.
     pub(crate) fn in_language(self, code: &str) -> Self {
-        self.set("xml:lang", code)
-            .set("lang", code)
-            .set("direction", "ltr")
+        self.set("xml:lang", code).set("direction", "ltr")
     }
 
     /// Adds the text of a tooltip, which is also the name for screen readers.

@@ -4,7 +4,11 @@
 
 use std::ops::Range;
 
-pub(crate) const FAMILY: &str = "system-ui, sans-serif";
+use super::scripts::{belong_together, is_combining, may_break};
+
+/// Typst knows no generic families, and would fall back to a serif font. So the list also names the usual fonts.
+pub(crate) const FAMILY: &str =
+    "system-ui, Arial, DejaVu Sans, Liberation Sans, Noto Sans, sans-serif";
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Font {
@@ -34,7 +38,7 @@ impl Font {
     pub(crate) fn advance(self, character: char) -> i32 {
         let (regular, bold) = match character {
             'i' | 'j' | 'l' | '\'' => (28, 35),
-            ' ' | 'I' | 'J' | '.' | ',' | ':' | ';' | '|' | '/' | '\\' => (34, 40),
+            ' ' | '\u{a0}' | 'I' | 'J' | '.' | ',' | ':' | ';' | '|' | '/' | '\\' => (34, 40),
             'f' | 'r' | 't' | '(' | ')' | '[' | ']' | '-' | '!' => (41, 49),
             'c' | 's' | 'z' | '?' | '"' | '_' | '*' => (55, 60),
             'm' | 'W' | '%' | '@' => (100, 111),
@@ -43,6 +47,7 @@ impl Font {
             'D' | 'G' | 'H' | 'N' | 'O' | 'Q' | 'U' => (79, 85),
             'A'..='Z' => (70, 78),
             '\0'..='\u{7f}' => (64, 71),
+            _ if is_combining(character) => (0, 0),
             '\u{80}'..='\u{1fff}' => (85, 95),
             '\u{2000}'..='\u{ffff}' => (100, 104),
             _ => (130, 130),
@@ -121,22 +126,18 @@ pub(crate) fn line_ranges(
             room -= advance(at);
             room < 0
         });
-        end = overflow.map_or(text.len(), |overflow| {
-            // A word that is longer than a line breaks anywhere.
-            let last_break = (start + 1..=overflow).rfind(|&at| may_break(text[at - 1], text[at]));
-            last_break.unwrap_or(overflow)
-        });
+        end = overflow.map_or(text.len(), |overflow| line_end(text, start, overflow));
         lines.push(start..end);
     }
     lines
 }
 
-/// True if a line may end between two characters: before a space, or within Chinese and Japanese, where punctuation
-/// stays with its text. This is a small part of UAX #14, because every reader would download a library's tables.
-fn may_break(before: char, after: char) -> bool {
-    let is_unspaced = |sign| matches!(sign, '\u{2e80}'..='\u{9fff}' | '！'..='～');
-    let is_between_signs = (is_unspaced(before) || is_unspaced(after))
-        && !"（【《「『“‘([".contains(before)
-        && !"，。、：；！？）】》」』”’…,.:;!?)]".contains(after);
-    before != ' ' && (after == ' ' || is_between_signs)
+/// Returns the end of the line that begins at `start`, and has no room for the character at `overflow`.
+fn line_end(text: &[char], start: usize, overflow: usize) -> usize {
+    let ends = || (start + 1..=overflow).rev();
+    ends()
+        .find(|&at| may_break(text[at - 1], text[at]))
+        // A word that is longer than a line breaks after any complete letter.
+        .or_else(|| ends().find(|&at| !belong_together(text[at - 1], text[at])))
+        .unwrap_or(overflow)
 }

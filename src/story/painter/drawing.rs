@@ -52,6 +52,8 @@ pub(crate) enum Shape {
     Label(Lettering, String),
     /// One line of a caption or a question.
     StyledLine(Lettering, Vec<StyledRun>),
+    /// Such a line in Hebrew or Arabic. Its place is the right end of its baseline.
+    RightToLeftLine(Lettering, Vec<StyledRun>),
     /// A sign, with its centre.
     Sign(Sign, Point),
     /// A piece of a line that runs along the time axis.
@@ -173,6 +175,8 @@ pub(crate) enum BoxKind {
     Swatch(CellStyle),
     /// The frame around an entry or a replica that breaks a safety property.
     Alarm,
+    /// The ring around the entries or replicas that the author has marked.
+    Ring,
     /// The invisible area in which the reader can point at a column.
     PointerArea,
 }
@@ -181,7 +185,6 @@ pub(crate) enum BoxKind {
 #[derive(Clone, Copy)]
 pub(crate) enum GroupKind {
     Plain,
-    Panel,
     Legend,
     /// The faded columns of earlier steps.
     Earlier,
@@ -202,6 +205,29 @@ pub(crate) fn point(x: i32, y: i32) -> Point {
 impl Rect {
     pub(crate) fn right(self) -> i32 {
         self.left + self.width
+    }
+
+    pub(crate) fn bottom(self) -> i32 {
+        self.top + self.height
+    }
+
+    /// Returns the rectangle from this one's top left corner to the bottom right corner of `last`.
+    pub(crate) fn through(self, last: Self) -> Self {
+        Self {
+            width: last.right() - self.left,
+            height: last.bottom() - self.top,
+            ..self
+        }
+    }
+
+    /// Returns the rectangle with each edge moved outwards.
+    pub(crate) fn grown(self, distance: i32) -> Self {
+        Self {
+            left: self.left - distance,
+            top: self.top - distance,
+            width: self.width + 2 * distance,
+            height: self.height + 2 * distance,
+        }
     }
 
     pub(crate) fn centre(self) -> Point {

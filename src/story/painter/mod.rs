@@ -13,6 +13,7 @@
 //!
 //! Two modules run these steps: [`paper`] for files and print, and [`screen`] for a page. They tell the first step how
 //! much fits, such as the number of cells in a log, so that it need not describe all of a long story for each picture.
+//! [`compact`] is a second, smaller layout for paper.
 //! While a question is open, they draw the performance that [`posing`] builds for it.
 //!
 //! # Adding a sign to the lifelines
@@ -24,8 +25,9 @@
 //! 4. Translate those words: run `cargo xtask translations zh-Hans --update`, and fill in `src/text/zh-Hans.po`.
 //! 5. Look at it with `cargo run -- story FILE --svg out.svg`, and test it in `tests/authoring/stories/picture.rs`.
 //!
-//! A sign on an entry needs a field in `ShownEntry` and a place in `layout/state.rs`, as `is_new` has.
+//! A sign on an entry needs a field in `ShownEntry` and a place in `layout/row.rs`, as `is_new` has.
 
+mod compact;
 mod content;
 mod drawing;
 mod layout;
@@ -33,6 +35,7 @@ mod markup;
 mod options;
 mod paper;
 mod screen;
+mod sheets;
 mod sizes;
 
 use std::ops::Range;
@@ -41,6 +44,7 @@ use raftarium_sentence::Text;
 
 pub use options::{Hidden, Layout, PictureOptions, StoryView};
 pub use screen::{ScreenPictures, ScreenQuestion, ScreenStep, UnansweredStep};
+pub use sheets::FigurePart;
 
 use super::{StoryPerformance, posing};
 use crate::svg::Translate;
@@ -55,6 +59,9 @@ use sizes::Sizes;
 /// The greatest product of columns and replicas in one picture. A larger picture shows only the logs.
 const CROSSINGS_MAX: usize = 10_000;
 
+/// The greatest height of a part of the compact figure. It is 490 of a LaTeX article's 550 pt, so a caption fits below.
+const COMPACT_HEIGHT_MAX: i32 = 767;
+
 /// A story that is measured, and ready to be drawn.
 pub struct Painter<'a> {
     /// The performance, its columns and the reader's language.
@@ -65,13 +72,16 @@ pub struct Painter<'a> {
 }
 
 impl<'a> Painter<'a> {
+    /// The width in pixels at which the compact figure's text has 7 pt, if it fills the 345 pt of a LaTeX article.
+    pub const COMPACT_WIDTH: i32 = 540;
+
     /// Measures a story.
     pub fn new(
         story: &'a StoryPerformance,
         options: &'a PictureOptions,
         translate: Translate<'a>,
     ) -> Self {
-        let source = PictureSource::new(story, translate);
+        let source = PictureSource::new(story, translate, options.hide);
         let width = options
             .width
             .clamp(PictureOptions::WIDTH_MIN, PictureOptions::WIDTH_MAX);
@@ -92,8 +102,36 @@ impl<'a> Painter<'a> {
     ///
     /// # Errors
     /// Fails if the story has none of the chosen steps, or if the file would be too large.
-    pub fn file(self) -> Result<String, Text> {
-        paper::one_file(self)
+    pub fn file(mut self) -> Result<String, Text> {
+        let panels = paper::panels(&mut self, paper::panel_per_step)?;
+        Ok(sheets::join(&self, panels))
+    }
+
+    /// Divides [`Self::file`] between steps, into parts of at most this height. The legend stays with the last step.
+    ///
+    /// # Errors
+    /// Fails as [`Self::file`] does.
+    pub fn parts(mut self, height_max: i32) -> Result<Vec<FigurePart>, Text> {
+        let panels = paper::panels(&mut self, paper::panel_per_step)?;
+        Ok(sheets::divide(&self, panels, height_max))
+    }
+
+    /// Returns one SVG file with the compact figure for paper, which has the logs of the chosen steps side by side.
+    ///
+    /// # Errors
+    /// Fails as [`Self::file`] does.
+    pub fn compact_file(mut self) -> Result<String, Text> {
+        let panels = paper::panels(&mut self, compact::panels)?;
+        Ok(sheets::join(&self, panels))
+    }
+
+    /// Returns [`Self::compact_file`] as one part, or as several if it is taller than a page.
+    ///
+    /// # Errors
+    /// Fails as [`Self::file`] does.
+    pub fn compact_figure(mut self) -> Result<Vec<FigurePart>, Text> {
+        let panels = paper::panels(&mut self, compact::panels)?;
+        Ok(sheets::divide(&self, panels, COMPACT_HEIGHT_MAX))
     }
 
     /// Returns the panels of [`Self::file`] as pictures of their own, so that pages can break between them. There is one
@@ -154,7 +192,7 @@ impl<'a> Painter<'a> {
         draw(&Painter {
             source: PictureSource {
                 open_step: Some(open),
-                ..PictureSource::new(&story, self.source.translate)
+                ..PictureSource::new(&story, self.source.translate, options.hide)
             },
             options: &options,
             // The complete story's grid keeps the picture from shifting when the answers appear.
@@ -174,7 +212,7 @@ impl<'a> Painter<'a> {
 
     /// Returns the legend's items for some steps. They also cover the faded earlier columns before the first of these steps.
     fn legend_keys(&self, steps: Range<usize>, motion: Motion) -> Vec<LegendKey> {
-        if steps.is_empty() {
+        if steps.is_empty() || self.options.hide.legend {
             return Vec::new();
         }
         let first_strip = self.strip(steps.start);

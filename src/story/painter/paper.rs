@@ -1,48 +1,53 @@
 //! Paints a story as SVG for files and print.
 //!
 //! Each step of the story becomes a *panel*: a still picture with its caption. A last panel has the legend. For each
-//! panel, `content` decides what is shown, `layout` places it, and `markup` writes the SVG.
+//! panel, `content` decides what is shown, `layout` places it, and `markup` writes the SVG. `sheets` then collects the
+//! panels into files.
 
 use raftarium_sentence::{Text, sentence};
 
 use super::content::legend::Motion;
 use super::content::logs::TrackedLogs;
-use super::drawing::SizedDrawing;
-use super::layout::panel::PanelFlow;
+use super::sheets::Panel;
 use super::{Painter, content, layout, markup, shows_lifelines};
-use crate::svg::Svg;
 
 /// The greatest number of cells and roles in one file. Each takes about 200 bytes.
 const CELLS_MAX: usize = 1_000_000;
 
-/// Takes a panel and its title. Each panel is written at once, so that a long story never holds all its shapes.
-type WritePanel<'a> = &'a mut dyn FnMut(SizedDrawing, &str);
-
-/// Returns one SVG file with all panels.
-pub(super) fn one_file(mut painter: Painter) -> Result<String, Text> {
-    fit_to_paper(&mut painter)?;
-    let mut flow = PanelFlow::default();
-    let mut svg = Svg::default();
-    each_panel(&painter, &mut |panel, _title| {
-        let placed = flow.place(&painter.grid, panel);
-        svg.append(markup::write(&placed, painter.theme()));
-    });
-    let title = painter.source.words(&sentence!(picture_title));
-    let language = &painter.options.language;
-    let file = markup::wrappers::file(svg, painter.grid.width, flow.height, &title, language);
-    Ok(file)
+/// Returns the panels that `draw` makes of the chosen steps. It gets a story without anything that would answer an open
+/// question, and is [`panel_per_step`] or `compact::panels`.
+pub(super) fn panels(
+    painter: &mut Painter,
+    draw: fn(&mut Painter) -> Vec<Panel>,
+) -> Result<Vec<Panel>, Text> {
+    fit_to_paper(painter)?;
+    let open_step = painter
+        .chosen_steps()
+        .find(|&step| painter.has_open_question(step));
+    Ok(match open_step {
+        Some(open) => painter.with_answers_hidden(open, |hiding| draw(&mut measured_again(hiding))),
+        None => draw(painter),
+    })
 }
 
-/// Returns an SVG file for each panel.
+/// Returns an SVG file for each panel, whose title is its caption.
 pub(super) fn file_per_panel(mut painter: Painter) -> Result<Vec<String>, Text> {
-    fit_to_paper(&mut painter)?;
-    let language = &painter.options.language;
+    let mut steps = painter.chosen_steps();
     let mut files = Vec::new();
-    each_panel(&painter, &mut |panel, title| {
-        let svg = markup::write(&panel.drawing, painter.theme());
-        let file = markup::wrappers::file(svg, panel.width, panel.height, title, language);
-        files.push(file);
-    });
+    for panel in panels(&mut painter, panel_per_step)? {
+        let title = match steps.next() {
+            Some(step) => content::prose::caption(&painter.source, step).plain(),
+            None => painter.source.words(&sentence!(legend)),
+        };
+        let language = &painter.options.language;
+        files.push(markup::wrappers::file(
+            panel.svg,
+            panel.width,
+            panel.height,
+            &title,
+            language,
+        ));
+    }
     Ok(files)
 }
 
@@ -69,19 +74,6 @@ fn fit_to_paper(painter: &mut Painter) -> Result<(), Text> {
     Ok(())
 }
 
-/// Lays out all panels, without anything that would answer an open question.
-fn each_panel(painter: &Painter, write: WritePanel) {
-    match painter
-        .chosen_steps()
-        .find(|&step| painter.has_open_question(step))
-    {
-        Some(open) => painter.with_answers_hidden(open, |hiding| {
-            write_panels(&measured_again(hiding), write);
-        }),
-        None => write_panels(painter, write),
-    }
-}
-
 /// A painter that hides answers leaves room for them, so that a page does not shift when they appear. On paper, that room
 /// would only hint at a hidden entry. So this returns a painter with room only for what is shown.
 fn measured_again<'a>(hiding: &Painter<'a>) -> Painter<'a> {
@@ -91,13 +83,15 @@ fn measured_again<'a>(hiding: &Painter<'a>) -> Painter<'a> {
     painter
 }
 
-fn write_panels(painter: &Painter, write: WritePanel) {
-    let Painter { source, grid, .. } = painter;
+/// Returns a panel for each step, and one for the legend.
+pub(super) fn panel_per_step(painter: &mut Painter) -> Vec<Panel> {
+    let Painter { source, grid, .. } = &*painter;
     let steps = painter.chosen_steps();
     let width = layout::panel::step_width(grid, steps.len());
     let mut logs = TrackedLogs::before(source.story, steps.start);
     // A step that the author has singled out needs no number.
     let has_numbers = steps.len() > 1 || painter.options.range.is_none();
+    let mut panels = Vec::new();
     for step in steps {
         let number = if has_numbers {
             format!("{}. ", step + 1)
@@ -109,19 +103,20 @@ fn write_panels(painter: &Painter, write: WritePanel) {
         let state = content::state::at_rest(source, step, &mut logs, grid.slot_count());
         let strip = painter.strip(step);
         let panel = layout::panel::of_step(grid, width, strip.as_ref(), &state, &prose);
-        write(panel, &prose.caption.plain());
+        panels.push(Panel::new(painter, &panel, 1));
     }
-    write_closing_panel(painter, write);
+    panels.extend(closing_panel(painter));
+    panels
 }
 
 /// Lays out the legend and the error, unless there is neither.
-fn write_closing_panel(painter: &Painter, write: WritePanel) {
+fn closing_panel(painter: &Painter) -> Option<Panel> {
     let keys = painter.legend_keys(painter.chosen_steps(), Motion::Still);
     let error = content::prose::error(&painter.source);
     if keys.is_empty() && error.is_none() {
-        return;
+        return None;
     }
     let legend = layout::legend::place(&painter.grid, &keys);
     let panel = layout::panel::closing(&painter.grid, legend, error.as_deref());
-    write(panel, &painter.source.words(&sentence!(legend)));
+    Some(Panel::new(painter, &panel, 0))
 }

@@ -112,7 +112,7 @@ fn the_picture_shows_each_new_line() {
     ));
     let drawn = picture::file(&story, 360);
     for text in [
-        "voters: A B C (D)",
+        ": A B C (D)",
         "learner",
         "not a member",
         "A → B, A → C",

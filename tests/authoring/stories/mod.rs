@@ -1,5 +1,8 @@
 //! Tests stories: their language, the cluster's performance, and the shipped examples.
 
+mod captions;
+mod compact;
+mod emphasis;
 mod layout;
 mod meaning;
 mod members;

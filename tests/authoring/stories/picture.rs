@@ -1,12 +1,14 @@
 //! Tests the painter. `www/tests` measures its texts again, with real fonts.
 
-use raftarium::story::{Bugs, Painter, PictureOptions, StoryPerformance, StoryView, perform};
+use raftarium::story::{
+    Bugs, Hidden, Painter, PictureOptions, StoryPerformance, StoryView, perform,
+};
 use raftarium_sentence::Text;
 use roxmltree::{Document, Node};
 
 use super::{events, example, played};
 
-fn options(width: i32) -> PictureOptions {
+pub(super) fn options(width: i32) -> PictureOptions {
     PictureOptions {
         width,
         ..PictureOptions::default()
@@ -36,7 +38,7 @@ fn content(node: Node) -> String {
 }
 
 /// Returns the texts of each panel, each between bars, without the dimmed ones.
-fn panel_texts(svg: &str) -> Vec<String> {
+pub(super) fn panel_texts(svg: &str) -> Vec<String> {
     let document = Document::parse(svg).unwrap();
     let texts = |panel: Node| {
         let own = panel
@@ -66,62 +68,131 @@ fn message_ids(markup: &str) -> Vec<u64> {
     ids
 }
 
-/// Returns the left, top, right and bottom of a text. The widths are our own, for an ordinary font.
-fn bounds(text: Node) -> [f64; 4] {
-    let number = |name| {
-        text.ancestors()
-            .find_map(|it| it.attribute(name))
-            .unwrap()
-            .parse::<f64>()
-            .unwrap()
-    };
-    let (mut x, mut y, size) = (number("x"), number("y"), number("font-size"));
-    assert!(size * 0.75 >= 7.0, "a text is under 7 pt");
-    for transform in text.ancestors().filter_map(|it| it.attribute("transform")) {
+/// Returns an attribute of an element, or else of its nearest ancestor that has it.
+fn number(node: Node, name: &str) -> f64 {
+    let value = node.ancestors().find_map(|outer| outer.attribute(name));
+    value.unwrap().parse().unwrap()
+}
+
+/// Returns an element's `x` and `y` in the whole picture.
+fn position(node: Node) -> [f64; 2] {
+    let mut x = number(node, "x");
+    let mut y = number(node, "y");
+    for transform in node
+        .ancestors()
+        .filter_map(|outer| outer.attribute("transform"))
+    {
         let (dx, dy) = transform["translate(".len()..transform.len() - 1]
             .split_once(' ')
             .unwrap();
-        (x, y) = (
-            x + dx.parse::<f64>().unwrap(),
-            y + dy.parse::<f64>().unwrap(),
-        );
+        x += dx.parse::<f64>().unwrap();
+        y += dy.parse::<f64>().unwrap();
     }
+    [x, y]
+}
+
+/// Returns the left, top, right and bottom of a text. The widths are our own, for an ordinary font.
+fn bounds(text: Node) -> [f64; 4] {
+    let [x, y] = position(text);
+    let size = number(text, "font-size");
+    assert!(size * 0.75 >= 7.0, "a text is under 7 pt");
     let em = |character| match character {
         _ if "ijltfrIJ .,:;|/()[]'!-".contains(character) => 0.28,
         '\u{2e80}'.. => 1.0,
         _ => 0.55,
     };
     let width = size * content(text).chars().map(em).sum::<f64>();
-    let left = if text.has_attribute("text-anchor") {
-        x - width / 2.0
-    } else {
-        x
+    let left = match text.attribute("text-anchor") {
+        Some("end") => x - width,
+        Some(_) => x - width / 2.0,
+        None => x,
     };
     [left, y - 0.85 * size, left + width, y + 0.22 * size]
 }
 
-fn assert_legible(svg: &str, context: &str) {
-    let document = Document::parse(svg).expect(context);
-    let size = |name| {
-        document
-            .root_element()
-            .attribute(name)
-            .unwrap()
-            .parse::<f64>()
-            .unwrap()
+/// Returns the left, top, right and bottom of each ring of a mark.
+pub(super) fn rings(picture: Node) -> Vec<[f64; 4]> {
+    let edges = |ring| {
+        let [x, y] = position(ring);
+        [x, y, x + number(ring, "width"), y + number(ring, "height")]
     };
-    let texts = document
+    picture
         .descendants()
-        .filter(|it| it.has_tag_name("text") && it.has_children());
-    let boxes: Vec<_> = texts.map(|text| (bounds(text), content(text))).collect();
-    for (at, ([left, top, right, bottom], words)) in boxes.iter().enumerate() {
-        let is_inside =
-            *left >= 0.0 && *top >= 0.0 && *right <= size("width") && *bottom <= size("height");
-        assert!(is_inside, "“{words}” is clipped in {context}");
-        for (other, other_words) in &boxes[..at] {
-            let is_apart =
-                other[2] <= *left || *right <= other[0] || other[3] <= *top || *bottom <= other[1];
-            assert!(is_apart, "“{words}” overlaps “{other_words}” in {context}");
+        .filter(|node| node.attribute("class") == Some("ring"))
+        .map(edges)
+        .collect()
+}
+
+pub(super) fn encloses(outer: [f64; 4], inner: [f64; 4]) -> bool {
+    outer[0] <= inner[0] && outer[1] <= inner[1] && inner[2] <= outer[2] && inner[3] <= outer[3]
+}
+
+fn are_apart(one: [f64; 4], other: [f64; 4]) -> bool {
+    one[2] <= other[0] || other[2] <= one[0] || one[3] <= other[1] || other[3] <= one[1]
+}
+
+/// Returns the bounds and the words of each text that is visible at rest.
+pub(super) fn visible_texts(picture: Node) -> Vec<([f64; 4], String)> {
+    picture
+        .descendants()
+        .filter(|node| node.has_tag_name("text") && node.has_children())
+        .filter(|text| !text.ancestors().any(|group| group.has_attribute("display")))
+        .map(|text| (bounds(text), content(text)))
+        .collect()
+}
+
+/// Checks each `svg` element of some markup: nothing is clipped, and no text or ring crosses a text.
+pub(super) fn assert_legible(markup: &str, context: &str) {
+    let document = Document::parse(markup).expect(context);
+    for picture in document
+        .descendants()
+        .filter(|node| node.has_tag_name("svg"))
+    {
+        let mut view_box = picture.attribute("viewBox").unwrap().split(' ');
+        let frame = [(); 4].map(|()| view_box.next().unwrap().parse().unwrap());
+        let texts = visible_texts(picture);
+        for (at, (text, words)) in texts.iter().enumerate() {
+            assert!(encloses(frame, *text), "“{words}” is clipped in {context}");
+            for (other, other_words) in &texts[..at] {
+                assert!(
+                    are_apart(*text, *other),
+                    "“{words}” overlaps “{other_words}” in {context}"
+                );
+            }
+        }
+        for ring in rings(picture) {
+            assert!(encloses(frame, ring), "a ring is clipped in {context}");
+            for (text, words) in &texts {
+                assert!(
+                    encloses(ring, *text) || are_apart(ring, *text),
+                    "a ring crosses “{words}” in {context}"
+                );
+            }
+        }
+    }
+}
+
+/// Checks the views without lifelines, and the narrowest width, with and without the parts that an author can hide.
+fn check_other_options(text: &str, story: &StoryPerformance) {
+    let nothing = Hidden::default();
+    let everything = "legend,store,voters".parse().unwrap();
+    for (width, view, hide) in [
+        (280, StoryView::Logs, nothing),
+        (Painter::COMPACT_WIDTH, StoryView::Logs, nothing),
+        (1100, StoryView::Lifelines, everything),
+    ] {
+        let options = PictureOptions {
+            view,
+            hide,
+            ..options(width)
+        };
+        let context = format!("{width} px with {hide:?} of\n{text}");
+        let painter = || Painter::new(story, &options, &Text::english);
+        for panel in painter().panels().unwrap() {
+            assert_legible(&panel, &context);
+        }
+        for part in painter().compact_figure().unwrap() {
+            assert_legible(&part.svg, &format!("the compact figure at {context}"));
         }
     }
 }
@@ -133,6 +204,7 @@ pub(super) fn check(text: &str, story: &StoryPerformance) {
         .map(|message| message.id)
         .collect();
     sent.sort_unstable();
+    check_other_options(text, story);
     for width in [360, 760] {
         let (options, context) = (options(width), format!("{width} px of\n{text}"));
         let painter = Painter::new(story, &options, &Text::english);
@@ -142,6 +214,7 @@ pub(super) fn check(text: &str, story: &StoryPerformance) {
             .into_iter()
             .map(|step| step.picture)
             .collect();
+        assert_legible(&format!("<all>{on_screen}</all>"), &context);
         let panels = painter.panels().unwrap();
         for markup in [on_screen, panels.concat()] {
             assert_eq!(
@@ -230,7 +303,7 @@ fn an_election_has_no_client_logs_or_stores_and_the_legend_only_its_marks() {
         "{panels:?}"
     );
     assert!(panels[0].starts_with("|A|B|"));
-    assert_eq!(panels[1], "|leader|candidate|1|term|accepts|");
+    assert_eq!(panels[1], "|candidate|1|term|accepts|");
 }
 
 #[test]

@@ -28,7 +28,7 @@ test("nothing gives an answer away before the last guess, and the height stays",
 }) => {
   const story = await notes(page, `<raft-story>${STORY}</raft-story>`);
   await expect(story.locator(".current")).toHaveText("One.");
-  await expect(story.locator(".legends")).toContainText("leader");
+  await expect(story.locator(".legends")).toContainText("candidate");
   await expect(story.locator(".legends")).not.toContainText("hidden");
   const heights = [await height(story)];
   expect(await markup(story)).not.toMatch(SPOILERS);

@@ -8,9 +8,9 @@ use std::ops::Range;
 use raftarium_sentence::{Join, Text, sentence};
 
 use super::logs::TrackedLogs;
-use super::replica::{self, StoreLabel};
+use super::replica::{RoleLabel, StoreLabel};
 use super::timeline::Exchange;
-use super::{PictureSource, prose};
+use super::{PictureSource, marks, prose, voters};
 use crate::story::performance::ReplicaState;
 use crate::story::{StoryEntry, StoryMessage, StoryRule};
 
@@ -34,13 +34,15 @@ pub(crate) fn of_columns(source: &PictureSource, step: usize) -> Vec<ColumnDetai
         .collect()
 }
 
-/// Describes all roles, logs and stores as `logs` has them. `step` decides only whether a question hides the commits.
+/// Describes all roles, logs and stores as `logs` has them. The step's marks follow.
 pub(crate) fn of_state(source: &PictureSource, step: usize, logs: &TrackedLogs) -> String {
     let replicas = logs
         .rows
         .iter()
-        .map(|log| spoken_replica(source, &log.replica, source.hides_commits(step)));
-    source.words(&Text::list(Join::Sentences, replicas))
+        .map(|log| spoken_replica(source, step, &log.replica));
+    let mut sentences: Vec<Text> = replicas.collect();
+    sentences.extend(marks::spoken(source, step));
+    source.words(&Text::list(Join::Sentences, sentences))
 }
 
 /// Returns the sentences of each event of a step that has some.
@@ -72,13 +74,14 @@ pub(crate) fn of_panels(
     texts
 }
 
-/// Returns a step's caption, any broken safety properties, and its questions with the facts that they depend on.
+/// Returns a step's caption, its marks, any broken safety properties, and its questions with the facts that they depend on.
 fn spoken_step(source: &PictureSource, position: usize, shows_answers: bool) -> Vec<Text> {
     let step = &source.story.steps[position];
     let caption = prose::caption(source, position).plain();
     let mut sentences = vec![Text::Plain(format!("({}) {caption}", position + 1))];
     let shows_results = shows_answers || step.questions.is_empty();
     if shows_results {
+        sentences.extend(marks::spoken(source, position));
         sentences.extend(step.harm_sentences());
     }
     sentences.push(prose::premises(source, position));
@@ -134,14 +137,15 @@ fn fields_line(source: &PictureSource, messages: &[StoryMessage]) -> String {
 }
 
 /// Describes a replica for a screen reader: its role and term, the end of its log, and its store.
-fn spoken_replica(source: &PictureSource, shown: &ReplicaState, hides_commits: bool) -> Text {
+fn spoken_replica(source: &PictureSource, step: usize, shown: &ReplicaState) -> Text {
     let state = &shown.latest;
     let mut facts = vec![
-        replica::role_name(state.role, state.seat()),
+        Text::Plain(RoleLabel::in_step(source, step, state).words),
         sentence!(label_term, term = state.term),
     ];
-    if let Some(lines) = replica::voter_lines(source, state) {
-        facts.push(replica::voters_sentence(&lines));
+    let names = voters::lines(source, state).join(" ");
+    if !names.is_empty() {
+        facts.push(sentence!(label_voters_are, names));
     }
     if let Some(count) = state.votes {
         facts.push(sentence!(label_votes, count));
@@ -151,11 +155,11 @@ fn spoken_replica(source: &PictureSource, shown: &ReplicaState, hides_commits: b
     }
     if let Some(log) = spoken_log(source, &shown.log) {
         facts.push(log);
-        if !hides_commits {
+        if !source.hides_commits(step) {
             facts.push(sentence!(spoken_commit, index = state.commit));
         }
     }
-    if !hides_commits && let Some(store) = StoreLabel::of(state) {
+    if let Some(store) = StoreLabel::in_step(source, step, state) {
         let values = store.full_lines().join(", ");
         facts.push(sentence!(spoken_store, values));
     }

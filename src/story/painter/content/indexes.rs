@@ -24,6 +24,23 @@ pub(super) enum Slot {
     },
 }
 
+impl Slot {
+    pub(super) fn heading(self) -> String {
+        match self {
+            Self::Index(index) => index.to_string(),
+            Self::Gap { .. } => "…".into(),
+        }
+    }
+}
+
+/// Returns the position of the slot that shows an index, or of the gap that stands for it.
+pub(super) fn slot_of(index: usize, slots: &[Slot]) -> usize {
+    let begins_by_index = |slot: &Slot| match *slot {
+        Slot::Index(first) | Slot::Gap { first } => first <= index,
+    };
+    slots.iter().rposition(begins_by_index).unwrap_or(0)
+}
+
 /// The changes to one log during a step.
 struct LogSummary {
     /// The index at which the step first deletes or appends an entry.
@@ -49,9 +66,13 @@ pub(super) fn of_step(
     // While the logs are short, the empty slots have their indexes too.
     let last = longest.max(source.hidden_entries() + slot_count);
 
-    // In order of importance: any entry that breaks a safety property, the last index, each log's first change, and
-    // each log's end.
+    // In order of importance: the marked entries, any entry that breaks a safety property, the last index, each
+    // log's first change, and each log's end.
     let mut important = Vec::new();
+    for (first, last) in step.marks.iter().filter_map(|mark| mark.entries) {
+        important.push(first);
+        important.push(last);
+    }
     important.extend(step.harms().filter_map(harmed_index));
     important.push(last);
     important.extend(summaries.iter().filter_map(|log| log.first_change));

@@ -1,4 +1,5 @@
 //! Chooses the keys of the legend. It explains only what the pictures show, so an election has no key for entries.
+//! It also omits what the pictures say in words, such as the thick line that ends in “leader”.
 //!
 //! A *key* is a small sample with its meaning, such as a tick for an accepted request. Each `explain_` function looks
 //! for one family of signs in the chosen steps, and adds a key for each that it finds. Column `n` lies between the
@@ -100,7 +101,9 @@ pub(crate) fn keys(source: &PictureSource, scope: &LegendScope) -> Vec<LegendKey
 
     if scope.has_lifelines {
         let first = start - scope.earlier_columns;
-        explain_lifelines(&mut list, &replicas_in(&timeline.states[first..=end]));
+        let replicas = replicas_in(&timeline.states[first..=end]);
+        explain_roles(&mut list, &replicas, scope);
+        explain_lifelines(&mut list, &replicas);
         explain_messages(&mut list, timeline, first..end);
         explain_signs(&mut list, timeline, first..end);
     }
@@ -111,7 +114,27 @@ pub(crate) fn keys(source: &PictureSource, scope: &LegendScope) -> Vec<LegendKey
     explain_cells(&mut list, scope);
     // The configurations of earlier steps are still in the logs.
     explain_configurations(&mut list, &replicas_in(&timeline.states[..=end]));
-    explain_log_changes(&mut list, timeline, start..end);
+    explain_log_changes(&mut list, scope, start..end);
+    list.keys
+}
+
+/// Returns the keys for a figure that shows the roles at the ends of these steps as signs.
+pub(crate) fn role_signs(source: &PictureSource, steps: Range<usize>) -> Vec<LegendKey> {
+    let replicas = replicas_in(steps.map(|step| source.timeline.after_step(step)));
+    let mut list = KeyList {
+        source,
+        keys: Vec::new(),
+    };
+    for role in [Some(Leader), Some(Candidate), None] {
+        if let Some(sign) = Sign::of_role(role)
+            && replicas.iter().any(|replica| replica.role == role)
+        {
+            list.add(
+                KeySample::Sign(sign),
+                &replica::role_name(role, Seat::Voter),
+            );
+        }
+    }
     list.keys
 }
 
@@ -140,20 +163,26 @@ fn replicas_in<'a>(
     replicas
 }
 
-fn explain_lifelines(list: &mut KeyList, replicas: &[&ReplicaChange]) {
-    for role in [Leader, Candidate, PreCandidate] {
-        if replicas.iter().any(|replica| replica.role == Some(role)) {
-            list.add_lifeline(Some(role), Seat::Voter);
+/// Explains the lines of roles. A line in which a step ends needs no key, because its role is written after it.
+fn explain_roles(list: &mut KeyList, replicas: &[&ReplicaChange], scope: &LegendScope) {
+    let timeline = &list.source.timeline;
+    let named = replicas_in(scope.steps.clone().map(|step| timeline.after_step(step)));
+    for role in [Some(Leader), Some(Candidate), Some(PreCandidate), None] {
+        let has_role = |replica: &&ReplicaChange| replica.role == role;
+        if replicas.iter().any(has_role) && !named.iter().any(has_role) {
+            list.add_lifeline(role, Seat::Voter);
         }
     }
     for seat in [Seat::Learner, Seat::Outside] {
-        if replicas.iter().any(|replica| replica.seat() == seat) {
+        let has_seat =
+            |replica: &&ReplicaChange| replica.role == Some(Follower) && replica.seat() == seat;
+        if replicas.iter().any(has_seat) && !named.iter().any(has_seat) {
             list.add_lifeline(Some(Follower), seat);
         }
     }
-    if replicas.iter().any(|replica| replica.role.is_none()) {
-        list.add_lifeline(None, Seat::Voter);
-    }
+}
+
+fn explain_lifelines(list: &mut KeyList, replicas: &[&ReplicaChange]) {
     if replicas.iter().any(|replica| !replica.cut_to.is_empty()) {
         list.add(KeySample::Sign(Sign::Cut), &sentence!(label_cut));
     }
@@ -272,12 +301,13 @@ fn explain_configurations(list: &mut KeyList, replicas: &[&ReplicaChange]) {
     {
         list.add(KeySample::Notation("( )"), &sentence!(label_learner));
     }
-    if configurations.into_iter().any(Membership::is_joint) {
+    if !list.source.hidden.voters && configurations.into_iter().any(Membership::is_joint) {
         list.add(KeySample::Notation("&"), &sentence!(legend_joint));
     }
 }
 
-fn explain_log_changes(list: &mut KeyList, timeline: &StoryTimeline, columns: Range<usize>) {
+fn explain_log_changes(list: &mut KeyList, scope: &LegendScope, columns: Range<usize>) {
+    let timeline = &list.source.timeline;
     let mut adds = false;
     let mut deletes = false;
     for column in columns {
@@ -289,7 +319,8 @@ fn explain_log_changes(list: &mut KeyList, timeline: &StoryTimeline, columns: Ra
     if adds {
         list.add(KeySample::NewEntry, &sentence!(legend_new));
     }
-    if deletes {
+    // A lifeline has a note such as “deletes 2”.
+    if deletes && !scope.has_lifelines {
         list.add_cell(CellStyle::StruckOut, &sentence!(legend_deleted));
     }
 }

@@ -48,6 +48,20 @@ impl TrackedLogs {
         }
     }
 
+    /// Returns the indexes at which the step has replaced an entry with another, in any log.
+    pub(super) fn overwritten_indexes(&self) -> Vec<usize> {
+        let mut indexes = Vec::new();
+        for log in &self.rows {
+            for old in &log.deleted {
+                let is_replaced = log.entry(old.index).is_some_and(|new| *new != old.entry);
+                if is_replaced && !indexes.contains(&old.index) {
+                    indexes.push(old.index);
+                }
+            }
+        }
+        indexes
+    }
+
     pub(super) fn apply(&mut self, events: &[PerformedEvent]) {
         for change in events.iter().flat_map(|event| &event.changes) {
             self.rows[row_of(change.id)].apply(change);

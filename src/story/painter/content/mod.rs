@@ -29,8 +29,9 @@
 //! | `timeline` | the events in exchanges, and the cluster between them. The other modules read this |
 //! | `outline` | the texts of all steps, for which the layout reserves room |
 //! | `column`, with `notes`, `signs` and `network` | the contents of one column |
-//! | `state`, with `logs`, `indexes` and `replica` | the roles, logs and stores |
-//! | `prose`, with `styled` | captions, warnings and questions |
+//! | `state`, with `row`, `logs`, `indexes`, `replica` and `voters` | the roles, logs and stores |
+//! | `marks` | the author's rings and their words |
+//! | `prose`, with `styled`, `markdown` and `subscripts` | captions, warnings and questions |
 //! | `descriptions` | the texts for tooltips and screen readers |
 //! | `legend` | the keys to the signs that occur |
 //!
@@ -42,19 +43,24 @@ pub(super) mod descriptions;
 mod indexes;
 pub(super) mod legend;
 pub(super) mod logs;
+mod markdown;
+pub(super) mod marks;
 pub(super) mod network;
 pub(super) mod notes;
 pub(super) mod outline;
 pub(super) mod prose;
 pub(super) mod replica;
+pub(super) mod row;
 pub(super) mod signs;
 pub(super) mod state;
 pub(super) mod styled;
+mod subscripts;
 mod timeline;
+pub(super) mod voters;
 
 use raftarium_sentence::Text;
 
-use crate::story::{StoryPerformance, posing};
+use crate::story::{Hidden, StoryPerformance, posing};
 use crate::svg::Translate;
 use timeline::StoryTimeline;
 
@@ -63,6 +69,8 @@ pub(crate) struct PictureSource<'a> {
     pub story: &'a StoryPerformance,
     pub timeline: StoryTimeline<'a>,
     pub translate: Translate<'a>,
+    /// The parts that the author leaves out.
+    pub hidden: Hidden,
     /// The step whose questions the reader has not answered yet. If there is one, `story` comes from
     /// `posing::until_question`, which has already removed the events and fields that give the answers away.
     pub open_step: Option<usize>,
@@ -70,11 +78,16 @@ pub(crate) struct PictureSource<'a> {
 
 impl<'a> PictureSource<'a> {
     /// Returns a source that keeps nothing secret.
-    pub(crate) fn new(story: &'a StoryPerformance, translate: Translate<'a>) -> Self {
+    pub(crate) fn new(
+        story: &'a StoryPerformance,
+        translate: Translate<'a>,
+        hidden: Hidden,
+    ) -> Self {
         Self {
             story,
             timeline: StoryTimeline::of(story),
             translate,
+            hidden,
             open_step: None,
         }
     }

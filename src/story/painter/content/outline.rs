@@ -3,18 +3,23 @@
 
 use raftarium_sentence::sentence;
 
-use super::replica::{self, RoleLabel, StoreLabel, VotersLabel};
+use super::logs::TrackedLogs;
+use super::marks::{self, ShownMark};
+use super::replica::{self, RoleLabel, StoreLabel};
 use super::timeline::Exchange;
-use super::{PictureSource, row_of};
-use crate::story::ReplicaChange;
+use super::{PictureSource, voters};
+use crate::sim::view::RoleKind;
+use crate::story::{ReplicaChange, Seat};
 
 /// Everything that the roles, logs and stores show at any time of a story.
 pub(crate) struct Outline {
     pub has_client: bool,
     /// True if the picture needs room for stores.
     pub has_stores: bool,
-    /// True if a log loses entries.
-    pub has_deletions: bool,
+    /// The greatest number of indexes at which one step overwrites entries.
+    pub overwritten_max: usize,
+    /// The longest heading that overwritten entries can have, such as `old 12`.
+    pub old_entry_label: String,
     pub highest_term: u64,
     /// The label of the highest term, such as `term 12`.
     pub highest_term_label: String,
@@ -23,9 +28,19 @@ pub(crate) struct Outline {
     /// The number of indexes from the first one that is shown to the last.
     pub index_count: usize,
     pub roles: Vec<RoleLabel>,
-    pub configurations: Vec<VotersLabel>,
+    pub voter_lines: Vec<String>,
     pub commands: Vec<String>,
     pub store_lines: Vec<String>,
+    pub footnotes: Footnotes,
+}
+
+/// The texts that may go below the logs. They wrap, so their height is known only once the logs have a width.
+#[derive(Clone, Default)]
+pub(crate) struct Footnotes {
+    /// The sentences about the configurations, at each moment at which they change.
+    pub voters: Vec<Vec<String>>,
+    /// The marks of each step that has some.
+    pub marks: Vec<Vec<ShownMark>>,
 }
 
 /// The words that are the same in every step.
@@ -60,16 +75,21 @@ impl Outline {
             has_client && story.steps.iter().any(|step| !step.questions.is_empty());
         Self {
             has_client,
-            has_stores: may_hide_stores || !store_lines.is_empty(),
-            has_deletions: has_deletions(source, &states),
+            has_stores: !source.hidden.store && (may_hide_stores || !store_lines.is_empty()),
+            overwritten_max: overwritten_max(source),
+            old_entry_label: source.words(&sentence!(label_old_entry, index = last_index)),
             highest_term,
             highest_term_label: source.words(&sentence!(label_term, term = highest_term)),
             last_index,
             index_count: last_index.saturating_sub(source.hidden_entries()),
             roles: roles(source, &states),
-            configurations: configurations(source, &states),
+            voter_lines: states
+                .iter()
+                .flat_map(|state| voters::lines(source, state))
+                .collect(),
             commands: commands(source, &states),
             store_lines,
+            footnotes: footnotes(source),
         }
     }
 }
@@ -87,17 +107,15 @@ impl FixedLabels {
     }
 }
 
-/// True if a change keeps fewer entries than its log had. Taking a snapshot does not count, since the entries stay listed.
-fn has_deletions(source: &PictureSource, states: &[&ReplicaChange]) -> bool {
-    let mut log_lengths = vec![0; source.story.names.len()];
-    for state in states {
-        let row = row_of(state.id);
-        if state.kept < log_lengths[row] {
-            return true;
-        }
-        log_lengths[row] = state.length();
+fn overwritten_max(source: &PictureSource) -> usize {
+    let mut logs = TrackedLogs::before(source.story, 0);
+    let mut most = 0;
+    for step in &source.story.steps {
+        logs.begin_step();
+        logs.apply(&step.events);
+        most = most.max(logs.overwritten_indexes().len());
     }
-    false
+    most
 }
 
 /// Returns each role only once, because in the page each translation is a call to JavaScript.
@@ -111,14 +129,33 @@ fn roles(source: &PictureSource, states: &[&ReplicaChange]) -> Vec<RoleLabel> {
             labels.push(RoleLabel::of(source, state));
         }
     }
+    // A replica that is not a member may be shown as a newcomer.
+    if states.iter().any(|state| state.seat() == Seat::Outside) {
+        for name in [sentence!(label_new_voter), sentence!(label_new_learner)] {
+            let kind = Some(RoleKind::Follower);
+            let words = source.words(&name);
+            labels.push(RoleLabel { kind, words });
+        }
+    }
     labels
 }
 
-fn configurations(source: &PictureSource, states: &[&ReplicaChange]) -> Vec<VotersLabel> {
-    states
-        .iter()
-        .filter_map(|state| VotersLabel::of(source, state))
-        .collect()
+fn footnotes(source: &PictureSource) -> Footnotes {
+    let mut footnotes = Footnotes::default();
+    for cluster in &source.timeline.states {
+        let sentences = voters::of_cluster(source, cluster);
+        if !sentences.is_empty() && footnotes.voters.last() != Some(&sentences) {
+            footnotes.voters.push(sentences);
+        }
+    }
+    for step in 0..source.story.steps.len() {
+        // Only the words and the rows are measured, so the marks need no slots.
+        let marks = marks::of_step(source, step, &[]);
+        if !marks.is_empty() {
+            footnotes.marks.push(marks);
+        }
+    }
+    footnotes
 }
 
 fn commands(source: &PictureSource, states: &[&ReplicaChange]) -> Vec<String> {

@@ -6,7 +6,7 @@
 use raftarium_sentence::{Join, Text, sentence};
 
 use super::styled::{StyledText, TextStyle};
-use super::{PictureSource, network};
+use super::{PictureSource, markdown, network};
 use crate::story::{PerformedStep, StoryQuestion, posing};
 
 /// The number of sentences that stand in for a missing caption. The picture shows the rest.
@@ -20,6 +20,13 @@ pub(crate) struct PanelProse {
     /// The step's lines in words, if a question depends on them.
     pub premises: Option<String>,
     pub questions: Vec<PrintedQuestion>,
+}
+
+impl PanelProse {
+    /// True if any sentence follows the caption.
+    pub(crate) fn has_more_than_caption(&self) -> bool {
+        !self.warnings.is_empty() || self.premises.is_some() || !self.questions.is_empty()
+    }
 }
 
 /// The sentence about a story's `bug:` line, which breaks Raft, or its `rule:` line, which selects a correct variant.
@@ -66,13 +73,10 @@ pub(crate) fn of_panel(
 /// Returns the author's caption, or else a generated one.
 pub(crate) fn caption(source: &PictureSource, step: usize) -> StyledText {
     let step = &source.story.steps[step];
-    let mut caption = StyledText::default();
-    if let Some(written) = &step.caption {
-        caption.push_markdown(written);
-    } else {
-        caption.push_literal(&generated_caption(source, step), TextStyle::default());
+    match &step.caption {
+        Some(written) => markdown::read(written),
+        None => StyledText::literal(&generated_caption(source, step)),
     }
-    caption
 }
 
 /// Describes the last line of a step that has no caption. The first case that applies decides:
@@ -102,24 +106,16 @@ fn generated_caption(source: &PictureSource, step: &PerformedStep) -> String {
 
 /// Returns the author's wording of a question, or else its claim, as in “Is this true? **x=1 is committed**”.
 pub(crate) fn prompt(source: &PictureSource, question: &StoryQuestion) -> StyledText {
-    let mut prompt = StyledText::default();
     if let Some(wording) = &question.wording {
-        prompt.push_markdown(wording);
-    } else {
-        let plain = TextStyle::default();
-        let strong = TextStyle {
-            is_strong: true,
-            ..plain
-        };
-        let opening = if question.asks_for_any {
-            sentence!(question_any)
-        } else {
-            sentence!(question)
-        };
-        prompt.push_literal(&source.words(&opening), plain);
-        prompt.push_literal(" ", plain);
-        prompt.push_literal(&question.claim, strong);
+        return markdown::read(wording);
     }
+    let opening = if question.asks_for_any {
+        sentence!(question_any)
+    } else {
+        sentence!(question)
+    };
+    let mut prompt = StyledText::literal(&(source.words(&opening) + " "));
+    prompt.push_literal(&question.claim, TextStyle::strong());
     prompt
 }
 

@@ -1,8 +1,9 @@
-//! Puts a replica's role, configuration, commands and store into words.
+//! Puts a replica's role, commands and store into words.
 
 use raftarium_sentence::{Text, sentence};
 
 use super::PictureSource;
+use super::timeline::ClusterState;
 use crate::raft::ReplicaId;
 use crate::sim::view::RoleKind;
 use crate::story::{ReplicaChange, Seat, StoryEntry};
@@ -12,14 +13,6 @@ pub(crate) struct RoleLabel {
     /// The role, unless the replica has crashed.
     pub kind: Option<RoleKind>,
     pub words: String,
-}
-
-/// A configuration in two forms, of which the layout chooses one.
-pub(crate) struct VotersLabel {
-    /// One or two short lines for a column with a heading, such as `A B C` and `& A B D (E)`.
-    pub lines: Vec<String>,
-    /// One line that needs no heading.
-    pub sentence: String,
 }
 
 /// The contents of a store.
@@ -37,18 +30,32 @@ impl RoleLabel {
             words: source.words(&role_name(replica.role, replica.seat())),
         }
     }
-}
 
-impl VotersLabel {
-    /// Returns the label, if the story shows configurations.
-    pub(super) fn of(source: &PictureSource, replica: &ReplicaChange) -> Option<Self> {
-        let lines = voter_lines(source, replica)?;
-        let sentence = source.words(&voters_sentence(&lines));
-        Some(Self { lines, sentence })
+    /// Returns the label during a step, where the replica may be a [newcomer](newcomer_name).
+    pub(super) fn in_step(source: &PictureSource, step: usize, replica: &ReplicaChange) -> Self {
+        match newcomer_name(replica, source.timeline.after_step(step)) {
+            Some(name) => Self {
+                kind: replica.role,
+                words: source.words(&name),
+            },
+            None => Self::of(source, replica),
+        }
     }
 }
 
 impl StoreLabel {
+    /// Returns the label during a step, unless the store is empty, or the author or a question hides it.
+    pub(super) fn in_step(
+        source: &PictureSource,
+        step: usize,
+        replica: &ReplicaChange,
+    ) -> Option<Self> {
+        if source.hidden.store || source.hides_commits(step) {
+            return None;
+        }
+        Self::of(replica)
+    }
+
     /// Returns the label, unless the store is empty.
     pub(super) fn of(replica: &ReplicaChange) -> Option<Self> {
         if replica.keys == 0 {
@@ -95,6 +102,20 @@ pub(super) fn role_name(role: Option<RoleKind>, seat: Seat) -> Text {
     }
 }
 
+/// Names a *newcomer*: a replica that the cluster has added, but that lacks the entry which says so. By its own log it is
+/// not a member, yet a majority may need it.
+fn newcomer_name(replica: &ReplicaChange, cluster: &ClusterState) -> Option<Text> {
+    if replica.role != Some(RoleKind::Follower) || replica.seat() != Seat::Outside {
+        return None;
+    }
+    let configuration = cluster.foremost().configuration.as_ref()?;
+    match Seat::of(ReplicaId(replica.id), configuration) {
+        Seat::Voter => Some(sentence!(label_new_voter)),
+        Seat::Learner => Some(sentence!(label_new_learner)),
+        Seat::Outside => None,
+    }
+}
+
 /// Returns the command in an entry's cell. It is empty if the author gives only terms.
 pub(super) fn command(source: &PictureSource, entry: &StoryEntry) -> String {
     if source.story.has_commands {
@@ -102,40 +123,4 @@ pub(super) fn command(source: &PictureSource, entry: &StoryEntry) -> String {
     } else {
         String::new()
     }
-}
-
-/// Returns [`VotersLabel::lines`]: the old voters of a joint configuration, the voters, and the learners in brackets.
-/// Returns `None` if the story shows no configurations.
-pub(super) fn voter_lines(source: &PictureSource, replica: &ReplicaChange) -> Option<Vec<String>> {
-    let configuration = replica.configuration.as_ref()?;
-    let outgoing = list_names(source, &configuration.outgoing);
-    let voters = list_names(source, &configuration.voters);
-    let learners = list_names(source, &configuration.learners);
-    let mut lines = Vec::new();
-    if configuration.is_joint() {
-        lines.push(outgoing);
-        lines.push(format!("& {voters}"));
-    } else if !voters.is_empty() {
-        lines.push(voters);
-    }
-    if !learners.is_empty() {
-        // A row has no room for a third line.
-        match lines.get_mut(1) {
-            Some(second) => *second = format!("{second} ({learners})"),
-            None => lines.push(format!("({learners})")),
-        }
-    }
-    Some(lines)
-}
-
-pub(super) fn voters_sentence(lines: &[String]) -> Text {
-    sentence!(label_voters_are, names = lines.join(" "))
-}
-
-fn list_names<'a>(source: &PictureSource, ids: impl IntoIterator<Item = &'a ReplicaId>) -> String {
-    let names: Vec<&str> = ids
-        .into_iter()
-        .map(|&ReplicaId(id)| source.name(id))
-        .collect();
-    names.join(" ")
 }

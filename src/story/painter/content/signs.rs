@@ -1,6 +1,7 @@
 //! Lists the picture's signs, and decides which of them a lifeline gets.
 
 use super::timeline::StoryTimeline;
+use crate::sim::view::RoleKind;
 
 /// A small shape with a fixed meaning. `markup/signs.rs` draws it, both in the picture and in the legend.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -21,6 +22,24 @@ pub(crate) enum Sign {
     Harm,
     /// A message starts here, or this entry is new.
     Dot,
+    /// This log belongs to a leader, in a figure that has no room for the word.
+    Leader,
+    /// Likewise, for a candidate.
+    Candidate,
+    /// Likewise, for a crashed replica.
+    Down,
+}
+
+impl Sign {
+    /// Returns the sign that stands for a role, if it has one. A crashed replica has no role.
+    pub(crate) fn of_role(role: Option<RoleKind>) -> Option<Self> {
+        match role {
+            Some(RoleKind::Leader) => Some(Self::Leader),
+            Some(RoleKind::Candidate) => Some(Self::Candidate),
+            Some(RoleKind::Follower | RoleKind::PreCandidate) => None,
+            None => Some(Self::Down),
+        }
+    }
 }
 
 /// Returns the signs that follow the arrows on a replica's lifeline in a column. The layout puts them side by side,

@@ -1,28 +1,43 @@
-//! Describes the block of roles, logs and stores in which the *lifelines*, the replicas' lines through time, end.
+//! Describes the *state block* of a step: the table that has a row for each replica, with its role, log and store.
 //!
-//! On a screen, the block changes while the step plays, so it holds each version of a row with its period. If the
-//! second of three columns changes B, then B's old row is visible from 0 until 2, and its new row from 2 on.
+//! Paper shows the block [`at_rest`], at the end of the step. A screen shows it [`playing`]: the step's exchanges of
+//! messages appear one by one, and the rows change with them. So that block holds each version of a row, with the period
+//! in which it is visible. If the second of three exchanges gives B an entry, the rows are:
 //!
-//! A *column* is one exchange of messages. A *slot* is the place of one cell in every log: an index or, if the logs are too
-//! long, a gap that stands for several. A *harm* is a broken safety property.
+//! | row | from | until |
+//! |---|---|---|
+//! | B without the entry | 0 | 2 |
+//! | A | 0 | |
+//! | B with the entry | 2 | |
+//!
+//! A *slot* is a cell's position in a drawn log, from 0. `indexes.rs` chooses the index that each slot shows.
 
 use raftarium_sentence::sentence;
 
 use super::indexes::{self, Slot};
-use super::logs::{TrackedLog, TrackedLogs};
-use super::replica::{self, RoleLabel, StoreLabel, VotersLabel};
+use super::logs::TrackedLogs;
+use super::marks::{self, ShownMark};
+use super::row::StateRow;
 use super::timeline::ClusterState;
-use super::{PictureSource, network, row_of};
-use crate::sim::property::harm::HarmReport;
-use crate::story::StoryEntry;
-use crate::svg::log::CellStyle;
+use super::{PictureSource, network, row_of, voters};
 
-/// The roles, logs and stores of one step.
 pub(crate) struct StateBlock {
-    /// The heading of each slot of the logs: an index, or `…`.
+    /// The heading of each slot: an index, or `…`.
     pub indexes: Vec<String>,
+    /// The slots in which the step has overwritten an entry.
+    pub overwritten: Vec<OverwrittenSlot>,
     /// The parts, from back to front.
     pub parts: Vec<TimedPart>,
+    /// The author's rings, which appear at the end.
+    pub marks: Vec<ShownMark>,
+    /// The time at which the step ends.
+    pub end: usize,
+}
+
+pub(crate) struct OverwrittenSlot {
+    pub slot: usize,
+    /// The heading for its old entries, such as `old 2`.
+    pub heading: String,
 }
 
 pub(crate) struct TimedPart {
@@ -30,7 +45,25 @@ pub(crate) struct TimedPart {
     pub period: Period,
 }
 
-/// The time during which something is visible, counted in the columns of its step that have played.
+pub(crate) enum StatePart {
+    Replica(StateRow),
+    /// The facts that belong to no single row.
+    Surroundings {
+        /// A few words about the client's waiting requests.
+        waiting: Option<String>,
+        /// The rows that a split of the network separates from the row above.
+        walls: Vec<usize>,
+        /// A sentence for each different configuration.
+        voters: Vec<String>,
+    },
+    /// The rows that break a safety property, and the slot of the entry at fault, if there is one.
+    Harm {
+        rows: Vec<usize>,
+        slot: Option<usize>,
+    },
+}
+
+/// The time during which something is visible. A *time* is the number of the step's exchanges that have appeared.
 #[derive(Clone, Copy)]
 pub(crate) struct Period {
     pub from: usize,
@@ -51,50 +84,6 @@ impl Period {
     }
 }
 
-pub(crate) enum StatePart {
-    /// The words about waiting requests, and the rows that have the wall of a split above them.
-    Surroundings {
-        waiting: Option<String>,
-        walls: Vec<usize>,
-    },
-    Replica(StateRow),
-    /// A frame in each of these rows: around the harmed entry's slot, or else around the role.
-    Harm {
-        rows: Vec<usize>,
-        slot: Option<usize>,
-    },
-}
-
-/// One version of a replica.
-pub(crate) struct StateRow {
-    pub row: usize,
-    pub role: RoleLabel,
-    /// The label of the term, such as `term 2`.
-    pub term: String,
-    pub voters: Option<VotersLabel>,
-    /// The contents of each slot.
-    pub cells: Vec<LogCell>,
-    pub store: Option<StoreLabel>,
-}
-
-pub(crate) enum LogCell {
-    /// The log ends before this slot.
-    Empty,
-    /// The log has entries here, for which there is no room.
-    Omitted,
-    Entry(ShownEntry),
-}
-
-pub(crate) struct ShownEntry {
-    pub term: u64,
-    pub command: String,
-    pub style: CellStyle,
-    /// True if this step has added the entry.
-    pub is_new: bool,
-    /// The command, or else the term, of the entry that it has replaced in this step.
-    pub replaced: Option<String>,
-}
-
 /// Returns the block at the end of a step. It moves `logs` from the start of the step to its end.
 pub(crate) fn at_rest(
     source: &PictureSource,
@@ -103,9 +92,9 @@ pub(crate) fn at_rest(
     slot_count: usize,
 ) -> StateBlock {
     logs.begin_step();
-    let builder = BlockBuilder::new(source, step, logs, slot_count);
+    let slots = indexes::of_step(source, step, logs, slot_count);
     logs.apply(&source.story.steps[step].events);
-    builder.finish(logs)
+    final_block(source, step, logs, &slots)
 }
 
 /// Returns the block with all its versions during a step. It moves `logs` from the start of the step to its end.
@@ -116,174 +105,104 @@ pub(crate) fn playing(
     slot_count: usize,
 ) -> StateBlock {
     logs.begin_step();
-    let mut builder = BlockBuilder::new(source, step, logs, slot_count);
-    for column in source.timeline.steps[step].clone() {
-        builder.play_column(column, logs);
-        logs.apply(source.timeline.exchanges[column].events);
-    }
-    builder.finish(logs)
-}
+    let slots = indexes::of_step(source, step, logs, slot_count);
+    let mut parts = Vec::new();
+    let mut now = 0;
+    let mut row_changed_at = vec![0; logs.rows.len()];
+    let mut harmed_at = 0;
 
-/// Collects the versions of a block's parts. A version is added when it ends, because only then is its period known.
-struct BlockBuilder<'a> {
-    source: &'a PictureSource<'a>,
-    step: usize,
-    slots: Vec<Slot>,
-    parts: Vec<TimedPart>,
-    /// The time, which is the number of columns that have played.
-    now: usize,
-    /// The time at which the present version of each row appeared.
-    row_since: Vec<usize>,
-    /// The time at which a safety property was last broken. The frames of all the step's harms appear then.
-    harm_since: usize,
-}
-
-impl<'a> BlockBuilder<'a> {
-    fn new(
-        source: &'a PictureSource<'a>,
-        step: usize,
-        logs: &TrackedLogs,
-        slot_count: usize,
-    ) -> Self {
-        Self {
-            source,
-            step,
-            slots: indexes::of_step(source, step, logs, slot_count),
-            parts: Vec::new(),
-            now: 0,
-            row_since: vec![0; logs.rows.len()],
-            harm_since: 0,
-        }
-    }
-
-    /// Adds the versions that this column ends: the rows that it changes, and the surroundings even if they stay the same.
-    fn play_column(&mut self, column: usize, logs_before: &TrackedLogs) {
-        let source = self.source;
-        let exchange = &source.timeline.exchanges[column];
-        let end = self.now + 1;
-        let part = surroundings(source, source.timeline.before(column));
-        self.add(part, Period::between(self.now, end));
-        for (row, log) in logs_before.rows.iter().enumerate() {
+    // Before an exchange is applied, the versions that it ends are saved.
+    for number in source.timeline.steps[step].clone() {
+        let exchange = &source.timeline.exchanges[number];
+        now += 1;
+        parts.push(TimedPart {
+            part: surroundings(source, source.timeline.before(number)),
+            period: Period::between(now - 1, now),
+        });
+        for (row, log) in logs.rows.iter().enumerate() {
             if exchange.changes().any(|change| row_of(change.id) == row) {
-                let part = replica_row(source, self.step, log, &self.slots);
-                self.add(part, Period::between(self.row_since[row], end));
-                self.row_since[row] = end;
+                parts.push(TimedPart {
+                    part: StatePart::Replica(StateRow::of(source, step, log, &slots)),
+                    period: Period::between(row_changed_at[row], now),
+                });
+                row_changed_at[row] = now;
             }
         }
         if exchange.has_harm() {
-            self.harm_since = end;
+            harmed_at = now;
         }
-        self.now = end;
+        logs.apply(exchange.events);
     }
 
-    /// Adds the last versions, which remain.
-    fn finish(mut self, logs_after: &TrackedLogs) -> StateBlock {
-        let source = self.source;
-        let part = surroundings(source, source.timeline.after_step(self.step));
-        self.add(part, Period::since(self.now));
-        for (row, log) in logs_after.rows.iter().enumerate() {
-            let part = replica_row(source, self.step, log, &self.slots);
-            self.add(part, Period::since(self.row_since[row]));
-        }
-        for harm in source.story.steps[self.step].harms() {
-            let part = harm_frames(harm, &self.slots);
-            self.add(part, Period::since(self.harm_since));
-        }
-        StateBlock {
-            indexes: self.slots.into_iter().map(heading).collect(),
-            parts: self.parts,
-        }
+    // Each final version appears with its last change, and remains.
+    let block = final_block(source, step, logs, &slots);
+    for mut timed in block.parts {
+        timed.period.from = match &timed.part {
+            StatePart::Replica(replica) => row_changed_at[replica.row],
+            StatePart::Surroundings { .. } => now,
+            StatePart::Harm { .. } => harmed_at,
+        };
+        parts.push(timed);
     }
-
-    fn add(&mut self, part: StatePart, period: Period) {
-        self.parts.push(TimedPart { part, period });
+    StateBlock {
+        parts,
+        end: now,
+        ..block
     }
 }
 
-fn heading(slot: Slot) -> String {
-    match slot {
-        Slot::Index(index) => index.to_string(),
-        Slot::Gap { .. } => "…".into(),
+/// Describes the end of a step, given the logs at that moment. All parts are visible from the start.
+fn final_block(
+    source: &PictureSource,
+    step: usize,
+    logs: &TrackedLogs,
+    slots: &[Slot],
+) -> StateBlock {
+    let mut parts = Vec::new();
+    let period = Period::since(0);
+    let mut add = |part| parts.push(TimedPart { part, period });
+    add(surroundings(source, source.timeline.after_step(step)));
+    for log in &logs.rows {
+        add(StatePart::Replica(StateRow::of(source, step, log, slots)));
+    }
+    for harm in source.story.steps[step].harms() {
+        let harmed = indexes::harmed_index(harm).map(Slot::Index);
+        add(StatePart::Harm {
+            rows: harm.replicas.iter().copied().map(row_of).collect(),
+            slot: slots.iter().position(|&slot| Some(slot) == harmed),
+        });
+    }
+    StateBlock {
+        indexes: slots.iter().map(|slot| slot.heading()).collect(),
+        overwritten: overwritten_slots(source, logs, slots),
+        parts,
+        marks: marks::of_step(source, step, slots),
+        end: 0,
     }
 }
 
-fn surroundings(source: &PictureSource, state: &ClusterState) -> StatePart {
+fn surroundings(source: &PictureSource, cluster: &ClusterState) -> StatePart {
     StatePart::Surroundings {
-        waiting: state.waiting.map(|text| source.words(text)),
-        walls: network::walls(state),
+        waiting: cluster.waiting.map(|text| source.words(text)),
+        walls: network::walls(cluster),
+        voters: voters::of_cluster(source, cluster),
     }
 }
 
-fn harm_frames(harm: &HarmReport, slots: &[Slot]) -> StatePart {
-    let harmed = indexes::harmed_index(harm).map(Slot::Index);
-    StatePart::Harm {
-        rows: harm.replicas.iter().copied().map(row_of).collect(),
-        slot: slots.iter().position(|&slot| Some(slot) == harmed),
+fn overwritten_slots(
+    source: &PictureSource,
+    logs: &TrackedLogs,
+    slots: &[Slot],
+) -> Vec<OverwrittenSlot> {
+    let indexes = logs.overwritten_indexes();
+    let mut overwritten = Vec::new();
+    for (slot, &shown) in slots.iter().enumerate() {
+        if let Slot::Index(index) = shown
+            && indexes.contains(&index)
+        {
+            let heading = source.words(&sentence!(label_old_entry, index));
+            overwritten.push(OverwrittenSlot { slot, heading });
+        }
     }
-}
-
-fn replica_row(source: &PictureSource, step: usize, log: &TrackedLog, slots: &[Slot]) -> StatePart {
-    let replica = &log.replica.latest;
-    let hides_commits = source.hides_commits(step);
-    let cells = slots.iter().map(|&slot| match slot {
-        Slot::Index(index) => cell(source, log, index, hides_commits),
-        Slot::Gap { first } if first <= replica.length() => LogCell::Omitted,
-        Slot::Gap { .. } => LogCell::Empty,
-    });
-    StatePart::Replica(StateRow {
-        row: row_of(replica.id),
-        role: RoleLabel::of(source, replica),
-        term: source.words(&sentence!(label_term, term = replica.term)),
-        voters: VotersLabel::of(source, replica),
-        cells: cells.collect(),
-        store: if hides_commits {
-            None
-        } else {
-            StoreLabel::of(replica)
-        },
-    })
-}
-
-fn cell(source: &PictureSource, log: &TrackedLog, index: usize, hides_commits: bool) -> LogCell {
-    match (log.entry(index), log.deleted_entry(index)) {
-        (Some(entry), deleted) => LogCell::Entry(ShownEntry {
-            term: entry.term,
-            command: replica::command(source, entry),
-            style: style(log, index as u64, hides_commits),
-            is_new: log.is_new(index),
-            replaced: deleted.map(|old| command_or_term(source, old)),
-        }),
-        // A deleted entry that no other has replaced keeps its slot for this step.
-        (None, Some(deleted)) => LogCell::Entry(ShownEntry {
-            term: deleted.term,
-            command: replica::command(source, deleted),
-            style: CellStyle::StruckOut,
-            is_new: false,
-            replaced: None,
-        }),
-        (None, None) => LogCell::Empty,
-    }
-}
-
-/// Returns the look of an entry. While a question hides the commits, committed and uncommitted entries are both pale.
-fn style(log: &TrackedLog, index: u64, hides_commits: bool) -> CellStyle {
-    if index <= log.replica.latest.snapshot {
-        CellStyle::Snapshot
-    } else if hides_commits {
-        CellStyle::Pale
-    } else if index <= log.replica.latest.commit {
-        CellStyle::Solid
-    } else {
-        CellStyle::Dashed
-    }
-}
-
-/// Names a replaced entry. The name is drawn under the new entry's cell, where only one line fits.
-fn command_or_term(source: &PictureSource, entry: &StoryEntry) -> String {
-    let command = replica::command(source, entry);
-    if command.is_empty() {
-        entry.term.to_string()
-    } else {
-        command
-    }
+    overwritten
 }

@@ -15,6 +15,7 @@ use std::ops::Range;
 use raftarium_sentence::Text;
 
 use super::row_of;
+use crate::sim::view::RoleKind;
 use crate::story::performance::CLIENT;
 use crate::story::{MessageFate, PerformedEvent, ReplicaChange, StoryMessage, StoryPerformance};
 
@@ -87,7 +88,7 @@ impl<'a> StoryTimeline<'a> {
         &self.states[column + 1]
     }
 
-    pub(super) fn after_step(&self, step: usize) -> &ClusterState<'a> {
+    pub(crate) fn after_step(&self, step: usize) -> &ClusterState<'a> {
         &self.states[self.steps[step].end]
     }
 }
@@ -150,6 +151,18 @@ impl<'a> Exchange<'a> {
 impl<'a> ClusterState<'a> {
     pub(super) fn replica(&self, id: u16) -> &'a ReplicaChange {
         self.replicas[row_of(id)]
+    }
+
+    /// Returns the replica that speaks for the cluster: the latest leader, or else the replica with the longest log.
+    pub(super) fn foremost(&self) -> &'a ReplicaChange {
+        let replicas = self.replicas.iter().copied();
+        let leaders = replicas
+            .clone()
+            .filter(|replica| replica.role == Some(RoleKind::Leader));
+        leaders
+            .max_by_key(|leader| leader.term)
+            .or_else(|| replicas.max_by_key(|replica| replica.length()))
+            .expect("a story with steps has replicas")
     }
 
     /// True if the first track that differs has gained a message. Vectors compare lexicographically.

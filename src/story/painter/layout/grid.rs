@@ -13,9 +13,13 @@
 //! earlier parts get `full_room()`. From the top, each has a two-line heading, the client's row if any, and the rows.
 
 use super::state_widths::StateWidths;
-use crate::story::painter::content::outline::{FixedLabels, Outline};
+use super::{footer, marks};
+use crate::story::painter::content::outline::{FixedLabels, Footnotes, Outline};
 use crate::story::painter::sizes::Sizes;
 use crate::svg::times;
+
+/// More columns of overwritten entries would look like a second log.
+const OLD_COLUMNS_MAX: usize = 3;
 
 /// The place of the roles, logs and stores.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -37,10 +41,13 @@ pub(crate) struct Grid {
     pub arrangement: Arrangement,
     pub(super) labels: FixedLabels,
     pub(super) has_client: bool,
-    /// True if a row needs room for a replaced entry under its log.
-    pub(super) has_deletions: bool,
+    /// The greatest number of indexes at which one step overwrites entries.
+    overwritten_max: usize,
+    pub(super) footnotes: Footnotes,
+    /// The height of the footnotes below the logs, in the step that has the most.
+    pub(super) footer_height: i32,
     /// The width of the names, with the margin before them and the gap after them.
-    pub(super) names_width: i32,
+    pub names_width: i32,
     /// The widths that would show every text and entry in full.
     ideal_state: StateWidths,
     /// The widths for which there is room.
@@ -63,11 +70,17 @@ impl Grid {
             arrangement: Arrangement::Alone,
             labels,
             has_client: outline.has_client,
-            has_deletions: outline.has_deletions,
+            overwritten_max: outline.overwritten_max,
+            footnotes: outline.footnotes.clone(),
+            footer_height: 0,
             names_width: sizes.margin + name_width + sizes.gap,
             ideal_state,
             state: ideal_state,
         };
+        if !grid.footnotes.marks.is_empty() {
+            // A ring runs between two cells, and must touch neither.
+            grid.sizes.cell.gap = sizes.cell.gap.max(2 * marks::RING_DISTANCE);
+        }
         grid.arrange(has_lifelines);
         grid
     }
@@ -81,26 +94,96 @@ impl Grid {
         } else {
             (Arrangement::Below, self.state_at_full_width())
         };
+        self.add_old_columns();
+        if self.is_too_narrow_for_words(&self.state) {
+            self.prefer_marks_beside();
+        } else {
+            // Words are nearly as clear below the logs, so they are not worth making the lifelines wrap.
+            self.place_mark_words(2 * self.lifelines_width_min());
+        }
+    }
+
+    /// Puts the words of marks beside their rings, even if the lifelines keep only their least width.
+    pub(crate) fn prefer_marks_beside(&mut self) {
+        self.place_mark_words(self.lifelines_width_min());
+    }
+
+    /// Gives overwritten entries columns of their own, if there is room.
+    fn add_old_columns(&mut self) {
+        let needed = times(self.overwritten_max, self.state.old_column);
+        if self.overwritten_max <= OLD_COLUMNS_MAX
+            && needed <= self.spare_room(self.lifelines_width_min())
+        {
+            self.state.old_columns = self.overwritten_max;
+        }
+    }
+
+    /// Gives the words of marks a column, if it leaves the lifelines this width. Other words get room below the logs.
+    fn place_mark_words(&mut self, lifelines_width: i32) {
+        self.state.mark_words = self.mark_words_width();
+        if self.spare_room(lifelines_width) < 0 {
+            self.state.mark_words = 0;
+        }
+        self.footer_height = footer::greatest_height(self);
+    }
+
+    /// True if the words of marks would be cramped below this state, as they are below roles without logs.
+    fn is_too_narrow_for_words(&self, state: &StateWidths) -> bool {
+        state.total(&self.sizes) - 2 * self.sizes.margin < self.mark_words_width() * 3 / 4
+    }
+
+    fn mark_words_width(&self) -> i32 {
+        let steps = self.footnotes.marks.iter();
+        steps
+            .map(|step| marks::column_width(&self.sizes, step))
+            .max()
+            .unwrap_or(0)
+    }
+
+    /// Returns the width by which the state can grow, if any lifelines beside it keep this width.
+    fn spare_room(&self, lifelines_width: i32) -> i32 {
+        let rest = self.width - self.names_width - self.state.total(&self.sizes);
+        match self.arrangement {
+            Arrangement::Beside => rest - lifelines_width,
+            Arrangement::Below | Arrangement::Alone => rest,
+        }
+    }
+
+    fn lifelines_width_min(&self) -> i32 {
+        let has_entries = self.ideal_state.slot_count > 0;
+        if has_entries {
+            self.sizes.lifelines_width_min
+        } else {
+            self.sizes.elections_width_min
+        }
+    }
+
+    /// True if overwritten entries have no columns, and so hang under the entries that have replaced them.
+    pub(super) fn hangs_old_entries(&self) -> bool {
+        self.state.old_columns < self.overwritten_max
+    }
+
+    /// True if the story has configurations, or marks without a column for their words.
+    pub(super) fn has_footnotes(&self) -> bool {
+        !self.footnotes.voters.is_empty()
+            || (!self.footnotes.marks.is_empty() && self.state.mark_words == 0)
     }
 
     /// Returns the state's widths beside the lifelines, unless a command or a store would be shortened there, or too few
     /// entries would fit. `squeezed` keeps some minimum widths, so its result may still exceed the room.
     fn state_beside_lifelines(&self) -> Option<StateWidths> {
         let sizes = &self.sizes;
-        let has_entries = self.ideal_state.slot_count > 0;
-        let lifelines_width = if has_entries {
-            sizes.lifelines_width_min
-        } else {
-            sizes.elections_width_min
-        };
-        let room = self.width - self.names_width - lifelines_width;
+        let room = self.width - self.names_width - self.lifelines_width_min();
         let state = self.ideal_state.squeezed(sizes, room);
-        let is_acceptable =
-            state.total(sizes) <= room && state.shows_enough_of(sizes, &self.ideal_state);
+        let mut needed = state.total(sizes);
+        if self.is_too_narrow_for_words(&state) {
+            needed += sizes.gap + self.mark_words_width();
+        }
+        let is_acceptable = needed <= room && state.shows_enough_of(sizes, &self.ideal_state);
         is_acceptable.then_some(state)
     }
 
-    /// Returns the state's widths for `Below` and `Alone`, where the voters go under each row and need no column.
+    /// Returns the state's widths for `Below` and `Alone`, where the voters go below the rows and need no column.
     fn state_at_full_width(&self) -> StateWidths {
         let room = self.width - self.names_width;
         self.ideal_state
@@ -117,12 +200,12 @@ impl Grid {
         self.state.slot_count
     }
 
-    pub(super) fn row_count(&self) -> usize {
+    pub(crate) fn row_count(&self) -> usize {
         self.labels.names.len()
     }
 
     /// Returns the room for lifelines that run to the margin.
-    pub(super) fn full_room(&self) -> i32 {
+    pub(crate) fn full_room(&self) -> i32 {
         self.width - self.names_width - self.sizes.margin
     }
 

@@ -30,7 +30,8 @@
 //! | `measure` | fits a column's texts, and finds its width |
 //! | `column`, with `lines` and `arrows` | places the contents of a column |
 //! | `strip` | joins columns, which wrap on paper and play on a screen |
-//! | `names`, `legend`, and `state` with `state_places` | place these parts |
+//! | `names`, `legend`, and `state` with `state_places`, `row`, `footer` and `marks` | place these parts |
+//! | `paragraph` | wraps a caption |
 //! | `panel` | stacks the parts and the sentences, for paper |
 //!
 //! [`Drawing`]: super::drawing::Drawing
@@ -38,12 +39,16 @@
 
 mod arrows;
 mod column;
+mod footer;
 pub(super) mod grid;
 pub(super) mod legend;
 mod lines;
+mod marks;
 mod measure;
 pub(super) mod names;
 pub(super) mod panel;
+pub(super) mod paragraph;
+pub(super) mod row;
 pub(super) mod state;
 mod state_places;
 mod state_widths;

@@ -33,3 +33,19 @@ pub(super) fn add_name(drawing: &mut Drawing, grid: &Grid, row: usize, middle: i
         drawing.label(at, sizes.name.font, Ink::Normal, words);
     }
 }
+
+/// Adds the name of a row that is too low for two lines.
+pub(crate) fn add_name_in_one_line(drawing: &mut Drawing, grid: &Grid, row: usize, middle: i32) {
+    let sizes = &grid.sizes;
+    let font = sizes.name.font;
+    let words = font.fit(
+        &grid.labels.names[row],
+        grid.names_width - sizes.margin - sizes.gap,
+    );
+    drawing.label(
+        point(sizes.margin, font.baseline(middle)),
+        font,
+        Ink::Normal,
+        &words,
+    );
+}

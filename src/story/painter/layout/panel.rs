@@ -1,4 +1,4 @@
-//! Stacks the parts of a panel for paper, and arranges panels on a sheet.
+//! Stacks the parts of a panel for paper.
 //!
 //! A step's panel has, from the top: the changed rules, the lifelines, the state, the caption, the warnings and the
 //! questions. It repeats the rules and has its own background, so it stays true and legible when it is cut out.
@@ -6,20 +6,16 @@
 //! The *lifelines* are the replicas' lines through time, with their messages. The *state* is their roles, logs and stores.
 
 use super::grid::{Arrangement, Grid};
-use super::state;
 use super::strip::Strip;
+use super::{paragraph, state, state_places};
 use crate::story::painter::content::prose::{PanelProse, RuleNote};
 use crate::story::painter::content::state::StateBlock;
 use crate::story::painter::content::styled::StyledText;
 use crate::story::painter::drawing::{
-    BoxKind, Drawing, GroupKind, Ink, Lettering, Point, Rect, Shape, SizedDrawing, point,
+    BoxKind, Drawing, GroupKind, Ink, Rect, Shape, SizedDrawing, point,
 };
 use crate::story::painter::sizes::Sizes;
-use crate::svg::typeset::{Font, line_ranges};
 use crate::svg::{fitting, share};
-
-/// The width of a character of code, in hundredths of the font's size.
-const CODE_ADVANCE: i32 = 61;
 
 /// Returns the width of the panel of each of this many steps. Panels without lifelines share a line evenly. If not
 /// even one fits, `share` treats the count as 1, and each panel gets the full width.
@@ -30,7 +26,7 @@ pub(crate) fn step_width(grid: &Grid, step_count: usize) -> i32 {
     // Each panel is counted with the gap after it, so the room includes a gap after the last.
     let gap = grid.sizes.large_gap;
     let room = grid.width + gap;
-    let needed = state::width(grid).max(grid.sizes.panel_width_min) + gap;
+    let needed = state_places::width(grid).max(grid.sizes.panel_width_min) + gap;
     let panels_per_line = fitting(room, needed).min(step_count);
     share(room, panels_per_line) - gap
 }
@@ -49,7 +45,8 @@ pub(crate) fn of_step(
         panel.bottom = strip.add_bands(&mut panel.drawing, grid, panel.bottom);
     }
     panel.add_state(grid, block);
-    panel.add_sentences(prose);
+    panel.add_styled(&prose.caption, Ink::Normal);
+    panel.add_warnings_and_questions(prose);
     panel.finish_with_padding(grid.sizes.large_gap)
 }
 
@@ -63,34 +60,8 @@ pub(crate) fn closing(grid: &Grid, legend: SizedDrawing, error: Option<&str>) ->
     panel.finish_with_padding(grid.sizes.small_gap)
 }
 
-/// Finds the places of panels in one file. They run from left to right, and wrap as words do.
-#[derive(Default)]
-pub(crate) struct PanelFlow {
-    /// The place to the right of the latest panel, if there is one.
-    next: Option<Point>,
-    /// The height of all panels so far.
-    pub height: i32,
-}
-
-impl PanelFlow {
-    /// Returns the panel in its place.
-    pub(crate) fn place(&mut self, grid: &Grid, panel: SizedDrawing) -> Drawing {
-        let gap = grid.sizes.large_gap;
-        let origin = match self.next {
-            None => point(0, 0),
-            Some(next) if next.x + panel.width <= grid.width => next,
-            Some(_) => point(0, self.height + gap),
-        };
-        self.next = Some(point(origin.x + panel.width + gap, origin.y));
-        self.height = self.height.max(origin.y + panel.height);
-        let mut drawing = Drawing::default();
-        drawing.group_at(origin, GroupKind::Panel, panel.drawing);
-        drawing
-    }
-}
-
 /// A panel that grows downwards.
-struct PanelStack<'a> {
+pub(crate) struct PanelStack<'a> {
     sizes: &'a Sizes,
     width: i32,
     drawing: Drawing,
@@ -99,7 +70,7 @@ struct PanelStack<'a> {
 }
 
 impl<'a> PanelStack<'a> {
-    fn new(sizes: &'a Sizes, width: i32) -> Self {
+    pub(crate) fn new(sizes: &'a Sizes, width: i32) -> Self {
         Self {
             sizes,
             width,
@@ -108,7 +79,7 @@ impl<'a> PanelStack<'a> {
         }
     }
 
-    fn add_rules(&mut self, rules: &[RuleNote]) {
+    pub(crate) fn add_rules(&mut self, rules: &[RuleNote]) {
         for rule in rules {
             let ink = if rule.is_active_bug {
                 Ink::Danger
@@ -123,7 +94,8 @@ impl<'a> PanelStack<'a> {
         let state = state::still(grid, block);
         if grid.arrangement == Arrangement::Beside {
             // `add_bands` wraps long lifelines into several bands, and leaves room for the state to the right of the last.
-            let origin = point(self.width - state.width, self.bottom - state.height);
+            let origin = point(self.width - state.width, self.bottom - grid.strip_height());
+            self.bottom = origin.y + state.height;
             self.drawing
                 .group_at(origin, GroupKind::Plain, state.drawing);
         } else {
@@ -131,9 +103,8 @@ impl<'a> PanelStack<'a> {
         }
     }
 
-    /// Adds the text below the picture. The questions come last, because they ask about everything above them.
-    fn add_sentences(&mut self, prose: &PanelProse) {
-        self.add_styled(&prose.caption, Ink::Normal);
+    /// Adds the text below the caption. The questions come last, because they ask about everything above them.
+    pub(crate) fn add_warnings_and_questions(&mut self, prose: &PanelProse) {
         for warning in &prose.warnings {
             self.add_remark(warning, Ink::Danger);
         }
@@ -152,44 +123,35 @@ impl<'a> PanelStack<'a> {
         self.width - 2 * self.sizes.margin
     }
 
-    fn add_block(&mut self, kind: GroupKind, block: SizedDrawing) {
+    pub(crate) fn add_block(&mut self, kind: GroupKind, block: SizedDrawing) {
         let origin = point(0, self.bottom);
         self.drawing.group_at(origin, kind, block.drawing);
         self.bottom += block.height;
     }
 
     /// Adds a paragraph in small type.
-    fn add_remark(&mut self, words: &str, ink: Ink) {
+    pub(crate) fn add_remark(&mut self, words: &str, ink: Ink) {
         let sizes = self.sizes;
         let font = sizes.remark.font;
         for line in font.wrap(words, self.text_width()) {
-            let at = point(sizes.margin, self.bottom + sizes.tiny_gap + font.size);
+            let at = point(sizes.margin, self.bottom + sizes.small_gap / 2 + font.size);
             self.drawing.label(at, font, ink, &line);
             self.bottom += sizes.remark.line_height;
         }
     }
 
     /// Adds a caption or a question.
-    fn add_styled(&mut self, text: &StyledText, ink: Ink) {
-        let sizes = self.sizes;
-        let font = sizes.caption.font;
-        let advance = |at| styled_advance(font, text, at);
-        for line in line_ranges(&text.characters, &advance, self.text_width()) {
-            self.bottom += sizes.caption.line_height;
-            let lettering = Lettering {
-                at: point(sizes.margin, self.bottom),
-                is_centred: false,
-                font,
-                ink,
-            };
-            self.drawing
-                .add(Shape::StyledLine(lettering, text.runs(line)));
-        }
-        self.bottom += sizes.small_gap;
+    pub(crate) fn add_styled(&mut self, text: &StyledText, ink: Ink) {
+        self.bottom += self.sizes.small_gap;
+        let lines = paragraph::place(text, self.sizes.caption, ink, self.text_width());
+        let origin = point(self.sizes.margin, self.bottom);
+        self.drawing
+            .group_at(origin, GroupKind::Plain, lines.drawing);
+        self.bottom += lines.height;
     }
 
     /// Puts the background behind the parts, with this much room below them.
-    fn finish_with_padding(self, padding: i32) -> SizedDrawing {
+    pub(crate) fn finish_with_padding(self, padding: i32) -> SizedDrawing {
         let width = self.width;
         let height = self.bottom + padding;
         let background = Rect {
@@ -206,17 +168,5 @@ impl<'a> PanelStack<'a> {
             width,
             height,
         }
-    }
-}
-
-/// Returns the width of the character at a position, in hundredths of a pixel.
-fn styled_advance(font: Font, text: &StyledText, at: usize) -> i32 {
-    let style = text.styles[at];
-    let font = if style.is_strong { font.bold() } else { font };
-    let advance = font.advance(text.characters[at]);
-    if style.is_code {
-        advance.max(CODE_ADVANCE * font.size)
-    } else {
-        advance
     }
 }

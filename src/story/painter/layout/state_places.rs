@@ -17,9 +17,26 @@ use crate::svg::times;
 /// The headings are aligned with this row.
 pub(super) const FIRST_ROW: usize = 0;
 
-/// True if each row has its configuration in a line below it.
-pub(super) fn has_voter_lines(grid: &Grid) -> bool {
-    grid.state.has_configurations() && grid.arrangement != Arrangement::Beside
+/// Returns the width of the block, with any names.
+pub(super) fn width(grid: &Grid) -> i32 {
+    let rows = role_left(grid) + grid.state.total(&grid.sizes);
+    if grid.arrangement == Arrangement::Beside || !grid.has_footnotes() {
+        return rows;
+    }
+    // Sentences below narrow rows would take many lines.
+    let for_sentences = grid.sizes.panel_width_min * 7 / 4;
+    rows.max(for_sentences.min(grid.width))
+}
+
+/// Returns the room below the rows, for the configurations and the words of marks.
+pub(super) fn footer(grid: &Grid) -> Rect {
+    let margin = grid.sizes.margin;
+    Rect {
+        left: margin,
+        top: row_top(grid, grid.row_count()),
+        width: width(grid) - 2 * margin,
+        height: grid.footer_height,
+    }
 }
 
 /// Returns the left edge of the room for roles, which follows any names.
@@ -68,18 +85,16 @@ fn headings_height(grid: &Grid) -> i32 {
 /// Returns the distance between rows that need not be level with lifelines.
 fn compact_row_height(grid: &Grid) -> i32 {
     let sizes = &grid.sizes;
-    // A deleted entry is shown under its cell, and needs room there.
-    let log_height = if grid.has_deletions {
+    if grid.hangs_old_entries() {
         sizes.row_height
     } else {
         sizes.cell.height + sizes.gap
-    };
-    let line_and_a_half = sizes.label.line_height * 3 / 2;
-    if has_voter_lines(grid) {
-        log_height + line_and_a_half
-    } else {
-        log_height
     }
+}
+
+/// Returns the distance from a cell to the baseline of an overwritten entry that hangs under it.
+pub(super) fn hanging_depth(grid: &Grid) -> i32 {
+    grid.sizes.label.line_height - grid.sizes.small_gap
 }
 
 pub(super) fn row_middle(grid: &Grid, row: usize) -> i32 {
@@ -110,10 +125,26 @@ pub(super) fn cell_rect(grid: &Grid, row: usize, slot: usize) -> Rect {
     }
 }
 
+/// Returns the cell of an overwritten entry, in one of the columns between the log and the store.
+pub(super) fn old_cell_rect(grid: &Grid, row: usize, column: usize) -> Rect {
+    let after_log = cell_rect(grid, row, grid.slot_count());
+    let indent = (grid.state.old_column - grid.state.cell) / 2;
+    Rect {
+        left: after_log.left + times(column, grid.state.old_column) + indent,
+        ..after_log
+    }
+}
+
+pub(super) fn mark_words_left(grid: &Grid) -> i32 {
+    role_left(grid) + grid.state.total(&grid.sizes) - grid.sizes.margin - grid.state.mark_words
+}
+
 pub(super) fn store_rect(grid: &Grid, row: usize) -> Rect {
     let after_log = cell_rect(grid, row, grid.slot_count());
     Rect {
-        left: after_log.left + grid.sizes.gap,
+        left: after_log.left
+            + times(grid.state.old_columns, grid.state.old_column)
+            + grid.sizes.gap,
         width: grid.state.store,
         ..after_log
     }

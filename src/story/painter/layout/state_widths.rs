@@ -31,14 +31,18 @@ pub(super) struct StateWidths {
     pub role: i32,
     /// The width of the configurations in a column of their own, beside the lifelines.
     pub voters_column: i32,
-    /// Their width in a line under each row, in the other arrangements.
-    pub voters_line: i32,
     /// The number of cells in a log.
     pub slot_count: usize,
     pub cell: i32,
     /// The width below which a term or an index would not fit into its cell.
     cell_min: i32,
+    /// The number of columns for overwritten entries, after the log. The grid adds them if it has room to spare.
+    pub old_columns: usize,
+    /// The width of each of those columns, with the gap before it.
+    pub old_column: i32,
     pub store: i32,
+    /// The width of the words of the author's marks, after the store. The grid adds it if it has room to spare.
+    pub mark_words: i32,
 }
 
 impl StateWidths {
@@ -47,15 +51,17 @@ impl StateWidths {
         let for_commands = sizes.cell.label_font.widest(&outline.commands) + sizes.cell.padding;
         let cell = for_commands.clamp(sizes.state.cell_width, sizes.state.cell_width_max);
         let cell_min = least_cell_width(sizes, outline);
+        let old_heading = sizes.label.font.width(&outline.old_entry_label);
         Self {
             role: role_width(sizes, outline),
-            // The arrangement is not chosen yet, so the configurations are measured in both forms.
             voters_column: voters_column_width(sizes, outline, labels),
-            voters_line: voters_line_width(sizes, outline),
             slot_count: outline.index_count,
             cell: cell.max(cell_min),
             cell_min,
+            old_columns: 0,
+            old_column: sizes.large_gap + cell.max(cell_min).max(old_heading),
             store: ideal_store_width(sizes, outline, labels),
+            mark_words: 0,
         }
     }
 
@@ -65,10 +71,6 @@ impl StateWidths {
 
     pub(super) fn has_voters_column(&self) -> bool {
         self.voters_column > 0
-    }
-
-    pub(super) fn has_configurations(&self) -> bool {
-        self.voters_line > 0
     }
 
     pub(super) fn without_voters_column(mut self) -> Self {
@@ -113,12 +115,11 @@ impl StateWidths {
     }
 
     fn total_without_log(&self, sizes: &Sizes) -> i32 {
-        let store = if self.has_store() {
-            sizes.gap + self.store
-        } else {
-            0
-        };
-        self.role + self.voters_column + store + sizes.margin
+        let with_gap = |width| if width > 0 { sizes.gap + width } else { 0 };
+        let after_log = times(self.old_columns, self.old_column)
+            + with_gap(self.store)
+            + with_gap(self.mark_words);
+        self.role + self.voters_column + after_log + sizes.margin
     }
 
     /// True if the cells are narrower than they are high. Such a cell has only a term, and loses nothing by shrinking.
@@ -146,19 +147,13 @@ fn role_width(sizes: &Sizes, outline: &Outline) -> i32 {
 
 fn voters_column_width(sizes: &Sizes, outline: &Outline, labels: &FixedLabels) -> i32 {
     let font = sizes.label.font;
-    let heading = font.width(&labels.voters);
-    let lines = outline
-        .configurations
-        .iter()
-        .flat_map(|voters| &voters.lines);
-    let widest = lines.map(|line| font.width(line).max(heading)).max();
-    widest.map_or(0, |text| sizes.gap + text + sizes.gap)
-}
-
-fn voters_line_width(sizes: &Sizes, outline: &Outline) -> i32 {
-    let sentences = outline.configurations.iter().map(|voters| &voters.sentence);
-    let widest = sentences.map(|words| sizes.label.font.width(words)).max();
-    widest.map_or(0, |text| sizes.gap + text + sizes.margin)
+    if outline.voter_lines.is_empty() {
+        return 0;
+    }
+    let widest = font
+        .widest(&outline.voter_lines)
+        .max(font.width(&labels.voters));
+    sizes.gap + widest + sizes.gap
 }
 
 fn least_cell_width(sizes: &Sizes, outline: &Outline) -> i32 {

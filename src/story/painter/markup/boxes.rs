@@ -11,6 +11,7 @@ use crate::svg::{Element, Svg};
 const PANEL_RADIUS: i32 = 10;
 const TERM_RADIUS: i32 = 3;
 const STORE_RADIUS: i32 = 5;
+const RING_RADIUS: i32 = 7;
 const AREA_RADIUS: i32 = 6;
 /// The layout has placed each cell, so each is drawn as the first cell of a log of its own.
 const FIRST_CELL: usize = 0;
@@ -43,6 +44,12 @@ pub(super) fn write(svg: &mut Svg, theme: Theme, kind: BoxKind, rect: Rect) {
         BoxKind::Swatch(style) => log_at(theme, rect).swatch(svg, rect.top, style),
         // The frame that marks a broken safety property.
         BoxKind::Alarm => log_at(theme, rect).alarm(svg, FIRST_CELL, rect.top),
+        BoxKind::Ring => {
+            rounded(svg, rect, RING_RADIUS)
+                .set("class", "ring")
+                .fill("none")
+                .stroke(&colours.accent, "2.2");
+        }
         // An invisible box, by which the page knows which column the reader points at.
         BoxKind::PointerArea => {
             svg.rect(rect.left, rect.top, rect.width, rect.height)

@@ -48,6 +48,9 @@ fn write_shape(svg: &mut Svg, shape: &Shape, theme: Theme) {
     match shape {
         Shape::Label(lettering, words) => text::label(svg, colours, *lettering, words),
         Shape::StyledLine(lettering, runs) => text::styled_line(svg, colours, *lettering, runs),
+        Shape::RightToLeftLine(lettering, runs) => {
+            text::right_to_left_line(svg, colours, *lettering, runs);
+        }
         Shape::Details(details) => text::details(svg, details),
         Shape::Sign(sign, centre) => signs::write(svg, colours, *sign, *centre),
         Shape::Horizontal { kind, span, y } => lines::horizontal(svg, colours, *kind, span, *y),
@@ -77,7 +80,6 @@ fn write_shape(svg: &mut Svg, shape: &Shape, theme: Theme) {
 fn with_kind(group: Element<'_>, kind: GroupKind) -> Element<'_> {
     match kind {
         GroupKind::Plain => group,
-        GroupKind::Panel => group.set("class", "panel"),
         GroupKind::Legend => group.set("class", "legend"),
         GroupKind::Earlier => group.set("class", "earlier").set("opacity", "0.45"),
         GroupKind::Message(id) => group.set("data-message", id),

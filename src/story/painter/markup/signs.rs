@@ -12,6 +12,8 @@ const TICK: &str = "m-3.5 0l2.5 3l4.5 -5.5";
 const SMALL_CROSS: &str = "m-3 -3l6 6m0 -6l-6 6";
 const CROSS: &str = "m-4 -4l8 8m0 -8l-8 8";
 const BOLT: &str = "m3 -8l-8 9h4l-2 7l8 -9h-4z";
+const STAR: &str =
+    "m0 -5.5l1.3 3.9h4.1l-3.3 2.4l1.3 3.9l-3.4 -2.4l-3.4 2.4l1.3 -3.9l-3.3 -2.4h4.1z";
 const TRIANGLE: &str = "m0 -10l10 17h-20z";
 const EXCLAMATION_MARK: &str = "m0 -4v5.5m0 1.5v2";
 
@@ -31,7 +33,13 @@ pub(super) fn write(svg: &mut Svg, colours: &Colours, sign: Sign, centre: Point)
         Sign::Loss => {
             svg.shape(centred(BOLT), &colours.danger);
         }
-        Sign::Cut => {
+        Sign::Leader => {
+            svg.shape(centred(STAR), &colours.ink);
+        }
+        Sign::Candidate => {
+            svg.path(centred(STAR), &colours.ink, "0.8");
+        }
+        Sign::Cut | Sign::Down => {
             svg.path(centred(CROSS), &colours.danger, 2);
         }
         Sign::Crash => bar(svg, centre, &colours.danger),

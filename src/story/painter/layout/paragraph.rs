@@ -1,0 +1,73 @@
+//! Wraps a caption or another styled text into lines.
+//!
+//! Lines begin at the left edge. In Hebrew and Arabic, they begin at the right edge.
+
+use std::ops::Range;
+
+use crate::story::painter::content::styled::StyledText;
+use crate::story::painter::drawing::{Drawing, Ink, Lettering, Shape, SizedDrawing, point};
+use crate::story::painter::sizes::TypeSize;
+use crate::svg::scripts::is_right_to_left;
+use crate::svg::times;
+use crate::svg::typeset::{Font, line_ranges};
+
+/// The width of a character of code, in hundredths of the font's size.
+const CODE_ADVANCE: i32 = 61;
+
+/// Returns a text in lines of this width. An empty text has the height 0.
+pub(crate) fn place(text: &StyledText, size: TypeSize, ink: Ink, width: i32) -> SizedDrawing {
+    let begins_at_right = is_right_to_left(&text.plain());
+    let mut drawing = Drawing::default();
+    let mut height = 0;
+    for line in lines(text, size.font, width) {
+        let mut lettering = Lettering {
+            at: point(0, size.font.baseline(height + size.line_height / 2)),
+            is_centred: false,
+            font: size.font,
+            ink,
+        };
+        if begins_at_right {
+            lettering.at.x = width;
+            drawing.add(Shape::RightToLeftLine(lettering, text.runs(line)));
+        } else {
+            drawing.add(Shape::StyledLine(lettering, text.runs(line)));
+        }
+        height += size.line_height;
+    }
+    SizedDrawing {
+        drawing,
+        width,
+        height,
+    }
+}
+
+/// Returns the height of a text in lines of this width.
+pub(crate) fn height(text: &StyledText, size: TypeSize, width: i32) -> i32 {
+    times(lines(text, size.font, width).len(), size.line_height)
+}
+
+/// Returns the width of the widest line, if the text wraps in this much room.
+pub(crate) fn used_width(text: &StyledText, font: Font, room: i32) -> i32 {
+    let mut widest = 0;
+    for line in lines(text, font, room) {
+        let hundredths: i32 = line.map(|at| advance(text, font, at)).sum();
+        widest = widest.max((hundredths + 99) / 100);
+    }
+    widest
+}
+
+fn lines(text: &StyledText, font: Font, width: i32) -> Vec<Range<usize>> {
+    line_ranges(&text.characters, &|at| advance(text, font, at), width)
+}
+
+/// Returns the width of the character at a position, in hundredths of a pixel.
+fn advance(text: &StyledText, font: Font, at: usize) -> i32 {
+    let style = text.styles[at];
+    let font = if style.is_strong { font.bold() } else { font };
+    let advance = font.advance(text.characters[at]);
+    if style.is_code {
+        advance.max(CODE_ADVANCE * font.size)
+    } else {
+        advance
+    }
+}
