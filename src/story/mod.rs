@@ -51,7 +51,7 @@ pub use doubt::StoryDoubt;
 pub use links::{is_link, link, open, unpacked};
 pub use painter::{
     FigurePart, Hidden, Layout, Painter, PictureOptions, ScreenPictures, ScreenQuestion,
-    ScreenStep, StoryView, UnansweredStep,
+    ScreenStep, Slide, SlideArea, SlidePaging, SlideWarning, Slides, StoryView, UnansweredStep,
 };
 pub use performance::{
     Mark, MessageFate, Origin, PerformedEvent, PerformedStep, QuestionSubject, ReplicaChange,

@@ -37,11 +37,21 @@ impl Svg {
 
     /// Begins the outermost element of a file.
     pub(crate) fn root(&mut self, width: impl Display, height: impl Display) -> Element<'_> {
+        self.scaled_root([&width, &height], [&width, &height])
+    }
+
+    /// Begins a file whose contents are `drawn` at one width and height, and `shown` at another.
+    pub(crate) fn scaled_root(
+        &mut self,
+        drawn: [&dyn Display; 2],
+        shown: [&dyn Display; 2],
+    ) -> Element<'_> {
+        let [width, height] = drawn;
         self.element("svg")
             .set("xmlns", "http://www.w3.org/2000/svg")
             .set("viewBox", format_args!("0 0 {width} {height}"))
-            .set("width", width)
-            .set("height", height)
+            .set("width", shown[0])
+            .set("height", shown[1])
             .set("font-family", typeset::FAMILY)
             .set("font-size", Font::SMALL.size)
             .set("role", "img")

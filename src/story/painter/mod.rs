@@ -37,6 +37,7 @@ mod paper;
 mod screen;
 mod sheets;
 mod sizes;
+mod slides;
 
 use std::ops::Range;
 
@@ -45,6 +46,7 @@ use raftarium_sentence::Text;
 pub use options::{Hidden, Layout, PictureOptions, StoryView};
 pub use screen::{ScreenPictures, ScreenQuestion, ScreenStep, UnansweredStep};
 pub use sheets::FigurePart;
+pub use slides::{Slide, SlideArea, SlidePaging, SlideWarning, Slides};
 
 use super::{StoryPerformance, posing};
 use crate::svg::Translate;
@@ -141,6 +143,20 @@ impl<'a> Painter<'a> {
     /// Fails as [`Self::file`] does.
     pub fn panels(self) -> Result<Vec<String>, Text> {
         paper::file_per_panel(self)
+    }
+
+    /// Returns the chosen steps as slides that fill this area. The width in `options` has no effect.
+    ///
+    /// # Errors
+    /// Fails if the story has none of the chosen steps, too many of them, or a text that fits at no size.
+    pub fn slides(
+        story: &'a StoryPerformance,
+        options: &'a PictureOptions,
+        translate: Translate<'a>,
+        area: SlideArea,
+        paging: SlidePaging,
+    ) -> Result<Slides, Text> {
+        slides::paint(&Self::new(story, options, translate), area, paging)
     }
 
     /// Returns the markup for a page.

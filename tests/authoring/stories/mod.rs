@@ -11,6 +11,7 @@ mod properties;
 mod questions;
 mod random;
 mod reasons;
+mod slides;
 mod typing;
 
 use std::fs;

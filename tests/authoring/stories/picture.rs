@@ -30,7 +30,7 @@ pub(super) fn is_in(node: Node, class: &str) -> bool {
         .any(|it| it.attribute("class") == Some(class))
 }
 
-fn content(node: Node) -> String {
+pub(super) fn content(node: Node) -> String {
     node.descendants()
         .filter(Node::is_text)
         .filter_map(|it| it.text())
@@ -58,7 +58,7 @@ fn panels(text: &str) -> Vec<String> {
     panel_texts(&file(&played(text), 760))
 }
 
-fn message_ids(markup: &str) -> Vec<u64> {
+pub(super) fn message_ids(markup: &str) -> Vec<u64> {
     let document = Document::parse(markup).unwrap();
     let own = document.descendants().filter(|it| !is_in(*it, "earlier"));
     let mut ids: Vec<u64> = own
@@ -92,7 +92,7 @@ fn position(node: Node) -> [f64; 2] {
 }
 
 /// Returns the left, top, right and bottom of a text. The widths are our own, for an ordinary font.
-fn bounds(text: Node) -> [f64; 4] {
+pub(super) fn bounds(text: Node) -> [f64; 4] {
     let [x, y] = position(text);
     let size = number(text, "font-size");
     assert!(size * 0.75 >= 7.0, "a text is under 7 pt");
@@ -199,6 +199,7 @@ fn check_other_options(text: &str, story: &StoryPerformance) {
 
 /// Checks that each message is drawn once, and that no text overlaps another or is clipped.
 pub(super) fn check(text: &str, story: &StoryPerformance) {
+    super::slides::check(text, story);
     let mut sent: Vec<u64> = events(story)
         .flat_map(|event| &event.messages)
         .map(|message| message.id)

@@ -118,8 +118,13 @@ pub(crate) fn of_step(source: &PictureSource, step: usize) -> StepColumns {
     let columns = source.timeline.steps[step].clone();
     StepColumns {
         columns: columns.map(|column| describe(source, column)).collect(),
-        end: cross_section(source.timeline.after_step(step)),
+        end: after_step(source, step),
     }
+}
+
+/// Returns the lines at the end of a step.
+pub(crate) fn after_step(source: &PictureSource, step: usize) -> CrossSection {
+    cross_section(source.timeline.after_step(step))
 }
 
 /// Iterates backwards over the columns before a step. A story may have thousands, of which the layout takes a few.

@@ -33,11 +33,13 @@
 //! | `marks` | the author's rings and their words |
 //! | `prose`, with `styled`, `markdown` and `subscripts` | captions, warnings and questions |
 //! | `descriptions` | the texts for tooltips and screen readers |
+//! | `brief` and `sentences` | the fewer details and sentences of a slide |
 //! | `legend` | the keys to the signs that occur |
 //!
 //! [`Column`]: column::Column
 //! [`StateBlock`]: state::StateBlock
 
+pub(super) mod brief;
 pub(super) mod column;
 pub(super) mod descriptions;
 mod indexes;
@@ -51,6 +53,7 @@ pub(super) mod outline;
 pub(super) mod prose;
 pub(super) mod replica;
 pub(super) mod row;
+pub(super) mod sentences;
 pub(super) mod signs;
 pub(super) mod state;
 pub(super) mod styled;

@@ -76,7 +76,7 @@ fn add_heading(drawing: &mut Drawing, grid: &Grid, column: &MeasuredColumn) {
     if column.content.client_arrow.is_some() {
         // The box on the client's line serves as the label, so the title moves down to it.
         drawing.centred_label(point(column.turn_x, second_line), font, Ink::Muted, title);
-    } else if !title.is_empty() {
+    } else if !title.is_empty() || !label.is_empty() {
         let left = grid.sizes.tiny_gap;
         drawing.label(point(left, first_line), font, Ink::Muted, title);
         drawing.label(point(left, second_line), font.bold(), Ink::Normal, label);

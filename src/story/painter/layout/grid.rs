@@ -42,14 +42,14 @@ pub(crate) struct Grid {
     pub(super) labels: FixedLabels,
     pub(super) has_client: bool,
     /// The greatest number of indexes at which one step overwrites entries.
-    overwritten_max: usize,
+    pub(super) overwritten_max: usize,
     pub(super) footnotes: Footnotes,
     /// The height of the footnotes below the logs, in the step that has the most.
     pub(super) footer_height: i32,
     /// The width of the names, with the margin before them and the gap after them.
     pub names_width: i32,
     /// The widths that would show every text and entry in full.
-    ideal_state: StateWidths,
+    pub(super) ideal_state: StateWidths,
     /// The widths for which there is room.
     pub(super) state: StateWidths,
 }

@@ -23,7 +23,7 @@ use crate::story::painter::sizes::{Sizes, TypeSize};
 /// The distance from a cell to the middle of its ring's line.
 pub(super) const RING_DISTANCE: i32 = 3;
 /// The greatest width of words beside their ring, in multiples of their font's size.
-const COLUMN_WIDTH_EM_MAX: i32 = 13;
+pub(super) const COLUMN_WIDTH_EM_MAX: i32 = 13;
 
 /// Returns the rings and the words.
 pub(super) fn place(grid: &Grid, block: &StateBlock) -> Drawing {
@@ -72,16 +72,17 @@ pub(super) fn height_below(grid: &Grid, marks: &[ShownMark]) -> i32 {
         .sum()
 }
 
-/// True if all words fit beside their own rings, and beside no other.
 fn fit_beside(grid: &Grid, marks: &[ShownMark]) -> bool {
-    if grid.state.mark_words == 0 {
-        return false;
-    }
+    grid.state.mark_words > 0 && fit_in_column(grid, marks, grid.state.mark_words)
+}
+
+/// True if, in a column of this width, all words fit beside their own rings, and beside no other.
+pub(super) fn fit_in_column(grid: &Grid, marks: &[ShownMark], width: i32) -> bool {
     for mark in marks.iter().filter(|mark| !mark.words.is_empty()) {
         let rows = rows_of_tallest_ring(mark);
         let is_level = |other: &&ShownMark| other.rows.iter().any(|row| rows.contains(row));
         let room = places::row_top(grid, rows.end) - places::row_top(grid, rows.start);
-        let height = paragraph::height(&mark.words, words_size(&grid.sizes), grid.state.mark_words);
+        let height = paragraph::height(&mark.words, words_size(&grid.sizes), width);
         if height > room || marks.iter().filter(is_level).count() > 1 {
             return false;
         }

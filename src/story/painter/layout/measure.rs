@@ -192,6 +192,6 @@ fn join_notes(sizes: &Sizes, notes: &[LifelineNote], room: i32) -> Vec<LifelineN
     lines
 }
 
-fn round_up(length: i32, unit: i32) -> i32 {
+pub(super) fn round_up(length: i32, unit: i32) -> i32 {
     (length + unit - 1) / unit * unit
 }

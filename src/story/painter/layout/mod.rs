@@ -32,6 +32,7 @@
 //! | `strip` | joins columns, which wrap on paper and play on a screen |
 //! | `names`, `legend`, and `state` with `state_places`, `row`, `footer` and `marks` | place these parts |
 //! | `paragraph` | wraps a caption |
+//! | `slide` | places the same parts on slides |
 //! | `panel` | stacks the parts and the sentences, for paper |
 //!
 //! [`Drawing`]: super::drawing::Drawing
@@ -49,6 +50,7 @@ pub(super) mod names;
 pub(super) mod panel;
 pub(super) mod paragraph;
 pub(super) mod row;
+pub(super) mod slide;
 pub(super) mod state;
 mod state_places;
 mod state_widths;

@@ -56,6 +56,12 @@ fn add_role(drawing: &mut Drawing, grid: &Grid, replica: &StateRow) {
     let x = text_left(grid);
     let [upper, lower] = two_baselines(grid, replica.row);
     let role = &replica.role;
+    if role.words.is_empty() {
+        // A slide does not name its followers.
+        let at = point(x, i32::midpoint(upper, lower));
+        drawing.label(at, sizes.label.font, Ink::Muted, &replica.term);
+        return;
+    }
     let has_crashed = role.kind.is_none();
     let ink = if has_crashed {
         Ink::Danger

@@ -114,7 +114,7 @@ impl StateWidths {
         self.total_without_log(sizes) + times(self.slot_count, self.cell + sizes.cell.gap)
     }
 
-    fn total_without_log(&self, sizes: &Sizes) -> i32 {
+    pub(super) fn total_without_log(&self, sizes: &Sizes) -> i32 {
         let with_gap = |width| if width > 0 { sizes.gap + width } else { 0 };
         let after_log = times(self.old_columns, self.old_column)
             + with_gap(self.store)
@@ -123,7 +123,7 @@ impl StateWidths {
     }
 
     /// True if the cells are narrower than they are high. Such a cell has only a term, and loses nothing by shrinking.
-    fn has_bare_cells(&self, sizes: &Sizes) -> bool {
+    pub(super) fn has_bare_cells(&self, sizes: &Sizes) -> bool {
         self.cell < sizes.cell.height
     }
 }

@@ -1,0 +1,89 @@
+//! Makes one step fit its slides, and words the warning if that costs legibility.
+//!
+//! A *scene* is a step, before or after its questions are answered. A *zoom* says how large it is drawn. The first of
+//! these ways that works is taken:
+//!
+//! 1. The scene has the zoom that the whole story shares, on several slides if the deck allows that.
+//! 2. It shrinks, by less than a third.
+//! 3. It shows only the logs, and shrinks as far as it must. Legible logs are worth more than illegible messages.
+
+use raftarium_sentence::{Text, sentence};
+
+use super::SlidePaging;
+use super::scene::Scene;
+use super::zoom::{LEGIBLE_PIXELS, Ruler, Zoom};
+use crate::story::painter::StoryView;
+use crate::story::painter::layout::slide::canvas::Canvas;
+use crate::story::painter::layout::slide::pages::Page;
+
+/// A scene keeps its messages if it fits at this share of the story's size.
+const SHRUNK_PERCENT_MIN: i32 = 70;
+
+/// Fits the scenes of one story.
+pub(super) struct Fitter<'a> {
+    pub ruler: &'a Ruler,
+    pub shared: Zoom,
+    pub paging: SlidePaging,
+}
+
+/// A way in which a scene fits.
+pub(super) struct Fit {
+    pub canvas: Canvas,
+    /// The plan of each slide.
+    pub pages: Vec<Page>,
+    label_pixels: i32,
+    view: StoryView,
+}
+
+impl Fitter<'_> {
+    /// Returns the best way to show a scene, or `None` if its text fits at no size.
+    pub(super) fn fit(&self, scene: &Scene) -> Option<Fit> {
+        let pixels_min = self.expected_pixels() * SHRUNK_PERCENT_MIN / 100;
+        let complete = self.largest_fit(scene, self.ruler.view, pixels_min.max(1));
+        complete.or_else(|| self.largest_fit(scene, StoryView::Logs, 1))
+    }
+
+    /// Returns the warning about all slides, if even the shared zoom is too small.
+    pub(super) fn story_warning(&self) -> Option<Text> {
+        let pixels = self.shared.label_pixels;
+        (pixels < LEGIBLE_PIXELS).then(|| sentence!(slides_small, pixels))
+    }
+
+    /// Returns the warning about a scene that fares worse than the rest of the story.
+    pub(super) fn scene_warning(&self, scene: &Scene, fit: &Fit) -> Option<Text> {
+        let step = scene.step + 1;
+        if fit.view != self.ruler.view {
+            Some(sentence!(slide_without_messages, step))
+        } else if fit.label_pixels < self.expected_pixels() {
+            Some(sentence!(slide_shrunk, step, pixels = fit.label_pixels))
+        } else {
+            None
+        }
+    }
+
+    fn expected_pixels(&self) -> i32 {
+        self.shared.label_pixels.min(LEGIBLE_PIXELS)
+    }
+
+    fn largest_fit(&self, scene: &Scene, view: StoryView, pixels_min: i32) -> Option<Fit> {
+        if let Some(fit) = self.fit_at(scene, view, self.shared) {
+            return Some(fit);
+        }
+        let mut sizes = (pixels_min..=self.shared.label_pixels).rev();
+        sizes.find_map(|pixels| self.fit_at(scene, view, Zoom::tight(pixels)))
+    }
+
+    fn fit_at(&self, scene: &Scene, view: StoryView, zoom: Zoom) -> Option<Fit> {
+        let canvas = self.ruler.canvas(zoom);
+        let pages = scene.pages(&canvas, view)?;
+        if self.paging == SlidePaging::OnePerStep && pages.len() > 1 {
+            return None;
+        }
+        Some(Fit {
+            canvas,
+            pages,
+            label_pixels: zoom.label_pixels,
+            view,
+        })
+    }
+}

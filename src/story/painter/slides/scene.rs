@@ -1,0 +1,95 @@
+//! Collects what the slides show of each step, before any size is chosen.
+//!
+//! A *scene* is one press of the clicker. A step is one scene, or two if it has questions: first without the answers,
+//! and then with them. An error is a last scene, which has no picture.
+
+use crate::story::painter::content::column::{self, CrossSection};
+use crate::story::painter::content::sentences::{self, SlideParagraph};
+use crate::story::painter::content::{brief, prose};
+use crate::story::painter::drawing::Ink;
+use crate::story::painter::layout::grid::Grid;
+use crate::story::painter::layout::slide::canvas::Canvas;
+use crate::story::painter::layout::slide::columns::{self, SlideColumn};
+use crate::story::painter::layout::slide::pages::{self, Page};
+use crate::story::painter::layout::slide::widths;
+use crate::story::painter::{Painter, StoryView};
+
+pub(super) struct Scene {
+    /// The step, from 0. An error comes after the story's last step.
+    pub step: usize,
+    pub is_unanswered: bool,
+    /// The exchanges of messages.
+    pub columns: Vec<SlideColumn>,
+    /// The look of the replicas' lines at the end of the step. An error has none.
+    pub end: Option<CrossSection>,
+    pub paragraphs: Vec<SlideParagraph>,
+    /// True if the words of the author's marks are among the paragraphs, because they don't fit beside their rings.
+    pub has_marks_in_paragraphs: bool,
+}
+
+impl Scene {
+    fn of_step(painter: &Painter, grid: &Grid, step: usize) -> Self {
+        let source = &painter.source;
+        let mut paragraphs = sentences::of_step(source, step, painter.chosen_steps().start);
+        let marks = sentences::marks(source, step);
+        let has_marks_in_paragraphs = widths::of_mark_words(grid, &marks).is_none();
+        if has_marks_in_paragraphs {
+            for mark in marks {
+                paragraphs.push(SlideParagraph::main(mark.named_words, Ink::Accent));
+            }
+        }
+        let mut columns = Vec::new();
+        if painter.grid.has_lifelines() {
+            columns = columns::measure(grid, brief::columns(source, step));
+        }
+        Self {
+            step,
+            is_unanswered: source.open_step.is_some(),
+            columns,
+            end: Some(column::after_step(source, step)),
+            paragraphs,
+            has_marks_in_paragraphs,
+        }
+    }
+
+    /// Divides the scene among slides. Returns `None` if some part of it is too large for a slide.
+    pub(super) fn pages(&self, canvas: &Canvas, view: StoryView) -> Option<Vec<Page>> {
+        if self.end.is_none() {
+            pages::only_text(canvas, &self.paragraphs)
+        } else if !canvas.holds_picture() {
+            None
+        } else if view == StoryView::Logs {
+            pages::without_lifelines(canvas, &self.paragraphs)
+        } else {
+            pages::with_lifelines(canvas, &self.columns, &self.paragraphs)
+        }
+    }
+}
+
+/// Returns the scenes of the steps that the author has chosen. Their columns are measured on `grid`.
+pub(super) fn all(painter: &Painter, grid: &Grid) -> Vec<Scene> {
+    let story = painter.source.story;
+    let mut scenes = Vec::new();
+    for step in painter.chosen_steps() {
+        let scene_of = |painter: &Painter| Scene::of_step(painter, grid, step);
+        if !story.steps[step].questions.is_empty() {
+            scenes.push(painter.with_answers_hidden(step, scene_of));
+        }
+        if painter.has_open_question(step) {
+            // Even an error might give the answer away.
+            return scenes;
+        }
+        scenes.push(scene_of(painter));
+    }
+    if let Some(error) = prose::error(&painter.source) {
+        scenes.push(Scene {
+            step: story.steps.len(),
+            is_unanswered: false,
+            columns: Vec::new(),
+            end: None,
+            paragraphs: vec![SlideParagraph::aside(&error, Ink::Danger)],
+            has_marks_in_paragraphs: false,
+        });
+    }
+    scenes
+}

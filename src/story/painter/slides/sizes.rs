@@ -1,0 +1,97 @@
+//! The sizes of a slide's drawing, before the whole drawing is enlarged to fill its room.
+//!
+//! Labels keep their usual 11 units, so a drawing that is enlarged twice has labels of 22 pixels. A slide is low for such
+//! type. Its gaps are therefore smaller than a page's, and come in three [`Spacing`]s.
+
+use crate::story::painter::sizes::{ColumnSizes, Sizes, StateSizes, TypeSize};
+use crate::svg::log::CellSizes;
+use crate::svg::typeset::Font;
+
+/// The type of labels, which is the smallest on a slide.
+pub(super) const LABEL: TypeSize = TypeSize {
+    font: Font::SMALL,
+    line_height: 12,
+};
+
+/// The sizes that grow if a slide has height to spare.
+#[derive(Clone, Copy)]
+pub(super) struct Spacing {
+    row_height: i32,
+    cell_height: i32,
+    /// The font size of names, captions and the words of marks.
+    text_size: i32,
+}
+
+impl Spacing {
+    pub(super) const LOOSE: Self = Self {
+        row_height: 44,
+        cell_height: 32,
+        text_size: 14,
+    };
+    pub(super) const MEDIUM: Self = Self {
+        row_height: 40,
+        cell_height: 29,
+        text_size: 13,
+    };
+    /// A row holds just a lifeline with a label on each side, and a cell just two lines.
+    pub(super) const TIGHT: Self = Self {
+        row_height: 36,
+        cell_height: 26,
+        text_size: 12,
+    };
+
+    /// Returns all sizes. `has_commands` is true if the cells of the logs have a command below the term.
+    pub(super) fn sizes(self, has_commands: bool) -> Sizes {
+        let text = TypeSize {
+            font: Font::of(self.text_size),
+            line_height: self.text_size + 3,
+        };
+        Sizes {
+            label: LABEL,
+            name: TypeSize {
+                font: text.font.bold(),
+                ..text
+            },
+            remark: text,
+            caption: text,
+            margin: 4,
+            row_height: self.row_height,
+            client_row_height: self.row_height / 2,
+            name_width_max: 80,
+            column: COLUMN,
+            state: StateSizes {
+                cell_width: self.cell_height - 1,
+                cell_width_max: 80,
+                store_width_max: 90,
+                ..Sizes::READING.state
+            },
+            cell: self.cell_sizes(has_commands),
+            ..Sizes::READING
+        }
+    }
+
+    fn cell_sizes(self, has_commands: bool) -> CellSizes {
+        let middle = self.cell_height / 2;
+        let term_font = if has_commands {
+            LABEL.font.bold()
+        } else {
+            Font::of(self.text_size + 1).bold()
+        };
+        CellSizes {
+            height: self.cell_height,
+            term_font,
+            lone_term_baseline: term_font.baseline(middle),
+            term_baseline: LABEL.baseline(middle, 0, 2),
+            command_baseline: LABEL.baseline(middle, 1, 2),
+            ..CellSizes::READING
+        }
+    }
+}
+
+/// Columns are narrow, because notes take two lines early, and the lifelines begin without their terms.
+const COLUMN: ColumnSizes = ColumnSizes {
+    lead_width: 6,
+    note_width: 60,
+    receiver_notes_x: 40,
+    ..Sizes::READING.column
+};
