@@ -9,7 +9,7 @@ use super::Locale;
 use crate::figure::first_line;
 use crate::story::{Layout, PictureOptions, StoryView};
 
-/// The options of one block. `docs/src/notes.md` explains them to authors.
+/// The options of one block. `docs/src/stories.md` explains them to authors.
 #[derive(Default)]
 pub struct BlockOptions {
     /// The options that the painter knows, with its defaults where the author has chosen nothing.
