@@ -32,7 +32,6 @@ mod mdbook;
 mod origins;
 mod pages;
 pub mod pandoc;
-mod pandoc_nodes;
 mod report;
 mod sources;
 mod walk;

@@ -4,6 +4,8 @@
 //! is marked `raft-story` or `raft-logs` is replaced: by HTML with buttons for a web page, and by pictures for any other
 //! format. Quarto is a publishing tool that runs pandoc, and so this filter too.
 
+mod nodes;
+
 use std::ffi::OsString;
 use std::io::Write;
 use std::path::Path;
@@ -14,7 +16,7 @@ use xxhash_rust::xxh64::xxh64;
 use super::assets::{PageAssets, data_address};
 use super::origins::BlockOrigins;
 use super::pages::page::FoundBlock;
-use super::pandoc_nodes::{self as nodes, MarkedCode};
+use nodes::MarkedCode;
 use super::report::{NotesReport, PageSettings};
 use super::{AdapterError, Host, Verdict, write_json};
 use crate::notes::PAPER_WIDTH;
