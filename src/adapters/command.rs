@@ -13,11 +13,16 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 
 use super::copy::{ForeignFiles, NotesCopy};
+use super::out::site::Site;
+use super::out::{ImageSettings, ImageStyle, PageImages};
 use super::pages::page::NotesPage;
 use super::report::{NotesReport, PageSettings};
 use super::sources::{self, NotesFile};
-use super::{AdapterError, Host, Verdict, mdbook};
+use super::{AdapterError, Host, Verdict, live, mdbook};
+use crate::story::Layout;
 use crate::text::translation::Language;
+
+const HUGO_MOVES_PAGES: &str = "Hugo moves this page away from its pictures. Add `--image-prefix /`, or wherever your site serves the folder of --out.";
 
 /// Check or draw all stories and tables in course notes.
 #[derive(Args)]
@@ -38,6 +43,18 @@ pub struct Options {
     /// The pictures' language, unless a page or a block names its own [default: en].
     #[arg(long, value_name = "CODE", value_parser = Language::parse, requires = "out")]
     lang: Option<Language>,
+    /// With `slide`, give each step of a story its own slide, as for Marp [default: page].
+    #[arg(long, value_name = "page|slide", requires = "out")]
+    layout: Option<Layout>,
+    /// The pictures' colours, unless a block names its own. By default, they are dark if the reader's browser is.
+    #[arg(long, value_parser = ["light", "dark"], requires = "out")]
+    theme: Option<String>,
+    /// The way to suit phones. The default is `plain` if a site generator's configuration is found, or else `responsive`.
+    #[arg(long, value_name = "STYLE", requires = "out")]
+    images: Option<ImageStyle>,
+    /// The address at which your site serves the folder of --out, such as `/`. Hugo needs it.
+    #[arg(long, value_name = "ADDRESS", requires = "out")]
+    image_prefix: Option<String>,
     /// Let an output replace a file that Raftarium did not write. Inputs stay protected.
     #[arg(long)]
     force: bool,
@@ -47,6 +64,20 @@ pub struct Options {
 }
 
 impl Options {
+    fn image_settings(&self, site: Site, page: &NotesPage) -> ImageSettings<'_> {
+        // Generators leave a page of HTML as it is.
+        let usual_style = if site == Site::Plain || !page.is_markdown {
+            ImageStyle::Responsive
+        } else {
+            ImageStyle::Plain
+        };
+        ImageSettings {
+            style: self.images.unwrap_or(usual_style),
+            theme: self.theme.as_deref(),
+            prefix: self.image_prefix.as_deref(),
+        }
+    }
+
     fn foreign_files(&self) -> ForeignFiles {
         if self.force {
             ForeignFiles::Replace
@@ -142,22 +173,29 @@ fn check_file(
     let name = source.path.to_string_lossy();
     report.warn_of_fences(&name, &page);
     let settings = settings_for(&page, options);
-    if options.out.is_none() {
+    let Some(folder) = &options.out else {
         for found in &page.blocks {
             report.check(&name, found, settings);
         }
-    } else if page.blocks.is_empty() {
+        return Ok(());
+    };
+    live::tags::warn_in_copy(&page, &name, report);
+    if page.blocks.is_empty() {
         copy.add_unchanged(source);
-    } else {
-        let mut image_count = 0;
-        let text = page.replaced(|found| {
-            let image = report.image(&name, found, settings)?;
-            image_count += 1;
-            let address = copy.add_image(source, image_count, &image.svg);
-            Some(encoding.make_encodable(found.image_markup(&image, &address)))
-        });
-        copy.add_page(source, encoding.encode(&text));
+        return Ok(());
     }
+    let site = Site::around(host, folder, &source.path);
+    if site.loses_images_of(&source.path) && options.image_prefix.is_none() {
+        report.warn(&name, Some(1), HUGO_MOVES_PAGES);
+    }
+    let mut images = PageImages::new(source, &page, options.image_settings(site, &page), copy);
+    let text = page.replaced(|found| {
+        let markup = report.draw(&name, found, settings, |block, locale| {
+            images.draw(found, block, locale)
+        })?;
+        Some(encoding.make_encodable(markup))
+    });
+    copy.add_page(source, encoding.encode(&text));
     Ok(())
 }
 
@@ -166,5 +204,6 @@ fn settings_for(page: &NotesPage, options: &Options) -> PageSettings {
     PageSettings {
         language: own_language.or(options.lang).unwrap_or_default(),
         shows_answers: options.answers,
+        layout: options.layout.unwrap_or_default(),
     }
 }

@@ -7,13 +7,10 @@ use std::collections::BTreeSet;
 use std::io::BufReader;
 use std::path::{Path, PathBuf};
 
-use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
-
 use super::manifest::{Checksums, CopyManifest, MANIFEST};
 use super::sources::NotesFile;
 use super::{AdapterError, Host, PathKind};
 
-const ESCAPED_IN_ADDRESS: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.');
 const FOREIGN_FILE: &str = "this file is not as an earlier copy left it, and would be replaced; give --out another folder, or add --force";
 
 /// The files to write. They are collected first, because an error in any block means that none is written.
@@ -69,16 +66,12 @@ impl NotesCopy {
         });
     }
 
-    /// Puts a picture beside its page, and returns its address there.
-    pub(super) fn add_image(&mut self, page: &NotesFile, number: usize, svg: &str) -> String {
-        let page_name = page.relative.file_name().unwrap_or_default();
-        // Jekyll publishes no file whose name begins with `_`, as that of a page may.
-        let name = format!("raft-{}-{number}.svg", page_name.display());
+    /// Adds a picture, at a path within the copy.
+    pub(super) fn add_image(&mut self, relative: &Path, svg: &str) {
         self.files.push(CopiedFile {
-            relative: page.relative.with_file_name(&name),
+            relative: relative.into(),
             contents: CopiedContents::New(svg.into()),
         });
-        format!("./{}", utf8_percent_encode(&name, ESCAPED_IN_ADDRESS))
     }
 
     /// Checks all files before it writes the first. A file that is already right is left alone.

@@ -116,12 +116,12 @@ impl Request {
     }
 
     fn settings(&self) -> Result<PageSettings, AdapterError> {
-        let layout: Result<crate::story::Layout, _> =
-            self.layout.as_deref().unwrap_or("page").parse();
-        layout.map_err(|reason| AdapterError::option("Raftarium's option `layout`", reason))?;
+        let layout = self.layout.as_deref().unwrap_or("page");
+        let invalid = |reason| AdapterError::option("Raftarium's option `layout`", reason);
         Ok(PageSettings {
             language: self.language(),
-            shows_answers: false,
+            layout: layout.parse().map_err(invalid)?,
+            ..PageSettings::default()
         })
     }
 

@@ -98,6 +98,7 @@ impl<'a> Preprocessor<'a> {
             settings: PageSettings {
                 language: language.unwrap_or_default(),
                 shows_answers: ours["answers"] == true,
+                ..PageSettings::default()
             },
             report: NotesReport::default(),
         }

@@ -14,7 +14,7 @@
 //! | `sources`, `walk` | list and read the author's files |
 //! | `pages` | finds the blocks in Markdown and HTML |
 //! | `report` | checks and draws each block, and collects the findings |
-//! | `copy`, `manifest` | write the copy for `--out` |
+//! | `out`, `copy`, `manifest` | draw the images for `--out`, and write the copy |
 //! | `assets` | embeds styles, scripts and pictures in an adapter's output |
 //! | `live` | connects a page to the script for "Take over" and for tags |
 //! | `origins` | finds an adapter's blocks in the author's file, for their line numbers |
@@ -30,6 +30,7 @@ mod manifest;
 pub mod markdown_it;
 mod mdbook;
 mod origins;
+mod out;
 mod pages;
 pub mod pandoc;
 mod report;

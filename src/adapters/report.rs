@@ -19,14 +19,17 @@ use serde::{Serialize, Serializer};
 use super::pages::page::{FoundBlock, NotesPage};
 use super::{AdapterError, Verdict};
 use crate::notes::{Block, BlockFinding, BlockKind, Html, Image, Locale, Severity};
+use crate::story::Layout;
 use crate::text::translation::Language;
 
 /// The choices for all blocks of a page.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Default)]
 pub(super) struct PageSettings {
     /// The language of the blocks that name none.
     pub(super) language: Language,
     pub(super) shows_answers: bool,
+    /// The layout of the blocks that name none.
+    pub(super) layout: Layout,
 }
 
 /// The blocks and findings of all pages, as `--json` prints them.
@@ -59,7 +62,7 @@ impl NotesReport {
     /// Checks a block without drawing it.
     pub(super) fn check(&mut self, file: &str, found: &FoundBlock, settings: PageSettings) {
         let draw_nothing = |_: &mut Block, _: Locale| ();
-        self.check_and_draw(file, found, settings, draw_nothing);
+        self.draw(file, found, settings, draw_nothing);
     }
 
     /// Checks a block, and draws it as one picture unless it has an error.
@@ -69,20 +72,7 @@ impl NotesReport {
         found: &FoundBlock,
         settings: PageSettings,
     ) -> Option<Image> {
-        self.check_and_draw(file, found, settings, Block::image)
-    }
-
-    /// Checks a block, and draws a picture for each step unless it has an error.
-    pub(super) fn panels(
-        &mut self,
-        file: &str,
-        found: &FoundBlock,
-        settings: PageSettings,
-        width: i32,
-    ) -> Option<Vec<Image>> {
-        self.check_and_draw(file, found, settings, |block, locale| {
-            block.panels(width, locale)
-        })
+        self.draw(file, found, settings, Block::image)
     }
 
     /// Checks a block, and draws it for a page unless it has an error.
@@ -94,7 +84,7 @@ impl NotesReport {
         settings: PageSettings,
         script: Option<&str>,
     ) -> Option<Html> {
-        self.check_and_draw(file, found, settings, |block, locale| {
+        self.draw(file, found, settings, |block, locale| {
             block.html(locale, script)
         })
     }
@@ -102,7 +92,7 @@ impl NotesReport {
     /// Adds the warnings about a page's mistyped fences.
     pub(super) fn warn_of_fences(&mut self, file: &str, page: &NotesPage) {
         for warning in &page.warnings {
-            self.warn(file, Some(warning.line), warning.message);
+            self.warn(file, Some(warning.line), &warning.message);
         }
     }
 
@@ -163,8 +153,8 @@ impl NotesReport {
         Ok(Verdict::Passed)
     }
 
-    /// Records a block's findings after `draw` has run, because drawing may add some.
-    fn check_and_draw<'a, T>(
+    /// Checks a block, and returns the result of `draw`. The findings are recorded afterwards, because drawing may add some.
+    pub(super) fn draw<'a, T>(
         &mut self,
         file: &str,
         found: &'a FoundBlock,
@@ -208,6 +198,7 @@ fn checked(found: &FoundBlock, settings: PageSettings) -> Block<'_> {
         let no_line = None;
         block.note(no_line, Severity::Invalid, error);
     }
+    block.default_to(settings.layout);
     if settings.shows_answers {
         block.reveal_answers();
     }

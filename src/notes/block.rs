@@ -4,20 +4,24 @@
 //! A caller uses a block in three steps:
 //!
 //! 1. [`Block::check`] performs the story, or analyses the table.
-//! 2. [`Block::html`], [`Block::image`] or [`Block::panels`] draws it. Each returns nothing for a block with an error.
+//! 2. [`Block::html`] or a method of `still.rs` draws it. Each returns nothing for a block with an error.
 //! 3. The caller reports [`Block::findings`]. This comes last, because drawing can add findings.
 
 use raftarium_sentence::Text;
 use serde::Serialize;
 
-use super::image::{self, Image};
 use super::options::AnswerMode;
 use super::{
     BlockFinding, BlockOptions, Html, Locale, Severity, figure_html, story_html, table_html,
 };
-use crate::figure::{Answers, Reading, STEPS_MAX, Table, words};
-use crate::story::{self, Bugs, PictureOptions, StoryPerformance, StoryView};
+use crate::figure::{Answers, Reading, STEPS_MAX, Table, first_line, words};
+use crate::story::{self, Bugs, Layout, StoryPerformance};
 use crate::text::printable::one_line;
+
+/// The options that only a story has.
+const STORY_OPTIONS: [&str; 6] = ["hide", "print", "range", "step", "stops", "view"];
+/// The options that only a table has.
+const TABLE_OPTIONS: [&str; 1] = ["editable"];
 
 /// The notation in which a block is written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -50,14 +54,14 @@ impl BlockKind {
 pub struct Block<'a> {
     kind: BlockKind,
     text: &'a str,
-    options: BlockOptions,
+    pub(super) options: BlockOptions,
     /// Absent if the text has an error. The block is then not drawn.
-    content: Option<BlockContent>,
+    pub(super) content: Option<BlockContent>,
     /// The findings so far, in the order of their lines. Drawing may add more.
     pub findings: Vec<BlockFinding>,
 }
 
-enum BlockContent {
+pub(super) enum BlockContent {
     Story(Box<StoryPerformance>),
     Table(Table, Box<Answers>),
 }
@@ -77,6 +81,7 @@ impl<'a> Block<'a> {
             BlockKind::Story => block.check_story(),
             BlockKind::Table => block.check_table(),
         };
+        block.warn_of_unused_options(attributes);
         for warning in block.options.warnings.clone() {
             block.note(None, Severity::Warning, &warning);
         }
@@ -94,6 +99,28 @@ impl<'a> Block<'a> {
         language
     }
 
+    /// Returns the layout that the author or the document's format has chosen.
+    pub fn layout(&self) -> Layout {
+        self.options.layout.unwrap_or_default()
+    }
+
+    /// Chooses the layout, unless the author has.
+    pub fn default_to(&mut self, layout: Layout) {
+        self.options.layout.get_or_insert(layout);
+    }
+
+    /// Chooses the theme, `light` or `dark`, unless the author has.
+    pub fn default_to_theme(&mut self, theme: &str) {
+        if self.options.theme.is_none() && self.options.picture.set("theme", theme).is_ok() {
+            self.options.theme = Some(theme.into());
+        }
+    }
+
+    /// Chooses the width of [`Self::image`], unless the author has.
+    pub fn default_to_width(&mut self, width: i32) {
+        self.options.picture.width = self.options.width.unwrap_or(width);
+    }
+
     /// Shows all answers, as for a sheet of solutions.
     pub fn reveal_answers(&mut self) {
         self.options.answers = AnswerMode::Shown;
@@ -106,6 +133,10 @@ impl<'a> Block<'a> {
             severity,
             message: one_line(message),
         };
+        // A block that is drawn at two widths would give some findings twice.
+        if self.findings.contains(&finding) {
+            return;
+        }
         let position = self.findings.partition_point(|other| other.line <= line);
         self.findings.insert(position, finding);
     }
@@ -130,33 +161,6 @@ impl<'a> Block<'a> {
             locale,
             script,
         ))
-    }
-
-    /// Draws one picture, which turns dark on a dark page unless the author has chosen a theme.
-    pub fn image(&mut self, locale: Locale) -> Option<Image> {
-        let mut options = self.options.for_painter(self.options.picture.width, locale);
-        if self.options.theme.is_some() {
-            return self.whole_image(&options, locale);
-        }
-        // The picture is drawn in light colours, which its own style sheet exchanges for dark ones.
-        options.colours = image::exchangeable_colours();
-        self.whole_image(&options, locale)
-            .map(Image::with_dark_style)
-    }
-
-    /// Draws a picture for each step, so that pages can break between them. The author's own width wins.
-    pub fn panels(&mut self, default_width: i32, locale: Locale) -> Option<Vec<Image>> {
-        let width = self.options.width.unwrap_or(default_width);
-        let options = self.options.for_painter(width, locale);
-        match self.content.as_ref()? {
-            BlockContent::Story(story) if options.view == StoryView::Lifelines => {
-                let images = image::of_each_step(story, &options, locale);
-                self.warn_of_omitted_steps();
-                self.note_if_failed(images)
-            }
-            // A table has no steps, and those of the view `logs` lie side by side.
-            _ => Some(vec![self.whole_image(&options, locale)?]),
-        }
     }
 
     fn check_story(&mut self) -> Option<BlockContent> {
@@ -213,38 +217,38 @@ impl<'a> Block<'a> {
         Some(BlockContent::Table(table, Box::new(answers)))
     }
 
-    fn whole_image(&mut self, options: &PictureOptions, locale: Locale) -> Option<Image> {
-        let image = match self.content.as_ref()? {
-            BlockContent::Story(story) => image::of_story(story, options, locale),
-            BlockContent::Table(table, answers) => {
-                Ok(image::of_table(table, answers, options, locale))
+    /// Warns of valid options that mean nothing for this block.
+    fn warn_of_unused_options(&mut self, attributes: &[(String, String)]) {
+        let (foreign, other_kind): (&[&str], _) = match self.kind {
+            BlockKind::Story => (&TABLE_OPTIONS, "table"),
+            BlockKind::Table => (&STORY_OPTIONS, "story"),
+        };
+        let in_first_line = first_line::options(self.text)
+            .into_iter()
+            .map(|(name, _)| name);
+        let in_tag = attributes.iter().map(|(name, _)| name.as_str());
+        for name in in_first_line.chain(in_tag) {
+            if foreign.contains(&name) {
+                let message = format!("The option {name} is ignored: only a {other_kind} has it.");
+                self.note(None, Severity::Warning, &message);
             }
-        };
-        self.warn_of_omitted_steps();
-        let mut image = self.note_if_failed(image)?;
-        image.id.clone_from(&self.options.id);
-        Some(image)
-    }
-
-    /// A picture without answers ends at its first question. Warns if that leaves out any step.
-    fn warn_of_omitted_steps(&mut self) {
-        let Some(BlockContent::Story(story)) = &self.content else {
-            return;
-        };
-        if self.options.shows_answers() {
-            return;
         }
-        let steps = &story.steps[self.options.shown_steps(story.steps.len())];
-        if let Some(asking) = steps.iter().position(|step| !step.questions.is_empty())
-            && asking + 1 < steps.len()
+        if let Some(BlockContent::Story(story)) = &self.content
+            && let Some(step) = self.options.step
+            && !self
+                .options
+                .shown_steps(story.steps.len())
+                .contains(&(step - 1))
         {
-            let message = "The picture ends at this question. For the later steps, begin the block with `# answers`.";
-            self.note(Some(steps[asking].last_line), Severity::Warning, message);
+            let message = format!(
+                "step={step} is ignored: there is no such step, so the figure opens at the nearest."
+            );
+            self.note(None, Severity::Warning, &message);
         }
     }
 
     /// Returns a drawing, or notes why there is none.
-    fn note_if_failed<T>(&mut self, drawing: Result<T, Text>) -> Option<T> {
+    pub(super) fn note_if_failed<T>(&mut self, drawing: Result<T, Text>) -> Option<T> {
         if let Err(reason) = &drawing {
             self.note(None, Severity::Invalid, &reason.english());
         }

@@ -10,8 +10,9 @@ use raftarium_sentence::{Join, Text, sentence};
 use super::Locale;
 use super::html::{Element, Html};
 use crate::figure::{self, Answers, Table, words};
-use crate::story::{Painter, PictureOptions, StoryPerformance};
+use crate::story::{FigurePart, Painter, PictureOptions, Slide, SlideArea, StoryPerformance};
 use crate::svg::Colours;
+use crate::text::printable::one_line;
 
 /// A picture for a host that runs no scripts.
 pub struct Image {
@@ -19,6 +20,10 @@ pub struct Image {
     pub svg: String,
     /// One line of plain text for readers who can't see it.
     pub alt: String,
+    /// The width in pixels.
+    pub width: i32,
+    /// The height in pixels.
+    pub height: i32,
     /// The `id` by which links in its page refer to the picture.
     pub(super) id: Option<String>,
 }
@@ -88,31 +93,32 @@ pub(super) fn of_story(
         texts.push(sentence!(stops, reason = error.text));
     }
     let steps = Text::list(Join::Sentences, texts);
-    Ok(Image {
-        svg: painter.file()?,
-        alt: locale.plain(&sentence!(story_told, steps)),
-        id: None,
-    })
+    // Without a limit to the height, there is exactly one part.
+    let mut whole = painter.parts(i32::MAX)?.remove(0);
+    whole.alt = sentence!(story_told, steps);
+    Ok(of_part(whole, locale))
 }
 
-/// Draws a picture for each step. One more has the legend, and any reason why the story stops.
-pub(super) fn of_each_step(
-    story: &StoryPerformance,
-    options: &PictureOptions,
-    locale: Locale,
-) -> Result<Vec<Image>, Text> {
-    let painter = Painter::new(story, options, locale.translate);
-    let mut texts = painter.alternative_texts();
-    texts.push(match &story.error {
-        Some(error) => sentence!(stops, reason = error.text),
-        None => sentence!(legend),
-    });
-    let mut images = Vec::new();
-    for (svg, text) in painter.panels()?.into_iter().zip(&texts) {
-        let alt = locale.plain(text);
-        images.push(Image { svg, alt, id: None });
+/// Takes over one of the parts into which the painter has divided a story.
+pub(super) fn of_part(part: FigurePart, locale: Locale) -> Image {
+    Image {
+        svg: part.svg,
+        alt: locale.plain(&part.alt),
+        width: part.width,
+        height: part.height,
+        id: None,
     }
-    Ok(images)
+}
+
+/// Takes over a slide, which fills its area.
+pub(super) fn of_slide(slide: Slide, area: SlideArea) -> Image {
+    Image {
+        svg: slide.svg,
+        alt: one_line(&slide.alt),
+        width: area.width,
+        height: area.height,
+        id: None,
+    }
 }
 
 /// Draws a table, with its answers if the options ask for them.
@@ -129,14 +135,17 @@ pub(super) fn of_table(
         description = description.then(Text::list(Join::Sentences, findings));
         shown_answers = Some(answers);
     }
+    let picture = figure::sized_svg(
+        table,
+        shown_answers,
+        &options.colours,
+        locale.code,
+        locale.translate,
+    );
     Image {
-        svg: figure::svg(
-            table,
-            shown_answers,
-            &options.colours,
-            locale.code,
-            locale.translate,
-        ),
+        svg: picture.svg,
+        width: picture.width,
+        height: picture.height,
         alt: locale.plain(&description),
         id: None,
     }

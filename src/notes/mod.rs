@@ -7,7 +7,7 @@
 //! |---|---|
 //! | `options` | the author's choices for one block |
 //! | `block`, `finding` | check a [`Block`], and list its errors and doubts |
-//! | `image` | draws it as SVG files with alternative text |
+//! | `still`, `image` | draw it as SVG files with alternative text |
 //! | `figure_html`, `story_html`, `table_html` | draw it as HTML, which `www/src/app/notes/` styles and plays |
 //! | `frames` | lists what the reader of a built story sees, from press to press |
 //! | [`controls`] | a story's buttons and questions |
@@ -28,6 +28,7 @@ mod frames;
 mod html;
 mod image;
 mod options;
+mod still;
 mod story_html;
 mod table_html;
 
@@ -37,6 +38,7 @@ pub use frames::legend_before;
 pub use html::Html;
 pub use image::Image;
 pub use options::BlockOptions;
+pub use still::{PrintedFigure, Sheet};
 
 use raftarium_sentence::Text;
 

@@ -69,10 +69,6 @@ export async function buildsInPandoc(browser, tools, site, pandoc) {
   };
   assert.throws(() => build(WRONG), /block 1:3: error: .*\n +S1 is leader/);
   assert.throws(() => build(WRONG, "--from", "commonmark_x+sourcepos"), /lecture\.md:6: error: /);
-  build(LECTURE, "--extract-media", "media", "--output", "lecture.tex");
-  const latex = readFileSync(join(site, "lecture.tex"), "utf8");
-  assert.equal(latex.match(/\{media\/\w+\.svg\}/g).length, 5, "two steps, the legend and two tables");
-  assert.doesNotMatch(latex, /\\input\{x|50%|\$y/);
   build(LECTURE, "--output", "lecture.html");
   await visit(site, browser, tools, async (page) => {
     await steps(page, join(tools.work, "built-pandoc.png"));

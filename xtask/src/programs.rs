@@ -103,6 +103,51 @@ pub(crate) const UNZIP: Program = Program {
     ..USUAL
 };
 
+pub(crate) const RSVG: Program = Program {
+    title: "rsvg-convert",
+    names: &["rsvg-convert"],
+    apt: &["librsvg2-bin"],
+    brew: Some("librsvg"),
+    source: "https://gitlab.gnome.org/GNOME/librsvg",
+    ..USUAL
+};
+
+pub(crate) const PDFTOTEXT: Program = Program {
+    title: "pdftotext",
+    names: &["pdftotext"],
+    apt: &["poppler-utils"],
+    brew: Some("poppler"),
+    source: "https://poppler.freedesktop.org",
+    ..USUAL
+};
+
+/// `kpsewhich` comes with LaTeX, and fails if it cannot find a file.
+pub(crate) const LATEX: Program = Program {
+    title: "LaTeX with Beamer",
+    names: &["kpsewhich"],
+    probe: &["beamer.cls"],
+    apt: &["texlive-latex-recommended"],
+    brew: Some("texlive"),
+    source: "https://tug.org/texlive",
+    ..USUAL
+};
+
+/// The package for drawings, which Beamer needs and Debian packs separately.
+pub(crate) const PGF: Program = Program {
+    title: "LaTeX's package PGF",
+    probe: &["pgfmath.sty"],
+    apt: &["texlive-pictures"],
+    ..LATEX
+};
+
+/// The font of pandoc's templates, which Debian packs separately.
+pub(crate) const LATIN_MODERN: Program = Program {
+    title: "LaTeX's font Latin Modern",
+    probe: &["lmodern.sty"],
+    apt: &["lmodern"],
+    ..LATEX
+};
+
 pub(crate) const CHROMIUM: Program = Program {
     title: "Chromium or Chrome",
     variable: Some("RAFTARIUM_CHROMIUM"),

@@ -77,12 +77,18 @@ pub(crate) fn folder() -> PathBuf {
 
 /// Returns a command that runs Ruff. Its wheel is installed first if necessary, since building it takes minutes.
 pub(crate) fn ruff() -> Result<Command, Failure> {
-    let folder = folder().join(format!("ruff-{RUFF_VERSION}"));
+    Ok(command(from_pypi("ruff", RUFF_VERSION)?.join("ruff")))
+}
+
+/// Installs a package into a Python environment of its own, if necessary. Returns the folder of its programs.
+pub(crate) fn from_pypi(package: &str, version: &str) -> Result<PathBuf, Failure> {
+    let _alone = crate::setup::lock(&folder(), package)?;
+    let folder = folder().join(format!("{package}-{version}"));
     let programs = folder.join(if cfg!(windows) { "Scripts" } else { "bin" });
-    let ruff = || command(programs.join("ruff"));
-    if output_of(ruff().arg("--version")).is_none() {
+    let probe = format!("from importlib.metadata import version; version('{package}')");
+    if output_of(command(programs.join("python")).args(["-c", &probe])).is_none() {
         announce(&format!(
-            "installing ruff {RUFF_VERSION} into {} (once, for all checkouts)",
+            "installing {package} {version} into {} (once, for all checkouts)",
             folder.display()
         ));
         run(command("python3")
@@ -90,9 +96,9 @@ pub(crate) fn ruff() -> Result<Command, Failure> {
             .arg(&folder))?;
         run(command(programs.join("pip"))
             .args(["install", "--quiet", "--disable-pip-version-check"])
-            .arg(format!("ruff=={RUFF_VERSION}")))?;
+            .arg(format!("{package}=={version}")))?;
     }
-    Ok(ruff())
+    Ok(programs)
 }
 
 /// Returns the path of the `go` for virtual time. It is installed from conda-forge if necessary, since Debian's is older.

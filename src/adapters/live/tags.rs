@@ -4,8 +4,8 @@
 //! page gets a *loader*: a hidden link to the script, and the small inline script that follows such links.
 
 use crate::adapters::assets;
-use crate::adapters::pages::page::with_references;
-use crate::adapters::pages::tags::WaitingTag;
+use crate::adapters::pages::page::{NotesPage, with_references};
+use crate::adapters::pages::tags::{CLUSTER, WaitingTag, waiting_in_page};
 use crate::adapters::report::NotesReport;
 use crate::text::translation::Language;
 
@@ -28,4 +28,12 @@ pub(crate) fn warn(tags: &[WaitingTag], file: &str, advice: &str, report: &mut N
             format!("<{name}> is not drawn unless the page loads Raftarium's script. {advice}");
         report.warn(file, *line, &message);
     }
+}
+
+/// Warns of the clusters in a page that `--out` copies. Its stories and tables become pictures.
+pub(crate) fn warn_in_copy(page: &NotesPage, file: &str, report: &mut NotesReport) {
+    let mut clusters = waiting_in_page(page);
+    clusters.retain(|tag| tag.name == CLUSTER);
+    let advice = "Add raftarium.js to your site, or write a link instead.";
+    warn(&clusters, file, advice, report);
 }

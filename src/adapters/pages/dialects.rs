@@ -1,34 +1,47 @@
 //! Finds the stories and tables in code blocks that only some dialects of Markdown have.
 //!
-//! Such a block stands directly below a line of HTML, or in an *admonition*, which is a box with indented contents:
+//! Such a block stands directly below a line of HTML, or in an *admonition*, which is a box with indented contents,
+//! or in a box with a longer fence of its own:
 //!
 //! ```text
-//! !!! note
-//!     ~~~raft-logs
-//!     a: 1 1
-//!     ~~~
+//! !!! note                ~~~~{note}
+//!     ~~~raft-logs        ~~~raft-logs
+//!     a: 1 1              a: 1 1
+//!     ~~~                 ~~~
+//!                         ~~~~
 //! ```
 //!
-//! The parser takes these for HTML, text or indented code. So those parts of the page are searched line by line for a
+//! The parser takes these for HTML, text or code. So those parts of the page are searched line by line for a
 //! *fence*: the backticks or tildes that open and close a code block.
 
 use std::ops::Range;
 
 use pulldown_cmark::{CodeBlockKind, Event, Tag};
 
-use super::fences::{FENCE_SIGNS, MarkdownEvent, kind_in};
-use super::page::{FoundBlock, LineIndex};
+use super::fence_info::{FenceInfo, opens_box};
+use super::fences::{CodeBlock, FENCE_SIGNS, MarkdownEvent};
+use super::page::LineIndex;
 
 const FENCE_LENGTH_MIN: usize = 3;
+/// The indent of an admonition's contents, unless it is a tab.
+const INDENT: &str = "    ";
 /// The openings of admonitions and tabs in Python-Markdown, whose indented contents are no code.
 const ADMONITIONS: &[&str] = &["!!! ", "???", "=== "];
 /// The HTML whose contents no generator reads as Markdown.
 const VERBATIM: &[&str] = &["<!--", "<pre", "<script"];
 
 /// Returns the blocks that `fences` does not find. `events` is the result of parsing `text` as standard Markdown.
-pub(super) fn blocks(text: &str, events: &[MarkdownEvent], index: &LineIndex) -> Vec<FoundBlock> {
+pub(super) fn code_blocks(
+    text: &str,
+    events: &[MarkdownEvent],
+    index: &LineIndex,
+) -> Vec<CodeBlock> {
     let mut blocks = Vec::new();
-    let mut cursor = LineCursor { text, offset: 0 };
+    let mut cursor = LineCursor {
+        text,
+        offset: 0,
+        open_boxes: Vec::new(),
+    };
     for part in parts_to_search(text, events) {
         // The previous block may have reached into this part.
         cursor.offset = cursor.offset.max(part.start);
@@ -39,7 +52,12 @@ pub(super) fn blocks(text: &str, events: &[MarkdownEvent], index: &LineIndex) ->
     blocks
 }
 
-/// Returns the bytes of the admonitions and of the HTML, in the order of the page.
+/// True for a text such as `!!! note`.
+pub(crate) fn opens_admonition(text: &str) -> bool {
+    begins_with_any(text, ADMONITIONS)
+}
+
+/// Returns the bytes of the boxes and of the HTML, in the order of the page.
 ///
 /// The parser sees an admonition's opening as a paragraph, and its contents after an empty line as indented code. So an
 /// admonition lasts until the next paragraph, heading or HTML.
@@ -52,12 +70,15 @@ fn parts_to_search(text: &str, events: &[MarkdownEvent]) -> Vec<Range<usize>> {
         };
         match element {
             Tag::Paragraph | Tag::Heading { .. } => {
-                is_in_admonition = begins_with_any(&text[range.start..], ADMONITIONS);
+                is_in_admonition = opens_admonition(&text[range.start..]);
                 if is_in_admonition {
                     parts.push(range.clone());
                 }
             }
             Tag::CodeBlock(CodeBlockKind::Indented) if is_in_admonition => {
+                parts.push(range.clone());
+            }
+            Tag::CodeBlock(CodeBlockKind::Fenced(info)) if opens_box(info) => {
                 parts.push(range.clone());
             }
             Tag::HtmlBlock => {
@@ -77,34 +98,61 @@ struct LineCursor<'a> {
     text: &'a str,
     /// The start of the next line.
     offset: usize,
+    /// The fences of the boxes around that line, from the outermost.
+    open_boxes: Vec<&'a str>,
 }
 
 impl<'a> LineCursor<'a> {
-    /// Consumes one line, or the whole code block that it opens. Returns that block if it is a story or a table.
-    /// A block without a closing fence consumes the rest of the page, and is not returned.
-    fn read_block(&mut self, index: &LineIndex) -> Option<FoundBlock> {
+    /// Consumes one line, or the whole code block that it opens, which is then returned.
+    fn read_block(&mut self, index: &LineIndex) -> Option<CodeBlock> {
         let opening = self.next_line()?.trim_start();
         let start = self.offset - opening.len();
         let (fence, info) = split_opening(opening)?;
+        if opens_box(info) {
+            self.open_boxes.push(fence);
+            return None;
+        }
+        if self.closes_box(opening) {
+            self.open_boxes.pop();
+            return None;
+        }
         // A block in another language is consumed too, because it may quote one of ours.
-        let code = self.read_code_until(fence)?;
-        let kind = kind_in(info)?;
-        let end = self.text[..self.offset].trim_end().len();
-        let opening_line = Some(index.line_at(start));
-        Some(FoundBlock::fenced(kind, code, start..end, opening_line))
+        let mut block = CodeBlock {
+            info: FenceInfo::read(info),
+            code: String::new(),
+            range: start..start,
+            line: index.line_at(start),
+            is_closed: false,
+        };
+        self.read_code(&mut block, fence);
+        block.range.end = self.text[..self.offset].trim_end().len();
+        Some(block)
     }
 
-    /// Returns the lines before the closing fence without their indent, or nothing if that fence is missing.
-    fn read_code_until(&mut self, fence: &str) -> Option<String> {
-        let mut code = String::new();
-        loop {
-            let line = self.next_line()?.trim();
-            if line.starts_with(fence) {
-                return Some(code);
+    /// Adds the lines before the closing fence, without their indent. If that fence is missing, the block ends with its
+    /// box, so that the blocks after the box are still found.
+    fn read_code(&mut self, block: &mut CodeBlock, fence: &str) {
+        let before_fence = &self.text[..block.range.start];
+        let is_indented = before_fence.ends_with(INDENT) || before_fence.ends_with('\t');
+        while let Some(line) = self.next_line() {
+            if closes(line, fence) && !self.closes_box(line) {
+                block.is_closed = true;
+                return;
             }
-            code += line;
-            code += "\n";
+            let ends_admonition = is_indented && !line.starts_with(char::is_whitespace);
+            if ends_admonition || self.closes_box(line) {
+                // That line is no part of the block, and must be read again.
+                self.offset -= line.len();
+                return;
+            }
+            block.code += line.trim();
+            block.code += "\n";
         }
+    }
+
+    fn closes_box(&self, line: &str) -> bool {
+        let innermost = self.open_boxes.last();
+        innermost.is_some_and(|fence| closes(line, fence))
     }
 
     fn next_line(&mut self) -> Option<&'a str> {
@@ -123,6 +171,12 @@ fn split_opening(line: &str) -> Option<(&str, &str)> {
         return None;
     }
     Some((fence, info.trim()))
+}
+
+/// True if a line has only this fence, or a longer one.
+fn closes(line: &str, fence: &str) -> bool {
+    let rest = line.trim().strip_prefix(fence);
+    rest.is_some_and(|rest| rest.trim_matches(FENCE_SIGNS).is_empty())
 }
 
 fn begins_with_any(text: &str, openings: &[&str]) -> bool {

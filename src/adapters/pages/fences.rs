@@ -7,12 +7,11 @@ use std::ops::Range;
 
 use pulldown_cmark::{CodeBlockKind, Event, Tag};
 
+use super::fence_info::FenceInfo;
 use super::page::{FenceWarning, FoundBlock, LineIndex};
-use crate::notes::BlockKind;
 
-pub(super) const FENCE_SIGNS: [char; 2] = ['`', '~'];
+pub(crate) const FENCE_SIGNS: [char; 2] = ['`', '~'];
 const UNCLOSED: &str = "This block has no closing fence, so it takes in the text after it.";
-const UNKNOWN_KIND: &str = "This block is not checked. Did you mean `raft-story` or `raft-logs`?";
 
 /// An event of the parser, with its bytes in the page. The range of a start covers the whole element.
 pub(super) struct MarkdownEvent<'a> {
@@ -21,55 +20,49 @@ pub(super) struct MarkdownEvent<'a> {
 }
 
 /// A code block in any language.
-pub(super) struct CodeBlock<'a> {
-    /// The words after the opening fence.
-    info: &'a str,
-    code: String,
+pub(super) struct CodeBlock {
+    /// The meaning of the words after the opening fence.
+    pub(super) info: FenceInfo,
+    pub(super) code: String,
     /// The bytes of the page, with the fences.
-    range: Range<usize>,
+    pub(super) range: Range<usize>,
     /// The line of the opening fence.
-    line: usize,
-    is_closed: bool,
+    pub(super) line: usize,
+    pub(super) is_closed: bool,
 }
 
-impl CodeBlock<'_> {
-    /// Returns a warning if this seems to be a mistyped story or table.
-    pub(super) fn warning(&self) -> Option<FenceWarning> {
-        let message = match kind_in(self.info) {
-            Some(_) if !self.is_closed => UNCLOSED,
-            None if self.info.to_ascii_lowercase().starts_with("raft-") => UNKNOWN_KIND,
-            _ => return None,
-        };
-        Some(FenceWarning {
-            line: self.line,
-            message,
-        })
+impl CodeBlock {
+    /// Returns the warnings about the fences of a story or a table, or of a block that seems to be meant as one.
+    pub(super) fn warnings(&self) -> Vec<FenceWarning> {
+        let mut messages = self.info.warnings.clone();
+        if self.info.kind.is_some() && !self.is_closed {
+            messages.push(UNCLOSED.into());
+        }
+        let line = self.line;
+        let at_fence = |message| FenceWarning { line, message };
+        messages.into_iter().map(at_fence).collect()
     }
 
     pub(super) fn into_story_or_table(self) -> Option<FoundBlock> {
-        let kind = kind_in(self.info)?;
-        Some(FoundBlock::fenced(
-            kind,
-            self.code,
-            self.range,
-            Some(self.line),
-        ))
+        let mut block = FoundBlock::fenced(self.info.kind?, self.code, self.range, Some(self.line));
+        block.attributes = self.info.attributes;
+        Some(block)
     }
 }
 
 /// Returns all code blocks that begin with a fence.
-pub(super) fn code_blocks<'a>(
+pub(super) fn code_blocks(
     text: &str,
-    events: &'a [MarkdownEvent],
+    events: &[MarkdownEvent],
     index: &LineIndex,
-) -> Vec<CodeBlock<'a>> {
+) -> Vec<CodeBlock> {
     let mut blocks = Vec::new();
     for (position, MarkdownEvent { event, range }) in events.iter().enumerate() {
         if let Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) = event {
             let written = text[range.clone()].trim_end_matches(['\r', '\n']);
             let later_events = &events[position + 1..];
             blocks.push(CodeBlock {
-                info,
+                info: FenceInfo::read(info),
                 code: leading_text(later_events),
                 range: range.start..range.start + written.len(),
                 line: index.line_at(range.start),
@@ -79,16 +72,6 @@ pub(super) fn code_blocks<'a>(
         }
     }
     blocks
-}
-
-/// Reads the words after a fence, such as `raft-story`, `raft-story [Title]` or pandoc's `{#name .raft-story}`.
-pub(super) fn kind_in(info: &str) -> Option<BlockKind> {
-    let words: Vec<&str> = info
-        .split([' ', '\t', ',', ':', '{', '}', '['])
-        .filter(|word| !word.is_empty())
-        .collect();
-    let mut classes = words.iter().filter_map(|word| word.strip_prefix('.'));
-    BlockKind::named(words.first()?).or_else(|| classes.find_map(BlockKind::named))
 }
 
 /// Joins the text up to the first other event. In a list or a quotation, the parser gives code in several pieces.

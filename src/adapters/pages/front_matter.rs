@@ -8,21 +8,21 @@ use super::page::BYTE_ORDER_MARK;
 const YAML_END: &str = "...";
 
 /// Returns the offset after the byte order mark and the front matter. Both may be absent.
-pub(super) fn body_start(text: &str) -> usize {
+pub(crate) fn body_start(text: &str) -> usize {
     let unmarked = text.trim_start_matches(BYTE_ORDER_MARK);
     let mark_length = text.len() - unmarked.len();
     mark_length + front_matter_length(unmarked).unwrap_or(0)
 }
 
-/// Returns the code in a line such as `lang: "zh-CN"` or `lang = 'de'`.
-pub(super) fn language(front_matter: &str) -> Option<String> {
+/// Returns the value of a setting of one word, from a line such as `lang: "zh-CN"` or `lang = 'de'`.
+pub(crate) fn setting(front_matter: &str, wanted: &str) -> Option<String> {
     for line in front_matter.lines() {
         if let Some((name, value)) = line.split_once([':', '='])
-            && name.trim_end() == "lang"
+            && name.trim_end() == wanted
         {
             // A comment may follow.
-            let code = value.split_whitespace().next()?;
-            return Some(code.trim_matches(['"', '\'']).into());
+            let word = value.split_whitespace().next()?;
+            return Some(word.trim_matches(['"', '\'']).into());
         }
     }
     None

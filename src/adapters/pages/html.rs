@@ -103,6 +103,7 @@ fn read_block(
             of_text: written.lines,
         },
         is_fenced: false,
+        takes_markdown: false,
         error: content.end.is_none().then_some("This tag is never closed."),
     })
 }

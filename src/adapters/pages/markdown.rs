@@ -27,18 +27,19 @@ pub(crate) fn read(text: String) -> NotesPage {
 
     let mut blocks = Vec::new();
     let mut warnings = Vec::new();
-    for code in fences::code_blocks(&text, &events, &index) {
-        warnings.extend(code.warning());
+    let mut code_blocks = fences::code_blocks(&text, &events, &index);
+    code_blocks.extend(dialects::code_blocks(&text, &events, &index));
+    for code in code_blocks {
+        warnings.extend(code.warnings());
         blocks.extend(code.into_story_or_table());
     }
-    blocks.extend(dialects::blocks(&text, &events, &index));
     blocks.extend(blocks_in_html(&text, &events, &index));
     blocks.sort_by_key(|block| block.range.start);
     // A code block inside a tag is a part of that tag. `dedup_by` passes the later block first, and removes that one.
     blocks.dedup_by(|inner, outer| inner.range.start < outer.range.end);
 
     NotesPage {
-        language: front_matter::language(&text[..body_start]),
+        language: front_matter::setting(&text[..body_start], "lang"),
         text,
         blocks,
         warnings,
@@ -71,8 +72,16 @@ fn blocks_in_html(text: &str, events: &[MarkdownEvent], index: &LineIndex) -> Ve
     let mut blocks = html::blocks_in(&page, index);
     for block in &mut blocks {
         block.text = block.text.replace(char::from(MASKED_BRACKET), "<");
+        block.takes_markdown = is_outside_html(block.range.start, events);
     }
     blocks
+}
+
+/// True unless a tag lies within other lines of HTML, as directly below a `<div>`. Markdown is not read there.
+fn is_outside_html(tag_start: usize, events: &[MarkdownEvent]) -> bool {
+    !events.iter().any(|MarkdownEvent { event, range }| {
+        *event == Event::Start(Tag::HtmlBlock) && range.start < tag_start && tag_start < range.end
+    })
 }
 
 /// Masks each `<` that Markdown does not read as HTML, such as that of a tag in an example.

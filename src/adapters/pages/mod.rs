@@ -6,15 +6,16 @@
 //! | module | job |
 //! |---|---|
 //! | `encoding` | turns a file's bytes into text, and back |
-//! | `markdown`, `fences`, `dialects`, `front_matter` | find the blocks in Markdown |
+//! | `markdown`, `fences`, `fence_info`, `dialects`, `front_matter` | find the blocks in Markdown |
 //! | `html`, `html_code`, `html_tokens`, `html_text` | find the blocks in HTML |
 //! | `page` | holds a page's blocks, and replaces them |
 //! | `tags` | finds the tags that need a script in the browser |
 
-mod dialects;
+pub(super) mod dialects;
 pub(super) mod encoding;
+pub(super) mod fence_info;
 pub(super) mod fences;
-mod front_matter;
+pub(super) mod front_matter;
 pub(super) mod html;
 mod html_code;
 mod html_text;

@@ -26,7 +26,7 @@ pub(crate) struct NotesPage {
 /// A warning about a code block whose fence seems to be mistyped.
 pub(crate) struct FenceWarning {
     pub(crate) line: usize,
-    pub(crate) message: &'static str,
+    pub(crate) message: String,
 }
 
 /// A story or a table in a page.
@@ -41,6 +41,8 @@ pub(crate) struct FoundBlock {
     pub(crate) lines: BlockLines,
     /// True for a code block of Markdown, and false for HTML.
     pub(crate) is_fenced: bool,
+    /// True if Markdown can take its place: for a code block, and for a tag in Markdown that no other HTML surrounds.
+    pub(crate) takes_markdown: bool,
     /// The reason why the block cannot be read.
     pub(crate) error: Option<&'static str>,
 }
@@ -79,24 +81,43 @@ impl FoundBlock {
             range,
             lines: BlockLines { opening, of_text },
             is_fenced: true,
+            takes_markdown: true,
             error: None,
         }
     }
 
-    /// Returns the markup of an image: Markdown in place of a code block, and HTML in place of a tag.
+    /// Returns the markup of an image. Markdown is preferred, because generators may drop HTML or leave its addresses wrong.
     pub(crate) fn image_markup(&self, image: &Image, address: &str) -> String {
-        if !self.is_fenced {
+        self.anchor(image) + &self.bare_image(image, address)
+    }
+
+    /// Returns a `picture`, which shows the image at the second address on small screens.
+    pub(crate) fn picture_markup(&self, image: &Image, address: &str, narrow: &str) -> String {
+        let source = format!(r#"<source media="(max-width: 640px)" srcset="{narrow}" />"#);
+        let wide = self.bare_image(image, address);
+        format!("{}<picture>{source}{wide}</picture>", self.anchor(image))
+    }
+
+    /// Returns the target for links to an image in Markdown. One in HTML has its own `id`.
+    fn anchor(&self, image: &Image) -> String {
+        if !self.takes_markdown {
+            return String::new();
+        }
+        image.anchor().into_markup()
+    }
+
+    fn bare_image(&self, image: &Image, address: &str) -> String {
+        if !self.takes_markdown {
             return image.html(address).into_markup();
         }
         // Not every dialect allows a backslash before each of these, but all know numeric references.
         let alt = with_references(&image.alt, |sign| MARKDOWN_SIGNS.contains(sign));
-        let anchor = image.anchor().into_markup();
-        format!("{anchor}![{alt}]({address})")
+        format!("![{alt}]({address})")
     }
 }
 
 impl NotesPage {
-    /// Returns the page's text with its blocks replaced. `replace` returns one line of markup, or `None` to keep a block.
+    /// Returns the page's text with its blocks replaced. `replace` returns the markup, or `None` to keep a block.
     pub(crate) fn replaced(
         &self,
         mut replace: impl FnMut(&FoundBlock) -> Option<String>,
@@ -117,10 +138,11 @@ impl NotesPage {
         text + &self.text[copied_until..]
     }
 
-    /// In Markdown, a fence or a `pre` ends a paragraph by itself, but its replacement does not.
+    /// In Markdown, a fence, a `pre` or a tag on its own lines ends a paragraph, but its replacement does not.
     fn ends_paragraph(&self, block: &FoundBlock) -> bool {
-        let is_pre = self.text[block.range.start..].starts_with("<pre");
-        self.is_markdown && (block.is_fenced || is_pre)
+        let written = &self.text[block.range.clone()];
+        let has_own_lines = block.takes_markdown && written.contains('\n');
+        self.is_markdown && (has_own_lines || written.starts_with("<pre"))
     }
 
     /// Adds the empty lines that keep a replacement from joining the paragraphs around it. A code block needs none.

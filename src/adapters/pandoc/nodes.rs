@@ -1,95 +1,173 @@
 //! Reads and makes the nodes of pandoc's JSON.
 //!
 //! A node is `{"t": TYPE, "c": CONTENT}`, and its content is usually a list without names. Attributes are the list
-//! `[id, classes, pairs]`. The document stays untyped JSON, so that the nodes of any version of pandoc pass through.
+//! `[id, classes, pairs]`. For example, `::: {#a .notes}` around a word is:
+//!
+//! ```text
+//! {"t": "Div", "c": [["a", ["notes"], []], [{"t": "Para", "c": [{"t": "Str", "c": "word"}]}]]}
+//! ```
+//!
+//! The document stays untyped JSON, so that the nodes of any version of pandoc pass through.
 
-use serde::Deserialize as _;
+use serde::Deserialize;
 use serde_json::{Value, json};
 
-use crate::notes::BlockKind;
-
-type NodeAttributes = (String, Vec<String>, Vec<(String, String)>);
-
-/// A code block that is marked as a story or a table.
-pub(super) struct MarkedCode {
-    pub(super) kind: BlockKind,
+/// The attributes of a node, which Markdown writes as `{#id .class name=value}`.
+#[derive(Clone, Default, Deserialize)]
+pub(super) struct Attributes {
     pub(super) id: String,
-    pub(super) text: String,
-    /// The place of the opening fence, which only the extension `sourcepos` supplies.
-    pub(super) position: Option<SourcePosition>,
+    pub(super) classes: Vec<String>,
+    pub(super) pairs: Vec<(String, String)>,
 }
 
-pub(super) struct SourcePosition {
-    pub(super) file: String,
-    pub(super) line: usize,
-}
-
-/// Reads a node, if it is one of our code blocks.
-pub(super) fn marked_code(node: &Value) -> Option<MarkedCode> {
-    if node["t"] != "CodeBlock" {
-        return None;
+impl Attributes {
+    /// Reads those of a heading, a `Div` or a code block. A node without attributes gets empty ones.
+    pub(super) fn of(node: &Value) -> Self {
+        // A heading's level comes before its attributes.
+        let position = usize::from(node["t"] == "Header");
+        Self::deserialize(&node["c"][position]).unwrap_or_default()
     }
-    // The content is `[attributes, code]`. The code lacks its last line feed.
-    let (id, classes, pairs) = NodeAttributes::deserialize(&node["c"][0]).ok()?;
-    let code = node["c"][1].as_str()?;
-    let position = pairs.iter().find(|(name, _)| name == "data-pos");
-    Some(MarkedCode {
-        kind: classes.iter().find_map(|class| BlockKind::named(class))?,
-        id,
-        text: format!("{code}\n"),
-        position: position.and_then(|(_, value)| source_position(value)),
-    })
+
+    /// Returns attributes with only one class.
+    pub(super) fn class(name: &str) -> Self {
+        Self {
+            classes: vec![name.into()],
+            ..Self::default()
+        }
+    }
+
+    /// Returns attributes with only one pair.
+    pub(super) fn pair(name: &str, value: String) -> Self {
+        Self {
+            pairs: vec![(name.into(), value)],
+            ..Self::default()
+        }
+    }
+
+    /// Removes a pair, and returns its value.
+    pub(super) fn take(&mut self, name: &str) -> Option<String> {
+        let position = self.pairs.iter().position(|(key, _)| key == name)?;
+        let (_, value) = self.pairs.remove(position);
+        Some(value)
+    }
+
+    fn to_json(&self) -> Value {
+        json!([self.id, self.classes, self.pairs])
+    }
 }
 
-/// True if a node is raw HTML that opens one of our tags.
-/// The content of such a node is, for example, `["html", "<raft-story>"]`.
-pub(super) fn opens_tag(node: &Value) -> bool {
-    let format = &node["c"][0];
-    let markup = node["c"][1].as_str().unwrap_or_default();
-    format == "html" && (markup.contains("<raft-story") || markup.contains("<raft-logs"))
+// --- reading ---
+
+pub(super) fn has_class(node: &Value, class: &str) -> bool {
+    Attributes::of(node).classes.iter().any(|it| it == class)
 }
 
-/// Reads one word of metadata. The command line gives a string, and the front matter a list of words.
+/// Returns the items of a list, or of a node's content. So a walk needs no knowledge of the nodes' types.
+pub(super) fn children(node: &Value) -> &[Value] {
+    let list = node.get("c").unwrap_or(node);
+    list.as_array().map_or(&[], Vec::as_slice)
+}
+
+/// Returns the same items as [`children`], if there is a list.
+pub(super) fn children_mut(node: &mut Value) -> Option<&mut Vec<Value>> {
+    match node {
+        Value::Array(items) => Some(items),
+        _ => node.get_mut("c")?.as_array_mut(),
+    }
+}
+
+/// Returns the blocks inside a `Div`.
+pub(super) fn blocks_of(div: &Value) -> &[Value] {
+    children(&div["c"][1])
+}
+
+pub(super) fn blocks_of_mut(div: &mut Value) -> &mut [Value] {
+    match div.pointer_mut("/c/1") {
+        Some(Value::Array(blocks)) => blocks,
+        _ => &mut [],
+    }
+}
+
+/// Returns the words in a node, without their formatting. It also reads metadata, in both of its forms:
 ///
 /// ```text
 /// -M lang=de   {"t": "MetaString", "c": "de"}
 /// lang: de     {"t": "MetaInlines", "c": [{"t": "Str", "c": "de"}]}
 /// ```
-pub(super) fn metadata_word(node: &Value) -> Option<&str> {
-    let content = &node["c"];
-    let first_word = &content[0]["c"];
-    content.as_str().or(first_word.as_str())
+pub(super) fn text_of(node: &Value) -> String {
+    let text = match node["t"].as_str() {
+        Some("Str" | "MetaString") => &node["c"],
+        Some("Code" | "CodeBlock" | "Math") => &node["c"][1],
+        Some("Space" | "SoftBreak") => return " ".into(),
+        Some("LineBreak") => return "\n".into(),
+        _ => return children(node).iter().map(text_of).collect(),
+    };
+    text.as_str().unwrap_or_default().into()
 }
 
-/// Reads a switch of the metadata, which is off if it is missing.
-pub(super) fn is_true(node: &Value) -> bool {
-    node["c"] == true
+/// Reads a width such as `50%`. It is rounded down, and kept between 1 and 100.
+pub(super) fn percent(width: &str) -> Option<i32> {
+    let whole = width.strip_suffix('%')?.split('.').next()?;
+    Some(whole.parse::<i32>().ok()?.clamp(1, 100))
 }
 
-/// Makes a `div`, to which links can refer by its id.
-pub(super) fn div(id: &str, children: &[Value]) -> Value {
-    json!({ "t": "Div", "c": [[id, [], []], children] })
+// --- making blocks ---
+
+pub(super) fn div(attributes: &Attributes, blocks: &[Value]) -> Value {
+    json!({ "t": "Div", "c": [attributes.to_json(), blocks] })
 }
 
-pub(super) fn raw_html(markup: &str) -> Value {
-    json!({ "t": "RawBlock", "c": ["html", markup] })
+pub(super) fn paragraph(inlines: &[Value]) -> Value {
+    json!({ "t": "Para", "c": inlines })
 }
 
-/// Makes a paragraph with one image. pandoc itself escapes the alternative text for its format.
-pub(super) fn image(alt: &str, address: &str) -> Value {
-    let attributes = json!(["", [], []]);
-    let words = json!([{ "t": "Str", "c": alt }]);
-    let title = "";
-    let image = json!({ "t": "Image", "c": [attributes, words, [address, title]] });
-    json!({ "t": "Para", "c": [image] })
+/// Makes a line of text that is no paragraph of its own.
+pub(super) fn plain(inlines: &[Value]) -> Value {
+    json!({ "t": "Plain", "c": inlines })
 }
 
-/// Reads a place such as `notes.md@7:1-12:1`. The standard input has no name there.
-fn source_position(text: &str) -> Option<SourcePosition> {
-    let (file, span) = text.rsplit_once('@').unwrap_or(("-", text));
-    let (line, _) = span.split_once(':')?;
-    Some(SourcePosition {
-        file: file.into(),
-        line: line.parse().ok()?,
-    })
+/// Makes a figure that the format may number. Only pandoc 3 has this node.
+pub(super) fn figure(attributes: &Attributes, caption: &str, body: &Value) -> Value {
+    let caption = json!([null, [plain(&words(caption))]]);
+    json!({ "t": "Figure", "c": [attributes.to_json(), caption, [body]] })
+}
+
+/// Makes markup that pandoc copies unchanged. It must hold none of the author's text, unless that is escaped.
+pub(super) fn raw_block(format: &str, markup: &str) -> Value {
+    json!({ "t": "RawBlock", "c": [format, markup] })
+}
+
+// --- making the parts of a paragraph ---
+
+pub(super) fn raw_latex(markup: &str) -> Value {
+    json!({ "t": "RawInline", "c": ["latex", markup] })
+}
+
+pub(super) fn span(attributes: &Attributes, inlines: &[Value]) -> Value {
+    json!({ "t": "Span", "c": [attributes.to_json(), inlines] })
+}
+
+/// Makes plain text, which pandoc itself escapes for its format.
+pub(super) fn words(text: &str) -> Vec<Value> {
+    if text.is_empty() {
+        return Vec::new();
+    }
+    vec![json!({ "t": "Str", "c": text })]
+}
+
+/// An image, which Markdown writes as `![description](address "title"){attributes}`.
+#[derive(Default)]
+pub(super) struct ImageNode {
+    pub(super) description: String,
+    pub(super) address: String,
+    pub(super) title: String,
+    pub(super) attributes: Attributes,
+}
+
+impl ImageNode {
+    pub(super) fn to_json(&self) -> Value {
+        let description = words(&self.description);
+        let target = [&self.address, &self.title];
+        json!({ "t": "Image", "c": [self.attributes.to_json(), description, target] })
+    }
 }

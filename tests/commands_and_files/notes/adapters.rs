@@ -159,7 +159,7 @@ fn a_false_claim_fails_with_the_place_that_the_host_supplies() {
         ),
         (
             filtered(
-                "man",
+                "odt",
                 FALSE_CLAIM,
                 &json!([["data-pos", "a@b.md@7:1-12:1"]]),
             )
@@ -183,7 +183,7 @@ fn quarto_gets_files_and_the_lines_of_its_document() {
     ];
     let (document, output) = fed(
         command()
-            .arg("latex")
+            .arg("odt")
             .envs(OF_PANDOC)
             .envs(of_quarto)
             .current_dir(&notes.0),
@@ -195,18 +195,28 @@ fn quarto_gets_files_and_the_lines_of_its_document() {
 }
 
 #[test]
-fn paper_gets_a_picture_for_each_step_and_the_legend() {
-    let (blocks, _) = filtered("latex", QUESTIONS, &json!([]));
-    let alts: Vec<_> = blocks
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|it| &it["c"][0]["c"][1][0]["c"].as_str().unwrap()[..10])
-        .collect();
-    assert_eq!(
-        alts,
-        ["(1) The le", "(2) S1 res", "(3) An ent", "The legend"]
-    );
+fn the_option_print_chooses_the_view_only_on_paper() {
+    let figure = |format, options| {
+        let (blocks, _) = filtered(format, &format!("# {options}\n{QUESTIONS}"), &json!([]));
+        blocks
+    };
+    assert!(figure("odt", "print=logs") == figure("odt", "view=logs"));
+    assert!(figure("odt", "print=logs") != figure("odt", ""));
+    assert!(figure("epub", "print=logs") == figure("epub", ""));
+}
+
+/// The filter for pandoc and the plugin for markdown-it get the same cases.
+#[test]
+fn anything_that_is_ignored_gets_a_warning_from_the_command_and_from_mdbook() {
+    let cases: Vec<Value> = serde_json::from_str(include_str!("ignored.json")).unwrap();
+    for case in cases {
+        let page = table(TABLE) + case["markdown"].as_str().unwrap();
+        let warning = case["warning"].as_str().unwrap();
+        let checked = Notes::with("a.md", &page).run("a.md", 0);
+        assert!(stdout(&checked).contains(warning), "{case}");
+        let (_, built) = chapter("html", &page);
+        assert!(stderr(&built).contains(warning), "{case}");
+    }
 }
 
 #[test]

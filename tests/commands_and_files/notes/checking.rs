@@ -100,6 +100,11 @@ fn blocks_count_however_they_are_written() {
             8,
         ),
         (format!("> {}", tag.replace('\n', "\n>\n> ")), 7),
+        (format!("````{{note}}\n{block}````\n"), 5),
+        (
+            format!("`````{{tab}} A\n````{{tip}}\n````\n{block}`````\n"),
+            7,
+        ),
         (tag.clone(), 4),
         (tag.replace("wins\n", "wins\n\n> A < B.\n\n"), 7),
         (format!("> {}", tag.replace('\n', "\n> ")), 4),
@@ -111,6 +116,19 @@ fn blocks_count_however_they_are_written() {
                 "{text}"
             );
         }
+    }
+}
+
+#[test]
+fn an_unclosed_block_in_a_box_gets_a_warning_and_hides_no_later_block() {
+    let unclosed = format!("```raft-story\n{}", STORY.trim_end());
+    let later = format!("!!! tip\n{}", story(FALSE_CLAIM)).replace('\n', "\n    ");
+    for first in [
+        format!("!!! note\n{unclosed}").replace('\n', "\n    ") + "\n",
+        format!("````{{note}}\n{unclosed}\n````"),
+    ] {
+        let page = format!("{first}\n{later}");
+        assert_eq!(findings("a.md", page, 1), ["2 warning", "11 error"]);
     }
 }
 
@@ -141,6 +159,7 @@ fn a_finding_in_html_has_its_line_in_the_file() {
 fn quoted_examples_do_not_count_and_no_block_is_no_pass() {
     let (block, tag) = (story(STORY), format!("<raft-logs>{TABLE}</raft-logs>"));
     for (name, text) in [
+        ("a.md", format!("````{{code-block}} md\n{block}````\n")),
         ("a.md", format!("````markdown\n{block}````\n")),
         ("a.md", format!("    {}", block.replace('\n', "\n    "))),
         ("a.md", format!("<!--\n{block}\n{tag}-->\n")),

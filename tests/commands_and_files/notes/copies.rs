@@ -5,7 +5,10 @@ use pulldown_cmark::{Event, Parser, Tag};
 use super::{FALSE_CLAIM, MARKUP, Notes, QUESTIONS, STORY, TABLE, findings, story, table};
 use crate::program::{files_in, stderr, stdout};
 
-const IMAGE: &str = "![A story about Raft. (1) A leads.](./raft-a.md-1.svg)";
+const IMAGE: &str = concat!(
+    r#"<picture><source media="(max-width: 640px)" srcset="./raft-a.md-1-narrow.svg" />"#,
+    "![A story about Raft. (1) A leads.](./raft-a.md-1.svg)</picture>"
+);
 
 fn copied(bytes: impl AsRef<[u8]>) -> Notes {
     let notes = Notes::with("a.md", bytes);
@@ -64,7 +67,8 @@ fn an_image_joins_no_neighbour_and_stays_in_its_list_or_quotation() {
 
 #[test]
 fn markup_in_a_caption_stays_text() {
-    let notes = copied(story(MARKUP));
+    let notes = Notes::with("a.md", story(MARKUP));
+    notes.run("a.md --out out --images plain", 0);
     let (page, mut alt) = (notes.read("out/a.md"), String::new());
     for event in Parser::new(&page) {
         match event {
@@ -204,7 +208,7 @@ fn a_picture_keeps_the_id_of_its_block_or_tag() {
             .read("out/a.md")
             .starts_with(r#"<a id="a&#60;b"></a>!["#)
     );
-    assert!(notes.read("out/b.html").starts_with(r#"<img id="first" "#));
+    assert!(notes.read("out/b.html").contains(r#"<img id="first" "#));
 }
 
 #[test]

@@ -1,8 +1,10 @@
-//! Tests `raftarium notes` and its adapters. `tests/embeds/built.mjs` tests them in real generators and a browser.
+//! Tests `raftarium notes` and its adapters. `tests/embeds/built.mjs` tests them in real generators and a browser,
+//! and `tests/documents` opens the files that pandoc writes.
 
 mod adapters;
 mod checking;
 mod copies;
+mod images;
 mod live;
 mod shared_cases;
 

@@ -22,6 +22,11 @@ const REAL_TIME: &str = "real_time::";
 /// The modules that hold the tests that need a Go with which virtual time works.
 const VIRTUAL_TIME: [&str; 2] = ["go_test::with_go::", "with_go::virtual_time::"];
 
+/// The version of `pypandoc_binary` that has pandoc 3.9.
+pub(super) const WITH_PANDOC_3: &str = "1.17";
+/// The version that has pandoc 2.19.
+pub(super) const WITH_PANDOC_2: &str = "1.11";
+
 /// Skips the tests of memory, which mean nothing unless they run for long.
 pub(super) const WITHOUT_LONG_RUNS: [&str; 3] = ["--", "--skip", "_keeps_its_budget"];
 
@@ -218,6 +223,17 @@ pub(super) fn packages() -> Commands {
         .arg("tests/commands_and_files/package/install.mjs")
         .arg(package::program::of_the_tests()?);
     Ok(vec![install])
+}
+
+/// Returns the command for some modules of `tests/documents`. `wheel` is the version of the package that brings pandoc.
+pub(super) fn documents(wheel: &str, modules: &[&str]) -> Result<Command, Failure> {
+    let mut python = command(tools::from_pypi("pypandoc_binary", wheel)?.join("python"));
+    python
+        .args(["-B", "-m", "unittest"])
+        .args(modules)
+        .current_dir(root().join("tests/documents"))
+        .env("RAFTARIUM_PROGRAM", package::program::build_for_tests()?);
+    Ok(python)
 }
 
 // --- browsers ---

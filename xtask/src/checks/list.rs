@@ -5,11 +5,11 @@ use super::changed::Input::{
     self, Benchmarks, Cases, CommandLine, EmbedTests, Examples, Go, Libraries, Manual, NativeTests,
     Page, PageSpecs, PageTestSupport, Python, Rust, WasmTests,
 };
-use super::commands::{self, cargo_with};
+use super::commands::{self, WITH_PANDOC_3, cargo_with};
 use super::{Check, Tier, wide, wine};
 use crate::programs::{
-    CHROMEDRIVER, CHROMIUM, DISPLAY, FIREFOX, GO, MINGW, NODE, NPM, PYTHON, UNZIP, VENV, WEBKIT,
-    WINE,
+    CHROMEDRIVER, CHROMIUM, DISPLAY, FIREFOX, GO, LATEX, LATIN_MODERN, MINGW, NODE, NPM, PDFTOTEXT,
+    PGF, PYTHON, RSVG, UNZIP, VENV, WEBKIT, WINE,
 };
 use crate::{build, docs, package, promises};
 
@@ -294,6 +294,14 @@ pub(super) const CHECKS: &[Check] = &[
         ..USUAL
     },
     Check {
+        name: "documents",
+        about: "the pictures in pandoc's pptx, docx and other files",
+        inputs: &[Libraries, CommandLine, NativeTests],
+        needs: &[&VENV, &RSVG],
+        commands: || Ok(vec![commands::documents(WITH_PANDOC_3, &["office"])?]),
+        ..USUAL
+    },
+    Check {
         name: "page-webkit",
         about: "the page's smoke test in WebKit",
         inputs: SITE_TESTS,
@@ -422,6 +430,14 @@ pub(super) const CHECKS: &[Check] = &[
         built_by: &["shipped"],
         after: &["embeds-node", "embeds-python", "embeds"],
         commands: wide::embeds,
+        ..USUAL
+    },
+    Check {
+        name: "wide-documents",
+        about: "articles and Beamer through LaTeX, and pandoc 2",
+        tier: Tier::Wide,
+        needs: &[&VENV, &RSVG, &LATEX, &PGF, &LATIN_MODERN, &PDFTOTEXT],
+        commands: wide::documents,
         ..USUAL
     },
     Check {

@@ -56,6 +56,13 @@ pub(super) fn page() -> Commands {
     Ok(vec![tests])
 }
 
+pub(super) fn documents() -> Commands {
+    Ok(vec![
+        commands::documents(commands::WITH_PANDOC_3, &["latex"])?,
+        commands::documents(commands::WITH_PANDOC_2, &["office", "latex"])?,
+    ])
+}
+
 pub(super) fn embeds() -> Commands {
     let mut groups = vec![commands::embeds("node")?, commands::embeds("python")?];
     groups.extend(commands::embeds_in_firefox()?);

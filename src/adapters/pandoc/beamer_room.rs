@@ -1,0 +1,130 @@
+//! Estimates the room that the text of a Beamer slide leaves for its figures.
+//!
+//! The filter runs before LaTeX, and so can only count characters. All lengths are in pixels of a slide that is 720 high,
+//! with Beamer's usual type of 11 pt. For example, a paragraph of two lines takes 2 × 36 + 16 = 88 of the 570 pixels
+//! below the heading. That leaves 482, which is enough for a story.
+
+use crate::notes::BlockKind;
+use crate::story::SlideArea;
+use serde_json::Value;
+
+use super::code::{self, MarkedCode};
+use super::deck;
+use super::nodes::{self, Attributes};
+
+pub(super) const CAPTION_HEIGHT: i32 = 56;
+const LINE_HEIGHT: i32 = 36;
+const PARAGRAPH_GAP: i32 = 16;
+const CHARACTER_WIDTH: i32 = 14;
+/// A guess for an image or a drawing of the author's, whose size the filter does not know.
+const IMAGE_HEIGHT: i32 = 300;
+/// A story with five replicas needs about this height for legible labels.
+const STORY_HEIGHT: i32 = 450;
+const TABLE_ROW_HEIGHT: i32 = 50;
+/// A figure gets this height even in a column that is already full.
+const HEIGHT_MIN: i32 = 200;
+/// The width that pandoc gives to a column that names none.
+const COLUMN_PERCENT: i32 = 48;
+
+/// Returns the room below a heading, for the aspect ratio in the document's metadata.
+pub(super) fn below_heading(metadata: &Value) -> SlideArea {
+    // The ratio is written as `aspectratio: 169` or as `classoption: aspectratio=1610`.
+    let ratio = nodes::text_of(&metadata["aspectratio"]);
+    let options = nodes::text_of(&metadata["classoption"]);
+    if ratio.starts_with("16") || options.contains("aspectratio=16") {
+        SlideArea::BEAMER_WIDE
+    } else {
+        SlideArea::BEAMER
+    }
+}
+
+/// True if the text among these blocks leaves enough room for each figure.
+pub(super) fn fits(blocks: &[Value], area: SlideArea) -> bool {
+    let height = height_for_each_figure(blocks, area);
+    let mut figures = blocks.iter().flat_map(code::all_in);
+    figures.all(|figure| height_needed(&figure) <= height)
+}
+
+/// Returns the area for each figure among blocks that lie below one another.
+pub(super) fn for_each_figure(blocks: &[Value], area: SlideArea) -> SlideArea {
+    SlideArea {
+        width: area.width,
+        height: height_for_each_figure(blocks, area).max(HEIGHT_MIN),
+    }
+}
+
+/// Returns one column's part of the area of all columns.
+pub(super) fn of_column(column: &Value, area: SlideArea) -> SlideArea {
+    let width = Attributes::of(column).take("width").unwrap_or_default();
+    SlideArea {
+        width: area.width * nodes::percent(&width).unwrap_or(COLUMN_PERCENT) / 100,
+        height: area.height,
+    }
+}
+
+fn height_for_each_figure(blocks: &[Value], area: SlideArea) -> i32 {
+    let mut free = area.height;
+    let mut figure_count = 0;
+    for block in blocks {
+        if nodes::has_class(block, "columns") && code::is_in(block) {
+            // Columns count as one figure, because their text lies beside the picture.
+            figure_count += 1;
+        } else {
+            figure_count += code::all_in(block).len();
+            free -= text_height(block, area.width);
+        }
+    }
+    free / capped(figure_count).max(1)
+}
+
+fn height_needed(figure: &MarkedCode) -> i32 {
+    match figure.kind {
+        BlockKind::Story => STORY_HEIGHT,
+        BlockKind::Table => {
+            // One more row has the indexes.
+            let rows = capped(figure.text.lines().count() + 1);
+            STORY_HEIGHT.min(rows * TABLE_ROW_HEIGHT)
+        }
+    }
+}
+
+/// Returns the height of everything in a node but our figures.
+fn text_height(node: &Value, width: i32) -> i32 {
+    if is_latex_environment(node) || node["t"] == "Image" {
+        return IMAGE_HEIGHT;
+    }
+    if !deck::is_visible(node) || MarkedCode::read(node).is_some() {
+        return 0;
+    }
+    let mut height = match node["t"].as_str() {
+        Some("Para" | "Header" | "CodeBlock") => lines_height(node, width) + PARAGRAPH_GAP,
+        Some("Plain") => lines_height(node, width),
+        Some("BulletList" | "OrderedList") => PARAGRAPH_GAP,
+        Some("DisplayMath" | "LineBlock") => 2 * LINE_HEIGHT,
+        _ => 0,
+    };
+    for child in nodes::children(node) {
+        height += text_height(child, width);
+    }
+    height
+}
+
+/// True for raw LaTeX such as a drawing or a table.
+fn is_latex_environment(node: &Value) -> bool {
+    let markup = node["c"][1].as_str().unwrap_or_default();
+    node["t"] == "RawBlock" && markup.contains("\\begin")
+}
+
+fn lines_height(node: &Value, width: i32) -> i32 {
+    let mut line_count = 0;
+    for line in nodes::text_of(node).lines() {
+        // Counting bytes allows for wide characters, such as Chinese ones.
+        line_count += 1 + capped(line.len()) * CHARACTER_WIDTH / width.max(CHARACTER_WIDTH);
+    }
+    line_count * LINE_HEIGHT
+}
+
+/// Converts a count. Anything beyond a thousand fills a slide anyway.
+fn capped(count: usize) -> i32 {
+    i32::try_from(count.min(1_000)).expect("it is small")
+}

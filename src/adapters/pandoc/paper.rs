@@ -1,0 +1,144 @@
+//! Puts a story or a table into a document without scripts, such as a PDF, a `.docx` file or an EPUB.
+//!
+//! A block with a caption becomes one of pandoc's figures, just as `![An election](a.svg){#fig:vote}` does. LaTeX numbers
+//! it, and `\ref{fig:vote}` gives that number. A block without a caption stays where it is written.
+//!
+//! A picture cannot be divided between pages. So a tall story is drawn in *parts*, each with some of its steps. The last
+//! part has the legend and the caption.
+
+use serde_json::Value;
+
+use super::code::MarkedCode;
+use super::drawer::Drawer;
+use super::nodes::{self, Attributes, ImageNode, raw_latex};
+use super::target::{Medium, Target};
+use crate::notes::{Image, PrintedFigure, Severity, Sheet};
+
+/// LaTeX fails if too many figures wait for their pages. It is made to print them after this many parts.
+const WAITING_PARTS_MAX: usize = 12;
+/// A picture that is as wide as its sheet shrinks to about this size on a page with usual margins.
+const PRINTED_PERCENT: i32 = 85;
+const SHRUNK: &str = "A picture is shrunk to fit the page, so its text is small. Divide a long step with another caption, or show fewer entries.";
+
+/// Returns the node of a block's figure, unless the block has an error.
+pub(super) fn figure(code: &MarkedCode, drawer: &mut Drawer) -> Option<Value> {
+    let target = drawer.target;
+    let attributes = code.attributes_with_id();
+    let caption = caption_of(code);
+    let mut sheet = target.sheet();
+    sheet.width = code.share_of(sheet.width);
+    if caption.is_none() {
+        // Text does not move around these parts, so tall ones would leave much of a page empty.
+        sheet.height /= 2;
+    }
+    let printed = drawer.draw(code, |block, locale| {
+        if target.medium == Medium::Paper {
+            block.use_print_view();
+        }
+        let printed = block.printed(sheet, locale)?;
+        let is_illegible = |part| shrinks_by_a_fifth(part, target.sheet());
+        if printed.own_width.is_none() && printed.parts.iter().any(is_illegible) {
+            block.note(None, Severity::Warning, SHRUNK);
+        }
+        Some(printed)
+    })?;
+
+    let mut images = Vec::new();
+    for part in &printed.parts {
+        let width = shown_width(part, &printed, code, target.sheet());
+        images.push(ImageNode {
+            description: part.alt.clone(),
+            address: drawer.pictures.address_of(part),
+            attributes: Attributes::pair("width", width),
+            ..ImageNode::default()
+        });
+    }
+    let mut blocks = Vec::new();
+    let set_up = drawer.pictures.latex_before(images.first()?);
+    if !set_up.is_empty() {
+        blocks.push(nodes::plain(&set_up));
+    }
+    let Some(caption) = caption else {
+        blocks.extend(images.iter().map(|image| in_place(image, target)));
+        return Some(nodes::div(&attributes, &blocks));
+    };
+    let last = images.pop()?;
+    blocks.extend(earlier_parts(&images, target));
+    blocks.push(captioned(last, attributes, caption, target));
+    Some(nodes::div(&Attributes::default(), &blocks))
+}
+
+/// An id such as `fig:vote` asks for a number too, so it counts as an empty caption.
+fn caption_of(code: &MarkedCode) -> Option<&str> {
+    let id = &code.attributes.id;
+    match &code.caption {
+        Some(caption) => Some(caption),
+        None if id.starts_with("fig:") || id.starts_with("fig-") => Some(" "),
+        None => None,
+    }
+}
+
+fn shrinks_by_a_fifth(part: &Image, page: Sheet) -> bool {
+    part.height * 4 / 5 > page.height || part.width * 4 / 5 > page.width
+}
+
+/// Returns the value of an image's attribute `width`. A share of the line suits any margins, so only an author's own
+/// length is given in pixels.
+fn shown_width(part: &Image, figure: &PrintedFigure, code: &MarkedCode, page: Sheet) -> String {
+    // A single step or a table may be taller than a page, and must then shrink.
+    let width_max = page
+        .width
+        .min(part.width * page.height / part.height.max(1));
+    let wanted = match (code.width_percent, figure.own_width) {
+        (Some(percent), _) => percent,
+        (None, Some(pixels)) if 100 * pixels <= PRINTED_PERCENT * width_max => {
+            return format!("{pixels}px");
+        }
+        (None, Some(pixels)) => 100 * pixels / (page.width * PRINTED_PERCENT / 100),
+        (None, None) => 100 * part.width / page.width,
+    };
+    format!("{}%", wanted.min(100 * width_max / page.width).max(1))
+}
+
+/// Returns a paragraph with only an image, which is no figure.
+fn in_place(image: &ImageNode, target: Target) -> Value {
+    if target.is_latex() {
+        return nodes::paragraph(&[raw_latex(r"\noindent{}"), image.to_json()]);
+    }
+    nodes::paragraph(&[image.to_json()])
+}
+
+/// Returns the parts before the one with the caption.
+///
+/// LaTeX moves a figure to where it fits, but keeps the order of figures. So there, these parts are figures too. Without a
+/// caption they take no number.
+fn earlier_parts(images: &[ImageNode], target: Target) -> Vec<Value> {
+    let mut blocks = Vec::new();
+    for (number, image) in (1..).zip(images) {
+        if !target.is_latex() {
+            blocks.push(in_place(image, target));
+            continue;
+        }
+        blocks.push(nodes::plain(&[
+            raw_latex(r"\begin{figure}\centering{}"),
+            image.to_json(),
+            raw_latex(r"\end{figure}"),
+        ]));
+        if number % WAITING_PARTS_MAX == 0 {
+            blocks.push(nodes::raw_block("latex", r"\clearpage"));
+        }
+    }
+    blocks
+}
+
+fn captioned(mut image: ImageNode, attributes: Attributes, caption: &str, target: Target) -> Value {
+    if target.has_figure_node {
+        return nodes::figure(&attributes, caption, &nodes::plain(&[image.to_json()]));
+    }
+    // In pandoc 2, a figure is an image whose title begins with `fig:`. Its description is the caption.
+    image.title = format!("fig:{}", image.description);
+    image.description = caption.into();
+    image.attributes.id = attributes.id;
+    image.attributes.classes = attributes.classes;
+    nodes::paragraph(&[image.to_json()])
+}

@@ -1,0 +1,99 @@
+//! Tests the images of `notes --out` for phones, site generators and slides.
+
+use super::{Notes, STORY, story};
+use crate::program::stdout;
+
+const TWO_STEPS: &str = "replicas: A B C\nA wins\n> One.\nA crashes\n> Two.\n";
+
+fn width_of(svg: &str) -> u32 {
+    let picture = roxmltree::Document::parse(svg).unwrap();
+    let width = picture.root_element().attribute("width").unwrap();
+    width.parse().unwrap()
+}
+
+/// Returns the lines of a deck's copy that are not empty, with `@` for each image.
+fn deck(markdown: &str) -> String {
+    let notes = Notes::with("a.md", markdown.replace('@', &story(TWO_STEPS)));
+    notes.run("a.md --out out --layout slide", 0);
+    let copy = notes.read("out/a.md");
+    let lines: Vec<&str> = copy
+        .lines()
+        .filter(|line| !line.is_empty())
+        .map(|line| if line.starts_with("![") { "@" } else { line })
+        .collect();
+    lines.join(" ")
+}
+
+#[test]
+fn a_phone_gets_a_picture_that_it_need_not_shrink() {
+    let notes = Notes::with("a.md", story(STORY));
+    notes.run("a.md --out out", 0);
+    assert!(
+        notes
+            .read("out/a.md")
+            .contains("srcset=\"./raft-a.md-1-narrow.svg\"")
+    );
+    assert_eq!(width_of(&notes.read("out/raft-a.md-1-narrow.svg")), 328);
+    assert_eq!(width_of(&notes.read("out/raft-a.md-1.svg")), 760);
+}
+
+#[test]
+fn a_generator_gets_one_narrow_image_in_markdown_also_for_a_tag() {
+    let tag = format!("<raft-story>\n{STORY}</raft-story>\n");
+    let notes = Notes::with("a.md", format!("{tag}\n<div>\n{tag}</div>\n"));
+    notes.write("site/mkdocs.yml", "");
+    notes.run("a.md --out site/docs", 0);
+    let copy = notes.read("site/docs/a.md");
+    assert!(
+        copy.starts_with("![") && copy.contains("<div>\n<img "),
+        "{copy}"
+    );
+    assert_eq!(width_of(&notes.read("site/docs/raft-a.md-1.svg")), 400);
+
+    notes.run("a.md --out site/docs --images responsive", 0);
+    assert!(notes.read("site/docs/a.md").starts_with("<picture>"));
+}
+
+#[test]
+fn hugo_gets_addresses_from_the_root_or_else_a_warning() {
+    let notes = Notes::with("notes/week 1/a.md", story(STORY));
+    notes.write("hugo.toml", "");
+    assert!(stdout(&notes.run("notes --out content", 0)).contains("--image-prefix"));
+    let output = notes.run("notes --out content --image-prefix /raft/", 0);
+    assert!(stdout(&output).contains(" 0 warnings"));
+    let copy = notes.read("content/week 1/a.md");
+    assert!(copy.ends_with("](/raft/week%201/raft-a.md-1.svg)\n"));
+}
+
+#[test]
+fn a_theme_fixes_the_colours_unless_a_block_has_its_own() {
+    let blocks =
+        ["", "# theme=light\n", "# theme=dark\n"].map(|line| story(&format!("{line}{STORY}")));
+    let notes = Notes::with("a.md", blocks.concat());
+    notes.run("a.md --out out --theme light", 0);
+    let [usual, light, dark] =
+        [1, 2, 3].map(|number| notes.read(&format!("out/raft-a.md-{number}.svg")));
+    assert!(usual == light && usual != dark);
+}
+
+#[test]
+fn each_step_gets_a_slide_below_its_heading() {
+    for (written, expected) in [
+        ("@", "@ --- @"),
+        (
+            "# A\n\n---\n## B\n@<!-- a -->\n\n---\nC",
+            "# A --- ## B @ --- ## B @ <!-- a --> --- C",
+        ),
+        (
+            "# A\nBefore\n@After",
+            "# A Before --- # A @ --- # A @ --- # A After",
+        ),
+        ("# A\n@@", "# A @ --- # A @ --- # A @ --- # A @"),
+        (
+            "---\nheadingDivider: 1\n---\n# A\n@# B",
+            "--- headingDivider: 1 --- # A @ # A @ # B",
+        ),
+    ] {
+        assert_eq!(deck(written), expected);
+    }
+}
