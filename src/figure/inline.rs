@@ -1,4 +1,18 @@
 //! Draws the parts of a table for a page that has its sentences as HTML.
+//!
+//! Every entry stays visible in a narrow picture. The cells first get narrower, and then the logs wrap into *bands*.
+//! A row's *note*, such as “can win”, is in the last band:
+//!
+//! ```text
+//!     1 2 3 4 5 6
+//! a   1 1 1 4 4 5
+//! b   1 1 1 4
+//!     7 8
+//! a   5 6    can win
+//! b          cannot win
+//! ```
+
+use std::ops::Range;
 
 use raftarium_sentence::Text;
 
@@ -7,14 +21,16 @@ use super::svg::{
     BASELINE, FATES, GAP, MARGIN, PROSE, ROW, TOP, draw_indexes, draw_row, log_painter, style_of,
 };
 use super::{Answers, Table, words};
-use crate::svg::log::{SWATCH, swatch};
+use crate::svg::log::{CELL_PADDING, LogPainter, SWATCH, TERM_FONT, swatch};
 use crate::svg::typeset::Font;
-use crate::svg::{Colours, Svg, Translate};
+use crate::svg::{Colours, Svg, Translate, fitting, share};
 
 /// The distance between the lines of a note below a row.
 const NOTE_LINE: i32 = 15;
+/// The least room after the last cell of a band.
+const RIGHT_MARGIN: i32 = 4;
 
-/// Draws the rows. Their notes go below them if they don't fit beside them into `room`.
+/// Draws the rows for a page that has `room` pixels. The picture is only as wide as its contents.
 pub(crate) fn rows(
     table: &Table,
     answers: Option<&Answers>,
@@ -22,48 +38,37 @@ pub(crate) fn rows(
     colours: &Colours,
     translate: Translate,
 ) -> String {
-    let (logs, columns) = log_painter(table, colours);
-    let notes: Vec<_> = (0..table.rows.len())
-        .map(|row| translate(&words::row_note(table, answers, row)))
-        .collect();
-    let notes_x = logs.left_of(columns) + GAP;
-    let fit_beside = notes.iter().all(|note| notes_x + PROSE.width(note) <= room);
-    let (mut svg, mut top, width) = (Svg::default(), TOP, room.max(notes_x));
-    draw_indexes(&mut svg, &logs, table, columns);
-    for (number, (row, note)) in table.rows.iter().zip(&notes).enumerate() {
-        draw_row(
-            &mut svg,
-            &logs,
-            row,
-            top,
-            answers.map_or(&[], |it| &it.fates[number]),
-        );
-        for cell in answers
-            .iter()
-            .flat_map(|it| &it.marked)
-            .filter(|cell| cell.row == number)
-        {
-            logs.alarm(&mut svg, cell.index - table.first_index, top);
-        }
-        if fit_beside {
-            svg.text(notes_x, top + BASELINE, PROSE, note)
-                .fill(&colours.muted);
-        } else if !note.is_empty() {
-            let left = logs.left.min(room / 3);
-            for line in PROSE.wrap(note, room - left) {
-                svg.text(left, top + ROW + 4, PROSE, &line)
-                    .fill(&colours.muted);
-                top += NOTE_LINE;
-            }
-        }
-        top += ROW;
+    let (mut logs, column_count) = log_painter(table, colours);
+    let room_for_cells = room - logs.left - RIGHT_MARGIN;
+    let even_width = share(room_for_cells, column_count) - logs.sizes.gap;
+    if even_width >= narrowest_cell(table, column_count) {
+        logs.cell_width = logs.cell_width.min(even_width);
+    }
+    let columns_per_band = fitting(room_for_cells, logs.cell_width + logs.sizes.gap).max(1);
+
+    let mut notes = Vec::new();
+    for row in 0..table.rows.len() {
+        notes.push(translate(&words::row_note(table, answers, row)));
+    }
+    let mut picture = RowsPicture {
+        table,
+        answers,
+        logs,
+        room,
+        svg: Svg::default(),
+        right: 0,
+        bottom: 0,
+    };
+    for start in (0..column_count).step_by(columns_per_band) {
+        let end = column_count.min(start + columns_per_band);
+        let is_last = end == column_count;
+        picture.add_band(start..end, if is_last { &notes } else { &[] });
     }
     if let Some(term) = table.term {
-        svg.text(MARGIN, top + 10, PROSE, &translate(&highest_term(term)))
-            .fill(&colours.ink);
-        top += NOTE_LINE;
+        picture.add_remark(&translate(&highest_term(term)));
     }
-    element(svg, width, top)
+    let width = (picture.right + MARGIN).min(room).max(picture.right);
+    element(picture.svg, width, picture.bottom)
 }
 
 /// Returns a swatch and a label for each fate that an entry has.
@@ -77,6 +82,118 @@ pub(crate) fn keys(answers: &Answers, colours: &Colours) -> Vec<(String, Text)> 
         (element(svg, SWATCH + 2, SWATCH + 2), fate_label(fate))
     };
     FATES.into_iter().filter(occurs).map(key).collect()
+}
+
+/// The picture of the rows, which grows downwards.
+struct RowsPicture<'a> {
+    table: &'a Table,
+    answers: Option<&'a Answers>,
+    logs: LogPainter<'a>,
+    room: i32,
+    svg: Svg,
+    /// The right edge of everything so far.
+    right: i32,
+    bottom: i32,
+}
+
+impl RowsPicture<'_> {
+    /// Adds some columns of every row. The notes go below their rows if they don't fit beside them.
+    fn add_band(&mut self, columns: Range<usize>, notes: &[String]) {
+        let part = cut_to(self.table, &columns);
+        let mut indexes = Svg::default();
+        draw_indexes(&mut indexes, &self.logs, &part, columns.len());
+        self.svg.group(indexes).at(0, self.bottom);
+        self.bottom += TOP;
+
+        let logs_right = self.logs.left_of(columns.len());
+        self.right = self.right.max(logs_right);
+        let notes_fit_beside = logs_right + GAP + PROSE.widest(notes) <= self.room;
+        for (position, row) in part.rows.iter().enumerate() {
+            let fates = self
+                .answers
+                .and_then(|answers| answers.fates[position].get(columns.start..));
+            draw_row(
+                &mut self.svg,
+                &self.logs,
+                row,
+                self.bottom,
+                fates.unwrap_or_default(),
+            );
+            self.add_alarms(position, &columns);
+            match notes.get(position).filter(|note| !note.is_empty()) {
+                Some(note) if notes_fit_beside => self.add_note(logs_right + GAP, BASELINE, note),
+                Some(note) => self.add_note_below(note),
+                None => {}
+            }
+            self.bottom += ROW;
+        }
+    }
+
+    /// Frames the row's cells that show why these logs cannot occur.
+    fn add_alarms(&mut self, row: usize, columns: &Range<usize>) {
+        let Some(answers) = self.answers else {
+            return;
+        };
+        for cell in &answers.marked {
+            let column = cell.index - self.table.first_index;
+            if cell.row == row && columns.contains(&column) {
+                self.logs
+                    .alarm(&mut self.svg, column - columns.start, self.bottom);
+            }
+        }
+    }
+
+    fn add_note_below(&mut self, note: &str) {
+        let left = self.logs.left.min(self.room / 3);
+        for line in PROSE.wrap(note, self.room - left) {
+            self.add_note(left, ROW + 4, &line);
+            self.bottom += NOTE_LINE;
+        }
+    }
+
+    /// Adds one line. Its baseline counts from the top of the current row.
+    fn add_note(&mut self, left: i32, baseline: i32, words: &str) {
+        self.svg
+            .text(left, self.bottom + baseline, PROSE, words)
+            .fill(&self.logs.colours.muted);
+        self.right = self.right.max(left + PROSE.width(words));
+    }
+
+    /// Adds a sentence below all rows.
+    fn add_remark(&mut self, words: &str) {
+        self.svg
+            .text(MARGIN, self.bottom + 10, PROSE, words)
+            .fill(&self.logs.colours.ink);
+        self.right = self.right.max(MARGIN + PROSE.width(words));
+        self.bottom += NOTE_LINE;
+    }
+}
+
+/// Returns the least width of a cell that holds every index, term and command in full.
+fn narrowest_cell(table: &Table, column_count: usize) -> i32 {
+    let last_index = table.first_index + column_count - 1;
+    let mut width = Font::SMALL.width(&last_index.to_string());
+    for row in &table.rows {
+        for (_, entry) in row.entries() {
+            let term = TERM_FONT.width(&entry.term.to_string());
+            let command = Font::SMALL.width(entry.command.as_deref().unwrap_or_default());
+            width = width.max(term.max(command) + CELL_PADDING);
+        }
+    }
+    width
+}
+
+/// Returns the table with only these columns.
+fn cut_to(table: &Table, columns: &Range<usize>) -> Table {
+    let mut part = table.clone();
+    part.first_index += columns.start;
+    for row in &mut part.rows {
+        if let Some(log) = &mut row.log {
+            log.truncate(columns.end);
+            log.drain(..columns.start.min(log.len()));
+        }
+    }
+    part
 }
 
 /// The page's style sheet sizes the element by the variable `--_width`.

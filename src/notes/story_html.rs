@@ -6,7 +6,7 @@
 //!     .raft-frames
 //!         .raft-frame   a picture at two widths, and its words; only .raft-current is visible
 //!     .raft-controls
-//! .raft-paper           a panel for each step, because a long step scrolls on a screen but wraps on paper
+//! .raft-paper           the pictures for print, which show all steps at once
 //! ```
 //!
 //! A *frame* is the view between two presses of “Next”. A step that asks the reader has two frames with the same

@@ -78,8 +78,6 @@ fn rows(table: &Table, answers: Option<&Answers>, locale: Locale) -> Html {
     Element::new("div")
         .class("raft-rows")
         .set("role", "img")
-        // A long table scrolls, also by keyboard.
-        .set("tabindex", "0")
         .set("aria-label", &locale.plain(&description))
         .containing(div("raft-wide", picture(WIDE)) + div("raft-narrow", picture(NARROW)))
 }

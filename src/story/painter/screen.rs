@@ -1,8 +1,14 @@
 //! Paints a story for a page, whose script reveals each step column by column. A *column* is one exchange of messages.
 //!
-//! A step's picture is HTML: `div.picture` holds `svg.names`, `div.lifelines` with an `svg` that may scroll, and
-//! `svg.state`. The picture's second class is `beside`, `below` or `alone`, for the place of the state. Sizes are in
-//! `em`, of 16 pixels, and all steps have the same height.
+//! A step's picture is HTML, with sizes in `em` of 16 pixels. A long step wraps into *bands*, so all of it is visible:
+//!
+//! ```text
+//! div.picture             also `beside`, `below` or `alone`, for the place of the state
+//!     div.band            svg.names and svg.columns
+//!     svg.continuation    the line between two bands
+//!     div.band
+//!     svg.state           the roles, logs and stores
+//! ```
 //!
 //! The markup shows the end of the step. After `n` of its columns, a group is visible if
 //! `data-from <= n < data-until`, where a missing bound is open. Hidden groups have `display="none"`. Each column is a
@@ -14,8 +20,10 @@ use serde::Serialize;
 
 use super::content::legend::Motion;
 use super::content::logs::TrackedLogs;
-use super::markup::wrappers::ScreenLifelines;
 use super::{Painter, content, layout, markup};
+
+/// In a story with more columns, measuring the steps outside the chosen range would delay the page.
+const MEASURED_COLUMNS_MAX: usize = 1_000;
 
 /// A story as markup for a page. The author's texts are escaped in all HTML.
 #[derive(Debug, Serialize)]
@@ -37,6 +45,9 @@ pub struct ScreenStep {
     pub warning: String,
     /// The picture, as HTML. It is empty outside the chosen range.
     pub picture: String,
+    /// The pixels by which the picture is higher because it wraps. A page keeps room for the highest picture. In a very
+    /// long story, this is 0 outside the chosen range.
+    pub wrapped_height: i32,
     /// The number of columns that play.
     pub columns: usize,
     /// The roles, logs and stores at the end, as plain text for screen readers. It is empty outside the chosen range.
@@ -63,7 +74,7 @@ pub struct ScreenQuestion {
 #[derive(Debug, Serialize)]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
 pub struct UnansweredStep {
-    /// The step. Its picture has the same size as the complete one.
+    /// The step. Its picture has the same rows and widths as the complete one.
     pub step: Box<ScreenStep>,
     /// The legend, as HTML.
     pub legend: String,
@@ -84,6 +95,10 @@ pub(super) fn pictures(painter: &Painter) -> ScreenPictures {
                 let draw = |hiding: &Painter| unanswered_step(hiding, step);
                 shown.unanswered = Some(painter.with_answers_hidden(step, draw));
             }
+        } else if painter.source.timeline.exchanges.len() <= MEASURED_COLUMNS_MAX
+            && let Some(strip) = painter.strip(step)
+        {
+            shown.wrapped_height = strip.wrapped_height(&painter.grid);
         }
         steps.push(shown);
     }
@@ -118,6 +133,7 @@ fn without_picture(painter: &Painter, step: usize) -> ScreenStep {
         caption: markup::text::html(&content::prose::caption(source, step)),
         warning: content::prose::warning_paragraph(source, step),
         picture: String::new(),
+        wrapped_height: 0,
         columns,
         description: String::new(),
         questions: questions.collect(),
@@ -135,12 +151,12 @@ fn add_picture(shown: &mut ScreenStep, painter: &Painter, step: usize, logs: &mu
         content::state::at_rest(source, step, logs, grid.slot_count())
     };
     let state = layout::state::playing(grid, &block);
-    let lifelines = painter.strip(step).map(|strip| ScreenLifelines {
-        names: layout::names::place(grid),
-        columns: strip.playing(grid, content::descriptions::of_columns(source, step)),
-    });
-    let theme = painter.theme();
-    shown.picture = markup::wrappers::picture(grid.arrangement, lifelines.as_ref(), &state, theme);
+    let mut bands = Vec::new();
+    if let Some(strip) = painter.strip(step) {
+        bands = strip.playing(grid, content::descriptions::of_columns(source, step));
+        shown.wrapped_height = strip.wrapped_height(grid);
+    }
+    shown.picture = markup::wrappers::picture(grid.arrangement, &bands, &state, painter.theme());
     shown.description = content::descriptions::of_state(source, step, logs);
 }
 

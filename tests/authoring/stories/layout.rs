@@ -75,6 +75,34 @@ fn a_picture_on_screen_has_its_own_size_at_sixteen_pixels_per_em() {
 }
 
 #[test]
+fn a_long_step_on_screen_wraps_within_the_width_and_shows_no_earlier_step() {
+    let story = played(
+        "replicas: A B C D; A wins; > One; B times out; D times out; B asks C; D asks A; \
+         B asks A D; D asks B C; > Two",
+    );
+    for width in [280, 328, 360, 500] {
+        let options = PictureOptions {
+            width,
+            ..PictureOptions::default()
+        };
+        let step = &Painter::new(&story, &options, &Text::english)
+            .screen()
+            .steps[1];
+        let document = Document::parse(&step.picture).unwrap();
+        let with_class = |class| {
+            let nodes = document.descendants();
+            nodes.filter(move |node| node.attribute("class") == Some(class))
+        };
+        for (names, columns) in with_class("names").zip(with_class("columns")) {
+            let right = numbers(names, "viewBox")[2] + numbers(columns, "viewBox")[2];
+            assert!(right <= f64::from(width), "{right} of {width}");
+        }
+        assert_eq!(with_class("exchange").count(), step.columns);
+        assert_eq!(with_class("earlier").count(), 0);
+    }
+}
+
+#[test]
 fn a_column_with_signs_of_harm_stays_narrow() {
     let markup = on_screen(&example("figure-8-with-the-bug"));
     let document = Document::parse(&markup).unwrap();

@@ -37,6 +37,8 @@ test("a story far below the screen reads, prints, saves and takes the focus, and
 test("a story keeps its height through its steps, and the reader takes over and returns", async ({
   page,
 }) => {
+  // Some steps wrap at this width, and others don't.
+  await page.setViewportSize({ width: 320, height: 740 });
   const story = await notes(page, `<raft-story>${FAULTS}</raft-story>`);
   const seen = await story.evaluate(async (story: RaftStory) => {
     await story.ready;
@@ -51,6 +53,7 @@ test("a story keeps its height through its steps, and the reader takes over and 
     return { lines, heights: heights.size };
   });
   expect(seen).toEqual({ lines: [5, 7, 9, 12, 9], heights: 1 });
+  await page.setViewportSize({ width: 1280, height: 720 });
   const painted = await page.evaluateHandle(() => {
     const [texts, { fillText }] = [new Set<string>(), CanvasRenderingContext2D.prototype];
     CanvasRenderingContext2D.prototype.fillText = function (text, ...place) {
@@ -135,8 +138,11 @@ test("a step plays in order, pauses and skips, and the arrow keys stay in the st
   await expect(story.locator(".state [display=inline]", { hasText: "x=a" })).toHaveCount(0);
   await button(story, "Skip to the end of this step").click();
   await expect(story.locator(".state .replica[display=inline]", { hasText: "x=a" })).toHaveCount(3);
-  await expect(drawn.last()).toBeInViewport();
-  await expect(story.locator(".more.before")).toBeVisible();
+  // The step wraps, so that its beginning and its end are both visible.
+  await expect(story.locator(".continuation").first()).toBeVisible();
+  for (const exchange of await drawn.all()) {
+    await expect(exchange).toBeInViewport({ ratio: 0.99 });
+  }
   await button(story, "Narration").click();
   await expect(story.locator(".narration [aria-current]")).toContainText("y=b waits");
   await drawn.nth(1).focus();

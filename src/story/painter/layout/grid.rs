@@ -9,7 +9,7 @@
 //!   B             ─────▸✓───────────   follower  1 1
 //! ```
 //!
-//! On paper, the lifelines of a long step wrap. Only their last part has the state beside it, and gets `last_room()`. The
+//! The lifelines of a long step wrap. Only their last part has the state beside it, and gets `last_room()`. The
 //! earlier parts get `full_room()`. From the top, each has a two-line heading, the client's row if any, and the rows.
 
 use super::state_widths::StateWidths;

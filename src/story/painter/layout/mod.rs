@@ -29,7 +29,7 @@
 //! | `grid`, with `state_widths` | finds the measures that all steps share |
 //! | `measure` | fits a column's texts, and finds its width |
 //! | `column`, with `lines` and `arrows` | places the contents of a column |
-//! | `strip` | joins columns, which wrap on paper and play on a screen |
+//! | `strip` | joins columns, and wraps those of a long step |
 //! | `names`, `legend`, and `state` with `state_places`, `row`, `footer` and `marks` | place these parts |
 //! | `paragraph` | wraps a caption |
 //! | `slide` | places the same parts on slides |

@@ -3,8 +3,8 @@
 //! Each replica has a horizontal *lifeline*, and a *column* is one exchange of messages between the lifelines. The *state*
 //! is the block of roles, logs and stores. A `CrossSection` is the look of all lifelines between two columns.
 //!
-//! A short step fills its spare room with the faded end of the earlier steps. A long one scrolls on a screen. On
-//! paper it wraps into *bands*, as a musical score does, and only the last band has the state beside it:
+//! A short step fills its spare room with the faded end of the earlier steps. A long one shows no earlier steps,
+//! and wraps into *bands*, as a musical score does, and only the last band has the state beside it:
 //!
 //! ```text
 //! names │ column 1 │ column 2 │ column 3 │ column 4
@@ -26,6 +26,7 @@ use crate::story::painter::content::state::Period;
 use crate::story::painter::drawing::{
     BoxKind, Drawing, GroupKind, Ink, Rect, Shape, SizedDrawing, point,
 };
+use crate::svg::times;
 
 /// The measured columns of a step's picture.
 pub(crate) struct Strip {
@@ -34,6 +35,14 @@ pub(crate) struct Strip {
     own: Vec<MeasuredColumn>,
     /// The look of the lifelines after the last column.
     end: CrossSection,
+}
+
+/// A band for a screen. Its parts are apart, because the page uncovers only the columns while a step plays.
+pub(crate) struct PlayingBand {
+    pub names: SizedDrawing,
+    pub columns: SizedDrawing,
+    /// The line that says `continued below`. The last band has none.
+    pub continuation: Option<SizedDrawing>,
 }
 
 impl Strip {
@@ -62,25 +71,41 @@ impl Strip {
         self.earlier.len()
     }
 
-    /// Returns the strip in one piece, whose columns appear one by one. `details` has an item for each of them.
-    pub(crate) fn playing(&self, grid: &Grid, details: Vec<ColumnDetails>) -> SizedDrawing {
-        let mut drawing = self.opening(grid, self.lines_before(0));
-        let mut x = width_with_lead(grid, &self.earlier);
-        // The page counts the columns that have played. Each column appears at its own count, and then stays.
-        for (count, (column, details)) in (1..).zip(self.own.iter().zip(details)) {
-            let kind = GroupKind::Exchange(Period::since(count));
-            drawing.group_at(point(x, 0), kind, with_details(grid, column, details));
-            x += column.width;
+    /// Returns the bands for a screen, where the columns appear one by one. `details` has an item for each column.
+    pub(crate) fn playing(&self, grid: &Grid, details: Vec<ColumnDetails>) -> Vec<PlayingBand> {
+        let mut details = details.into_iter();
+        let mut bands = Vec::new();
+        for columns in self.divide_into_bands(grid) {
+            let mut drawing = self.opening(grid, self.lines_before(columns.start));
+            let mut x = width_with_lead(grid, &self.earlier);
+            // The page counts the columns that have played. Each column appears at its own count, and then stays.
+            for (position, details) in columns.clone().zip(&mut details) {
+                let column = &self.own[position];
+                let kind = GroupKind::Exchange(Period::since(position + 1));
+                drawing.group_at(point(x, 0), kind, with_details(grid, column, details));
+                x += column.width;
+            }
+            // The rest of the lifelines appears with the band's last column.
+            let width = self.band_width(grid, &columns).max(x);
+            let rest = lines::empty_stretch(grid, self.lines_before(columns.end), x..width);
+            drawing.group(GroupKind::Timed(Period::since(columns.end)), rest);
+            bands.push(PlayingBand {
+                names: names::place(grid),
+                columns: SizedDrawing {
+                    drawing,
+                    width,
+                    height: grid.strip_height(),
+                },
+                continuation: (columns.end < self.own.len()).then(|| continuation(grid)),
+            });
         }
-        // The rest of the lifelines appears with the last column.
-        let width = x.max(grid.last_room());
-        let rest = lines::empty_stretch(grid, &self.end, x..width);
-        drawing.group(GroupKind::Timed(Period::since(self.own.len())), rest);
-        SizedDrawing {
-            drawing,
-            width,
-            height: grid.strip_height(),
-        }
+        bands
+    }
+
+    /// Returns the height that wrapping adds on a screen, which is that of all bands but the last.
+    pub(crate) fn wrapped_height(&self, grid: &Grid) -> i32 {
+        let band_height = grid.strip_height() + continuation(grid).height;
+        times(self.divide_into_bands(grid).len() - 1, band_height)
     }
 
     /// Adds the strip in bands, each with the names, from `top` downwards. Returns the bottom of the last band.
@@ -88,11 +113,7 @@ impl Strip {
         let mut y = top;
         for columns in self.divide_into_bands(grid) {
             let is_last = columns.end == self.own.len();
-            let width = if is_last {
-                grid.last_room()
-            } else {
-                grid.full_room()
-            };
+            let width = self.band_width(grid, &columns);
             let band = self.place_band(grid, columns, width);
             drawing.group_at(point(0, y), GroupKind::Plain, names::place(grid).drawing);
             drawing.group_at(point(grid.names_width, y), GroupKind::Plain, band);
@@ -120,6 +141,14 @@ impl Strip {
             let count = count_fitting(grid, rest, grid.full_room()).clamp(1, rest.len() - 1);
             bands.push(start..start + count);
             start += count;
+        }
+    }
+
+    fn band_width(&self, grid: &Grid, columns: &Range<usize>) -> i32 {
+        if columns.end == self.own.len() {
+            grid.last_room()
+        } else {
+            grid.full_room()
         }
     }
 
@@ -189,6 +218,18 @@ fn add_columns(drawing: &mut Drawing, grid: &Grid, columns: &[MeasuredColumn], l
         x += column.width;
     }
     x
+}
+
+/// Returns the line between two bands as a drawing of its own.
+fn continuation(grid: &Grid) -> SizedDrawing {
+    let height = grid.sizes.label.line_height;
+    let mut drawing = Drawing::default();
+    add_continuation(&mut drawing, grid, height / 2);
+    SizedDrawing {
+        drawing,
+        width: grid.width,
+        height,
+    }
 }
 
 /// Adds the line between two bands, which ends in the words `continued below`.

@@ -3,16 +3,11 @@
 use super::{Theme, write};
 use crate::story::painter::drawing::SizedDrawing;
 use crate::story::painter::layout::grid::Arrangement;
+use crate::story::painter::layout::strip::PlayingBand;
 use crate::svg::Svg;
 use crate::svg::typeset::Font;
 
 const PIXELS_PER_EM: i32 = 16;
-
-/// The lifelines of a step on a screen. The names are apart, so that they stay while the columns scroll.
-pub(crate) struct ScreenLifelines {
-    pub names: SizedDrawing,
-    pub columns: SizedDrawing,
-}
 
 /// Returns a complete SVG file.
 pub(crate) fn file(content: Svg, width: i32, height: i32, title: &str, language: &str) -> String {
@@ -24,20 +19,24 @@ pub(crate) fn file(content: Svg, width: i32, height: i32, title: &str, language:
     file.into_file()
 }
 
-/// Returns a step's picture as HTML.
+/// Returns a step's picture as HTML: the bands into which its lifelines wrap, and the roles, logs and stores.
 pub(crate) fn picture(
     arrangement: Arrangement,
-    lifelines: Option<&ScreenLifelines>,
+    bands: &[PlayingBand],
     state: &SizedDrawing,
     theme: Theme,
 ) -> String {
     let mut parts = Svg::default();
-    if let Some(lifelines) = lifelines {
-        parts.append(inline("names", &lifelines.names, theme));
+    for band in bands {
+        let mut lifelines = inline("names", &band.names, theme);
+        lifelines.append(inline("columns", &band.columns, theme));
         parts
             .element("div")
-            .set("class", "lifelines")
-            .containing(inline("columns", &lifelines.columns, theme));
+            .set("class", "band")
+            .containing(lifelines);
+        if let Some(continuation) = &band.continuation {
+            parts.append(inline("continuation", continuation, theme));
+        }
     }
     parts.append(inline("state", state, theme));
     let class = match arrangement {

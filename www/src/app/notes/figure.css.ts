@@ -69,18 +69,9 @@ export const figureStyle = `
     .raft-narrow { display: block; }
   }
   .raft-frame { min-width: 0; padding-top: 0.75em; }
-  /* A long step begins scrolled to its end, where the stepper will put it. */
-  &:not([data-started]) .lifelines { display: flex; flex-direction: row-reverse; }
-  .picture .columns { flex: none; margin: 0 auto 0 0; }
   .legend { margin-bottom: 0.375em; }
 
-  .raft-rows { overflow-x: auto; border-radius: inherit; }
-  .raft-rows svg {
-    display: block;
-    /* A long table shrinks a little, and then scrolls. */
-    width: clamp(var(--_width) * 0.05em, 100%, var(--_width) * 0.0625em);
-    height: auto;
-  }
+  .raft-rows svg { display: block; width: min(100%, var(--_width) * 0.0625em); height: auto; }
   .raft-keys { display: flex; flex-wrap: wrap; gap: 0 1em; margin: 0 1em 0.75em; color: var(--_muted); font-size: 0.75em; }
   .raft-key { display: flex; align-items: center; gap: 0.4em; }
   .raft-key svg { width: 1.25em; }
@@ -111,11 +102,16 @@ export const figureStyle = `
   .raft-moves { margin-inline-start: auto; }
   &:not([data-offers-tag], :has(> .raft-script)) [data-do=live] { display: none; }
   .raft-unseen { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
+  /* A step may be higher than a phone's screen, so the buttons go where it begins. */
+  @container raft-figure (width < 35em) {
+    .raft-screen { display: flex; flex-direction: column; }
+    .raft-frames { order: 1; }
+    .raft-screen .raft-controls { padding-block: 0.625em 0; }
+  }
 
   /* Without scripts the frames follow one another, up to the first open question. */
   @media not (scripting: enabled) {
     .raft-asking:not(:has([open])) ~ .raft-frame { display: none; }
-    .picture .lifelines { scrollbar-width: thin; }
   }
   @media (scripting: enabled) {
     /* If a policy blocks the script, the reader can still scroll sideways through the frames. */
@@ -132,7 +128,6 @@ export const figureStyle = `
   @media print {
     .raft-controls, .raft-choices, details:not([open]) { display: none; }
     .raft-rows { break-inside: avoid; }
-    .raft-rows svg { max-width: 100%; }
     ${IN_NOTES} {
       color-scheme: light;
       .raft-screen { display: none; }

@@ -46,6 +46,8 @@ export const playerStyle = css`
   }
   .drawing {
     padding-block: 0.75rem 0.375rem;
+  }
+  .drawing, .spare {
     /* The picture is at least 17.5 em wide, and is scaled down in less room. */
     font-size: min(1rem, 100cqw / 17.5);
   }
@@ -138,6 +140,19 @@ export const playerStyle = css`
     font-size: inherit;
   }
   @container (width < 30rem) {
+    /* A step may be higher than a phone's screen, so the buttons go where it begins. */
+    .figure {
+      display: flex;
+      flex-direction: column;
+    }
+    .figure > .bar, .controls {
+      order: -1;
+    }
+    .spare {
+      order: 1;
+      padding-block-end: 0.75rem;
+      box-sizing: content-box;
+    }
     .caption {
       font-size: 1rem;
     }

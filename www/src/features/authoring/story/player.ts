@@ -41,7 +41,7 @@ import { legendBefore, panelsOf, screenOf, svgFileOf } from "./pictures.js";
 import { playerStyle } from "./player.css.js";
 import { errorRemark, ruleBars } from "./player-parts.js";
 import type { RaftStepDetail, RaftStory } from "./raft-story.js";
-import { reserveRoom } from "./room.js";
+import { reserveRoom, spareRoom } from "./room.js";
 import { captions, narration, spoken } from "./step-list.js";
 import { stepperStyle } from "./stepper.css.js";
 import { Stepper, stepByArrows } from "./stepper.js";
@@ -304,7 +304,7 @@ export class StoryPlayer extends LitElement implements StoryActions {
     const [first, last] = this.range;
     const legend = this.#open && !step.isOpen ? this.#open.earlierLegend : step.legend;
     return html`<div class="drawing">${unsafeHTML(step.drawn.picture)}<div class="legends" aria-hidden="true">${unsafeHTML(legend)}</div></div>
-      ${captions(this.#known, step, this.#stepper.motion === "ended")}
+      ${captions(this.#known, step, this.#stepper.motion === "ended")} ${spareRoom(this.#drawn, step)}
       <div class="controls">
         ${first < last ? html`<div class="numbers">${this.#numbers()}</div>` : nothing}
         ${this.#drawn.some(({ drawn }) => drawn.columns > 0) ? unsafeHTML(this.#markup?.playback) : nothing}
