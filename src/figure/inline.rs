@@ -40,11 +40,13 @@ pub(crate) fn rows(
 ) -> String {
     let (mut logs, column_count) = log_painter(table, colours);
     let room_for_cells = room - logs.left - RIGHT_MARGIN;
-    let even_width = share(room_for_cells, column_count) - logs.sizes.gap;
-    if even_width >= narrowest_cell(table, column_count) {
-        logs.cell_width = logs.cell_width.min(even_width);
-    }
-    let columns_per_band = fitting(room_for_cells, logs.cell_width + logs.sizes.gap).max(1);
+    // The narrowest cells decide the number of bands, which then share the columns evenly.
+    let narrowest = narrowest_cell(table, column_count);
+    let columns_per_band_max = fitting(room_for_cells, narrowest + logs.sizes.gap).max(1);
+    let band_count = column_count.div_ceil(columns_per_band_max);
+    let columns_per_band = column_count.div_ceil(band_count);
+    let even_width = share(room_for_cells, columns_per_band) - logs.sizes.gap;
+    logs.cell_width = logs.cell_width.min(even_width).max(narrowest);
 
     let mut notes = Vec::new();
     for row in 0..table.rows.len() {

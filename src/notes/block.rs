@@ -15,7 +15,7 @@ use super::{
     BlockFinding, BlockOptions, Html, Locale, Severity, figure_html, story_html, table_html,
 };
 use crate::figure::{Answers, Reading, STEPS_MAX, Table, first_line, words};
-use crate::story::{self, Bugs, Layout, StoryPerformance};
+use crate::story::{self, Bugs, Layout, SlideArea, StoryPerformance};
 use crate::text::printable::one_line;
 
 /// The options that only a story has.
@@ -141,13 +141,30 @@ impl<'a> Block<'a> {
         self.findings.insert(position, finding);
     }
 
+    /// Names the room that [`Self::html`] has on a slide. The default suits Marp.
+    pub fn set_slide_area(&mut self, area: SlideArea) {
+        self.options.slide_area = Some(area);
+    }
+
     /// Draws the block for a page. `script` is the address of the script that runs live clusters, if the author serves
     /// it. The manual calls it the light script.
     pub fn html(&mut self, locale: Locale, script: Option<&str>) -> Option<Html> {
         let drawing = match self.content.as_ref()? {
             BlockContent::Story(story) => {
                 let drawing = story_html::draw(story, self.text, &self.options, locale);
-                self.note_if_failed(drawing)?
+                // A story that fits on no slide must not fail its deck.
+                if let Err(reason) = &drawing
+                    && self.options.layout == Some(Layout::Slide)
+                {
+                    self.note(None, Severity::Warning, &reason.english());
+                    self.options.layout = Some(Layout::Page);
+                    return self.html(locale, script);
+                }
+                let drawing = self.note_if_failed(drawing)?;
+                for warning in drawing.warnings {
+                    self.note(warning.line, warning.severity, &warning.message);
+                }
+                drawing.html
             }
             BlockContent::Table(table, answers) => {
                 table_html::draw(table, answers, &self.options, locale)

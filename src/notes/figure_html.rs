@@ -9,6 +9,7 @@ use raftarium_sentence::sentence;
 
 use super::html::{Element, Html, div};
 use super::{BlockKind, BlockOptions, Locale};
+use crate::story::Layout;
 use crate::svg::Colours;
 
 /// The width of a picture in a column of notes. A figure holds its pictures at both widths, and `figure.css.ts` shows
@@ -34,7 +35,14 @@ pub(super) fn wrap(
     }
     figure = figure.set("lang", locale.code);
     if let Some(width) = options.width {
-        figure = figure.set("style", &format!("max-width:{width}px"));
+        figure = figure.set("style", &format!("--_widest:{width}px"));
+    }
+    if options.layout == Some(Layout::Slide) {
+        figure = figure.set("data-layout", "slide");
+    }
+    // A printed deck then has only this step.
+    if let Some(step) = options.step {
+        figure = figure.set("data-chosen-step", &step.to_string());
     }
     if let Some(theme) = &options.theme {
         figure = figure.set("data-raft-theme", theme);

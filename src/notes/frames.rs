@@ -15,6 +15,7 @@
 use raftarium_sentence::{Join, Text};
 
 use super::figure_html::page_colours;
+use super::html::Element;
 use super::{BlockOptions, Html, Locale, controls};
 use crate::story::{Painter, PerformedStep, ScreenStep, StoryPerformance};
 
@@ -29,6 +30,30 @@ pub(super) struct StoryFrame {
     pub(super) legend: Html,
     pub(super) questions: Html,
     pub(super) narration: Text,
+}
+
+/// The facts about a frame that the page's script reads from its element.
+pub(super) struct FramePlace {
+    /// The number of the step in the whole story, from 1.
+    pub(super) step: usize,
+    pub(super) is_asking: bool,
+    /// True for the frame that the reader sees first.
+    pub(super) is_current: bool,
+}
+
+impl FramePlace {
+    pub(super) fn element(&self) -> Element {
+        let mut class = String::from("raft-frame");
+        if self.is_asking {
+            class += " raft-asking";
+        }
+        if self.is_current {
+            class += " raft-current";
+        }
+        Element::new("div")
+            .class(&class)
+            .set("data-step", &self.step.to_string())
+    }
 }
 
 /// Returns the frames of the steps in the author's range.

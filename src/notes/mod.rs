@@ -8,7 +8,7 @@
 //! | `options` | the author's choices for one block |
 //! | `block`, `finding` | check a [`Block`], and list its errors and doubts |
 //! | `still`, `image` | draw it as SVG files with alternative text |
-//! | `figure_html`, `story_html`, `table_html` | draw it as HTML, which `www/src/app/notes/` styles and plays |
+//! | `figure_html`, `story_html`, `slide_html`, `table_html` | draw it as HTML, which `www/src/app/notes/` styles and plays |
 //! | `frames` | lists what the reader of a built story sees, from press to press |
 //! | [`controls`] | a story's buttons and questions |
 //! | `html` | the type of markup, which escapes all text |
@@ -28,6 +28,7 @@ mod frames;
 mod html;
 mod image;
 mod options;
+mod slide_html;
 mod still;
 mod story_html;
 mod table_html;
@@ -39,6 +40,7 @@ pub use html::Html;
 pub use image::Image;
 pub use options::BlockOptions;
 pub use still::{PrintedFigure, Sheet};
+pub use story_html::printed_pictures;
 
 use raftarium_sentence::Text;
 

@@ -7,7 +7,7 @@ use std::ops::Range;
 
 use super::Locale;
 use crate::figure::first_line;
-use crate::story::{Layout, PictureOptions, StoryView};
+use crate::story::{Layout, PictureOptions, SlideArea, StoryView};
 
 /// The options of one block. `docs/src/stories.md` explains them to authors.
 #[derive(Default)]
@@ -30,6 +30,8 @@ pub struct BlockOptions {
     pub step: Option<usize>,
     /// An English sentence for each option that is ignored.
     pub warnings: Vec<String>,
+    /// The room below a heading in a deck of HTML, if the caller knows the deck.
+    pub(super) slide_area: Option<SlideArea>,
     /// The figure's `id` in its page.
     pub(super) id: Option<String>,
     pub(super) answers: AnswerMode,

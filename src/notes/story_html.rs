@@ -11,17 +11,26 @@
 //!
 //! A *frame* is the view between two presses of “Next”. A step that asks the reader has two frames with the same
 //! number: one before the answer, and one after it. The style sheet shows the picture whose width fits.
+//!
+//! `slide_html.rs` draws a story that has `layout=slide`.
 
 use raftarium_sentence::{Text, sentence};
 
 use super::figure_html::{NARROW, WIDE};
-use super::frames::{StoryFrame, frames};
+use super::frames::{FramePlace, StoryFrame, frames};
 use super::html::{Element, Html, details, div};
-use super::{BlockOptions, Locale, PAPER_WIDTH, controls};
-use crate::story::{Painter, StoryPerformance};
+use super::{BlockFinding, BlockOptions, Locale, PAPER_WIDTH, controls, slide_html};
+use crate::story::{Layout, Painter, PictureOptions, StoryPerformance, StoryView};
+use crate::svg::Translate;
 
 /// The limit on the shown steps, each of which adds some tens of kilobytes to its page.
 const STEPS_MAX: usize = 200;
+
+/// A drawn story, with a warning for each step that is too large for its slide.
+pub(super) struct StoryHtml {
+    pub(super) html: Html,
+    pub(super) warnings: Vec<BlockFinding>,
+}
 
 /// Draws the story that was performed from `text`, or says why it can't.
 pub(super) fn draw(
@@ -29,15 +38,45 @@ pub(super) fn draw(
     text: &str,
     options: &BlockOptions,
     locale: Locale,
-) -> Result<Html, Text> {
+) -> Result<StoryHtml, Text> {
     let steps = options.shown_steps(story.steps.len());
-    if steps.is_empty() {
-        return Ok(reason_for_stop(story, text, locale));
-    }
     if steps.len() > STEPS_MAX {
         return Err(sentence!(too_many_steps, most = STEPS_MAX));
     }
-    Ok(screen(story, text, options, locale) + paper(story, options, locale)?)
+    let html = if steps.is_empty() {
+        reason_for_stop(story, text, locale)
+    } else if options.layout == Some(Layout::Slide) {
+        return slide_html::draw(story, text, options, locale);
+    } else {
+        screen(story, text, options, locale) + paper(story, options, locale)?
+    };
+    Ok(StoryHtml {
+        html,
+        warnings: Vec::new(),
+    })
+}
+
+/// Returns the SVG pictures of a printed web page. The page may break between them.
+///
+/// # Errors
+/// Fails if the pictures would be too large.
+pub fn printed_pictures(
+    story: &StoryPerformance,
+    options: &PictureOptions,
+    translate: Translate,
+) -> Result<Vec<String>, Text> {
+    let painter = Painter::new(story, options, translate);
+    if options.view == StoryView::Lifelines {
+        return painter.panels();
+    }
+    let parts = painter.compact_figure()?;
+    Ok(parts.into_iter().map(|part| part.svg).collect())
+}
+
+/// Returns the step that the reader sees first, from 1.
+pub(super) fn opening_step(story: &StoryPerformance, options: &BlockOptions) -> usize {
+    let last_step = options.shown_steps(story.steps.len()).end;
+    options.step.unwrap_or(1).min(last_step)
 }
 
 fn screen(story: &StoryPerformance, text: &str, options: &BlockOptions, locale: Locale) -> Html {
@@ -45,7 +84,7 @@ fn screen(story: &StoryPerformance, text: &str, options: &BlockOptions, locale: 
     let wide = frames(story, options, WIDE, locale);
     let narrow = frames(story, options, NARROW, locale);
     let last_step = options.shown_steps(story.steps.len()).end;
-    let opening_step = options.step.unwrap_or(1).min(last_step);
+    let opening_step = opening_step(story, options);
     let current = wide.partition_point(|frame| frame.number < opening_step);
 
     let mut all_frames = Html::default();
@@ -58,7 +97,12 @@ fn screen(story: &StoryPerformance, text: &str, options: &BlockOptions, locale: 
             + div("raft-narrow", picture(&narrow[position]))
             + div("raft-words", words)
             + usually_hidden(frame, locale);
-        all_frames += frame_element(frame, position == current).containing(content);
+        let place = FramePlace {
+            step: frame.number,
+            is_asking: frame.is_asking,
+            is_current: position == current,
+        };
+        all_frames += place.element().containing(content);
     }
     let content =
         changed_rules(story, locale) + div("raft-frames", all_frames) + buttons(&wide, locale);
@@ -75,25 +119,13 @@ fn screen(story: &StoryPerformance, text: &str, options: &BlockOptions, locale: 
 
 fn paper(story: &StoryPerformance, options: &BlockOptions, locale: Locale) -> Result<Html, Text> {
     let width = options.width.unwrap_or(PAPER_WIDTH).min(PAPER_WIDTH);
-    let picture = options.for_painter(width, locale);
+    let mut picture = options.for_painter(width, locale);
+    picture.view = options.print_view.unwrap_or(picture.view);
     let mut panels = Html::default();
-    for panel in Painter::new(story, &picture, locale.translate).panels()? {
+    for panel in printed_pictures(story, &picture, locale.translate)? {
         panels += Html::from_painter(panel.trim_end());
     }
     Ok(div("raft-paper", panels))
-}
-
-fn frame_element(frame: &StoryFrame, is_current: bool) -> Element {
-    let mut class = String::from("raft-frame");
-    if frame.is_asking {
-        class += " raft-asking";
-    }
-    if is_current {
-        class += " raft-current";
-    }
-    Element::new("div")
-        .class(&class)
-        .set("data-step", &frame.number.to_string())
 }
 
 fn picture(frame: &StoryFrame) -> Html {
@@ -102,6 +134,7 @@ fn picture(frame: &StoryFrame) -> Html {
 
 /// Returns the words below a frame's picture.
 fn words(frame: &StoryFrame, last_step: usize, locale: Locale) -> Html {
+    // A range keeps the story's numbers, because the author's text may cite them. A set-up is not counted.
     let count = sentence!(step, step = frame.number, steps = last_step);
     div("raft-count", locale.html(&count))
         + div("raft-caption", Html::from_painter(&frame.step.caption))
@@ -121,7 +154,7 @@ fn usually_hidden(frame: &StoryFrame, locale: Locale) -> Html {
 }
 
 /// Quotes the line that cannot happen, with the reason. Returns nothing if the story plays to its end.
-fn reason_for_stop(story: &StoryPerformance, text: &str, locale: Locale) -> Html {
+pub(super) fn reason_for_stop(story: &StoryPerformance, text: &str, locale: Locale) -> Html {
     let Some(error) = &story.error else {
         return Html::default();
     };
@@ -131,15 +164,21 @@ fn reason_for_stop(story: &StoryPerformance, text: &str, locale: Locale) -> Html
     div("raft-stop", quotation + reason)
 }
 
+/// Names each changed rule. The last bug has the button that switches all bugs off.
 fn changed_rules(story: &StoryPerformance, locale: Locale) -> Html {
+    let last_bug = story.rules.iter().rposition(|rule| rule.is_bug);
     let mut html = Html::default();
-    for rule in &story.rules {
+    for (position, rule) in story.rules.iter().enumerate() {
         let class = if rule.is_bug {
             "raft-rule raft-bad"
         } else {
             "raft-rule"
         };
-        html += div(class, locale.html(&rule.note()));
+        let mut content = locale.html(&rule.note());
+        if last_bug == Some(position) {
+            content += controls::button("mend").containing(locale.html(&sentence!(mend)));
+        }
+        html += div(class, content);
     }
     html
 }

@@ -11,19 +11,27 @@ use super::image::logs_in_words;
 use super::options::AnswerMode;
 use super::{BlockOptions, Locale, controls};
 use crate::figure::{Answers, Table, inline, words};
+use crate::story::Layout;
 
-/// Draws the table, and the button that replaces it by a live `<raft-logs>`.
+/// The room for the rows on a slide, before the style sheet enlarges them.
+const SLIDE_WIDTH: i32 = 800;
+
+/// Draws the table, and the button that replaces it by a live `<raft-logs>`. A slide has no button.
 pub(super) fn draw(
     table: &Table,
     answers: &Answers,
     options: &BlockOptions,
     locale: Locale,
 ) -> Html {
+    let layout = options.layout.unwrap_or(Layout::Page);
     let content = match options.answers {
-        AnswerMode::Hidden => rows(table, None, locale),
-        AnswerMode::Shown => answered(table, answers, locale),
-        AnswerMode::Quiz => quiz(table, answers, locale),
+        AnswerMode::Hidden => rows(table, None, layout, locale),
+        AnswerMode::Shown => answered(table, answers, layout, locale),
+        AnswerMode::Quiz => quiz(table, answers, layout, locale),
     };
+    if layout == Layout::Slide {
+        return content;
+    }
     let label = if options.answers == AnswerMode::Quiz {
         sentence!(take_quiz)
     } else if options.is_editable {
@@ -36,17 +44,17 @@ pub(super) fn draw(
 }
 
 /// Draws the bare rows and the questions. The answers are folded away below them.
-fn quiz(table: &Table, answers: &Answers, locale: Locale) -> Html {
+fn quiz(table: &Table, answers: &Answers, layout: Layout, locale: Locale) -> Html {
     let questions = div("raft-question", locale.html(&sentence!(quiz)));
     let solution = details(
         locale.html(&sentence!(show_answers)),
-        answered(table, answers, locale),
+        answered(table, answers, layout, locale),
     );
-    rows(table, None, locale) + div("raft-words", questions) + solution
+    rows(table, None, layout, locale) + div("raft-words", questions) + solution
 }
 
 /// Draws the rows with the answers' marks, the legend of those marks, and the answers in words.
-fn answered(table: &Table, answers: &Answers, locale: Locale) -> Html {
+fn answered(table: &Table, answers: &Answers, layout: Layout, locale: Locale) -> Html {
     let mut legend = Html::default();
     for (swatch, label) in inline::keys(answers, &page_colours()) {
         legend += div(
@@ -56,14 +64,18 @@ fn answered(table: &Table, answers: &Answers, locale: Locale) -> Html {
     }
     let [occurs, winners, fates, assumptions] =
         words::paragraphs(table, answers).map(|text| div("raft-finding", locale.html(&text)));
-    rows(table, Some(answers), locale)
-        + div("raft-keys", legend)
+    let picture = rows(table, Some(answers), layout, locale) + div("raft-keys", legend);
+    if layout == Layout::Slide {
+        // The picture shows the fates too, and needs the room.
+        return picture + div("raft-words", occurs + winners);
+    }
+    picture
         + div("raft-words", occurs + winners + fates)
         + details(locale.html(&sentence!(assumptions)), assumptions)
 }
 
-/// Draws the rows at both widths, with one description for screen readers.
-fn rows(table: &Table, answers: Option<&Answers>, locale: Locale) -> Html {
+/// Draws the rows, with one description for screen readers. A page gets them at two widths, and shows the one that fits.
+fn rows(table: &Table, answers: Option<&Answers>, layout: Layout, locale: Locale) -> Html {
     let mut description = vec![logs_in_words(table)];
     if let Some(answers) = answers {
         for (row, votes) in answers.ballots.iter().enumerate() {
@@ -75,9 +87,13 @@ fn rows(table: &Table, answers: Option<&Answers>, locale: Locale) -> Html {
         let svg = inline::rows(table, answers, width, &page_colours(), locale.translate);
         Html::from_painter(&svg)
     };
+    let pictures = match layout {
+        Layout::Page => div("raft-wide", picture(WIDE)) + div("raft-narrow", picture(NARROW)),
+        Layout::Slide => picture(SLIDE_WIDTH),
+    };
     Element::new("div")
         .class("raft-rows")
         .set("role", "img")
         .set("aria-label", &locale.plain(&description))
-        .containing(div("raft-wide", picture(WIDE)) + div("raft-narrow", picture(NARROW)))
+        .containing(pictures)
 }

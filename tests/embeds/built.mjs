@@ -119,24 +119,39 @@ function addChinesePart(site) {
   writeFileSync(join(site, "zh/index.md"), `::: v-pre\n~~~raft-story\n${story("verbatim")}\n~~~\n:::\n\n<<< @/story.txt{raft-story}\n`);
 }
 
-/** Each press of a clicker is one step or one answer, and the next press turns the slide. */
+/** Each press of a clicker is one step or one answer, and the next press turns the slide. The PDF has a page for each. */
 export async function presentsBuiltStory(browser, tools, site, plugin) {
   const rules = {};
   (await import(plugin)).default({ renderer: { rules } });
-  const figure = rules.fence([{ type: "fence", info: "raft-story", content: LECTURE.split(/```.*\n/)[1] }], 0);
-  writeFileSync(
-    join(site, "lecture.html"),
-    `<!doctype html><meta charset="utf-8"><link rel="stylesheet" href="reveal/reveal.css">
-    <div class="reveal"><div class="slides"><section>${figure}</section><section id="after">After</section></div></div>
-    <script src="reveal/reveal.js"></script><script>Reveal.initialize({ transition: "none" })</script>`,
-  );
-  await visit(site, browser, tools, async (page) => {
-    await page.locator(".raft-steps").waitFor({ state: "attached" });
-    for (const shown of [".raft-current.raft-asking", ".raft-current:has(.raft-answer)", ".raft-current[data-step='3']", "#after.present"]) {
+  const figure = (options) => {
+    const content = LECTURE.split(/```.*\n/)[1].replace("id=story", options);
+    return rules.fence([{ type: "fence", info: "raft-story", content }], 0);
+  };
+  for (const layout of ["page", "slide"]) {
+    writeFileSync(
+      join(site, "lecture.html"),
+      `<!doctype html><meta charset="utf-8"><link rel="stylesheet" href="reveal/reveal.css">
+      <div class="reveal"><div class="slides">
+        <section id="first">${figure(`layout=${layout}`)}</section>
+        <section id="after"><div style="height: 400px"></div>${figure("layout=slide step=3")}</section>
+      </div></div>
+      <script src="reveal/reveal.js"></script><script>Reveal.initialize({ transition: "none" })</script>`,
+    );
+    await visit(site, browser, tools, async (page, address) => {
+      await page.locator("#first .raft-steps").waitFor({ state: "attached" });
+      for (const shown of [".raft-asking", "[data-step='2']:not(.raft-asking)", "[data-step='3']"]) {
+        await page.keyboard.press("PageDown");
+        await page.locator(`#first.present .raft-current${shown}`).waitFor();
+      }
       await page.keyboard.press("PageDown");
-      await page.locator(shown).waitFor();
-    }
-  });
+      await page.locator("#after.present .raft-current[data-step='3']").waitFor();
+      await page.waitForFunction(() => document.querySelector("#after").scrollHeight <= Reveal.getConfig().height);
+      await page.goto(`${address}lecture.html?print-pdf`);
+      await page.locator(".pdf-page").nth(4).waitFor();
+      const printed = await page.locator(".raft-current").evaluateAll((frames) => frames.map(({ dataset }) => dataset.step));
+      assert.deepEqual(printed, ["1", "2", "2", "3", "3"]);
+    });
+  }
 }
 
 function copyOf(name, { work }) {

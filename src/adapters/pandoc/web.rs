@@ -9,6 +9,7 @@ use super::code::MarkedCode;
 use super::drawer::Drawer;
 use super::nodes;
 use crate::adapters::assets::PageAssets;
+use crate::story::SlideArea;
 
 /// The things that the figures of one page share.
 pub(super) struct WebPage {
@@ -30,7 +31,10 @@ impl WebPage {
     /// Returns the node of a block's figure, unless the block has an error.
     pub(super) fn figure(&mut self, code: &MarkedCode, drawer: &mut Drawer) -> Option<Value> {
         let script = self.script.as_deref();
-        let html = drawer.draw(code, |block, locale| block.html(locale, script))?;
+        let html = drawer.draw(code, |block, locale| {
+            block.set_slide_area(SlideArea::REVEAL);
+            block.html(locale, script)
+        })?;
         let body = nodes::raw_block("html", &self.assets.attach_to(html));
 
         let mut attributes = code.attributes.clone();

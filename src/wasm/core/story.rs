@@ -2,8 +2,13 @@
 
 use js_sys::{Error, Function, Reflect};
 use raftarium::link::LinkError;
-use raftarium::notes::{BlockOptions, Locale, PAPER_WIDTH, controls, legend_before};
-use raftarium::story::{self, Bugs, Painter, PictureOptions, ScreenStep, StoryView};
+use raftarium::notes::{
+    BlockOptions, Locale, PAPER_WIDTH, controls, legend_before, printed_pictures,
+};
+use raftarium::story::{
+    self, Bugs, Hidden, Layout, Painter, PictureOptions, ScreenStep, SlideArea, SlidePaging,
+    StoryView,
+};
 use raftarium::svg::Colours;
 use raftarium_sentence::Text;
 use serde::Serialize;
@@ -52,6 +57,9 @@ export interface StoryOptions {
     theme?: "light" | "dark" | undefined;
     language?: string | undefined;
     view: StoryView;
+    print_view?: StoryView | undefined;
+    hide: Hidden;
+    is_slide: boolean;
     answers: boolean;
     warnings: string[];
 }
@@ -61,6 +69,13 @@ export interface PlayerMarkup extends ScreenPictures {
     playback: string;
     back_and_next: string;
     tools: string;
+}
+export interface PlayerSlide {
+    step: number;
+    is_unanswered: boolean;
+    svg: string;
+    alt: string;
+    warning?: string | undefined;
 }
 "#;
 
@@ -73,6 +88,9 @@ struct StoryOptions {
     theme: Option<String>,
     language: Option<String>,
     view: &'static str,
+    print_view: Option<&'static str>,
+    hide: Hidden,
+    is_slide: bool,
     answers: bool,
     warnings: Vec<String>,
 }
@@ -87,6 +105,18 @@ struct PlayerMarkup {
     playback: String,
     back_and_next: String,
     tools: String,
+}
+
+/// The picture of a step for `layout=slide`.
+#[derive(Serialize)]
+struct PlayerSlide {
+    /// The number of the step, from 1.
+    step: usize,
+    is_unanswered: bool,
+    svg: String,
+    alt: String,
+    /// An English sentence for the author, if the step is too large for its slide.
+    warning: Option<String>,
 }
 
 /// Reads the options of a story with this many steps, from its first line and its tag's attributes.
@@ -110,10 +140,10 @@ pub fn story_options(
             .range
             .is_some()
             .then_some((shown.start + 1, shown.end)),
-        view: match options.picture.view {
-            StoryView::Lifelines => "lifelines",
-            StoryView::Logs => "logs",
-        },
+        view: view_name(options.picture.view),
+        print_view: options.print_view.map(view_name),
+        hide: options.picture.hide,
+        is_slide: options.layout == Some(Layout::Slide),
         answers: options.shows_answers(),
         width: options.width,
         step: options.step,
@@ -121,6 +151,13 @@ pub fn story_options(
         language: options.language,
         warnings: options.warnings,
     })?)
+}
+
+fn view_name(view: StoryView) -> &'static str {
+    match view {
+        StoryView::Lifelines => "lifelines",
+        StoryView::Logs => "logs",
+    }
 }
 
 /// Returns the markup with which the page plays a story.
@@ -176,7 +213,48 @@ pub fn story_legend_before(
     })
 }
 
-/// Returns an SVG picture of each step with its caption, and one of the legend.
+/// Returns a slide of this size for each step, and two for a step with questions.
+///
+/// # Errors
+/// If the options are malformed, or the pictures would be too large.
+#[wasm_bindgen(js_name = storySlides, unchecked_return_type = "PlayerSlide[]")]
+pub fn story_slides(
+    text: &str,
+    is_mended: bool,
+    #[wasm_bindgen(unchecked_param_type = "PictureOptions")] options: &JsValue,
+    #[wasm_bindgen(unchecked_param_type = "(text: Text) => string")] translate: &Function,
+    width: i32,
+    height: i32,
+) -> Result<JsValue, JsError> {
+    let story = story::perform(text, bugs(is_mended));
+    let translate = |text: &Text| translated(translate, text);
+    let area = SlideArea { width, height };
+    let painted = Painter::slides(
+        &story,
+        &take(options)?,
+        &translate,
+        area,
+        SlidePaging::OnePerStep,
+    )
+    .map_err(|reason| JsError::new(&translate(&reason)))?;
+    let mut slides = Vec::new();
+    for slide in painted.slides {
+        let warning = painted
+            .warnings
+            .iter()
+            .find(|warning| warning.step == slide.step);
+        slides.push(PlayerSlide {
+            step: slide.step + 1,
+            is_unanswered: slide.is_unanswered,
+            svg: slide.svg,
+            alt: slide.alt,
+            warning: warning.map(|warning| warning.text.english()),
+        });
+    }
+    Ok(to_value(&slides)?)
+}
+
+/// Returns the SVG pictures for print, with the captions and the legend.
 ///
 /// # Errors
 /// If the options are malformed, or the pictures would be too large.
@@ -190,12 +268,13 @@ pub fn story_panels(
 ) -> Result<Vec<String>, JsError> {
     let mut options = on_paper(options, is_dark)?;
     options.width = options.width.min(PAPER_WIDTH);
-    painted(text, is_mended, &options, translate, |painter| {
-        painter.panels()
-    })
+    let story = story::perform(text, bugs(is_mended));
+    let translate = |text: &Text| translated(translate, text);
+    printed_pictures(&story, &options, &translate)
+        .map_err(|reason| JsError::new(&translate(&reason)))
 }
 
-/// Returns those pictures as one SVG file.
+/// Returns one SVG file with a panel for each step.
 ///
 /// # Errors
 /// If the options are malformed, or the file would be too large.

@@ -5,6 +5,7 @@ mod adapters;
 mod checking;
 mod copies;
 mod images;
+mod in_browsers;
 mod live;
 mod shared_cases;
 

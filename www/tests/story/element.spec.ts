@@ -119,7 +119,7 @@ test("a table's repair keeps each rejection readable, and offers its story", asy
 test("a step plays in order, pauses and skips, and the arrow keys stay in the story", async ({
   page,
 }) => {
-  await page.setViewportSize({ width: 360, height: 740 });
+  await page.setViewportSize({ width: 360, height: 1200 });
   await page.clock.install();
   const text =
     "replicas: A B C\n> One.\nA wins\nput x=a at A\nA sends to all\nput y=b at A\n> Two.";
@@ -159,6 +159,7 @@ test("a block's options apply to the screen and the file", async ({ page }) => {
     `<pre class="raft-story"># range=2-3 step=3 width=5in theme=dark view=logs\n${FAULTS}</pre>`,
   );
   await expect(story.locator(".current")).toHaveText("Another copy is lost.");
+  await expect(button(story, "Step 3 of 3")).toHaveAttribute("aria-pressed", "true");
   await expect(story.locator(".picture.alone")).toHaveCSS("width", "480px");
   expect(
     await story.evaluate((story: RaftStory) => [story.next(), story.previous(), story.previous()]),
@@ -171,6 +172,35 @@ test("a block's options apply to the screen and the file", async ({ page }) => {
     return story.svg();
   });
   expect(lightFile).not.toBe(file);
+});
+
+test("a phone shows all of a long step, with the roles beside its end", async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 1200 });
+  const text =
+    "replicas: A B C D\nB times out\nD times out\nB asks C\nD asks A\nB asks A D\nD asks B C\n> Two votes each.";
+  const story = await notes(page, `<raft-story>${text}</raft-story>`);
+  await story.locator(".picture.beside .continuation").first().waitFor();
+  for (const area of await story.locator(".area").all()) {
+    await expect(area).toBeInViewport({ ratio: 0.99 });
+  }
+  expect((await story.locator(".state").boundingBox())?.x).toBeGreaterThan(240);
+});
+
+test("a set-up is not counted, a mark is drawn, and `hide` and `print` apply", async ({ page }) => {
+  const text =
+    "replicas: A B C\nA wins\nbegin here\nput x=1 at A\nA sends to B\nmark entry 1 at A B > most\n> One.";
+  const story = await notes(
+    page,
+    `<raft-story hide="legend,store" print="logs">${text}</raft-story>`,
+  );
+  await expect(story).toHaveJSProperty("steps", 1);
+  await expect(story.locator(".picture")).toContainText(/AppendEntries.*most/);
+  await expect(story.locator(".picture")).not.toContainText("RequestVote");
+  await expect(story.locator(".state")).not.toContainText("store");
+  await expect(story.locator(".legends")).toHaveText("");
+  await page.emulateMedia({ media: "print" });
+  await expect(story.locator(".paper")).toContainText("most");
+  await expect(story.locator(".paper")).not.toContainText("AppendEntries");
 });
 
 test("a story of 2,000 steps plays", async ({ page }) => {

@@ -70,6 +70,7 @@ test("a finished step keeps its RPCs and its refusal, and an election has no emp
 test("the first line gives the options, and a bad value is ignored with a warning", () => {
   perform(FAULTS);
   expect(optionsOf("# range=2-9 width=12cm view=logs theme=dark step=3\n", 5)).toEqual({
+    ...DEFAULT_OPTIONS,
     range: [2, 5],
     width: 454,
     view: "logs",

@@ -39,6 +39,10 @@ const style = css`
     marp-pre > [data-raft-fence] {
       width: 48em;
     }
+    marp-pre > raft-story[layout=slide] {
+      --_tallest: none;
+      width: 70em;
+    }
     /* No selector reaches text that is directly in the block. */
     pre:has(> [data-raft-fence]):not(:has(code)) {
       overflow-x: clip !important;

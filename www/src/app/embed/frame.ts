@@ -42,7 +42,18 @@ const BOOLEANS = ["paused", "instruments", "answers", "editable", "quiz"];
 const ATTRIBUTES = {
   "raft-cluster": CLUSTER_ATTRIBUTES,
   "raft-logs": ["answers", "editable", "quiz", "theme"],
-  "raft-story": ["step", "theme", "range", "width", "view", "lang", "answers"],
+  "raft-story": [
+    "step",
+    "theme",
+    "range",
+    "width",
+    "view",
+    "layout",
+    "print",
+    "hide",
+    "lang",
+    "answers",
+  ],
 };
 const STORY_LINK = /^#story\./i;
 const CALLS = [

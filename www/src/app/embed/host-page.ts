@@ -27,7 +27,7 @@ function matters({ type, oldValue, target }: MutationRecord): boolean {
 function update(): void {
   closeTags();
   drawFences();
-  if (document.querySelector(".reveal .slides")) {
+  if (document.querySelector(".reveal .slides, [data-marpit-svg]")) {
     // After a failed download the figures still work by mouse, and the next change tries again.
     SLIDES.load().then(({ presentFigures }) => presentFigures(), console.warn);
   }

@@ -6,9 +6,12 @@ import { colourVariables } from "../../cluster/ui/styles/colours.css.js";
 import { controlsStyle } from "../../features/authoring/story/controls.css.js";
 import { stepperStyle } from "../../features/authoring/story/stepper.css.js";
 import { defaultTheme } from "../../picture/canvas/palette.js";
+import { fitStyle } from "../embed/slides/fit.css.js";
 
-/** A slide has room for one frame, also on paper. */
-const IN_NOTES = "&:not(.reveal *, [data-marpit-svg] *)";
+/** A deck prints a figure as it shows it, and `deck.ts` repeats the slide for each frame. */
+const IN_NOTES = "&:not(.reveal *, [data-marpit-svg] *, [data-layout=slide])";
+
+const BUTTONS_ABOVE = ".raft-frames { order: 1; } .raft-controls { padding-block: 0.625em 0; }";
 
 /** The outline colour of each term, which the tag reads from the same theme. */
 const termEdges = defaultTheme("light").terms.map(({ edge }, at) => {
@@ -17,20 +20,20 @@ const termEdges = defaultTheme("light").terms.map(({ edge }, at) => {
 });
 
 export const figureStyle = `
+${fitStyle}
 .raft-figure.raft-figure {
   ${colourVariables}
   ${termEdges.join("")}
   --_backdrop: var(--raft-ground, var(--_panel));
   --_target: 2.3em;
   container: raft-figure / inline-size;
-  width: 100%;
-  max-width: 48.375em;
-  margin: 1em auto;
+  max-width: var(--_widest, 48.375em);
   font: medium/1.45 var(--_font);
   text-align: start;
   letter-spacing: normal;
   overflow-wrap: anywhere;
 
+  &:not([data-fitted]) { width: 100%; margin: 1em auto; }
   @media (pointer: coarse) { & { --_target: 44px; } }
   &[data-raft-scheme=light] { color-scheme: light; }
   &[data-raft-scheme=dark] { color-scheme: dark; }
@@ -58,7 +61,7 @@ export const figureStyle = `
     print-color-adjust: exact;
     forced-color-adjust: none;
   }
-  .raft-screen { border-radius: inherit; }
+  .raft-screen { display: flex; flex-direction: column; border-radius: inherit; }
   .raft-paper, .raft-script { display: none; }
 
   /* The pictures are 43 and 20.5 em wide. */
@@ -100,18 +103,30 @@ export const figureStyle = `
   /* A table has only one button, which would look like a remark in grey. */
   .raft-tools > :only-child { color: var(--_accent); }
   .raft-moves { margin-inline-start: auto; }
-  &:not([data-offers-tag], :has(> .raft-script)) [data-do=live] { display: none; }
+  &:not([data-offers-tag], :has(> .raft-script)) :is([data-do=live], [data-do=mend]) { display: none; }
+  .raft-rule { display: flex; flex-wrap: wrap; align-items: center; justify-content: space-between; gap: 0.5em; }
+  [data-do=mend] { color: var(--_ink); }
   .raft-unseen { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
-  /* A step may be higher than a phone's screen, so the buttons go where it begins. */
+  /* A step that wraps may be higher than the screen, so the buttons go where it begins. */
+  .raft-screen:has(.raft-wide .continuation) { ${BUTTONS_ABOVE} }
   @container raft-figure (width < 35em) {
-    .raft-screen { display: flex; flex-direction: column; }
-    .raft-frames { order: 1; }
-    .raft-screen .raft-controls { padding-block: 0.625em 0; }
+    .raft-screen:has(.continuation) { ${BUTTONS_ABOVE} }
+  }
+
+  &[data-layout=slide] {
+    max-width: none;
+    .raft-box { max-width: var(--_widest, none); margin: auto; font-size: clamp(16px, 2.6cqw, 25px); }
+    .raft-box:has(.raft-slide) { background: none; }
+    .raft-frame { padding: 0; }
+    .raft-rows svg { width: min(100%, var(--_width) * 3px); max-height: var(--_tallest, 75vh); margin: auto; }
+    /* A table leaves room for its sentences. */
+    .raft-rows:has(~ .raft-words) svg { max-height: 18em; }
+    .raft-box:has(> [open]) > :not(details) { display: none !important; }
   }
 
   /* Without scripts the frames follow one another, up to the first open question. */
   @media not (scripting: enabled) {
-    .raft-asking:not(:has([open])) ~ .raft-frame { display: none; }
+    .raft-asking:has(details:not([open])) ~ .raft-frame, [data-do=mend] { display: none; }
   }
   @media (scripting: enabled) {
     /* If a policy blocks the script, the reader can still scroll sideways through the frames. */
@@ -128,6 +143,11 @@ export const figureStyle = `
   @media print {
     .raft-controls, .raft-choices, details:not([open]) { display: none; }
     .raft-rows { break-inside: avoid; }
+    /* Where no slide is repeated, the steps follow one another. */
+    &[data-layout=slide]:not([data-chosen-step], .pdf-page *, [data-marpit-svg] *) {
+      .raft-screen, .raft-frames { display: block; }
+      .raft-frames .raft-frame { visibility: inherit; break-inside: avoid; }
+    }
     ${IN_NOTES} {
       color-scheme: light;
       .raft-screen { display: none; }

@@ -26,7 +26,7 @@ export function offerLiveTag(
       figure.removeAttribute("aria-busy");
     }
   };
-  const press = async () => {
+  const press = async (act: (live: RaftStory) => unknown) => {
     const element = await goLive();
     if (element) {
       focusRegion(element);
@@ -34,12 +34,16 @@ export function offerLiveTag(
     if (element && story) {
       const live = element as RaftStory;
       live.step = story.number;
-      await live.takeOver();
+      await live.ready;
+      act(live);
     }
   };
   const offer = () => {
     figure.dataset.offersTag = "";
-    figure.querySelector("[data-do=live]")?.addEventListener("click", press, { signal });
+    const takeOver = () => press((live) => live.takeOver());
+    const mend = () => press((live) => live.player?.switchRules());
+    figure.querySelector("[data-do=live]")?.addEventListener("click", takeOver, { signal });
+    figure.querySelector("[data-do=mend]")?.addEventListener("click", mend, { signal });
     if (!story) {
       followLinks(figure, signal, async (_, link) => {
         if (link) {

@@ -4,7 +4,7 @@
  */
 import { PageScheme } from "../../cluster/ui/page-scheme.js";
 import { whenHydrated } from "../embed/hydration.js";
-import { followClicker } from "./clicker.js";
+import { joinDeck, printInReveal } from "./deck.js";
 import { offerLiveTag } from "./live.js";
 import { followLoaders } from "./live-script.js";
 import { BuiltStory } from "./story.js";
@@ -37,6 +37,7 @@ function update(): void {
       start(figure, life.signal);
     }
   }
+  printInReveal();
 }
 
 function start(figure: HTMLElement, signal: AbortSignal): void {
@@ -48,8 +49,6 @@ function start(figure: HTMLElement, signal: AbortSignal): void {
   figure.dataset.started = "";
   const screen = figure.querySelector<HTMLElement>(".raft-screen");
   const story = screen ? new BuiltStory(screen, signal) : undefined;
-  if (story) {
-    followClicker(figure, story, signal);
-  }
+  joinDeck(figure, story);
   offerLiveTag(figure, story, signal);
 }

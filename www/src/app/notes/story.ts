@@ -74,7 +74,8 @@ export class BuiltStory implements StoryActions {
       this.#guesses.askAgainFrom(this.number);
     }
     this.#attach();
-    this.#spoken.textContent = frame.querySelector<HTMLElement>(".raft-words")?.innerText ?? "";
+    const words = frame.querySelector<HTMLElement>(".raft-words, .raft-slide");
+    this.#spoken.textContent = words?.getAttribute("aria-label") ?? words?.innerText ?? "";
     this.changed();
   }
 

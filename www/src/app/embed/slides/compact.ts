@@ -14,6 +14,10 @@ sheet.replaceSync(`
     .tools button { min-height: 24px; padding-block: 0; }
     .below .finding:not(:hover, :focus-within) .demos, :host(:not(:hover, :focus-within)) .tools { opacity: 0; }
   }
+  /* A table prints dark letters, also in a dark deck. */
+  @media print {
+    :host(raft-logs) :is(.figure, .assumptions) { background: white; }
+  }
 `);
 
 export function compact(element: Element | null): void {

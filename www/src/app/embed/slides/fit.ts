@@ -1,43 +1,41 @@
 /**
  * Magnifies the figures of a slide as far as the slide has room. Each is laid out as in a column of notes, and then
  * scaled as a whole. A larger font would rearrange it, and its new height would be known only frames later.
+ *
+ * A figure with `layout=slide` already has large type. It is laid out at the full width, and can only shrink.
+ * This serves the tags and built figures, in reveal.js and Marp.
  */
+
+import type { RaftStory } from "../../../features/authoring/story/raft-story.js";
 import type { RaftCluster } from "../../element/raft-cluster.js";
-import { compact } from "./compact.js";
-import { FIGURES } from "./reveal.js";
+import { offerArea, usableWidth } from "./room.js";
 
 /** The narrowest widths at which the parts of a figure stay side by side. */
-const WIDTHS_PX = { cluster: 640, guide: 896, other: 720 };
+const WIDTHS_PX = {
+  cluster: 640,
+  guide: 896,
+  other: 720,
+  longStory: 960,
+  bareTable: 480,
+  table: 600,
+  slide: Infinity,
+};
 const SCALE_MIN = 0.4;
 const SPARE_PX = 4;
 const ROUNDS_MAX = 10;
 
-// `:where` lets the author's own rules win. With `font-size` alone, Chromium takes a table's sizes from the slide's font.
-const sheet = new CSSStyleSheet();
-sheet.replaceSync(`
-  :where(${FIGURES}):where([data-fitted]) {
-    flex: none;
-    width: var(--_width);
-    margin: 0 var(--_beside) var(--_below);
-    font: 16px/1.45 var(--_font);
-    scale: var(--_scale);
-    transform-origin: top;
-  }
-  :where([data-fitted=guide]) { font-size: 20px; }
-  .pdf-page:has([data-fitted]) { contain: strict; }
-`);
-
 /** The sizes in each slide after its last fitting, which takes several layouts and should not be repeated. */
 const fitted = new WeakMap<Element, string>();
+/** The figures, each with the function that prepares it. */
+const kept = new Map<HTMLElement, () => void>();
 let frame = 0;
 // Fitting changes sizes, which an observer reports as an error within the same frame.
 const sizes = new ResizeObserver(fitSoon);
 const paper = matchMedia("print");
 
-export function keepFitted(figure: HTMLElement): void {
-  if (!document.adoptedStyleSheets.includes(sheet)) {
-    document.adoptedStyleSheets.push(sheet);
-  }
+/** The page must have the style of `fit.css.ts`. `prepare` is called before each measurement. */
+export function keepFitted(figure: HTMLElement, prepare = () => {}): void {
+  kept.set(figure, prepare);
   sizes.observe(figure);
   sizes.observe(figure.closest("section") ?? figure);
   for (const name of ["ready", "resize", "pdf-ready", "overviewhidden"]) {
@@ -52,10 +50,8 @@ function fitSoon(): void {
   frame = requestAnimationFrame(fitAll);
 }
 
-function fitAll(): void {
-  const shown = [...document.querySelectorAll<HTMLElement>(FIGURES)].filter(
-    (figure) => figure.offsetWidth > 0,
-  );
+export function fitAll(): void {
+  const shown = [...kept.keys()].filter((figure) => figure.offsetWidth > 0);
   for (const slide of new Set(shown.flatMap((figure) => figure.closest("section") ?? []))) {
     fit(
       slide,
@@ -69,9 +65,18 @@ function fit(slide: HTMLElement, figures: HTMLElement[]): void {
   const configured = getComputedStyle(slides).getPropertyValue("--slide-height");
   const room = Number(configured.replace("px", "")) || slides.clientHeight;
   const measure = () =>
-    [room, ...[slide, ...figures].flatMap((each) => [each.offsetWidth, each.scrollHeight])].join();
-  figures.forEach(compact);
+    [
+      room,
+      innerWidth / innerHeight,
+      ...[slide, ...figures].flatMap((each) => [each.offsetWidth, each.scrollHeight]),
+    ].join();
+  for (const figure of figures) {
+    kept.get(figure)?.();
+  }
   if (fitted.get(slide) !== measure()) {
+    if (figures.length === 1) {
+      offerArea(figures[0] as HTMLElement, slide, room);
+    }
     magnify(slide, figures, room);
     fitted.set(slide, measure());
   }
@@ -101,14 +106,30 @@ function magnify(slide: HTMLElement, figures: HTMLElement[], room: number): void
 /** Centres a figure in the width that it has by itself. Returns its height, and the scale that fills that width. */
 function layOut(figure: HTMLElement) {
   const { style } = figure;
+  const kind = kindOf(figure);
   figure.removeAttribute("data-fitted");
-  const room = figure.offsetWidth;
-  const { controller } = figure as Partial<RaftCluster>;
-  const kind = controller?.state.guide ? "guide" : controller ? "cluster" : "other";
+  const ownWidth = figure.offsetWidth;
+  const room = kind === "slide" ? usableWidth(figure) : ownWidth;
   figure.setAttribute("data-fitted", kind);
   style.setProperty("--_width", `${style.fontSize ? room : Math.min(room, WIDTHS_PX[kind])}px`);
-  style.setProperty("--_beside", `${(room - figure.offsetWidth) / 2}px`);
+  style.setProperty("--_beside", `${(ownWidth - figure.offsetWidth) / 2}px`);
   return { style, height: figure.offsetHeight, widest: room / figure.offsetWidth };
+}
+
+function kindOf(figure: HTMLElement): keyof typeof WIDTHS_PX {
+  const { controller } = figure as Partial<RaftCluster>;
+  const { player } = figure as Partial<RaftStory>;
+  if (controller) {
+    return controller.state.guide ? "guide" : "cluster";
+  }
+  if (figure.matches("raft-logs[layout=slide]")) {
+    return figure.matches("[answers], [quiz]") ? "table" : "bareTable";
+  }
+  if (player?.options.is_slide || figure.dataset.layout === "slide") {
+    return "slide";
+  }
+  // A story that wraps is twice as high. It gets more width, and keeps that when it no longer wraps.
+  return player?.wraps || figure.dataset.fitted === "longStory" ? "longStory" : "other";
 }
 
 /** Corrects the slide's position and its number of pages, which the deck chose before the figures had loaded. */

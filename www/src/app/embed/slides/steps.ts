@@ -81,6 +81,19 @@ export function linkToFragments(figure: HTMLElement, stepper: Stepper): () => vo
     isPassed = figure.closest("section:is(.past, .future)")?.matches(".past") ?? isPassed;
   };
 
+  // The author may have chosen another first step. The deck would forget it, since it hides a later slide's fragments.
+  let openingStep = 1;
+  const openAtChosenStep = () => {
+    if (
+      openingStep > 1 &&
+      !isPassed &&
+      deckStep() === 1 &&
+      figure.closest("section")?.matches(".present")
+    ) {
+      showFragments(holder, openingStep);
+    }
+  };
+
   const followDeck = () => {
     const step = deckStep();
     if (step === stepper.step + 1 && !figure.closest("section.past")) {
@@ -96,6 +109,7 @@ export function linkToFragments(figure: HTMLElement, stepper: Stepper): () => vo
       addFragments(figure, holder, known.steps - 1);
       showFragments(holder, isPassed && before.steps === 0 ? known.steps : known.step);
       if (before.steps === 0) {
+        openingStep = known.step;
         announceFragments(figure);
       }
     } else if (known.steps > 1 && known.step !== before.step && known.step !== deckStep()) {
@@ -110,6 +124,7 @@ export function linkToFragments(figure: HTMLElement, stepper: Stepper): () => vo
   for (const name of ["ready", "slidechanged"]) {
     figure.closest(".reveal")?.addEventListener(name, notePlace);
   }
+  figure.closest(".reveal")?.addEventListener("slidechanged", openAtChosenStep);
   notePlace();
   followFigure();
   return followFigure;

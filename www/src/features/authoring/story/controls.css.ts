@@ -127,6 +127,16 @@ export const controlsStyle = `
     background: var(--_tint);
     font: 0.9em var(--_mono);
   }
+  .raft-slide {
+    user-select: none;
+  }
+  /* The picture leaves room for a heading, unless a deck fits it. */
+  .raft-slide > svg {
+    display: block;
+    width: 100%;
+    height: auto;
+    max-height: var(--_tallest, 75vh);
+  }
   .legend {
     display: block;
     max-width: 100%;

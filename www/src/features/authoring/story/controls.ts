@@ -7,7 +7,8 @@ import type { Motion, Stepper } from "./stepper.js";
 
 /** The actions that each player performs in its own way. */
 export interface StoryActions {
-  move(by: 1 | -1): unknown;
+  /** Returns false at either end. */
+  move(by: 1 | -1): boolean;
   /** `question` is the position among the step's questions, from 0. */
   guess(question: number, guess: Guess): void;
   toggleNarration(): void;
@@ -23,8 +24,9 @@ export interface ControlsState {
 }
 
 /** Handles a click anywhere in a story. */
-export function pressButton({ target }: Event, story: StoryActions, stepper: Stepper): void {
-  const button = (target as Element).closest("button");
+export function pressButton(event: MouseEvent, story: StoryActions, stepper: Stepper): void {
+  turnSlide(event, story);
+  const button = (event.target as Element).closest("button");
   const action = button?.dataset.do;
   switch (action) {
     case "back":
@@ -54,6 +56,15 @@ export function pressButton({ target }: Event, story: StoryActions, stepper: Ste
       const position = questions.findIndex((question) => question.contains(button));
       story.guess(position, action);
     }
+  }
+}
+
+/** A slide's picture has no buttons. A click on its left third goes back, and any other click goes on. */
+function turnSlide(event: MouseEvent, story: StoryActions): void {
+  const box = (event.target as Element).closest(".raft-slide")?.getBoundingClientRect();
+  if (box && story.move(event.clientX < box.left + box.width / 3 ? -1 : 1)) {
+    // Some decks would turn their own slide too.
+    event.stopPropagation();
   }
 }
 

@@ -1,7 +1,13 @@
 /** Asks the core for an author's choices about a story's picture. `docs/src/element.md` lists them. */
 import { type StoryOptions, storyOptions } from "../../../base/wasm/stories.js";
 
-export const DEFAULT_OPTIONS: StoryOptions = { view: "lifelines", answers: false, warnings: [] };
+export const DEFAULT_OPTIONS: StoryOptions = {
+  view: "lifelines",
+  hide: { legend: false, store: false, voters: false },
+  is_slide: false,
+  answers: false,
+  warnings: [],
+};
 
 /** An attribute of the tag wins over the text's first line. Call this within `STORY_CORE.enter`. */
 export function optionsOf(text: string, steps: number, tag?: Element): StoryOptions {

@@ -9,12 +9,19 @@ import {
   storyLegendBefore,
   storyOnScreen,
   storyPanels,
+  storySlides,
   storySvg,
   type Text,
 } from "../../../base/wasm/stories.js";
 import type { Theme } from "../../../picture/canvas/palette.js";
 
 type Options = Partial<StoryOptions>;
+
+/** The room below a slide's heading, in the pixels of a screen of 1280×720. */
+export interface SlideArea {
+  readonly width: number;
+  readonly height: number;
+}
 
 export function screenOf(text: string, isMended: boolean, options: Options, theme: Theme) {
   return storyOnScreen(text, isMended, forScreen(options, theme), translate);
@@ -31,6 +38,16 @@ export function legendBefore(
   return storyLegendBefore(text, isMended, forScreen(options, theme), translate, step - 1);
 }
 
+export function slidesOf(
+  text: string,
+  isMended: boolean,
+  options: Options,
+  theme: Theme,
+  { width, height }: SlideArea,
+) {
+  return storySlides(text, isMended, forScreen(options, theme), translate, width, height);
+}
+
 export function panelsOf(text: string, isMended: boolean, options: Options): string[] {
   return storyPanels(text, isMended, forCore(options), translate, options.theme === "dark");
 }
@@ -44,10 +61,17 @@ function forScreen(options: Options, theme: Theme): PictureOptions {
   return { ...forCore(options), answers: true, colours: coloursOf(theme) };
 }
 
-function forCore({ range, width, view = "lifelines", answers = true }: Options): PictureOptions {
+function forCore({
+  range,
+  width,
+  hide,
+  view = "lifelines",
+  answers = true,
+}: Options): PictureOptions {
   return {
     ...(range && { range }),
     ...(width && { width }),
+    ...(hide && { hide }),
     view,
     answers,
     language: currentLanguage().code,

@@ -1,11 +1,21 @@
 /** The parts of a story's player that keep no state. */
 
 import { html, nothing } from "lit";
+import { unsafeHTML } from "lit/directives/unsafe-html.js";
 import words from "../../../../../src/text/en/story-player.json" with { type: "json" };
-import type { StoryPerformance } from "../../../../pkg/raftarium.js";
+import type { PlayerSlide, StoryPerformance } from "../../../../pkg/raftarium.js";
 import { say, worded } from "../../../base/text/say.js";
 import { space } from "../../../base/text/spacing.js";
 import { paragraph } from "./step-list.js";
+
+/** Renders a step for `layout=slide`. Its picture has the caption and the questions in it. */
+export function slideFigure({ svg, alt }: PlayerSlide, error: unknown) {
+  return html`<div>
+    <div class="raft-slide" aria-hidden="true">${unsafeHTML(svg)}</div>
+    <p class="unseen" aria-live="polite">${alt}</p>
+    ${error}
+  </div>`;
+}
 
 export function ruleBars({ rules }: StoryPerformance, isMended: boolean, toggle: () => void) {
   const [bugs, variants] = [true, false].map((isBug) =>

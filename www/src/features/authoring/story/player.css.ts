@@ -51,6 +51,18 @@ export const playerStyle = css`
     /* The picture is at least 17.5 em wide, and is scaled down in less room. */
     font-size: min(1rem, 100cqw / 17.5);
   }
+  /* A step that wraps may be higher than the screen, so the buttons go where it begins. */
+  .wraps {
+    display: flex;
+    flex-direction: column;
+    padding-block-end: 0.75rem;
+  }
+  .wraps > :is(.bar, .controls) {
+    order: -1;
+  }
+  .wraps > .spare {
+    order: 1;
+  }
   .captions, .legends {
     display: grid;
     padding-block-end: 0;
@@ -140,19 +152,6 @@ export const playerStyle = css`
     font-size: inherit;
   }
   @container (width < 30rem) {
-    /* A step may be higher than a phone's screen, so the buttons go where it begins. */
-    .figure {
-      display: flex;
-      flex-direction: column;
-    }
-    .figure > .bar, .controls {
-      order: -1;
-    }
-    .spare {
-      order: 1;
-      padding-block-end: 0.75rem;
-      box-sizing: content-box;
-    }
     .caption {
       font-size: 1rem;
     }

@@ -1,29 +1,19 @@
-/** The inside of `<raft-story>`: its picture, its steps and its controls. */
+/**
+ * The inside of `<raft-story>`. It keeps the reader's progress, which is the current step and the guesses, and renders
+ * that step with its controls. `drawn-story.ts` gets the pictures from the core.
+ */
 
 import { html, LitElement, nothing, unsafeCSS } from "lit";
-import { live } from "lit/directives/live.js";
 import { unsafeHTML } from "lit/directives/unsafe-html.js";
 import logs from "../../../../../src/text/en/logs.json" with { type: "json" };
 import words from "../../../../../src/text/en/story-player.json" with { type: "json" };
-import { inLanguageOf } from "../../../base/languages/languages.js";
 import { say } from "../../../base/text/say.js";
-import { errorText } from "../../../base/wasm/errors.js";
-import {
-  type PlayerMarkup,
-  performStory,
-  STORY_CORE,
-  type StoryPerformance,
-  takeOverStory,
-} from "../../../base/wasm/stories.js";
+import { STORY_CORE } from "../../../base/wasm/stories.js";
 import { definePart } from "../../../cluster/ui/define.js";
 import { download } from "../../../cluster/ui/files/download.js";
-import { backIcon } from "../../../cluster/ui/icons.js";
-import { keepArrowKeys } from "../../../cluster/ui/keys.js";
 import { Printout } from "../../../cluster/ui/printout.js";
 import { shared } from "../../../cluster/ui/styles/shared.css.js";
-import type { Controller } from "../../../model/core/controller.js";
 import { OWN_REM } from "../../../picture/canvas/pixels.js";
-import { themeAt } from "../../../picture/canvas/still.js";
 import { reportDoubts } from "../doubts.js";
 import { controlsStyle } from "./controls.css.js";
 import {
@@ -34,28 +24,20 @@ import {
   showGuesses,
   spokenQuestions,
 } from "./controls.js";
+import { DrawnStory } from "./drawn-story.js";
 import { type Guess, Guesses, type Stop, stopsOf } from "./guesses.js";
 import { PROSE } from "./lines.js";
-import { DEFAULT_OPTIONS, optionsOf } from "./options.js";
-import { legendBefore, panelsOf, screenOf, svgFileOf } from "./pictures.js";
+import { LiveCluster } from "./live-cluster.js";
+import type { SlideArea } from "./pictures.js";
 import { playerStyle } from "./player.css.js";
-import { errorRemark, ruleBars } from "./player-parts.js";
+import { errorRemark, ruleBars, slideFigure } from "./player-parts.js";
 import type { RaftStepDetail, RaftStory } from "./raft-story.js";
-import { reserveRoom, spareRoom } from "./room.js";
+import { PIXELS_PER_EM, reserveRoom, spareRoom } from "./room.js";
 import { captions, narration, spoken } from "./step-list.js";
+import { stepNumbers } from "./step-numbers.js";
 import { stepperStyle } from "./stepper.css.js";
 import { Stepper, stepByArrows } from "./stepper.js";
-import { knownSteps, type Step, stepsOf } from "./steps.js";
-import { changedRules, continuation } from "./take-over.js";
-
-/** The number of the picture's units in the element's own `rem`. */
-const REM = 16;
-/** A hidden element is laid out for this width. */
-const USUAL_WIDTH = 700;
-/** The core draws this many steps before and after the current one. */
-const NEARBY_STEPS = 10;
-/** The room of a step's number, and of the other controls in its row. Without that room, the steps have a slider. */
-const NUMBERS = { each: 40, others: 330 };
+import { knownSteps, type Step } from "./steps.js";
 
 export async function definePlayer(): Promise<void> {
   await STORY_CORE.load();
@@ -66,29 +48,17 @@ export class StoryPlayer extends LitElement implements StoryActions {
   static override styles = [shared, unsafeCSS(stepperStyle), unsafeCSS(controlsStyle), playerStyle];
 
   readonly languagePart = "all";
-  #text: string | undefined;
-  /** True while the reader has switched the broken rules back on. */
-  #isMended = false;
-  #story: StoryPerformance | undefined;
-  #options = DEFAULT_OPTIONS;
-  /** The core's buttons, which arrive with the pictures. */
-  #markup: PlayerMarkup | undefined;
-  /** The steps in the author's range, until they must be drawn again. Only those near the current one have a picture. */
-  #drawn: readonly Step[] = [];
-  #isDrawn = false;
+  readonly #story = new DrawnStory(this);
   readonly #guesses = new Guesses();
   /** The steps for which room has been reserved. */
   #reserved: readonly Step[] | undefined;
   /** The step that was last chosen. It outlasts a text that has fewer steps for a while. */
   #wanted: number | undefined;
   #showsNarration = false;
-  /** The recording of the live cluster, while the reader has taken over. */
-  #recording: string | undefined;
-  /** True while that cluster shows an exercise as students will see it. */
-  #isTrying = false;
+  /** Present while the reader has taken over. */
+  #live: LiveCluster | undefined;
+  /** The pictures for print. */
   #panels: readonly string[] = [];
-  #status = "";
-  #width = USUAL_WIDTH;
   #scrolledTo: HTMLElement | null = null;
   readonly #stepper = new Stepper(() => this.requestUpdate());
   readonly #forcedColours = matchMedia("(forced-colors: active)");
@@ -102,16 +72,25 @@ export class StoryPlayer extends LitElement implements StoryActions {
 
   get step(): number {
     const [first, last] = this.range;
-    return Math.min(Math.max(first, this.#wanted ?? this.#options.step ?? 1), last);
+    return Math.min(Math.max(first, this.#wanted ?? this.options.step ?? 1), last);
   }
 
   get steps(): number {
-    return this.#story?.steps.length ?? 0;
+    return this.#story.stepCount;
   }
 
   /** The first and the last step that the reader can reach. */
   get range(): readonly [number, number] {
-    return this.#options.range ?? [1, this.steps];
+    return this.#story.range;
+  }
+
+  get options() {
+    return this.#story.options;
+  }
+
+  /** True if any step is too long for the figure's width. */
+  get wraps(): boolean {
+    return this.#all.some(({ drawn }) => drawn.wrapped_height > 0);
   }
 
   /** The first step that waits for the reader's guess. */
@@ -120,20 +99,20 @@ export class StoryPlayer extends LitElement implements StoryActions {
   }
 
   get stops(): Stop[] {
-    return stopsOf(this.#all, !this.#options.answers);
+    return stopsOf(this.#all, !this.options.answers);
   }
 
   read(text: string): void {
-    if (text !== this.#text) {
+    if (text !== this.#story.text) {
       // A change of language rewrites the title and the captions, and must not undo what the reader did.
-      const [before, after] = [this.#text, text].map((it) => it?.replaceAll(PROSE, "$1"));
-      const recording = this.#recording;
-      this.#text = text;
+      const [before, after] = [this.#story.text, text].map((it) => it?.replaceAll(PROSE, "$1"));
+      const live = this.#live;
+      this.#story.text = text;
       if (before !== after) {
         this.#guesses.askAgainFrom(1);
       }
-      this.#perform(before === after && this.#isMended);
-      this.#recording = before === after ? recording : undefined;
+      this.#perform(before === after && this.#story.isMended);
+      this.#live = before === after ? live : undefined;
     }
   }
 
@@ -182,26 +161,49 @@ export class StoryPlayer extends LitElement implements StoryActions {
     }
   }
 
+  /** Other rules may have other answers, so the reader returns to the first question. */
+  switchRules(): void {
+    const asking = this.#firstAsking;
+    if (asking && !this.options.answers) {
+      this.#wanted = Math.min(this.step, asking.number);
+    }
+    this.#guesses.askAgainFrom(1);
+    this.#perform(!this.#story.isMended);
+  }
+
+  async takeOver(isLive: boolean): Promise<void> {
+    this.#rest();
+    if (isLive) {
+      this.#skipQuestions();
+      const recording = this.#story.recordingAfter(this.step);
+      this.#live = recording ? new LiveCluster(this, recording) : undefined;
+    }
+    // The pressed button disappears, so the focus moves to the one that undoes it.
+    await this.updateComplete;
+    this.#find(isLive ? ".live button" : "[data-do=live]")?.focus();
+  }
+
   toggleNarration(): void {
     this.#showsNarration = !this.#showsNarration;
     this.requestUpdate();
   }
 
   svg(answers = !this.#open): string {
-    const options = { ...this.#options, answers };
-    return this.#callCore((text, isMended) => svgFileOf(text, isMended, options)) ?? "";
+    return this.#story.svgFile({ answers });
   }
 
   /** Downloads the SVG file, and returns a sentence about the result. */
   save(answers?: boolean): string {
     const svg = this.svg(answers);
-    return svg ? download(`${this.#tag?.id || "story"}.svg`, "image/svg+xml", svg) : this.#status;
+    return svg
+      ? download(`${this.#tag?.id || "story"}.svg`, "image/svg+xml", svg)
+      : this.#story.status;
   }
 
   /** Follows a change of the tag's attributes or colours. */
   readOptions(): void {
-    if (this.#story) {
-      const reach = () => String([this.range, this.#options.answers]);
+    if (this.#story.performance) {
+      const reach = () => String([this.range, this.options.answers]);
       const before = reach();
       this.#applyOptions();
       if (reach() !== before) {
@@ -209,6 +211,18 @@ export class StoryPlayer extends LitElement implements StoryActions {
         this.#announce();
       }
     }
+  }
+
+  /** Draws the slides for the room that a deck has measured. The new size applies at once. */
+  fitSlides(area: SlideArea): void {
+    const { width, height } = this.#story.slideArea;
+    if (area.width !== width || area.height !== height) {
+      this.#story.slideArea = area;
+      this.#redraw();
+      this.performUpdate();
+    }
+    // The next update reports a step that does not fit.
+    this.requestUpdate();
   }
 
   languageChanged(): void {
@@ -234,20 +248,12 @@ export class StoryPlayer extends LitElement implements StoryActions {
   }
 
   override willUpdate(): void {
-    if (this.steps > 0 && !this.#drawn[this.step - this.range[0]]?.drawn.picture) {
-      this.#draw();
+    if (this.steps > 0 && !this.#story.steps?.[this.step - this.range[0]]?.drawn.picture) {
+      this.#story.drawAround(this.step);
     }
     const open = this.#open;
     if (open && open.number > this.step) {
-      open.earlierLegend ??= this.#callCore((text, isMended) =>
-        legendBefore(
-          open.number,
-          text,
-          isMended,
-          { ...this.#options, width: this.#width },
-          themeAt(this),
-        ),
-      );
+      open.earlierLegend ??= this.#story.legendBefore(open.number);
     }
     // The focused choice is about to disappear.
     if (open?.number !== this.step && this.#find(".raft-choices :focus")) {
@@ -256,12 +262,16 @@ export class StoryPlayer extends LitElement implements StoryActions {
   }
 
   override updated(): void {
-    if (this.#reserved !== this.#drawn && !this.#recording) {
-      this.#reserved = this.#drawn;
-      reserveRoom(this.renderRoot, this.#drawn);
+    if (this.#reserved !== this.#all && !this.#live) {
+      this.#reserved = this.#all;
+      reserveRoom(this.renderRoot, this.#all);
     }
     this.#stepper.attach(this.#find(".picture"));
     this.#showState();
+    // A deck has yet to measure the room of a slide that it has not shown.
+    if (this.#slide?.warning && !this.#tag?.matches(".reveal :not([data-fitted=slide])")) {
+      this.#story.warnOnce(this.#slide.warning);
+    }
     const state = this.#find(".state");
     state?.setAttribute("role", "img");
     state?.setAttribute("aria-label", this.#current?.drawn.description ?? "");
@@ -274,42 +284,51 @@ export class StoryPlayer extends LitElement implements StoryActions {
   }
 
   override render() {
-    const [story, step] = [this.#story, this.#current];
+    const { performance, text, isMended } = this.#story;
     const press = (event: KeyboardEvent) => stepByArrows(event, (by) => this.move(by));
-    const save = (answers?: boolean) => {
-      this.#status = this.save(answers);
-    };
-    const click = (event: Event) => pressButton(event, this, this.#stepper);
+    const click = (event: MouseEvent) => pressButton(event, this, this.#stepper);
     // The reason for an error may give an answer away.
-    const error = story && !this.#open ? errorRemark(story, this.#text, this.#isMended) : nothing;
+    const error = performance && !this.#open ? errorRemark(performance, text, isMended) : nothing;
+    const slide = this.#slide;
     // Safari does not focus a clicked button, but the nearest element around it that has a `tabindex`.
-    return html`${story && this.#recording ? this.#cluster(story, this.#recording) : nothing}
-      <div class="story" tabindex="-1" role="group" aria-label=${words.story} ?hidden=${this.#recording} @keydown=${press} @click=${click}>
-        <div class="figure">
-          ${story && ruleBars(story, this.#isMended, () => this.#switchRules())} ${step && this.#stage(step)}
-          ${error}
-        </div>
-        <div class="tools">
-          <p role="status">${this.#status || (step ? words.real : "")}</p>
-          ${step && unsafeHTML(this.#markup?.tools)}
-          <button class="quiet" ?hidden=${!step} @click=${() => save()}>${logs.save}</button>
-          ${this.#firstAsking ? html`<button class="quiet" aria-label=${logs.save_bare_about} @click=${() => save(false)}>${logs.save_bare}</button>` : nothing}
-        </div>
-        ${step && narration(this.#known, step, this.#showsNarration)}
+    return html`${this.#live?.render(this.step, performance?.names ?? [], () => this.takeOver(false))}
+      <div class="story" tabindex=${slide ? 0 : -1} role="group" aria-label=${words.story} ?hidden=${this.#live} @keydown=${press} @click=${click}>
+        ${slide ? slideFigure(slide, error) : this.#pageFigure(error)}
       </div>
       ${this.#panels.length > 0 ? html`<div class="paper">${unsafeHTML(this.#panels.join(""))}</div>` : nothing}`;
   }
 
+  #pageFigure(error: unknown) {
+    const { performance, isMended, status, markup } = this.#story;
+    const step = this.#current;
+    const save = (answers?: boolean) => {
+      this.#story.status = this.save(answers);
+    };
+    return html`<div class="figure ${this.wraps ? "wraps" : ""}">
+        ${performance && ruleBars(performance, isMended, () => this.switchRules())} ${step && this.#stage(step)}
+        ${error}
+      </div>
+      <div class="tools">
+        <p role="status">${status || (step ? words.real : "")}</p>
+        ${step && unsafeHTML(markup?.tools)}
+        <button class="quiet" ?hidden=${!step} @click=${() => save()}>${logs.save}</button>
+        ${this.#firstAsking ? html`<button class="quiet" aria-label=${logs.save_bare_about} @click=${() => save(false)}>${logs.save_bare}</button>` : nothing}
+      </div>
+      ${step && narration(this.#known, step, this.#showsNarration)}`;
+  }
+
   #stage(step: Step) {
-    const [first, last] = this.range;
+    const { markup, width } = this.#story;
     const legend = this.#open && !step.isOpen ? this.#open.earlierLegend : step.legend;
+    const [first, last] = this.range;
+    const choose = (number: number) => this.show(number);
     return html`<div class="drawing">${unsafeHTML(step.drawn.picture)}<div class="legends" aria-hidden="true">${unsafeHTML(legend)}</div></div>
-      ${captions(this.#known, step, this.#stepper.motion === "ended")} ${spareRoom(this.#drawn, step)}
+      ${captions(this.#known, step, this.#stepper.motion === "ended")} ${spareRoom(this.#all, step)}
       <div class="controls">
-        ${first < last ? html`<div class="numbers">${this.#numbers()}</div>` : nothing}
-        ${this.#drawn.some(({ drawn }) => drawn.columns > 0) ? unsafeHTML(this.#markup?.playback) : nothing}
-        ${first < last ? unsafeHTML(this.#markup?.back_and_next) : nothing}
-        <p class="unseen" aria-live="polite">${say(words.step_spoken, { step: this.step, steps: this.steps, text: spoken(step.performed) })} <span class="spoken"></span></p>
+        ${first < last ? stepNumbers({ current: this.step, first, last, known: this.#known, width, choose }) : nothing}
+        ${this.#all.some(({ drawn }) => drawn.columns > 0) ? unsafeHTML(markup?.playback) : nothing}
+        ${first < last ? unsafeHTML(markup?.back_and_next) : nothing}
+        <p class="unseen" aria-live="polite">${say(words.step_spoken, { step: this.step, steps: last, text: spoken(step.performed) })} <span class="spoken"></span></p>
       </div>`;
   }
 
@@ -335,63 +354,23 @@ export class StoryPlayer extends LitElement implements StoryActions {
     }
   }
 
-  #numbers() {
-    const { step, steps } = this;
-    const [first, last] = this.range;
-    if (this.#drawn.length * NUMBERS.each + NUMBERS.others > this.#width) {
-      const slide = ({ target }: Event) => this.show((target as HTMLInputElement).valueAsNumber);
-      return html`<input type="range" min=${first} max=${last} aria-label=${words.steps} .value=${live(String(step))}
-          @input=${slide} @keydown=${keepArrowKeys} />
-        <span aria-hidden="true">${step} / ${last}</span>`;
-    }
-    const known = this.#known;
-    // Tab skips the numbers, because Back and Next reach every step.
-    return this.#drawn.map(
-      (
-        { number },
-        at,
-      ) => html`<button class=${number <= step ? "past" : nothing} tabindex="-1" title=${known[at]?.performed.caption ?? nothing}
-        aria-label=${say(words.step, { step: number, steps })} aria-pressed=${number === step} @click=${() => this.show(number)}
-      >${number}</button>`,
-    );
-  }
-
-  #cluster({ names }: StoryPerformance, recording: string) {
-    const name = ({ target }: Event) =>
-      (target as { controller?: Controller }).controller?.showAliases(names);
-    // The cluster's shortcuts must not reach a page or a laboratory around it.
-    const keep = (event: KeyboardEvent) => event.key.length === 1 && event.stopPropagation();
-    const learn = (event: Event) => {
-      event.stopPropagation();
-      this.#tryExercise(true);
-    };
-    const isTrying = this.#isTrying;
-    return html`<div class="live" @keydown=${keep}>
-      <div class="bar">
-        <p>${continuation(this.step, names)} <span class="muted">${changedRules(recording)}</span></p>
-        <button @click=${() => (isTrying ? this.#tryExercise(false) : this.takeOver(false))}>${backIcon}${isTrying ? words.stop_trying : words.leave}</button>
-      </div>
-      <raft-cluster paused level="steps" layout=${isTrying ? nothing : "rows"} parts=${isTrying ? "guide" : "ring logs stores form"}
-        .scenario=${recording} @raft-ready=${name} @raft-learn=${learn}></raft-cluster>
-    </div>`;
-  }
-
-  #tryExercise(isTrying: boolean): void {
-    this.#isTrying = isTrying;
-    this.requestUpdate();
-    this.#find(".live button")?.focus();
+  /** The current picture, if the story has `layout=slide`. */
+  get #slide() {
+    const isOpen = this.openStep === this.step;
+    const slides = this.options.is_slide && this.steps > 0 ? this.#story.slides : [];
+    return slides.find((slide) => slide.step === this.step && slide.is_unanswered === isOpen);
   }
 
   /** The steps in the range. Their questions arrive with the pictures. */
   get #all(): readonly Step[] {
-    if (this.steps > 0 && !this.#isDrawn) {
-      this.#draw();
+    if (this.steps > 0 && !this.#story.steps) {
+      this.#story.drawAround(this.step);
     }
-    return this.#drawn;
+    return this.#story.steps ?? [];
   }
 
   get #open(): Step | undefined {
-    return this.#options.answers ? undefined : this.#guesses.firstOpen(this.#all);
+    return this.options.answers ? undefined : this.#guesses.firstOpen(this.#all);
   }
 
   get #firstAsking(): Step | undefined {
@@ -415,21 +394,11 @@ export class StoryPlayer extends LitElement implements StoryActions {
     return isOpen;
   }
 
-  /** Other rules may have other answers, so the reader returns to the first question. */
-  #switchRules(): void {
-    const asking = this.#firstAsking;
-    if (asking && !this.#options.answers) {
-      this.#wanted = Math.min(this.step, asking.number);
-    }
-    this.#guesses.askAgainFrom(1);
-    this.#perform(!this.#isMended);
-  }
-
   #perform(isMended: boolean): void {
-    this.#isMended = isMended;
-    this.#story = this.#callCore(performStory);
-    if (this.#story && this.#tag && !this.#tag.isGenerated && !isMended) {
-      reportDoubts(this.#tag, this.#story.doubts);
+    this.#story.isMended = isMended;
+    this.#story.perform();
+    if (this.#story.performance && this.#tag && !this.#tag.isGenerated && !isMended) {
+      reportDoubts(this.#tag, this.#story.performance.doubts);
     }
     this.#applyOptions();
     this.#rest();
@@ -437,17 +406,8 @@ export class StoryPlayer extends LitElement implements StoryActions {
   }
 
   #applyOptions(): void {
-    const known = this.#options.warnings;
-    // If the story could not be performed, the status must keep the reason.
-    const options = this.#story && this.#callCore((text) => optionsOf(text, this.steps, this.#tag));
-    this.#options = options ?? DEFAULT_OPTIONS;
-    const { warnings, theme = "", width, language } = this.#options;
-    // A code block has each option twice: in its first line, and on its tag.
-    for (const warning of new Set(warnings)) {
-      if (!known.includes(warning)) {
-        console.warn(`<raft-story> ${warning}`);
-      }
-    }
+    this.#story.readOptions(this.#tag);
+    const { theme = "", width, language } = this.options;
     this.style.colorScheme = theme;
     this.style.maxWidth = width ? `${width}px` : "";
     // The tag's own language is inherited.
@@ -461,93 +421,48 @@ export class StoryPlayer extends LitElement implements StoryActions {
   }
 
   readonly #redraw = (): void => {
-    this.#drawn = [];
-    this.#isDrawn = false;
+    this.#story.forgetPictures();
     this.#panels = [];
     this.requestUpdate();
     // Some PDF tools switch the medium before they load the page.
-    if (this.#story && (this.#printout.isPrinting || matchMedia("print").matches)) {
+    if (this.#story.performance && (this.#printout.isPrinting || matchMedia("print").matches)) {
       this.#drawPanels();
     }
   };
-
-  #draw(): void {
-    const [first, last] = this.range;
-    this.#isDrawn = true;
-    const range: [number, number] = [
-      Math.max(first, this.step - NEARBY_STEPS),
-      Math.min(last, this.step + NEARBY_STEPS),
-    ];
-    const options = { ...this.#options, range, width: this.#width };
-    const screen = this.#callCore((text, isMended) =>
-      screenOf(text, isMended, options, themeAt(this)),
-    );
-    this.#markup = screen;
-    this.#drawn = screen ? stepsOf(this.#story?.steps ?? [], screen).slice(first - 1, last) : [];
-  }
 
   /** Shows the end of the current step. */
   #rest(): void {
     this.#guesses.skipThrough(this.step - 1);
     this.#stepper.finish();
-    this.#recording = undefined;
+    this.#live = undefined;
     this.requestUpdate();
   }
 
   #announce(): void {
-    const step = this.#story?.steps[this.step - 1];
+    const step = this.#story.performance?.steps[this.step - 1];
     const detail: RaftStepDetail = {
       step: this.step,
       steps: this.steps,
       firstLine: step?.first_line ?? 0,
       lastLine: step?.last_line ?? 0,
-      error: this.#story?.error,
+      error: this.#story.performance?.error,
     };
     this.#tag?.dispatchEvent(new CustomEvent("raft-step", { detail, bubbles: true }));
   }
 
-  async takeOver(isLive: boolean): Promise<void> {
-    this.#rest();
-    if (isLive) {
-      this.#skipQuestions();
-      this.#isTrying = false;
-      this.#recording = this.#callCore((text, isMended) =>
-        takeOverStory(text, isMended, this.step),
-      );
-    }
-    // The pressed button disappears, so the focus moves to the one that undoes it.
-    await this.updateComplete;
-    this.#find(isLive ? ".live button" : "[data-do=live]")?.focus();
-  }
-
   #drawPanels(): void {
-    // A figure in a narrow column has no more room on paper.
-    const width = this.clientWidth || this.#options.width;
-    const options = { ...this.#options, width, answers: !this.#open };
-    this.#panels = this.#callCore((text, isMended) => panelsOf(text, isMended, options)) ?? [];
-  }
-
-  /** Calls the core with the story. If that fails, the status says why. */
-  #callCore<T>(call: (text: string, isMended: boolean) => T): T | undefined {
+    this.#panels = this.#story.printed({ answers: !this.#open });
     this.requestUpdate();
-    try {
-      this.#status = "";
-      return inLanguageOf(this, () =>
-        STORY_CORE.enter(() => call(this.#text ?? "", this.#isMended)),
-      );
-    } catch (error) {
-      this.#status = inLanguageOf(this, () => say(words.failed, { reason: errorText(error) }));
-      return undefined;
-    }
   }
 
   #measure(): void {
-    const rem = Number.parseFloat(getComputedStyle(this).getPropertyValue(OWN_REM)) || REM;
-    const width = Math.floor((REM * this.clientWidth) / rem);
-    if (this.clientWidth > 0 && width !== this.#width) {
-      this.#width = width;
+    const rem =
+      Number.parseFloat(getComputedStyle(this).getPropertyValue(OWN_REM)) || PIXELS_PER_EM;
+    const width = Math.floor((PIXELS_PER_EM * this.clientWidth) / rem);
+    if (this.clientWidth > 0 && width !== this.#story.width) {
+      this.#story.width = width;
       this.#redraw();
-    } else if (this.#drawn.some((step) => step.questions.length > 0)) {
+    } else if (this.#story.steps?.some((step) => step.questions.length > 0)) {
       // A hidden figure could not be measured.
       this.#reserved = undefined;
       this.requestUpdate();

@@ -75,6 +75,9 @@ export class RaftStory extends anyDocument(LitElement) {
     range: { reflect: true },
     width: { reflect: true },
     view: { reflect: true },
+    layout: { reflect: true },
+    print: { reflect: true },
+    hide: { reflect: true },
     answers: {
       type: Boolean,
       reflect: true,
@@ -91,6 +94,12 @@ export class RaftStory extends anyDocument(LitElement) {
   declare width: string | undefined;
   /** With `logs`, the picture has no messages. */
   declare view: "lifelines" | "logs" | undefined;
+  /** With `slide`, each step is one large picture, without buttons. */
+  declare layout: "page" | "slide" | undefined;
+  /** The view on paper alone. */
+  declare print: "lifelines" | "logs" | undefined;
+  /** The parts that are left out, such as `legend,store,voters`. */
+  declare hide: string | undefined;
   /** True to show the answers to the story's questions without asking. */
   declare answers: boolean | undefined;
   /** @internal True for a table's run, which has no author to read its doubts. */

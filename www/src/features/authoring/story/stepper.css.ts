@@ -6,7 +6,7 @@ export const stepperStyle = `
   .picture {
     position: relative;
     display: grid;
-    grid-template-columns: minmax(0, auto) 1fr;
+    grid-template-columns: minmax(0, 1fr) auto;
     direction: ltr;
   }
   .picture svg {

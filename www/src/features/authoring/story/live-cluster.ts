@@ -1,0 +1,45 @@
+/** The running cluster that replaces a story's picture after “Take over from here”. */
+import { html, type LitElement, nothing } from "lit";
+import words from "../../../../../src/text/en/story-player.json" with { type: "json" };
+import { backIcon } from "../../../cluster/ui/icons.js";
+import type { Controller } from "../../../model/core/controller.js";
+import { changedRules, continuation } from "./take-over.js";
+
+export class LiveCluster {
+  readonly #host: LitElement;
+  readonly #recording: string;
+  /** True while the cluster shows an exercise as students will see it. */
+  #isTrying = false;
+
+  constructor(host: LitElement, recording: string) {
+    this.#host = host;
+    this.#recording = recording;
+  }
+
+  /** `names` are the story's names for the replicas, and `leave` returns to the story. */
+  render(step: number, names: readonly string[], leave: () => void) {
+    const name = ({ target }: Event) =>
+      (target as { controller?: Controller }).controller?.showAliases(names);
+    // The cluster's shortcuts must not reach a page or a laboratory around it.
+    const keep = (event: KeyboardEvent) => event.key.length === 1 && event.stopPropagation();
+    const learn = (event: Event) => {
+      event.stopPropagation();
+      this.#tryExercise(true);
+    };
+    const isTrying = this.#isTrying;
+    return html`<div class="live" @keydown=${keep}>
+      <div class="bar">
+        <p>${continuation(step, names)} <span class="muted">${changedRules(this.#recording)}</span></p>
+        <button @click=${() => (isTrying ? this.#tryExercise(false) : leave())}>${backIcon}${isTrying ? words.stop_trying : words.leave}</button>
+      </div>
+      <raft-cluster paused level="steps" layout=${isTrying ? nothing : "rows"} parts=${isTrying ? "guide" : "ring logs stores form"}
+        .scenario=${this.#recording} @raft-ready=${name} @raft-learn=${learn}></raft-cluster>
+    </div>`;
+  }
+
+  #tryExercise(isTrying: boolean): void {
+    this.#isTrying = isTrying;
+    this.#host.requestUpdate();
+    this.#host.renderRoot.querySelector<HTMLElement>(".live button")?.focus();
+  }
+}
