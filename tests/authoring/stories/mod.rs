@@ -4,6 +4,7 @@ mod captions;
 mod compact;
 mod emphasis;
 mod layout;
+mod marks;
 mod meaning;
 mod members;
 mod picture;
@@ -12,6 +13,7 @@ mod questions;
 mod random;
 mod reasons;
 mod slides;
+mod set_ups;
 mod typing;
 
 use std::fs;

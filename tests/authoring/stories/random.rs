@@ -20,6 +20,17 @@ pub(super) const MEMBER_LINES: &str = "; L adds @; L adds X; L adds Y as a learn
 pub(super) const DISK_LINES: &str =
     "; @ restarts with an empty disk; @ loses its disk; @ loses its vote; @ loses # entries";
 
+/// These lines change only the picture.
+const DIRECTIONS: [&str; 7] = [
+    "mark @",
+    "mark @ @ > can still win",
+    "mark all > a remark that is much too long for a single line beside any of these rings",
+    "mark entry # > # of 5",
+    "mark entry # at L @",
+    "mark entries 1-# at L > 尚未提交",
+    "begin here",
+];
+
 const ENDINGS: [&str; 8] = [
     "",
     "",
@@ -65,8 +76,37 @@ fn grow(rng: &mut Pcg32, beginning: &str, more: &str, tries: usize) -> (String, 
             }
         }
     }
+    let text = with_directions(rng, &text, names, &leader);
     let story = perform(&text, Bugs::On);
     (text, story)
+}
+
+/// Inserts marks, and perhaps the end of a set-up, where they can stand. They must not change the run.
+fn with_directions(rng: &mut Pcg32, text: &str, names: &[&str], leader: &str) -> String {
+    let mut lines: Vec<String> = text.lines().map(String::from).collect();
+    for _ in 0..10 {
+        let form = pick(rng, &DIRECTIONS);
+        // A set-up ends in the first half, and marks are in the second, so that they are drawn.
+        let offset = below(rng, lines.len() / 2);
+        let place = if form == "begin here" {
+            offset
+        } else {
+            lines.len() - offset
+        };
+        lines.insert(place, filled(rng, form, names, leader));
+        if perform(&lines.join("\n"), Bugs::On).error.is_some() {
+            lines.remove(place);
+        }
+    }
+    let directed = lines.join("\n");
+    let run = |text| {
+        take_over(text, Bugs::On, usize::MAX)
+            .unwrap()
+            .value
+            .interventions
+    };
+    assert_eq!(run(&directed), run(text), "{directed}");
+    directed
 }
 
 #[test]
