@@ -4,7 +4,7 @@
 
 use raftarium_sentence::{Text, sentence};
 
-use super::{Director, Outcome, answers, messages, notices, setup};
+use super::{Director, Outcome, answers, messages, notices, preparation};
 use crate::raft::ReplicaId;
 use crate::sim::action::Action;
 use crate::sim::scenario::Protocol;
@@ -41,7 +41,7 @@ impl Director<'_> {
         if self.is_setting_up {
             plain
         } else {
-            setup::with_settings(plain, self.script)
+            preparation::with_settings(plain, self.script)
         }
     }
 

@@ -48,7 +48,7 @@ mod reactions;
 mod receivers;
 mod rehearsal;
 mod replication;
-mod setup;
+mod preparation;
 mod state;
 mod subjects;
 mod timeouts;
@@ -68,7 +68,7 @@ use messages::PendingMessages;
 use named::Named;
 use state::{Ballots, Cluster, Ledger, Requests, ShownState, Transcript};
 
-pub(super) use setup::{prepare, release};
+pub(super) use preparation::{prepare, release};
 pub(super) use state::{LostVote, command_label};
 
 /// The result of performing a line, or a part of one. The error is the reason why the line cannot happen.
