@@ -12,7 +12,7 @@ use std::ops::Range;
 use super::tokens::{is_comment, tokens};
 
 /// The signs that can separate the statement from the wording.
-const SEPARATORS: [&str; 6] = [" >", "＞", ": ", "：", "? ", "？"];
+const SEPARATORS: [&str; 7] = [" >", "＞", " 》", ": ", "：", "? ", "？"];
 /// The number of possible separators or comments that are examined. Each takes a pass over the line.
 const SIGNS_MAX: usize = 20;
 

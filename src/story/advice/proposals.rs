@@ -12,7 +12,7 @@ use raftarium_sentence::{Text, sentence};
 use crate::raft::ReplicaId;
 use crate::sim::view::RoleKind;
 use crate::story::director::LostVote;
-use crate::story::grammar::{ALL, Claim, Statement};
+use crate::story::grammar::{Claim, Election, Repeat, Selection, Sending, Statement, VoteRequest};
 use crate::story::script::Script;
 use crate::story::tables::written_name;
 
@@ -53,7 +53,23 @@ pub(super) fn for_failed(script: &Script, failed: &Statement) -> Vec<Proposal> {
             placement: Placement::AmongSettings,
         });
     }
+    proposals.extend(voting_newcomers(script));
     proposals
+}
+
+/// Textbooks show the dangers of a change with newcomers that vote at once, while ours first catch up as learners.
+/// Only a story that has a bug already is offered this further one.
+fn voting_newcomers(script: &Script) -> Option<Proposal> {
+    let has_bug = script.rules.iter().any(|rule| rule.name.is_bug());
+    if !has_bug || script.spares == 0 {
+        return None;
+    }
+    let line = "bug: newcomers-vote";
+    Some(Proposal {
+        line: line.into(),
+        placement: Placement::AmongSettings,
+        advice: sentence!(advice_newcomers, line),
+    })
 }
 
 /// Authors confuse the event `wins` with the claim `leads`, so this proposes one for the other.
@@ -67,11 +83,11 @@ fn other_verb(script: &Script, failed: &Statement) -> Option<Proposal> {
             let line = format!("{} wins", names(script, replicas));
             Some(replacement(sentence!(advice_elect, line), line))
         }
-        Statement::Elect {
+        Statement::Elect(Election {
             candidate,
-            wins: true,
+            must_win: true,
             ..
-        } => {
+        }) => {
             let line = format!("{} leads", name(script, *candidate));
             Some(replacement(sentence!(advice_claim, line), line))
         }
@@ -83,10 +99,10 @@ fn other_verb(script: &Script, failed: &Statement) -> Option<Proposal> {
 fn missing_events(script: &Script, failed: &Statement) -> Vec<String> {
     let event = |id: ReplicaId, action: &str| format!("{} {action}", name(script, id));
     match failed {
-        Statement::Ask { candidate, .. } => vec![event(*candidate, "times out")],
+        Statement::Ask(request) => vec![event(request.candidate, "times out")],
         Statement::DelayedArrives { .. } | Statement::ReplyArrives => vec!["heal".into()],
         // A leader accepts no new entries while it hands over.
-        Statement::Append { leader, .. } => vec![event(*leader, "gives up the handover")],
+        Statement::Append(entries) => vec![event(entries.leader, "gives up the handover")],
         // A change of the membership must also wait until the previous one is committed.
         Statement::Change(change) => vec![
             event(change.leader, "gives up the handover"),
@@ -99,19 +115,19 @@ fn missing_events(script: &Script, failed: &Statement) -> Vec<String> {
 /// Returns the failed line with the ending `lost`, for a message that cannot arrive.
 fn with_lost_message(script: &Script, failed: &Statement) -> Option<String> {
     match failed {
-        Statement::Ask {
+        Statement::Ask(VoteRequest {
             candidate, voters, ..
-        } => {
+        }) => {
             let candidate = name(script, *candidate);
             let voters = names(script, voters);
             Some(format!("{candidate} asks {voters}, lost"))
         }
-        Statement::Send {
+        Statement::Send(Sending {
             leader,
             followers,
             through,
             ..
-        } => {
+        }) => {
             let leader = name(script, *leader);
             let followers = names(script, followers);
             Some(match through {
@@ -128,9 +144,9 @@ fn missing_setting(failed: &Statement) -> Option<String> {
     match failed {
         Statement::StepDown(_) => Some("check-quorum: yes".into()),
         // The story can begin in the term before the wanted one.
-        Statement::TimeOut {
-            term: Some(term), ..
-        } if *term > 1 => Some(format!("term: {}", term - 1)),
+        Statement::TimeOut(_, Repeat::UntilTerm(term)) if *term > 1 => {
+            Some(format!("term: {}", term - 1))
+        }
         // A leader changes the membership only after it has committed an entry of its own term.
         Statement::Change(_) => Some("no-op: yes".into()),
         _ => None,
@@ -143,16 +159,16 @@ pub(super) fn in_lost_term(
     statement: &Statement,
     lost: &LostVote,
 ) -> Option<Proposal> {
-    let Statement::Elect {
+    let Statement::Elect(Election {
         candidate,
         voters,
         term: None,
-        wins: true,
-    } = statement
+        must_win: true,
+    }) = statement
     else {
         return None;
     };
-    let asks_voter = *voters == ALL || voters.contains(&lost.voter);
+    let asks_voter = *voters == Selection::All || voters.listed().contains(&lost.voter);
     if !asks_voter {
         return None;
     }
@@ -174,10 +190,10 @@ fn name(script: &Script, id: ReplicaId) -> String {
     written_name(script.name(id))
 }
 
-fn names(script: &Script, group: &[ReplicaId]) -> String {
-    if group == ALL {
+fn names(script: &Script, replicas: &Selection) -> String {
+    let Selection::These(group) = replicas else {
         return "all".into();
-    }
+    };
     let names: Vec<String> = group.iter().map(|&id| name(script, id)).collect();
     names.join(" ")
 }

@@ -35,10 +35,10 @@ impl Director<'_> {
     }
 
     /// Returns the present settings of the protocol. The story's switches, such as `pre-vote:`, are off during the
-    /// set-up.
+    /// hidden run that produces its first logs.
     pub(super) fn protocol(&self) -> Protocol {
         let plain = self.cluster.world.scenario().protocol;
-        if self.is_setting_up {
+        if self.is_playing_history {
             plain
         } else {
             preparation::with_settings(plain, self.script)

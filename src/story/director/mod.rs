@@ -43,12 +43,13 @@ mod messages;
 mod named;
 mod notices;
 mod opening;
+mod preparation;
 mod questions;
 mod reactions;
 mod receivers;
 mod rehearsal;
+mod release;
 mod replication;
-mod preparation;
 mod state;
 mod subjects;
 mod timeouts;
@@ -68,7 +69,8 @@ use messages::PendingMessages;
 use named::Named;
 use state::{Ballots, Cluster, Ledger, Requests, ShownState, Transcript};
 
-pub(super) use preparation::{prepare, release};
+pub(super) use preparation::prepare;
+pub(super) use release::release;
 pub(super) use state::{LostVote, command_label};
 
 /// The result of performing a line, or a part of one. The error is the reason why the line cannot happen.
@@ -96,7 +98,7 @@ pub(super) struct Director<'a> {
     narrates_votes: bool,
     shown: ShownState,
     /// True during the table's history, whose events are not recorded.
-    is_setting_up: bool,
+    is_playing_history: bool,
     transcript: Transcript,
 }
 
@@ -197,7 +199,7 @@ impl Director<'_> {
 
     /// Performs an event line, with the answers to clients that it causes.
     fn perform_event(&mut self, line: &Line) -> Outcome {
-        self.narrates_votes = !matches!(line.statement, Statement::Elect { .. });
+        self.narrates_votes = !matches!(line.statement, Statement::Elect(_));
         // Any line may bring a successor's log up to date, and so complete a handover that was waiting.
         let outcome = dispatch::perform(self, line)
             .and_then(|()| handovers::send_timeout_now(self, MessageFate::Arrives));
@@ -208,7 +210,7 @@ impl Director<'_> {
         if self.cluster.world.violation().is_none() {
             outcome.and(tidied)?;
         }
-        if self.is_setting_up {
+        if self.is_playing_history {
             return Ok(());
         }
         doubts::doubt_effect(self, line);
@@ -222,7 +224,7 @@ impl Director<'_> {
     fn end_event(&mut self) {
         let mut event = take(&mut self.transcript.event);
         self.transcript.event.line = event.line;
-        if self.is_setting_up {
+        if self.is_playing_history {
             return;
         }
         event.changes = changes::since_last_event(self);

@@ -1,8 +1,9 @@
 //! The replicas that a line is about: `B C crash` lists them, and `all crash` leaves the choice to the verb.
 
 use crate::raft::ReplicaId;
+use crate::story::grammar::Selection;
 
-/// The word `all`, or a list of replicas.
+/// The word `all`, or a list of replicas. It borrows a line's [`Selection`], or a list that the director has made.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Named<'a> {
     /// The replicas that the verb can apply to. For example, `all restart` restarts the crashed ones.
@@ -11,12 +12,10 @@ pub(crate) enum Named<'a> {
 }
 
 impl<'a> Named<'a> {
-    /// Reads a group of a statement. The grammar stores `all` as a group without names.
-    pub(crate) fn of(group: &'a [ReplicaId]) -> Self {
-        if group.is_empty() {
-            Self::All
-        } else {
-            Self::These(group)
+    pub(crate) fn of(selection: &'a Selection) -> Self {
+        match selection {
+            Selection::All => Self::All,
+            Selection::These(ids) => Self::These(ids),
         }
     }
 

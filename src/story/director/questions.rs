@@ -60,6 +60,7 @@ fn answer(director: &mut Director, question: &Question) -> StoryQuestion {
     };
     StoryQuestion {
         claim: question.text.clone(),
+        retold_claim: retelling::claim(director.script, &question.claim),
         wording: question.wording.clone(),
         asks_for_any,
         answer: finding.holds,
@@ -71,10 +72,7 @@ fn answer(director: &mut Director, question: &Question) -> StoryQuestion {
 /// Adds the present line to the premises of the questions that follow it.
 pub(super) fn retell(director: &mut Director, line: &Line) {
     let transcript = &mut director.transcript;
-    let names_messages = matches!(
-        line.statement,
-        Statement::Ask { .. } | Statement::Send { .. }
-    );
+    let names_messages = matches!(line.statement, Statement::Ask(_) | Statement::Send(_));
     // If `A sends to all` has reached no replica, “A sends” would be false. The narration says what happened instead.
     let sentence = if names_messages && !transcript.line_has_sent() {
         Text::list(

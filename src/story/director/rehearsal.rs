@@ -9,7 +9,7 @@ use raftarium_sentence::{Text, sentence};
 use super::finding::Finding;
 use super::{Director, Outcome, prepare};
 use crate::raft::ReplicaId;
-use crate::story::grammar::{ALL, Delivery, Statement};
+use crate::story::grammar::{Delivery, Election, Selection, Statement};
 use crate::story::script::Line;
 
 /// Returns yes with the voters, or no with the reason why the election fails.
@@ -24,15 +24,18 @@ fn try_election(director: &Director, candidate: ReplicaId) -> Outcome<Text> {
     let mut rehearsal = rehearse(director)?;
     // A leader starts no election, so it must first become a follower.
     if rehearsal.cluster.leads(candidate) {
-        perform(&mut rehearsal, Statement::Reboot(vec![candidate]))?;
+        perform(
+            &mut rehearsal,
+            Statement::Reboot(Selection::These(vec![candidate])),
+        )?;
     }
-    let election = Statement::Elect {
+    let election = Election {
         candidate,
-        voters: ALL,
+        voters: Selection::All,
         term: None,
-        wins: true,
+        must_win: true,
     };
-    perform(&mut rehearsal, election)?;
+    perform(&mut rehearsal, Statement::Elect(election))?;
 
     let cluster = &rehearsal.cluster;
     let term = cluster.term(candidate);

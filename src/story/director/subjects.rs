@@ -27,7 +27,7 @@ fn named_by(claim: &Claim) -> Option<Named<'_>> {
         Claim::Voted { voters, .. } => Some(Named::of(voters)),
         Claim::NobodyLeads => Some(Named::All),
         Claim::EntryCommitted { at, .. } | Claim::Configuration { at, .. } => {
-            at.as_deref().map(Named::of)
+            at.as_ref().map(Named::of)
         }
         Claim::PutCommitted { .. }
         | Claim::ReadReturns(_)

@@ -9,7 +9,7 @@
 use raftarium_sentence::{Text, sentence};
 
 use super::names::{find_name, means_all, replica};
-use super::{ALL, Group, words_of};
+use super::{Selection, words_of};
 use crate::story::tokens::Token;
 use crate::story::wording::WordedLine;
 use crate::text::printable::printed;
@@ -25,12 +25,12 @@ pub(in crate::story) struct WrittenMark {
 
 /// The things that a mark rings.
 pub(in crate::story) enum MarkTarget {
-    Replicas(Group),
+    Replicas(Selection),
     /// The entries from one index to another. Without `at`, they are ringed wherever they are.
     Entries {
         first: usize,
         last: usize,
-        at: Option<Group>,
+        at: Option<Selection>,
     },
 }
 
@@ -101,10 +101,10 @@ fn first_and_last(words: &[Token]) -> Option<(usize, usize)> {
 }
 
 /// Reads `all`, or a list of names.
-fn replicas(words: &[Token], names: &[String]) -> Result<Group, Text> {
+fn replicas(words: &[Token], names: &[String]) -> Result<Selection, Text> {
     match words {
         [] => return Err(sentence!(syntax_mark)),
-        [word] if means_all(word, names) => return Ok(ALL),
+        [word] if means_all(word, names) => return Ok(Selection::All),
         _ => {}
     }
     let mut ids = Vec::new();
@@ -112,5 +112,5 @@ fn replicas(words: &[Token], names: &[String]) -> Result<Group, Text> {
         // The word may be no wrong name, but a remark that lacks its `>`. So the error shows examples too.
         ids.push(replica(word, names).map_err(|mistake| mistake.then(sentence!(syntax_mark)))?);
     }
-    Ok(ids)
+    Ok(Selection::These(ids))
 }

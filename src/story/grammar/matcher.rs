@@ -6,12 +6,11 @@
 
 use std::ops::RangeInclusive;
 
-use super::Group;
 use super::forms::Constructor;
 use super::matches::Matches;
 use super::names::{find_name, is_keyword, means_all};
 use super::pattern::{PATTERNS, PatternItem};
-use super::statements::ALL;
+use super::{Group, Selection};
 use crate::story::tokens::Token;
 
 /// Compares lines with the patterns, for a story with these names.
@@ -62,7 +61,7 @@ impl Matcher<'_> {
             }
             PatternItem::Replicas if means_all(first, self.names) => {
                 let mut found = self.matches(after, rest)?;
-                found.groups.insert(0, ALL);
+                found.groups.insert(0, Selection::All);
                 Some(found)
             }
             PatternItem::Replica => self.names_then(1..=1, after, words),
@@ -111,7 +110,7 @@ impl Matcher<'_> {
                 None => return None,
             }
             if let Some(mut found) = self.matches(pattern, &words[count..]) {
-                found.groups.insert(0, group);
+                found.groups.insert(0, Selection::These(group));
                 found.stranger = stranger.cloned().or(found.stranger);
                 return Some(found);
             }

@@ -5,18 +5,21 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `statements` | the meanings that a line can have |
+//! | `statements`, `details`, `claims` | the meanings that a line can have |
 //! | `forms`, `pattern` | the ways to write each statement, and their notation |
-//! | `matcher`, `matches` | find a line's form, and make its statement |
+//! | `matcher`, `matches`, `meanings` | find a line's form, and make its statement |
 //! | `names`, `endings` | read those parts of a line |
 //! | `marks` | reads `mark entry 2 at A > words`, which no pattern can express |
 //! | `verbs` | recognises a line that is meant as a statement, even a wrong one |
 
+mod claims;
+mod details;
 mod endings;
 mod forms;
 mod marks;
 mod matcher;
 mod matches;
+mod meanings;
 mod names;
 mod pattern;
 mod statements;
@@ -24,13 +27,16 @@ mod verbs;
 
 use raftarium_sentence::{Text, sentence};
 
+pub(super) use claims::{Claim, ConfigurationTest};
+pub(super) use details::{
+    Change, DataLoss, Delivery, Election, Group, Links, Loss, NewEntries, Payload, Repeat, Round,
+    Selection, Sending, VoteRequest,
+};
 pub(super) use endings::ENDINGS;
 pub(super) use marks::{MarkTarget, WrittenMark, begins_like_mark};
 pub(super) use names::{is_keyword, replica};
 pub(super) use pattern::{PatternItem, all_patterns, required_items};
-pub(super) use statements::{
-    ALL, Change, Claim, ConfigurationTest, Delivery, Group, Loss, Payload, Round, Statement,
-};
+pub(super) use statements::Statement;
 pub(super) use verbs::{has_extended_verb, has_reserved_verb, has_verb};
 
 use super::tokens::{Token, excerpt, tokens, without_full_stop};
@@ -100,7 +106,7 @@ fn match_form(words: &[Token], names: &[String]) -> Result<Option<Statement>, Te
         accepts_strangers: false,
     };
     match matcher.find(words) {
-        Some((found, make)) => Ok(Some(make(found.checked()?))),
+        Some((found, make)) => Ok(Some(make(&found.checked()?))),
         None => Ok(None),
     }
 }
@@ -140,7 +146,7 @@ fn with_plain_links(line: &str, names: &[String]) -> Result<Vec<Token>, Text> {
     tokens(&line)
 }
 
-/// Reads the words after `split`, such as `A B | C`. The last side comes first in the result.
+/// Reads the words after `split`, such as `A B | C`.
 fn split(words: &[Token], names: &[String]) -> Result<Statement, Text> {
     let mut sides: Vec<Group> = Vec::new();
     let mut placed = Vec::new();
@@ -161,7 +167,6 @@ fn split(words: &[Token], names: &[String]) -> Result<Statement, Text> {
     if !divides_cluster {
         return Err(sentence!(syntax_split));
     }
-    sides.reverse();
     Ok(Statement::Split(sides))
 }
 

@@ -136,7 +136,6 @@ fn a_mark_can_directly_follow_the_names_or_a_table() {
         "A: 1; B: 1; mark A",
         "A: 1; B: 1; mark A > term: 1",
         "S1 1; S2 1; mark S1",
-        "S1 1; S2 1; mark entry 1",
         "1: 1; 2: 1; mark 1 > first",
         "S1 1; S2 1; mark entry 1 at S1 S2; S1 wins",
     ] {

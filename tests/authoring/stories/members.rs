@@ -133,3 +133,12 @@ fn a_reader_takes_over_the_settings_and_the_cuts() {
     let first = world.running_replica(raftarium::raft::ReplicaId(1));
     assert!(first.unwrap().leadership().is_none());
 }
+
+#[test]
+fn a_story_with_a_bug_is_told_how_to_let_newcomers_vote() {
+    let text = "replicas: A B C; spares: D E; C wins; C appends; C -> all; C adds D E; C -> D E; A wins term 2 with B; E wins term 2 with C D";
+    assert!(
+        refused(&format!("bug: skips-joint-consensus; {text}")).contains("`bug: newcomers-vote`")
+    );
+    assert!(!refused(text).contains("bug"));
+}

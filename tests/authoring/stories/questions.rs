@@ -205,3 +205,17 @@ fn a_replica_can_win_if_its_election_could_be_the_next_line() {
 fn a_question_about_safety_is_referred_to_tables() {
     assert!(super::refused("A: 1; B: 1; ? entry 1 is safe").starts_with("Only a table of logs"));
 }
+
+#[test]
+fn a_claim_is_translated_and_stays_as_written_in_english() {
+    let story = played("replicas: A B C; A wins; ? b HAS not voted for c in term 1");
+    let question = &story.steps[0].questions[0];
+    assert_eq!(
+        question.translated_claim(&|text| text.english()),
+        question.claim
+    );
+    assert_eq!(
+        question.translated_claim(&|text| text.english().to_uppercase()),
+        "B DID NOT VOTE FOR C, IN TERM 1"
+    );
+}

@@ -14,7 +14,7 @@ use crate::story::director::finding::Finding;
 use crate::story::director::state::Cluster;
 use crate::story::director::subjects::{best_informed, current_lead};
 use crate::story::director::{Director, Named, membership};
-use crate::story::grammar::{Change, ConfigurationTest};
+use crate::story::grammar::{Change, ConfigurationTest, Selection};
 
 /// Checks a claim such as `A cannot add D`.
 pub(super) fn check_change_refused(cluster: &Cluster, change: &Change) -> Finding {
@@ -73,16 +73,12 @@ pub(super) fn check_configuration(
 }
 
 /// True if the replicas of the group pass the test, and no others do.
-fn is_exactly(cluster: &Cluster, group: &[ReplicaId], test: impl Fn(ReplicaId) -> bool) -> bool {
+fn is_exactly(cluster: &Cluster, group: &Selection, test: impl Fn(ReplicaId) -> bool) -> bool {
     let ids = cluster.named_or_all(Named::of(group));
     cluster.all().all(|id| ids.contains(&id) == test(id))
 }
 
-fn test_each(
-    cluster: &Cluster,
-    group: &[ReplicaId],
-    test: impl Fn(ReplicaId) -> bool,
-) -> Vec<bool> {
+fn test_each(cluster: &Cluster, group: &Selection, test: impl Fn(ReplicaId) -> bool) -> Vec<bool> {
     let ids = cluster.named_or_all(Named::of(group));
     ids.into_iter().map(test).collect()
 }

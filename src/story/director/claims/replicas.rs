@@ -89,7 +89,7 @@ pub(super) fn check_vote(
         sentence!(has_voted, name, term, names = cluster.names(&chosen))
     };
     // The reader has not seen a vote that was cast before the story begins.
-    if director.ballots.is_set_up(voter, term) {
+    if director.ballots.is_from_history(voter, term) {
         reason = reason.then(sentence!(vote_is_set_up));
     }
     // A replica is behind a term in which it has voted only if it has lost its disk.

@@ -14,7 +14,7 @@ use crate::story::director::state::Commit;
 /// Says who has committed an entry, and by which rule.
 pub(super) fn how_committed(director: &Director, commit: &Commit) -> Text {
     let index = commit.entry.index;
-    if commit.is_set_up {
+    if commit.is_from_history {
         // The commit occurred before the story begins, so the reader does not know its leader.
         return sentence!(commit_is_set_up, index);
     }

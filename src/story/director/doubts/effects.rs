@@ -17,7 +17,7 @@ use crate::raft::ReplicaId;
 use crate::sim::view::{MessageKind, RoleKind};
 use crate::story::director::state::Cluster;
 use crate::story::director::{Director, Named};
-use crate::story::grammar::Statement;
+use crate::story::grammar::{Repeat, Statement};
 use crate::story::script::Line;
 use crate::story::{MessageFate, PerformedEvent};
 
@@ -70,10 +70,12 @@ fn has_started_election(id: ReplicaId, events: &[&PerformedEvent]) -> bool {
 fn no_effect(line: &Line, events: &[&PerformedEvent]) -> Option<Text> {
     match line.statement {
         // These lines change state that the picture does not show.
-        Statement::GiveUpHandover(_) | Statement::Change(_) | Statement::Lose { .. } => None,
+        Statement::GiveUpHandover(_) | Statement::Change(_) | Statement::Lose(_) => None,
         // Authors repeat a timeout under pre-vote to show that it changes nothing.
-        Statement::TimeOut { term: None, .. } if !events.is_empty() => None,
-        Statement::Links { .. } | Statement::Split(_) => Some(sentence!(doubt_same_links)),
+        Statement::TimeOut(_, Repeat::Times(_)) if !events.is_empty() => None,
+        Statement::Links(_) | Statement::Split(_) | Statement::Heal => {
+            Some(sentence!(doubt_same_links))
+        }
         _ => Some(sentence!(doubt_no_effect)),
     }
 }
@@ -82,16 +84,12 @@ fn no_effect(line: &Line, events: &[&PerformedEvent]) -> Option<Text> {
 fn other_effect(cluster: &Cluster, line: &Line, events: &[&PerformedEvent]) -> Option<Text> {
     match &line.statement {
         // Under pre-vote, `A times out in term 2` does not begin term 2 yet.
-        Statement::TimeOut {
-            replicas,
-            term: Some(term),
-            ..
-        } => {
+        Statement::TimeOut(replicas, Repeat::UntilTerm(term)) => {
             let ids = cluster.named_or_running(Named::of(replicas));
             let is_only_pre_vote = ids.iter().any(|&id| cluster.is_pre_candidate(id));
             is_only_pre_vote.then(|| sentence!(doubt_only_pre_vote, term))
         }
-        Statement::Ask { .. } | Statement::Send { .. } => wrong_messages::warning(line, events),
+        Statement::Ask(_) | Statement::Send(_) => wrong_messages::warning(line, events),
         _ => None,
     }
 }

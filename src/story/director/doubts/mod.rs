@@ -12,8 +12,7 @@ use raftarium_sentence::{Text, sentence};
 
 use super::state::command_label;
 use super::{Director, Named};
-use crate::raft::ReplicaId;
-use crate::story::grammar::Claim;
+use crate::story::grammar::{Claim, Selection};
 
 pub(super) use effects::doubt_effect;
 
@@ -32,7 +31,7 @@ fn warning_about(director: &Director, claim: &Claim) -> Option<Text> {
         Claim::EntryCommitted { index, .. } if !has_any_log_had(director, *index) => {
             Some(sentence!(doubt_no_entry, index))
         }
-        Claim::Voted { voters, term, .. } if has_vote_from_set_up(director, voters, *term) => {
+        Claim::Voted { voters, term, .. } if has_vote_from_history(director, voters, *term) => {
             Some(sentence!(vote_is_set_up))
         }
         // After `put X=1`, a read of `x` returns nothing, because letter case counts.
@@ -51,14 +50,14 @@ fn has_any_log_had(director: &Director, index: u64) -> bool {
 
 /// True if one of these replicas cast its vote in the hidden run that produced the story's first logs. The author has
 /// not chosen that vote. The default term is each voter's own.
-fn has_vote_from_set_up(director: &Director, voters: &[ReplicaId], term: Option<u64>) -> bool {
+fn has_vote_from_history(director: &Director, voters: &Selection, term: Option<u64>) -> bool {
     let cluster = &director.cluster;
     cluster
         .named_or_running(Named::of(voters))
         .into_iter()
         .any(|id| {
             let term = term.unwrap_or(cluster.term(id));
-            director.ballots.is_set_up(id, term)
+            director.ballots.is_from_history(id, term)
         })
 }
 

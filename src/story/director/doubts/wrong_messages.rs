@@ -17,11 +17,9 @@ pub(super) fn warning(line: &Line, events: &[&PerformedEvent]) -> Option<Text> {
     if loses_or_delays_reply && !has_reply(events) {
         return Some(sentence!(doubt_no_reply));
     }
-    match line.statement {
-        Statement::Send {
-            payload, through, ..
-        } => wrong_contents(payload, through, events),
-        Statement::Ask { round, .. } => wrong_kind_of_vote(round?, events),
+    match &line.statement {
+        Statement::Send(sending) => wrong_contents(sending.payload, sending.through, events),
+        Statement::Ask(request) => wrong_kind_of_vote(request.round?, events),
         _ => None,
     }
 }

@@ -15,20 +15,9 @@ use super::asking::ask;
 use super::receivers::{Audience, receivers};
 use super::state::Cluster;
 use super::{Director, Named, Outcome};
-use crate::raft::ReplicaId;
 use crate::sim::view::RoleKind;
 use crate::story::MessageFate;
-use crate::story::grammar::Delivery;
-
-/// A line such as `A wins term 2 with B`.
-pub(super) struct Election<'a> {
-    pub(super) candidate: ReplicaId,
-    pub(super) voters: Named<'a>,
-    /// The term, if the line names one.
-    pub(super) term: Option<u64>,
-    /// True for `wins`, and false for `loses`.
-    pub(super) must_win: bool,
-}
+use crate::story::grammar::{Delivery, Election};
 
 /// Holds an election, and fails unless it ends as the author says.
 pub(super) fn elect(director: &mut Director, election: &Election) -> Outcome {
@@ -38,7 +27,7 @@ pub(super) fn elect(director: &mut Director, election: &Election) -> Outcome {
     let voters = receivers(
         cluster,
         candidate,
-        election.voters,
+        Named::of(&election.voters),
         MessageFate::Arrives,
         Audience::Voters,
     )?;
@@ -66,12 +55,22 @@ fn collect_votes(director: &mut Director, election: &Election) -> Outcome<Text> 
     let mut reasons = Vec::new();
     // A sole voter has no other replica to ask.
     if configuration.all_voters().any(|id| id != candidate) {
-        reasons = ask(director, candidate, election.voters, Delivery::default())?;
+        reasons = ask(
+            director,
+            candidate,
+            Named::of(&election.voters),
+            Delivery::default(),
+        )?;
     }
     // A won pre-vote starts the real election, which needs a second round.
     if began_with_pre_vote && director.cluster.role(candidate) == Some(RoleKind::Candidate) {
         director.end_event();
-        reasons = ask(director, candidate, election.voters, Delivery::default())?;
+        reasons = ask(
+            director,
+            candidate,
+            Named::of(&election.voters),
+            Delivery::default(),
+        )?;
     }
     Ok(Text::list(Join::Sentences, reasons))
 }
@@ -98,7 +97,7 @@ fn warn_of_missing_votes(director: &mut Director, election: &Election, reasons: 
     let has_helped = |voter| {
         director.ballots.has_voted_for(voter, term, winner) && cluster.can_reach(voter, winner)
     };
-    let is_named_voter = |id| election.voters.lists(id) && id != winner;
+    let is_named_voter = |id| Named::of(&election.voters).lists(id) && id != winner;
 
     let missing = cluster.replicas_where(&|id| is_named_voter(id) && !has_helped(id));
     if !missing.is_empty() {

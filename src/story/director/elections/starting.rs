@@ -9,9 +9,9 @@
 use super::{Election, ongoing};
 use crate::raft::ReplicaId;
 use crate::story::director::state::Cluster;
-use crate::story::director::timeouts::Repeat;
 use crate::story::director::{Director, Named, Outcome, asking, timeouts};
 use crate::story::grammar::Delivery;
+use crate::story::grammar::Repeat;
 
 /// Lets the candidate time out, so that it has requests for the voters.
 pub(super) fn start(director: &mut Director, election: &Election, voters: &[ReplicaId]) -> Outcome {

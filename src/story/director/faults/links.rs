@@ -14,24 +14,18 @@ use crate::raft::ReplicaId;
 use crate::sim::action::Action;
 use crate::story::director::state::Cluster;
 use crate::story::director::{Director, Named, Outcome};
+use crate::story::grammar::Links;
 use crate::story::retelling;
-
-/// A line such as `cut A -> B` or `heal A - B`.
-pub(crate) struct Links<'a> {
-    pub(crate) from: Named<'a>,
-    pub(crate) to: Named<'a>,
-    pub(crate) both_ways: bool,
-    /// True for `cut`, and false for `heal`.
-    pub(crate) cuts: bool,
-}
 
 /// Cuts or heals the links from one group to another.
 pub(crate) fn change_links(director: &mut Director, links: &Links) -> Outcome {
     let cluster = &director.cluster;
+    let named_from = Named::of(&links.from);
+    let named_to = Named::of(&links.to);
     // On either side, `all` means the replicas that the other side does not name.
-    let senders = cluster.named_or(links.from, &|id| !links.to.lists(id));
-    let receivers = cluster.named_or(links.to, &|id| !links.from.lists(id));
-    if let Some(&id) = senders.iter().find(|&&id| links.to.lists(id)) {
+    let senders = cluster.named_or(named_from, &|id| !named_to.lists(id));
+    let receivers = cluster.named_or(named_to, &|id| !named_from.lists(id));
+    if let Some(&id) = senders.iter().find(|&&id| named_to.lists(id)) {
         return Err(sentence!(sends_to_itself, name = cluster.name(id)));
     }
     let names = cluster.names(&senders);
@@ -44,7 +38,7 @@ pub(crate) fn change_links(director: &mut Director, links: &Links) -> Outcome {
             change_link(director, from, to)?;
         }
     }
-    let sentence = retelling::links(&names, &others, links.both_ways, links.cuts);
+    let sentence = retelling::links(&names, &others, links);
     director.transcript.show_during_question();
     director.transcript.narrate(sentence);
     Ok(())

@@ -16,7 +16,7 @@ use super::{Director, Named, Outcome, clients};
 use crate::sim::action::Action;
 
 pub(super) use disks::lose;
-pub(super) use links::{Links, change_links};
+pub(super) use links::change_links;
 pub(super) use splits::{heal, split};
 
 /// Crashes replicas, and abandons their vote requests and waiting clients. Fails if a named one has already crashed.

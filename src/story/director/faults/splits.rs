@@ -24,8 +24,10 @@ pub(crate) fn split(director: &mut Director, sides: &[Group]) -> Outcome {
     warn_of_unnamed_side(director, sides);
     let sentence = sentence!(splits, sides = list_sides(&director.cluster));
     director.transcript.narrate(sentence);
+    // The order means nothing to the network, but saved runs have the last side first.
     let groups = sides
         .iter()
+        .rev()
         .map(|side| side.iter().map(|&id| id.into()).collect())
         .collect();
     director.act(Action::Partition { groups })?;

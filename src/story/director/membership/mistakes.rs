@@ -14,7 +14,7 @@ use super::awaited_learners;
 use crate::raft::{Membership, ReplicaId};
 use crate::story::Seat;
 use crate::story::director::Director;
-use crate::story::grammar::{Change, Group};
+use crate::story::grammar::{Change, Selection};
 
 /// Extends an error if the story's first change adds a voter that the cluster has had from the start. The author has
 /// then probably forgotten to list it under `spares:`, the replicas that begin outside the configuration.
@@ -22,7 +22,7 @@ pub(super) fn with_hint_about_spares(director: &Director, change: &Change, reaso
     let configuration = director.cluster.configuration(change.leader);
     let (group, seat) = first_clause(change);
     let adds_present_voter =
-        *seat == Seat::Voter && group.iter().any(|&id| configuration.votes(id));
+        *seat == Seat::Voter && group.listed().iter().any(|&id| configuration.votes(id));
     if adds_present_voter && !director.has_changed_members() {
         reason.then(sentence!(syntax_spares))
     } else {
@@ -53,7 +53,7 @@ pub(super) fn warn_of_wrong_verb(director: &mut Director, change: &Change) {
     };
     let configuration = director.cluster.configuration(change.leader);
     let (group, _) = first_clause(change);
-    for &id in group {
+    for &id in group.listed() {
         let name = director.cluster.name(id);
         let warning = match (expected_seat, Seat::of(id, &configuration)) {
             (Seat::Voter | Seat::Learner, Seat::Outside) => sentence!(doubt_adds, name),
@@ -65,6 +65,6 @@ pub(super) fn warn_of_wrong_verb(director: &mut Director, change: &Change) {
 }
 
 /// Returns the replicas after the line's first verb, and their new seat: D as a voter in `A adds D and removes C`.
-fn first_clause(change: &Change) -> &(Group, Seat) {
+fn first_clause(change: &Change) -> &(Selection, Seat) {
     change.seats.first().expect("a change has a verb")
 }

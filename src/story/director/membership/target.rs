@@ -10,7 +10,7 @@ use crate::raft::{ChangeDecision, Membership, ReplicaId};
 use crate::story::Seat;
 use crate::story::director::state::Cluster;
 use crate::story::director::{Named, Outcome};
-use crate::story::grammar::{Change, Group};
+use crate::story::grammar::{Change, Selection};
 
 /// Returns the configuration that a change asks for, or the reason why it cannot begin.
 pub(crate) fn target_of(cluster: &Cluster, change: &Change) -> Outcome<Membership> {
@@ -39,7 +39,7 @@ pub(crate) fn target_of(cluster: &Cluster, change: &Change) -> Outcome<Membershi
 }
 
 /// Returns `start` with each group moved to its seat, in order.
-fn with_seats(cluster: &Cluster, start: &Membership, seats: &[(Group, Seat)]) -> Membership {
+fn with_seats(cluster: &Cluster, start: &Membership, seats: &[(Selection, Seat)]) -> Membership {
     let mut moved = start.clone();
     for (group, seat) in seats {
         let ids = cluster.named_or_all(Named::of(group));
@@ -58,7 +58,11 @@ fn with_seats(cluster: &Cluster, start: &Membership, seats: &[(Group, Seat)]) ->
 fn already_seated(cluster: &Cluster, start: &Membership, change: &Change) -> Option<ReplicaId> {
     for (done, (group, seat)) in change.seats.iter().enumerate() {
         let so_far = with_seats(cluster, start, &change.seats[..done]);
-        if let Some(&id) = group.iter().find(|&&id| Seat::of(id, &so_far) == *seat) {
+        if let Some(&id) = group
+            .listed()
+            .iter()
+            .find(|&&id| Seat::of(id, &so_far) == *seat)
+        {
             return Some(id);
         }
     }

@@ -94,7 +94,7 @@ impl PendingMessages {
     }
 
     /// Forgets the messages of the hidden run that has produced the story's first logs.
-    pub(crate) fn forget_setup_messages(&mut self) {
+    pub(crate) fn forget_history(&mut self) {
         self.vote_requests.clear();
         self.answers.clear();
     }

@@ -69,7 +69,7 @@ pub(super) fn send(
     }
     // Followers learn of a commit only from a later message. An author expects them to know of it after `to all`, and
     // after the hidden run that produces the story's first logs.
-    if named == Named::All || director.is_setting_up {
+    if named == Named::All || director.is_playing_history {
         announce_commit(director, sending, followers)?;
     }
     Ok(())

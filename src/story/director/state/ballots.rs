@@ -3,7 +3,7 @@
 //! A replica keeps only its latest vote, and a bug or a wiped disk can lose that too. The complete record answers
 //! claims such as `B has voted for A in term 1`, and reveals a second vote in one term.
 //!
-//! The *set-up* is the hidden run that produces the story's first logs. Its votes are marked, since the reader has not
+//! The *history* is the hidden run that produces the story's first logs. Its votes are marked, since the reader has not
 //! seen them.
 
 use std::collections::BTreeMap;
@@ -19,8 +19,8 @@ pub(crate) struct Ballots {
     pub(crate) unused_losses: Vec<LostVote>,
     /// The winner and the term of each `wins` line. An `asks` after such a win is probably a mistake.
     pub(crate) declared_wins: Vec<(ReplicaId, u64)>,
-    /// A copy of `cast` at the end of the set-up.
-    set_up: BTreeMap<(ReplicaId, u64), Vec<ReplicaId>>,
+    /// A copy of `cast` at the end of the history.
+    history: BTreeMap<(ReplicaId, u64), Vec<ReplicaId>>,
 }
 
 /// A vote that a line has erased from a disk.
@@ -47,14 +47,14 @@ impl Ballots {
         self.votes_by(voter, term).any(|id| id == candidate)
     }
 
-    /// Marks all votes so far as part of the set-up.
-    pub(crate) fn end_set_up(&mut self) {
-        self.set_up = self.cast.clone();
+    /// Marks all votes so far as part of the history.
+    pub(crate) fn end_history(&mut self) {
+        self.history = self.cast.clone();
     }
 
-    /// True if the replica has voted in this term, but only during the set-up.
-    pub(crate) fn is_set_up(&self, voter: ReplicaId, term: u64) -> bool {
-        let early = self.set_up.get(&(voter, term));
+    /// True if the replica has voted in this term, but only during the history.
+    pub(crate) fn is_from_history(&self, voter: ReplicaId, term: u64) -> bool {
+        let early = self.history.get(&(voter, term));
         early.is_some() && early == self.cast.get(&(voter, term))
     }
 

@@ -26,8 +26,8 @@ pub(crate) struct Commit {
     pub(crate) leader_term: u64,
     /// The entry whose copies the leader has counted: this one, or a later one.
     pub(crate) counted: Position,
-    /// True if the commit belongs to the set-up: the hidden run that produces the story's first logs.
-    pub(crate) is_set_up: bool,
+    /// True if the commit belongs to the history: the hidden run that produces the story's first logs.
+    pub(crate) is_from_history: bool,
 }
 
 impl Ledger {
@@ -51,7 +51,7 @@ impl Ledger {
                 leader,
                 leader_term,
                 counted,
-                is_set_up: false,
+                is_from_history: false,
             });
         }
     }
@@ -63,10 +63,10 @@ impl Ledger {
         }
     }
 
-    /// Marks all commits so far as part of the set-up.
-    pub(crate) fn end_set_up(&mut self) {
+    /// Marks all commits so far as part of the history.
+    pub(crate) fn end_history(&mut self) {
         for commit in self.commits.values_mut().flatten() {
-            commit.is_set_up = true;
+            commit.is_from_history = true;
         }
     }
 

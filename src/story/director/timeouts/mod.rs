@@ -19,17 +19,9 @@ use super::{Director, Named, Outcome, messages, votes};
 use crate::raft::ReplicaId;
 use crate::sim::action::Action;
 use crate::sim::view::RoleKind;
+use crate::story::grammar::Repeat;
 
 pub(super) use jumps::jump_under_pre_vote;
-
-/// How often a replica times out.
-#[derive(Clone, Copy)]
-pub(super) enum Repeat {
-    /// `A times out 3 times`
-    Times(u64),
-    /// `A times out in term 3`
-    UntilTerm(u64),
-}
 
 /// Performs `times out`. `all` means the running voters.
 pub(super) fn time_out_each(director: &mut Director, named: Named, repeat: Repeat) -> Outcome {

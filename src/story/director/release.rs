@@ -1,0 +1,38 @@
+//! Hands a story's cluster over to the reader, who has pressed “Take over from here”.
+//!
+//! Time stands still during a story. At [`Rules::LIVE_US`] the usual settings return, and timers begin to run. The
+//! result is an ordinary recording of the story's actions, which opens at that moment.
+
+use super::state::client_of;
+use super::{Director, messages};
+use crate::sim::action::Action;
+use crate::sim::scenario::{Ruled, Rules};
+use crate::sim::{FORMAT, Moment, Recording, ShownMoment};
+
+/// Lets time begin to pass, and returns a recording that opens at that moment, with the rules needed to replay it.
+pub(in crate::story) fn release(mut director: Director) -> Ruled<Recording> {
+    director.pending.vote_requests.clear();
+    // A world that a violation has stopped refuses these actions, and is shown unchanged.
+    let _ = messages::drop_unused(&mut director);
+    // Clients without an answer leave, or they would retry as soon as time passes.
+    for number in (0..director.requests.all.len())
+        .filter(|&number| !director.requests.all[number].is_answered())
+    {
+        let _ = director.cluster.world.apply(Action::Leave {
+            client: client_of(number),
+        });
+    }
+    while director.cluster.world.step_until(Rules::LIVE_US) {}
+    let events = director.cluster.world.events();
+    let at_us = director.cluster.world.now_us();
+    let mut recording = director.cluster.world.recording_with_rules();
+    recording.value.format = FORMAT;
+    recording.value.end = Some(Moment { events, at_us });
+    recording.value.shown = Some(ShownMoment {
+        branch: 0,
+        events,
+        at_us,
+        digest: None,
+    });
+    recording
+}
