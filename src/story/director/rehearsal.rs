@@ -16,7 +16,10 @@ use crate::story::script::Line;
 pub(super) fn check_can_win(director: &Director, candidate: ReplicaId) -> Finding {
     match try_election(director, candidate) {
         Ok(votes) => Finding::yes(votes),
-        Err(reason) => Finding::no(reason),
+        Err(reason) => {
+            let name = director.cluster.name(candidate);
+            Finding::no(sentence!(would_lose, name, reason))
+        }
     }
 }
 

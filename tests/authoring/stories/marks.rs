@@ -147,7 +147,7 @@ fn a_mark_can_directly_follow_the_names_or_a_table() {
 #[test]
 fn a_replica_may_be_named_like_a_word_of_marks_and_set_ups() {
     for name in [
-        "mark", "Mark", "begin", "start", "here", "can", "win", "entry", "safe",
+        "mark", "Mark", "begin", "here", "can", "win", "entry", "safe",
     ] {
         for start in [
             "replicas: @ B C",

@@ -12,8 +12,8 @@ mod properties;
 mod questions;
 mod random;
 mod reasons;
-mod slides;
 mod set_ups;
+mod slides;
 mod typing;
 
 use std::fs;

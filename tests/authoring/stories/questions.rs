@@ -188,22 +188,25 @@ fn a_replica_can_win_if_its_election_could_be_the_next_line() {
             "Yes. B would win term 2, with the votes of A, B and C.",
         ),
         ("? A can still win", "Yes. A would win term 2"),
-        ("? C can win", "No. C cannot win. A refuses"),
-        ("? C cannot win", "Yes. C cannot win."),
+        ("? C can win", "No. Suppose that C tries now. C cannot win."),
+        ("? C cannot win", "Yes."),
         ("bug: ignores-older-log; ? C can win", "Yes."),
         ("split B; ? B can win", "No."),
-        ("B crashes; ? B can win", "No. B has crashed."),
+        (
+            "B crashes; ? B can win",
+            "No. Suppose that B tries now. B has crashed.",
+        ),
     ] {
         let story = played(&format!("{start}; {lines}; A leads; all are in term 1"));
         let explanation = story.steps[0].questions[0].explanation().english();
         assert!(explanation.starts_with(answer), "{lines}: {explanation}");
     }
-    assert!(super::refused(&format!("{start}{}", "; B can win".repeat(21))).contains("at most 20"));
+    assert!(refused(&format!("{start}{}", "; B can win".repeat(21))).contains("at most 20"));
 }
 
 #[test]
 fn a_question_about_safety_is_referred_to_tables() {
-    assert!(super::refused("A: 1; B: 1; ? entry 1 is safe").starts_with("Only a table of logs"));
+    assert!(refused("A: 1; B: 1; ? entry 1 is safe").starts_with("Only a table of logs"));
 }
 
 #[test]

@@ -115,7 +115,10 @@ pub(crate) fn prompt(source: &PictureSource, question: &StoryQuestion) -> Styled
         sentence!(question)
     };
     let mut prompt = StyledText::literal(&(source.words(&opening) + " "));
-    prompt.push_literal(&question.translated_claim(source.translate), TextStyle::strong());
+    prompt.push_literal(
+        &question.translated_claim(source.translate),
+        TextStyle::strong(),
+    );
     prompt
 }
 
