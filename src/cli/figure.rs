@@ -83,7 +83,11 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
         let fragment = fragment(table).map_err(|error| CliError::file(file, error))?;
         link::print(options.page.as_deref(), &fragment, out)?;
     } else if options.svg.is_some() {
-        let (choices, language) = options.appearance.options(&text, &[])?;
+        let super::picture::Choices {
+            picture: choices,
+            language,
+            ..
+        } = options.appearance.choices(&text, &[])?;
         let (answers, translate) = ((!options.no_answers).then_some(answers), |text: &_| {
             language.words(text)
         });

@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 
 use clap::Args;
-use raftarium::story::{PictureOptions, attributes};
+use raftarium::story::{Layout, PictureOptions, StoryView, attributes};
 use raftarium::text::translation::Language;
 
 #[derive(Args)]
@@ -16,32 +16,53 @@ pub(super) struct Appearance {
     lang: Option<Language>,
 }
 
+/// The options of a picture, from its flags and its first line.
+#[derive(Default)]
+pub(super) struct Choices {
+    pub(super) picture: PictureOptions,
+    pub(super) language: Language,
+    pub(super) layout: Layout,
+    pub(super) print_view: Option<StoryView>,
+    /// False if `picture.width` is only the default.
+    pub(super) has_width: bool,
+}
+
+impl Choices {
+    /// Sets an option, or says which values it takes.
+    fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
+        match name {
+            "lang" => self.language = Language::parse(value)?,
+            "layout" => self.layout = value.parse()?,
+            "print" => self.print_view = Some(value.parse()?),
+            _ => self.picture.set(name, value)?,
+        }
+        self.has_width |= name == "width";
+        Ok(())
+    }
+}
+
 impl Appearance {
     /// Combines the options in the text's first line with the flags, which win.
-    pub(super) fn options(
+    pub(super) fn choices(
         &self,
         text: &str,
         flags: &[(&str, &Option<String>)],
-    ) -> io::Result<(PictureOptions, Language)> {
-        let (mut options, mut written) = (PictureOptions::default(), Language::default());
+    ) -> io::Result<Choices> {
+        let mut choices = Choices::default();
         let flags = flags.iter().copied().chain([("theme", &self.theme)]);
         let flags = flags.filter_map(|(name, value)| Some((name, value.clone()?)));
         for (name, value) in attributes(text).into_iter().chain(flags) {
-            let outcome = match name {
-                "lang" => Language::parse(&value).map(|language| written = language),
-                _ => options.set(name, &value).map_err(String::from),
-            };
             // The line is also a comment, which never makes a text wrong.
-            if let Err(advice) = outcome {
+            if let Err(advice) = choices.set(name, &value) {
                 writeln!(
                     io::stderr(),
                     "warning: {name}={value:?} in the first line is ignored: {advice}"
                 )?;
             }
         }
-        let language = self.lang.unwrap_or(written);
-        options.language = language.code.into();
-        Ok((options, language))
+        choices.language = self.lang.unwrap_or(choices.language);
+        choices.picture.language = choices.language.code.into();
+        Ok(choices)
     }
 }
 

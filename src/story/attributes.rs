@@ -8,13 +8,15 @@ use crate::figure::first_line;
 use crate::svg::Colours;
 
 /// The options of a first line that apply to an SVG file.
-const OF_A_PICTURE: [&str; 6] = ["range", "width", "theme", "view", "hide", "lang"];
+const OF_A_PICTURE: [&str; 8] = [
+    "range", "width", "theme", "view", "hide", "lang", "layout", "print",
+];
 /// CSS fixes this ratio.
 const PIXELS_PER_INCH: f64 = 96.0;
 
 /// Returns the names and values of the picture's options in a text's first line.
 ///
-/// The caller must handle `lang` itself, and can pass the others to `PictureOptions::set`.
+/// The caller must handle `lang`, `layout` and `print` itself, and can pass the others to `PictureOptions::set`.
 pub fn attributes(text: &str) -> Vec<(&str, String)> {
     let mut options = first_line::options(text);
     options.retain(|(name, _)| OF_A_PICTURE.contains(name));

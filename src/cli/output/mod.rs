@@ -17,6 +17,10 @@ pub(super) use stream::is_dash;
 
 /// This many bytes of an existing file are read to find its kind. No recording that we can open is longer.
 const READ_BYTES_MAX: u64 = 64 << 20;
+/// No program would open an SVG file that has one of these extensions.
+const OTHER_PICTURES: [&str; 9] = [
+    "pdf", "png", "jpg", "jpeg", "gif", "webp", "eps", "pptx", "docx",
+];
 
 // The flag `--force`, which every command with an output file has. Clap would print a doc comment in their help.
 #[derive(clap::Args, Clone, Copy, Debug, Default)]
@@ -76,6 +80,15 @@ impl Output {
         force: Force,
     ) -> Result<Option<Self>, CliError> {
         let file = file.filter(|file| !is_dash(file));
+        if let Some(file) = file
+            && let Some(extension) = file.extension()
+            && OTHER_PICTURES
+                .iter()
+                .any(|other| extension.eq_ignore_ascii_case(other))
+        {
+            let cause = "--svg writes only SVG; name a .svg file, and convert it, for example with rsvg-convert";
+            return Err(CliError::file(file, cause));
+        }
         Self::optional(file, Format::Svg, &[input.to_owned()], force)
     }
 

@@ -146,9 +146,7 @@ fn a_mark_can_directly_follow_the_names_or_a_table() {
 
 #[test]
 fn a_replica_may_be_named_like_a_word_of_marks_and_set_ups() {
-    for name in [
-        "mark", "Mark", "begin", "here", "can", "win", "entry", "safe",
-    ] {
+    for name in ["mark", "Mark", "begin", "here", "can", "win", "safe"] {
         for start in [
             "replicas: @ B C",
             "@: 1; B: 1; C: 1",
@@ -164,6 +162,11 @@ fn a_replica_may_be_named_like_a_word_of_marks_and_set_ups() {
         }
         assert!(!is_story(&format!("{name} 1 1\nB 1")), "{name}");
     }
+    // These two words are headings in a table, so only `replicas:` can name them.
+    assert_eq!(
+        marks("replicas: start entry; start wins; mark entry start"),
+        ["Marked: start and entry."]
+    );
 }
 
 #[test]

@@ -133,3 +133,52 @@ fn the_json_lists_a_harm_that_breaks_no_property() {
     assert_eq!(report["harms"], json!([harm]));
     assert_eq!(report["broken"], json!([]));
 }
+
+/// Draws a story in a folder of its own, which is returned too.
+fn draw(text: &str, flags: &str) -> (tempfile::TempDir, std::process::Output) {
+    let folder = tempfile::tempdir().unwrap();
+    std::fs::write(folder.path().join("a.txt"), text).unwrap();
+    std::fs::write(folder.path().join("mine-2.svg"), "my drawing").unwrap();
+    let mut arguments = vec!["story", "a.txt", "--svg"];
+    arguments.extend(flags.split(' '));
+    let output = crate::program::raftarium_in(folder.path(), &arguments);
+    (folder, output)
+}
+
+const TWO_STEPS: &str = "replicas: A B\nA wins\n> First\nput x=1 at A\n> Second";
+
+#[test]
+fn each_slide_gets_a_file() {
+    for (first_line, flags) in [("", "s.svg --layout slide"), ("# layout=slide", "s.svg")] {
+        let (folder, output) = draw(&format!("{first_line}\n{TWO_STEPS}"), flags);
+        assert_eq!(stdout(&output), "s-1.svg\ns-2.svg\n");
+        let second = std::fs::read_to_string(folder.path().join("s-2.svg")).unwrap();
+        assert!(second.contains("Second") && !second.contains("First"));
+    }
+}
+
+#[test]
+fn a_refused_picture_writes_no_file() {
+    for (flags, cause) in [
+        ("x.pdf", "only SVG"),
+        ("x.PNG --layout slide", "only SVG"),
+        ("- --layout slide", "each slide needs a file"),
+        ("mine.svg --layout slide", "--force"),
+        ("x.svg --hide logs", "legend, store or voters"),
+    ] {
+        let (folder, output) = draw(TWO_STEPS, flags);
+        assert_eq!(output.status.code(), Some(2), "{flags}");
+        assert!(stderr(&output).contains(cause), "{flags}");
+        assert_eq!(folder.path().read_dir().unwrap().count(), 2);
+    }
+}
+
+#[test]
+fn hide_and_print_mean_the_same_as_flags_and_in_the_first_line() {
+    let picture = |text: &str, flags: &str| draw(text, flags).1.stdout;
+    for option in ["hide=legend,store", "print=logs"] {
+        let flagged = picture(TWO_STEPS, &format!("- --{option}"));
+        assert!(flagged == picture(&format!("# {option}\n{TWO_STEPS}"), "-"));
+        assert!(flagged != picture(TWO_STEPS, "-"));
+    }
+}
