@@ -131,6 +131,6 @@ pub(super) const FORMS: &[(&str, Constructor)] = &[
     ("begin/start here",                                                  |_| Statement::BeginHere),
 
     // Claims about the next election.
-    ("<name> can [still] [not] win",                                      claims::can_win),
+    ("<name> can [not] win",                                              claims::can_win),
     ("<name> cannot win",                                                 claims::cannot_win),
 ];
