@@ -7,7 +7,7 @@ import { argv, exit } from "node:process";
 import { filesIn, writeZip } from "./zip.mjs";
 
 /** One file from each step of the build: the page, the files for other pages, and the manual. */
-const REQUIRED = ["index.html", "raftarium.js", "raftarium.tgz", "docs/index.html"];
+const REQUIRED = ["index.html", "frame.html", "docs/index.html"];
 
 const [site = "", archive = ""] = argv.slice(2);
 const files = filesIn(site);
