@@ -53,7 +53,7 @@ pub(crate) enum Shape {
     /// One line of a caption or a question.
     StyledLine(Lettering, Vec<StyledRun>),
     /// Such a line in Hebrew or Arabic. Its place is the right end of its baseline.
-    RightToLeftLine(Lettering, Vec<StyledRun>),
+    RightToLeftLine(Lettering, String),
     /// A sign, with its centre.
     Sign(Sign, Point),
     /// A piece of a line that runs along the time axis.

@@ -58,7 +58,7 @@ fn prices_ranges_and_other_markup_stay_text() {
 fn a_caption_in_hebrew_or_arabic_runs_from_the_right_even_after_a_name() {
     for (caption, is_right_to_left) in [
         ("השרת S1 שולח את x=1 אל S2, ואז S3 נופל.", true),
-        ("S1 يرسل AppendEntries", true),
+        ("**S1** يرسل AppendEntries", true),
         ("שלום is the new value.", false),
     ] {
         let svg = svg(caption, 280);
@@ -67,6 +67,7 @@ fn a_caption_in_hebrew_or_arabic_runs_from_the_right_even_after_a_name() {
             is_right_to_left,
             "{caption}"
         );
+        assert!(!svg.contains("<tspan"));
         assert_legible(&svg, caption);
     }
 }

@@ -52,7 +52,7 @@ fn figure_8_takes_a_third_of_a_page_with_its_captions_marks_and_legend() {
     for words in [
         "|5. term 5|",
         "|x=b|",
-        "|3 of 5|",
+        "|overwritten|",
         "Everybody has",
         "|leader|crashed|committed|",
     ] {
@@ -62,9 +62,10 @@ fn figure_8_takes_a_third_of_a_page_with_its_captions_marks_and_legend() {
 }
 
 #[test]
-fn joint_consensus_takes_one_page_and_names_the_voters_once_a_step() {
+fn joint_consensus_takes_two_lines_of_steps_and_names_the_voters_once_a_step() {
     let parts = figure(&example("figure-11"));
     assert_eq!(parts.len(), 1);
+    assert_eq!(panel_texts(&parts[0].svg).len(), 2);
     assert_eq!(texts(&parts[0]).matches("|voters:").count(), 6);
 }
 
@@ -138,5 +139,17 @@ fn the_legend_stays_with_the_last_step_at_any_height_of_the_page() {
         let last = texts(parts.last().unwrap());
         assert!(last.contains("Three") && last.contains("accepts"));
         assert!(parts.iter().all(|part| part.height <= height), "{height}");
+    }
+}
+
+#[test]
+fn wide_steps_fold_the_entries_that_were_settled_before_unless_they_are_marked() {
+    let start = "replicas: A B; A wins; A appends 8 entries; A -> B; A -> B; > One; A appends 1 entry";
+    for (mark, indexes) in [("9", "|2. term 1||9|"), ("7", "|2. term 1||7|8|9|")] {
+        let texts = texts(&figure(&format!("{start}; mark entry {mark} at A; > Two"))[0]);
+        assert!(
+            texts.contains("|1. term 1|1|2|3|") && texts.contains(indexes),
+            "{texts}"
+        );
     }
 }

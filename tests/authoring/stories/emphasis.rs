@@ -103,7 +103,7 @@ fn words_name_their_ring_unless_they_are_beside_it() {
     };
     let apart = "mark entry 2 at A B > copied; mark E > behind";
     assert!(marked(apart, 1200).contains("|copied|behind|"));
-    assert!(marked(apart, 280).contains("|copied|E: behind|"));
+    assert!(marked(apart, 280).contains("|entry 2: copied|E: behind|"));
     let level = "mark entry 1 at A > old; mark entry 2 at A > new";
     assert!(marked(level, 1200).contains("|entry 1: old|entry 2: new|"));
 }

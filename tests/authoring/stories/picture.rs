@@ -174,6 +174,8 @@ pub(super) fn assert_legible(markup: &str, context: &str) {
 
 /// Checks the views without lifelines, and the narrowest width, with and without the parts that an author can hide.
 fn check_other_options(text: &str, story: &StoryPerformance) {
+    // Random stories have their marks and their longest logs in the second half.
+    let range = Some((story.steps.len() / 2 + 1, story.steps.len()));
     let nothing = Hidden::default();
     let everything = "legend,store,voters".parse().unwrap();
     for (width, view, hide) in [
@@ -182,6 +184,7 @@ fn check_other_options(text: &str, story: &StoryPerformance) {
         (1100, StoryView::Lifelines, everything),
     ] {
         let options = PictureOptions {
+            range,
             view,
             hide,
             ..options(width)

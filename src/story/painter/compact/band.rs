@@ -94,7 +94,7 @@ impl<'a> Band<'a> {
             let placed = tile.place(tile.width + growth);
             drawing.group_at(point(x, 0), GroupKind::Plain, placed.drawing);
             x += placed.width + sizes.large_gap;
-            height = height.max(placed.height);
+            height = height.max(placed.height + sizes.gap);
         }
         SizedDrawing {
             drawing,

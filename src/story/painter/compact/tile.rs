@@ -15,7 +15,7 @@ use raftarium_sentence::sentence;
 use crate::sim::view::RoleKind;
 use crate::story::painter::Painter;
 use crate::story::painter::content::logs::TrackedLogs;
-use crate::story::painter::content::marks::ShownMark;
+use crate::story::painter::content::marks::{MarkTarget, ShownMark};
 use crate::story::painter::content::prose::{self, PanelProse};
 use crate::story::painter::content::row::{LogCell, StateRow};
 use crate::story::painter::content::signs::Sign;
@@ -37,6 +37,8 @@ pub(super) struct Tile {
     /// The configurations that leaders use. The other replicas' logs show whether they know of them.
     pub voters: Vec<String>,
     pub prose: PanelProse,
+    /// The number of leading entries that the previous tile shows as committed in every log.
+    settled: usize,
 }
 
 pub(super) struct TileRow {
@@ -80,12 +82,49 @@ impl Tile {
             marks: block.marks,
             voters: voters::of_leaders(source, cluster),
             prose,
+            settled: settled_entries(painter, step),
         };
         for timed in block.parts {
             tile.add_part(timed.part, &highest_term);
         }
         tile.drop_unused_indexes();
         tile
+    }
+
+    /// Replaces the settled entries at the start of the logs with one `…`. The last index always stays.
+    pub(super) fn fold_settled_entries(&mut self) {
+        let most = self.settled.min(self.indexes.len().saturating_sub(1));
+        let count = (0..most)
+            .take_while(|&slot| self.is_uneventful(slot))
+            .count();
+        if count == 0 || !self.alarms.is_empty() {
+            return;
+        }
+        self.indexes.drain(1..count);
+        self.indexes[0].clear();
+        for row in &mut self.rows {
+            row.cells.drain(1..count);
+            row.cells[0] = LogCell::Omitted;
+        }
+        let removed = count - 1;
+        for mark in &mut self.marks {
+            if let MarkTarget::Slots(slots) = &mut mark.target {
+                *slots = slots.start - removed..slots.end - removed;
+            }
+        }
+    }
+
+    /// True if every row has a committed entry at this position, and no mark rings one.
+    fn is_uneventful(&self, slot: usize) -> bool {
+        let is_committed = |row: &TileRow| match &row.cells[slot] {
+            LogCell::Entry(entry) => entry.style == CellStyle::Solid,
+            LogCell::Empty | LogCell::Omitted => false,
+        };
+        let rings_slot = |mark: &ShownMark| match &mark.target {
+            MarkTarget::Slots(slots) => slots.contains(&slot),
+            MarkTarget::Replicas => false,
+        };
+        self.rows.iter().all(is_committed) && !self.marks.iter().any(rings_slot)
     }
 
     fn add_part(&mut self, part: StatePart, highest_term: &str) {
@@ -117,6 +156,22 @@ impl Tile {
             self.indexes.pop();
         }
     }
+}
+
+fn settled_entries(painter: &Painter, step: usize) -> usize {
+    if step == painter.chosen_steps().start {
+        return 0;
+    }
+    let source = &painter.source;
+    let replicas = &source.timeline.after_step(step - 1).replicas;
+    let lowest_commit = replicas
+        .iter()
+        .map(|replica| replica.commit)
+        .min()
+        .unwrap_or(0);
+    usize::try_from(lowest_commit)
+        .unwrap_or(0)
+        .saturating_sub(source.hidden_entries())
 }
 
 /// Removes a label such as `(a)` or `(d1)` from the start of a caption, and returns it.

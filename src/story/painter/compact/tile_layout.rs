@@ -29,6 +29,8 @@ use crate::svg::{fitting, times};
 const SIGN_WIDTH: i32 = 15;
 /// A footer widens its tile up to this width, and then wraps.
 const FOOTER_WIDTH: i32 = 92;
+/// Logs that must be shortened anyway get at most this many slots, so that two tiles can share a line.
+const SHORTENED_SLOTS_MAX: usize = 9;
 
 pub(super) struct MeasuredTile<'a> {
     pub content: Tile,
@@ -47,9 +49,12 @@ pub(super) fn slot_count(sizes: &Sizes, outline: &Outline, room: i32) -> usize {
         .max(BOLD_TYPE.font.width(&outline.highest_term.to_string()));
     let slot_width = cell_width(sizes, widest_text) + sizes.cell.gap;
     let for_cells = room - SIGN_WIDTH - TYPE.font.width(&outline.highest_term_label);
-    fitting(for_cells, slot_width)
-        .max(1)
-        .min(outline.index_count)
+    let fitting_slots = fitting(for_cells, slot_width).max(1);
+    if outline.index_count <= fitting_slots {
+        outline.index_count
+    } else {
+        fitting_slots.min(SHORTENED_SLOTS_MAX)
+    }
 }
 
 /// Returns the top of a row's cells, which are below the heading and the indexes.
@@ -59,7 +64,17 @@ pub(super) fn row_top(sizes: &Sizes, row: usize) -> i32 {
 
 impl<'a> MeasuredTile<'a> {
     /// Measures a tile that may be as wide as `room`.
-    pub(super) fn new(sizes: &'a Sizes, mut content: Tile, room: i32) -> Self {
+    pub(super) fn new(sizes: &'a Sizes, content: Tile, room: i32) -> Self {
+        let mut tile = Self::unchanged(sizes, content, room);
+        // Complete logs are clearer, as long as three tiles fit side by side.
+        if tile.width > room / 3 {
+            tile.content.fold_settled_entries();
+            tile = Self::unchanged(sizes, tile.content, room);
+        }
+        tile
+    }
+
+    fn unchanged(sizes: &'a Sizes, mut content: Tile, room: i32) -> Self {
         let mut x = SIGN_WIDTH;
         let mut edges = vec![x];
         for slot in 0..content.indexes.len() {

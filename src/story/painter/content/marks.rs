@@ -101,11 +101,6 @@ fn distinguishing_name(source: &PictureSource, mark: &Mark, all: &[Mark]) -> Opt
         let begins_with_name = mark.words.split(' ').next() == Some(source.name(mark.replicas[0]));
         return if begins_with_name { None } else { Some(names) };
     };
-    // Marks on replicas are named, so the only mark on entries cannot be mistaken.
-    let on_entries = all.iter().filter(|other| other.entries.is_some()).count();
-    if on_entries == 1 {
-        return None;
-    }
     let entries = crate::figure::labels::entries(first, last);
     let on_these_entries = all
         .iter()
@@ -113,7 +108,7 @@ fn distinguishing_name(source: &PictureSource, mark: &Mark, all: &[Mark]) -> Opt
         .count();
     if on_these_entries == 1 {
         Some(entries)
-    } else if on_these_entries == on_entries {
+    } else if on_these_entries == all.len() {
         Some(names)
     } else {
         Some(sentence!(label_entries_at, entries, names))

@@ -109,7 +109,7 @@ impl<'a> PictureSource<'a> {
     }
 
     /// Returns the number of entries before the first index that the author shows.
-    fn hidden_entries(&self) -> usize {
+    pub(super) fn hidden_entries(&self) -> usize {
         self.story.first_index.saturating_sub(1)
     }
 

@@ -59,8 +59,12 @@ impl StyledText {
 
     /// Returns the text without its styles. A subscript follows a `_`, because `C_old` must not become `Cold`.
     pub(crate) fn plain(&self) -> String {
+        self.plain_part(0..self.characters.len())
+    }
+
+    pub(crate) fn plain_part(&self, part: Range<usize>) -> String {
         let mut plain = String::new();
-        for run in self.runs(0..self.characters.len()) {
+        for run in self.runs(part) {
             match run.style.level {
                 Level::Baseline => {}
                 Level::Subscript => plain.push('_'),

@@ -14,12 +14,15 @@
 
 use super::state_widths::StateWidths;
 use super::{footer, marks};
+use crate::story::painter::content::marks::MarkTarget;
 use crate::story::painter::content::outline::{FixedLabels, Footnotes, Outline};
 use crate::story::painter::sizes::Sizes;
 use crate::svg::times;
 
 /// More columns of overwritten entries would look like a second log.
 const OLD_COLUMNS_MAX: usize = 3;
+/// With this many cells, a log can show any entry: `… 7 …`.
+const SLOTS_FOR_A_MARK: usize = 3;
 
 /// The place of the roles, logs and stores.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -186,9 +189,16 @@ impl Grid {
     /// Returns the state's widths for `Below` and `Alone`, where the voters go below the rows and need no column.
     fn state_at_full_width(&self) -> StateWidths {
         let room = self.width - self.names_width;
-        self.ideal_state
-            .without_voters_column()
-            .squeezed(&self.sizes, room)
+        let mut ideal = self.ideal_state.without_voters_column();
+        let state = ideal.squeezed(&self.sizes, room);
+        let mut marks = self.footnotes.marks.iter().flatten();
+        let has_marked_entries = marks.any(|mark| matches!(mark.target, MarkTarget::Slots(_)));
+        if has_marked_entries && state.slot_count < ideal.slot_count.min(SLOTS_FOR_A_MARK) {
+            // The entry at which the author points matters more than the store.
+            ideal.store = 0;
+            return ideal.squeezed(&self.sizes, room);
+        }
+        state
     }
 
     pub(crate) fn has_lifelines(&self) -> bool {

@@ -7,7 +7,7 @@
 //!  A   1 ╭2╮  2 of 3              A   1 ╭2╮
 //!  B   1 ╰2╯                      B   1 ╰2╯
 //! (C)  1      cannot win         (C)  1
-//!                                       2 of 3
+//!                                entry 2: 2 of 3
 //!                                C: cannot win
 //! ```
 
@@ -32,7 +32,9 @@ pub(super) fn place(grid: &Grid, block: &StateBlock) -> Drawing {
         for rows in mark.runs() {
             let mut rect = ring(grid, mark, rows);
             if has_hanging_entries(grid, block, mark) {
-                rect.height += places::hanging_depth(grid);
+                // The ring passes below the entries that hang from the row above, and below its own.
+                rect.top += grid.sizes.tiny_gap;
+                rect.height += places::hanging_depth(grid) - grid.sizes.tiny_gap;
             }
             drawing.add(Shape::Box(BoxKind::Ring, rect));
         }

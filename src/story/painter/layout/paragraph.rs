@@ -1,10 +1,11 @@
 //! Wraps a caption or another styled text into lines.
 //!
-//! Lines begin at the left edge. In Hebrew and Arabic, they begin at the right edge.
+//! Lines begin at the left edge. In Hebrew and Arabic, they begin at the right edge. Those lines lose their styles,
+//! because librsvg, which converts pictures for PDF, would put the differently styled parts into the wrong order.
 
 use std::ops::Range;
 
-use crate::story::painter::content::styled::StyledText;
+use crate::story::painter::content::styled::{Level, StyledText};
 use crate::story::painter::drawing::{Drawing, Ink, Lettering, Shape, SizedDrawing, point};
 use crate::story::painter::sizes::TypeSize;
 use crate::svg::scripts::is_right_to_left;
@@ -28,7 +29,7 @@ pub(crate) fn place(text: &StyledText, size: TypeSize, ink: Ink, width: i32) -> 
         };
         if begins_at_right {
             lettering.at.x = width;
-            drawing.add(Shape::RightToLeftLine(lettering, text.runs(line)));
+            drawing.add(Shape::RightToLeftLine(lettering, text.plain_part(line)));
         } else {
             drawing.add(Shape::StyledLine(lettering, text.runs(line)));
         }
@@ -64,7 +65,11 @@ fn lines(text: &StyledText, font: Font, width: i32) -> Vec<Range<usize>> {
 fn advance(text: &StyledText, font: Font, at: usize) -> i32 {
     let style = text.styles[at];
     let font = if style.is_strong { font.bold() } else { font };
-    let advance = font.advance(text.characters[at]);
+    let mut advance = font.advance(text.characters[at]);
+    // A line without styles writes `_` before a subscript, or `^` before a superscript.
+    if style.level != Level::Baseline && text.styles[..at].last() != Some(&style) {
+        advance += font.advance('^');
+    }
     if style.is_code {
         advance.max(CODE_ADVANCE * font.size)
     } else {

@@ -45,7 +45,9 @@ pub(super) fn add(
         );
     }
     add_old_entries(drawing, grid, replica, overwritten);
-    if let Some(store) = &replica.store {
+    if let Some(store) = &replica.store
+        && grid.state.has_store()
+    {
         add_store(drawing, grid, replica.row, store);
     }
 }

@@ -48,8 +48,8 @@ fn write_shape(svg: &mut Svg, shape: &Shape, theme: Theme) {
     match shape {
         Shape::Label(lettering, words) => text::label(svg, colours, *lettering, words),
         Shape::StyledLine(lettering, runs) => text::styled_line(svg, colours, *lettering, runs),
-        Shape::RightToLeftLine(lettering, runs) => {
-            text::right_to_left_line(svg, colours, *lettering, runs);
+        Shape::RightToLeftLine(lettering, words) => {
+            text::right_to_left_line(svg, colours, *lettering, words);
         }
         Shape::Details(details) => text::details(svg, details),
         Shape::Sign(sign, centre) => signs::write(svg, colours, *sign, *centre),

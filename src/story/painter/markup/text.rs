@@ -54,11 +54,11 @@ pub(super) fn right_to_left_line(
     svg: &mut Svg,
     colours: &Colours,
     lettering: Lettering,
-    runs: &[StyledRun],
+    words: &str,
 ) {
     begin_line(svg, colours, lettering)
         .set("text-anchor", "end")
-        .containing(spans(runs, lettering.font).right_to_left());
+        .containing(escaped(words).right_to_left());
 }
 
 fn begin_line<'a>(svg: &'a mut Svg, colours: &Colours, lettering: Lettering) -> Element<'a> {
