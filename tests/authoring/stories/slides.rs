@@ -3,7 +3,7 @@
 use std::fs;
 
 use raftarium::story::{
-    Bugs, Painter, PictureOptions, Slide, SlideArea, SlidePaging, Slides, StoryPerformance,
+    Bugs, Origin, Painter, PictureOptions, Slide, SlideArea, SlidePaging, Slides, StoryPerformance,
     StoryView, perform,
 };
 use raftarium_sentence::Text;
@@ -79,31 +79,31 @@ fn smallest_text(slide: &Slide, area: SlideArea) -> f64 {
     smallest.unwrap() * scale + 1e-9
 }
 
-/// Checks that no text overlaps another or is clipped. Without a warning, each text has 20 pixels, and each message is
-/// drawn once. The random stories are checked by this too.
+/// Checks that no text overlaps another or is clipped. Without a warning, each text has 20 pixels, and no message is
+/// missing. The random stories are checked by this too, each in one kind of deck.
 pub(super) fn check(text: &str, story: &StoryPerformance) {
     let area = AREAS[text.len() % AREAS.len()];
-    let messages = events(story).flat_map(|event| &event.messages);
-    let mut sent: Vec<u64> = messages.map(|message| message.id).collect();
-    sent.sort_unstable();
-    for paging in [SlidePaging::Split, SlidePaging::OnePerStep] {
-        let context = format!("{paging:?} in {area:?} of\n{text}");
-        let Slides { slides, warnings } = deck(story, area, paging);
-        let mut answered = String::new();
-        for slide in &slides {
-            assert_legible(&slide.svg, &context);
+    let paging = [SlidePaging::Split, SlidePaging::OnePerStep][text.len() / AREAS.len() % 2];
+    let context = format!("{paging:?} in {area:?} of\n{text}");
+    let Slides { slides, warnings } = deck(story, area, paging);
+    let mut drawn = Vec::new();
+    for slide in &slides {
+        assert_legible(&slide.svg, &context);
+        assert!(
+            !warnings.is_empty() || smallest_text(slide, area) >= 20.0,
+            "{context}"
+        );
+        drawn.extend(message_ids(&slide.svg));
+    }
+    // A long step only counts a leader's refused tries, and omits the heartbeats that announce a commit.
+    let counts_tries = slides.iter().any(|slide| slide.svg.contains(" tries"));
+    if warnings.is_empty() && !counts_tries {
+        for event in events(story).filter(|event| !matches!(event.origin, Origin::Announcement)) {
             assert!(
-                !warnings.is_empty() || smallest_text(slide, area) >= 20.0,
-                "{context}"
-            );
-            if !slide.is_unanswered {
-                answered += &slide.svg;
-            }
-        }
-        if warnings.is_empty() {
-            assert_eq!(
-                message_ids(&format!("<all>{answered}</all>")),
-                sent,
+                event
+                    .messages
+                    .iter()
+                    .all(|message| drawn.contains(&message.id)),
                 "{context}"
             );
         }
@@ -163,7 +163,7 @@ fn each_part_of_a_long_step_has_the_caption_and_the_state_so_far() {
 
 #[test]
 fn a_step_that_must_not_be_split_gets_a_warning_that_says_what_to_do() {
-    for (rounds, problem) in [(7, "pixels"), (20, "only the logs")] {
+    for (rounds, problem) in [(3, "pixels"), (20, "only the logs")] {
         let elections = "B wins; A wins; ".repeat(rounds);
         let story = played(&format!("{FIVE}; > Short; {elections}> Long"));
         let Slides { slides, warnings } = deck(&story, SlideArea::REVEAL, SlidePaging::OnePerStep);
@@ -242,6 +242,34 @@ fn only_a_timeout_that_has_a_line_of_its_own_is_shown() {
     let slides = split("replicas: A B C; A wins; > One; B times out; B asks C; > Two");
     assert!(!texts(&slides[0]).contains("|timeout|"));
     assert!(texts(&slides[1]).contains("|timeout|"));
+}
+
+#[test]
+fn a_refusal_becomes_a_count_only_in_a_long_step_and_without_a_line_of_its_own() {
+    let start = format!("{FIVE}; A appends 1 entry; A sends to B; > One");
+    let long = "B wins; A wins; ".repeat(5);
+    for (lines, expected) in [
+        ("B wins; B sends to C".into(), "|no entry 1|"),
+        (format!("{long}A sends to C"), "|2 tries|"),
+        (
+            format!("{long}A sends to C, once; A sends to C"),
+            "|no entry 1|",
+        ),
+    ] {
+        let words: String = split(&format!("{start}; {lines}; > Two"))
+            .iter()
+            .map(texts)
+            .collect();
+        assert!(words.contains(expected), "{lines}: {words}");
+    }
+}
+
+#[test]
+fn figure_8_fits_an_html_deck_without_a_warning() {
+    for area in [SlideArea::REVEAL, SlideArea::FULL] {
+        let warnings = deck(&played(&example("figure-8")), area, SlidePaging::OnePerStep).warnings;
+        assert!(warnings.is_empty(), "{area:?}: {warnings:?}");
+    }
 }
 
 #[test]

@@ -33,12 +33,13 @@
 //! | `marks` | the author's rings and their words |
 //! | `prose`, with `styled`, `markdown` and `subscripts` | captions, warnings and questions |
 //! | `descriptions` | the texts for tooltips and screen readers |
-//! | `brief` and `sentences` | the fewer details and sentences of a slide |
+//! | `brief`, `abridged` and `sentences` | the fewer details and sentences of a slide |
 //! | `legend` | the keys to the signs that occur |
 //!
 //! [`Column`]: column::Column
 //! [`StateBlock`]: state::StateBlock
 
+pub(super) mod abridged;
 pub(super) mod brief;
 pub(super) mod column;
 pub(super) mod descriptions;

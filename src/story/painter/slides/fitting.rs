@@ -7,6 +7,8 @@
 //! 2. It shrinks, by less than a third.
 //! 3. It shows only the logs, and shrinks as far as it must. Legible logs are worth more than illegible messages.
 
+use std::slice;
+
 use raftarium_sentence::{Text, sentence};
 
 use super::SlidePaging;
@@ -69,8 +71,14 @@ impl Fitter<'_> {
         if let Some(fit) = self.fit_at(scene, view, self.shared) {
             return Some(fit);
         }
-        let mut sizes = (pixels_min..=self.shared.label_pixels).rev();
-        sizes.find_map(|pixels| self.fit_at(scene, view, Zoom::tight(pixels)))
+        for pixels in (pixels_min..=self.shared.label_pixels).rev() {
+            let zoom = Zoom::tight(pixels);
+            if let Some(fit) = self.fit_at(scene, view, zoom) {
+                let higher = self.ruler.stretched(zoom, slice::from_ref(scene));
+                return self.fit_at(scene, view, higher).or(Some(fit));
+            }
+        }
+        None
     }
 
     fn fit_at(&self, scene: &Scene, view: StoryView, zoom: Zoom) -> Option<Fit> {

@@ -77,11 +77,12 @@ pub(super) fn paint(
     check_step_count(painter)?;
     let area = area.clamped();
     let writer = SlideWriter::new(painter, area);
-    let ruler = Ruler::new(painter, area, writer.footer_width());
-    let scenes = scene::all(painter, &ruler.widest_grid());
+    let mut ruler = Ruler::new(painter, area, writer.footer_width());
+    let scenes = scene::all(painter, &ruler);
+    ruler.omit_stores_if_crowded(&scenes);
     let fitter = Fitter {
         ruler: &ruler,
-        shared: ruler.shared_zoom(&scenes),
+        shared: ruler.shared_zoom(&scenes, paging),
         paging,
     };
 

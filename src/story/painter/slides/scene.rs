@@ -3,11 +3,11 @@
 //! A *scene* is one press of the clicker. A step is one scene, or two if it has questions: first without the answers,
 //! and then with them. An error is a last scene, which has no picture.
 
+use super::zoom::Ruler;
 use crate::story::painter::content::column::{self, CrossSection};
 use crate::story::painter::content::sentences::{self, SlideParagraph};
-use crate::story::painter::content::{brief, prose};
+use crate::story::painter::content::{abridged, brief, prose};
 use crate::story::painter::drawing::Ink;
-use crate::story::painter::layout::grid::Grid;
 use crate::story::painter::layout::slide::canvas::Canvas;
 use crate::story::painter::layout::slide::columns::{self, SlideColumn};
 use crate::story::painter::layout::slide::pages::{self, Page};
@@ -28,7 +28,8 @@ pub(super) struct Scene {
 }
 
 impl Scene {
-    fn of_step(painter: &Painter, grid: &Grid, step: usize) -> Self {
+    fn of_step(painter: &Painter, ruler: &Ruler, step: usize) -> Self {
+        let grid = &ruler.widest_grid();
         let source = &painter.source;
         let mut paragraphs = sentences::of_step(source, step, painter.chosen_steps().start);
         let marks = sentences::marks(source, step);
@@ -41,6 +42,11 @@ impl Scene {
         let mut columns = Vec::new();
         if painter.grid.has_lifelines() {
             columns = columns::measure(grid, brief::columns(source, step));
+            // The answer to a question may depend on any message.
+            let may_abridge = source.story.steps[step].questions.is_empty();
+            if may_abridge && !columns::fit_on_one_slide(&ruler.comfortable_grid(), &columns) {
+                columns = columns::measure(grid, abridged::columns(source, step));
+            }
         }
         Self {
             step,
@@ -66,12 +72,12 @@ impl Scene {
     }
 }
 
-/// Returns the scenes of the steps that the author has chosen. Their columns are measured on `grid`.
-pub(super) fn all(painter: &Painter, grid: &Grid) -> Vec<Scene> {
+/// Returns the scenes of the steps that the author has chosen.
+pub(super) fn all(painter: &Painter, ruler: &Ruler) -> Vec<Scene> {
     let story = painter.source.story;
     let mut scenes = Vec::new();
     for step in painter.chosen_steps() {
-        let scene_of = |painter: &Painter| Scene::of_step(painter, grid, step);
+        let scene_of = |painter: &Painter| Scene::of_step(painter, ruler, step);
         if !story.steps[step].questions.is_empty() {
             scenes.push(painter.with_answers_hidden(step, scene_of));
         }

@@ -18,8 +18,9 @@ pub(super) const LABEL: TypeSize = TypeSize {
 pub(super) struct Spacing {
     row_height: i32,
     cell_height: i32,
-    /// The font size of names, captions and the words of marks.
+    /// The font size of names and of the words of marks.
     text_size: i32,
+    caption_size: i32,
 }
 
 impl Spacing {
@@ -27,18 +28,30 @@ impl Spacing {
         row_height: 44,
         cell_height: 32,
         text_size: 14,
+        caption_size: 14,
     };
     pub(super) const MEDIUM: Self = Self {
         row_height: 40,
         cell_height: 29,
         text_size: 13,
+        caption_size: 13,
     };
     /// A row holds just a lifeline with a label on each side, and a cell just two lines.
     pub(super) const TIGHT: Self = Self {
         row_height: 36,
         cell_height: 26,
         text_size: 12,
+        caption_size: 12,
     };
+
+    /// Returns a spacing with higher rows and larger captions, whose picture is no wider.
+    pub(super) fn stretched(self, notches: i32) -> Self {
+        Self {
+            row_height: self.row_height + 3 * notches,
+            caption_size: self.caption_size + notches.min(2),
+            ..self
+        }
+    }
 
     /// Returns all sizes. `has_commands` is true if the cells of the logs have a command below the term.
     pub(super) fn sizes(self, has_commands: bool) -> Sizes {
@@ -53,10 +66,14 @@ impl Spacing {
                 ..text
             },
             remark: text,
-            caption: text,
+            caption: TypeSize {
+                font: Font::of(self.caption_size),
+                line_height: self.caption_size + 3,
+            },
             margin: 4,
+            large_gap: 10,
             row_height: self.row_height,
-            client_row_height: self.row_height / 2,
+            client_row_height: self.cell_height - 8,
             name_width_max: 80,
             column: COLUMN,
             state: StateSizes {
@@ -90,8 +107,7 @@ impl Spacing {
 
 /// Columns are narrow, because notes take two lines early, and the lifelines begin without their terms.
 const COLUMN: ColumnSizes = ColumnSizes {
-    lead_width: 6,
-    note_width: 60,
-    receiver_notes_x: 40,
+    lead_width: 0,
+    note_width: 72,
     ..Sizes::READING.column
 };

@@ -6,9 +6,9 @@
 //! All steps share one zoom, so that the logs stay in place. It is the largest that shows as much as the smallest
 //! legible one, on as few slides. A *scene* is a step, before or after its questions are answered.
 
-use super::SlideArea;
 use super::scene::Scene;
 use super::sizes::{LABEL, Spacing};
+use super::{SlideArea, SlidePaging};
 use crate::story::painter::content::outline::{FixedLabels, Outline};
 use crate::story::painter::layout::grid::Grid;
 use crate::story::painter::layout::slide::canvas::Canvas;
@@ -19,6 +19,8 @@ use crate::story::painter::{Painter, StoryView};
 pub(super) const LEGIBLE_PIXELS: i32 = 20;
 /// Larger labels would compete with the slide's heading.
 const PIXELS_MAX: i32 = 28;
+/// The greatest number of notches by which rows are stretched. Rows that are further apart would be hard to compare.
+const STRETCH_MAX: i32 = 4;
 
 #[derive(Clone, Copy)]
 pub(super) struct Zoom {
@@ -82,38 +84,81 @@ impl Ruler {
         self.canvas(Zoom::tight(1)).grid
     }
 
+    /// Returns the grid on which a step must fit, or else it loses its routine columns.
+    pub(super) fn comfortable_grid(&self) -> Grid {
+        let zoom = Zoom {
+            label_pixels: LEGIBLE_PIXELS,
+            spacing: Spacing::LOOSE,
+        };
+        self.canvas(zoom).grid
+    }
+
+    /// Gives up the stores if some scene lacks room, and the story has marks or configurations. Those are its subject
+    /// then, and its committed entries still show what is stored. A story with questions may ask about its stores.
+    pub(super) fn omit_stores_if_crowded(&mut self, scenes: &[Scene]) {
+        let has_other_subject =
+            !self.outline.footnotes.marks.is_empty() || !self.outline.voter_lines.is_empty();
+        let has_questions = scenes.iter().any(|scene| scene.is_unanswered);
+        let is_crowded =
+            self.count_slides(Zoom::tight(LEGIBLE_PIXELS), scenes) != Some(scenes.len());
+        if is_crowded && has_other_subject && !has_questions {
+            self.outline.has_stores = false;
+        }
+    }
+
     /// Returns the zoom that all scenes share. It is less than legible only if the replicas or their logs don't fit.
-    pub(super) fn shared_zoom(&self, scenes: &[Scene]) -> Zoom {
+    pub(super) fn shared_zoom(&self, scenes: &[Scene], paging: SlidePaging) -> Zoom {
         let mut least = Zoom::tight(LEGIBLE_PIXELS);
         while least.label_pixels > 1 && !self.canvas(least).holds_picture() {
             least.label_pixels -= 1;
         }
-        let roomiest = self.canvas(least);
-        let Some(fewest_slides) = self.count_slides(&roomiest, scenes) else {
-            return least;
+        let fewest_slides = self.count_slides(least, scenes);
+        let must_shrink_some = match paging {
+            SlidePaging::Split => fewest_slides.is_none(),
+            SlidePaging::OnePerStep => fewest_slides != Some(scenes.len()),
         };
-        // A looser spacing also enlarges the cells and captions, which gains more than slightly larger labels.
+        if must_shrink_some {
+            // The other scenes stay as near to those as they can.
+            return self.stretched(least, scenes);
+        }
+        let most_entries = self.canvas(least).grid.slot_count();
+        // A looser spacing also enlarges the cells and the marks, which gains more than slightly larger labels.
         for spacing in [Spacing::LOOSE, Spacing::MEDIUM, Spacing::TIGHT] {
             for label_pixels in (least.label_pixels..=PIXELS_MAX).rev() {
                 let zoom = Zoom {
                     label_pixels,
                     spacing,
                 };
-                let canvas = self.canvas(zoom);
-                let keeps_entries = canvas.grid.slot_count() >= roomiest.grid.slot_count();
-                if keeps_entries && self.count_slides(&canvas, scenes) == Some(fewest_slides) {
-                    return zoom;
+                let keeps_entries = self.canvas(zoom).grid.slot_count() >= most_entries;
+                if keeps_entries && self.count_slides(zoom, scenes) == fewest_slides {
+                    return self.stretched(zoom, scenes);
                 }
             }
         }
         least
     }
 
+    /// Spreads the rows over any height that these scenes leave unused.
+    pub(super) fn stretched(&self, zoom: Zoom, scenes: &[Scene]) -> Zoom {
+        let slide_count = self.count_slides(zoom, scenes);
+        for notches in (1..=STRETCH_MAX).rev() {
+            let higher = Zoom {
+                spacing: zoom.spacing.stretched(notches),
+                ..zoom
+            };
+            if slide_count.is_some() && self.count_slides(higher, scenes) == slide_count {
+                return higher;
+            }
+        }
+        zoom
+    }
+
     /// Returns the number of slides that the scenes take if long ones are split, or `None` if one cannot fit at all.
-    fn count_slides(&self, canvas: &Canvas, scenes: &[Scene]) -> Option<usize> {
+    fn count_slides(&self, zoom: Zoom, scenes: &[Scene]) -> Option<usize> {
+        let canvas = self.canvas(zoom);
         let mut count = 0;
         for scene in scenes {
-            count += scene.pages(canvas, self.view)?.len();
+            count += scene.pages(&canvas, self.view)?.len();
         }
         Some(count)
     }

@@ -51,7 +51,7 @@ impl Canvas {
             left: sizes.margin,
             top,
             width: self.grid.width - 2 * sizes.margin - self.footer_width,
-            height: self.height - top,
+            height: self.height - top - sizes.tiny_gap,
         }
     }
 

@@ -20,6 +20,8 @@ use crate::svg::share;
 
 /// The greatest gap by which spare room separates two columns.
 const GAP_MAX: i32 = 48;
+/// Pieces of a lifeline overlap by this much. If they only touched, enlarging them would leave a pale seam.
+const OVERLAP: i32 = 1;
 
 /// A measured column.
 pub(crate) struct SlideColumn {
@@ -58,6 +60,11 @@ pub(crate) fn measure(grid: &Grid, columns: Vec<BriefColumn>) -> Vec<SlideColumn
     measured
 }
 
+/// True if all columns fit on one slide, beside the logs.
+pub(crate) fn fit_on_one_slide(grid: &Grid, columns: &[SlideColumn]) -> bool {
+    count_fitting(grid, columns, grid.last_room()) == columns.len()
+}
+
 /// Counts the leading columns that fit into this width.
 pub(super) fn count_fitting(grid: &Grid, columns: &[SlideColumn], room: i32) -> usize {
     let mut count = 0;
@@ -82,14 +89,14 @@ pub(super) fn place(
     let gap = spare.min(GAP_MAX) / DASH_PERIOD * DASH_PERIOD;
 
     let mut x = grid.sizes.column.lead_width + gap;
-    let mut drawing = lines::empty_stretch(grid, &first.measured.content.before, 0..x);
+    let mut drawing = lines::empty_stretch(grid, &first.measured.content.before, 0..x + OVERLAP);
     if !first.shared_title.is_empty() {
         let label = grid.sizes.label;
         let at = point(x + grid.sizes.tiny_gap, label.line_height);
         drawing.label(at, label.font, Ink::Muted, &first.shared_title);
     }
     for (position, SlideColumn { measured, .. }) in columns.iter().enumerate() {
-        drawing.group_at(point(x, 0), GroupKind::Plain, column::place(grid, measured));
+        let origin = point(x, 0);
         let right = x + measured.width;
         x = if position + 1 == columns.len() {
             width
@@ -98,13 +105,9 @@ pub(super) fn place(
         } else {
             right + gap
         };
-        if x > right {
-            drawing.append(lines::empty_stretch(
-                grid,
-                &measured.content.after,
-                right..x,
-            ));
-        }
+        let joint = right - OVERLAP..x + OVERLAP;
+        drawing.append(lines::empty_stretch(grid, &measured.content.after, joint));
+        drawing.group_at(origin, GroupKind::Plain, column::place(grid, measured));
     }
     drawing
 }

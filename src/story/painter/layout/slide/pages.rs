@@ -90,6 +90,10 @@ fn divide_columns(canvas: &Canvas, all: &[SlideColumn]) -> Option<Vec<Page>> {
         if count == 0 || !canvas.has_pane() {
             kind = PageKind::Columns;
             count = columns::count_fitting(grid, rest, grid.full_room());
+            // If the last column fits beside the state, it is saved to lead up to it.
+            if count == rest.len() {
+                count -= columns::count_fitting(grid, &rest[count - 1..], grid.last_room());
+            }
         }
         if count == 0 {
             return None;

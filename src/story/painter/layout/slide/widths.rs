@@ -15,7 +15,7 @@ const LIFELINES_WIDTH: i32 = 270;
 /// A log gives up entries for the lifelines only if it is wider than this. The paper's Figure 7 is not.
 const LOG_WIDTH_ENOUGH: i32 = 290;
 /// The widths at which the words of a mark may wrap, in multiples of their font's size.
-const WORDS_WIDTHS_EM: [i32; 4] = [6, 8, 10, 13];
+const WORDS_WIDTHS_EM: [i32; 3] = [8, 10, 13];
 
 /// Puts the state beside the lifelines, and sets the widths of its parts.
 pub(crate) fn arrange(grid: &mut Grid, view: StoryView) {
@@ -27,7 +27,8 @@ pub(crate) fn arrange(grid: &mut Grid, view: StoryView) {
     }
     let mut room = grid.width - grid.names_width;
     if view == StoryView::Lifelines {
-        room -= LIFELINES_WIDTH;
+        // If a step shrinks to fit, its lifelines must gain from that, and not only its log.
+        room -= LIFELINES_WIDTH.max(grid.width / 2);
     } else if grid.overwritten_max == 1 {
         // Without lifelines, no note says that an entry is overwritten. So the old entry is shown.
         state.old_columns = 1;
