@@ -166,11 +166,15 @@ fn check_file(
     report: &mut NotesReport,
     copy: &mut NotesCopy,
 ) -> Result<(), AdapterError> {
-    let Some((page, encoding)) = source.read_if_page(host)? else {
+    let Some((mut page, encoding)) = source.read_if_page(host)? else {
         copy.add_unchanged(source);
         return Ok(());
     };
     let name = source.path.to_string_lossy();
+    if options.out.is_none() {
+        // Notes that are only checked may well be meant for pandoc.
+        page.warnings.retain(|warning| !warning.suits_pandoc);
+    }
     report.warn_of_fences(&name, &page);
     let settings = settings_for(&page, options);
     let Some(folder) = &options.out else {

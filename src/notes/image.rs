@@ -49,6 +49,22 @@ impl Image {
         }
     }
 
+    /// Doubles the picture's size, as far as it then fits an area. An image in Markdown can't be given a size.
+    #[must_use]
+    pub fn enlarged_within(mut self, area: SlideArea) -> Self {
+        let view = format!("0 0 {} {}", self.width, self.height);
+        let width_at_full_height = self.width * area.height / self.height;
+        let width = (2 * self.width).min(area.width).min(width_at_full_height);
+        let height = self.height * width / self.width;
+        let inner = self.svg;
+        self.svg = format!(
+            r#"<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" viewBox="{view}">{inner}</svg>"#
+        );
+        self.width = width;
+        self.height = height;
+        self
+    }
+
     /// Makes a picture in [`exchangeable_colours`] turn dark on a dark page.
     ///
     /// Each colour gets rules such as `[fill='#ffffff']{fill:#0f141a}`. Programs without media queries, such as

@@ -99,14 +99,19 @@ class Word(DocumentTest):
 
 
 class OtherFormats(DocumentTest):
-    def test_odt_and_epub_hold_every_step(self):
-        for name in ["a.odt", "a.epub"]:
-            self.pandoc(story(), "--output", name)
-            with ZipFile(self.folder / name) as archive:
-                files = [file for file in archive.namelist() if ".svg" in file]
-                pictures = "".join(archive.read(file).decode() for file in files)
-            for caption in CAPTIONS:
-                self.assertIn(caption, pictures)
+    def pictures(self, name, extension):
+        self.pandoc(story(), "--output", name)
+        with ZipFile(self.folder / name) as archive:
+            files = [file for file in archive.namelist() if extension in file]
+            return [archive.read(file) for file in files if "thumbnail" not in file]
+
+    def test_odt_has_the_pictures_of_docx(self):
+        self.assertCountEqual(self.pictures("a.odt", ".png"), self.pictures("a.docx", ".png"))
+
+    def test_epub_holds_every_step(self):
+        pictures = b"".join(self.pictures("a.epub", ".svg")).decode()
+        for caption in CAPTIONS:
+            self.assertIn(caption, pictures)
 
     def test_markdown_names_files(self):
         markdown = self.pandoc(story(), "--to", "gfm").stdout

@@ -30,6 +30,11 @@ const ESCAPED_IN_PREFIX: &AsciiSet = &ESCAPED_IN_NAME.remove(b'/').remove(b':').
 const PHONE_WIDTH: i32 = 328;
 /// The width of a picture that serves all screens. A phone shrinks its labels from 12 pixels to about 10.
 const SHARED_WIDTH: i32 = 400;
+/// The room for a table on a slide, which leaves a line or two for text.
+const TABLE_AREA: SlideArea = SlideArea {
+    height: 400,
+    ..SlideArea::MARP
+};
 
 /// The way in which a story suits both phones and laptops.
 #[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -114,14 +119,17 @@ impl<'a> PageImages<'a> {
         block: &mut Block,
         locale: Locale,
     ) -> Option<String> {
-        let mut lines = Vec::new();
-        for (slide, image) in (1..).zip(block.slides(SlideArea::MARP, locale)?) {
-            let address = self.add(&image, &format!("-{slide}"));
-            lines.push(found.image_markup(&image, &address));
-        }
+        let mut images = block.slides(SlideArea::MARP, locale)?;
         // A table is small enough to share its slide.
         if found.kind == BlockKind::Table {
-            return lines.pop();
+            let image = images.pop()?.enlarged_within(TABLE_AREA);
+            let address = self.add(&image, "");
+            return Some(found.image_markup(&image, &address));
+        }
+        let mut lines = Vec::new();
+        for (slide, image) in (1..).zip(images) {
+            let address = self.add(&image, &format!("-{slide}"));
+            lines.push(found.image_markup(&image, &address));
         }
         let markdown = self
             .deck

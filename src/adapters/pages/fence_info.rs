@@ -33,6 +33,8 @@ pub(crate) struct FenceInfo {
     pub(crate) attributes: Vec<(String, String)>,
     /// A sentence for each word that is ignored.
     pub(crate) warnings: Vec<String>,
+    /// A sentence for each word that only pandoc's filter understands.
+    pub(crate) warnings_without_pandoc: Vec<String>,
 }
 
 impl FenceInfo {
@@ -71,18 +73,20 @@ impl FenceInfo {
             Some(id) => ("id", id),
             None => word.split_once('=').unwrap_or((word, "")),
         };
-        let advice = match name {
-            "id" | "width" if !value.is_empty() => {
-                self.attributes.push((name.into(), value.into()));
-                return;
-            }
-            "caption" | "fig-cap" => "only pandoc's filter writes captions",
-            _ if is_class_for_generator(word) => return,
-            _ => "options belong in the block's first line, as in `# answers range=2-4`",
-        };
-        let name = echo(name);
-        let warning = format!("`{name}` after the fence is ignored: {advice}.");
-        self.warnings.push(warning);
+        let ignored = |advice| format!("`{}` after the fence is ignored: {advice}.", echo(word));
+        let is_share_of_line = name == "width"
+            && value
+                .strip_suffix('%')
+                .is_some_and(|number| number.parse::<f64>().is_ok());
+        if name == "caption" || name == "fig-cap" || is_share_of_line {
+            let advice = "only pandoc's filter takes it";
+            self.warnings_without_pandoc.push(ignored(advice));
+        } else if (name == "id" || name == "width") && !value.is_empty() {
+            self.attributes.push((name.into(), value.into()));
+        } else if !is_class_for_generator(word) {
+            let advice = "options belong in the block's first line, as in `# answers range=2-4`";
+            self.warnings.push(ignored(advice));
+        }
     }
 }
 
@@ -99,7 +103,7 @@ pub(crate) fn opens_box(info: &str) -> bool {
 }
 
 /// True for a language such as `raft-story`, `Raft_Logs` or `raft`.
-pub(crate) fn resembles_ours(language: &str) -> bool {
+fn resembles_ours(language: &str) -> bool {
     language.to_ascii_lowercase().starts_with("raft")
 }
 

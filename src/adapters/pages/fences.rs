@@ -34,13 +34,25 @@ pub(super) struct CodeBlock {
 impl CodeBlock {
     /// Returns the warnings about the fences of a story or a table, or of a block that seems to be meant as one.
     pub(super) fn warnings(&self) -> Vec<FenceWarning> {
-        let mut messages = self.info.warnings.clone();
-        if self.info.kind.is_some() && !self.is_closed {
-            messages.push(UNCLOSED.into());
+        let at_fence = |message: &str| FenceWarning {
+            line: self.line,
+            message: message.into(),
+            suits_pandoc: false,
+        };
+        let mut warnings = Vec::new();
+        for message in &self.info.warnings {
+            warnings.push(at_fence(message));
         }
-        let line = self.line;
-        let at_fence = |message| FenceWarning { line, message };
-        messages.into_iter().map(at_fence).collect()
+        for message in &self.info.warnings_without_pandoc {
+            warnings.push(FenceWarning {
+                suits_pandoc: true,
+                ..at_fence(message)
+            });
+        }
+        if self.info.kind.is_some() && !self.is_closed {
+            warnings.push(at_fence(UNCLOSED));
+        }
+        warnings
     }
 
     pub(super) fn into_story_or_table(self) -> Option<FoundBlock> {

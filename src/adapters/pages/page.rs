@@ -27,6 +27,8 @@ pub(crate) struct NotesPage {
 pub(crate) struct FenceWarning {
     pub(crate) line: usize,
     pub(crate) message: String,
+    /// True if the fence is right for pandoc's filter, as it is with a caption.
+    pub(crate) suits_pandoc: bool,
 }
 
 /// A story or a table in a page.

@@ -11,7 +11,7 @@
 //! | `code`, `missed` | find our code blocks, and those that pandoc has read as something else |
 //! | `drawer` | checks and draws one block |
 //! | `pictures` | converts a picture, and gives it an address |
-//! | `web`, `paper` | make the figure for a web page, or for a document with pages |
+//! | `web`, `paper`, `paper_width` | make the figure for a web page, or for a document with pages |
 //! | `deck` | divides the document into slides |
 //! | `powerpoint`, `beamer`, `beamer_room` | put the figures onto those slides |
 
@@ -23,6 +23,7 @@ mod drawer;
 mod missed;
 mod nodes;
 mod paper;
+mod paper_width;
 mod pictures;
 mod powerpoint;
 mod target;

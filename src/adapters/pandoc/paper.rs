@@ -11,14 +11,14 @@ use serde_json::Value;
 use super::code::MarkedCode;
 use super::drawer::Drawer;
 use super::nodes::{self, Attributes, ImageNode, raw_latex};
+use super::paper_width;
 use super::target::{Medium, Target};
-use crate::notes::{Image, PrintedFigure, Severity, Sheet};
+use crate::notes::Severity;
 
 /// LaTeX fails if too many figures wait for their pages. It is made to print them after this many parts.
 const WAITING_PARTS_MAX: usize = 12;
-/// A picture that is as wide as its sheet shrinks to about this size on a page with usual margins.
-const PRINTED_PERCENT: i32 = 85;
-const SHRUNK: &str = "A picture is shrunk to fit the page, so its text is small. Divide a long step with another caption, or show fewer entries.";
+const SHRUNK: &str = "A picture is shrunk to fit the page, so its text is small. \
+    In a story, divide a long step with another caption, or write `print=logs`.";
 
 /// Returns the node of a block's figure, unless the block has an error.
 pub(super) fn figure(code: &MarkedCode, drawer: &mut Drawer) -> Option<Value> {
@@ -36,7 +36,7 @@ pub(super) fn figure(code: &MarkedCode, drawer: &mut Drawer) -> Option<Value> {
             block.use_print_view();
         }
         let printed = block.printed(sheet, locale)?;
-        let is_illegible = |part| shrinks_by_a_fifth(part, target.sheet());
+        let is_illegible = |part| paper_width::shrinks_by_a_fifth(part, target);
         if printed.own_width.is_none() && printed.parts.iter().any(is_illegible) {
             block.note(None, Severity::Warning, SHRUNK);
         }
@@ -45,11 +45,10 @@ pub(super) fn figure(code: &MarkedCode, drawer: &mut Drawer) -> Option<Value> {
 
     let mut images = Vec::new();
     for part in &printed.parts {
-        let width = shown_width(part, &printed, code, target.sheet());
         images.push(ImageNode {
             description: part.alt.clone(),
             address: drawer.pictures.address_of(part),
-            attributes: Attributes::pair("width", width),
+            attributes: paper_width::attributes(part, &printed, code, target),
             ..ImageNode::default()
         });
     }
@@ -76,28 +75,6 @@ fn caption_of(code: &MarkedCode) -> Option<&str> {
         None if id.starts_with("fig:") || id.starts_with("fig-") => Some(" "),
         None => None,
     }
-}
-
-fn shrinks_by_a_fifth(part: &Image, page: Sheet) -> bool {
-    part.height * 4 / 5 > page.height || part.width * 4 / 5 > page.width
-}
-
-/// Returns the value of an image's attribute `width`. A share of the line suits any margins, so only an author's own
-/// length is given in pixels.
-fn shown_width(part: &Image, figure: &PrintedFigure, code: &MarkedCode, page: Sheet) -> String {
-    // A single step or a table may be taller than a page, and must then shrink.
-    let width_max = page
-        .width
-        .min(part.width * page.height / part.height.max(1));
-    let wanted = match (code.width_percent, figure.own_width) {
-        (Some(percent), _) => percent,
-        (None, Some(pixels)) if 100 * pixels <= PRINTED_PERCENT * width_max => {
-            return format!("{pixels}px");
-        }
-        (None, Some(pixels)) => 100 * pixels / (page.width * PRINTED_PERCENT / 100),
-        (None, None) => 100 * part.width / page.width,
-    };
-    format!("{}%", wanted.min(100 * width_max / page.width).max(1))
 }
 
 /// Returns a paragraph with only an image, which is no figure.

@@ -79,6 +79,10 @@ impl<'a> Target<'a> {
         matches!(self.format, "latex" | "beamer")
     }
 
+    pub(super) fn is_typst(self) -> bool {
+        self.format == "typst"
+    }
+
     /// Returns the room for a picture on one page.
     pub(super) fn sheet(self) -> Sheet {
         // Quarto's article has longer lines than pandoc's, and a reader of EPUB has a small screen.
@@ -93,18 +97,21 @@ impl<'a> Target<'a> {
         match self.format {
             // LaTeX would need Inkscape for an SVG.
             "latex" | "beamer" => PictureType::Pdf,
-            // Only some of the programs that open these files can draw an SVG.
-            "pptx" | "docx" | "rtf" => PictureType::Png,
+            // Only some of the programs that open these files draw an SVG correctly.
+            "pptx" | "docx" | "odt" | "rtf" => PictureType::Png,
             _ => PictureType::Svg,
         }
     }
 
     /// True if a picture may be written into its own address, as `data:…`, so that no file is left behind.
     ///
-    /// Other formats need files. For example, GitHub empties such an address, and a `.pptx` gives it to screen readers.
+    /// Some formats need files. For example, GitHub empties such an address, and a `.pptx` gives it to screen readers.
     /// Quarto runs LaTeX itself, and passes it only files.
     pub(super) fn takes_data_addresses(self) -> bool {
-        let is_archive = matches!(self.format, "docx" | "odt" | "epub" | "epub2" | "epub3");
-        (is_archive || self.is_latex()) && !self.is_quarto
+        let needs_files = matches!(
+            self.format,
+            "pptx" | "typst" | "gfm" | "commonmark" | "commonmark_x"
+        );
+        !needs_files && !self.is_quarto
     }
 }

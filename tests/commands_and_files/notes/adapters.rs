@@ -159,7 +159,7 @@ fn a_false_claim_fails_with_the_place_that_the_host_supplies() {
         ),
         (
             filtered(
-                "odt",
+                "opendocument",
                 FALSE_CLAIM,
                 &json!([["data-pos", "a@b.md@7:1-12:1"]]),
             )
@@ -183,7 +183,7 @@ fn quarto_gets_files_and_the_lines_of_its_document() {
     ];
     let (document, output) = fed(
         command()
-            .arg("odt")
+            .arg("opendocument")
             .envs(OF_PANDOC)
             .envs(of_quarto)
             .current_dir(&notes.0),
@@ -200,8 +200,8 @@ fn the_option_print_chooses_the_view_only_on_paper() {
         let (blocks, _) = filtered(format, &format!("# {options}\n{QUESTIONS}"), &json!([]));
         blocks
     };
-    assert!(figure("odt", "print=logs") == figure("odt", "view=logs"));
-    assert!(figure("odt", "print=logs") != figure("odt", ""));
+    assert!(figure("opendocument", "print=logs") == figure("opendocument", "view=logs"));
+    assert!(figure("opendocument", "print=logs") != figure("opendocument", ""));
     assert!(figure("epub", "print=logs") == figure("epub", ""));
 }
 

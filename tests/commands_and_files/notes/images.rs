@@ -1,6 +1,6 @@
 //! Tests the images of `notes --out` for phones, site generators and slides.
 
-use super::{Notes, STORY, story};
+use super::{Notes, STORY, TABLE, story, table};
 use crate::program::stdout;
 
 const TWO_STEPS: &str = "replicas: A B C\nA wins\n> One.\nA crashes\n> Two.\n";
@@ -74,6 +74,23 @@ fn a_theme_fixes_the_colours_unless_a_block_has_its_own() {
     let [usual, light, dark] =
         [1, 2, 3].map(|number| notes.read(&format!("out/raft-a.md-{number}.svg")));
     assert!(usual == light && usual != dark);
+}
+
+#[test]
+fn a_caption_for_pandoc_gets_a_warning_only_where_it_is_lost() {
+    let block = story(STORY).replace("raft-story", "{.raft-story caption=\"A b\" width=50%}");
+    let notes = Notes::with("a.md", block);
+    assert!(stdout(&notes.run("a.md", 0)).contains(" 0 warnings"));
+    assert!(stdout(&notes.run("a.md --out out", 0)).contains(" 2 warnings"));
+}
+
+#[test]
+fn a_table_is_twice_as_large_on_a_slide() {
+    let notes = Notes::with("a.md", table(TABLE));
+    notes.run("a.md --out page", 0);
+    notes.run("a.md --out deck --layout slide", 0);
+    let on_page = width_of(&notes.read("page/raft-a.md-1.svg"));
+    assert_eq!(width_of(&notes.read("deck/raft-a.md-1.svg")), 2 * on_page);
 }
 
 #[test]
