@@ -92,3 +92,9 @@ fn a_set_up_unlike_a_table_can_leave_every_replica_knowing_of_a_commit() {
         "replicas: A B C; B wins; B appends; B -> all; begin here; A wins; entry 1 is committed at all",
     );
 }
+
+#[test]
+fn a_client_that_waits_since_the_set_up_has_its_row() {
+    let story = played("replicas: A B C; A wins; put x=1 at A; begin here; B crashes");
+    assert!(picture::file(&story, 760).contains(">Client<"));
+}

@@ -67,9 +67,11 @@ impl Outline {
         let highest_term = states.iter().map(|state| state.term).max().unwrap_or(0);
         let last_index = states.iter().map(|state| state.length()).max().unwrap_or(0);
         let store_lines = store_lines(&states);
-        let has_client = exchanges
-            .iter()
-            .any(|exchange| exchange.client_message().is_some());
+        // A client that waits from the start needs its row, whether or not it ever gets an answer.
+        let has_client = !story.under_way.waiting.is_empty()
+            || exchanges
+                .iter()
+                .any(|exchange| exchange.client_message().is_some());
         // If a story with a question had no room for stores, the reader would see that nothing is ever committed.
         let may_hide_stores =
             has_client && story.steps.iter().any(|step| !step.questions.is_empty());
