@@ -15,7 +15,7 @@
 //!
 //! `<raft-story>` gets its options, controls and legends from here too.
 //!
-//! The callers find the blocks. So no parser of Markdown or HTML enters a wasm module.
+//! The callers find the blocks. So no parser of Markdown or HTML enters a wasm module that readers download.
 
 // This generated file lets the submodules write `sentence!(key, …)` for the sentences of `src/text/en/notes.json`.
 include!(concat!(env!("OUT_DIR"), "/notes.rs"));

@@ -32,7 +32,12 @@ pub(crate) fn finish_web_page(
     if !waiting_tags(document).is_empty()
         && let Some(Value::Array(blocks)) = document.get_mut("blocks")
     {
-        blocks.push(json!({ "t": "RawBlock", "c": ["html", tags::loader(address, language)] }));
+        // Anywhere but beside a tag, the loader could change how pandoc divides a deck into slides.
+        let first_tag = blocks
+            .iter()
+            .position(|block| may_have_tag(&raw_html_in(block)));
+        let loader = json!({ "t": "RawBlock", "c": ["html", tags::loader(address, language)] });
+        blocks.insert(first_tag.unwrap_or(blocks.len()), loader);
     }
 }
 
@@ -51,7 +56,7 @@ fn warn_of_clusters(document: &Value, advice: &str, report: &mut NotesReport) {
 fn waiting_tags(document: &Value) -> Vec<WaitingTag> {
     let html = raw_html_in(document);
     // The figures are raw HTML too. Parsing them would take long, and is rarely needed.
-    if !html.to_ascii_lowercase().contains("<raft-") {
+    if !may_have_tag(&html) {
         return Vec::new();
     }
     let mut waiting = waiting_in_html(&html);
@@ -60,6 +65,10 @@ fn waiting_tags(document: &Value) -> Vec<WaitingTag> {
         tag.line = None;
     }
     waiting
+}
+
+fn may_have_tag(html: &str) -> bool {
+    html.to_ascii_lowercase().contains("<raft-")
 }
 
 /// Joins all nodes such as `{"t": "RawBlock", "c": ["html", "<p>"]}`. Those in the metadata may load a script.
