@@ -70,6 +70,15 @@ fn joint_consensus_takes_two_lines_of_steps_and_names_the_voters_once_a_step() {
 }
 
 #[test]
+fn twelve_steps_with_long_logs_fit_on_one_page() {
+    let steps = "; A appends 3 entries; A -> all; > More entries.".repeat(12);
+    assert_eq!(
+        figure(&format!("replicas: A B C D E; A wins{steps}")).len(),
+        1
+    );
+}
+
+#[test]
 fn a_long_story_is_divided_into_pages_that_keep_every_step() {
     for caption in [
         "A long caption about C~old~. ".repeat(6),
@@ -144,7 +153,8 @@ fn the_legend_stays_with_the_last_step_at_any_height_of_the_page() {
 
 #[test]
 fn wide_steps_fold_the_entries_that_were_settled_before_unless_they_are_marked() {
-    let start = "replicas: A B; A wins; A appends 8 entries; A -> B; A -> B; > One; A appends 1 entry";
+    let start =
+        "replicas: A B; A wins; A appends 8 entries; A -> B; A -> B; > One; A appends 1 entry";
     for (mark, indexes) in [("9", "|2. term 1||9|"), ("7", "|2. term 1||7|8|9|")] {
         let texts = texts(&figure(&format!("{start}; mark entry {mark} at A; > Two"))[0]);
         assert!(

@@ -37,7 +37,7 @@ pub(super) struct Tile {
     /// The configurations that leaders use. The other replicas' logs show whether they know of them.
     pub voters: Vec<String>,
     pub prose: PanelProse,
-    /// The number of leading entries that the previous tile shows as committed in every log.
+    /// The number of leading cells that the previous tile shows as committed in every log.
     settled: usize,
 }
 
@@ -72,6 +72,7 @@ impl Tile {
             None if painter.chosen_steps().len() > 1 => format!("{}.", step + 1),
             None => String::new(),
         };
+        let is_first = step == painter.chosen_steps().start;
         let mut tile = Self {
             heading: format!("{label} {highest_term}").trim_start().into(),
             label,
@@ -82,7 +83,7 @@ impl Tile {
             marks: block.marks,
             voters: voters::of_leaders(source, cluster),
             prose,
-            settled: settled_entries(painter, step),
+            settled: if is_first { 0 } else { block.settled_slots },
         };
         for timed in block.parts {
             tile.add_part(timed.part, &highest_term);
@@ -114,11 +115,12 @@ impl Tile {
         }
     }
 
-    /// True if every row has a committed entry at this position, and no mark rings one.
+    /// True if a settled cell is still committed in every row, is in no snapshot, and has no ring.
     fn is_uneventful(&self, slot: usize) -> bool {
         let is_committed = |row: &TileRow| match &row.cells[slot] {
             LogCell::Entry(entry) => entry.style == CellStyle::Solid,
-            LogCell::Empty | LogCell::Omitted => false,
+            LogCell::Omitted => true,
+            LogCell::Empty => false,
         };
         let rings_slot = |mark: &ShownMark| match &mark.target {
             MarkTarget::Slots(slots) => slots.contains(&slot),
@@ -156,22 +158,6 @@ impl Tile {
             self.indexes.pop();
         }
     }
-}
-
-fn settled_entries(painter: &Painter, step: usize) -> usize {
-    if step == painter.chosen_steps().start {
-        return 0;
-    }
-    let source = &painter.source;
-    let replicas = &source.timeline.after_step(step - 1).replicas;
-    let lowest_commit = replicas
-        .iter()
-        .map(|replica| replica.commit)
-        .min()
-        .unwrap_or(0);
-    usize::try_from(lowest_commit)
-        .unwrap_or(0)
-        .saturating_sub(source.hidden_entries())
 }
 
 /// Removes a label such as `(a)` or `(d1)` from the start of a caption, and returns it.

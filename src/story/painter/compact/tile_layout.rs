@@ -44,7 +44,9 @@ pub(super) struct MeasuredTile<'a> {
 
 /// Returns the number of slots that each tile of a story may have, if `room` is the width for all tiles of a line.
 pub(super) fn slot_count(sizes: &Sizes, outline: &Outline, room: i32) -> usize {
-    let widest_text = (TYPE.font.widest(&outline.commands))
+    let widest_text = TYPE
+        .font
+        .widest(&outline.commands)
         .max(TYPE.font.width(&outline.last_index.to_string()))
         .max(BOLD_TYPE.font.width(&outline.highest_term.to_string()));
     let slot_width = cell_width(sizes, widest_text) + sizes.cell.gap;

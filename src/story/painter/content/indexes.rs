@@ -41,6 +41,14 @@ pub(super) fn slot_of(index: usize, slots: &[Slot]) -> usize {
     slots.iter().rposition(begins_by_index).unwrap_or(0)
 }
 
+/// Counts the leading slots whose entries every replica had committed before a step. The last slot never counts.
+pub(super) fn count_settled(source: &PictureSource, step: usize, slots: &[Slot]) -> usize {
+    let before = source.timeline.before(source.timeline.steps[step].start);
+    let commits = before.replicas.iter().map(|replica| replica.commit);
+    let settled = usize::try_from(commits.min().unwrap_or(0)).unwrap_or(0);
+    slot_of(settled + 1, slots)
+}
+
 /// The changes to one log during a step.
 struct LogSummary {
     /// The index at which the step first deletes or appends an entry.

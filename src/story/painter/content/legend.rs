@@ -6,7 +6,7 @@
 //! states `n` and `n + 1` of the timeline, so the columns `a..b` show the states `a..=b`.
 //!
 //! A *lifeline* is a replica's line through time, and a *wall* separates the sides of a split network. A `ReplicaChange`
-//! holds a replica's whole state, except that its log is a difference: the first `kept` entries stay, and `appended` follow.
+//! holds a replica's state at one moment. `log_keys.rs` chooses the keys for the logs.
 
 use std::ops::Range;
 
@@ -15,8 +15,7 @@ use raftarium_sentence::{Text, sentence};
 use super::column::Lifeline;
 use super::signs::{self, Sign};
 use super::timeline::{ClusterState, StoryTimeline};
-use super::{PictureSource, network, replica};
-use crate::raft::Membership;
+use super::{PictureSource, log_keys, network, replica};
 use crate::sim::view::RoleKind::{self, Candidate, Follower, Leader, PreCandidate};
 use crate::story::{MessageFate, ReplicaChange, Seat};
 use crate::svg::log::CellStyle;
@@ -60,18 +59,18 @@ pub(crate) enum KeySample {
 }
 
 /// Collects the keys, and translates them.
-struct KeyList<'a> {
-    source: &'a PictureSource<'a>,
+pub(super) struct KeyList<'a> {
+    pub source: &'a PictureSource<'a>,
     keys: Vec<LegendKey>,
 }
 
 impl KeyList<'_> {
-    fn add(&mut self, sample: KeySample, meaning: &Text) {
+    pub(super) fn add(&mut self, sample: KeySample, meaning: &Text) {
         let words = self.source.words(meaning);
         self.keys.push(LegendKey { sample, words });
     }
 
-    fn add_cell(&mut self, style: CellStyle, meaning: &Text) {
+    pub(super) fn add_cell(&mut self, style: CellStyle, meaning: &Text) {
         self.add(KeySample::Cell(style), meaning);
     }
 
@@ -111,10 +110,10 @@ pub(crate) fn keys(source: &PictureSource, scope: &LegendScope) -> Vec<LegendKey
     if shows_wall(timeline, scope, start..end) {
         list.add(KeySample::Wall, &sentence!(label_split));
     }
-    explain_cells(&mut list, scope);
+    log_keys::explain_cells(&mut list, scope);
     // The configurations of earlier steps are still in the logs.
-    explain_configurations(&mut list, &replicas_in(&timeline.states[..=end]));
-    explain_log_changes(&mut list, scope, start..end);
+    log_keys::explain_configurations(&mut list, &replicas_in(&timeline.states[..=end]));
+    log_keys::explain_log_changes(&mut list, scope, start..end);
     list.keys
 }
 
@@ -153,7 +152,7 @@ fn shows_wall(timeline: &StoryTimeline, scope: &LegendScope, columns: Range<usiz
 }
 
 /// Returns every version of every replica in these states.
-fn replicas_in<'a>(
+pub(super) fn replicas_in<'a>(
     states: impl IntoIterator<Item = &'a ClusterState<'a>>,
 ) -> Vec<&'a ReplicaChange> {
     let mut replicas = Vec::new();
@@ -233,94 +232,5 @@ fn explain_signs(list: &mut KeyList, timeline: &StoryTimeline, columns: Range<us
     }
     if shown.contains(&Sign::Harm) {
         list.add(KeySample::Sign(Sign::Harm), &sentence!(legend_harm));
-    }
-}
-
-/// Explains the styles of the logs' cells.
-fn explain_cells(list: &mut KeyList, scope: &LegendScope) {
-    let shown = entries_in(list.source, scope);
-    if shown.has_committed {
-        list.add_cell(CellStyle::Solid, &sentence!(legend_committed));
-    }
-    if shown.has_uncommitted {
-        list.add_cell(CellStyle::Dashed, &sentence!(legend_uncommitted));
-    }
-    if shown.has_snapshot {
-        list.add_cell(CellStyle::Snapshot, &sentence!(legend_snapshot));
-    }
-    let last_step = scope.steps.end - 1;
-    if list.source.hides_commits(last_step) {
-        list.add_cell(CellStyle::Pale, &sentence!(legend_hidden));
-    }
-}
-
-/// The kinds of entry that the reader sees.
-#[derive(Default)]
-struct EntryKinds {
-    has_committed: bool,
-    has_uncommitted: bool,
-    has_snapshot: bool,
-}
-
-fn entries_in(source: &PictureSource, scope: &LegendScope) -> EntryKinds {
-    // Entries before the author's `first index:` are hidden, and need no key.
-    let last_hidden = source.hidden_entries() as u64;
-    let mut kinds = EntryKinds::default();
-    for step in scope.steps.clone() {
-        let columns = &source.timeline.steps[step];
-        let seen_states = match scope.motion {
-            Motion::Playing => columns.start..=columns.end,
-            Motion::Still => columns.end..=columns.end,
-        };
-        for replica in replicas_in(&source.timeline.states[seen_states]) {
-            // A log has the snapshot's entries, then the other committed ones, and then the uncommitted ones.
-            kinds.has_snapshot |= replica.snapshot > last_hidden;
-            if !source.hides_commits(step) {
-                kinds.has_committed |= replica.commit > replica.snapshot.max(last_hidden);
-                kinds.has_uncommitted |= replica.length() as u64 > replica.commit.max(last_hidden);
-            }
-        }
-    }
-    kinds
-}
-
-/// Explains the notation for added and removed members (`+−`), for learners (`( )`) and for joint consensus (`&`).
-fn explain_configurations(list: &mut KeyList, replicas: &[&ReplicaChange]) {
-    let configurations: Vec<&Membership> = replicas
-        .iter()
-        .filter_map(|replica| replica.configuration.as_deref())
-        .collect();
-    // The list mixes replicas and moments. Comparing neighbours only finds out whether all configurations are equal.
-    let has_changes = configurations.windows(2).any(|pair| pair[0] != pair[1]);
-    if has_changes {
-        list.add(KeySample::Notation("+−"), &sentence!(legend_change));
-    }
-    if configurations
-        .iter()
-        .any(|configuration| !configuration.learners.is_empty())
-    {
-        list.add(KeySample::Notation("( )"), &sentence!(label_learner));
-    }
-    if !list.source.hidden.voters && configurations.into_iter().any(Membership::is_joint) {
-        list.add(KeySample::Notation("&"), &sentence!(legend_joint));
-    }
-}
-
-fn explain_log_changes(list: &mut KeyList, scope: &LegendScope, columns: Range<usize>) {
-    let timeline = &list.source.timeline;
-    let mut adds = false;
-    let mut deletes = false;
-    for column in columns {
-        for change in timeline.exchanges[column].changes() {
-            adds |= !change.appended.is_empty();
-            deletes |= change.kept < timeline.before(column).replica(change.id).length();
-        }
-    }
-    if adds {
-        list.add(KeySample::NewEntry, &sentence!(legend_new));
-    }
-    // A lifeline has a note such as “deletes 2”.
-    if deletes && !scope.has_lifelines {
-        list.add_cell(CellStyle::StruckOut, &sentence!(legend_deleted));
     }
 }

@@ -34,7 +34,7 @@
 //! | `prose`, with `styled`, `markdown` and `subscripts` | captions, warnings and questions |
 //! | `descriptions` | the texts for tooltips and screen readers |
 //! | `brief`, `abridged` and `sentences` | the fewer details and sentences of a slide |
-//! | `legend` | the keys to the signs that occur |
+//! | `legend`, with `log_keys` | the keys to the signs that occur |
 //!
 //! [`Column`]: column::Column
 //! [`StateBlock`]: state::StateBlock
@@ -45,6 +45,7 @@ pub(super) mod column;
 pub(super) mod descriptions;
 mod indexes;
 pub(super) mod legend;
+mod log_keys;
 pub(super) mod logs;
 mod markdown;
 pub(super) mod marks;

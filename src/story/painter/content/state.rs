@@ -24,6 +24,8 @@ use super::{PictureSource, network, row_of, voters};
 pub(crate) struct StateBlock {
     /// The heading of each slot: an index, or `…`.
     pub indexes: Vec<String>,
+    /// The number of leading slots whose entries every replica had committed before the step.
+    pub settled_slots: usize,
     /// The slots in which the step has overwritten an entry.
     pub overwritten: Vec<OverwrittenSlot>,
     /// The parts, from back to front.
@@ -174,6 +176,7 @@ fn final_block(
     }
     StateBlock {
         indexes: slots.iter().map(|slot| slot.heading()).collect(),
+        settled_slots: indexes::count_settled(source, step, slots),
         overwritten: overwritten_slots(source, logs, slots),
         parts,
         marks: marks::of_step(source, step, slots),

@@ -13,16 +13,10 @@
 //! earlier parts get `full_room()`. From the top, each has a two-line heading, the client's row if any, and the rows.
 
 use super::state_widths::StateWidths;
-use super::{footer, marks};
-use crate::story::painter::content::marks::MarkTarget;
+use super::{arranging, marks};
 use crate::story::painter::content::outline::{FixedLabels, Footnotes, Outline};
 use crate::story::painter::sizes::Sizes;
 use crate::svg::times;
-
-/// More columns of overwritten entries would look like a second log.
-const OLD_COLUMNS_MAX: usize = 3;
-/// With this many cells, a log can show any entry: `… 7 …`.
-const SLOTS_FOR_A_MARK: usize = 3;
 
 /// The place of the roles, logs and stores.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -90,75 +84,7 @@ impl Grid {
 
     /// Chooses the arrangement, and fits the state into it. It starts from the ideal widths, so it may be called again.
     pub(crate) fn arrange(&mut self, has_lifelines: bool) {
-        (self.arrangement, self.state) = if !has_lifelines {
-            (Arrangement::Alone, self.state_at_full_width())
-        } else if let Some(state) = self.state_beside_lifelines() {
-            (Arrangement::Beside, state)
-        } else {
-            (Arrangement::Below, self.state_at_full_width())
-        };
-        self.add_old_columns();
-        if self.is_too_narrow_for_words(&self.state) {
-            self.prefer_marks_beside();
-        } else {
-            // Words are nearly as clear below the logs, so they are not worth making the lifelines wrap.
-            self.place_mark_words(2 * self.lifelines_width_min());
-        }
-    }
-
-    /// Puts the words of marks beside their rings, even if the lifelines keep only their least width.
-    pub(crate) fn prefer_marks_beside(&mut self) {
-        self.place_mark_words(self.lifelines_width_min());
-    }
-
-    /// Gives overwritten entries columns of their own, if there is room.
-    fn add_old_columns(&mut self) {
-        let needed = times(self.overwritten_max, self.state.old_column);
-        if self.overwritten_max <= OLD_COLUMNS_MAX
-            && needed <= self.spare_room(self.lifelines_width_min())
-        {
-            self.state.old_columns = self.overwritten_max;
-        }
-    }
-
-    /// Gives the words of marks a column, if it leaves the lifelines this width. Other words get room below the logs.
-    fn place_mark_words(&mut self, lifelines_width: i32) {
-        self.state.mark_words = self.mark_words_width();
-        if self.spare_room(lifelines_width) < 0 {
-            self.state.mark_words = 0;
-        }
-        self.footer_height = footer::greatest_height(self);
-    }
-
-    /// True if the words of marks would be cramped below this state, as they are below roles without logs.
-    fn is_too_narrow_for_words(&self, state: &StateWidths) -> bool {
-        state.total(&self.sizes) - 2 * self.sizes.margin < self.mark_words_width() * 3 / 4
-    }
-
-    fn mark_words_width(&self) -> i32 {
-        let steps = self.footnotes.marks.iter();
-        steps
-            .map(|step| marks::column_width(&self.sizes, step))
-            .max()
-            .unwrap_or(0)
-    }
-
-    /// Returns the width by which the state can grow, if any lifelines beside it keep this width.
-    fn spare_room(&self, lifelines_width: i32) -> i32 {
-        let rest = self.width - self.names_width - self.state.total(&self.sizes);
-        match self.arrangement {
-            Arrangement::Beside => rest - lifelines_width,
-            Arrangement::Below | Arrangement::Alone => rest,
-        }
-    }
-
-    fn lifelines_width_min(&self) -> i32 {
-        let has_entries = self.ideal_state.slot_count > 0;
-        if has_entries {
-            self.sizes.lifelines_width_min
-        } else {
-            self.sizes.elections_width_min
-        }
+        arranging::arrange(self, has_lifelines);
     }
 
     /// True if overwritten entries have no columns, and so hang under the entries that have replaced them.
@@ -170,35 +96,6 @@ impl Grid {
     pub(super) fn has_footnotes(&self) -> bool {
         !self.footnotes.voters.is_empty()
             || (!self.footnotes.marks.is_empty() && self.state.mark_words == 0)
-    }
-
-    /// Returns the state's widths beside the lifelines, unless a command or a store would be shortened there, or too few
-    /// entries would fit. `squeezed` keeps some minimum widths, so its result may still exceed the room.
-    fn state_beside_lifelines(&self) -> Option<StateWidths> {
-        let sizes = &self.sizes;
-        let room = self.width - self.names_width - self.lifelines_width_min();
-        let state = self.ideal_state.squeezed(sizes, room);
-        let mut needed = state.total(sizes);
-        if self.is_too_narrow_for_words(&state) {
-            needed += sizes.gap + self.mark_words_width();
-        }
-        let is_acceptable = needed <= room && state.shows_enough_of(sizes, &self.ideal_state);
-        is_acceptable.then_some(state)
-    }
-
-    /// Returns the state's widths for `Below` and `Alone`, where the voters go below the rows and need no column.
-    fn state_at_full_width(&self) -> StateWidths {
-        let room = self.width - self.names_width;
-        let mut ideal = self.ideal_state.without_voters_column();
-        let state = ideal.squeezed(&self.sizes, room);
-        let mut marks = self.footnotes.marks.iter().flatten();
-        let has_marked_entries = marks.any(|mark| matches!(mark.target, MarkTarget::Slots(_)));
-        if has_marked_entries && state.slot_count < ideal.slot_count.min(SLOTS_FOR_A_MARK) {
-            // The entry at which the author points matters more than the store.
-            ideal.store = 0;
-            return ideal.squeezed(&self.sizes, room);
-        }
-        state
     }
 
     pub(crate) fn has_lifelines(&self) -> bool {

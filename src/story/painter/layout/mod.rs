@@ -26,7 +26,7 @@
 //!
 //! | module | job |
 //! |---|---|
-//! | `grid`, with `state_widths` | finds the measures that all steps share |
+//! | `grid`, with `arranging` and `state_widths` | finds the measures that all steps share |
 //! | `measure` | fits a column's texts, and finds its width |
 //! | `column`, with `lines` and `arrows` | places the contents of a column |
 //! | `strip` | joins columns, and wraps those of a long step |
@@ -38,6 +38,7 @@
 //! [`Drawing`]: super::drawing::Drawing
 //! [`Sizes`]: super::sizes::Sizes
 
+mod arranging;
 mod arrows;
 mod column;
 mod footer;

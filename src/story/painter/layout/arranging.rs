@@ -1,0 +1,119 @@
+//! Decides how a picture spends its width, and stores the result in its `Grid`.
+//!
+//! The *lifelines* are the replicas' lines through time. The *state* is the table of their roles, logs and stores. Each
+//! part gets room only if the more important parts leave enough:
+//!
+//! | part | with room | without |
+//! |---|---|---|
+//! | 1. the state | beside the lifelines | below them, shortened if necessary |
+//! | 2. overwritten entries | in *old columns* after the log | in small type under their successors |
+//! | 3. the words of the author's marks | beside their rings | below the logs |
+//!
+//! For example, Figure 8 at 760 pixels has room for the first two. The *ideal* widths show every text in full.
+
+use super::grid::{Arrangement, Grid};
+use super::state_widths::StateWidths;
+use super::{footer, marks};
+use crate::story::painter::content::marks::MarkTarget;
+use crate::svg::times;
+
+/// More columns of overwritten entries would look like a second log.
+const OLD_COLUMNS_MAX: usize = 3;
+/// With this many cells, a log can show any entry: `… 7 …`.
+const SLOTS_FOR_A_MARK: usize = 3;
+
+pub(super) fn arrange(grid: &mut Grid, has_lifelines: bool) {
+    (grid.arrangement, grid.state) = if !has_lifelines {
+        (Arrangement::Alone, state_at_full_width(grid))
+    } else if let Some(state) = state_beside_lifelines(grid) {
+        (Arrangement::Beside, state)
+    } else {
+        (Arrangement::Below, state_at_full_width(grid))
+    };
+    add_old_columns(grid);
+    if is_too_narrow_for_words(grid, &grid.state) {
+        place_mark_words(grid, lifelines_width_min(grid));
+    } else {
+        // Words are nearly as clear below the logs, so they are not worth making the lifelines wrap.
+        place_mark_words(grid, 2 * lifelines_width_min(grid));
+    }
+}
+
+/// Returns the state's widths beside the lifelines, unless a command or a store would be shortened there, or too few
+/// entries would fit. `squeezed` keeps some minimum widths, so its result may still exceed the room.
+fn state_beside_lifelines(grid: &Grid) -> Option<StateWidths> {
+    let sizes = &grid.sizes;
+    let room = grid.width - grid.names_width - lifelines_width_min(grid);
+    let state = grid.ideal_state.squeezed(sizes, room);
+    let mut needed = state.total(sizes);
+    if is_too_narrow_for_words(grid, &state) {
+        needed += sizes.gap + mark_words_width(grid);
+    }
+    let is_acceptable = needed <= room && state.shows_enough_of(sizes, &grid.ideal_state);
+    is_acceptable.then_some(state)
+}
+
+/// Returns the state's widths for `Below` and `Alone`, where the voters go below the rows and need no column.
+fn state_at_full_width(grid: &Grid) -> StateWidths {
+    let room = grid.width - grid.names_width;
+    let mut ideal = grid.ideal_state.without_voters_column();
+    let state = ideal.squeezed(&grid.sizes, room);
+    let mut marks = grid.footnotes.marks.iter().flatten();
+    let has_marked_entries = marks.any(|mark| matches!(mark.target, MarkTarget::Slots(_)));
+    if has_marked_entries && state.slot_count < ideal.slot_count.min(SLOTS_FOR_A_MARK) {
+        // The entry at which the author points matters more than the store.
+        ideal.store = 0;
+        return ideal.squeezed(&grid.sizes, room);
+    }
+    state
+}
+
+/// Gives overwritten entries columns of their own, if there is room.
+fn add_old_columns(grid: &mut Grid) {
+    let needed = times(grid.overwritten_max, grid.state.old_column);
+    if grid.overwritten_max <= OLD_COLUMNS_MAX
+        && needed <= spare_room(grid, lifelines_width_min(grid))
+    {
+        grid.state.old_columns = grid.overwritten_max;
+    }
+}
+
+/// Gives the words of marks a column, if it leaves the lifelines this width. Other words get room below the logs.
+fn place_mark_words(grid: &mut Grid, lifelines_width: i32) {
+    grid.state.mark_words = mark_words_width(grid);
+    if spare_room(grid, lifelines_width) < 0 {
+        grid.state.mark_words = 0;
+    }
+    grid.footer_height = footer::greatest_height(grid);
+}
+
+/// True if the words of marks would be cramped below this state, as they are below roles without logs.
+fn is_too_narrow_for_words(grid: &Grid, state: &StateWidths) -> bool {
+    state.total(&grid.sizes) - 2 * grid.sizes.margin < mark_words_width(grid) * 3 / 4
+}
+
+fn mark_words_width(grid: &Grid) -> i32 {
+    let steps = grid.footnotes.marks.iter();
+    steps
+        .map(|step| marks::column_width(&grid.sizes, step))
+        .max()
+        .unwrap_or(0)
+}
+
+/// Returns the width by which the state can grow, if any lifelines beside it keep this width.
+fn spare_room(grid: &Grid, lifelines_width: i32) -> i32 {
+    let rest = grid.width - grid.names_width - grid.state.total(&grid.sizes);
+    match grid.arrangement {
+        Arrangement::Beside => rest - lifelines_width,
+        Arrangement::Below | Arrangement::Alone => rest,
+    }
+}
+
+fn lifelines_width_min(grid: &Grid) -> i32 {
+    let has_entries = grid.ideal_state.slot_count > 0;
+    if has_entries {
+        grid.sizes.lifelines_width_min
+    } else {
+        grid.sizes.elections_width_min
+    }
+}
