@@ -40,7 +40,7 @@ fn a_subscript_may_be_written_in_tex_html_or_pandocs_markdown() {
 #[test]
 fn prices_ranges_and_other_markup_stay_text() {
     for caption in [
-        "$5 or $6, $5-$6",
+        "$5 or $6, $5-$6, $x$",
         "从$5到$六",
         "~5 ms to ~9 ms, a~~b~~",
         "S1~S3,S4~S5 A~C,D~F 甲~丙和丁~戊",

@@ -4,7 +4,7 @@
 //! |---|---|---|
 //! | HTML | `C<sub>old</sub>`, `2<sup>n</sup>` | any other tag |
 //! | pandoc | `C~old~` | `~5 ms`, `S1~S3,S4~S5` |
-//! | TeX | `$C_{old,new}$`, `$C_\text{old}$`, `$2^n$` | `$5 or $6`, `$\frac{n}{2}$` |
+//! | TeX | `$C_{old,new}$`, `$C_\text{old}$`, `$2^n$` | `$5 or $6`, `$x$`, `$\frac{n}{2}$` |
 //!
 //! Each function gets the style of the surrounding text, and returns `None` if its notation is not there.
 
@@ -52,9 +52,12 @@ fn between_tildes(rest: &str, style: TextStyle) -> Option<Piece> {
     })
 }
 
-/// Reads a formula between dollars, unless it needs more of TeX than `_` and `^`.
+/// Reads a formula between dollars, if it has `_` or `^`, and needs no more of TeX.
 fn formula(rest: &str, style: TextStyle) -> Option<Piece> {
     let inside = enclosed_by('$', rest)?;
+    if !inside.contains(['_', '^']) {
+        return None;
+    }
     let mut shown = StyledText::default();
     let mut unread = inside;
     while let Some(character) = unread.chars().next() {
