@@ -107,8 +107,7 @@ fn warn_of_unknown_settings(metadata: &Value, drawer: &mut Drawer) {
 fn draw_figures(blocks: &mut Value, metadata: &Value, drawer: &mut Drawer) {
     match drawer.target.medium {
         Medium::WebPage | Medium::WebSlides => {
-            let mut page = WebPage::new(metadata);
-            code::replace_in(blocks, &mut |code| page.figure(code, drawer));
+            WebPage::new(metadata).draw_figures(blocks, drawer);
         }
         Medium::Paper | Medium::FlowingText => {
             code::replace_in(blocks, &mut |code| paper::figure(code, drawer));

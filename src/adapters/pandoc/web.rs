@@ -5,11 +5,17 @@
 
 use serde_json::Value;
 
-use super::code::MarkedCode;
+use super::code::{self, MarkedCode};
 use super::drawer::Drawer;
-use super::nodes;
+use super::{beamer_room, nodes};
 use crate::adapters::assets::PageAssets;
 use crate::story::SlideArea;
+
+/// The room that the columns of a slide share. Only a figure that spans its slide also gets the screen's margins.
+const WITHIN_MARGINS: SlideArea = SlideArea {
+    width: 888,
+    ..SlideArea::REVEAL
+};
 
 /// The things that the figures of one page share.
 pub(super) struct WebPage {
@@ -28,11 +34,26 @@ impl WebPage {
         }
     }
 
-    /// Returns the node of a block's figure, unless the block has an error.
-    pub(super) fn figure(&mut self, code: &MarkedCode, drawer: &mut Drawer) -> Option<Value> {
+    /// Replaces our code blocks in the document's list of blocks.
+    pub(super) fn draw_figures(&mut self, blocks: &mut Value, drawer: &mut Drawer) {
+        for block in blocks.as_array_mut().into_iter().flatten() {
+            if nodes::has_class(block, "columns") {
+                for column in nodes::blocks_of_mut(block) {
+                    let area = beamer_room::of_column(column, WITHIN_MARGINS);
+                    code::replace_in(column, &mut |code| self.figure(code, area, drawer));
+                }
+            } else {
+                let area = SlideArea::REVEAL;
+                code::replace_in(block, &mut |code| self.figure(code, area, drawer));
+            }
+        }
+    }
+
+    /// Returns the node of a block's figure, unless the block has an error. `area` is its room if it is on a slide.
+    fn figure(&mut self, code: &MarkedCode, area: SlideArea, drawer: &mut Drawer) -> Option<Value> {
         let script = self.script.as_deref();
         let html = drawer.draw(code, |block, locale| {
-            block.set_slide_area(SlideArea::REVEAL);
+            block.set_slide_area(area);
             block.html(locale, script)
         })?;
         let body = nodes::raw_block("html", &self.assets.attach_to(html));
