@@ -135,8 +135,11 @@ function kindOf(figure: HTMLElement): keyof typeof WIDTHS_PX {
 /** Corrects the slide's position and its number of pages, which the deck chose before the figures had loaded. */
 function place(slide: HTMLElement, room: number): void {
   const page = slide.closest<HTMLElement>(".pdf-page");
-  if (page && slide.scrollHeight <= room) {
-    page.style.height = `${page.offsetHeight / Math.round(page.offsetHeight / room)}px`;
+  if (page) {
+    const sheetHeight = page.offsetHeight / Math.round(page.offsetHeight / room);
+    if (slide.scrollHeight <= sheetHeight) {
+      page.style.height = `${sheetHeight}px`;
+    }
   }
   if (slide.style.top && slide.closest(".center")) {
     slide.style.top = `${Math.max(0, (page?.offsetHeight ?? room) - slide.scrollHeight) / 2}px`;
