@@ -31,8 +31,9 @@ const BUILT: StoryKind<HTMLElement> = {
 export function joinDeck(figure: HTMLElement, story: BuiltStory | undefined): void {
   const isInReveal = figure.closest(".reveal .slides section");
   const isInMarp = figure.closest("[data-marpit-svg]");
+  const isInDzSlides = figure.closest("section.slide");
   const hasSlideLayout = figure.dataset.layout === "slide";
-  if (hasSlideLayout && (isInReveal || isInMarp)) {
+  if (hasSlideLayout && (isInReveal || isInMarp || isInDzSlides)) {
     keepFitted(figure);
   }
   if (!story) {
