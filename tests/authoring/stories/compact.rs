@@ -66,7 +66,8 @@ fn joint_consensus_takes_two_lines_of_steps_and_names_the_voters_once_a_step() {
     let parts = figure(&example("figure-11"));
     assert_eq!(parts.len(), 1);
     assert_eq!(panel_texts(&parts[0].svg).len(), 2);
-    assert_eq!(texts(&parts[0]).matches("|voters:").count(), 6);
+    assert_eq!(texts(&parts[0]).matches("|voters").count(), 6);
+    assert!(texts(&parts[0]).contains("|voters for S1:"));
 }
 
 #[test]

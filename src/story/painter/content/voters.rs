@@ -44,7 +44,7 @@ pub(super) fn lines(source: &PictureSource, replica: &ReplicaChange) -> Vec<Stri
 
 /// Returns a sentence for each different configuration in the cluster.
 pub(super) fn of_cluster(source: &PictureSource, cluster: &ClusterState) -> Vec<String> {
-    of_replicas(source, &cluster.replicas)
+    of_replicas(source, cluster, &cluster.replicas)
 }
 
 /// Returns a sentence for each configuration that a leader uses. Without leaders, the longest log decides.
@@ -52,13 +52,17 @@ pub(crate) fn of_leaders(source: &PictureSource, cluster: &ClusterState) -> Vec<
     let foremost = cluster.foremost().id;
     let mut leaders = cluster.replicas.clone();
     leaders.retain(|replica| replica.role == Some(RoleKind::Leader) || replica.id == foremost);
-    of_replicas(source, &leaders)
+    of_replicas(source, cluster, &leaders)
 }
 
-/// Returns a sentence for each different configuration of these replicas. It names them only if they disagree.
-fn of_replicas(source: &PictureSource, replicas: &[&ReplicaChange]) -> Vec<String> {
+/// Returns a sentence for each different configuration of these replicas. It names them unless the whole cluster agrees.
+fn of_replicas(
+    source: &PictureSource,
+    cluster: &ClusterState,
+    replicas: &[&ReplicaChange],
+) -> Vec<String> {
     let groups = group_by_configuration(source, replicas);
-    let all_agree = groups.len() == 1;
+    let all_agree = group_by_configuration(source, &cluster.replicas).len() == 1;
     let mut sentences = Vec::new();
     for group in groups {
         let names = group.configuration;
