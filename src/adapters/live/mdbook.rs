@@ -15,13 +15,13 @@ use serde_json::Value;
 
 use super::script::{self, PublishedSite};
 use crate::adapters::Host;
-use crate::adapters::pages::tags::has_our_script;
 use crate::adapters::report::NotesReport;
 
 /// The advice for a tag in a book without a script.
 pub(crate) const ADVICE: &str = "Put raftarium.js among the chapters, and write `script = \"raftarium.js\"` under [preprocessor.raftarium].";
 /// The files of a theme into which an author may have put a script.
 const TEMPLATES: [&str; 3] = ["head.hbs", "header.hbs", "index.hbs"];
+const SCRIPTS: [&str; 3] = ["raftarium.js", "raftarium.mjs", "/standalone.js"];
 
 /// The live script of one book.
 pub(crate) struct BookScript<'a> {
@@ -85,6 +85,8 @@ fn theme_loads_script(host: &dyn Host, root: &Path, html: &Value) -> bool {
     let theme = root.join(html["theme"].as_str().unwrap_or("theme"));
     TEMPLATES.iter().any(|name| {
         let template = host.read(&theme.join(name)).unwrap_or_default();
-        has_our_script(&template)
+        // The name may be in a `src`, or in code that adds the script.
+        let text = String::from_utf8_lossy(&template);
+        SCRIPTS.iter().any(|script| text.contains(script))
     })
 }

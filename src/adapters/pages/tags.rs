@@ -45,11 +45,7 @@ pub(crate) fn waiting_in_html(html: &str) -> Vec<WaitingTag> {
     waiting
 }
 
-/// True if the HTML has a tag such as `<script src="js/raftarium.js">`.
-pub(crate) fn has_our_script(html: &[u8]) -> bool {
-    tokens(html).any(|token| matches!(&token.kind, HtmlKind::Start(tag) if loads_our_script(tag)))
-}
-
+/// True for a tag such as `<script src="js/raftarium.js">`.
 fn loads_our_script(tag: &StartTag) -> bool {
     let address = tag.attributes.get("src");
     tag.name == "script" && address.is_some_and(|address| address.contains("raftarium"))

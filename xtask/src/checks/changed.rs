@@ -63,6 +63,10 @@ const PLACES: &[(&str, &[Input])] = {
             "tests/commands_and_files/command_line/outputs.json",
             &[EmbedTests, NativeTests],
         ),
+        (
+            "tests/commands_and_files/notes/ignored.json",
+            &[EmbedTests, NativeTests],
+        ),
         ("tests/README.md", &[Manual]),
         // All other files have the kind of their folder.
         ("src/history/tests/", &[NativeTests]),

@@ -73,6 +73,10 @@ function replace(figure: HTMLElement, tag: string, text: string): HTMLElement {
     element.setAttribute("answers", "");
     element.removeAttribute("quiz");
   }
+  // An id from the fence is not in the text.
+  if (figure.id) {
+    element.id = figure.id;
+  }
   figure.removeAttribute("id");
   figure.dataset.live = "";
   // On a slide, the tag brings its own fragments.
