@@ -156,10 +156,8 @@ fn make(build: &Build) -> Outcome {
         // The light modules compile the root crate again, with other features. `serve` uses the core in their place.
         if build.is_shipped {
             // The judge is already built. Naming it keeps the features of all other crates, so they are reused.
-            // No code of that crate runs for each event or frame in these modules, so its size counts most.
-            let smallest = "profile.web.package.raftarium.opt-level='z'";
             let modules = [&PLAYER, &STORIES, &TABLES, &NOTES, &JUDGE];
-            run(compile(&modules, build)?.args(["--config", smallest]))?;
+            run(&mut compile(&modules, build)?)?;
             finish(&NOTES, build)?;
             finish(&TABLES, build)?;
             finish(&STORIES, build)?;
