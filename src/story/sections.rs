@@ -10,8 +10,9 @@
 //! | has a colon or a bar, or no word after the first | `A: 1 1`, `A 1 1` | `Row` |
 //! | anything else | `my node 1 1`, `A wnis` | `Unclear` |
 //!
-//! [`Sections::of`] then adds the context: the table ends at the first statement. The [`Manner`] says which words
-//! count as verbs and settings.
+//! [`Sections::of`] then adds the context: the table ends at the first statement.
+//!
+//! A text is read in up to three [`Manner`]s, until one fits. Each counts more words as keywords than the one before.
 
 use super::grammar::begins_like_mark;
 use super::lines::lines;
@@ -119,7 +120,8 @@ fn is_statement(line: &str, manner: Manner) -> bool {
     // An author's own wording of a question, and a comment, may have any words.
     let line = question::statement_in(line);
     let line = line.split_once(" # ").map_or(line, |(before, _)| before);
-    if is_mark_with_words(line) {
+    // `mark A > x: 1` is also a valid row, of a replica called `mark A > x`. The earlier manners read it as that.
+    if manner == Manner::Extended && is_mark_with_words(line) {
         return true;
     }
 

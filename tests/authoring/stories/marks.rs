@@ -134,13 +134,27 @@ fn a_mark_can_directly_follow_the_names_or_a_table() {
     for text in [
         "replicas: 1 2 3; mark 1",
         "A: 1; B: 1; mark A",
-        "A: 1; B: 1; mark A > term: 1",
+        "replicas: A B; A: 1; B: 1; mark A > term: 1",
+        "A: 1; B: 1; mark A > note: it lags",
         "S1 1; S2 1; mark S1",
         "1: 1; 2: 1; mark 1 > first",
         "S1 1; S2 1; mark entry 1 at S1 S2; S1 wins",
     ] {
         assert!(is_story(&text.replace("; ", "\n")), "{text}");
         assert_eq!(played(text).steps[0].marks.len(), 1, "{text}");
+    }
+}
+
+#[test]
+fn a_valid_row_stays_a_row_if_its_name_looks_like_a_mark() {
+    for table in [
+        "mark A > x: 1 1; A: 1; B: 1",
+        "A: 1; mark A > x: 1 1; B: 1",
+        "A: 1; B: 1; mark A > x: 1 1",
+    ] {
+        assert!(!is_story(&table.replace("; ", "\n")), "{table}");
+        let story = played(&format!("{table}; B times out"));
+        assert_eq!(story.names.len(), 3, "{table}");
     }
 }
 
