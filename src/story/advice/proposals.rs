@@ -6,6 +6,8 @@
 //! | `A asks B` | `A times out` | `Before` |
 //! | `A sends to B` | `A sends to B, lost` | `Instead` |
 //! | `A steps down` | `check-quorum: yes` | `AmongSettings` |
+//!
+//! `sentence!(advice_before, line)` puts `line` into the sentence with that key in `src/text/en/narration.json`.
 
 use raftarium_sentence::{Text, sentence};
 
@@ -57,8 +59,9 @@ pub(super) fn for_failed(script: &Script, failed: &Statement) -> Vec<Proposal> {
     proposals
 }
 
-/// Textbooks show the dangers of a change with newcomers that vote at once, while ours first catch up as learners.
-/// Only a story that has a bug already is offered this further one.
+/// Proposes `bug: newcomers-vote`. In textbooks, an added replica votes at once, while ours first catches up as a learner.
+/// So a textbook's example of an unsafe change may need this bug too. It is proposed only if the story already has a bug,
+/// and has *spares*, which are replicas that can be added.
 fn voting_newcomers(script: &Script) -> Option<Proposal> {
     let has_bug = script.rules.iter().any(|rule| rule.name.is_bug());
     if !has_bug || script.spares == 0 {
@@ -95,11 +98,12 @@ fn other_verb(script: &Script, failed: &Statement) -> Option<Proposal> {
     }
 }
 
-/// Returns the lines of which one may have to come first.
+/// Returns events that the author may have forgotten before the failed line. Each is a separate guess.
 fn missing_events(script: &Script, failed: &Statement) -> Vec<String> {
     let event = |id: ReplicaId, action: &str| format!("{} {action}", name(script, id));
     match failed {
         Statement::Ask(request) => vec![event(request.candidate, "times out")],
+        // A split or a cut link may be in the way, and `heal` ends both.
         Statement::DelayedArrives { .. } | Statement::ReplyArrives => vec!["heal".into()],
         // A leader accepts no new entries while it hands over.
         Statement::Append(entries) => vec![event(entries.leader, "gives up the handover")],
@@ -154,6 +158,8 @@ fn missing_setting(failed: &Statement) -> Option<String> {
 }
 
 /// Rewrites `B wins with C` as `B wins term 2 with C`, if C has lost its vote of term 2.
+///
+/// An author who wipes C's disk probably wants C to vote twice in one term, but a plain `wins` may choose a later term.
 pub(super) fn in_lost_term(
     script: &Script,
     statement: &Statement,
@@ -178,6 +184,7 @@ pub(super) fn in_lost_term(
     Some(replacement(sentence!(advice_same_term, line), line))
 }
 
+/// Proposes a line in the place of the failed one.
 fn replacement(advice: Text, line: String) -> Proposal {
     Proposal {
         line,
@@ -186,10 +193,12 @@ fn replacement(advice: Text, line: String) -> Proposal {
     }
 }
 
+/// Writes a replica's name as a line needs it, in quotation marks if necessary.
 fn name(script: &Script, id: ReplicaId) -> String {
     written_name(script.name(id))
 }
 
+/// Writes `all`, or a list such as `B C`.
 fn names(script: &Script, replicas: &Selection) -> String {
     let Selection::These(group) = replicas else {
         return "all".into();

@@ -57,6 +57,7 @@ pub(super) fn hand_over(
     send_timeout_now(director, fate)
 }
 
+/// Narrates the start of the handover, and asks the leader for it.
 fn begin(director: &mut Director, leader: ReplicaId, successor: ReplicaId) -> Outcome {
     let name = director.cluster.name(leader);
     let other = director.cluster.name(successor);
@@ -108,7 +109,8 @@ pub(super) fn give_up(director: &mut Director, leader: ReplicaId) -> Outcome {
     handovers.retain(|handover| handover.leader != leader);
     wait_without_stepping_down(director, leader)?;
 
-    // No heartbeat was answered during the wait, so until the next one the leader grants pre-votes.
+    // A leader refuses pre-votes only while its followers answer it, and none did during the wait. That side effect
+    // would surprise the reader, so it is narrated.
     let protocol = director.protocol();
     let has_only_pre_vote = protocol.pre_vote && !protocol.check_quorum;
     if has_only_pre_vote && director.cluster.leads(leader) {
@@ -131,7 +133,7 @@ fn wait_without_stepping_down(director: &mut Director, leader: ReplicaId) -> Out
     director.set_protocol(leader, usual)
 }
 
-/// Lets the last message of a handover travel, if the present line has caused it.
+/// Delivers, loses or delays each `TimeoutNow` that a leader has sent during the present line.
 ///
 /// The director also calls this after each event line, which completes a handover that was waiting.
 pub(super) fn send_timeout_now(director: &mut Director, fate: MessageFate) -> Outcome {

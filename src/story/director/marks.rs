@@ -47,7 +47,7 @@ pub(super) fn add(director: &mut Director, written: &WrittenMark) -> Outcome {
 
 /// Fails if the line that has just been performed has removed an entry that its step marks.
 pub(super) fn check_still_there(director: &mut Director) -> Outcome {
-    let outcome = check_changes_of_line(director);
+    let outcome = check_no_marked_entry_removed(director);
     if outcome.is_err() && is_bug_switched_off(director) {
         director.transcript.step.marks.clear();
         return Ok(());
@@ -148,7 +148,8 @@ fn is_caption_next(director: &Director) -> bool {
     false
 }
 
-fn check_changes_of_line(director: &Director) -> Outcome {
+/// Fails if an event of the present line has removed a marked entry.
+fn check_no_marked_entry_removed(director: &Director) -> Outcome {
     let transcript = &director.transcript;
     for mark in &transcript.step.marks {
         for change in transcript.events_of_line().flat_map(|event| &event.changes) {
@@ -165,6 +166,7 @@ fn removes_marked_entry(change: &ReplicaChange, mark: &Mark) -> bool {
     let Some((first, last)) = mark.entries else {
         return false;
     };
+    // `kept` counts the old entries that remain, and `snapshot` is the last index that the snapshot covers.
     let is_deleted = change.kept < last;
     let is_in_snapshot = change.snapshot >= first as u64;
     mark.replicas.contains(&change.id) && (is_deleted || is_in_snapshot)

@@ -4,6 +4,8 @@
 //! so a timer expires and a message arrives only if a line says so. Disks take no time, and a leader sends whenever the
 //! director ticks its clock. Messages that no line uses are dropped, and are not shown.
 //!
+//! Start reading at `steps`, which has the main loop, and at `lines`, which performs one line.
+//!
 //! For `A sends to B`, `replication` ticks A's clock, and keeps the message for B. `messages` delivers it, and
 //! `reactions` describes what B does. That is one event, and B's reply is the next. At the end of each event, `changes`
 //! compares the replicas with those that were shown last.
@@ -37,6 +39,7 @@ mod handovers;
 mod harm;
 mod labels;
 mod leadership;
+mod lines;
 mod marks;
 mod membership;
 mod messages;
@@ -51,19 +54,17 @@ mod rehearsal;
 mod release;
 mod replication;
 mod state;
+mod steps;
 mod subjects;
 mod timeouts;
 mod votes;
 
-use std::mem::take;
-
-use raftarium_sentence::{Text, sentence};
+use raftarium_sentence::Text;
 
 use crate::raft::{Position, Refusal};
 use crate::sim::action::MessageId;
-use crate::story::grammar::Statement;
-use crate::story::script::{Line, Script};
-use crate::story::{Bugs, MessageFate, PerformedStep, StoryError, StoryPerformance};
+use crate::story::Bugs;
+use crate::story::script::Script;
 use finding::Finding;
 use messages::PendingMessages;
 use named::Named;
@@ -79,13 +80,18 @@ type Outcome<T = ()> = Result<T, Text>;
 /// A story that is being performed. The functions of the other modules act on it, one module for each kind of line.
 pub(super) struct Director<'a> {
     script: &'a Script,
+    /// Says whether the story's `bug:` lines apply.
     bugs: Bugs,
     cluster: Cluster<'a>,
     /// The newest message that the director has seen.
     newest_message: MessageId,
+    /// The messages that have been sent, and may still be delivered.
     pending: PendingMessages,
+    /// The clients' requests, and how each has ended.
     requests: Requests,
+    /// Every vote so far.
     ballots: Ballots,
+    /// Every commit so far.
     ledger: Ledger,
     /// The number of the line with the last question. The lines before it are retold for the reader.
     last_question: Option<usize>,
@@ -96,164 +102,22 @@ pub(super) struct Director<'a> {
     refusal: Option<Refusal>,
     /// True if each granted vote gets a sentence. `wins` and `loses` narrate only the refusals.
     narrates_votes: bool,
+    /// The replicas as the picture has last shown them.
     shown: ShownState,
     /// True during the table's history, whose events are not recorded.
     is_playing_history: bool,
+    /// The events and steps that have been recorded.
     transcript: Transcript,
 }
 
 impl Director<'_> {
-    /// Performs the script, but at most `steps_max` steps of it.
-    pub(super) fn play(&mut self, steps_max: usize) -> StoryPerformance {
-        if let Err(error) = self.play_lines(steps_max) {
-            self.transcript.performance.error = Some(error);
-            // The failed line may have removed marked entries.
-            self.transcript.step.marks.clear();
-            self.end_step();
-        }
-        if self.transcript.has_unfinished_step() {
-            self.end_step();
-        }
-        doubts::doubt_hidden_entries(self);
-        self.transcript.keep_the_gravest();
-        take(&mut self.transcript.performance)
-    }
-
-    /// Performs lines until one fails, or there are enough steps.
-    fn play_lines(&mut self, steps_max: usize) -> Result<(), StoryError> {
-        opening::play_set_up(self)?;
-        let script = self.script;
-        // Without captions or questions, the table is a step of its own, and so is each line with events.
-        let ends_step = |line: &Line| {
-            matches!(
-                line.statement,
-                Statement::Caption(_) | Statement::Question(_)
-            )
-        };
-        let is_step_per_line = !script.shown_lines().iter().any(ends_step);
-        if is_step_per_line && script.table.is_some() && script.set_up().is_empty() {
-            self.end_table_step();
-        }
-        for line in script.shown_lines() {
-            if self.transcript.performance.steps.len() >= steps_max {
-                break;
-            }
-            self.play_line(line)?;
-            let step = &self.transcript.step;
-            let has_contents = !step.events.is_empty() || !step.marks.is_empty();
-            if let Statement::Caption(text) = &line.statement {
-                questions::caption(self, text);
-            } else if is_step_per_line && has_contents {
-                self.end_step();
-            }
-        }
-        Ok(())
-    }
-
-    /// Performs one of the author's lines, and gives any error that line's number.
-    fn play_line(&mut self, line: &Line) -> Result<(), StoryError> {
-        self.perform(line)
-            .and_then(|()| marks::check_still_there(self))
-            .map_err(|message| StoryError::new(line.number, message))
-    }
-
-    /// Makes a step of everything before the first statement.
-    fn end_table_step(&mut self) {
-        self.transcript.step.last_line = match self.script.lines.first() {
-            Some(first) => first.number - 1,
-            None => self.script.table_line,
-        };
-        self.end_step();
-    }
-
     /// True if some leader has appended a configuration. Each such entry gets a label.
     fn has_changed_members(&self) -> bool {
         !self.configuration_labels.is_empty()
     }
 
-    /// Returns the lost votes that no replica has cast again.
+    /// Returns the votes that a replica has lost from its disk, without voting again in that term.
     pub(super) fn unused_lost_votes(&self) -> &[LostVote] {
         &self.ballots.unused_losses
-    }
-
-    /// Performs one line of any kind. Captions are left to the caller.
-    fn perform(&mut self, line: &Line) -> Outcome {
-        self.transcript.begin_line(line.number);
-        match &line.statement {
-            Statement::Caption(_) | Statement::BeginHere => Ok(()),
-            Statement::Mark(mark) => marks::add(self, mark),
-            Statement::Question(question) => questions::ask_reader(self, question),
-            Statement::Claim(claim) => {
-                doubts::doubt_claim(self, claim);
-                let finding = Finding::of_all(claims::check(self, claim));
-                if finding.holds {
-                    Ok(())
-                } else {
-                    Err(sentence!(false_claim, fact = finding.reason))
-                }
-            }
-            _ if self.cluster.world.violation().is_some() => Err(sentence!(cluster_stopped)),
-            _ => self.perform_event(line),
-        }
-    }
-
-    /// Performs an event line, with the answers to clients that it causes.
-    fn perform_event(&mut self, line: &Line) -> Outcome {
-        self.narrates_votes = !matches!(line.statement, Statement::Elect(_));
-        // Any line may bring a successor's log up to date, and so complete a handover that was waiting.
-        let outcome = dispatch::perform(self, line)
-            .and_then(|()| handovers::send_timeout_now(self, MessageFate::Arrives));
-        self.end_event();
-        let tidied = answers::answer_clients(self).and_then(|()| messages::drop_unused(self));
-        // A violation may stop the world in the middle of a line, so that the remaining actions fail. That is no
-        // mistake of the author's, so those errors are ignored.
-        if self.cluster.world.violation().is_none() {
-            outcome.and(tidied)?;
-        }
-        if self.is_playing_history {
-            return Ok(());
-        }
-        doubts::doubt_effect(self, line);
-        if self.last_question.is_some_and(|last| line.number < last) {
-            questions::retell(self, line);
-        }
-        Ok(())
-    }
-
-    /// Closes the present event, with the changes of the replicas since the last one. An empty event is dropped.
-    fn end_event(&mut self) {
-        let mut event = take(&mut self.transcript.event);
-        self.transcript.event.line = event.line;
-        if self.is_playing_history {
-            return;
-        }
-        event.changes = changes::since_last_event(self);
-        let is_empty =
-            event.sentences.is_empty() && event.messages.is_empty() && event.changes.is_empty();
-        if !is_empty {
-            event.waiting = self.requests.waiting_label();
-            self.transcript.step.events.push(event);
-        }
-    }
-
-    /// Closes the present step, which covers the lines since the previous one.
-    fn end_step(&mut self) {
-        let first_line = self
-            .transcript
-            .performance
-            .steps
-            .last()
-            .map_or(self.transcript.step.first_line, |step| step.last_line + 1);
-        let step = PerformedStep {
-            caption: None,
-            first_line,
-            last_line: self.transcript.step.last_line.max(first_line),
-            waiting: answers::waiting_requests(self),
-            marks: take(&mut self.transcript.step.marks),
-            questions: Vec::new(),
-            lines: take(&mut self.transcript.step.lines),
-            events: take(&mut self.transcript.step.events),
-        };
-        self.transcript.performance.steps.push(step);
     }
 }

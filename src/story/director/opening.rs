@@ -38,7 +38,7 @@ fn play_unseen(director: &mut Director, line: &Line) -> Result<(), StoryError> {
         // Here a caption is only a comment.
         Statement::Caption(_) => {}
         Statement::Question(_) | Statement::Mark(_) => {
-            director.transcript.warn_author(&sentence!(doubt_in_set_up))
+            director.transcript.warn_author(&sentence!(doubt_in_set_up));
         }
         _ => director.play_line(line)?,
     }

@@ -1,7 +1,8 @@
 //! Reads the statement in a line, or says what is wrong with the line.
 //!
 //! For example, `A sends to B, lost` has the ending `lost`, which becomes a [`Delivery`]. The other words match the
-//! pattern `<name> sends [entry <number>] to <names>`, and become a [`Statement::Send`].
+//! pattern `<name> sends [entry <number>] to <names>`, and become a [`Statement::Send`]. A *form* is such a pattern
+//! with the function that makes its statement.
 //!
 //! | module | job |
 //! |---|---|
@@ -49,7 +50,7 @@ use verbs::{example_for, has_any};
 /// `names` are the names of the story's replicas, in the order of their IDs.
 pub(super) fn statement(line: &str, names: &[String]) -> Result<(Statement, Delivery), Text> {
     // A replica may be called `mark`, as in `mark wins`. So a line is a mark only if it is nothing else.
-    match unmarked_statement(line, names) {
+    match event_or_claim(line, names) {
         Err(_) if begins_like_mark(line) => {
             let mark = marks::read(line, names)?;
             Ok((Statement::Mark(mark), Delivery::default()))
@@ -59,7 +60,7 @@ pub(super) fn statement(line: &str, names: &[String]) -> Result<(Statement, Deli
 }
 
 /// Reads any statement but a mark. The first of four readings that fits counts.
-fn unmarked_statement(line: &str, names: &[String]) -> Result<(Statement, Delivery), Text> {
+fn event_or_claim(line: &str, names: &[String]) -> Result<(Statement, Delivery), Text> {
     let words = words_of(line, names)?;
 
     // 1. The whole line matches a form, as `A sends to B` does. This comes before endings, because a replica may be
@@ -113,7 +114,7 @@ fn match_form(words: &[Token], names: &[String]) -> Result<Option<Statement>, Te
 
 /// Describes the likely mistake in a line that matches no pattern.
 fn mistake_in(line: &str, words: &[Token], names: &[String]) -> Text {
-    // If the line would be right with other names, a name is wrong.
+    // If the line would be right with other names, a name is wrong. A *stranger* is a name that no replica has.
     let lenient = Matcher {
         names,
         accepts_strangers: true,
@@ -126,7 +127,7 @@ fn mistake_in(line: &str, words: &[Token], names: &[String]) -> Text {
         }
         return mistake;
     }
-    // Tables of logs answer this, so authors expect it of stories too.
+    // A table of logs says whether an entry is safe, so authors try `entry 2 is safe` in stories too.
     if has_any(words, "safe") {
         return sentence!(syntax_safe);
     }

@@ -17,7 +17,7 @@ use crate::story::director::command_label;
 use crate::story::grammar::{Claim, ConfigurationTest, Selection};
 use crate::story::script::Script;
 
-/// Says what a claim says. `holds` is false in a claim with `not`.
+/// Returns the phrase for a claim. `holds` is false in a claim with `not`.
 pub(in crate::story) fn claim(script: &Script, claim: &Claim) -> Text {
     let names = |replicas: &Selection| selected(script, replicas);
     match claim {

@@ -1,8 +1,8 @@
 //! `raftarium judge --protocol course`: runs the user's program on the networks course's test files, and
 //! prints the table of grades.
 //!
-//! The course has its own protocol and criteria, so the judge's engine is not used. `raftarium::course::processes`
-//! judges each run, and records it in the same form as the engine, for the same report.
+//! A test file describes the clients' requests, the faults, and the bounds for each grade. A *run* plays one file with one
+//! seed. The library's `raftarium::course::processes` judges each run by the course's own criteria.
 //!
 //! 1. `paths` finds the test files.
 //! 2. `jobs` lists their runs, and `runs` performs them, in `real_time` or in `virtual_time`.
@@ -51,15 +51,15 @@ pub(super) fn run(
     let mut files = read_all(&paths::find(&options.course.files)?, options)?;
     check_line_endings(&options.program)?;
     suggest_lock_step(options);
-    let judged = runs::judge_all(options, &mut files, stop);
-    if judged.is_ok() || files.iter().any(|file| file.finished_runs > 0) {
+    let outcome = runs::judge_all(options, &mut files, stop);
+    if outcome.is_ok() || files.iter().any(|file| file.finished_runs > 0) {
         print(&files, options, out)?;
     }
-    judged?;
+    outcome?;
     exit_status(&files)
 }
 
-/// Tells a person with a Python replica about virtual time.
+/// Tells a person with a Python replica about `--lock-step`, which runs it in virtual time.
 fn suggest_lock_step(options: &Options) {
     if options.lock_step || options.json {
         return;

@@ -13,7 +13,7 @@
 mod rules;
 mod scenario;
 
-use raftarium_sentence::sentence;
+use raftarium_sentence::{Text, sentence};
 
 use super::messages::PendingMessages;
 use super::state::{Ballots, Cluster, Ledger, REQUESTS_MAX, Requests, ShownState, Transcript};
@@ -34,9 +34,9 @@ const SEED: u64 = 1;
 
 /// Creates a cluster that has the script's table and rules.
 pub(in crate::story) fn prepare(script: &Script, bugs: Bugs) -> Result<Director<'_>, StoryError> {
-    let at_table = |message| StoryError::new(script.table_line, message);
+    let error_at_table = |message| StoryError::new(script.table_line, message);
     let history = match &script.table {
-        Some(table) => history(table).map_err(at_table)?,
+        Some(table) => history(table).map_err(error_at_table)?,
         None => Vec::new(),
     };
     let statements = history
@@ -44,11 +44,12 @@ pub(in crate::story) fn prepare(script: &Script, bugs: Bugs) -> Result<Director<
         .chain(&script.lines)
         .map(|line| &line.statement);
     let clients = clients_needed(statements.clone());
+    // Some changed rules are built into the world. The others are switched on after the history.
     let rules = rules::for_script(script, bugs);
     let scenario = scenario::for_script(script, clients, bugs);
     let world = World::with_rules(scenario, SEED, rules.built_in);
     let mut director = new_director(script, bugs, world);
-    play_history(&mut director, &history, &rules.switchable).map_err(at_table)?;
+    play_history(&mut director, &history, &rules.switchable).map_err(error_at_table)?;
     // The reader does not see the history, so whatever it has recorded is replaced.
     director.transcript.performance = StoryPerformance {
         names: script.names.clone(),
@@ -116,7 +117,9 @@ fn names_command(statement: &Statement) -> bool {
 
 /// Performs the history of the table unseen, and then switches the story's settings and flaws on.
 fn play_history(director: &mut Director, history: &[Line], flaws: &[Flaw]) -> Outcome {
-    history.iter().try_for_each(|line| director.perform(line))?;
+    for line in history {
+        director.perform(line)?;
+    }
     director.pending.forget_history();
     director.cluster.world.advance(Rules::STORY_US);
     director.ballots.end_history();
@@ -129,21 +132,25 @@ fn play_history(director: &mut Director, history: &[Line], flaws: &[Flaw]) -> Ou
             protocol,
         })?;
     }
-    flaws
-        .iter()
-        .try_for_each(|&flaw| director.act(Action::BreakRule { flaw }).map(drop))
+    for &flaw in flaws {
+        director.act(Action::BreakRule { flaw })?;
+    }
+    Ok(())
 }
 
 /// Returns the lines that lead from empty logs to the table.
 fn history(table: &Table) -> Outcome<Vec<Line>> {
-    let text = of_table(table, RunRequest::History {}).map_err(|_| {
-        // Either the logs can occur and their history is too long, or the error reports what the search has found.
-        let answers = table.answers(STEPS_MAX);
-        if answers.occurs == Some(true) {
-            sentence!(table_too_long, most = RUN_FIRST_INDEX_MAX)
-        } else {
-            words::occurs(table, &answers)
-        }
-    })?;
-    Ok(Script::read(&text).map_err(|error| error.text)?.lines)
+    let text = of_table(table, RunRequest::History {}).map_err(|_| why_no_history(table))?;
+    let script = Script::read(&text).map_err(|error| error.text)?;
+    Ok(script.lines)
+}
+
+/// Searches whether Raft can produce the table's logs at all. If it can, their history is only too long.
+fn why_no_history(table: &Table) -> Text {
+    let answers = table.answers(STEPS_MAX);
+    if answers.occurs == Some(true) {
+        sentence!(table_too_long, most = RUN_FIRST_INDEX_MAX)
+    } else {
+        words::occurs(table, &answers)
+    }
 }

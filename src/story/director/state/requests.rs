@@ -3,6 +3,8 @@
 //! Requests are numbered from 0, and each has a simulated client of its own. So the client's ID in an entry or a reply
 //! identifies the request. `put x=1 at A` starts as `Waiting`. It becomes `Answered` when A's OK arrives, `Refused` if
 //! A does not lead, or `Failed` if A crashes. A retry makes it `Waiting` again.
+//!
+//! The line `A appends 2 entries` also makes requests, one for each entry. They stay `Unseen`: no client is drawn.
 
 use raftarium_sentence::{Text, sentence};
 
@@ -24,7 +26,7 @@ pub(crate) struct StoryRequest {
     pub(crate) at: ReplicaId,
     /// The index of the entry that the replica appended for it.
     pub(crate) index: Option<u64>,
-    /// The fate of the answer.
+    /// Says whether the answer is to arrive, be lost or be delayed.
     pub(crate) reply: MessageFate,
     pub(crate) state: RequestState,
 }
@@ -94,7 +96,7 @@ impl Requests {
         self.all.iter().rfind(|request| request.is_read())
     }
 
-    /// Returns a key of another request that differs from the latest read's only in its letter case.
+    /// Returns the key that the latest read probably meant: `x` after `put x=1` and `get X`. Only the case may differ.
     pub(crate) fn misspelt_key(&self) -> Option<&str> {
         let read = self.latest_read()?.operation.key();
         let shown = self
@@ -139,6 +141,7 @@ impl Requests {
         })
     }
 
+    /// Returns the label of this client's request, such as `x=1`.
     pub(crate) fn command_by(&self, client: ClientId) -> &str {
         &self.all[number_of(client)].label
     }

@@ -1,4 +1,4 @@
-//! Collects the sentences, messages, harms and doubts of a performance while it is played.
+//! Collects a story's sentences, arrows and warnings while it is played. The result is its *performance*.
 //!
 //! An *event* is one movement of the picture, and a *step* is the events up to a caption or a question. The director
 //! writes into the present event. It moves finished events into the present step, and finished steps into the
@@ -10,16 +10,16 @@
 //! | `write_beside` | a few words in the picture | “ignored” |
 //! | `label_cause` | a few words that an open question does not hide | “timeout” |
 //! | `draw_arrow` | an arrow | a vote request |
-//! | `warn_author` | a warning to the author | the line has no effect |
-//! | `note_harm` | damage, marked in red | two leaders in one term |
+//! | `warn_author` | a *doubt*, which is a warning to the author | the line has no effect |
 //!
 //! An event is a *cause* if the author's line dictates it, and a *result* if Raft decides it. While the reader has not
 //! answered a question, the picture shows the causes, and hides results that would give the answer away.
 
+mod harms;
+
 use raftarium_sentence::Text;
 
-use crate::raft::{LogIndex, ReplicaId};
-use crate::sim::property::harm::{HarmKind, HarmReport};
+use crate::raft::ReplicaId;
 use crate::sim::view::{Endpoint, MessageView};
 use crate::story::performance::CLIENT;
 use crate::story::{
@@ -43,16 +43,6 @@ pub(crate) struct Explanation {
     pub(crate) label: Text,
     /// A sentence for the narration, such as “B refuses, because it has voted for C in term 2.”
     pub(crate) sentence: Text,
-}
-
-/// How bad a harm is, in ascending order.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
-enum Gravity {
-    /// A lesser harm, such as an unsaved vote or a lack of progress.
-    Symptom,
-    SecondVote,
-    /// An outcome that Raft exists to prevent, such as two leaders in one term or a stale read.
-    BrokenGuarantee,
 }
 
 /// The performance so far.
@@ -97,6 +87,7 @@ impl Transcript {
 
     /// Marks the present event as a cause, and names it beside a replica's lifeline.
     pub(crate) fn label_cause(&mut self, id: ReplicaId, words: Text, visible: Visible) {
+        // The picture shows `event.remarks` normally, and the origin's own `remarks` during a question.
         if visible == Visible::Always {
             self.write_beside(id, words.clone());
         }
@@ -133,14 +124,6 @@ impl Transcript {
         step
     }
 
-    /// True if the present line has done a harm of the gravest kind.
-    pub(crate) fn line_breaks_guarantee(&self) -> bool {
-        let mut harms = self
-            .events_of_line()
-            .filter_map(|event| event.harm.as_ref());
-        harms.any(|harm| gravity(harm) == Gravity::BrokenGuarantee)
-    }
-
     /// Iterates backwards over the finished events of the present line.
     pub(crate) fn events_of_line(&self) -> impl Iterator<Item = &PerformedEvent> {
         self.step
@@ -160,8 +143,8 @@ impl Transcript {
     ) {
         self.event.messages.push(StoryMessage {
             id: message.id.0,
-            from: end_of(message.from),
-            to: end_of(message.to),
+            from: lifeline_of(message.from),
+            to: lifeline_of(message.to),
             kind: message.kind,
             term: message.term.0,
             title,
@@ -190,68 +173,10 @@ impl Transcript {
             doubts.push(doubt);
         }
     }
-
-    /// Gives the present event this harm, unless it has one that is as grave.
-    pub(crate) fn note_harm(&mut self, harm: HarmReport) {
-        if self
-            .event
-            .harm
-            .as_ref()
-            .is_none_or(|known| gravity(known) < gravity(&harm))
-        {
-            self.event.harm = Some(harm);
-        }
-    }
-
-    /// Notes a bug that breaks no safety property, but prevents progress.
-    pub(crate) fn note_liveness_bug(&mut self, text: Text, id: ReplicaId, index: Option<u64>) {
-        let index = index.map(LogIndex);
-        self.note_harm(HarmReport::new(HarmKind::Stalled, text, &[id], index));
-    }
-
-    /// Records that the safety property with this name is broken, and the harm that shows it.
-    pub(crate) fn note_broken(&mut self, property: &str, harm: HarmReport) {
-        if !self
-            .performance
-            .broken
-            .iter()
-            .any(|known| known == property)
-        {
-            self.performance.broken.push(property.into());
-        }
-        self.note_harm(harm);
-    }
-
-    /// Removes the lesser harms from the picture. An unsaved vote, for example, is only a step towards two leaders.
-    pub(crate) fn keep_the_gravest(&mut self) {
-        let events = self.performance.steps.iter().flat_map(|step| &step.events);
-        let gravest = events
-            .filter_map(|event| event.harm.as_ref())
-            .map(gravity)
-            .max();
-        for event in self
-            .performance
-            .steps
-            .iter_mut()
-            .flat_map(|step| &mut step.events)
-        {
-            event.harm.take_if(|harm| Some(gravity(harm)) < gravest);
-        }
-    }
 }
 
-fn gravity(harm: &HarmReport) -> Gravity {
-    match harm.kind {
-        HarmKind::Broken | HarmKind::EntryLost | HarmKind::NotOnDisk | HarmKind::Stalled => {
-            Gravity::Symptom
-        }
-        HarmKind::TwoVotes => Gravity::SecondVote,
-        _ => Gravity::BrokenGuarantee,
-    }
-}
-
-/// Returns an end of a message as a [`StoryMessage`] numbers it.
-fn end_of(end: Endpoint) -> u16 {
+/// Returns the number of an arrow's sender or receiver: a replica's id, or `CLIENT` for any client.
+fn lifeline_of(end: Endpoint) -> u16 {
     match end {
         Endpoint::Replica(id) => id.0,
         Endpoint::Client(_) => CLIENT,

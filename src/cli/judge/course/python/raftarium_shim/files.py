@@ -8,8 +8,12 @@ is an *escape*, which ends the run without a verdict:
 - opening an SQLite database on disk, whose reads and writes Python does not see;
 - opening a device for random numbers, or a socket as a file, which would bypass the shim.
 
-Python announces all of these to an audit hook, and the mode of `open` says whether a file is read.
-The exception is "a+", which is common for logs. Such a file is watched for an actual read.
+For example, a replica that saves its term in `/tmp/state` and loads it again would begin the next run
+with this run's term. `escape(link, kind)` reports that to the judge, and ends the process.
+
+Python calls an *audit hook* before each of these operations. Opening a file counts as reading or
+writing it, according to its mode. The exception is "a+": it allows reading, but is common for logs.
+So such a file counts as read only when one of its reading methods is called.
 """
 
 from __future__ import annotations
@@ -63,7 +67,8 @@ def install(link: Link) -> None:
 
     def audit(event: str, arguments: tuple) -> None:
         if event == "open":
-            check_open(uses, *arguments)
+            file, mode, flags = arguments
+            check_open(uses, file, mode, flags)
         elif event == "sqlite3.connect":
             check_database(link, name=arguments[0])
         elif event in ("os.rename", "os.link", "os.symlink"):
@@ -77,6 +82,7 @@ def install(link: Link) -> None:
 
 def check_open(uses: FileUses, file: int | str | bytes, mode: str | None, flags: int) -> None:
     """Checks a call of `open`, or of `os.open`, which has no mode."""
+    # A number is the descriptor of something that is open already.
     if isinstance(file, int):
         if is_socket(file):
             escape(uses.link, "descriptor")
@@ -86,10 +92,11 @@ def check_open(uses: FileUses, file: int | str | bytes, mode: str | None, flags:
         escape(uses.link, "device")
     if flags & WRITING_FLAGS:
         uses.note_write(path)
-    if mode is not None and is_watched_mode(mode):
+    if mode is not None and is_append_and_read(mode):
         # `watch_reads` notes the read, if one occurs.
         return
-    if not flags & HIDING_FLAGS:
+    can_read_old_contents = not flags & HIDING_FLAGS
+    if can_read_old_contents:
         uses.note_read(path)
 
 
@@ -106,7 +113,7 @@ def check_rename(uses: FileUses, calling_module: str | None, target: str) -> Non
         escape(uses.link, "rename")
 
 
-def is_watched_mode(mode: str) -> bool:
+def is_append_and_read(mode: str) -> bool:
     """True for a mode such as "a+", with which only an actual read counts."""
     return "a" in mode and "+" in mode
 
@@ -117,7 +124,7 @@ def watch_appended_files(uses: FileUses) -> None:
 
     def open_watched(file: object, mode: str = "r", *more: object, **options: object) -> object:
         opened = real_open(file, mode, *more, **options)
-        if is_watched_mode(mode) and not isinstance(file, int):
+        if is_append_and_read(mode) and not isinstance(file, int):
             watch_reads(uses, opened, full_path(file))
         return opened
 
@@ -127,6 +134,7 @@ def watch_appended_files(uses: FileUses) -> None:
 
 
 def watch_reads(uses: FileUses, opened: object, path: str) -> None:
+    """Makes the first read of a shared "a+" file end the run."""
     if uses.is_shared(path):
         # Opening the file counted as a write, so `note_read` ends the process. The replacements
         # therefore never have to return data.

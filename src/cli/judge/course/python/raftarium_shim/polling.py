@@ -83,7 +83,7 @@ class Poll(Watcher):
 class Epoll(Watcher):
     """Replaces `select.epoll`, whose timeout is in seconds, and whose methods take keywords.
 
-    The standard input is kept from the real `epoll`, which would refuse it: here it is the null device.
+    Standard input is never registered with the real `epoll`: it is the null device, which `epoll` refuses.
     """
 
     def __init__(self, sizehint: int = -1, flags: int = 0) -> None:

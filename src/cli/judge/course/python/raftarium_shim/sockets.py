@@ -1,12 +1,13 @@
 """Replaces UDP sockets, so that their datagrams travel through the judge in virtual time.
 
 In the networks course, a replica sends every datagram to the *simulator*, which forwards it. The first
-is a `hello`. Here the judge plays the simulator, and `link.port` is the port that it seems to have.
+is a `hello`. Here the judge plays the simulator. `link` is this process's connection to the judge,
+and `link.port` is the port that the simulator seems to have.
 
 Every way to send ends in `_send`, and every way to receive in `_receive`. Only the *listener*, the
 socket that sent `hello`, gets datagrams. A call that Python would refuse raises Python's error. A
 valid call that virtual time can't follow, such as one for TCP, ends the run through `escape`,
-which never returns.
+which never returns. Its argument, such as "fixed_port", chooses the judge's message to the user.
 """
 
 from __future__ import annotations
@@ -34,7 +35,10 @@ OWN_PORT_OFFSET = 20_000
 
 
 class Socket(RealSocket):
-    """A real socket keeps the options, the addresses and the timeout, but carries nothing."""
+    """Replaces `socket.socket`, and has the same public methods.
+
+    The inherited real socket keeps the options, the addresses and the timeout, but carries no data.
+    """
 
     __slots__ = ()
     # `install` sets this, because the replica calls the constructor.
@@ -68,6 +72,7 @@ class Socket(RealSocket):
         return address[0], self._link.port + OWN_PORT_OFFSET
 
     def sendto(self, data: bytes, /, *rest: object) -> int:
+        """Takes `(data, address)` or `(data, flags, address)`."""
         if len(rest) == 1:
             return self._send(data, flags=0, address=rest[0])
         if len(rest) == 2:
@@ -154,6 +159,7 @@ class Socket(RealSocket):
             return False
 
     def _peer(self) -> tuple:
+        """Returns the address that was given to `connect`."""
         self._require_udp()
         try:
             return self.getpeername()
@@ -161,6 +167,7 @@ class Socket(RealSocket):
             raise error(errno.EDESTADDRREQ) from None
 
     def _send(self, data: bytes, flags: int, address: tuple) -> int:
+        """Hands a datagram to the judge, and returns its length."""
         link = self._link
         # The listener was checked and bound when it sent `hello`.
         if self.fileno() != link.listener:
@@ -170,7 +177,7 @@ class Socket(RealSocket):
         is_for_simulator = port_of(address) == link.port and is_simulators_host(address[0])
         if not is_for_simulator:
             escape(link, "other_socket")
-        if operator.index(flags) & ~SEND_FLAGS:
+        if has_other_flags(flags, SEND_FLAGS):
             escape(link, "socket_call")
         if len(data) > DATAGRAM_BYTES_MAX:
             raise error(errno.EMSGSIZE)
@@ -180,10 +187,11 @@ class Socket(RealSocket):
         return len(data)
 
     def _receive(self, size: int, flags: int) -> bytes:
+        """Waits in virtual time for a datagram, and returns at most `size` bytes of it."""
         link = self._link
         if operator.index(size) < 0:
             raise ValueError("negative buffersize in recv")
-        if operator.index(flags) & ~RECEIVE_FLAGS:
+        if has_other_flags(flags, RECEIVE_FLAGS):
             escape(link, "socket_call")
         is_listener = self.fileno() == link.listener
         if not is_listener:
@@ -201,6 +209,11 @@ def install(link: Link) -> None:
     # A printed socket must look like a real one.
     Socket.__name__ = Socket.__qualname__ = Socket.__module__ = "socket"
     socket.socket = socket.SocketType = Socket
+
+
+def has_other_flags(flags: int, supported: int) -> bool:
+    """True if an unsupported flag is set. `operator.index` raises Python's error for a non-integer."""
+    return bool(operator.index(flags) & ~supported)
 
 
 def error(number: int) -> OSError:
