@@ -8,13 +8,14 @@
 //! ```
 //!
 //! The lines are performed like any others, with the same errors and warnings. Their events are then discarded, and the
-//! state after them becomes the performance's *opening*. So the painter needs to know nothing about a set-up.
+//! state after them becomes the performance's *opening*. Only a story with a question retells them in words.
 
 use std::mem::take;
 
 use raftarium_sentence::{Join, Text, sentence};
 
 use super::Director;
+use super::state::RequestState;
 use crate::story::grammar::Statement;
 use crate::story::script::Line;
 use crate::story::{MessageFate, PerformedEvent, StoryError, StoryMessage};
@@ -40,6 +41,10 @@ fn play_unseen(director: &mut Director, line: &Line) -> Result<(), StoryError> {
         Statement::Question(_) | Statement::Mark(_) => {
             director.transcript.warn_author(&sentence!(doubt_in_set_up));
         }
+        Statement::Request { .. } => {
+            director.play_line(line)?;
+            warn_if_refused(director);
+        }
         _ => director.play_line(line)?,
     }
     if director.transcript.line_breaks_guarantee() {
@@ -48,6 +53,16 @@ fn play_unseen(director: &mut Director, line: &Line) -> Result<(), StoryError> {
             .warn_author(&sentence!(doubt_harm_in_set_up));
     }
     Ok(())
+}
+
+/// Warns if the newest request was refused, as `put x=1 at B` is if B does not lead. No picture would show that.
+fn warn_if_refused(director: &mut Director) {
+    if let Some(request) = director.requests.all.last()
+        && let RequestState::Refused(reason) = &request.state
+    {
+        let warning = sentence!(refused_earlier, reason).then(sentence!(doubt_in_set_up));
+        director.transcript.warn_author(&warning);
+    }
 }
 
 /// Replaces the events so far by their result.
@@ -70,7 +85,7 @@ fn open_with_present_state(director: &mut Director) {
             Join::Sentences,
             retold_lines.iter().map(|line| &line.sentence),
         );
-        performance.settings = take(&mut performance.settings).then(sentence!(given_set_up, lines));
+        performance.set_up = sentence!(given_set_up, lines);
     }
 }
 

@@ -33,9 +33,12 @@ pub struct StoryPerformance {
     pub has_commands: bool,
     /// The changed rules that the text names, even if its bugs are switched off.
     pub rules: Vec<StoryRule>,
-    /// The switches, the table and the set-up in words, if the story has a question.
+    /// The switches and the table in words, if the story has a question.
     #[serde(skip)]
     pub settings: Text,
+    /// The lines before `begin here` in words, if the story has a question.
+    #[serde(skip)]
+    pub set_up: Text,
     /// The doubts about lines that may not mean what they say.
     #[cfg_attr(target_family = "wasm", tsify(type = "Text[]"))]
     pub doubts: Vec<StoryDoubt>,
@@ -67,6 +70,18 @@ impl StoryPerformance {
     fn outline(&self) -> impl Iterator<Item = (&[Text], &[ReplicaChange])> {
         let events = self.steps.iter().flat_map(|step| &step.events);
         events.map(|event| (&event.sentences[..], &event.changes[..]))
+    }
+
+    /// Returns the facts that go with the questions of this step: the settings and, the first time, the set-up.
+    pub(super) fn background_of_questions(&self, step: usize) -> Text {
+        let is_first = self.steps[..step]
+            .iter()
+            .all(|earlier| earlier.questions.is_empty());
+        if is_first && !self.set_up.is_empty() {
+            self.settings.clone().then(self.set_up.clone())
+        } else {
+            self.settings.clone()
+        }
     }
 
     /// Returns a sentence for each rule, and the doubts.

@@ -34,6 +34,7 @@ pub(super) fn until_question(story: &StoryPerformance, open: usize) -> StoryPerf
         has_commands: story.has_commands,
         rules: story.rules.clone(),
         settings: story.settings.clone(),
+        set_up: story.set_up.clone(),
         opening: story.opening.clone(),
         under_way: story.under_way.clone(),
         steps,

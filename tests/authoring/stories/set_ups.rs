@@ -1,6 +1,7 @@
 //! Tests `begin here`, before which a story is neither drawn nor counted.
 
-use raftarium::story::{Bugs, perform, take_over};
+use raftarium::story::{Bugs, Painter, PictureOptions, perform, take_over};
+use raftarium_sentence::Text;
 
 use super::{picture, played, refused, replayed};
 
@@ -70,9 +71,34 @@ fn a_question_a_mark_or_a_harm_in_a_set_up_gets_a_doubt() {
 fn a_later_question_gives_the_set_up_in_words() {
     let story = played("replicas: A B C; A wins with B; begin here; ? B has voted for A");
     assert_eq!(
-        story.settings.english(),
+        story.set_up.english(),
         "Before the first step: A asks B, and wins an election."
     );
+}
+
+#[test]
+fn only_the_first_question_gives_the_set_up() {
+    let story = played(&format!(
+        "{SET_UP}; B crashes; ? A leads; A crashes; ? C leads"
+    ));
+    let options = PictureOptions {
+        answers: true,
+        ..PictureOptions::default()
+    };
+    let file = Painter::new(&story, &options, &Text::english)
+        .file()
+        .unwrap();
+    assert_eq!(file.matches("Before the first step").count(), 1);
+}
+
+#[test]
+fn a_refused_request_in_a_set_up_gets_a_doubt() {
+    for (request, doubts) in [("put x=1 at B", 1), ("get x at B", 1), ("put x=1 at A", 0)] {
+        let story = played(&format!(
+            "replicas: A B C; A wins; {request}; begin here; A crashes"
+        ));
+        assert_eq!(story.doubts.len(), doubts, "{request}");
+    }
 }
 
 #[test]
