@@ -25,7 +25,7 @@ fn is_ordinary_word(word: &str) -> bool {
 }
 
 /// True if a line may end between two characters: before a space, or within a script that has no spaces.
-pub(super) fn may_break(before: char, after: char) -> bool {
+pub(crate) fn may_break(before: char, after: char) -> bool {
     const ZERO_WIDTH_SPACE: char = '\u{200b}';
     // Finding Thai words takes a dictionary, but a leading vowel at least begins a syllable.
     let is_boundary = is_chinese_or_japanese(before)

@@ -13,7 +13,7 @@
 //!
 //! Two modules run these steps: [`paper`] for files and print, and [`screen`] for a page. They tell the first step how
 //! much fits, such as the number of cells in a log, so that it need not describe all of a long story for each picture.
-//! [`compact`] is a second, smaller layout for paper.
+//! [`compact`] is a second, smaller layout for paper, and [`slides`] runs the same steps with larger type.
 //! While a question is open, they draw the performance that [`posing`] builds for it.
 //!
 //! # Adding a sign to the lifelines

@@ -95,19 +95,37 @@ pub(super) fn check(text: &str, story: &StoryPerformance) {
         );
         drawn.extend(message_ids(&slide.svg));
     }
-    // A long step only counts a leader's refused tries, and omits the heartbeats that announce a commit.
-    let counts_tries = slides.iter().any(|slide| slide.svg.contains(" tries"));
-    if warnings.is_empty() && !counts_tries {
-        for event in events(story).filter(|event| !matches!(event.origin, Origin::Announcement)) {
-            assert!(
-                event
-                    .messages
-                    .iter()
-                    .all(|message| drawn.contains(&message.id)),
-                "{context}"
-            );
-        }
+    // A long step omits a leader's refused tries, and the heartbeats that announce a commit.
+    let refusals = events(story).filter(|event| {
+        event
+            .messages
+            .iter()
+            .any(|message| message.refusal.is_some())
+    });
+    let refused_lines: Vec<usize> = refusals.map(|event| event.line).collect();
+    for event in events(story) {
+        let is_routine =
+            matches!(event.origin, Origin::Announcement) || refused_lines.contains(&event.line);
+        let is_drawn = event
+            .messages
+            .iter()
+            .all(|message| drawn.contains(&message.id));
+        assert!(is_drawn || is_routine || !warnings.is_empty(), "{context}");
     }
+}
+
+#[test]
+fn a_restart_does_not_seem_to_undo_a_commit() {
+    let slides = split(&format!(
+        "{FIVE}; A appends 1 entry; A sends to all; > One; B reboots; > Two"
+    ));
+    assert!(!slides[1].svg.contains("fill-opacity"));
+}
+
+#[test]
+fn a_mark_breaks_no_word() {
+    let slides = split(&format!("{FIVE}; mark A > Überschreibungen; > One"));
+    assert!(texts(&slides[0]).contains("|Überschreibungen|"));
 }
 
 #[test]
@@ -245,31 +263,37 @@ fn only_a_timeout_that_has_a_line_of_its_own_is_shown() {
 }
 
 #[test]
-fn a_refusal_becomes_a_count_only_in_a_long_step_and_without_a_line_of_its_own() {
+fn a_refusal_is_omitted_only_in_a_long_step_and_without_a_line_of_its_own() {
     let start = format!("{FIVE}; A appends 1 entry; A sends to B; > One");
     let long = "B wins; A wins; ".repeat(5);
     for (lines, expected) in [
-        ("B wins; B sends to C".into(), "|no entry 1|"),
-        (format!("{long}A sends to C"), "|2 tries|"),
-        (
-            format!("{long}A sends to C, once; A sends to C"),
-            "|no entry 1|",
-        ),
+        ("B wins; B sends to C".into(), true),
+        (format!("{long}A sends to C"), false),
+        (format!("{long}A sends to C, once; A sends to C"), true),
     ] {
         let words: String = split(&format!("{start}; {lines}; > Two"))
             .iter()
             .map(texts)
             .collect();
-        assert!(words.contains(expected), "{lines}: {words}");
+        assert_eq!(words.contains("|no entry 1|"), expected, "{lines}: {words}");
     }
 }
 
 #[test]
 fn figure_8_fits_an_html_deck_without_a_warning() {
-    for area in [SlideArea::REVEAL, SlideArea::FULL] {
+    for area in [SlideArea::REVEAL, SlideArea::MARP] {
         let warnings = deck(&played(&example("figure-8")), area, SlidePaging::OnePerStep).warnings;
         assert!(warnings.is_empty(), "{area:?}: {warnings:?}");
     }
+}
+
+#[test]
+fn a_long_step_keeps_the_heartbeat_that_confirms_a_read() {
+    let long = "B wins; A wins; ".repeat(5);
+    let read = "put x=1 at A; get x at A; A sends to B C; the read returns 1";
+    let slides = split(&format!("{FIVE}; {long}{read}; > Read"));
+    let words: String = slides.iter().map(texts).collect();
+    assert!(words.contains("|heartbeat|"), "{words}");
 }
 
 #[test]

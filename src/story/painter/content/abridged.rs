@@ -4,58 +4,47 @@
 //! 1. A leader appends to its own log, which the log itself shows.
 //! 2. A further heartbeat, which the author has not written, tells the followers of a commit. Their logs show that too.
 //! 3. A leader *probes* for the end of a follower's log: it is refused, and tries again within the same line of the story.
-//!    The last try stays, and counts the others:
+//!    Only the last try stays:
 //!
 //! ```text
 //!     heartbeat        entry 2                     entry 2
 //! A ━━●━━━━━━━━━━━━━━━━●━━━━━━     becomes     A ━━●━━━━━━━━━━
-//! B ───▸✗ no entry 2 ───▸✓────                 B ───▸✓ 2 tries
+//! B ───▸✗ no entry 2 ───▸✓────                 B ───▸✓────────
 //! ```
 //!
+//! If the author's marks explain the step, they also replace a leader's remarks, such as `no commit: older term`.
 //! An author who wants to show a refusal or a heartbeat gives it a line of its own: `A sends to B, once`.
 
-use raftarium_sentence::sentence;
-
+use super::PictureSource;
 use super::brief::{self, BriefColumn};
-use super::notes::{LifelineNote, Tone};
-use super::{PictureSource, row_of};
+use super::notes::Tone;
 use crate::sim::view::RoleKind;
 use crate::story::{MessageFate, Origin, StoryMessage};
 
 /// Returns the columns of a step that are no routine.
 pub(crate) fn columns(source: &PictureSource, step: usize) -> Vec<BriefColumn> {
     let mut kept = Vec::new();
-    let mut refusals_by_row = vec![0_usize; source.story.names.len()];
+    let is_explained = source.story.steps[step]
+        .marks
+        .iter()
+        .any(|mark| !mark.words.is_empty());
     for mut brief in brief::columns(source, step) {
         let position = source.timeline.steps[step].start + brief.played - 1;
-        if is_probe(source, position) {
-            for message in source.timeline.exchanges[position].messages {
-                if message.refusal.is_some() {
-                    refusals_by_row[row_of(message.to)] += 1;
-                }
-            }
-        } else if !is_shown_by_logs(source, position) {
-            note_tries(source, &mut brief, &refusals_by_row);
-            refusals_by_row.fill(0);
-            kept.push(brief);
+        if is_probe(source, position) || is_shown_by_logs(source, position) {
+            continue;
         }
+        let column = &mut brief.column;
+        if is_explained
+            && let Some(arrow) = column.arrows.first()
+            && column.after.lifelines[arrow.from].role == Some(RoleKind::Leader)
+        {
+            column.annotations[arrow.from]
+                .notes
+                .retain(|note| note.tone != Tone::Plain);
+        }
+        kept.push(brief);
     }
     kept
-}
-
-fn note_tries(source: &PictureSource, brief: &mut BriefColumn, refusals_by_row: &[usize]) {
-    for (annotation, &refusals) in brief.column.annotations.iter_mut().zip(refusals_by_row) {
-        if refusals > 0 {
-            let words = source.words(&sentence!(label_tries, tries = refusals + 1));
-            annotation.notes.insert(
-                0,
-                LifelineNote {
-                    words,
-                    tone: Tone::Plain,
-                },
-            );
-        }
-    }
 }
 
 /// True if some followers refuse a leader in this column, the next column tries them again, and nothing else happens.
@@ -92,7 +81,8 @@ fn is_shown_by_logs(source: &PictureSource, position: usize) -> bool {
         .events
         .iter()
         .all(|event| matches!(event.origin, Origin::Announcement));
-    if announces_commit {
+    // While a request waits, the heartbeat may be the round that confirms a read.
+    if announces_commit && source.timeline.before(position).waiting.is_none() {
         let is_accepted = |message: &StoryMessage| {
             message.fate == MessageFate::Arrives && message.refusal.is_none()
         };

@@ -12,13 +12,15 @@
 //! | the dot on a new entry, which needs a legend | the difference from the slide before |
 
 use super::column::{self, Column};
+use super::indexes::{self, Slot};
 use super::logs::TrackedLogs;
 use super::notes::Tone;
 use super::row::LogCell;
 use super::state::{self, StateBlock, StatePart};
-use super::{PictureSource, replica};
+use super::{PictureSource, replica, row_of};
 use crate::sim::view::{MessageKind, RoleKind};
 use crate::story::Seat;
+use crate::svg::log::CellStyle;
 
 /// A column that a slide shows.
 pub(crate) struct BriefColumn {
@@ -50,7 +52,7 @@ pub(crate) fn columns(source: &PictureSource, step: usize) -> Vec<BriefColumn> {
 pub(crate) fn final_state(source: &PictureSource, step: usize, slot_count: usize) -> StateBlock {
     let mut logs = TrackedLogs::before(source.story, step);
     let mut block = state::at_rest(source, step, &mut logs, slot_count);
-    simplify(source, &mut block);
+    simplify(source, step, slot_count, &mut block);
     block
 }
 
@@ -68,11 +70,14 @@ pub(crate) fn state_midway(
     });
     // The author's marks point at the end of the step.
     block.marks.clear();
-    simplify(source, &mut block);
+    simplify(source, step, slot_count, &mut block);
     block
 }
 
-fn simplify(source: &PictureSource, block: &mut StateBlock) {
+fn simplify(source: &PictureSource, step: usize, slot_count: usize, block: &mut StateBlock) {
+    let logs = TrackedLogs::before(source.story, step);
+    let slots = indexes::of_step(source, step, &logs, slot_count);
+    let known = earlier_commits(source, step);
     let follower = source.words(&replica::role_name(Some(RoleKind::Follower), Seat::Voter));
     for timed in &mut block.parts {
         let StatePart::Replica(row) = &mut timed.part else {
@@ -81,12 +86,40 @@ fn simplify(source: &PictureSource, block: &mut StateBlock) {
         if row.role.words == follower {
             row.role.words.clear();
         }
-        for cell in &mut row.cells {
+        for (cell, &slot) in row.cells.iter_mut().zip(&slots) {
             if let LogCell::Entry(entry) = cell {
                 entry.is_new = false;
+                let was_committed =
+                    matches!(slot, Slot::Index(index) if index as u64 <= known[row.row]);
+                if was_committed && entry.style == CellStyle::Dashed {
+                    entry.style = CellStyle::Solid;
+                }
             }
         }
     }
+}
+
+/// Returns, for each replica, the last entry that it knew to be committed at any time before a step, and still has after it.
+///
+/// A restarted replica forgets its commit index. Without a legend, that would look like a commit that is undone. A story
+/// with questions or changed rules may be about just that, so it gets 0 for every replica.
+fn earlier_commits(source: &PictureSource, step: usize) -> Vec<u64> {
+    let story = source.story;
+    if !story.rules.is_empty() || story.steps.iter().any(|step| !step.questions.is_empty()) {
+        return vec![0; story.names.len()];
+    }
+    let mut commits: Vec<u64> = story.opening.iter().map(|replica| replica.commit).collect();
+    let columns = &source.timeline.steps[step];
+    for (position, exchange) in source.timeline.exchanges[..columns.end].iter().enumerate() {
+        for change in exchange.changes() {
+            let commit = &mut commits[row_of(change.id)];
+            *commit = (*commit).min(change.kept as u64);
+            if position < columns.start {
+                *commit = (*commit).max(change.commit);
+            }
+        }
+    }
+    commits
 }
 
 /// True if a replica times out in this column, and the same line of the story makes it ask for votes in the next.

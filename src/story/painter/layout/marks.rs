@@ -152,7 +152,7 @@ fn has_hanging_entries(grid: &Grid, block: &StateBlock, mark: &ShownMark) -> boo
             .any(|old| slots.contains(&old.slot))
 }
 
-fn rows_of_tallest_ring(mark: &ShownMark) -> Range<usize> {
+pub(super) fn rows_of_tallest_ring(mark: &ShownMark) -> Range<usize> {
     mark.runs()
         .into_iter()
         .max_by_key(Range::len)

@@ -8,7 +8,7 @@ use std::ops::Range;
 use crate::story::painter::content::styled::{Level, StyledText};
 use crate::story::painter::drawing::{Drawing, Ink, Lettering, Shape, SizedDrawing, point};
 use crate::story::painter::sizes::TypeSize;
-use crate::svg::scripts::is_right_to_left;
+use crate::svg::scripts::{is_right_to_left, may_break};
 use crate::svg::times;
 use crate::svg::typeset::{Font, line_ranges};
 
@@ -52,6 +52,20 @@ pub(crate) fn used_width(text: &StyledText, font: Font, room: i32) -> i32 {
     let mut widest = 0;
     for line in lines(text, font, room) {
         let hundredths: i32 = line.map(|at| advance(text, font, at)).sum();
+        widest = widest.max((hundredths + 99) / 100);
+    }
+    widest
+}
+
+/// Returns the least width in which no word of a text breaks.
+pub(crate) fn widest_word(text: &StyledText, font: Font) -> i32 {
+    let mut widest = 0;
+    let mut hundredths = 0;
+    for (at, &character) in text.characters.iter().enumerate() {
+        if at > 0 && may_break(text.characters[at - 1], character) {
+            hundredths = 0;
+        }
+        hundredths += advance(text, font, at);
         widest = widest.max((hundredths + 99) / 100);
     }
     widest

@@ -6,13 +6,16 @@
 use super::zoom::Ruler;
 use crate::story::painter::content::column::{self, CrossSection};
 use crate::story::painter::content::sentences::{self, SlideParagraph};
-use crate::story::painter::content::{abridged, brief, prose};
+use crate::story::painter::content::{PictureSource, abridged, brief, prose};
 use crate::story::painter::drawing::Ink;
 use crate::story::painter::layout::slide::canvas::Canvas;
 use crate::story::painter::layout::slide::columns::{self, SlideColumn};
 use crate::story::painter::layout::slide::pages::{self, Page};
 use crate::story::painter::layout::slide::widths;
 use crate::story::painter::{Painter, StoryView};
+
+/// A step with room to spare keeps notes up to this width in one line, where no lifeline divides them.
+const UNBROKEN_NOTE_WIDTH: i32 = 140;
 
 pub(super) struct Scene {
     /// The step, from 0. An error comes after the story's last step.
@@ -41,12 +44,7 @@ impl Scene {
         }
         let mut columns = Vec::new();
         if painter.grid.has_lifelines() {
-            columns = columns::measure(grid, brief::columns(source, step));
-            // The answer to a question may depend on any message.
-            let may_abridge = source.story.steps[step].questions.is_empty();
-            if may_abridge && !columns::fit_on_one_slide(&ruler.comfortable_grid(), &columns) {
-                columns = columns::measure(grid, abridged::columns(source, step));
-            }
+            columns = fullest_columns(source, ruler, step);
         }
         Self {
             step,
@@ -98,4 +96,23 @@ pub(super) fn all(painter: &Painter, ruler: &Ruler) -> Vec<Scene> {
         });
     }
     scenes
+}
+
+/// Returns a step's columns in the first form that fits on a slide: with unbroken notes, with narrow ones, or abridged.
+fn fullest_columns(source: &PictureSource, ruler: &Ruler, step: usize) -> Vec<SlideColumn> {
+    let slide = ruler.comfortable_grid();
+    let mut grid = ruler.widest_grid();
+    for note_width in [UNBROKEN_NOTE_WIDTH, grid.sizes.column.note_width] {
+        grid.sizes.column.note_width = note_width;
+        let all = columns::measure(&grid, brief::columns(source, step));
+        if columns::fit_on_one_slide(&slide, &all) {
+            return all;
+        }
+    }
+    // The answer to a question may depend on any message.
+    if source.story.steps[step].questions.is_empty() {
+        columns::measure(&grid, abridged::columns(source, step))
+    } else {
+        columns::measure(&grid, brief::columns(source, step))
+    }
 }

@@ -9,6 +9,7 @@ use super::scene::Scene;
 use super::sizes::LABEL;
 use super::{Slide, SlideArea};
 use crate::story::painter::Painter;
+use crate::story::painter::content::marks::ShownMark;
 use crate::story::painter::content::state::StateBlock;
 use crate::story::painter::content::styled::StyledText;
 use crate::story::painter::content::{PictureSource, brief, descriptions, sentences};
@@ -61,10 +62,13 @@ impl<'a> SlideWriter<'a> {
         for (position, page) in fit.pages.iter().enumerate() {
             let mut drawing = place::blank(canvas);
             if let Some(end) = &scene.end {
+                let mut state = state_after(source, scene, page, canvas);
+                let worded_marks = take_mark_words(scene, &mut state);
                 let picture = SlidePicture {
                     columns: &scene.columns[page.columns.clone()],
                     end,
-                    state: state_after(source, scene, page, canvas),
+                    state,
+                    worded_marks,
                 };
                 place::add_picture(&mut drawing, &canvas.grid, page.kind, &picture);
                 let number = self.number(scene.step, position, fit.pages.len());
@@ -132,11 +136,18 @@ fn state_after(source: &PictureSource, scene: &Scene, page: &Page, canvas: &Canv
     if !canvas.shows_old_entries() {
         block.overwritten.clear();
     }
-    if scene.has_marks_in_paragraphs {
-        for mark in &mut block.marks {
-            mark.words = StyledText::default();
-            mark.named_words = StyledText::default();
-        }
-    }
     block
+}
+
+/// Leaves only rings in the block, because a slide places their words itself. Returns the marks with words to place.
+fn take_mark_words(scene: &Scene, block: &mut StateBlock) -> Vec<ShownMark> {
+    let mut worded = Vec::new();
+    for mark in &mut block.marks {
+        if !scene.has_marks_in_paragraphs && !mark.words.is_empty() {
+            worded.push(mark.clone());
+        }
+        mark.words = StyledText::default();
+        mark.named_words = StyledText::default();
+    }
+    worded
 }

@@ -55,12 +55,7 @@ pub(crate) fn of_mark_words(grid: &Grid, step: &[ShownMark]) -> Option<i32> {
     for em in WORDS_WIDTHS_EM {
         let mut width = 0;
         for mark in step {
-            // Only a text without spaces, such as a Chinese one, may break within a word.
-            let plain = mark.words.plain();
-            let mut room = em * font.size;
-            for word in plain.split(' ').filter(|word| word.is_ascii()) {
-                room = room.max(font.width(word));
-            }
+            let room = paragraph::widest_word(&mark.words, font).max(em * font.size);
             width = width.max(paragraph::used_width(&mark.words, font, room));
         }
         if width <= marks::COLUMN_WIDTH_EM_MAX * font.size
