@@ -6,6 +6,9 @@
 //! ```
 //!
 //! The native program and the npm package both parse their arguments into [`Options`], so a new flag reaches both.
+//!
+//! A *doubt* says that a line may not mean what it says. Errors, warnings and doubts are *findings*. The *copy* is the
+//! notes with a picture in place of each block. All files are reached through the [`Host`].
 
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -64,8 +67,10 @@ pub struct Options {
 }
 
 impl Options {
+    /// Chooses between two images in a `<picture>` (`Responsive`) and one ordinary image (`Plain`). A site generator
+    /// may move a page of Markdown, and then corrects only the addresses of ordinary images.
     fn image_settings(&self, site: Site, page: &NotesPage) -> ImageSettings<'_> {
-        // Generators leave a page of HTML as it is.
+        // `Site::Plain` means that no generator was found. Generators leave a page of HTML as it is.
         let usual_style = if site == Site::Plain || !page.is_markdown {
             ImageStyle::Responsive
         } else {
@@ -78,6 +83,7 @@ impl Options {
         }
     }
 
+    /// A file in the copy's folder is *foreign* if someone else has written or edited it.
     fn foreign_files(&self) -> ForeignFiles {
         if self.force {
             ForeignFiles::Replace
@@ -172,7 +178,7 @@ fn check_file(
     };
     let name = source.path.to_string_lossy();
     if options.out.is_none() {
-        // Notes that are only checked may well be meant for pandoc.
+        // Notes that are only checked may be meant for pandoc. So don't warn of what only it takes, such as a caption.
         page.warnings.retain(|warning| !warning.suits_pandoc);
     }
     report.warn_of_fences(&name, &page);
@@ -183,6 +189,7 @@ fn check_file(
         }
         return Ok(());
     };
+    // The rest makes the copy. A tag such as `<raft-cluster>` cannot become a picture, and may need a warning.
     live::tags::warn_in_copy(&page, &name, report);
     if page.blocks.is_empty() {
         copy.add_unchanged(source);
@@ -193,10 +200,12 @@ fn check_file(
         report.warn(&name, Some(1), HUGO_MOVES_PAGES);
     }
     let mut images = PageImages::new(source, &page, options.image_settings(site, &page), copy);
+    // For each block, `report` checks it, and `images` adds its pictures to the copy and returns their markup.
     let text = page.replaced(|found| {
         let markup = report.draw(&name, found, settings, |block, locale| {
             images.draw(found, block, locale)
         })?;
+        // The copy keeps the page's encoding, which may lack some characters of that markup.
         Some(encoding.make_encodable(markup))
     });
     copy.add_page(source, encoding.encode(&text));

@@ -50,7 +50,7 @@ enum Target {
 }
 
 impl NotesCopy {
-    /// Adds a file that has no blocks.
+    /// Adds a file that has no *blocks*, which are the stories and tables.
     pub(super) fn add_unchanged(&mut self, source: &NotesFile) {
         self.files.push(CopiedFile {
             relative: source.relative.clone(),
@@ -153,6 +153,7 @@ impl CopiedFile {
             return Ok(Target::Replaceable);
         };
         let is_from_earlier_copy = manifest.lists(&self.relative, &old);
+        // Git may change line ends in a checkout. `without_returns` is the checksum without carriage returns.
         let differs_only_in_line_ends = old.without_returns == new.without_returns;
         if old.exact == new.exact {
             Ok(Target::UpToDate)

@@ -3,6 +3,8 @@
 //! decisions and word all errors, so both hosts give the same results.
 //!
 //! In wasm, `std::fs`, `std::env` and methods such as `Path::exists` compile, but find nothing. Ask the host instead.
+//!
+//! An *adapter* is the code that puts our figures into the documents of a tool, such as mdBook or pandoc.
 
 use std::ffi::OsString;
 use std::io::{self, Read, Write};

@@ -7,6 +7,9 @@
 //! request  {"file": "a.md", "lang": "en", "task": {"block": {"markdown": "~~~raft-logs\na: 1\n~~~", "line": 7}}}
 //! answer   {"result": "<div class=\"raft-figure …", "findings": "", "hasErrors": false}
 //! ```
+//!
+//! *Findings* are errors and warnings. *Tags* are our HTML elements, such as `<raft-cluster>`. They work only in a page
+//! that loads our *script*, the JavaScript file that runs clusters in the reader's browser.
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -49,6 +52,7 @@ enum Task {
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Answer {
+    /// The figure's HTML, the markup that loads the script, or the script's address, depending on the task.
     result: Option<String>,
     /// The errors and warnings, as the command line prints them.
     findings: String,
@@ -86,6 +90,7 @@ impl Request {
         let settings = self.settings()?;
         report.warn_of_fences(&self.file, page);
         for found in &page.blocks {
+            // The page is a single code block. If ours begins later, it is nested in that one, as in a `{note}` box.
             if found.range.start == 0 {
                 let figure = report.html(&self.file, found, settings, self.script.as_str());
                 return Ok(figure.map(Html::into_markup));
@@ -97,6 +102,7 @@ impl Request {
         Ok(None)
     }
 
+    /// Returns the markup that loads the script, if the HTML has tags and does not load it already.
     fn load_for_tags(&self, html: &str, advice: &str, report: &mut NotesReport) -> Option<String> {
         let waiting = waiting_in_html(html);
         if waiting.is_empty() {
@@ -109,6 +115,7 @@ impl Request {
         Some(tags::loader(address, self.language()))
     }
 
+    /// Returns the author's address for the script. Warns if no such file is in the working folder or a folder in it.
     fn check_script(&self, host: &dyn Host, report: &mut NotesReport) -> Option<String> {
         let address = self.script.as_str().filter(|address| !address.is_empty())?;
         script::warn_unless_nearby(host, address, &self.file, report);
@@ -132,6 +139,7 @@ impl Request {
 
 /// Reads a piece of Markdown whose first line has the number `first_line` in the author's file.
 fn read_at(text: &str, first_line: usize) -> NotesPage {
+    // With a `first_line` of 7, line 2 becomes 8. With 0, the fence is not in the file, and counts as line 1.
     let in_file = |line: usize| (first_line + line - 1).max(1);
     let mut page = markdown::read(text.into());
     for warning in &mut page.warnings {

@@ -3,6 +3,9 @@
 //! The input is `[context, book]`. The context has the settings of `book.toml`. The book has a list of items such as
 //! `{"Chapter": {"path": "a.md", "content": "…", "sub_items": […]}}`. It stays untyped JSON, so that the fields of any
 //! version of mdBook pass through.
+//!
+//! A *block* is a story or a table. One that is written as a code block is replaced by its figure. One that is written
+//! as a *tag*, such as `<raft-story>`, is only checked: our script draws it later, in the reader's browser.
 
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -24,7 +27,8 @@ use crate::text::translation::Language;
 const SETTINGS: [&str; 2] = ["answers", "script"];
 const MDBOOK_SETTINGS: [&str; 5] = ["after", "before", "command", "optional", "renderers"];
 
-/// Answers one of mdBook's two calls: `supports RENDERER`, whose words are parsed as paths, or the one with the book.
+/// Answers one of mdBook's two calls. The first has the arguments `supports RENDERER`, which arrive here as paths
+/// because the command usually takes files. The second has the book on the standard input.
 pub(super) fn run(
     host: &dyn Host,
     arguments: &[PathBuf],
@@ -74,7 +78,8 @@ struct Preprocessor<'a> {
     root: &'a Path,
     /// The folder of the chapters, within the root.
     source_folder: &'a Path,
-    /// The script for "Take over" and for tags.
+    /// Our script for browsers. It draws tags, and serves the button "Take over", which turns a figure into a live
+    /// cluster.
     script: BookScript<'a>,
     /// False for a renderer such as EPUB, which gets still pictures.
     renders_html: bool,
@@ -141,6 +146,7 @@ impl<'a> Preprocessor<'a> {
 
     /// Returns the markup that loads the script for tags such as `<raft-cluster>`, or warns if that is impossible.
     fn loader_for_tags(&mut self, page: &NotesPage, chapter: &Chapter) -> Option<String> {
+        // These tags wait for the script. There are none if the chapter loads it itself.
         let waiting = waiting_in_page(page);
         if !self.renders_html {
             tags::warn(&waiting, &chapter.file, tags::NO_SCRIPTS, &mut self.report);
@@ -149,6 +155,7 @@ impl<'a> Preprocessor<'a> {
         if waiting.is_empty() || self.script.is_in_every_page() {
             return None;
         }
+        // The address depends on the chapter's folder, as in `../raftarium.js`.
         let Some(address) = self.script.seen_from(&chapter.path, &mut self.report) else {
             tags::warn(&waiting, &chapter.file, ADVICE, &mut self.report);
             return None;

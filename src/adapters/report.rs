@@ -89,7 +89,7 @@ impl NotesReport {
         })
     }
 
-    /// Adds the warnings about a page's mistyped fences.
+    /// Adds the warnings about mistyped openings of code blocks, such as `~~~raft-log`.
     pub(super) fn warn_of_fences(&mut self, file: &str, page: &NotesPage) {
         for warning in &page.warnings {
             self.warn(file, Some(warning.line), &warning.message);
@@ -192,6 +192,7 @@ impl NotesReport {
 /// Reads and checks a block, so that it is ready to be drawn.
 fn checked(found: &FoundBlock, settings: PageSettings) -> Block<'_> {
     let mut block = Block::check(found.kind, &found.text, &found.attributes);
+    // This error concerns the markup around the block, such as a tag that is never closed.
     if let Some(error) = found.error {
         // Any other finding would only follow from this one.
         block.findings.clear();
@@ -206,6 +207,7 @@ fn checked(found: &FoundBlock, settings: PageSettings) -> Block<'_> {
 }
 
 /// Gives a finding its line in the file. A finding about the whole block gets the line of the opening.
+/// For example, line 2 of a code block that opens in line 10 is line 12.
 fn placed(finding: BlockFinding, file: &str, found: &FoundBlock) -> PlacedFinding {
     let mut line = found.lines.opening;
     let mut text = None;

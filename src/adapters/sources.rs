@@ -1,6 +1,8 @@
 //! Lists the author's files, and reads those that are pages.
 //!
 //! A *page* is a file of Markdown or HTML. The other files, such as images, are listed too, because `--out` copies them.
+//!
+//! A *block* is a story or a table in a page. The *copy* is the folder that `raftarium notes --out` writes.
 
 use std::collections::BTreeMap;
 use std::io;
@@ -62,7 +64,9 @@ impl NotesFile {
 ///
 /// For example, `course/one/a.md` and `course/two` have the base `course`. So the copy has `one/a.md` and `two/…`.
 pub(super) fn list(host: &dyn Host, arguments: &[PathBuf]) -> Result<Vec<NotesFile>, AdapterError> {
+    // Two arguments may reach the same file by different paths. The first spelling is kept for messages.
     let mut by_absolute_path = BTreeMap::new();
+    // The base is the nearest folder that holds all arguments so far.
     let mut base: Option<PathBuf> = None;
     let mut walk = FolderWalk::new(host);
     for argument in arguments {

@@ -6,6 +6,9 @@
 //! 1. [`Block::check`] performs the story, or analyses the table.
 //! 2. [`Block::html`] or a method of `still.rs` draws it. Each returns nothing for a block with an error.
 //! 3. The caller reports [`Block::findings`]. This comes last, because drawing can add findings.
+//!
+//! A *story* is a script of events in a Raft cluster, and to *perform* it is to run it in the simulator. A *table*
+//! lists the replicas' logs. Its *answers* say whether Raft can produce those logs, and who can win an election.
 
 use raftarium_sentence::Text;
 use serde::Serialize;
@@ -152,7 +155,7 @@ impl<'a> Block<'a> {
         let drawing = match self.content.as_ref()? {
             BlockContent::Story(story) => {
                 let drawing = story_html::draw(story, self.text, &self.options, locale);
-                // A story that fits on no slide must not fail its deck.
+                // A story that fits on no slide must not fail the whole talk. Warn, and draw it again as for a page.
                 if let Err(reason) = &drawing
                     && self.options.layout == Some(Layout::Slide)
                 {
@@ -180,6 +183,7 @@ impl<'a> Block<'a> {
         ))
     }
 
+    /// Performs the story, and notes its findings. Returns nothing if one of them is an error.
     fn check_story(&mut self) -> Option<BlockContent> {
         // `Bugs::On` applies the story's own `bug:` lines. The performance ends at the first line that cannot happen.
         let mut story = story::perform(self.text, Bugs::On);
@@ -202,6 +206,7 @@ impl<'a> Block<'a> {
                 self.note(None, Severity::Failure, message);
                 return None;
             }
+            // The story ends as its author intends.
             _ => {}
         }
         self.options.check_range(story.steps.len());
@@ -236,7 +241,7 @@ impl<'a> Block<'a> {
 
     /// Warns of valid options that mean nothing for this block.
     fn warn_of_unused_options(&mut self, attributes: &[(String, String)]) {
-        let (foreign, other_kind): (&[&str], _) = match self.kind {
+        let (unusable, other_kind): (&[&str], _) = match self.kind {
             BlockKind::Story => (&TABLE_OPTIONS, "table"),
             BlockKind::Table => (&STORY_OPTIONS, "story"),
         };
@@ -245,11 +250,12 @@ impl<'a> Block<'a> {
             .map(|(name, _)| name);
         let in_tag = attributes.iter().map(|(name, _)| name.as_str());
         for name in in_first_line.chain(in_tag) {
-            if foreign.contains(&name) {
+            if unusable.contains(&name) {
                 let message = format!("The option {name} is ignored: only a {other_kind} has it.");
                 self.note(None, Severity::Warning, &message);
             }
         }
+        // `step=3` opens the figure at its third step, which must be among those shown. `shown_steps` counts from 0.
         if let Some(BlockContent::Story(story)) = &self.content
             && let Some(step) = self.options.step
             && !self

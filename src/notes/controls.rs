@@ -8,6 +8,9 @@
 //! |---|---|---|
 //! | `data-motion` of the story | `ended`, `playing` or `paused` | `data-while` |
 //! | `data-guess` of a question | `yes`, `no` or `skip` | `data-after` |
+//!
+//! For example, after a click on “Yes” a question has `data-guess="yes"`, and so shows its answer with
+//! `data-after="yes"`. `sentence!(back)` names a text in our catalogue, and `locale` translates it.
 
 use raftarium_sentence::{Text, sentence};
 

@@ -11,6 +11,9 @@
 //! | 4 | 3 | complete | all steps |
 //!
 //! With the option `answers`, the asking frames are left out, and every legend explains all steps.
+//!
+//! The *legend* explains the symbols in the pictures. Before a question is answered, it must not list a later symbol,
+//! such as that of a crash. The *painter* draws the pictures, and the *narration* tells a step in sentences.
 
 use raftarium_sentence::{Join, Text};
 
@@ -42,6 +45,7 @@ pub(super) struct FramePlace {
 }
 
 impl FramePlace {
+    /// Begins the frame's element, such as `<div class="raft-frame raft-asking" data-step="2">`.
     pub(super) fn element(&self) -> Element {
         let mut class = String::from("raft-frame");
         if self.is_asking {
@@ -79,7 +83,7 @@ pub(super) fn frames(
         if !shown.contains(&position) {
             continue;
         }
-        // This is the step's version without results. Its frame is pushed second, and so comes first after the reversal.
+        // Only a step with questions has this second version, without results.
         let unanswered = step.unanswered.take();
         let asked = controls::asked(&step.questions, locale);
         frames.push(StoryFrame {
@@ -90,6 +94,7 @@ pub(super) fn frames(
             narration: narration_of(&story.steps[position]),
             step,
         });
+        // The asking frame is pushed after the answered one, and so comes before it once the list is reversed.
         if let Some(unanswered) = unanswered
             && !options.shows_answers()
         {

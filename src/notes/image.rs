@@ -1,4 +1,4 @@
-//! Draws a block as SVG files with alternative text.
+//! Draws a story or a table of logs as SVG files with alternative text.
 //!
 //! These files serve places that run no scripts, such as a PDF or Markdown on GitHub. The painters of stories and tables
 //! make the SVG. This module adds the words for screen readers, and the style for dark pages.
@@ -14,7 +14,7 @@ use crate::story::{FigurePart, Painter, PictureOptions, Slide, SlideArea, StoryP
 use crate::svg::Colours;
 use crate::text::printable::one_line;
 
-/// A picture for a host that runs no scripts.
+/// A picture for a place that runs no scripts.
 pub struct Image {
     /// The contents of the file.
     pub svg: String,
@@ -56,6 +56,7 @@ impl Image {
         let width_at_full_height = self.width * area.height / self.height;
         let width = (2 * self.width).min(area.width).min(width_at_full_height);
         let height = self.height * width / self.width;
+        // An outer SVG of the new size scales the picture, because its `viewBox` has the old size.
         let inner = self.svg;
         self.svg = format!(
             r#"<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" viewBox="{view}">{inner}</svg>"#
@@ -73,6 +74,7 @@ impl Image {
         let mut light_colours = exchangeable_colours();
         let mut dark_colours = Colours::of(true);
         let mut rules = String::new();
+        // `themed` lists the name and the value of each colour that changes, in the same order for both themes.
         for ((_, light), (_, dark)) in light_colours.themed().zip(dark_colours.themed()) {
             for paint in ["fill", "stroke"] {
                 write!(rules, "[{paint}='{light}']{{{paint}:{dark}}}").expect("it is a string");
@@ -89,6 +91,7 @@ impl Image {
 /// Returns the light colours, spelled so that a style sheet can exchange them for the dark ones.
 pub(super) fn exchangeable_colours() -> Colours {
     let mut colours = Colours::of(false);
+    // Each of Raft's terms has its own colours, and the dark style finds a colour by its spelling.
     // A term's outline may have the same light colour as its area, but only the outline changes in the dark. So the
     // outline is spelled `#0072B2` and the area `#0072b2`, which a selector can distinguish.
     for term in &mut colours.terms {
@@ -115,7 +118,7 @@ pub(super) fn of_story(
     Ok(of_part(whole, locale))
 }
 
-/// Takes over one of the parts into which the painter has divided a story.
+/// Converts one of the parts into which the painter has divided a story.
 pub(super) fn of_part(part: FigurePart, locale: Locale) -> Image {
     Image {
         svg: part.svg,
@@ -126,7 +129,7 @@ pub(super) fn of_part(part: FigurePart, locale: Locale) -> Image {
     }
 }
 
-/// Takes over a slide, which fills its area.
+/// Converts the painter's slide, which fills its area.
 pub(super) fn of_slide(slide: Slide, area: SlideArea) -> Image {
     Image {
         svg: slide.svg,
@@ -147,6 +150,7 @@ pub(super) fn of_table(
     let mut description = logs_in_words(table);
     let mut shown_answers = None;
     if options.answers {
+        // The description repeats the paragraphs below the picture, except the last, which lists the assumptions.
         let [findings @ .., _assumptions] = words::paragraphs(table, answers);
         description = description.then(Text::list(Join::Sentences, findings));
         shown_answers = Some(answers);

@@ -2,6 +2,8 @@
 //!
 //! For example, the first line `# range=2-4 answers` means the same as `<raft-story range="2-4" answers>`. An invalid
 //! value is ignored, with a warning.
+//!
+//! A *block* is a story or a table of logs in an author's notes. The *painter* is the code that draws it.
 
 use std::ops::Range;
 
@@ -115,6 +117,8 @@ impl BlockOptions {
             "stops" => self.must_stop = true,
             // Templates write an empty attribute for a choice that was not made.
             _ if value.is_empty() => {}
+            // `picture` parses the painter's options. It can't tell a choice from a default, so the view, the width and
+            // the theme are also recorded here.
             "range" | "hide" => self.picture.set(name, value)?,
             "view" => {
                 self.picture.set(name, value)?;

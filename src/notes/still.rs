@@ -7,6 +7,9 @@
 //! | [`Block::slides`] | slides | five pictures, or more if a step is long or has a question |
 //!
 //! A table is always one picture. Each method returns nothing for a block with an error, and may add findings.
+//!
+//! *Findings* are the errors and warnings for the author. A story has two *views*: its lifelines show the messages
+//! between the replicas, and its logs show their entries. The `Painter` makes the SVG for both.
 
 use super::block::BlockContent;
 use super::image::{self, Image};
@@ -64,7 +67,7 @@ impl Block<'_> {
         Some(image)
     }
 
-    /// Lets the option `print` replace the option `view`.
+    /// Switches to the view that the author has chosen for paper, as with `print=logs`, if there is one.
     pub fn use_print_view(&mut self) {
         if let Some(view) = self.options.print_view {
             self.options.picture.view = view;
@@ -93,6 +96,7 @@ impl Block<'_> {
         } else {
             self.parts(&options, area.height, locale)?
         };
+        // An id must be unique, so links lead to the first slide.
         images.first_mut()?.id.clone_from(&self.options.id);
         Some(images)
     }
@@ -112,6 +116,7 @@ impl Block<'_> {
         };
         let parts = match options.view {
             StoryView::Lifelines => painter.parts(height_max),
+            // This view chooses its own parts, whatever `height_max` is.
             StoryView::Logs => painter.compact_figure(),
         };
         self.warn_of_omitted_steps();
@@ -119,7 +124,8 @@ impl Block<'_> {
         Some(parts.map(|part| image::of_part(part, locale)).collect())
     }
 
-    /// A talk goes on after a question: one slide asks, and the next answers. The option `answers` skips the asking.
+    /// Draws a story's slides. A question takes two: one asks, and the next answers. The option `answers` skips the
+    /// first.
     fn story_slides(
         &mut self,
         mut options: PictureOptions,
@@ -129,8 +135,10 @@ impl Block<'_> {
         let Some(BlockContent::Story(story)) = &self.content else {
             return None;
         };
+        // The painter then goes on past each question, and draws both of its slides.
         options.answers = true;
         let deck = Painter::slides(story, &options, locale.translate, area, SlidePaging::Split);
+        // A warning about a step is reported at that step's last line in the story's text.
         let last_lines: Vec<usize> = story.steps.iter().map(|step| step.last_line).collect();
         let mut deck = self.note_if_failed(deck)?;
         for warning in deck.warnings {

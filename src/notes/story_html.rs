@@ -1,4 +1,5 @@
-//! Draws a story for a built page, where `www/src/app/notes/story.ts` steps through it.
+//! Draws a story as HTML, for a page that a tool such as mdBook builds. The HTML holds all steps, and in the browser
+//! `www/src/app/notes/story.ts` shows one at a time. These are the classes of its elements:
 //!
 //! ```text
 //! .raft-screen
@@ -13,6 +14,8 @@
 //! number: one before the answer, and one after it. The style sheet shows the picture whose width fits.
 //!
 //! `slide_html.rs` draws a story that has `layout=slide`.
+//!
+//! A *changed rule* is a way in which the story's Raft differs from the usual one, such as a deliberate bug.
 
 use raftarium_sentence::{Text, sentence};
 
@@ -43,6 +46,7 @@ pub(super) fn draw(
     if steps.len() > STEPS_MAX {
         return Err(sentence!(too_many_steps, most = STEPS_MAX));
     }
+    // A story may stop before its first step, and then has only the reason to show.
     let html = if steps.is_empty() {
         reason_for_stop(story, text, locale)
     } else if options.layout == Some(Layout::Slide) {
@@ -66,6 +70,7 @@ pub fn printed_pictures(
     translate: Translate,
 ) -> Result<Vec<String>, Text> {
     let painter = Painter::new(story, options, translate);
+    // Lifelines show the messages between the replicas over time. The other view shows their logs, in less room.
     if options.view == StoryView::Lifelines {
         return painter.panels();
     }
@@ -79,12 +84,14 @@ pub(super) fn opening_step(story: &StoryPerformance, options: &BlockOptions) -> 
     options.step.unwrap_or(1).min(last_step)
 }
 
+/// Returns `.raft-screen`, the part through which the reader steps.
 fn screen(story: &StoryPerformance, text: &str, options: &BlockOptions, locale: Locale) -> Html {
     // These lists differ only in their pictures and legends.
     let wide = frames(story, options, WIDE, locale);
     let narrow = frames(story, options, NARROW, locale);
     let last_step = options.shown_steps(story.steps.len()).end;
     let opening_step = opening_step(story, options);
+    // This is the position of the opening step's first frame.
     let current = wide.partition_point(|frame| frame.number < opening_step);
 
     let mut all_frames = Html::default();
@@ -117,6 +124,7 @@ fn screen(story: &StoryPerformance, text: &str, options: &BlockOptions, locale: 
         .containing(content)
 }
 
+/// Returns `.raft-paper`, which replaces the frames when the page is printed.
 fn paper(story: &StoryPerformance, options: &BlockOptions, locale: Locale) -> Result<Html, Text> {
     let width = options.width.unwrap_or(PAPER_WIDTH).min(PAPER_WIDTH);
     let mut picture = options.for_painter(width, locale);
@@ -134,7 +142,7 @@ fn picture(frame: &StoryFrame) -> Html {
 
 /// Returns the words below a frame's picture.
 fn words(frame: &StoryFrame, last_step: usize, locale: Locale) -> Html {
-    // A range keeps the story's numbers, because the author's text may cite them. A set-up is not counted.
+    // With `range=3-5`, the first frame is step 3 of 5, because the author's text may cite the story's numbers.
     let count = sentence!(step, step = frame.number, steps = last_step);
     div("raft-count", locale.html(&count))
         + div("raft-caption", Html::from_painter(&frame.step.caption))
@@ -186,6 +194,7 @@ fn changed_rules(story: &StoryPerformance, locale: Locale) -> Html {
 /// Returns the row of buttons, without those that would do nothing in this story.
 fn buttons(frames: &[StoryFrame], locale: Locale) -> Html {
     let mut moves = Html::default();
+    // An animation uncovers the picture's columns of messages one by one.
     let has_animation = frames.iter().any(|frame| frame.step.columns > 0);
     if has_animation {
         moves += controls::playback(locale);

@@ -7,8 +7,12 @@
 //! | the same, but `a.js` is missing | a warning, and our script | a warning, and `a.js`, which may be added later |
 //! | `script = false` | no "Take over" | no "Take over" |
 //!
-//! That needs a folder whose files the generator publishes, as mdBook and `VitePress` have. For other generators, there is
+//! The table holds for generators that publish the files of a folder, as mdBook and `VitePress` do. For others, there
+//! is
 //! only [`warn_unless_nearby`].
+//!
+//! "Take over" is the button that turns a figure into a running cluster. The *tags* are our HTML elements, such as
+//! `<raft-cluster>`. A *generator* is the tool that builds the author's site.
 
 use std::path::{Path, PathBuf};
 
@@ -48,6 +52,7 @@ impl PublishedSite {
                 Some(self.replace_missing(host, address, report))
             }
             Some(address) => Some(address.into()),
+            // From here on, the setting is no string: usually it is `false` or absent.
             None if setting == false || self.loads_script => None,
             None => self.supply_own(host, report),
         }
@@ -61,6 +66,8 @@ impl PublishedSite {
         }
     }
 
+    /// Warns that the author's script is missing. Returns the address of ours if we can supply it, or else the
+    /// author's.
     fn replace_missing(&self, host: &dyn Host, address: &str, report: &mut NotesReport) -> String {
         let own = self.supply_own(host, report);
         let effect = match own {
@@ -75,6 +82,7 @@ impl PublishedSite {
         own.unwrap_or_else(|| address.into())
     }
 
+    /// Copies the npm package's script into the site, and returns its address. The native program returns nothing.
     fn supply_own(&self, host: &dyn Host, report: &mut NotesReport) -> Option<String> {
         match install(host, &host.package_folder()?, &self.public_folder) {
             Ok(path) => Some(format!("{}{path}", self.base)),

@@ -30,7 +30,8 @@ const ADMONITIONS: &[&str] = &["!!! ", "???", "=== "];
 /// The HTML whose contents no generator reads as Markdown.
 const VERBATIM: &[&str] = &["<!--", "<pre", "<script"];
 
-/// Returns the blocks that `fences` does not find. `events` is the result of parsing `text` as standard Markdown.
+/// Returns the code blocks that standard Markdown lacks. `events` is the standard parser's list of the starts and ends
+/// of the elements in `text`. `index` converts offsets to line numbers.
 pub(super) fn code_blocks(
     text: &str,
     events: &[MarkdownEvent],
@@ -104,8 +105,10 @@ struct LineCursor<'a> {
 
 impl<'a> LineCursor<'a> {
     /// Consumes one line, or the whole code block that it opens, which is then returned.
+    /// A line that opens or closes a box only updates `open_boxes`, so that the box's contents are searched next.
     fn read_block(&mut self, index: &LineIndex) -> Option<CodeBlock> {
         let opening = self.next_line()?.trim_start();
+        // The cursor is already past this line, so count back to its fence.
         let start = self.offset - opening.len();
         let (fence, info) = split_opening(opening)?;
         if opens_box(info) {
@@ -135,6 +138,7 @@ impl<'a> LineCursor<'a> {
         let before_fence = &self.text[..block.range.start];
         let is_indented = before_fence.ends_with(INDENT) || before_fence.ends_with('\t');
         while let Some(line) = self.next_line() {
+            // A longer fence usually closes a block too. If it can close the box, it belongs to the box.
             if closes(line, fence) && !self.closes_box(line) {
                 block.is_closed = true;
                 return;

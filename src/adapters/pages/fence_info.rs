@@ -7,6 +7,9 @@
 //! | `{.raft-logs #longest width=300}` | a table with an id and a width |
 //! | `raft-logs answers` | a table, and a warning that options belong in the first line |
 //! | `raft-log` | no block of ours, and a warning about the name |
+//!
+//! A *fence* is the backticks or tildes around a code block. The words follow pandoc's notation: `.name` is a class,
+//! `#name` is an id, and `name=value` is an option. A *generator* is a tool that makes a site of Markdown.
 
 use crate::figure::first_line;
 use crate::notes::BlockKind;
@@ -48,6 +51,7 @@ impl FenceInfo {
         let mut is_misspelt = false;
         let mut other_words = Vec::new();
         for (position, word) in words.iter().enumerate() {
+            // The code's language is the first word, or any class, as in `{#longest .raft-logs}`.
             let may_be_language = position == 0 || word.starts_with('.');
             // Some generators allow a suffix, as in `raft-story:line-numbers`.
             let name = word.split(':').next().unwrap_or_default();
@@ -68,6 +72,7 @@ impl FenceInfo {
         info
     }
 
+    /// Takes a word other than the language: keeps an id or a width, skips a generator's class, and warns of the rest.
     fn add(&mut self, word: &str) {
         let (name, value) = match word.strip_prefix('#') {
             Some(id) => ("id", id),
@@ -97,6 +102,7 @@ pub(crate) fn opens_box(info: &str) -> bool {
     let Some(name) = in_braces.and_then(|rest| rest.strip_suffix('}')) else {
         return first_word == "admonish";
     };
+    // Braces also occur in `{.python}`, `{code-block}` and `{raft-story}`, which are no boxes.
     name.starts_with(char::is_alphabetic)
         && !CODE_DIRECTIVES.contains(&name)
         && !resembles_ours(name)
@@ -112,6 +118,7 @@ fn is_class_for_generator(word: &str) -> bool {
     let Some(class) = word.strip_prefix('.') else {
         return false;
     };
+    // Ask the reader of a block's first line whether it knows the word, as it does in `# answers`.
     first_line::options(&format!("# {class}")).is_empty()
 }
 
@@ -122,6 +129,7 @@ fn words_of(info: &str) -> Vec<String> {
     let mut open_quote = None;
     for sign in info.chars() {
         match sign {
+            // Between quotation marks, every character belongs to the word. The marks themselves are dropped.
             _ if open_quote == Some(sign) => open_quote = None,
             _ if open_quote.is_some() => word.push(sign),
             '"' | '\'' => open_quote = Some(sign),
@@ -132,6 +140,7 @@ fn words_of(info: &str) -> Vec<String> {
         }
     }
     words.push(word);
+    // Python-Markdown writes `{: .raft-story}`, whose colon means nothing.
     words.retain(|word| !word.is_empty() && word != ":");
     words
 }

@@ -8,6 +8,8 @@
 //!
 //! If the forms are nested, the outermost is the block. `html_code` then selects the author's part of its tokens, and
 //! `html_text` turns those into text.
+//!
+//! A *block* is one story or table. A *token* is a start tag, an end tag, or the text between tags.
 
 use std::ops::Range;
 
@@ -87,8 +89,10 @@ fn read_block(
     index: &LineIndex,
 ) -> Option<FoundBlock> {
     let Opening { kind, tag, range } = opening;
+    // A block that is marked on its `code` lasts until `</pre>`.
     let outermost = if tag.name == "code" { "pre" } else { &tag.name };
     let content = read_content(outermost, rest);
+    // Drop what a generator has added, such as a title, and turn the rest back into the author's text.
     let written = recover(&authors_part(&tag, content.tokens), index);
     if written.text.is_empty() {
         return None;

@@ -152,6 +152,7 @@ fn with_straight_quotes(line: &str) -> Option<String> {
     let quoted = line.trim_start().strip_prefix('“')?;
     // Chinese text has a wide colon.
     let (name, rest) = quoted.rsplit_once("”:").or(quoted.rsplit_once("”："))?;
+    // This leaves the white space at the start of the line.
     let indent = line.strip_suffix(line.trim_start())?;
     Some(format!("{indent}\"{name}\":{rest}"))
 }

@@ -7,6 +7,9 @@
 //! |---|---|---|
 //! | `<raft-story>` in backticks | an example is no tag | the `<` is masked |
 //! | a tag in a quotation | each line begins with `>`, as a story's caption does | those `>` are spaces |
+//!
+//! The parser of Markdown gives a flat list of *events*, such as "a quotation starts" or "here is HTML", each with its
+//! range of bytes. The *front matter* is the settings at the top of a page.
 
 use std::ops::Range;
 
@@ -20,6 +23,7 @@ use super::{dialects, front_matter, html};
 /// the same. It is a control character, which notes don't contain.
 const MASKED_BRACKET: u8 = 1;
 
+/// Finds a page's *blocks*, which are its stories and tables.
 pub(crate) fn read(text: String) -> NotesPage {
     let index = LineIndex::of(&text);
     let body_start = front_matter::body_start(&text);
@@ -27,6 +31,7 @@ pub(crate) fn read(text: String) -> NotesPage {
 
     let mut blocks = Vec::new();
     let mut warnings = Vec::new();
+    // `fences` finds the standard code blocks, and `dialects` those in places such as a `!!! note` box.
     let mut code_blocks = fences::code_blocks(&text, &events, &index);
     code_blocks.extend(dialects::code_blocks(&text, &events, &index));
     for code in code_blocks {
@@ -86,6 +91,7 @@ fn is_outside_html(tag_start: usize, events: &[MarkdownEvent]) -> bool {
 
 /// Masks each `<` that Markdown does not read as HTML, such as that of a tag in an example.
 fn with_only_real_tags(text: &str, events: &[MarkdownEvent]) -> Vec<u8> {
+    // Mask them all, and then restore the parts that are HTML.
     let mask = |byte| if byte == b'<' { MASKED_BRACKET } else { byte };
     let mut page: Vec<u8> = text.bytes().map(mask).collect();
     for MarkdownEvent { event, range } in events {
@@ -141,6 +147,7 @@ fn quoted_tags(events: &[MarkdownEvent]) -> Vec<QuotedTag> {
 }
 
 /// Replaces up to `depth` signs `>` by spaces, at the start of each line but the first, which begins at the tag.
+/// At a depth of 1, the line `> > A leads.` loses its first `>` and keeps the second, which begins a caption.
 fn blank_markers(text: &mut [u8], depth: usize) {
     for line in text.split_mut(|&byte| byte == b'\n').skip(1) {
         let indent = line.iter_mut().take_while(|byte| b"> \t".contains(byte));

@@ -2,6 +2,8 @@
 //!
 //! A *block* is a story or a table. The readers of Markdown and HTML record the bytes that each block occupies, and
 //! [`NotesPage::replaced`] puts a picture's markup in their place.
+//!
+//! A block is written between *fences*, as in `~~~raft-logs`, or between *tags*, as in `<raft-logs>`.
 
 use std::fmt::Write as _;
 use std::ops::Range;
@@ -36,7 +38,7 @@ pub(crate) struct FenceWarning {
 pub(crate) struct FoundBlock {
     pub(crate) kind: BlockKind,
     pub(crate) text: String,
-    /// The names and values of a tag's attributes.
+    /// The names and values of a tag's attributes, or of the options after a fence.
     pub(crate) attributes: Vec<(String, String)>,
     /// The bytes of the page, with the fences or the tags.
     pub(crate) range: Range<usize>,
@@ -54,7 +56,7 @@ pub(crate) struct FoundBlock {
 pub(crate) struct BlockLines {
     /// The line of the opening fence or tag. pandoc may not supply it.
     pub(crate) opening: Option<usize>,
-    /// The page's line for each line of the block's text.
+    /// The page's line for each line of the block's text: `[11, 12]` for two lines below a fence in line 10.
     pub(crate) of_text: Vec<usize>,
 }
 
@@ -108,6 +110,7 @@ impl FoundBlock {
         image.anchor().into_markup()
     }
 
+    /// Returns `![alt](address)`, or an `<img>` where Markdown is not read.
     fn bare_image(&self, image: &Image, address: &str) -> String {
         if !self.takes_markdown {
             return image.html(address).into_markup();
@@ -127,20 +130,21 @@ impl NotesPage {
         let mut text = String::new();
         let mut copied_until = 0;
         for block in &self.blocks {
-            let Some(mut line) = replace(block) else {
+            let Some(mut markup) = replace(block) else {
                 continue;
             };
             if self.ends_paragraph(block) {
-                line = self.kept_apart(line, &block.range);
+                markup = self.kept_apart(markup, &block.range);
             }
             text += &self.text[copied_until..block.range.start];
-            text += &line;
+            text += &markup;
             copied_until = block.range.end;
         }
         text + &self.text[copied_until..]
     }
 
-    /// In Markdown, a fence, a `pre` or a tag on its own lines ends a paragraph, but its replacement does not.
+    /// True if the block separates the paragraphs around it, even without empty lines. In Markdown, a fence, a `pre` or
+    /// a tag on its own lines does that. An image does not, and so needs `kept_apart`.
     fn ends_paragraph(&self, block: &FoundBlock) -> bool {
         let written = &self.text[block.range.clone()];
         let has_own_lines = block.takes_markdown && written.contains('\n');
@@ -166,12 +170,14 @@ impl NotesPage {
         // The start of the fence's own line, such as `> ` or `2. `.
         let markers = lines_upwards.next().unwrap_or_default();
         let line_above = lines_upwards.next().unwrap_or_default();
+        // Piece 0 is the rest of the closing fence's line.
         let line_below = self.text[block.end..].split('\n').nth(1);
 
         // New lines keep the `>` of a quotation, but must not repeat the `2.` of a list.
         let indent = markers.replace(|sign| !is_indent(sign), " ");
         let begins_list_item = has_text(markers);
         if has_text(line_above) && !begins_list_item {
+            // The fence's own markers stay in the page, and become the empty line above.
             replacement = format!("{line_end}{indent}{replacement}");
         }
         if line_below.is_some_and(has_text) {

@@ -3,6 +3,9 @@
 //! The filter runs before LaTeX, and so can only count characters. All lengths are in pixels of a slide that is 720 high,
 //! with Beamer's usual type of 11 pt. For example, a paragraph of two lines takes 2 × 36 + 16 = 88 of the 570 pixels
 //! below the heading. That leaves 482, which is enough for a story.
+//!
+//! Beamer is LaTeX's class for talks. A *figure* is one of our stories or tables, which is still a code block here. A
+//! *block* is a paragraph, a list or the like in pandoc's JSON, where each node is `{"t": TYPE, "c": CONTENT}`.
 
 use crate::notes::BlockKind;
 use crate::story::SlideArea;
@@ -28,7 +31,7 @@ const COLUMN_PERCENT: i32 = 48;
 
 /// Returns the room below a heading, for the aspect ratio in the document's metadata.
 pub(super) fn below_heading(metadata: &Value) -> SlideArea {
-    // The ratio is written as `aspectratio: 169` or as `classoption: aspectratio=1610`.
+    // A wide ratio, 16:9 or 16:10, is written as `aspectratio: 169` or as `classoption: aspectratio=1610`.
     let ratio = nodes::text_of(&metadata["aspectratio"]);
     let options = nodes::text_of(&metadata["classoption"]);
     if ratio.starts_with("16") || options.contains("aspectratio=16") {
@@ -62,6 +65,7 @@ pub(super) fn of_column(column: &Value, area: SlideArea) -> SlideArea {
     }
 }
 
+/// Divides the height that the text leaves equally among the figures. It is negative if the text alone is too tall.
 fn height_for_each_figure(blocks: &[Value], area: SlideArea) -> i32 {
     let mut free = area.height;
     let mut figure_count = 0;
@@ -81,7 +85,7 @@ fn height_needed(figure: &MarkedCode) -> i32 {
     match figure.kind {
         BlockKind::Story => STORY_HEIGHT,
         BlockKind::Table => {
-            // One more row has the indexes.
+            // Each line is a replica's log, and a row above them numbers the entries.
             let rows = capped(figure.text.lines().count() + 1);
             STORY_HEIGHT.min(rows * TABLE_ROW_HEIGHT)
         }
@@ -96,8 +100,10 @@ fn text_height(node: &Value, width: i32) -> i32 {
     if !deck::is_visible(node) || MarkedCode::read(node).is_some() {
         return 0;
     }
+    // This is the node's own height. The loop below adds what it contains, such as a list's items.
     let mut height = match node["t"].as_str() {
         Some("Para" | "Header" | "CodeBlock") => lines_height(node, width) + PARAGRAPH_GAP,
+        // This is text without a gap, as in a list's item.
         Some("Plain") => lines_height(node, width),
         Some("BulletList" | "OrderedList") => PARAGRAPH_GAP,
         Some("DisplayMath" | "LineBlock") => 2 * LINE_HEIGHT,
@@ -111,10 +117,12 @@ fn text_height(node: &Value, width: i32) -> i32 {
 
 /// True for raw LaTeX such as a drawing or a table.
 fn is_latex_environment(node: &Value) -> bool {
+    // The content of a raw block is `[format, markup]`.
     let markup = node["c"][1].as_str().unwrap_or_default();
     node["t"] == "RawBlock" && markup.contains("\\begin")
 }
 
+/// Returns the height of a node's words, once they are wrapped to this width.
 fn lines_height(node: &Value, width: i32) -> i32 {
     let mut line_count = 0;
     for line in nodes::text_of(node).lines() {
@@ -124,7 +132,7 @@ fn lines_height(node: &Value, width: i32) -> i32 {
     line_count * LINE_HEIGHT
 }
 
-/// Converts a count. Anything beyond a thousand fills a slide anyway.
+/// Converts a count to `i32`, with a limit against overflow. Anything beyond a thousand fills a slide anyway.
 fn capped(count: usize) -> i32 {
     i32::try_from(count.min(1_000)).expect("it is small")
 }

@@ -6,7 +6,8 @@
 //! ~~~{.raft-story #fig:vote caption="An election" width=50%}
 //! ```
 //!
-//! The caption and a width in percent are for pandoc alone. `FenceInfo` reads the rest, as it does for every adapter.
+//! That line is the block's *fence*. This module reads the caption and a width in percent, which only pandoc supports.
+//! `FenceInfo` reads the rest. Each `Value` is a node of pandoc's JSON, with its type in `"t"`.
 
 use crate::figure::first_line;
 use crate::notes::BlockKind;
@@ -42,15 +43,17 @@ impl MarkedCode {
             return None;
         }
         let mut attributes = Attributes::of(node);
+        // `take` removes a pair, so that `info_of` won't warn of it. This one is pandoc's record of the position.
         attributes.take("data-pos");
-        // The second name is Quarto's.
+        // The publishing tool Quarto calls the caption `fig-cap`.
         let caption = attributes.take("caption").or(attributes.take("fig-cap"));
         let width_percent = take_width_percent(&mut attributes);
         let info = info_of(&attributes);
         let kind = info.kind?;
 
+        // The figure keeps only the id and the author's own classes.
         attributes.pairs.clear();
-        // A page's script would take an element with this class for a block that is still to be drawn.
+        // With the class `raft-story` or `raft-logs`, a page's script would try to draw the figure again.
         attributes.classes.retain(|it| !it.contains(kind.tag()));
         Some(Self {
             kind,
@@ -102,6 +105,7 @@ pub(super) fn all_in(node: &Value) -> Vec<MarkedCode> {
     }
 }
 
+/// True if a node is one of our code blocks, or contains one.
 pub(super) fn is_in(node: &Value) -> bool {
     !all_in(node).is_empty()
 }
@@ -147,7 +151,7 @@ pub(super) fn info_of(attributes: &Attributes) -> FenceInfo {
     FenceInfo::of_words(&words)
 }
 
-/// Removes the width if it is in percent. A length stays, as an option of the block.
+/// Removes and returns a width such as `50%`. One in pixels stays, as an option of the block.
 fn take_width_percent(attributes: &mut Attributes) -> Option<i32> {
     let (_, width) = attributes.pairs.iter().find(|(name, _)| name == "width")?;
     let percent = nodes::percent(width)?;

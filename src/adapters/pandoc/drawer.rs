@@ -7,6 +7,9 @@
 //! | Quarto has started pandoc, and its file has a block with the same text | `week1.qmd:12` |
 //! | pandoc supplies a position, with its extension `sourcepos` | `week1.md:12` |
 //! | otherwise, the block's number, and the line within the block | `block 3:2` |
+//!
+//! A *block* is one story or table, and `MarkedCode` is its code block as pandoc passes it. Quarto is a publishing tool
+//! that runs pandoc.
 
 use std::path::Path;
 
@@ -29,7 +32,9 @@ const LOST_TABS: &str =
 
 /// The things that all blocks of a document share.
 pub(super) struct Drawer<'a> {
+    /// The output format.
     pub(super) target: Target<'a>,
+    /// Converts the pictures for that format, and keeps their files until the end.
     pub(super) pictures: Pictures<'a>,
     /// Present if Quarto has started pandoc.
     quarto: Option<QuartoDocument>,
@@ -59,6 +64,7 @@ impl<'a> Drawer<'a> {
             quarto: QuartoDocument::from_environment(host),
             settings: PageSettings {
                 language: language.unwrap_or_default(),
+                // pandoc writes this setting as `{"t": "MetaBool", "c": true}`.
                 shows_answers: metadata["raftarium-answers"]["c"] == true,
                 layout,
             },
@@ -79,7 +85,8 @@ impl<'a> Drawer<'a> {
             self.report.warn(&file, found.lines.opening, warning);
         }
         let drawing = self.report.draw(&file, &found, self.settings, draw);
-        // A table from a spreadsheet has tabs between its cells.
+        // A table from a spreadsheet has tabs between its cells. If a table fails and has several spaces in a row,
+        // pandoc may have replaced those tabs.
         if drawing.is_none() && code.kind == BlockKind::Table && code.text.contains("  ") {
             self.report.warn(&file, found.lines.opening, LOST_TABS);
         }
@@ -88,6 +95,7 @@ impl<'a> Drawer<'a> {
 
     /// Checks a block, and draws a picture for each of its slides.
     pub(super) fn slides(&mut self, code: &MarkedCode, mut area: SlideArea) -> Option<Vec<Image>> {
+        // This applies an author's `width=50%`.
         area.width = code.share_of(area.width);
         self.draw(code, |block, locale| block.slides(area, locale))
     }
@@ -120,7 +128,8 @@ impl<'a> Drawer<'a> {
         Ok(self.report)
     }
 
-    /// Returns the name of a block's file, and the block with its lines there.
+    /// Returns the name of a block's file, and the block with its lines there. It tries the three cases at the top of
+    /// this file in their order.
     fn locate(&mut self, code: &MarkedCode) -> (String, FoundBlock) {
         let opening = code.position.as_ref().map(|position| position.line);
         // The filter replaces nodes, and so needs no range of bytes.

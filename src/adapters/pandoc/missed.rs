@@ -8,6 +8,9 @@
 //! | no closing fence | ordinary words |
 //! | a block in a box of another generator, such as `{note}` or `!!! note` | code that quotes the block |
 //! | the tag `<raft-logs>` | raw HTML |
+//!
+//! A *fence* is the line of backticks or tildes that opens or closes a code block. A node of pandoc's JSON is `{"t":
+//! TYPE, "c": CONTENT}`: for example, `Str` is one word, and `Code` is code within a sentence.
 
 use raftarium_input::plain::echo;
 use serde_json::Value;
@@ -39,7 +42,7 @@ pub(super) fn all_in(parent: &Value) -> Vec<MissedBlock> {
     let mut previous = &Value::Null;
     for node in nodes::children(parent) {
         if let Some(mut message) = reason(node, previous) {
-            // There is usually no line, so the author needs words to search for.
+            // pandoc usually gives no line number, so the author needs words to search for.
             if let Some(first_line) = nodes::text_of(node).lines().next() {
                 message = format!("{message} It begins with: {}", echo(first_line));
             }
@@ -52,6 +55,7 @@ pub(super) fn all_in(parent: &Value) -> Vec<MissedBlock> {
     missed
 }
 
+/// Returns the warning for a node, if it seems to be a missed block. `previous` is the node before it.
 fn reason(node: &Value, previous: &Value) -> Option<String> {
     match node["t"].as_str()? {
         "CodeBlock" => reason_for_code_block(node, previous),
@@ -65,9 +69,11 @@ fn reason(node: &Value, previous: &Value) -> Option<String> {
 fn reason_for_code_block(node: &Value, previous: &Value) -> Option<String> {
     let attributes = Attributes::of(node);
     let mut info = code::info_of(&attributes);
+    // This is a proper story or table, which the filter draws.
     if info.kind.is_some() {
         return None;
     }
+    // pandoc takes `{note}` for the code's language. It takes `!!! note` for a paragraph before indented code.
     let is_box = match attributes.classes.first() {
         Some(language) => opens_box(language),
         None => opens_admonition(&nodes::text_of(previous)),
@@ -79,11 +85,13 @@ fn reason_for_code_block(node: &Value, previous: &Value) -> Option<String> {
     info.warnings.pop()
 }
 
+/// pandoc joins the lines between two fences that it does not understand, as in `raft-logs answers a: 1 1`.
 fn reason_for_code_in_sentence(code: &str) -> Option<String> {
     let words: Vec<&str> = code.split_whitespace().collect();
     if opens_box(code) && words.iter().any(|word| opens_our_block(word)) {
         return Some(IN_A_BOX.into());
     }
+    // A sentence may also quote a long opening, such as `{.raft-logs #a width=300}`.
     let is_only_a_fence = code.ends_with('}');
     if FenceInfo::read(code).kind.is_some() && words.len() >= BLOCK_WORDS_MIN && !is_only_a_fence {
         return Some(ODD_FENCE.into());

@@ -77,6 +77,7 @@ pub fn run(host: &dyn Host, format: &str, out: &mut impl Write) -> Result<Verdic
         draw_figures(blocks, &metadata, &mut drawer);
     }
 
+    // A web page may need our script, for tags such as `<raft-cluster>`. Other formats cannot run it.
     let is_html = matches!(drawer.target.medium, Medium::WebPage | Medium::WebSlides);
     let mut report = drawer.finish()?;
     if is_html {
@@ -104,6 +105,7 @@ fn warn_of_unknown_settings(metadata: &Value, drawer: &mut Drawer) {
     }
 }
 
+/// Replaces our code blocks. `blocks` is the document's body: its list of paragraphs, headings and so on.
 fn draw_figures(blocks: &mut Value, metadata: &Value, drawer: &mut Drawer) {
     match drawer.target.medium {
         Medium::WebPage | Medium::WebSlides => {
@@ -129,6 +131,7 @@ fn draw_deck(
     drawer: &mut Drawer,
     draw_slide: impl Fn(WrittenSlide, &mut Drawer) -> Vec<Value>,
 ) {
+    // With a slide level of 2, each heading of level 1 or 2 begins a slide.
     let slide_level = nodes::text_of(&metadata["slide-level"]).parse().ok();
     let mut deck = Vec::new();
     for mut slide in deck::slides_of(nodes::children(blocks), slide_level) {

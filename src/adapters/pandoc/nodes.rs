@@ -8,6 +8,9 @@
 //! ```
 //!
 //! The document stays untyped JSON, so that the nodes of any version of pandoc pass through.
+//!
+//! pandoc has two kinds of nodes. *Blocks*, such as paragraphs, lie below one another. *Inlines*, such as words and
+//! images, are the parts of a paragraph. A `Div` groups blocks, and a `Span` groups inlines.
 
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -23,7 +26,7 @@ pub(super) struct Attributes {
 impl Attributes {
     /// Reads those of a heading, a `Div` or a code block. A node without attributes gets empty ones.
     pub(super) fn of(node: &Value) -> Self {
-        // A heading's level comes before its attributes.
+        // The attributes are item 0 of the content. In a heading they are item 1, after its level.
         let position = usize::from(node["t"] == "Header");
         Self::deserialize(&node["c"][position]).unwrap_or_default()
     }
@@ -97,6 +100,7 @@ pub(super) fn blocks_of_mut(div: &mut Value) -> &mut [Value] {
 pub(super) fn text_of(node: &Value) -> String {
     let text = match node["t"].as_str() {
         Some("Str" | "MetaString") => &node["c"],
+        // The text follows the code's attributes, or the formula's kind.
         Some("Code" | "CodeBlock" | "Math") => &node["c"][1],
         Some("Space" | "SoftBreak") => return " ".into(),
         Some("LineBreak") => return "\n".into(),
@@ -128,6 +132,7 @@ pub(super) fn plain(inlines: &[Value]) -> Value {
 
 /// Makes a figure that the format may number. Only pandoc 3 has this node.
 pub(super) fn figure(attributes: &Attributes, caption: &str, body: &Value) -> Value {
+    // A caption is `[short version, blocks]`, and ours has no short version.
     let caption = json!([null, [plain(&words(caption))]]);
     json!({ "t": "Figure", "c": [attributes.to_json(), caption, [body]] })
 }

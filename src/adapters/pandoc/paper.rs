@@ -5,6 +5,9 @@
 //!
 //! A picture cannot be divided between pages. So a tall story is drawn in *parts*, each with some of its steps. The last
 //! part has the legend and the caption.
+//!
+//! For example, a story with three parts and a caption becomes a group of three images, of which only the third is
+//! numbered. Each `Value` here is a node of pandoc's JSON.
 
 use serde_json::Value;
 
@@ -15,7 +18,8 @@ use super::paper_width;
 use super::target::{Medium, Target};
 use crate::notes::Severity;
 
-/// LaTeX fails if too many figures wait for their pages. It is made to print them after this many parts.
+/// LaTeX queues figures until a page has room, and fails if that queue grows too long. So `\clearpage` empties the
+/// queue after this many parts.
 const WAITING_PARTS_MAX: usize = 12;
 const SHRUNK: &str = "A picture is shrunk to fit the page, so its text is small. \
     In a story, divide a long step with another caption, or write `print=logs`.";
@@ -25,14 +29,16 @@ pub(super) fn figure(code: &MarkedCode, drawer: &mut Drawer) -> Option<Value> {
     let target = drawer.target;
     let attributes = code.attributes_with_id();
     let caption = caption_of(code);
+    // First, draw the parts. The sheet is the room for one of them, which an author's `width=50%` narrows.
     let mut sheet = target.sheet();
     sheet.width = code.share_of(sheet.width);
     if caption.is_none() {
-        // Text does not move around these parts, so tall ones would leave much of a page empty.
+        // Without a caption, a part that does not fit leaves the rest of its page empty. Short parts waste less.
         sheet.height /= 2;
     }
     let printed = drawer.draw(code, |block, locale| {
         if target.medium == Medium::Paper {
+            // The author may have chosen another view for paper, as with `print=logs`.
             block.use_print_view();
         }
         let printed = block.printed(sheet, locale)?;
@@ -43,6 +49,7 @@ pub(super) fn figure(code: &MarkedCode, drawer: &mut Drawer) -> Option<Value> {
         Some(printed)
     })?;
 
+    // Then make an image of each part, and arrange the images.
     let mut images = Vec::new();
     for part in &printed.parts {
         images.push(ImageNode {
@@ -53,9 +60,10 @@ pub(super) fn figure(code: &MarkedCode, drawer: &mut Drawer) -> Option<Value> {
         });
     }
     let mut blocks = Vec::new();
-    let set_up = drawer.pictures.latex_before(images.first()?);
-    if !set_up.is_empty() {
-        blocks.push(nodes::plain(&set_up));
+    // LaTeX may need invisible commands first, such as a test for missing pictures. Other formats get none.
+    let latex_commands = drawer.pictures.latex_before(images.first()?);
+    if !latex_commands.is_empty() {
+        blocks.push(nodes::plain(&latex_commands));
     }
     let Some(caption) = caption else {
         blocks.extend(images.iter().map(|image| in_place(image, target)));
@@ -67,7 +75,8 @@ pub(super) fn figure(code: &MarkedCode, drawer: &mut Drawer) -> Option<Value> {
     Some(nodes::div(&Attributes::default(), &blocks))
 }
 
-/// An id such as `fig:vote` asks for a number too, so it counts as an empty caption.
+/// Returns the author's caption. An id such as `fig:vote` also asks for a numbered figure, and so gives a blank
+/// caption.
 fn caption_of(code: &MarkedCode) -> Option<&str> {
     let id = &code.attributes.id;
     match &code.caption {
@@ -108,6 +117,7 @@ fn earlier_parts(images: &[ImageNode], target: Target) -> Vec<Value> {
     blocks
 }
 
+/// Returns the numbered figure, with its caption and the id to which the text can refer.
 fn captioned(mut image: ImageNode, attributes: Attributes, caption: &str, target: Target) -> Value {
     if target.has_figure_node {
         return nodes::figure(&attributes, caption, &nodes::plain(&[image.to_json()]));

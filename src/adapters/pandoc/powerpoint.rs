@@ -10,6 +10,10 @@
 //! | in a list or a quotation | a slide with that list, and three slides after it |
 //!
 //! A table needs only half of the width, and so stays beside the text of its slide.
+//!
+//! A *figure* is a story or a table, which arrives as a code block. A *block* is a node of pandoc's JSON, such as a
+//! paragraph, with its type in `"t"`. A `Div` is a group of blocks. The author's one slide becomes several *pages*:
+//! each is the list of blocks for one finished slide, without the heading.
 
 use crate::notes::BlockKind;
 use crate::story::SlideArea;
@@ -22,6 +26,7 @@ use super::nodes::{self, Attributes, ImageNode};
 
 // These are the measures of pandoc's template, in pixels of a slide of 1280 by 720.
 const COLUMN_WIDTH: i32 = 565;
+/// The room for the text above a column's picture.
 const COLUMN_TEXT_HEIGHT: i32 = 60;
 const CAPTION_HEIGHT: i32 = 72;
 
@@ -32,18 +37,21 @@ pub(super) fn draw(mut slide: WrittenSlide, drawer: &mut Drawer) -> Vec<Value> {
         slide.body = body;
     }
     let mut pages = Vec::new();
+    // `slide.pages()` separates the text from the figures. Each page with a figure then becomes a page for each step.
     for page in slide.pages() {
-        // Beside its figure, a page has nothing visible.
+        // A page has either text, which stays as it is, or one block with figures and nothing else that is visible.
         let Some(block) = page.iter().find(|block| code::is_in(block)) else {
             pages.push(page);
             continue;
         };
+        // That block is either the figure itself or a pair of columns.
         let steps = match MarkedCode::read(block) {
             Some(code) => pictures(&code, SlideArea::POWERPOINT, drawer),
             None => columns_for_each_step(block, drawer),
         };
         pages.extend(steps.into_iter().map(|step| vec![step]));
     }
+    // Each page gets the slide's heading and the speaker's notes.
     slide.repeated_for(pages)
 }
 
@@ -56,6 +64,7 @@ fn with_figures_at_top_level(blocks: &[Value]) -> Page {
         } else if block["t"] == "Div" {
             page.extend(with_figures_at_top_level(nodes::blocks_of(block)));
         } else {
+            // This is the figure itself, or a list or the like. What remains without the figures comes first.
             let mut text = vec![block.clone()];
             let figures = code::remove_from(&mut text);
             page.extend(text);
@@ -67,6 +76,7 @@ fn with_figures_at_top_level(blocks: &[Value]) -> Page {
 
 /// Arranges a slide in two columns, if it has one table and otherwise only text. That text often asks about the table.
 fn text_beside_table(body: &[Value]) -> Option<Page> {
+    // The invisible blocks, such as the speaker's notes, stay outside the columns.
     let (mut text, invisible): (Page, Page) = body.iter().cloned().partition(deck::is_visible);
     let figures = code::remove_from(&mut text);
     let [figure] = &figures[..] else {
@@ -100,23 +110,24 @@ fn is_pair_of_columns(block: &Value) -> bool {
 
 /// Returns a copy of the columns for each step. Two stories advance together, and the shorter one waits at its end.
 fn columns_for_each_step(block: &Value, drawer: &mut Drawer) -> Vec<Value> {
-    let mut columns = Vec::new();
+    // `versions_by_column[1][2]` is the right column at the third step. A column of text has only one version.
+    let mut versions_by_column = Vec::new();
     for column in nodes::blocks_of(block) {
-        columns.push(column_for_each_step(column, drawer));
+        versions_by_column.push(column_for_each_step(column, drawer));
     }
-    let step_count = columns.iter().map(Vec::len).max().unwrap_or(0);
+    let step_count = versions_by_column.iter().map(Vec::len).max().unwrap_or(0);
     let mut copies = Vec::new();
     for step in 0..step_count {
         let mut shown = Vec::new();
-        for column in &columns {
-            shown.extend(column.get(step).or(column.last()).cloned());
+        for versions in &versions_by_column {
+            shown.extend(versions.get(step).or(versions.last()).cloned());
         }
         copies.push(nodes::div(&Attributes::of(block), &shown));
     }
     copies
 }
 
-/// All of a column's text goes above its picture, because pandoc drops any text below it.
+/// Returns a copy of one column for each step. All text goes above the picture, because pandoc drops any text below it.
 fn column_for_each_step(column: &Value, drawer: &mut Drawer) -> Vec<Value> {
     let mut text = nodes::blocks_of(column).to_vec();
     let figures = code::remove_from(&mut text);
