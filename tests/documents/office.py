@@ -114,8 +114,9 @@ class OtherFormats(DocumentTest):
             self.assertIn(caption, pictures)
 
     def test_markdown_names_files(self):
-        markdown = self.pandoc(story(), "--to", "gfm").stdout
-        files = re.findall(r"raftarium_files/\w+\.svg", markdown)
+        result = self.pandoc(story(), "--to", "gfm")
+        self.assertIn("raftarium_files", result.stderr)
+        files = re.findall(r"raftarium_files/\w+\.svg", result.stdout)
         self.assertIn("Gamma", (self.folder / files[-1]).read_text(encoding="utf-8"))
 
     def test_html_keeps_the_id_the_caption_and_the_width(self):

@@ -19,7 +19,7 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use super::copy::NotesCopy;
 use super::pages::page::{FoundBlock, NotesPage};
 use super::sources::NotesFile;
-use crate::notes::{Block, BlockKind, Image, Locale};
+use crate::notes::{Block, BlockKind, Image, Locale, Severity};
 use crate::story::{Layout, SlideArea};
 use slides::MarkdownDeck;
 
@@ -30,6 +30,7 @@ const ESCAPED_IN_PREFIX: &AsciiSet = &ESCAPED_IN_NAME.remove(b'/').remove(b':').
 const PHONE_WIDTH: i32 = 328;
 /// The width of a picture that serves all screens. A phone shrinks its labels from 12 pixels to about 10.
 const SHARED_WIDTH: i32 = 400;
+const NESTED: &str = "This story needs whole slides, which breaks the columns, list or quotation around it. Move it out of them.";
 /// The room for a table on a slide, which leaves a line or two for text.
 const TABLE_AREA: SlideArea = SlideArea {
     height: 400,
@@ -131,10 +132,11 @@ impl<'a> PageImages<'a> {
             let address = self.add(&image, &format!("-{slide}"));
             lines.push(found.image_markup(&image, &address));
         }
-        let markdown = self
-            .deck
-            .as_ref()?
-            .spread(&found.range, &lines, self.slides_end);
+        let deck = self.deck.as_ref()?;
+        if deck.is_nested(&found.range) {
+            block.note(None, Severity::Warning, NESTED);
+        }
+        let markdown = deck.spread(&found.range, &lines, self.slides_end);
         self.slides_end = found.range.end;
         Some(markdown)
     }

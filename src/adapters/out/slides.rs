@@ -97,6 +97,21 @@ impl<'a> MarkdownDeck<'a> {
         markdown
     }
 
+    /// True if a story lies in a list, a quotation or a `<div>`. A slide cannot begin inside those.
+    pub(super) fn is_nested(&self, story: &Range<usize>) -> bool {
+        let mut opened = 0;
+        let mut closed = 0;
+        for element in self.slide_before(story) {
+            if element.range.end > story.start {
+                return true;
+            }
+            let written = &self.text[element.range.clone()];
+            opened += written.matches("<div").count();
+            closed += written.matches("</div").count();
+        }
+        opened > closed
+    }
+
     /// Returns the elements from the beginning of a story's slide up to the story.
     fn slide_before(&self, story: &Range<usize>) -> &[Element] {
         let elements = &self.elements;

@@ -119,7 +119,11 @@ pub(super) fn is_notes(block: &Value) -> bool {
 
 /// False for the speaker's notes, a pause, and raw markup such as a comment.
 pub(super) fn is_visible(block: &Value) -> bool {
-    !is_notes(block) && !is_pause(block) && block["t"] != "RawBlock"
+    if block["t"] == "RawBlock" {
+        // This format describes a shape in a `.pptx` file.
+        return block["c"][0] == "openxml";
+    }
+    !is_notes(block) && !is_pause(block)
 }
 
 fn is_pause(block: &Value) -> bool {

@@ -19,6 +19,7 @@ const FOLDER: &str = "raftarium_files";
 const NO_CONVERTER: &str = "The program rsvg-convert is missing or has failed, so the pictures stay SVG, \
     which this format may not show. Install it: the package is librsvg2-bin for apt, \
     librsvg for Homebrew and conda, and rsvg-convert for Chocolatey.";
+const KEEP_FOLDER: &str = "The pictures are in ./raftarium_files. If the output is in another folder, copy them beside it.";
 /// Keeps the package `svg` from reading the words in a picture as LaTeX.
 const WORDS_STAY_TEXT: &str = r"\ifdefined\svgsetup\svgsetup{inkscapelatex=false}\fi{}";
 /// Stops LaTeX if box 0 is empty.
@@ -99,7 +100,14 @@ impl<'a> Pictures<'a> {
     }
 
     pub(super) fn warning(&self) -> Option<&'static str> {
-        self.has_converter_failed.then_some(NO_CONVERTER)
+        if self.has_converter_failed {
+            Some(NO_CONVERTER)
+        } else if self.target.links_to_files() && !self.files.is_empty() {
+            // A filter does not learn where the output goes.
+            Some(KEEP_FOLDER)
+        } else {
+            None
+        }
     }
 
     pub(super) fn write_files(&self) -> Result<(), AdapterError> {

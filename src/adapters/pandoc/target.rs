@@ -79,6 +79,11 @@ impl<'a> Target<'a> {
         matches!(self.format, "latex" | "beamer")
     }
 
+    /// True if the output only names its pictures' files, and so must stay beside their folder.
+    pub(super) fn links_to_files(self) -> bool {
+        matches!(self.format, "gfm" | "typst") && !self.is_quarto
+    }
+
     pub(super) fn is_typst(self) -> bool {
         self.format == "typst"
     }
@@ -108,10 +113,7 @@ impl<'a> Target<'a> {
     /// Some formats need files. For example, GitHub empties such an address, and a `.pptx` gives it to screen readers.
     /// Quarto runs LaTeX itself, and passes it only files.
     pub(super) fn takes_data_addresses(self) -> bool {
-        let needs_files = matches!(
-            self.format,
-            "pptx" | "typst" | "gfm" | "commonmark" | "commonmark_x"
-        );
+        let needs_files = matches!(self.format, "pptx" | "typst" | "gfm");
         !needs_files && !self.is_quarto
     }
 }
