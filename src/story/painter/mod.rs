@@ -21,7 +21,7 @@
 //! 1. In `content/signs.rs`, add a variant to `Sign`, and its condition to `on_lifeline`.
 //! 2. In `markup/signs.rs`, draw it. The layout already makes room for it. It puts the centre slightly below the
 //!    lifeline, to clear the note above; see `add_signs` in `layout/column.rs`.
-//! 3. In `content/legend.rs`, give it a key in `explain_signs`. The key's words go into `src/text/en/narration.json`.
+//! 3. In `content/lifeline_keys.rs`, give it a key in `explain_signs`. The key's words go into `src/text/en/narration.json`.
 //! 4. Translate those words: run `cargo xtask translations zh-Hans --update`, and fill in `src/text/zh-Hans.po`.
 //! 5. Look at it with `cargo run -- story FILE --svg out.svg`, and test it in `tests/authoring/stories/picture.rs`.
 //!

@@ -3,6 +3,9 @@
 //! Each step of the story becomes a *panel*: a still picture with its caption. A last panel has the legend. For each
 //! panel, `content` decides what is shown, `layout` places it, and `markup` writes the SVG. `sheets` then collects the
 //! panels into files.
+//!
+//! The *chosen* steps are the range that the author asks for, or else all. A question is *open* while its answer is hidden.
+//! *Lifelines* are the replicas' lines through time, on which each exchange of messages takes one *column*.
 
 use raftarium_sentence::{Text, sentence};
 
@@ -14,8 +17,8 @@ use super::{Painter, content, layout, markup, shows_lifelines};
 /// The greatest number of cells and roles in one file. Each takes about 200 bytes.
 const CELLS_MAX: usize = 1_000_000;
 
-/// Returns the panels that `draw` makes of the chosen steps. It gets a story without anything that would answer an open
-/// question, and is [`panel_per_step`] or `compact::panels`.
+/// Draws the chosen steps with `draw`, which is [`panel_per_step`] or `compact::panels`. If a question is open, `draw`
+/// gets a story from which the answer has been removed.
 pub(super) fn panels(
     painter: &mut Painter,
     draw: fn(&mut Painter) -> Vec<Panel>,

@@ -44,6 +44,10 @@ impl Panel {
             step_count,
         }
     }
+
+    fn is_legend(&self) -> bool {
+        self.step_count == 0
+    }
 }
 
 /// Returns one file with all panels.
@@ -57,6 +61,7 @@ pub(super) fn join(painter: &Painter, panels: Vec<Panel>) -> String {
 
 /// Returns parts of at most this height. Only a part with a single line of steps can be taller.
 pub(super) fn divide(painter: &Painter, panels: Vec<Panel>, height_max: i32) -> Vec<FigurePart> {
+    // Each step has one text. A finished part takes those of its own steps from the front.
     let mut texts = painter.alternative_texts();
     let mut parts = Vec::new();
     let mut sheet = Sheet::default();
@@ -64,12 +69,14 @@ pub(super) fn divide(painter: &Painter, panels: Vec<Panel>, height_max: i32) -> 
     while let Some(panel) = panels.next() {
         let top = sheet.place_for(painter, &panel).y;
         let mut bottom = sheet.height.max(top + panel.height);
+        // The legend must not be alone on a page, so the step before it needs room for both.
         if let Some(next) = panels.peek()
-            && next.step_count == 0
+            && next.is_legend()
         {
             bottom += painter.grid.sizes.large_gap + next.height;
         }
-        if bottom > height_max && top > 0 && panel.step_count > 0 {
+        let is_in_first_line = top == 0;
+        if bottom > height_max && !is_in_first_line && !panel.is_legend() {
             let later_texts = texts.split_off(sheet.step_count);
             parts.push(sheet.into_part(painter, texts));
             texts = later_texts;
@@ -95,6 +102,7 @@ struct Sheet {
 }
 
 impl Sheet {
+    /// Returns a panel's top left corner: beside the latest panel if it fits there, or else in a new line.
     fn place_for(&self, painter: &Painter, panel: &Panel) -> Point {
         match self.next {
             None => point(0, 0),

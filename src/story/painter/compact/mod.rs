@@ -15,12 +15,14 @@
 //! | module | job |
 //! |---|---|
 //! | `tile` | decides what a step shows |
-//! | `tile_layout` | measures and places that |
+//! | `tile_layout` | measures that |
+//! | `tile_shapes` | draws it |
 //! | `band` | joins tiles, and adds the names and the captions |
 
 mod band;
 mod tile;
 mod tile_layout;
+mod tile_shapes;
 
 use super::Painter;
 use super::content::legend::{self, KeySample, Motion};
@@ -48,6 +50,7 @@ const BOLD_TYPE: TypeSize = TypeSize {
 /// The height of a cell that has a term, but no command.
 const BARE_CELL_HEIGHT: i32 = 20;
 
+/// The sizes of the ordinary pictures, with smaller type, gaps and cells. All are in pixels.
 const SIZES: Sizes = Sizes {
     label: TYPE,
     name: BOLD_TYPE,
@@ -101,6 +104,7 @@ pub(super) fn panels(painter: &mut Painter) -> Vec<Panel> {
     panels
 }
 
+/// Returns the measures that all bands share, such as the width of the names.
 fn compact_grid(painter: &Painter, outline: &Outline) -> Grid {
     let mut sizes = SIZES;
     if outline.commands.iter().all(String::is_empty) {
@@ -119,6 +123,7 @@ fn compact_grid(painter: &Painter, outline: &Outline) -> Grid {
     grid
 }
 
+/// Returns the keys for the signs of roles, and the ordinary keys except those for new and deleted entries.
 fn legend_keys(painter: &Painter) -> Vec<legend::LegendKey> {
     if painter.options.hide.legend {
         return Vec::new();

@@ -8,7 +8,9 @@
 //!   [1] [2]
 //! ```
 //!
-//! It starts from the state block of the larger pictures, and keeps only what a small figure has room for.
+//! It starts from the *state block*, the larger pictures' table of roles, logs and stores, and keeps what a small figure
+//! has room for. A *slot* is a cell's position in its row, from 0. A *mark* is the author's ring around cells or rows.
+//! An entry is *settled* if every replica had committed it before the step.
 
 use raftarium_sentence::sentence;
 
@@ -36,6 +38,7 @@ pub(super) struct Tile {
     pub marks: Vec<ShownMark>,
     /// The configurations that leaders use. The other replicas' logs show whether they know of them.
     pub voters: Vec<String>,
+    /// The caption, and any rules, warnings and questions.
     pub prose: PanelProse,
     /// The number of leading cells that the previous tile shows as committed in every log.
     settled: usize,
@@ -66,7 +69,8 @@ impl Tile {
         let cluster = source.timeline.after_step(step);
         let terms = cluster.replicas.iter().map(|replica| replica.term);
         let highest_term = source.words(&sentence!(label_term, term = terms.max().unwrap_or(0)));
-        let mut prose = prose::of_panel(source, step, "", painter.options.answers);
+        let no_prefix = "";
+        let mut prose = prose::of_panel(source, step, no_prefix, painter.options.answers);
         let label = match take_own_label(&mut prose.caption) {
             Some(own) => own,
             None if painter.chosen_steps().len() > 1 => format!("{}.", step + 1),
@@ -93,14 +97,14 @@ impl Tile {
     }
 
     /// Replaces the settled entries at the start of the logs with one `…`. The last index always stays.
+    /// If three of five are settled, `1 2 3 4 5` becomes `… 4 5`, and a mark on slot 4 moves to slot 2.
     pub(super) fn fold_settled_entries(&mut self) {
         let most = self.settled.min(self.indexes.len().saturating_sub(1));
-        let count = (0..most)
-            .take_while(|&slot| self.is_uneventful(slot))
-            .count();
+        let count = (0..most).take_while(|&slot| self.can_fold(slot)).count();
         if count == 0 || !self.alarms.is_empty() {
             return;
         }
+        // Slot 0 stays, and becomes the `…`.
         self.indexes.drain(1..count);
         self.indexes[0].clear();
         for row in &mut self.rows {
@@ -116,7 +120,7 @@ impl Tile {
     }
 
     /// True if a settled cell is still committed in every row, is in no snapshot, and has no ring.
-    fn is_uneventful(&self, slot: usize) -> bool {
+    fn can_fold(&self, slot: usize) -> bool {
         let is_committed = |row: &TileRow| match &row.cells[slot] {
             LogCell::Entry(entry) => entry.style == CellStyle::Solid,
             LogCell::Omitted => true,

@@ -1,4 +1,4 @@
-//! Measures and places a *tile*, which is one step of the compact figure. Coordinates count from its top left corner.
+//! Measures a *tile*, which is one step of the compact figure. Coordinates count from its top left corner.
 //!
 //! ```text
 //! 2. term 2               the heading
@@ -9,6 +9,9 @@
 //! ```
 //!
 //! The cells of one index form a *slot*, which is only as wide as its own texts.
+//!
+//! With 15 pixels for the sign and gaps of 4, slots of 20 and 50 pixels have the `edges` 15, 39 and 93.
+//! `TYPE` is the font and line height of all text. The `Outline` lists the texts of the whole story.
 
 use std::ops::Range;
 
@@ -17,16 +20,13 @@ use super::{BOLD_TYPE, TYPE};
 use crate::story::painter::content::marks::MarkTarget;
 use crate::story::painter::content::outline::Outline;
 use crate::story::painter::content::row::LogCell;
-use crate::story::painter::content::styled::StyledText;
-use crate::story::painter::drawing::{
-    BoxKind, Drawing, GroupKind, Ink, LineKind, Rect, Shape, SizedDrawing, point,
-};
-use crate::story::painter::layout::{paragraph, row};
+use crate::story::painter::drawing::Rect;
+use crate::story::painter::layout::paragraph;
 use crate::story::painter::sizes::Sizes;
 use crate::svg::{fitting, times};
 
 /// The room for the sign of a role.
-const SIGN_WIDTH: i32 = 15;
+pub(super) const SIGN_WIDTH: i32 = 15;
 /// A footer widens its tile up to this width, and then wraps.
 const FOOTER_WIDTH: i32 = 92;
 /// Logs that must be shortened anyway get at most this many slots, so that two tiles can share a line.
@@ -34,10 +34,11 @@ const SHORTENED_SLOTS_MAX: usize = 9;
 
 pub(super) struct MeasuredTile<'a> {
     pub content: Tile,
-    sizes: &'a Sizes,
+    pub sizes: &'a Sizes,
     /// The left edge of each slot, and then that of the notes.
-    edges: Vec<i32>,
-    rows_width: i32,
+    pub edges: Vec<i32>,
+    /// The width of the signs, cells and notes, without the heading and the footer.
+    pub rows_width: i32,
     /// The least width of the whole tile.
     pub width: i32,
 }
@@ -67,16 +68,18 @@ pub(super) fn row_top(sizes: &Sizes, row: usize) -> i32 {
 impl<'a> MeasuredTile<'a> {
     /// Measures a tile that may be as wide as `room`.
     pub(super) fn new(sizes: &'a Sizes, content: Tile, room: i32) -> Self {
-        let mut tile = Self::unchanged(sizes, content, room);
-        // Complete logs are clearer, as long as three tiles fit side by side.
+        let mut tile = Self::measure(sizes, content, room);
+        // Complete logs are clearer, as long as three tiles fit side by side. Otherwise one `…` replaces the entries
+        // that all replicas had already committed.
         if tile.width > room / 3 {
             tile.content.fold_settled_entries();
-            tile = Self::unchanged(sizes, tile.content, room);
+            tile = Self::measure(sizes, tile.content, room);
         }
         tile
     }
 
-    fn unchanged(sizes: &'a Sizes, mut content: Tile, room: i32) -> Self {
+    /// Measures a tile with all its slots, and shortens any note that exceeds the room.
+    fn measure(sizes: &'a Sizes, mut content: Tile, room: i32) -> Self {
         let mut x = SIGN_WIDTH;
         let mut edges = vec![x];
         for slot in 0..content.indexes.len() {
@@ -101,99 +104,8 @@ impl<'a> MeasuredTile<'a> {
         }
     }
 
-    /// Returns the tile. Its footer may use this width, which is at least the tile's own.
-    pub(super) fn place(&self, width: i32) -> SizedDrawing {
-        let mut drawing = Drawing::default();
-        self.add_headings(&mut drawing);
-        for row in 0..self.content.rows.len() {
-            self.add_row(&mut drawing, row);
-        }
-        self.add_faults(&mut drawing);
-        self.add_rings(&mut drawing);
-
-        let mut height = row_top(self.sizes, self.content.rows.len());
-        let mut add_to_footer = |lines: SizedDrawing| {
-            drawing.group_at(point(0, height), GroupKind::Plain, lines.drawing);
-            height += lines.height;
-        };
-        for mark in &self.content.marks {
-            add_to_footer(paragraph::place(
-                &mark.named_words,
-                BOLD_TYPE,
-                Ink::Accent,
-                width,
-            ));
-        }
-        for sentence in &self.content.voters {
-            add_to_footer(paragraph::place(
-                &StyledText::literal(sentence),
-                TYPE,
-                Ink::Muted,
-                width,
-            ));
-        }
-        SizedDrawing {
-            drawing,
-            width,
-            height,
-        }
-    }
-
-    fn add_headings(&self, drawing: &mut Drawing) {
-        let y = TYPE.font.size;
-        drawing.label(
-            point(0, y),
-            BOLD_TYPE.font,
-            Ink::Normal,
-            &self.content.heading,
-        );
-        for (slot, index) in self.content.indexes.iter().enumerate() {
-            let at = point(self.cell(0, slot).centre().x, y + TYPE.line_height - 1);
-            drawing.centred_label(at, TYPE.font, Ink::Muted, index);
-        }
-    }
-
-    fn add_row(&self, drawing: &mut Drawing, row: usize) {
-        let content = &self.content.rows[row];
-        let middle = self.whole_row(row).centre().y;
-        if let Some(sign) = content.sign {
-            drawing.sign(sign, point((SIGN_WIDTH - self.sizes.small_gap) / 2, middle));
-        }
-        let slot_count = self.content.indexes.len();
-        for (slot, cell) in content.cells[..slot_count].iter().enumerate() {
-            row::add_cell(drawing, self.sizes, self.cell(row, slot), cell);
-        }
-        if !content.note.is_empty() {
-            let at = point(self.edges[slot_count], TYPE.font.baseline(middle));
-            drawing.label(at, TYPE.font, Ink::Muted, &content.note);
-        }
-    }
-
-    /// Adds the lines of a split network, and the frames of broken safety properties.
-    fn add_faults(&self, drawing: &mut Drawing) {
-        for &row in &self.content.walls {
-            let y = row_top(self.sizes, row) - self.sizes.cell.gap / 2;
-            drawing.horizontal(LineKind::Wall, 0..self.rows_width, y);
-        }
-        for alarm in &self.content.alarms {
-            let rect = match alarm.slot {
-                Some(slot) => self.cell(alarm.row, slot),
-                None => self.whole_row(alarm.row),
-            };
-            drawing.add(Shape::Box(BoxKind::Alarm, rect));
-        }
-    }
-
-    fn add_rings(&self, drawing: &mut Drawing) {
-        for mark in &self.content.marks {
-            for rows in mark.runs() {
-                let ring = self.area(rows, &mark.target).grown(self.sizes.cell.gap / 2);
-                drawing.add(Shape::Box(BoxKind::Ring, ring));
-            }
-        }
-    }
-
-    fn area(&self, rows: Range<usize>, target: &MarkTarget) -> Rect {
+    /// Returns the part of these neighbouring rows at which the author points.
+    pub(super) fn marked_area(&self, rows: Range<usize>, target: &MarkTarget) -> Rect {
         let last_row = rows.end - 1;
         match target {
             MarkTarget::Replicas => self.whole_row(rows.start).through(self.whole_row(last_row)),
@@ -203,7 +115,7 @@ impl<'a> MeasuredTile<'a> {
         }
     }
 
-    fn whole_row(&self, row: usize) -> Rect {
+    pub(super) fn whole_row(&self, row: usize) -> Rect {
         Rect {
             left: 0,
             top: row_top(self.sizes, row),
@@ -212,7 +124,7 @@ impl<'a> MeasuredTile<'a> {
         }
     }
 
-    fn cell(&self, row: usize, slot: usize) -> Rect {
+    pub(super) fn cell(&self, row: usize, slot: usize) -> Rect {
         let left = self.edges[slot];
         Rect {
             left,

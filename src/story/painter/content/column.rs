@@ -10,21 +10,20 @@
 //! Columns are numbered through the whole story. `source.timeline` has each column's exchange, and the cluster's state
 //! before and after it. An exchange may have no messages, as for a crash or a split.
 
-use raftarium_sentence::{Text, sentence};
-
+use super::PictureSource;
+use super::arrows::{self, Arrow, ClientArrow};
+use super::heading::{self, Heading};
 use super::network::{self, CutLink};
 use super::notes::{self, LifelineNote};
 use super::signs::{self, Sign};
-use super::timeline::{ClusterState, Exchange, track_of};
-use super::{PictureSource, row_of};
+use super::timeline::ClusterState;
 use crate::sim::view::RoleKind;
-use crate::story::performance::CLIENT;
-use crate::story::{MessageFate, Seat, StoryMessage};
+use crate::story::Seat;
 
 /// A column shows no more cut links than this. The text under the picture names all.
 const CUTS_MAX: usize = 12;
 
-/// The lifelines of one step.
+/// The columns of one step of the story.
 pub(crate) struct StepColumns {
     pub columns: Vec<Column>,
     /// The lines at the end of the step. A step without columns has them too.
@@ -37,7 +36,9 @@ pub(crate) struct Column {
     pub title: String,
     /// The second line, such as `entry 1`. It may be empty.
     pub label: String,
+    /// The lines at the left edge.
     pub before: CrossSection,
+    /// The lines at the right edge.
     pub after: CrossSection,
     /// True if a message begins to wait on a track.
     pub begins_delay: bool,
@@ -66,35 +67,9 @@ pub(crate) struct CrossSection {
 pub(crate) struct Lifeline {
     /// The role, unless the replica has crashed.
     pub role: Option<RoleKind>,
+    /// Whether the replica is a voter, a learner or no member.
     pub seat: Seat,
     pub term: u64,
-}
-
-/// A message from one row to another.
-pub(crate) struct Arrow {
-    pub message_id: u64,
-    pub from: usize,
-    pub to: usize,
-    pub fate: MessageFate,
-    /// True if an earlier column has delayed the message.
-    pub is_late: bool,
-    /// The track on which the message waits, if it is delayed or late.
-    pub track: usize,
-    /// The receiver's tick or cross, if it replies.
-    pub verdict: Option<Sign>,
-    /// The reply for which the verdict stands. A lost or delayed reply has an arrow of its own instead.
-    pub reply_id: Option<u64>,
-}
-
-/// A message between the client and a row.
-pub(crate) struct ClientArrow {
-    pub message_id: u64,
-    pub row: usize,
-    /// True for a request, and false for an answer.
-    pub is_request: bool,
-    pub is_lost: bool,
-    /// The contents, such as `x=1` or `OK`.
-    pub label: String,
 }
 
 /// The signs and words that a column adds to one lifeline.
@@ -105,13 +80,6 @@ pub(crate) struct Annotation {
     pub term: Option<u64>,
     pub signs: Vec<Sign>,
     pub notes: Vec<LifelineNote>,
-}
-
-/// The two lines above a column, before they are translated.
-#[derive(Default)]
-struct Heading {
-    title: Text,
-    label: Text,
 }
 
 pub(crate) fn of_step(source: &PictureSource, step: usize) -> StepColumns {
@@ -138,8 +106,8 @@ fn describe(source: &PictureSource, column: usize) -> Column {
     let before = source.timeline.before(column);
     let after = source.timeline.after(column);
     let Heading { title, label } = match exchange.messages.first() {
-        Some(first) => message_heading(exchange, first),
-        None => network_heading(before, after, &source.story.names),
+        Some(first) => heading::of_messages(exchange, first),
+        None => heading::of_network(before, after, &source.story.names),
     };
     let mut cuts = network::newly_cut_links(before, after);
     cuts.truncate(CUTS_MAX);
@@ -152,54 +120,10 @@ fn describe(source: &PictureSource, column: usize) -> Column {
         begins_delay: after.has_more_delayed_than(before),
         client_arrow: exchange
             .client_message()
-            .map(|message| client_arrow(source, message)),
-        arrows: arrows_between_replicas(exchange),
+            .map(|message| arrows::of_client(source, message)),
+        arrows: arrows::between_replicas(exchange),
         cuts,
         annotations: ids.map(|id| annotation(source, column, id)).collect(),
-    }
-}
-
-/// Returns the title and the label above messages. The client's labels, and labels that differ, go beside their arrows.
-fn message_heading(exchange: &Exchange, first: &StoryMessage) -> Heading {
-    let shares_label = exchange.client_message().is_none() && exchange.has_one_label();
-    let label = if shares_label {
-        first.label.clone()
-    } else {
-        Text::default()
-    };
-    Heading {
-        title: first.title.clone(),
-        label,
-    }
-}
-
-/// Returns the title and the label above a change to the network. Both are empty if there is no change.
-fn network_heading(before: &ClusterState, after: &ClusterState, names: &[String]) -> Heading {
-    let sides = network::list_sides(after, names);
-    if sides != network::list_sides(before, names) {
-        // `sides` is `None` without a split. The sides are named only if the walls would mislead: for `A, C | B`, the
-        // two walls around B suggest three sides.
-        let (title, label) = match sides {
-            Some(sides) if network::has_scattered_sides(after) => (sentence!(label_split), sides),
-            Some(_) => (sentence!(label_network), sentence!(label_splits)),
-            None => (sentence!(label_network), sentence!(label_heals)),
-        };
-        return Heading { title, label };
-    }
-    let cut = network::newly_cut_links(before, after);
-    let healed = network::healed_links(before, after);
-    if let Some(links) = network::list_links(&cut, names) {
-        Heading {
-            title: sentence!(label_cut),
-            label: links,
-        }
-    } else if let Some(links) = network::list_links(&healed, names) {
-        Heading {
-            title: sentence!(label_heals),
-            label: links,
-        }
-    } else {
-        Heading::default()
     }
 }
 
@@ -217,51 +141,6 @@ fn cross_section(state: &ClusterState) -> CrossSection {
         tracks: all_tracks
             .filter(|&track| state.delayed[track] > 0)
             .collect(),
-    }
-}
-
-fn arrows_between_replicas(exchange: &Exchange) -> Vec<Arrow> {
-    if exchange.client_message().is_some() {
-        return Vec::new();
-    }
-    exchange
-        .messages
-        .iter()
-        .map(|message| arrow(exchange, message))
-        .collect()
-}
-
-fn arrow(exchange: &Exchange, message: &StoryMessage) -> Arrow {
-    let verdict = match message.reply {
-        None => None,
-        Some(_) if message.refusal.is_some() => Some(Sign::Refusal),
-        Some(_) => Some(Sign::Acceptance),
-    };
-    let prompt_reply = exchange
-        .replies
-        .iter()
-        .find(|reply| message.reply == Some(reply.id));
-    Arrow {
-        message_id: message.id,
-        from: row_of(message.from),
-        to: row_of(message.to),
-        fate: message.fate,
-        is_late: message.is_late,
-        track: track_of(message),
-        verdict,
-        reply_id: prompt_reply.map(|reply| reply.id),
-    }
-}
-
-fn client_arrow(source: &PictureSource, message: &StoryMessage) -> ClientArrow {
-    let is_request = message.from == CLIENT;
-    let replica = if is_request { message.to } else { message.from };
-    ClientArrow {
-        message_id: message.id,
-        row: row_of(replica),
-        is_request,
-        is_lost: message.fate == MessageFate::Lost,
-        label: source.words(&message.label),
     }
 }
 

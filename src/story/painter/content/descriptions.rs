@@ -7,9 +7,9 @@ use std::ops::Range;
 
 use raftarium_sentence::{Join, Text, sentence};
 
+use super::exchange::Exchange;
 use super::logs::TrackedLogs;
 use super::replica::{RoleLabel, StoreLabel};
-use super::timeline::Exchange;
 use super::{PictureSource, marks, prose, voters};
 use crate::story::performance::ReplicaState;
 use crate::story::{StoryEntry, StoryMessage, StoryRule};

@@ -6,6 +6,9 @@
 //! ```text
 //! …  39  40  41  …  89  90
 //! ```
+//!
+//! A *slot* is the place for one cell, and shows an index or a *gap*, `…`. Indexes count from 1, and slots from 0.
+//! The author may hide the entries before `story.first_index`. They get no slot at all.
 
 use std::ops::Range;
 
@@ -34,6 +37,7 @@ impl Slot {
 }
 
 /// Returns the position of the slot that shows an index, or of the gap that stands for it.
+/// In `… 39 40 41 …`, index 7 has position 0, and index 40 has position 2.
 pub(super) fn slot_of(index: usize, slots: &[Slot]) -> usize {
     let begins_by_index = |slot: &Slot| match *slot {
         Slot::Index(first) | Slot::Gap { first } => first <= index,
@@ -77,9 +81,9 @@ pub(super) fn of_step(
     // In order of importance: the marked entries, any entry that breaks a safety property, the last index, each
     // log's first change, and each log's end.
     let mut important = Vec::new();
-    for (first, last) in step.marks.iter().filter_map(|mark| mark.entries) {
-        important.push(first);
-        important.push(last);
+    for (first_marked, last_marked) in step.marks.iter().filter_map(|mark| mark.entries) {
+        important.push(first_marked);
+        important.push(last_marked);
     }
     important.extend(step.harms().filter_map(harmed_index));
     important.push(last);
@@ -138,6 +142,7 @@ fn choose(all: Range<usize>, important: &[usize], slot_count: usize) -> Vec<Slot
 
 /// Lists the indexes that are nearer than `reach` to an important one, the nearest first. The list has duplicates,
 /// and may go beyond the logs.
+/// For `[40]` and a reach of 3, it is 40, 40, 39, 41, 38, 42.
 fn by_distance(important: &[usize], reach: usize) -> Vec<usize> {
     let mut indexes = Vec::new();
     for distance in 0..reach {

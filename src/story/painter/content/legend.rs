@@ -1,23 +1,23 @@
 //! Chooses the keys of the legend. It explains only what the pictures show, so an election has no key for entries.
 //! It also omits what the pictures say in words, such as the thick line that ends in “leader”.
 //!
-//! A *key* is a small sample with its meaning, such as a tick for an accepted request. Each `explain_` function looks
-//! for one family of signs in the chosen steps, and adds a key for each that it finds. Column `n` lies between the
+//! A *key* is a small sample with its meaning, such as a tick for an accepted request. `lifeline_keys.rs` and
+//! `log_keys.rs` choose most keys. A *column* shows one exchange of messages. Column `n` lies between the
 //! states `n` and `n + 1` of the timeline, so the columns `a..b` show the states `a..=b`.
 //!
 //! A *lifeline* is a replica's line through time, and a *wall* separates the sides of a split network. A `ReplicaChange`
-//! holds a replica's state at one moment. `log_keys.rs` chooses the keys for the logs.
+//! holds a replica's state at one moment.
 
 use std::ops::Range;
 
 use raftarium_sentence::{Text, sentence};
 
 use super::column::Lifeline;
-use super::signs::{self, Sign};
+use super::signs::Sign;
 use super::timeline::{ClusterState, StoryTimeline};
-use super::{PictureSource, log_keys, network, replica};
-use crate::sim::view::RoleKind::{self, Candidate, Follower, Leader, PreCandidate};
-use crate::story::{MessageFate, ReplicaChange, Seat};
+use super::{PictureSource, lifeline_keys, log_keys, network, replica};
+use crate::sim::view::RoleKind::{self, Candidate, Leader};
+use crate::story::{ReplicaChange, Seat};
 use crate::svg::log::CellStyle;
 
 /// The pictures that a legend explains.
@@ -75,7 +75,7 @@ impl KeyList<'_> {
     }
 
     /// Adds a lifeline in the colour of term 1. A crashed replica has no role.
-    fn add_lifeline(&mut self, role: Option<RoleKind>, seat: Seat) {
+    pub(super) fn add_lifeline(&mut self, role: Option<RoleKind>, seat: Seat) {
         let lifeline = Lifeline {
             role,
             seat,
@@ -99,12 +99,7 @@ pub(crate) fn keys(source: &PictureSource, scope: &LegendScope) -> Vec<LegendKey
     };
 
     if scope.has_lifelines {
-        let first = start - scope.earlier_columns;
-        let replicas = replicas_in(&timeline.states[first..=end]);
-        explain_roles(&mut list, &replicas, scope);
-        explain_lifelines(&mut list, &replicas);
-        explain_messages(&mut list, timeline, first..end);
-        explain_signs(&mut list, timeline, first..end);
+        lifeline_keys::explain(&mut list, scope, start - scope.earlier_columns..end);
     }
 
     if shows_wall(timeline, scope, start..end) {
@@ -160,77 +155,4 @@ pub(super) fn replicas_in<'a>(
         replicas.extend_from_slice(&state.replicas);
     }
     replicas
-}
-
-/// Explains the lines of roles. A line in which a step ends needs no key, because its role is written after it.
-fn explain_roles(list: &mut KeyList, replicas: &[&ReplicaChange], scope: &LegendScope) {
-    let timeline = &list.source.timeline;
-    let named = replicas_in(scope.steps.clone().map(|step| timeline.after_step(step)));
-    for role in [Some(Leader), Some(Candidate), Some(PreCandidate), None] {
-        let has_role = |replica: &&ReplicaChange| replica.role == role;
-        if replicas.iter().any(has_role) && !named.iter().any(has_role) {
-            list.add_lifeline(role, Seat::Voter);
-        }
-    }
-    for seat in [Seat::Learner, Seat::Outside] {
-        let has_seat =
-            |replica: &&ReplicaChange| replica.role == Some(Follower) && replica.seat() == seat;
-        if replicas.iter().any(has_seat) && !named.iter().any(has_seat) {
-            list.add_lifeline(Some(Follower), seat);
-        }
-    }
-}
-
-fn explain_lifelines(list: &mut KeyList, replicas: &[&ReplicaChange]) {
-    if replicas.iter().any(|replica| !replica.cut_to.is_empty()) {
-        list.add(KeySample::Sign(Sign::Cut), &sentence!(label_cut));
-    }
-    if replicas.iter().any(|replica| replica.term > 0) {
-        list.add(KeySample::Term, &sentence!(legend_term));
-    }
-}
-
-fn explain_messages(list: &mut KeyList, timeline: &StoryTimeline, columns: Range<usize>) {
-    let exchanges = &timeline.exchanges[columns.clone()];
-    let messages: Vec<_> = exchanges
-        .iter()
-        .flat_map(|exchange| exchange.messages)
-        .collect();
-    if messages
-        .iter()
-        .any(|message| message.reply.is_some() && message.refusal.is_none())
-    {
-        list.add(KeySample::Sign(Sign::Acceptance), &sentence!(legend_yes));
-    }
-    if messages.iter().any(|message| message.refusal.is_some()) {
-        list.add(KeySample::Sign(Sign::Refusal), &sentence!(legend_no));
-    }
-    if messages
-        .iter()
-        .any(|message| message.fate == MessageFate::Lost)
-    {
-        list.add(KeySample::Sign(Sign::Loss), &sentence!(label_lost));
-    }
-    // A message that was delayed before these columns is still drawn in them, as a line between two rows.
-    let states = &timeline.states[columns.start..=columns.end];
-    if states
-        .iter()
-        .flat_map(|state| &state.delayed)
-        .any(|&count| count > 0)
-    {
-        list.add(KeySample::Delay, &sentence!(legend_delayed));
-    }
-}
-
-/// Explains the signs that [`signs::on_lifeline`] puts into these columns.
-fn explain_signs(list: &mut KeyList, timeline: &StoryTimeline, columns: Range<usize>) {
-    let mut shown = Vec::new();
-    for column in columns {
-        for replica in &timeline.after(column).replicas {
-            shown.extend(signs::on_lifeline(timeline, column, replica.id));
-        }
-    }
-    if shown.contains(&Sign::Harm) {
-        list.add(KeySample::Sign(Sign::Harm), &sentence!(legend_harm));
-    }
 }

@@ -26,25 +26,29 @@
 //!
 //! | module | result |
 //! |---|---|
-//! | `timeline` | the events in exchanges, and the cluster between them. The other modules read this |
+//! | `timeline`, with `exchange` | the events in exchanges, and the cluster between them. The other modules read this |
 //! | `outline` | the texts of all steps, for which the layout reserves room |
-//! | `column`, with `notes`, `signs` and `network` | the contents of one column |
+//! | `column`, with `heading`, `arrows`, `notes`, `signs` and `network` | the contents of one column |
 //! | `state`, with `row`, `logs`, `indexes`, `replica` and `voters` | the roles, logs and stores |
 //! | `marks` | the author's rings and their words |
 //! | `prose`, with `styled`, `markdown` and `subscripts` | captions, warnings and questions |
 //! | `descriptions` | the texts for tooltips and screen readers |
 //! | `brief`, `abridged` and `sentences` | the fewer details and sentences of a slide |
-//! | `legend`, with `log_keys` | the keys to the signs that occur |
+//! | `legend`, with `lifeline_keys` and `log_keys` | the keys to the signs that occur |
 //!
 //! [`Column`]: column::Column
 //! [`StateBlock`]: state::StateBlock
 
 pub(super) mod abridged;
+pub(super) mod arrows;
 pub(super) mod brief;
 pub(super) mod column;
 pub(super) mod descriptions;
+mod exchange;
+mod heading;
 mod indexes;
 pub(super) mod legend;
+mod lifeline_keys;
 mod log_keys;
 pub(super) mod logs;
 mod markdown;

@@ -10,7 +10,7 @@
 use raftarium_sentence::{Text, sentence};
 
 use super::PictureSource;
-use super::timeline::Exchange;
+use super::exchange::Exchange;
 use crate::sim::view::RoleKind::{Candidate, Follower, Leader, PreCandidate};
 use crate::story::performance::CLIENT;
 use crate::story::{MessageFate, PerformedEvent, ReplicaChange, StoryMessage};

@@ -1,12 +1,17 @@
 //! Surveys the whole story for the texts that need room. The layout measures them once, so that the logs stay in the
 //! same place from step to step.
+//!
+//! If only the last step writes `colour=green`, the cells of the first step are already wide enough for it.
+//!
+//! A `ReplicaChange` is a replica at one moment, with the entries that it has just `appended`. A *mark* is the author's
+//! ring around entries or replicas, with a few words. `source.words` translates a text.
 
 use raftarium_sentence::sentence;
 
+use super::exchange::Exchange;
 use super::logs::TrackedLogs;
 use super::marks::{self, ShownMark};
 use super::replica::{self, RoleLabel, StoreLabel};
-use super::timeline::Exchange;
 use super::{PictureSource, voters};
 use crate::sim::view::RoleKind;
 use crate::story::{ReplicaChange, Seat};
@@ -28,8 +33,11 @@ pub(crate) struct Outline {
     /// The number of indexes from the first one that is shown to the last.
     pub index_count: usize,
     pub roles: Vec<RoleLabel>,
+    /// The lines of all configurations, such as `A B C`.
     pub voter_lines: Vec<String>,
+    /// The commands of all entries, such as `x=1`.
     pub commands: Vec<String>,
+    /// The lines of all stores, such as `x=1, y=2`.
     pub store_lines: Vec<String>,
     pub footnotes: Footnotes,
 }
@@ -131,7 +139,7 @@ fn roles(source: &PictureSource, states: &[&ReplicaChange]) -> Vec<RoleLabel> {
             labels.push(RoleLabel::of(source, state));
         }
     }
-    // A replica that is not a member may be shown as a newcomer.
+    // A replica that is not a member by its own log gets one of these labels once the cluster has added it.
     if states.iter().any(|state| state.seat() == Seat::Outside) {
         for name in [sentence!(label_new_voter), sentence!(label_new_learner)] {
             let kind = Some(RoleKind::Follower);

@@ -1,4 +1,7 @@
 //! Puts a replica's role, commands and store into words.
+//!
+//! For example, a replica has the role `leader`, an entry with the command `x=1`, and the store `x=1, y=2`.
+//! A `ReplicaChange` is a replica at one moment. `source.words` translates a text into the reader's language.
 
 use raftarium_sentence::{Text, sentence};
 

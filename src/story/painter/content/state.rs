@@ -32,7 +32,7 @@ pub(crate) struct StateBlock {
     pub parts: Vec<TimedPart>,
     /// The author's rings, which appear at the end.
     pub marks: Vec<ShownMark>,
-    /// The time at which the step ends.
+    /// The time at which the step ends: the number of its exchanges, or 0 for a block at rest.
     pub end: usize,
 }
 
@@ -114,11 +114,11 @@ pub(crate) fn playing(
     let mut harmed_at = 0;
 
     // Before an exchange is applied, the versions that it ends are saved.
-    for number in source.timeline.steps[step].clone() {
-        let exchange = &source.timeline.exchanges[number];
+    for column in source.timeline.steps[step].clone() {
+        let exchange = &source.timeline.exchanges[column];
         now += 1;
         parts.push(TimedPart {
-            part: surroundings(source, source.timeline.before(number)),
+            part: surroundings(source, source.timeline.before(column)),
             period: Period::between(now - 1, now),
         });
         for (row, log) in logs.rows.iter().enumerate() {

@@ -96,6 +96,7 @@ fn formula(rest: &str, style: TextStyle) -> Option<Piece> {
 /// or has the form `{old}`, `\text{old}` or `{\text{old}}`.
 fn take_argument<'a>(unread: &mut &'a str) -> Option<&'a str> {
     let mut rest = *unread;
+    // For `{\text{old}}`, this passes two opening braces, and leaves `old}}`.
     let mut open_braces = 0;
     while let Some(inner) = without_font_command(rest).strip_prefix('{') {
         rest = inner;

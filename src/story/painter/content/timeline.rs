@@ -1,6 +1,7 @@
 //! Groups a story's events into exchanges, and keeps the state of the cluster between them.
 //!
-//! Each exchange becomes one column of the picture. For `A wins`, with two replicas:
+//! An *exchange* is messages that travel together, with their replies, or an event such as a crash. Each becomes one
+//! *column* of the picture, and each replica one *row*. For `A wins`, with two replicas:
 //!
 //! ```text
 //! state 0      A and B are followers
@@ -14,9 +15,9 @@ use std::ops::Range;
 
 use raftarium_sentence::Text;
 
+use super::exchange::Exchange;
 use super::row_of;
 use crate::sim::view::RoleKind;
-use crate::story::performance::CLIENT;
 use crate::story::{MessageFate, PerformedEvent, ReplicaChange, StoryMessage, StoryPerformance};
 
 /// The exchanges of a whole story.
@@ -29,22 +30,12 @@ pub(crate) struct StoryTimeline<'a> {
     pub steps: Vec<Range<usize>>,
 }
 
-/// Messages that travel together, with the replies that arrive at once. Events without messages, such as crashes, form
-/// exchanges too.
-pub(crate) struct Exchange<'a> {
-    pub events: &'a [PerformedEvent],
-    /// The messages that get arrows.
-    pub messages: &'a [StoryMessage],
-    /// The replies that arrive at once. They get only a tick or a cross.
-    pub replies: &'a [StoryMessage],
-}
-
 /// The cluster between two exchanges.
 #[derive(Clone)]
 pub(crate) struct ClusterState<'a> {
     /// The latest change of each replica, by row. It holds the replica's whole state, but only a difference for the log.
     pub replicas: Vec<&'a ReplicaChange>,
-    /// The number of delayed messages on each [track](track_of).
+    /// The number of delayed messages on each [track](track_of), which is a line between two rows.
     pub delayed: Vec<usize>,
     /// A few words about the requests that wait, if any do.
     pub waiting: Option<&'a Text>,
@@ -57,6 +48,7 @@ impl<'a> StoryTimeline<'a> {
             delayed: vec![0; story.names.len()],
             waiting: None,
         };
+        // The story's set-up may have left messages delayed, or a client waiting.
         state.apply(&story.under_way);
         let mut timeline = Self {
             exchanges: Vec::new(),
@@ -90,61 +82,6 @@ impl<'a> StoryTimeline<'a> {
 
     pub(crate) fn after_step(&self, step: usize) -> &ClusterState<'a> {
         &self.states[self.steps[step].end]
-    }
-}
-
-impl<'a> Exchange<'a> {
-    /// Returns the exchange with which these events begin. There must be at least one event.
-    ///
-    /// | the first event | example | the exchange |
-    /// |---|---|---|
-    /// | has no messages, and changes the network | a split | that event |
-    /// | has no messages otherwise | a crash | the events that `count_concurrent` counts |
-    /// | has messages, and the next event `completes` it | a request whose reply arrives | both events |
-    /// | has messages otherwise | a request whose reply is lost | that event |
-    fn first_of(events: &'a [PerformedEvent], before: &ClusterState) -> Self {
-        let first = &events[0];
-        let alone = Self {
-            events: &events[..1],
-            messages: &first.messages,
-            replies: &[],
-        };
-        if first.messages.is_empty() {
-            let count = count_concurrent(events, before).max(1);
-            return Self {
-                events: &events[..count],
-                ..alone
-            };
-        }
-        match events.get(1) {
-            Some(next) if completes(next, first) => Self {
-                events: &events[..2],
-                replies: &next.messages,
-                ..alone
-            },
-            _ => alone,
-        }
-    }
-
-    /// Returns the client's request or the answer to it. Such a message has an exchange to itself.
-    pub(super) fn client_message(&self) -> Option<&'a StoryMessage> {
-        let first = self.messages.first();
-        first.filter(|message| message.from == CLIENT || message.to == CLIENT)
-    }
-
-    /// True if one label above the column can stand for all messages.
-    pub(super) fn has_one_label(&self) -> bool {
-        self.messages
-            .iter()
-            .all(|message| message.label == self.messages[0].label)
-    }
-
-    pub(super) fn changes(&self) -> impl Iterator<Item = &'a ReplicaChange> {
-        self.events.iter().flat_map(|event| &event.changes)
-    }
-
-    pub(super) fn has_harm(&self) -> bool {
-        self.events.iter().any(|event| event.harm.is_some())
     }
 }
 
@@ -199,46 +136,4 @@ pub(super) fn track_of(message: &StoryMessage) -> usize {
     } else {
         receiver + 1
     }
-}
-
-/// True if `next` comes from the same line of the story as `first`, and all its messages are replies to `first` that
-/// arrive. An event without messages qualifies too.
-fn completes(next: &PerformedEvent, first: &PerformedEvent) -> bool {
-    next.line == first.line
-        && next
-            .messages
-            .iter()
-            .all(|message| is_prompt_reply(message, &first.messages))
-}
-
-fn is_prompt_reply(message: &StoryMessage, requests: &[StoryMessage]) -> bool {
-    let is_reply = requests
-        .iter()
-        .any(|request| request.reply == Some(message.id));
-    is_reply && message.fate == MessageFate::Arrives
-}
-
-/// Counts the leading events that can share a column, as `A crashes` and `B restarts` do. They occur at different
-/// replicas, with no message between them, so their order does not matter.
-fn count_concurrent(events: &[PerformedEvent], before: &ClusterState) -> usize {
-    let mut busy = Vec::new();
-    for (count, event) in events.iter().enumerate() {
-        let mut involved: Vec<u16> = event.changes.iter().map(|change| change.id).collect();
-        involved.extend(event.remarks.iter().map(|&(id, _)| id));
-        let repeats_replica = involved.iter().any(|id| busy.contains(id));
-        // Messages and changes to the network need the column's heading for themselves.
-        let needs_heading = !event.messages.is_empty() || changes_network(event, before);
-        if repeats_replica || needs_heading {
-            return count;
-        }
-        busy.extend(involved);
-    }
-    events.len()
-}
-
-fn changes_network(event: &PerformedEvent, before: &ClusterState) -> bool {
-    event.changes.iter().any(|new| {
-        let old = before.replica(new.id);
-        new.side != old.side || new.cut_to != old.cut_to
-    })
 }

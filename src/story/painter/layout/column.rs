@@ -8,7 +8,7 @@
 
 use super::grid::Grid;
 use super::measure::{MeasuredColumn, note_font};
-use super::{arrows, lines};
+use super::{arrows, lines, vertical_arrows};
 use crate::story::MessageFate;
 use crate::story::painter::content::column::Column;
 use crate::story::painter::content::notes::Tone;
@@ -23,10 +23,10 @@ pub(super) fn place(grid: &Grid, column: &MeasuredColumn) -> Drawing {
     }
     add_heading(&mut drawing, grid, column);
     if let Some(arrow) = &column.content.client_arrow {
-        arrows::add_client_arrow(&mut drawing, grid, arrow, column.turn_x);
+        vertical_arrows::add_client_arrow(&mut drawing, grid, arrow, column.turn_x);
     }
     arrows::add_messages(&mut drawing, grid, &column.content.arrows);
-    arrows::add_cuts(&mut drawing, grid, &column.content.cuts);
+    vertical_arrows::add_cuts(&mut drawing, grid, &column.content.cuts);
     for row in 0..grid.row_count() {
         add_notes(&mut drawing, grid, column, row);
         add_signs(&mut drawing, grid, column, row);

@@ -11,6 +11,9 @@
 //!
 //! The lifelines of a long step wrap. Only their last part has the state beside it, and gets `last_room()`. The
 //! earlier parts get `full_room()`. From the top, each has a two-line heading, the client's row if any, and the rows.
+//!
+//! A *mark* is the author's ring around entries or replicas, with a few words. The *footnotes* below the logs give the
+//! voters, and those words if they don't fit beside the ring. The `Outline` lists the texts of all steps.
 
 use super::state_widths::StateWidths;
 use super::{arranging, marks};

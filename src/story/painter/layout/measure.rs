@@ -8,11 +8,14 @@
 //!
 //! The *verdict* is the tick or cross with which a receiver accepts or refuses a message. A row's notes, new term and
 //! signs together are its *annotation*.
+//!
+//! A *column* shows one exchange of messages. Each replica has a *row*, along which its *lifeline* runs through time.
 
 use super::grid::Grid;
 use super::lines::term_width;
+use super::note_lines;
 use crate::story::painter::content::column::{Annotation, Column};
-use crate::story::painter::content::notes::{LifelineNote, Tone};
+use crate::story::painter::content::notes::Tone;
 use crate::story::painter::drawing::{DASH_PERIOD, DISC_RADIUS};
 use crate::story::painter::sizes::Sizes;
 use crate::svg::times;
@@ -79,10 +82,7 @@ impl MeasuredColumn {
     fn fit_notes(&mut self, sizes: &Sizes, row: usize, column_room: i32) {
         let room = column_room - self.notes_x(sizes, row);
         let annotation = &mut self.content.annotations[row];
-        annotation.notes = match &annotation.notes[..] {
-            [only] => wrap_note(sizes, only, room),
-            notes => join_notes(sizes, notes, room),
-        };
+        annotation.notes = note_lines::fit(sizes, &annotation.notes, room);
     }
 
     /// Returns the right edge of a row's signs and notes.
@@ -153,43 +153,6 @@ fn width_without_annotations(sizes: &Sizes, column: &Column) -> i32 {
     }
     let cuts = times(column.cuts.len(), sizes.column.cut_width);
     cuts.max(sizes.tiny_gap + widest)
-}
-
-/// Leaves a short note in one line, and breaks a long one into two.
-fn wrap_note(sizes: &Sizes, note: &LifelineNote, room: i32) -> Vec<LifelineNote> {
-    let tone = note.tone;
-    let font = note_font(sizes, tone);
-    if font.width(&note.words) <= sizes.column.note_width.min(room) {
-        return vec![note.clone()];
-    }
-    // The narrowest width that breaks no word gives the most even lines.
-    let mut width = sizes.column.note_width / 2;
-    while width < room && !fits_two_lines(font, &note.words, width) {
-        width += DASH_PERIOD;
-    }
-    let lines = font.two_lines(&note.words, width.min(room));
-    lines
-        .into_iter()
-        .map(|words| LifelineNote { words, tone })
-        .collect()
-}
-
-fn fits_two_lines(font: Font, words: &str, width: i32) -> bool {
-    let keeps_words_whole = words.split(' ').all(|word| font.width(word) <= width);
-    keeps_words_whole && font.wrap(words, width).len() <= 2
-}
-
-/// Gives the last note the second line, and joins all others in the first, which keeps the first note's tone.
-fn join_notes(sizes: &Sizes, notes: &[LifelineNote], room: i32) -> Vec<LifelineNote> {
-    let mut lines = notes.to_vec();
-    while lines.len() > 2 {
-        let second = lines.remove(1);
-        lines[0].words = format!("{} · {}", lines[0].words, second.words);
-    }
-    for line in &mut lines {
-        line.words = note_font(sizes, line.tone).fit(&line.words, room);
-    }
-    lines
 }
 
 pub(super) fn round_up(length: i32, unit: i32) -> i32 {

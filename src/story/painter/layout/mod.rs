@@ -27,8 +27,8 @@
 //! | module | job |
 //! |---|---|
 //! | `grid`, with `arranging` and `state_widths` | finds the measures that all steps share |
-//! | `measure` | fits a column's texts, and finds its width |
-//! | `column`, with `lines` and `arrows` | places the contents of a column |
+//! | `measure`, with `note_lines` | fits a column's texts, and finds its width |
+//! | `column`, with `lines`, `arrows` and `vertical_arrows` | places the contents of a column |
 //! | `strip` | joins columns, and wraps those of a long step |
 //! | `names`, `legend`, and `state` with `state_places`, `row`, `footer` and `marks` | place these parts |
 //! | `paragraph` | wraps a caption |
@@ -48,6 +48,7 @@ mod lines;
 mod marks;
 mod measure;
 pub(super) mod names;
+mod note_lines;
 pub(super) mod panel;
 pub(super) mod paragraph;
 pub(super) mod row;
@@ -56,3 +57,4 @@ pub(super) mod state;
 mod state_places;
 mod state_widths;
 pub(super) mod strip;
+mod vertical_arrows;

@@ -8,6 +8,8 @@
 //!
 //! The dot says that this step has added entry 2. The entry that it has overwritten follows the log, struck out.
 //! `state_places.rs` has the coordinates of all parts.
+//!
+//! A *slot* is a cell's position in the row, from 0. `grid.state` has the width of each part.
 
 use super::grid::Grid;
 use super::state_places::{
@@ -105,6 +107,7 @@ pub(crate) fn add_cell(drawing: &mut Drawing, sizes: &Sizes, rect: Rect, cell: &
     }
 }
 
+/// Adds the entries that this replica has overwritten: after the log if there are columns for them, or else under it.
 fn add_old_entries(
     drawing: &mut Drawing,
     grid: &Grid,

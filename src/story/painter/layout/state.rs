@@ -8,7 +8,7 @@
 //! voters: A B C                        the footer, which `footer.rs` places
 //! ```
 //!
-//! The block may be `Beside` the *lifelines*, which are the replicas' lines through time. Those have the names then.
+//! The block may be `Beside` the *lifelines*, which are the replicas' lines through time. It then omits the names.
 //! The `Grid` holds the measures that all steps share, and `places` computes coordinates from them.
 
 use super::grid::{Arrangement, Grid};
@@ -51,6 +51,7 @@ pub(crate) fn playing(grid: &Grid, block: &StateBlock) -> SizedDrawing {
 }
 
 fn with_size(grid: &Grid, drawing: Drawing, footer_height: i32) -> SizedDrawing {
+    // Beside the lifelines, a block without a footer is exactly as high as they are.
     let height = if grid.arrangement == Arrangement::Beside && footer_height == 0 {
         grid.strip_height()
     } else {
@@ -105,8 +106,8 @@ fn old_headings(grid: &Grid, block: &StateBlock) -> Drawing {
     drawing
 }
 
-fn add_heading(drawing: &mut Drawing, grid: &Grid, above: Rect, words: &str) {
-    let at = point(above.centre().x, places::headings_baseline(grid));
+fn add_heading(drawing: &mut Drawing, grid: &Grid, first_cell: Rect, words: &str) {
+    let at = point(first_cell.centre().x, places::headings_baseline(grid));
     drawing.centred_label(at, grid.sizes.label.font, Ink::Muted, words);
 }
 

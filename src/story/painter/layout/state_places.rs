@@ -16,6 +16,8 @@ use crate::svg::times;
 
 /// The headings are aligned with this row.
 pub(super) const FIRST_ROW: usize = 0;
+/// The least width of a block with sentences below it, in percent of the narrowest picture of a step.
+const FOOTER_WIDTH_PERCENT: i32 = 175;
 
 /// Returns the width of the block, with any names.
 pub(super) fn width(grid: &Grid) -> i32 {
@@ -24,7 +26,7 @@ pub(super) fn width(grid: &Grid) -> i32 {
         return rows;
     }
     // Sentences below narrow rows would take many lines.
-    let for_sentences = grid.sizes.panel_width_min * 7 / 4;
+    let for_sentences = grid.sizes.panel_width_min * FOOTER_WIDTH_PERCENT / 100;
     rows.max(for_sentences.min(grid.width))
 }
 
@@ -67,7 +69,7 @@ pub(super) fn row_top(grid: &Grid, row: usize) -> i32 {
     if grid.arrangement == Arrangement::Beside {
         return grid.lifeline_y(row) - sizes.cell.height / 2;
     }
-    sizes.gap + headings_height(grid) + times(row, compact_row_height(grid))
+    sizes.gap + headings_height(grid) + times(row, row_distance(grid))
 }
 
 /// The indexes take one line above the rows, and the client's waiting requests another.
@@ -83,9 +85,10 @@ fn headings_height(grid: &Grid) -> i32 {
 }
 
 /// Returns the distance between rows that need not be level with lifelines.
-fn compact_row_height(grid: &Grid) -> i32 {
+fn row_distance(grid: &Grid) -> i32 {
     let sizes = &grid.sizes;
     if grid.hangs_old_entries() {
+        // Overwritten entries are named under the cells, and need a taller row.
         sizes.row_height
     } else {
         sizes.cell.height + sizes.gap
@@ -135,6 +138,7 @@ pub(super) fn old_cell_rect(grid: &Grid, row: usize, column: usize) -> Rect {
     }
 }
 
+/// Returns the left edge of the last column, which has the author's words about marked entries or replicas.
 pub(super) fn mark_words_left(grid: &Grid) -> i32 {
     role_left(grid) + grid.state.total(&grid.sizes) - grid.sizes.margin - grid.state.mark_words
 }

@@ -12,6 +12,8 @@
 //!
 //! All widths are in pixels. The `Outline` lists the texts that the state shows at any time, and `FixedLabels` has the
 //! headings. In the sketch, `A B C & A B D` is a joint configuration.
+//!
+//! The *lifelines* are the replicas' lines through time. The *grid* (`grid.rs`) puts the state beside or below them.
 
 use crate::sim::view::RoleKind;
 use crate::story::painter::content::outline::{FixedLabels, Outline};
@@ -79,6 +81,9 @@ impl StateWidths {
     }
 
     /// Returns widths for this much room. It narrows the store, then the cells, and at last omits entries.
+    ///
+    /// Suppose that 200 pixels remain for ten cells of 60, with gaps of 3. Four cells are worth shortening the commands,
+    /// so each gets 200 / 4 - 3 = 47 pixels, and the log shows four slots.
     pub(super) fn squeezed(mut self, sizes: &Sizes, room: i32) -> Self {
         if self.total(sizes) <= room {
             return self;
@@ -88,6 +93,7 @@ impl StateWidths {
         self.store = self.store.min(room_for_store);
 
         let room_for_log = room - self.total_without_log(sizes);
+        // Bare cells have no command to lose, so they shrink to keep the whole log.
         let wanted_slots = if self.has_bare_cells(sizes) {
             self.slot_count
         } else {
