@@ -82,6 +82,11 @@ impl Grid {
             grid.sizes.cell.gap = sizes.cell.gap.max(2 * marks::RING_DISTANCE);
         }
         grid.arrange(has_lifelines);
+        if grid.state.cell < ideal_state.cell {
+            // In a narrow picture, wider gaps make narrower cells. The padding gives way, so that commands keep their room.
+            let widening = grid.sizes.cell.gap - sizes.cell.gap;
+            grid.sizes.cell.padding -= widening;
+        }
         grid
     }
 
