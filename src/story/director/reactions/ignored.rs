@@ -56,7 +56,7 @@ fn describe_reason(director: &mut Director, message: &MessageView) {
             transcript.write_beside(to, sentence!(reason_no_follower));
         }
         MessageKind::TimeoutNow if !is_voter => {
-            transcript.narrate(sentence!(cannot_campaign, name))
+            transcript.narrate(sentence!(cannot_campaign, name));
         }
         _ => transcript.narrate(sentence!(ignores, name, other)),
     }
