@@ -43,7 +43,9 @@ fn try_election(director: &Director, candidate: ReplicaId) -> Outcome<Text> {
     let cluster = &rehearsal.cluster;
     let term = cluster.term(candidate);
     let voters = cluster.replicas_where(&|id| {
-        id == candidate || rehearsal.ballots.has_voted_for(id, term, candidate)
+        let has_voted = rehearsal.ballots.has_voted_for(id, term, candidate);
+        // A link that is cut one way loses the vote.
+        id == candidate || (has_voted && cluster.can_reach(id, candidate))
     });
     Ok(sentence!(
         would_win,

@@ -187,6 +187,10 @@ fn a_replica_can_win_if_its_election_could_be_the_next_line() {
             "? B can win",
             "Yes. B would win term 2, with the votes of A, B and C.",
         ),
+        (
+            "cut C -> B; ? B can win",
+            "Yes. B would win term 2, with the votes of A and B.",
+        ),
         ("? A can win", "Yes. A would win term 2"),
         ("? C can win", "No. Suppose that C tries now. C cannot win."),
         ("? C cannot win", "Yes."),
