@@ -1,14 +1,14 @@
 //! Recovers the text that an author wrote, from the HTML that a site generator made of it.
 //!
-//! | the author's text | Markdown makes it |
-//! |---|---|
-//! | `# theme=dark` | a heading |
-//! | `> A leads.` | a quotation |
-//! | `a: 1 _,2,_ 3` | emphasis between the two `_`, which are *gaps*: missing entries of a log |
-//! | `"my node": 1 2` | a name in curled quotation marks |
-//! | rows with bars | a table |
+//! A generator may read the text between tags such as `<raft-story>` as Markdown. This module reverses that:
 //!
-//! This happens to the text between tags such as `<raft-story>`, which a generator may read as Markdown.
+//! | the page has | the author wrote |
+//! |---|---|
+//! | `<h1>theme=dark</h1>` | `# theme=dark` |
+//! | `<blockquote>A leads.</blockquote>` | `> A leads.` |
+//! | `a: 1 <em>,2,</em> 3` | `a: 1 _,2,_ 3`, where each `_` is a *gap*: a missing entry of a log |
+//! | `“my node”: 1 2` | `"my node": 1 2` |
+//! | a `<table>` | rows with bars |
 //!
 //! `written.ts` does the same in a browser. Both are tested with `tests/commands_and_files/notes/html.json`.
 
@@ -114,6 +114,7 @@ impl TextWriter {
     /// Ends the current row or line, if a tag of this name does that.
     fn break_line_at(&mut self, name: &str) {
         if self.is_in_row && ENDING_A_ROW.contains(&name) {
+            // The row must end first, because `write` removes line breaks within a row.
             self.is_in_row = false;
             self.write(" |\n");
         }

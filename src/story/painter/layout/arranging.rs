@@ -74,7 +74,7 @@ fn add_old_columns(grid: &mut Grid) {
     if grid.overwritten_max <= OLD_COLUMNS_MAX
         && needed <= spare_room(grid, lifelines_width_min(grid))
     {
-        grid.state.old_columns = grid.overwritten_max;
+        grid.state.old_column_count = grid.overwritten_max;
     }
 }
 

@@ -97,7 +97,7 @@ impl Grid {
 
     /// True if overwritten entries have no columns, and so hang under the entries that have replaced them.
     pub(super) fn hangs_old_entries(&self) -> bool {
-        self.state.old_columns < self.overwritten_max
+        self.state.old_column_count < self.overwritten_max
     }
 
     /// True if the story has configurations, or marks without a column for their words.

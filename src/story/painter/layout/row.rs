@@ -121,7 +121,7 @@ fn add_old_entries(
         let Some(old) = &entry.replaced else {
             continue;
         };
-        if column < grid.state.old_columns {
+        if column < grid.state.old_column_count {
             drawing.add(Shape::Entry {
                 rect: old_cell_rect(grid, replica.row, column),
                 term: old.term,

@@ -99,7 +99,7 @@ fn headings_and_names(grid: &Grid, block: &StateBlock) -> Drawing {
 /// Returns the headings of the overwritten entries that have columns of their own.
 fn old_headings(grid: &Grid, block: &StateBlock) -> Drawing {
     let mut drawing = Drawing::default();
-    for (column, old) in (0..grid.state.old_columns).zip(&block.overwritten) {
+    for (column, old) in (0..grid.state.old_column_count).zip(&block.overwritten) {
         let cell = places::old_cell_rect(grid, FIRST_ROW, column);
         add_heading(&mut drawing, grid, cell, &old.heading);
     }

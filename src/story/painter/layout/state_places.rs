@@ -1,14 +1,18 @@
 //! Computes the coordinates within the block of roles, logs and stores, in pixels from its top left corner.
 //!
 //! ```text
-//!     role_left  log_left
-//!     │          │ 1     2    store     headings_baseline
-//! A    leader    ┌ 1 ┐ ┌ 1 ┐ ┌─────┐    row_top
-//!      term 1    └x=1┘ └y=2┘ └ x=1 ┘
+//!     role_left         log_left                    mark_words_left
+//!     │         voters  │ 1     2    old 2  store   │          headings_baseline
+//! A    leader   A B C   ┌ 1 ┐ ┌ 3 ┐  ┌ 2 ┐  ┌─────┐  3 of 5    row_top
+//!      term 3           └x=1┘ └y=2┘  └y=1┘  └ x=1 ┘
+//! voters: A B C                                                footer
 //! ```
 //!
 //! Each replica has a *row*, and each cell of its log a *slot*. Both count from 0. `grid.state` has the width of each part.
 //! A block that is `Beside` the lifelines has no names, and each of its rows is level with a lifeline.
+//!
+//! A part that a picture lacks has the width 0. Voters and marks' words that have no column become *footnotes*: sentences
+//! in the footer. An overwritten entry that has no column, such as “old 2”, hangs under the cell that replaced it.
 
 use super::grid::{Arrangement, Grid};
 use crate::story::painter::drawing::Rect;
@@ -147,7 +151,7 @@ pub(super) fn store_rect(grid: &Grid, row: usize) -> Rect {
     let after_log = cell_rect(grid, row, grid.slot_count());
     Rect {
         left: after_log.left
-            + times(grid.state.old_columns, grid.state.old_column)
+            + times(grid.state.old_column_count, grid.state.old_column)
             + grid.sizes.gap,
         width: grid.state.store,
         ..after_log

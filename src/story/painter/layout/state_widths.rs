@@ -39,7 +39,7 @@ pub(super) struct StateWidths {
     /// The width below which a term or an index would not fit into its cell.
     cell_min: i32,
     /// The number of columns for overwritten entries, after the log. The grid adds them if it has room to spare.
-    pub old_columns: usize,
+    pub old_column_count: usize,
     /// The width of each of those columns, with the gap before it.
     pub old_column: i32,
     pub store: i32,
@@ -60,7 +60,7 @@ impl StateWidths {
             slot_count: outline.index_count,
             cell: cell.max(cell_min),
             cell_min,
-            old_columns: 0,
+            old_column_count: 0,
             old_column: sizes.large_gap + cell.max(cell_min).max(old_heading),
             store: ideal_store_width(sizes, outline, labels),
             mark_words: 0,
@@ -122,7 +122,7 @@ impl StateWidths {
 
     pub(super) fn total_without_log(&self, sizes: &Sizes) -> i32 {
         let with_gap = |width| if width > 0 { sizes.gap + width } else { 0 };
-        let after_log = times(self.old_columns, self.old_column)
+        let after_log = times(self.old_column_count, self.old_column)
             + with_gap(self.store)
             + with_gap(self.mark_words);
         self.role + self.voters_column + after_log + sizes.margin

@@ -31,7 +31,7 @@ pub(crate) fn arrange(grid: &mut Grid, view: StoryView) {
         room -= LIFELINES_WIDTH.max(grid.width / 2);
     } else if grid.overwritten_max == 1 {
         // Without lifelines, no note says that an entry is overwritten. So the old entry is shown.
-        state.old_columns = 1;
+        state.old_column_count = 1;
     }
 
     // Cells without commands lose nothing by becoming narrow, but a few of them gain little.
