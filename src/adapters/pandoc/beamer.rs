@@ -16,11 +16,11 @@ use crate::notes::{BlockKind, Image};
 use crate::story::SlideArea;
 use serde_json::Value;
 
-use super::beamer_room as room;
 use super::code::{self, MarkedCode};
 use super::deck::WrittenSlide;
 use super::drawer::Drawer;
 use super::nodes::{self, Attributes, ImageNode, raw_latex};
+use super::slide_room as room;
 
 /// LaTeX's `\textheight` in the default theme, in pixels of a slide that is 720 high. It is rounded down, so that
 /// a picture does not shrink when its height is rounded to whole percent.

@@ -13,10 +13,9 @@
 //! | `pictures` | converts a picture, and gives it an address |
 //! | `web`, `paper`, `paper_width` | make the figure for a web page, or for a document with pages |
 //! | `deck` | divides the document into slides |
-//! | `powerpoint`, `beamer`, `beamer_room` | put the figures onto those slides |
+//! | `powerpoint`, `beamer`, `slide_room` | put the figures onto those slides |
 
 mod beamer;
-mod beamer_room;
 mod code;
 mod deck;
 mod drawer;
@@ -26,6 +25,7 @@ mod paper;
 mod paper_width;
 mod pictures;
 mod powerpoint;
+mod slide_room;
 mod target;
 mod web;
 
@@ -116,7 +116,7 @@ fn draw_figures(blocks: &mut Value, metadata: &Value, drawer: &mut Drawer) {
         }
         Medium::PowerPoint => draw_deck(blocks, metadata, drawer, powerpoint::draw),
         Medium::Beamer => {
-            let area = beamer_room::below_heading(metadata);
+            let area = slide_room::below_heading(metadata);
             draw_deck(blocks, metadata, drawer, |slide, drawer| {
                 beamer::draw(slide, area, drawer)
             });

@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use super::code::{self, MarkedCode};
 use super::drawer::Drawer;
-use super::{beamer_room, nodes};
+use super::{nodes, slide_room};
 use crate::adapters::assets::PageAssets;
 use crate::story::SlideArea;
 
@@ -39,7 +39,7 @@ impl WebPage {
         for block in blocks.as_array_mut().into_iter().flatten() {
             if nodes::has_class(block, "columns") {
                 for column in nodes::blocks_of_mut(block) {
-                    let area = beamer_room::of_column(column, WITHIN_MARGINS);
+                    let area = slide_room::of_column(column, WITHIN_MARGINS);
                     code::replace_in(column, &mut |code| self.figure(code, area, drawer));
                 }
             } else {
