@@ -147,6 +147,8 @@ impl Block<'_> {
         }
         if self.options.shows_answers() {
             deck.slides.retain(|slide| !slide.is_unanswered);
+        } else {
+            deck.slides.retain(|slide| !slide.is_replay);
         }
         let slides = deck.slides.into_iter();
         Some(slides.map(|slide| image::of_slide(slide, area)).collect())

@@ -31,7 +31,7 @@ pub(super) fn draw(
         if choices.has_width {
             area.width = choices.picture.width;
         }
-        let deck = Painter::slides(
+        let mut deck = Painter::slides(
             story,
             &choices.picture,
             &translate,
@@ -39,6 +39,7 @@ pub(super) fn draw(
             SlidePaging::Split,
         )
         .map_err(undrawable)?;
+        deck.slides.retain(|slide| !slide.is_replay);
         write_slides(options, &deck.slides, out)?;
         for warning in deck.warnings {
             writeln!(io::stderr(), "warning: {}", warning.text.english())?;

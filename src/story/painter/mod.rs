@@ -83,7 +83,7 @@ impl<'a> Painter<'a> {
         options: &'a PictureOptions,
         translate: Translate<'a>,
     ) -> Self {
-        let source = PictureSource::new(story, translate, options.hide);
+        let source = PictureSource::new(story, translate, options);
         let width = options
             .width
             .clamp(PictureOptions::WIDTH_MIN, PictureOptions::WIDTH_MAX);
@@ -208,7 +208,7 @@ impl<'a> Painter<'a> {
         draw(&Painter {
             source: PictureSource {
                 open_step: Some(open),
-                ..PictureSource::new(&story, self.source.translate, options.hide)
+                ..PictureSource::new(&story, self.source.translate, &options)
             },
             options: &options,
             // The complete story's grid keeps the picture from shifting when the answers appear.

@@ -73,8 +73,9 @@ impl StoryPerformance {
     }
 
     /// Returns the facts that go with the questions of this step: the settings and, the first time, the set-up.
-    pub(super) fn background_of_questions(&self, step: usize) -> Text {
-        let is_first = self.steps[..step]
+    /// The reader does not see the questions before `first_shown`.
+    pub(super) fn background_of_questions(&self, step: usize, first_shown: usize) -> Text {
+        let is_first = self.steps[first_shown.min(step)..step]
             .iter()
             .all(|earlier| earlier.questions.is_empty());
         if is_first && !self.set_up.is_empty() {

@@ -3,6 +3,7 @@
 use raftarium::story::{Bugs, Painter, PictureOptions, completions, is_story, perform};
 use raftarium_sentence::Text;
 
+use super::picture::file;
 use super::{played, refused};
 
 /// A has three entries, B has two, and C has none.
@@ -195,4 +196,17 @@ fn the_editor_completes_marks_and_set_ups() {
         let lines = completions(&format!("replicas: A B\n{typed}"));
         assert!(lines.iter().any(|line| line == offered), "{lines:?}");
     }
+}
+
+#[test]
+fn rings_do_not_shorten_a_configuration_on_a_phone() {
+    let story = played(
+        "replicas: S1 S2 S3; spares: S4 S5; S1 wins; S1 appends; S1 sends to all; begin here
+        S1 adds S4 S5 and removes S1; S1 sends to S2 S4 S5; mark S4 S5 > catching up; > Learners
+        S1 sends to S2 S4; mark entry 3 > joint; > Both
+        S1 sends to all; mark S1 > steps down; > Done",
+    );
+    let whole_labels = |width| file(&story, width).matches(">old,new<").count();
+    assert!(whole_labels(760) > 0);
+    assert_eq!(whole_labels(360), whole_labels(760));
 }

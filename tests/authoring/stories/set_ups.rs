@@ -77,18 +77,25 @@ fn a_later_question_gives_the_set_up_in_words() {
 }
 
 #[test]
-fn only_the_first_question_gives_the_set_up() {
+fn only_the_first_shown_question_gives_the_set_up() {
     let story = played(&format!(
         "{SET_UP}; B crashes; ? A leads; A crashes; ? C leads"
     ));
-    let options = PictureOptions {
-        answers: true,
-        ..PictureOptions::default()
-    };
-    let file = Painter::new(&story, &options, &Text::english)
-        .file()
-        .unwrap();
-    assert_eq!(file.matches("Before the first step").count(), 1);
+    for range in [None, Some((2, 2))] {
+        let options = PictureOptions {
+            answers: true,
+            range,
+            ..PictureOptions::default()
+        };
+        let file = Painter::new(&story, &options, &Text::english)
+            .file()
+            .unwrap();
+        assert_eq!(
+            file.matches("Before the first step").count(),
+            1,
+            "{range:?}"
+        );
+    }
 }
 
 #[test]

@@ -325,3 +325,41 @@ fn long_logs_captions_and_marks_lose_no_words_in_any_area() {
         }
     }
 }
+
+#[test]
+fn a_question_with_long_premises_keeps_its_picture() {
+    let set_up = "A appends 1 entry; A sends to all; ".repeat(14);
+    let slides = split(&format!(
+        "{FIVE}; {set_up}begin here; A crashes; ? B can win"
+    ));
+    let question = texts(slides.iter().rfind(|slide| slide.is_unanswered).unwrap());
+    assert!(
+        question.contains("B can win") && question.contains("|index|"),
+        "{question}"
+    );
+}
+
+#[test]
+fn a_long_step_is_played_again_only_if_its_question_has_hidden_messages() {
+    let restarts = "B crashes; B restarts; ".repeat(10);
+    for (question, is_replay) in [("? B can win", true), ("B wins; ? B leads", false)] {
+        let slides = split(&format!("{FIVE}; begin here; {restarts}{question}"));
+        let after_question = slides.iter().find(|slide| !slide.is_unanswered).unwrap();
+        assert_eq!(after_question.is_replay, is_replay, "{question}");
+        assert!(!slides.last().unwrap().is_replay);
+    }
+}
+
+#[test]
+fn the_number_of_a_step_leaves_the_corner_to_the_arrows_of_reveal_js() {
+    let story = played(&format!("{FIVE}; > One; A crashes; > Two"));
+    let slides = deck(&story, SlideArea::REVEAL, SlidePaging::OnePerStep).slides;
+    let document = Document::parse(&slides[0].svg).unwrap();
+    let view_box = document.root_element().attribute("viewBox").unwrap();
+    let width: f64 = view_box.split(' ').nth(2).unwrap().parse().unwrap();
+    let number = document
+        .descendants()
+        .find(|node| node.text() == Some("1 / 2"));
+    let [_, _, right, _] = bounds(number.unwrap());
+    assert!(right < 0.94 * width);
+}

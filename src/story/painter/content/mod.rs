@@ -69,7 +69,7 @@ pub(super) mod voters;
 
 use raftarium_sentence::Text;
 
-use crate::story::{Hidden, StoryPerformance, posing};
+use crate::story::{Hidden, PictureOptions, StoryPerformance, posing};
 use crate::svg::Translate;
 use timeline::StoryTimeline;
 
@@ -80,6 +80,8 @@ pub(crate) struct PictureSource<'a> {
     pub translate: Translate<'a>,
     /// The parts that the author leaves out.
     pub hidden: Hidden,
+    /// The step at which the author's `range` begins.
+    pub first_step: usize,
     /// The step whose questions the reader has not answered yet. If there is one, `story` comes from
     /// `posing::until_question`, which has already removed the events and fields that give the answers away.
     pub open_step: Option<usize>,
@@ -90,13 +92,16 @@ impl<'a> PictureSource<'a> {
     pub(crate) fn new(
         story: &'a StoryPerformance,
         translate: Translate<'a>,
-        hidden: Hidden,
+        options: &PictureOptions,
     ) -> Self {
         Self {
             story,
             timeline: StoryTimeline::of(story),
             translate,
-            hidden,
+            hidden: options.hide,
+            first_step: options
+                .range
+                .map_or(0, |(first, _)| first.saturating_sub(1)),
             open_step: None,
         }
     }

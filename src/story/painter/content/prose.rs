@@ -136,7 +136,11 @@ pub(super) fn premises(source: &PictureSource, position: usize) -> Text {
     let step = &source.story.steps[position];
     let mut sentences = Vec::new();
     if !step.questions.is_empty() {
-        sentences.push(source.story.background_of_questions(position));
+        sentences.push(
+            source
+                .story
+                .background_of_questions(position, source.first_step),
+        );
     }
     if !step.lines.is_empty() {
         let lines = Text::list(

@@ -54,6 +54,9 @@ pub struct Slide {
     pub step: usize,
     /// True if the slide hides the answers to its step's questions.
     pub is_unanswered: bool,
+    /// True if the slide comes between a question and its answer, and only repeats the question's messages.
+    /// A deck that asks the question leaves it out.
+    pub is_replay: bool,
     /// A complete SVG file, which has the size of the area.
     pub svg: String,
     /// The words for readers who can't see the picture.
@@ -76,7 +79,7 @@ pub(super) fn paint(
 ) -> Result<Slides, Text> {
     check_step_count(painter)?;
     let area = area.clamped();
-    let writer = SlideWriter::new(painter, area);
+    let writer = SlideWriter::new(painter, area, paging);
     let mut ruler = Ruler::new(painter, area, writer.footer_width());
     let scenes = scene::all(painter, &ruler);
     ruler.omit_stores_if_crowded(&scenes);

@@ -13,6 +13,7 @@ use crate::story::painter::layout::slide::columns::{self, SlideColumn};
 use crate::story::painter::layout::slide::pages::{self, Page};
 use crate::story::painter::layout::slide::widths;
 use crate::story::painter::{Painter, StoryView};
+use crate::story::{PerformedStep, posing};
 
 /// A step with room to spare keeps notes up to this width in one line, where no lifeline divides them.
 const UNBROKEN_NOTE_WIDTH: i32 = 140;
@@ -21,6 +22,8 @@ pub(super) struct Scene {
     /// The step, from 0. An error comes after the story's last step.
     pub step: usize,
     pub is_unanswered: bool,
+    /// True if the scene answers a question that has already shown all its messages.
+    pub repeats_messages: bool,
     /// The exchanges of messages.
     pub columns: Vec<SlideColumn>,
     /// The look of the replicas' lines at the end of the step. An error has none.
@@ -49,6 +52,7 @@ impl Scene {
         Self {
             step,
             is_unanswered: source.open_step.is_some(),
+            repeats_messages: false,
             columns,
             end: Some(column::after_step(source, step)),
             paragraphs,
@@ -76,19 +80,28 @@ pub(super) fn all(painter: &Painter, ruler: &Ruler) -> Vec<Scene> {
     let mut scenes = Vec::new();
     for step in painter.chosen_steps() {
         let scene_of = |painter: &Painter| Scene::of_step(painter, ruler, step);
+        let mut repeats_messages = false;
         if !story.steps[step].questions.is_empty() {
-            scenes.push(painter.with_answers_hidden(step, scene_of));
+            painter.with_answers_hidden(step, |hiding| {
+                repeats_messages =
+                    shows_all_messages(&hiding.source.story.steps[step], &story.steps[step]);
+                scenes.push(scene_of(hiding));
+            });
         }
         if painter.has_open_question(step) {
             // Even an error might give the answer away.
             return scenes;
         }
-        scenes.push(scene_of(painter));
+        scenes.push(Scene {
+            repeats_messages,
+            ..scene_of(painter)
+        });
     }
     if let Some(error) = prose::error(&painter.source) {
         scenes.push(Scene {
             step: story.steps.len(),
             is_unanswered: false,
+            repeats_messages: false,
             columns: Vec::new(),
             end: None,
             paragraphs: vec![SlideParagraph::aside(&error, Ink::Danger)],
@@ -96,6 +109,12 @@ pub(super) fn all(painter: &Painter, ruler: &Ruler) -> Vec<Scene> {
         });
     }
     scenes
+}
+
+/// True if a step's questions hide none of its messages.
+fn shows_all_messages(unanswered: &PerformedStep, answered: &PerformedStep) -> bool {
+    let count = |step: &PerformedStep| step.events.iter().flat_map(|event| &event.messages).count();
+    !posing::shows_only_causes(answered) && count(unanswered) == count(answered)
 }
 
 /// Returns a step's columns in the first form that fits on a slide: with unbroken notes, with narrow ones, or abridged.

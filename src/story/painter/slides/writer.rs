@@ -7,7 +7,7 @@
 use super::fitting::Fit;
 use super::scene::Scene;
 use super::sizes::LABEL;
-use super::{Slide, SlideArea};
+use super::{Slide, SlideArea, SlidePaging};
 use crate::story::painter::Painter;
 use crate::story::painter::content::marks::ShownMark;
 use crate::story::painter::content::state::StateBlock;
@@ -15,10 +15,13 @@ use crate::story::painter::content::styled::StyledText;
 use crate::story::painter::content::{PictureSource, brief, descriptions, sentences};
 use crate::story::painter::drawing::Drawing;
 use crate::story::painter::layout::slide::canvas::Canvas;
-use crate::story::painter::layout::slide::pages::Page;
+use crate::story::painter::layout::slide::pages::{Page, PageKind};
 use crate::story::painter::layout::slide::place::{self, SlidePicture};
 use crate::story::painter::markup::{self, Theme};
 use crate::svg::{Colours, Svg};
+
+/// The room for reveal.js's arrows in the bottom right corner, in the units of the drawing.
+const ARROWS_WIDTH: i32 = 40;
 
 /// Holds everything that is the same on all slides of a story.
 pub(super) struct SlideWriter<'a> {
@@ -29,10 +32,15 @@ pub(super) struct SlideWriter<'a> {
     step_count: Option<usize>,
     /// The words in the footer of a story with a bug.
     reminder: String,
+    /// The room that stays empty to the right of the footer.
+    corner_width: i32,
 }
 
 impl<'a> SlideWriter<'a> {
-    pub(super) fn new(painter: &Painter<'a>, area: SlideArea) -> Self {
+    pub(super) fn new(painter: &Painter<'a>, area: SlideArea, paging: SlidePaging) -> Self {
+        // Only HTML decks keep each step on one slide, and only in reveal.js does a picture reach the screen's corner.
+        let meets_arrows =
+            paging == SlidePaging::OnePerStep && area.width >= SlideArea::REVEAL.width;
         // A slide's picture is not set off from any text around it, so it has the colour of the page.
         let mut colours = painter.options.colours.clone();
         colours.panel.clone_from(&colours.ground);
@@ -43,15 +51,18 @@ impl<'a> SlideWriter<'a> {
             step_count: (painter.chosen_steps().len() > 1)
                 .then_some(painter.source.story.steps.len()),
             reminder: sentences::reminder(&painter.source),
+            corner_width: if meets_arrows { ARROWS_WIDTH } else { 0 },
         }
     }
 
     /// Returns the room that the widest footer needs.
     pub(super) fn footer_width(&self) -> i32 {
         let count = self.step_count.unwrap_or(0);
-        LABEL
-            .font
-            .width(&format!("{} {count}.00 / {count}", self.reminder))
+        let whole_step = format!("{} {count} / {count}", self.reminder);
+        let split_step = format!("{} {count}.00 / {count}", self.reminder);
+        let font = LABEL.font;
+        font.width(&split_step)
+            .max(font.width(&whole_step) + self.corner_width)
     }
 
     /// Returns the slides of a scene. If the scene hides its answers, `source` must hide them too.
@@ -72,13 +83,22 @@ impl<'a> SlideWriter<'a> {
                 };
                 place::add_picture(&mut drawing, &canvas.grid, page.kind, &picture);
                 let number = self.number(scene.step, position, fit.pages.len());
-                place::add_footer(&mut drawing, canvas, &self.reminder, &number);
+                place::add_footer(
+                    &mut drawing,
+                    canvas,
+                    self.corner_width,
+                    &self.reminder,
+                    &number,
+                );
             }
             let paragraphs = &scene.paragraphs[page.paragraphs.clone()];
             place::add_paragraphs(&mut drawing, canvas, page.kind, paragraphs);
+            let is_midway = page.kind == PageKind::Columns
+                || (!page.columns.is_empty() && page.columns.end < scene.columns.len());
             slides.push(Slide {
                 step: scene.step,
                 is_unanswered: scene.is_unanswered,
+                is_replay: scene.repeats_messages && is_midway,
                 svg: self.file(canvas, &drawing, &alt),
                 alt: alt.clone(),
             });

@@ -12,7 +12,7 @@ use std::ops::Range;
 
 use super::canvas::Canvas;
 use super::columns::{self, SlideColumn};
-use crate::story::painter::content::sentences::SlideParagraph;
+use crate::story::painter::content::sentences::{Prominence, SlideParagraph};
 
 /// The part of a step that one slide shows.
 pub(crate) struct Page {
@@ -119,10 +119,30 @@ fn add_paragraphs(
         pages.last_mut()?.paragraphs = all;
     } else if fit_beside_state(canvas, paragraphs) {
         pages.push(text_page(PageKind::TextAndState, all));
+    } else if let Some(question) = question_page(canvas, pages.last()?, paragraphs) {
+        pages = add_paragraphs(canvas, pages, &paragraphs[..question.paragraphs.start])?;
+        pages.push(question);
     } else {
         pages.append(&mut only_text(canvas, paragraphs)?);
     }
     Some(pages)
+}
+
+/// Returns a page that repeats the picture for a step's questions, if they fit together. The audience needs to see
+/// both while it thinks.
+fn question_page(canvas: &Canvas, picture: &Page, paragraphs: &[SlideParagraph]) -> Option<Page> {
+    // After the caption, only questions and the words of marks are prominent.
+    let is_prominent = |&at: &usize| matches!(paragraphs[at].prominence, Prominence::Main);
+    let range = (1..paragraphs.len()).find(is_prominent)?..paragraphs.len();
+    let questions = &paragraphs[range.clone()];
+    if canvas.count_fitting(questions, canvas.below_picture()) == questions.len() {
+        return Some(Page {
+            kind: picture.kind,
+            columns: picture.columns.clone(),
+            paragraphs: range,
+        });
+    }
+    fit_beside_state(canvas, questions).then(|| text_page(PageKind::TextAndState, range))
 }
 
 fn fit_beside_state(canvas: &Canvas, paragraphs: &[SlideParagraph]) -> bool {

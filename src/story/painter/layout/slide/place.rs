@@ -93,10 +93,17 @@ pub(crate) fn add_paragraphs(
 }
 
 /// Adds the step's number in the bottom right corner, and the reminder of a bug before it. Either may be empty.
-pub(crate) fn add_footer(drawing: &mut Drawing, canvas: &Canvas, reminder: &str, number: &str) {
+/// `inset` moves both to the left.
+pub(crate) fn add_footer(
+    drawing: &mut Drawing,
+    canvas: &Canvas,
+    inset: i32,
+    reminder: &str,
+    number: &str,
+) {
     let sizes = &canvas.grid.sizes;
     let font = sizes.label.font;
-    let mut x = canvas.grid.width - sizes.margin;
+    let mut x = canvas.grid.width - sizes.margin - inset;
     for (words, ink) in [(number, Ink::Muted), (reminder, Ink::Danger)] {
         if !words.is_empty() {
             x -= font.width(words);
