@@ -21,6 +21,9 @@ use super::story_html::{StoryHtml, opening_step, reason_for_stop};
 use super::{BlockFinding, BlockOptions, Locale, Severity};
 use crate::story::{Painter, Slide, SlideArea, SlidePaging, StoryPerformance};
 
+/// reveal.js shows its slides at this scale on a screen of 1280×720.
+const REVEAL_SCALE_PERCENT: i32 = 92;
+
 /// Draws the story that was performed from `text`, or says why it can't.
 pub(super) fn draw(
     story: &StoryPerformance,
@@ -28,7 +31,7 @@ pub(super) fn draw(
     options: &BlockOptions,
     locale: Locale,
 ) -> Result<StoryHtml, Text> {
-    let area = options.slide_area.unwrap_or(SlideArea::MARP);
+    let area = area_of(options);
     let mut picture = options.for_painter(area.width, locale);
     picture.colours = page_colours();
     // The painter then draws a step with questions both without and with its answers.
@@ -64,6 +67,19 @@ pub(super) fn draw(
         });
     }
     Ok(StoryHtml { html, warnings })
+}
+
+/// Returns the room for the pictures, which an author's `width=600` narrows.
+fn area_of(options: &BlockOptions) -> SlideArea {
+    // Only pandoc's filter names an area, and it measures for reveal.js.
+    let (mut area, scale_percent) = match options.slide_area {
+        Some(area) => (area, REVEAL_SCALE_PERCENT),
+        None => (SlideArea::MARP, 100),
+    };
+    if let Some(width) = options.width {
+        area.width = area.width.min(width.saturating_mul(scale_percent) / 100);
+    }
+    area
 }
 
 /// Returns a frame for each slide. `opening_step` counts from 1, and `ending` goes into the last frame.

@@ -119,6 +119,16 @@ class OtherFormats(DocumentTest):
         files = re.findall(r"raftarium_files/\w+\.svg", result.stdout)
         self.assertIn("Gamma", (self.folder / files[-1]).read_text(encoding="utf-8"))
 
+    def test_typst_needs_no_other_file(self):
+        result = self.pandoc(story(STORY.replace("Gamma", 'Gamma")')), "--to", "typst")
+        self.assertIn('Gamma\\")', result.stdout)
+        self.assertEqual((result.stderr, list(self.folder.iterdir())), ("", []))
+
+    def test_a_narrow_story_in_an_html_deck_is_drawn_for_its_width(self):
+        html = self.pandoc(story(attributes="width=600"), "--to", "revealjs").stdout
+        width = re.search(r'<svg[^>]* width="(\d+)"', html)[1]
+        self.assertLessEqual(int(width), 600)
+
     def test_html_keeps_the_id_the_caption_and_the_width(self):
         html = self.pandoc(story(attributes='#fig:a caption="a<b" width=50%')).stdout
         self.assertRegex(html, r'id="fig:a"\s+style="width:50%')
@@ -149,6 +159,18 @@ class Warnings(DocumentTest):
     def test_a_step_that_cannot_fit_its_slide_is_named(self):
         crowded = story("replicas: A B C D E F G H I\nA wins\n> " + "Long words. " * 30 + "\n")
         self.assertIn("block 1:3: warning: ", self.pandoc(crowded, "--output", "a.pptx").stderr)
+
+    def test_a_story_in_an_html_deck_is_drawn_for_the_room_that_is_left(self):
+        bullets = "- Item\n" * 6 + "\n"
+        for slide, is_crowded in [
+            (f"- Item\n\n{story()}", False),
+            (f"{story()}::: notes\n{bullets}:::\n\n## Next\n\n{bullets}", False),
+            (bullets + story(), True),
+            (columns("Left", bullets + story()), True),
+        ]:
+            with self.subTest(slide):
+                warnings = self.pandoc(f"## T\n\n{slide}", "--to", "revealjs").stderr
+                self.assertEqual("warning" in warnings, is_crowded, warnings)
 
     def test_a_table_with_tabs_names_the_flag_that_keeps_them(self):
         table = "```raft-logs\n\t1\t2\nServer 1\t1\t1\nServer 2\t1\t\n```\n"

@@ -20,7 +20,7 @@ use super::code::{self, MarkedCode};
 use super::deck::WrittenSlide;
 use super::drawer::Drawer;
 use super::nodes::{self, Attributes, ImageNode, raw_latex};
-use super::slide_room as room;
+use super::slide_room::{self as room, TextSize};
 
 /// LaTeX's `\textheight` in the default theme, in pixels of a slide that is 720 high. It is rounded down, so that
 /// a picture does not shrink when its height is rounded to whole percent.
@@ -34,7 +34,7 @@ pub(super) fn draw(mut slide: WrittenSlide, area: SlideArea, drawer: &mut Drawer
         has_overlays: !slide.opening.as_ref().is_some_and(allows_breaks),
         drawer,
     };
-    if room::fits(&slide.body, area) {
+    if room::fits(&slide.body, area, TextSize::BEAMER) {
         frame.draw_blocks(&mut slide.body, area);
         return slide.into_blocks();
     }
@@ -64,7 +64,7 @@ struct Frame<'a, 'host> {
 impl Frame<'_, '_> {
     /// Replaces our code blocks among blocks that lie below one another in an area.
     fn draw_blocks(&mut self, blocks: &mut [Value], area: SlideArea) {
-        let share = room::for_each_figure(blocks, area);
+        let share = room::for_each_figure(blocks, area, TextSize::BEAMER);
         for block in blocks {
             if nodes::has_class(block, "columns") {
                 self.draw_columns(block, share);

@@ -29,8 +29,9 @@ pub(super) struct WrittenSlide {
     pub(super) body: Page,
 }
 
-/// Divides the document's blocks. `level` is the slide level, if the metadata gives it.
-pub(super) fn slides_of(blocks: &[Value], level: Option<u64>) -> Vec<WrittenSlide> {
+/// Divides the document's blocks. With a slide level of 2, each heading of level 1 or 2 begins a slide.
+pub(super) fn slides_of(blocks: &[Value], metadata: &Value) -> Vec<WrittenSlide> {
+    let level = nodes::text_of(&metadata["slide-level"]).parse().ok();
     let slide_level = level.unwrap_or_else(|| likely_slide_level(blocks));
     let mut slides = Vec::new();
     let mut slide = WrittenSlide::default();

@@ -11,7 +11,7 @@
 //! | `code`, `missed` | find our code blocks, and those that pandoc has read as something else |
 //! | `drawer` | checks and draws one block |
 //! | `pictures` | converts a picture, and gives it an address |
-//! | `web`, `paper`, `paper_width` | make the figure for a web page, or for a document with pages |
+//! | `web`, `paper`, `paper_width`, `typst` | make the figure for a web page, or for a document with pages |
 //! | `deck` | divides the document into slides |
 //! | `powerpoint`, `beamer`, `slide_room` | put the figures onto those slides |
 
@@ -27,6 +27,7 @@ mod pictures;
 mod powerpoint;
 mod slide_room;
 mod target;
+mod typst;
 mod web;
 
 use std::ffi::OsString;
@@ -109,7 +110,7 @@ fn warn_of_unknown_settings(metadata: &Value, drawer: &mut Drawer) {
 fn draw_figures(blocks: &mut Value, metadata: &Value, drawer: &mut Drawer) {
     match drawer.target.medium {
         Medium::WebPage | Medium::WebSlides => {
-            WebPage::new(metadata).draw_figures(blocks, drawer);
+            WebPage::new(metadata).draw_figures(blocks, metadata, drawer);
         }
         Medium::Paper | Medium::FlowingText => {
             code::replace_in(blocks, &mut |code| paper::figure(code, drawer));
@@ -131,10 +132,8 @@ fn draw_deck(
     drawer: &mut Drawer,
     draw_slide: impl Fn(WrittenSlide, &mut Drawer) -> Vec<Value>,
 ) {
-    // With a slide level of 2, each heading of level 1 or 2 begins a slide.
-    let slide_level = nodes::text_of(&metadata["slide-level"]).parse().ok();
     let mut deck = Vec::new();
-    for mut slide in deck::slides_of(nodes::children(blocks), slide_level) {
+    for mut slide in deck::slides_of(nodes::children(blocks), metadata) {
         let in_notes = slide.remove_figures_from_notes();
         if slide.body.iter().any(code::is_in) {
             deck.extend(draw_slide(slide, drawer));

@@ -14,9 +14,9 @@ use serde_json::Value;
 use super::code::MarkedCode;
 use super::drawer::Drawer;
 use super::nodes::{self, Attributes, ImageNode, raw_latex};
-use super::paper_width;
 use super::target::{Medium, Target};
-use crate::notes::Severity;
+use super::{paper_width, typst};
+use crate::notes::{PrintedFigure, Severity};
 
 /// LaTeX queues figures until a page has room, and fails if that queue grows too long. So `\clearpage` empties the
 /// queue after this many parts.
@@ -49,6 +49,10 @@ pub(super) fn figure(code: &MarkedCode, drawer: &mut Drawer) -> Option<Value> {
         Some(printed)
     })?;
 
+    if target.embeds_in_typst() {
+        return typst_figure(code, &printed, target);
+    }
+
     // Then make an image of each part, and arrange the images.
     let mut images = Vec::new();
     for part in &printed.parts {
@@ -72,6 +76,22 @@ pub(super) fn figure(code: &MarkedCode, drawer: &mut Drawer) -> Option<Value> {
     let last = images.pop()?;
     blocks.extend(earlier_parts(&images, target));
     blocks.push(captioned(last, attributes, caption, target));
+    Some(nodes::div(&Attributes::default(), &blocks))
+}
+
+/// Arranges the parts in the same way for Typst, where they are code instead of image nodes.
+fn typst_figure(code: &MarkedCode, printed: &PrintedFigure, target: Target) -> Option<Value> {
+    let mut blocks = Vec::new();
+    for part in &printed.parts {
+        let width = paper_width::attributes(part, printed, code, target);
+        blocks.push(nodes::paragraph(&[typst::image(part, width)]));
+    }
+    let attributes = code.attributes_with_id();
+    let Some(caption) = caption_of(code) else {
+        return Some(nodes::div(&attributes, &blocks));
+    };
+    let last = blocks.pop()?;
+    blocks.push(nodes::figure(&attributes, caption, &last));
     Some(nodes::div(&Attributes::default(), &blocks))
 }
 

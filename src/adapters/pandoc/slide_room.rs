@@ -1,7 +1,7 @@
-//! Estimates the room that the text of a Beamer slide leaves for its figures.
+//! Estimates the room that the text of a slide leaves for its figures.
 //!
-//! The filter runs before LaTeX, and so can only count characters. All lengths are in pixels of a slide that is 720 high,
-//! with Beamer's usual type of 11 pt. For example, a paragraph of two lines takes 2 × 36 + 16 = 88 of the 570 pixels
+//! The filter runs before LaTeX or the browser, and so can only count characters. All lengths are in pixels of a slide
+//! that is 720 high. In Beamer, for example, a paragraph of two lines takes 2 × 36 + 16 = 88 of the 570 pixels
 //! below the heading. That leaves 482, which is enough for a story.
 //!
 //! Beamer is LaTeX's class for talks. A *figure* is one of our stories or tables, which is still a code block here. A
@@ -16,9 +16,6 @@ use super::deck;
 use super::nodes::{self, Attributes};
 
 pub(super) const CAPTION_HEIGHT: i32 = 56;
-const LINE_HEIGHT: i32 = 36;
-const PARAGRAPH_GAP: i32 = 16;
-const CHARACTER_WIDTH: i32 = 14;
 /// A guess for an image or a drawing of the author's, whose size the filter does not know.
 const IMAGE_HEIGHT: i32 = 300;
 /// A story with five replicas needs about this height for legible labels.
@@ -29,7 +26,39 @@ const HEIGHT_MIN: i32 = 200;
 /// The width that pandoc gives to a column that names none.
 const COLUMN_PERCENT: i32 = 48;
 
-/// Returns the room below a heading, for the aspect ratio in the document's metadata.
+/// The measures of text in a deck's default theme.
+#[derive(Clone, Copy)]
+pub(super) struct TextSize {
+    line_height: i32,
+    paragraph_gap: i32,
+    character_width: i32,
+}
+
+impl TextSize {
+    pub(super) const BEAMER: Self = Self {
+        line_height: 36,
+        paragraph_gap: 16,
+        character_width: 14,
+    };
+    pub(super) const REVEAL: Self = Self {
+        line_height: 51,
+        paragraph_gap: 24,
+        character_width: 18,
+    };
+    const REVEAL_HEADING: Self = Self {
+        line_height: 75,
+        paragraph_gap: 0,
+        character_width: 34,
+    };
+}
+
+/// Returns the height that a heading in reveal.js takes beyond its first line.
+pub(super) fn heading_excess(heading: &Value, width: i32) -> i32 {
+    let size = TextSize::REVEAL_HEADING;
+    (lines_height(heading, width, size) - size.line_height).max(0)
+}
+
+/// Returns the room below a heading in Beamer, for the aspect ratio in the document's metadata.
 pub(super) fn below_heading(metadata: &Value) -> SlideArea {
     // A wide ratio, 16:9 or 16:10, is written as `aspectratio: 169` or as `classoption: aspectratio=1610`.
     let ratio = nodes::text_of(&metadata["aspectratio"]);
@@ -42,17 +71,17 @@ pub(super) fn below_heading(metadata: &Value) -> SlideArea {
 }
 
 /// True if the text among these blocks leaves enough room for each figure.
-pub(super) fn fits(blocks: &[Value], area: SlideArea) -> bool {
-    let height = height_for_each_figure(blocks, area);
+pub(super) fn fits(blocks: &[Value], area: SlideArea, size: TextSize) -> bool {
+    let height = height_for_each_figure(blocks, area, size);
     let mut figures = blocks.iter().flat_map(code::all_in);
     figures.all(|figure| height_needed(&figure) <= height)
 }
 
 /// Returns the area for each figure among blocks that lie below one another.
-pub(super) fn for_each_figure(blocks: &[Value], area: SlideArea) -> SlideArea {
+pub(super) fn for_each_figure(blocks: &[Value], area: SlideArea, size: TextSize) -> SlideArea {
     SlideArea {
         width: area.width,
-        height: height_for_each_figure(blocks, area).max(HEIGHT_MIN),
+        height: height_for_each_figure(blocks, area, size).max(HEIGHT_MIN),
     }
 }
 
@@ -66,7 +95,7 @@ pub(super) fn of_column(column: &Value, area: SlideArea) -> SlideArea {
 }
 
 /// Divides the height that the text leaves equally among the figures. It is negative if the text alone is too tall.
-fn height_for_each_figure(blocks: &[Value], area: SlideArea) -> i32 {
+fn height_for_each_figure(blocks: &[Value], area: SlideArea, size: TextSize) -> i32 {
     let mut free = area.height;
     let mut figure_count = 0;
     for block in blocks {
@@ -75,7 +104,7 @@ fn height_for_each_figure(blocks: &[Value], area: SlideArea) -> i32 {
             figure_count += 1;
         } else {
             figure_count += code::all_in(block).len();
-            free -= text_height(block, area.width);
+            free -= text_height(block, area.width, size);
         }
     }
     free / capped(figure_count).max(1)
@@ -93,7 +122,7 @@ fn height_needed(figure: &MarkedCode) -> i32 {
 }
 
 /// Returns the height of everything in a node but our figures.
-fn text_height(node: &Value, width: i32) -> i32 {
+fn text_height(node: &Value, width: i32, size: TextSize) -> i32 {
     if is_latex_environment(node) || node["t"] == "Image" {
         return IMAGE_HEIGHT;
     }
@@ -102,15 +131,22 @@ fn text_height(node: &Value, width: i32) -> i32 {
     }
     // This is the node's own height. The loop below adds what it contains, such as a list's items.
     let mut height = match node["t"].as_str() {
-        Some("Para" | "Header" | "CodeBlock") => lines_height(node, width) + PARAGRAPH_GAP,
+        Some("Para" | "Header" | "CodeBlock") => {
+            lines_height(node, width, size) + size.paragraph_gap
+        }
         // This is text without a gap, as in a list's item.
-        Some("Plain") => lines_height(node, width),
-        Some("BulletList" | "OrderedList") => PARAGRAPH_GAP,
-        Some("DisplayMath" | "LineBlock") => 2 * LINE_HEIGHT,
+        Some("Plain") => lines_height(node, width, size),
+        Some("BulletList" | "OrderedList") => size.paragraph_gap,
+        Some("DisplayMath" | "LineBlock") => 2 * size.line_height,
         _ => 0,
     };
     for child in nodes::children(node) {
-        height += text_height(child, width);
+        height += text_height(child, width, size);
+    }
+    if node["t"] == "Table" {
+        // A row's cells lie side by side, and their padding adds about half. Item 2 of a table lists its columns.
+        let column_count = capped(nodes::children(&node["c"][2]).len());
+        return height * 3 / 2 / column_count.max(1);
     }
     height
 }
@@ -123,13 +159,14 @@ fn is_latex_environment(node: &Value) -> bool {
 }
 
 /// Returns the height of a node's words, once they are wrapped to this width.
-fn lines_height(node: &Value, width: i32) -> i32 {
+fn lines_height(node: &Value, width: i32, size: TextSize) -> i32 {
     let mut line_count = 0;
     for line in nodes::text_of(node).lines() {
         // Counting bytes allows for wide characters, such as Chinese ones.
-        line_count += 1 + capped(line.len()) * CHARACTER_WIDTH / width.max(CHARACTER_WIDTH);
+        line_count +=
+            1 + capped(line.len()) * size.character_width / width.max(size.character_width);
     }
-    line_count * LINE_HEIGHT
+    line_count * size.line_height
 }
 
 /// Converts a count to `i32`, with a limit against overflow. Anything beyond a thousand fills a slide anyway.

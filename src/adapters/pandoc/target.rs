@@ -81,7 +81,22 @@ impl<'a> Target<'a> {
 
     /// True if the output only names its pictures' files, and so must stay beside their folder.
     pub(super) fn links_to_files(self) -> bool {
-        matches!(self.format, "gfm" | "typst") && !self.is_quarto
+        self.format == "gfm" && !self.is_quarto
+    }
+
+    /// True if pictures are written as Typst's own code. Quarto needs image nodes, and finds their files by itself.
+    pub(super) fn embeds_in_typst(self) -> bool {
+        self.is_typst() && !self.is_quarto
+    }
+
+    /// True for an HTML deck whose slides don't scroll, so that text takes room from the figures.
+    pub(super) fn has_fixed_web_slides(self) -> bool {
+        matches!(self.format, "revealjs" | "dzslides")
+    }
+
+    /// True if a slide's heading is in large capitals by default, and so soon takes a second line.
+    pub(super) fn has_wide_headings(self) -> bool {
+        self.format == "revealjs" && !self.is_quarto
     }
 
     pub(super) fn is_typst(self) -> bool {

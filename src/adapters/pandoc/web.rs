@@ -3,15 +3,18 @@
 //! A block with `{#vote caption="An election"}` becomes `<figure id="vote">…<figcaption>An election</figcaption></figure>`.
 //! One without a caption becomes a `<div>`.
 
+use std::slice;
+
 use serde_json::Value;
 
 use super::code::{self, MarkedCode};
 use super::drawer::Drawer;
-use super::{nodes, slide_room};
+use super::slide_room::{self, TextSize};
+use super::{deck, nodes};
 use crate::adapters::assets::PageAssets;
 use crate::story::SlideArea;
 
-/// The room that the columns of a slide share. Only a figure that spans its slide also gets the screen's margins.
+/// The room that the text and the columns of a slide share. Only a figure that spans its slide also gets the screen's margins.
 const WITHIN_MARGINS: SlideArea = SlideArea {
     width: 888,
     ..SlideArea::REVEAL
@@ -35,22 +38,60 @@ impl WebPage {
     }
 
     /// Replaces our code blocks in the document's list of blocks.
-    pub(super) fn draw_figures(&mut self, blocks: &mut Value, drawer: &mut Drawer) {
-        for block in blocks.as_array_mut().into_iter().flatten() {
-            if nodes::has_class(block, "columns") {
+    pub(super) fn draw_figures(
+        &mut self,
+        blocks: &mut Value,
+        metadata: &Value,
+        drawer: &mut Drawer,
+    ) {
+        let mut drawn = Vec::new();
+        // A page is divided like a deck, because its stories may have `layout=slide` too.
+        for mut slide in deck::slides_of(nodes::children(blocks), metadata) {
+            let mut area = WITHIN_MARGINS;
+            if let Some(heading) = &mut slide.opening {
+                // A heading's footnote may hold a figure.
+                self.draw_blocks(slice::from_mut(heading), area, drawer);
+                if drawer.target.has_wide_headings() {
+                    area.height -= slide_room::heading_excess(heading, area.width);
+                }
+            }
+            self.draw_blocks(&mut slide.body, area, drawer);
+            drawn.extend(slide.into_blocks());
+        }
+        *blocks = drawn.into();
+    }
+
+    /// Replaces our code blocks among blocks that lie below one another in an area.
+    fn draw_blocks(&mut self, blocks: &mut [Value], mut area: SlideArea, drawer: &mut Drawer) {
+        if drawer.target.has_fixed_web_slides() {
+            area = slide_room::for_each_figure(blocks, area, TextSize::REVEAL);
+        }
+        for block in blocks {
+            if block["t"] == "Div" && nodes::has_class(block, "columns") {
                 for column in nodes::blocks_of_mut(block) {
-                    let area = slide_room::of_column(column, WITHIN_MARGINS);
-                    code::replace_in(column, &mut |code| self.figure(code, area, drawer));
+                    let area = slide_room::of_column(column, area);
+                    self.draw_blocks(slice::from_mut(column), area, drawer);
                 }
             } else {
-                let area = SlideArea::REVEAL;
                 code::replace_in(block, &mut |code| self.figure(code, area, drawer));
             }
         }
     }
 
     /// Returns the node of a block's figure, unless the block has an error. `area` is its room if it is on a slide.
-    fn figure(&mut self, code: &MarkedCode, area: SlideArea, drawer: &mut Drawer) -> Option<Value> {
+    fn figure(
+        &mut self,
+        code: &MarkedCode,
+        mut area: SlideArea,
+        drawer: &mut Drawer,
+    ) -> Option<Value> {
+        area.width = code.share_of(area.width);
+        if area.width == WITHIN_MARGINS.width {
+            area.width = SlideArea::REVEAL.width;
+        }
+        if code.caption.is_some() {
+            area.height -= slide_room::CAPTION_HEIGHT;
+        }
         let script = self.script.as_deref();
         let html = drawer.draw(code, |block, locale| {
             block.set_slide_area(area);

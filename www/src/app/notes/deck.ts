@@ -10,6 +10,7 @@ import {
 } from "../embed/slides/pages.js";
 import { whenPresenting } from "../embed/slides/reveal.js";
 import { linkToFragments } from "../embed/slides/steps.js";
+import { warnIfIllegible } from "./legibility.js";
 import type { BuiltStory } from "./story.js";
 
 const BUILT: StoryKind<HTMLElement> = {
@@ -34,7 +35,8 @@ export function joinDeck(figure: HTMLElement, story: BuiltStory | undefined): vo
   const isInDzSlides = figure.closest("section.slide");
   const hasSlideLayout = figure.dataset.layout === "slide";
   if (hasSlideLayout && (isInReveal || isInMarp || isInDzSlides)) {
-    keepFitted(figure);
+    // The microtask runs once the figure has its new size.
+    keepFitted(figure, () => queueMicrotask(() => warnIfIllegible(figure)));
   }
   if (!story) {
     return;

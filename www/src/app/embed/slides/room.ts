@@ -7,13 +7,13 @@
 import type { RaftStory } from "../../../features/authoring/story/raft-story.js";
 
 /** The screen for which the core chooses the size of a slide's type. */
-const SCREEN = { width: 1280, height: 720 };
+export const SCREEN = { width: 1280, height: 720 };
 /** The share of the screen's width that a figure may take. */
 const WIDTH_SHARE = 1200 / SCREEN.width;
 /** The share of the screen that reveal.js fills with its widest usual margin. */
 const REVEAL_SHARE = 0.9;
 /** On a crowded slide, the picture is drawn with this height, and then shrinks. */
-const AREA_HEIGHT_MIN = 360;
+const AREA_HEIGHT_MIN = 200;
 
 /** Returns the width that a figure may take, in its slide's pixels. The figure must not be fitted yet. */
 export function usableWidth(figure: HTMLElement): number {
@@ -48,7 +48,7 @@ export function offerArea(figure: HTMLElement, slide: HTMLElement, slideHeight: 
   const scale = share * Math.min(SCREEN.width / slide.offsetWidth, SCREEN.height / slideHeight);
   const width = spansRevealSlide(figure) ? WIDTH_SHARE * SCREEN.width : scale * figure.offsetWidth;
   player.fitSlides({
-    width: Math.floor(width),
+    width: Math.floor(Math.min(width, scale * (player.options.width || Infinity))),
     height: Math.max(AREA_HEIGHT_MIN, Math.floor(scale * freeHeight)),
   });
 }
