@@ -5,7 +5,7 @@ import re
 from xml.etree import ElementTree
 from zipfile import ZipFile
 
-from support import CAPTIONS, REPOSITORY, STORY, DocumentTest, columns, long_story, story
+from support import CAPTIONS, PANDOC, REPOSITORY, STORY, DocumentTest, columns, long_story, story
 
 EMBED = "{http://schemas.openxmlformats.org/officeDocument/2006/relationships}embed"
 # Office measures in 914,400ths of an inch. The text of pandoc's page is 9 inches high.
@@ -120,6 +120,8 @@ class OtherFormats(DocumentTest):
         self.assertIn("Gamma", (self.folder / files[-1]).read_text(encoding="utf-8"))
 
     def test_typst_needs_no_other_file(self):
+        if "typst" not in self.run_tool(PANDOC, "--list-output-formats").stdout:
+            self.skipTest("pandoc 2 cannot write Typst")
         result = self.pandoc(story(STORY.replace("Gamma", 'Gamma")')), "--to", "typst")
         self.assertIn('Gamma\\")', result.stdout)
         self.assertEqual((result.stderr, list(self.folder.iterdir())), ("", []))
