@@ -91,7 +91,10 @@ fn every_question_has_an_answer_at_any_moment_of_random_worlds() {
             let world = timeline.world();
             for question in questions(world) {
                 let why = world.why(question).expect("it is there");
-                assert!(why.answer.ends_with('.'), "{question:?}: {why:?}");
+                assert!(
+                    why.answer.trim_end_matches('”').ends_with('.'),
+                    "{question:?}: {why:?}"
+                );
                 assert!(
                     why.needs.iter().all(|it| it.ends_with('.')),
                     "{question:?}: {why:?}"

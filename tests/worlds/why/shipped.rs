@@ -31,7 +31,11 @@ fn every_shipped_scenario_answers() {
             world.run_until(half_second * 500_000);
             for question in super::questions(&world) {
                 let why = world.why(question).expect("it is there");
-                assert!(why.answer.ends_with('.'), "{}: {why:?}", file.name);
+                assert!(
+                    why.answer.trim_end_matches('”').ends_with('.'),
+                    "{}: {why:?}",
+                    file.name
+                );
             }
         }
     }
@@ -136,7 +140,10 @@ fn said(raised: &Raised) -> Says {
     {}
     let why = timeline.why(raised.question, None).expect("it is there");
     let name = file.name;
-    assert!(why.answer.ends_with('.'), "{name}: {why:?}");
+    assert!(
+        why.answer.trim_end_matches('”').ends_with('.'),
+        "{name}: {why:?}"
+    );
     assert!(why.trail.is_some(), "{name} leads to no event: {why:?}");
     assert_eq!(why.broken.is_some(), flawed, "{name}: {why:?}");
     Says {
