@@ -33,6 +33,8 @@ export async function launchBrowser() {
     /** Opens a tab without stored data. It takes Playwright's options, and those that no tab can have get a new context. */
     async newPage({ viewport, reducedMotion, ...ofContext } = {}) {
       const page = await (Object.keys(ofContext).length > 0 ? browser.newPage(ofContext) : newTab());
+      // As in the page tests: nothing here measures time, and a busy machine may be slow.
+      page.setDefaultTimeout(120_000);
       if (viewport) await page.setViewportSize(viewport);
       if (reducedMotion) await page.emulateMedia({ reducedMotion });
       await page.addInitScript(spareFrames, BETWEEN_FRAMES_MS);
