@@ -129,6 +129,7 @@ export const controlsStyle = `
   }
   .raft-slide {
     user-select: none;
+    -webkit-user-select: none;
   }
   /* The picture leaves room for a heading, unless a deck fits it. */
   .raft-slide > svg {
