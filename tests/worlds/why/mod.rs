@@ -120,7 +120,8 @@ fn every_question_has_an_answer_at_any_moment_of_random_worlds() {
 #[test]
 fn what_is_foretold_of_a_message_is_what_its_receiver_decides() {
     let (mut foretold, mut silent) = (0, 0);
-    for seed in seeds(1..17) {
+    // In the last run, the adversary delivers a message that the network was going to lose.
+    for seed in seeds(1..17).chain([536_793_883]) {
         let recording = life(seed).case.recording;
         let mut timeline = Timeline::follow(recording).expect("it is one");
         let mut told: Vec<(u64, u64, MessageId, Option<Decision>)> = Vec::new();
@@ -129,6 +130,11 @@ fn what_is_foretold_of_a_message_is_what_its_receiver_decides() {
             let message = due.as_ref().and_then(|due| match due.action {
                 Action::Deliver { message } => Some((due.at_us, message)),
                 _ => None,
+            });
+            // The answer about a doomed message predicts its loss, and no decision.
+            let message = message.filter(|&(_, message)| {
+                let detail = timeline.world().message_detail(message);
+                detail.is_none_or(|detail| detail.view.lost_us.is_none())
             });
             let why = message
                 .and_then(|(_, message)| timeline.world().why(Question::Message { message }));

@@ -1,6 +1,6 @@
 //! Claims about roles, timers and votes.
 
-use raftarium::raft::{Position, Replica, ReplicaId};
+use raftarium::raft::{Input, Position, Replica, ReplicaId};
 use raftarium::sim::view::{RoleKind, Status};
 use raftarium::sim::why::Question;
 
@@ -180,6 +180,13 @@ pub(super) const CLAIMS: &[Claim] = &[
     }),
     ("hears from no leader for another # tick", |facts, said| {
         facts.ticks_left() == said.number(0)
+    }),
+    ("will start one after another # tick", |facts, said| {
+        // A follower sends nothing on a tick, until it asks for votes.
+        let mut follower = facts.memory(facts.subject()).clone();
+        let first_request =
+            (1..=said.number(0)).find(|_| !follower.step(Input::Tick).messages.is_empty());
+        first_request == Some(said.number(0))
     }),
     (", until ~, and grants no vote", |facts, said| {
         facts

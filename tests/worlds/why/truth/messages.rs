@@ -1,8 +1,8 @@
 //! Claims about messages, clients and reads.
 
 use raftarium::raft::{
-    Body, CommitDecision, Decision, LogIndex, Position, ReadDecision, Replica, ReplicaId,
-    VoteDecision,
+    Body, CommitDecision, Decision, Input, LogIndex, Membership, Message, Position, ReadDecision,
+    Replica, ReplicaId, VoteDecision,
 };
 use raftarium::sim::causality::Trail;
 use raftarium::sim::view::{BodyView, Endpoint, MessageDetail, RequestView};
@@ -57,11 +57,31 @@ impl Facts<'_> {
         matches!(self.message().body, BodyView::Raft(Body::AppendRejected { prev_log_index, .. }) if prev_log_index == index)
     }
 
+    /// Returns the receiver's configuration after it has handled the message.
+    fn membership_after_message(&self) -> Membership {
+        let (mut receiver, message) = (self.receiver().clone(), self.message());
+        let (Endpoint::Replica(from), BodyView::Raft(body)) = (message.view.from, message.body)
+        else {
+            panic!("the message is not between replicas");
+        };
+        let _ = receiver.step(Input::Receive(Message {
+            from,
+            to: receiver.id(),
+            term: message.view.term,
+            body,
+        }));
+        Membership::clone(receiver.membership())
+    }
+
     /// True if a quorum has the entry by the receiver's count, once it has counted the message.
     fn has_quorum_with_message(&self, index: LogIndex) -> bool {
+        self.has_quorum_in(self.receiver().membership(), index)
+    }
+
+    fn has_quorum_in(&self, membership: &Membership, index: LogIndex) -> bool {
         let (leader, message) = (self.receiver(), self.message());
         let confirms = matches!(message.body, BodyView::Raft(Body::AppendAccepted { match_index, .. }) if match_index >= index);
-        leader.membership().is_quorum(|id| {
+        membership.is_quorum(|id| {
             id == leader.id()
                 || self.match_index(leader.id(), id) >= Some(index)
                 || confirms && message.view.from == Endpoint::Replica(id)
@@ -179,8 +199,10 @@ pub(super) const CLAIMS: &[Claim] = &[
         "commit all entries up to #, because a majority",
         |facts, said| {
             let decision = CommitDecision::Advanced { to: said.index(0) };
+            // A learner's answer can earn it a vote, and then its copy counts in the same step.
             facts.why.decision == Some(Decision::Commit { decision })
-                && facts.has_quorum_with_message(said.index(0))
+                && (facts.has_quorum_with_message(said.index(0))
+                    || facts.has_quorum_in(&facts.membership_after_message(), said.index(0)))
         },
     ),
     (

@@ -172,6 +172,9 @@ const RARE: [&str; 5] = [
     "the read must see the log up to entry #, but @'s store is only at entry #",
 ];
 
+/// In the first run, one answer promotes a learner and commits an entry. In the second, a lease delays an election.
+const RARE_SEEDS: [u64; 2] = [536_793_784, 536_793_796];
+
 #[derive(Default)]
 struct Audit {
     moments: u32,
@@ -309,7 +312,7 @@ fn claims() -> impl Iterator<Item = &'static Claim> {
 #[test]
 fn every_claim_is_true_and_every_number_is_checked() {
     let mut audit = Audit::default();
-    for seed in seeds(1..61) {
+    for seed in seeds(1..61).chain(RARE_SEEDS) {
         let recording = life(seed).case.recording;
         let timeline = Timeline::follow(recording).expect("it is one");
         if timeline.world().scenario().all_replicas().count() <= 9 {
