@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use super::outcome::Figure;
-use super::row::{Cell, Row};
+use super::row::{Cell, Row, Standing};
 use crate::text::printable::{no_formula, printed, record};
 
 const FIGURES: [Figure; 4] = [
@@ -76,10 +76,15 @@ pub fn csv(rows: &[Row]) -> String {
     let mut text = String::new();
     record(&heads, &mut text);
     for row in rows {
+        let passed = match row.standing {
+            // Scripts look for this word, whatever is wrong with the file.
+            Standing::Malformed => "malformed",
+            _ => &row.passed,
+        };
         let mut values = vec![
             no_formula(&row.file),
             row.settings.clone(),
-            row.passed.clone(),
+            passed.to_owned(),
         ];
         for place in 0..FIGURES.len() {
             let cell = row.cells.get(place);
@@ -211,14 +216,14 @@ mod tests {
             [
                 "| file | passed | messages | failures | duplicates | median latency |",
                 "|---|---|---|---|---|---|",
-                "| `a\\|b, \"c\" d` | malformed |  |  |  |  |",
+                "| `a\\|b, \"c\" d` | unreadable |  |  |  |  |",
                 "",
                 "- `a|b, \"c\" d`: `no|where, really`",
             ]
         );
         assert_eq!(
             text(&rows).lines().skip(1).collect::<Vec<_>>(),
-            ["a|b, \"c\" d  malformed", "            no|where, really"]
+            ["a|b, \"c\" d  unreadable", "            no|where, really"]
         );
         let csv = csv(&rows);
         let (heads, record) = csv.split_once('\n').expect("there are two");

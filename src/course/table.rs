@@ -55,6 +55,8 @@ pub struct FileRuns {
     pub runs: u64,
     /// The recording of the first run that failed, or else of the first run.
     recording: Option<Recording>,
+    /// False if the file's text could not be had, for example because the file is missing.
+    is_readable: bool,
 }
 
 /// The progress of a table.
@@ -123,7 +125,11 @@ impl Table {
     /// # Errors
     /// If there are too many files.
     pub fn refuse(&mut self, name: &str, reason: &str) -> Result<(), ScenarioError> {
-        self.push(name, &Err(reason.to_owned()))
+        self.push(name, &Err(reason.to_owned()))?;
+        if let Some(line) = self.lines.last_mut() {
+            line.is_readable = false;
+        }
+        Ok(())
     }
 
     fn push(&mut self, name: &str, file: &Result<TestFile, String>) -> Result<(), ScenarioError> {
@@ -145,6 +151,7 @@ impl Table {
                 file: file.clone(),
                 outcomes: Vec::new(),
                 recording: None,
+                is_readable: true,
             });
         }
         Ok(())
@@ -269,7 +276,8 @@ impl FileRuns {
         let done = self.outcomes.len() as u64;
         let passed = self.outcomes.iter().filter(|it| it.passed()).count();
         let passed = match standing {
-            Standing::Malformed => "malformed".to_owned(),
+            Standing::Malformed if self.is_readable => "malformed".to_owned(),
+            Standing::Malformed => "unreadable".to_owned(),
             Standing::NotRun => "not run".to_owned(),
             Standing::Passed if self.runs == 1 => "yes".to_owned(),
             Standing::Failed if self.runs == 1 => "NO".to_owned(),
@@ -380,7 +388,7 @@ mod tests {
                 ("good", "reads log", "yes"),
                 ("good", "default", "yes"),
                 ("bad", "", "malformed"),
-                ("gone", "", "malformed"),
+                ("gone", "", "unreadable"),
             ]
         );
         assert_eq!(rows[0].cells.len(), 4);
