@@ -351,6 +351,19 @@ fn a_long_step_is_played_again_only_if_its_question_has_hidden_messages() {
 }
 
 #[test]
+fn the_answer_to_a_long_step_shows_the_commit_that_its_question_has_hidden() {
+    let restarts = "E crashes; E restarts; ".repeat(10);
+    let slides = split(&format!(
+        "replicas: A B C D E; A wins; begin here; A appends; A sends to B C; {restarts}? entry 1 is committed"
+    ));
+    let with_commit = slides
+        .iter()
+        .find(|slide| texts(slide).contains("|commit 1|"))
+        .unwrap();
+    assert!(!with_commit.is_unanswered && !with_commit.is_replay);
+}
+
+#[test]
 fn the_number_of_a_step_leaves_the_corner_to_the_arrows_of_reveal_js() {
     let story = played(&format!("{FIVE}; > One; A crashes; > Two"));
     let slides = deck(&story, SlideArea::REVEAL, SlidePaging::OnePerStep).slides;

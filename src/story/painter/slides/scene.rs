@@ -3,8 +3,10 @@
 //! A *scene* is one press of the clicker. A step is one scene, or two if it has questions: first without the answers,
 //! and then with them. An error is a last scene, which has no picture.
 
+use std::iter;
+
 use super::zoom::Ruler;
-use crate::story::painter::content::column::{self, CrossSection};
+use crate::story::painter::content::column::{self, Column, CrossSection};
 use crate::story::painter::content::sentences::{self, SlideParagraph};
 use crate::story::painter::content::{PictureSource, abridged, brief, prose};
 use crate::story::painter::drawing::Ink;
@@ -22,8 +24,8 @@ pub(super) struct Scene {
     /// The step, from 0. An error comes after the story's last step.
     pub step: usize,
     pub is_unanswered: bool,
-    /// True if the scene answers a question that has already shown all its messages.
-    pub repeats_messages: bool,
+    /// If the scene answers a question, this many of its first columns show nothing that the question has hidden.
+    pub repeated_columns: usize,
     /// The exchanges of messages.
     pub columns: Vec<SlideColumn>,
     /// The look of the replicas' lines at the end of the step. An error has none.
@@ -52,7 +54,7 @@ impl Scene {
         Self {
             step,
             is_unanswered: source.open_step.is_some(),
-            repeats_messages: false,
+            repeated_columns: 0,
             columns,
             end: Some(column::after_step(source, step)),
             paragraphs,
@@ -80,11 +82,10 @@ pub(super) fn all(painter: &Painter, ruler: &Ruler) -> Vec<Scene> {
     let mut scenes = Vec::new();
     for step in painter.chosen_steps() {
         let scene_of = |painter: &Painter| Scene::of_step(painter, ruler, step);
-        let mut repeats_messages = false;
+        let mut repeated_columns = 0;
         if !story.steps[step].questions.is_empty() {
             painter.with_answers_hidden(step, |hiding| {
-                repeats_messages =
-                    shows_all_messages(&hiding.source.story.steps[step], &story.steps[step]);
+                repeated_columns = count_repeated_columns(&hiding.source, &painter.source, step);
                 scenes.push(scene_of(hiding));
             });
         }
@@ -93,7 +94,7 @@ pub(super) fn all(painter: &Painter, ruler: &Ruler) -> Vec<Scene> {
             return scenes;
         }
         scenes.push(Scene {
-            repeats_messages,
+            repeated_columns,
             ..scene_of(painter)
         });
     }
@@ -101,7 +102,7 @@ pub(super) fn all(painter: &Painter, ruler: &Ruler) -> Vec<Scene> {
         scenes.push(Scene {
             step: story.steps.len(),
             is_unanswered: false,
-            repeats_messages: false,
+            repeated_columns: 0,
             columns: Vec::new(),
             end: None,
             paragraphs: vec![SlideParagraph::aside(&error, Ink::Danger)],
@@ -109,6 +110,29 @@ pub(super) fn all(painter: &Painter, ruler: &Ruler) -> Vec<Scene> {
         });
     }
     scenes
+}
+
+/// Counts a step's columns before the first one in which its questions hide something, such as the note `commit 1`.
+fn count_repeated_columns(
+    unanswered: &PictureSource,
+    answered: &PictureSource,
+    step: usize,
+) -> usize {
+    if !shows_all_messages(&unanswered.story.steps[step], &answered.story.steps[step]) {
+        return 0;
+    }
+    let pairs = iter::zip(
+        brief::columns(unanswered, step),
+        brief::columns(answered, step),
+    );
+    pairs
+        .take_while(|(before, after)| notes_in(&before.column).eq(notes_in(&after.column)))
+        .count()
+}
+
+fn notes_in(column: &Column) -> impl Iterator<Item = &str> {
+    let notes = column.annotations.iter().flat_map(|row| &row.notes);
+    notes.map(|note| note.words.as_str())
 }
 
 /// True if a step's questions hide none of its messages.

@@ -98,7 +98,7 @@ impl<'a> SlideWriter<'a> {
             slides.push(Slide {
                 step: scene.step,
                 is_unanswered: scene.is_unanswered,
-                is_replay: scene.repeats_messages && is_midway,
+                is_replay: is_midway && page.columns.end <= scene.repeated_columns,
                 svg: self.file(canvas, &drawing, &alt),
                 alt: alt.clone(),
             });
