@@ -259,7 +259,7 @@ fn each_panel_says_what_happened() {
         ),
         (
             "A wins; A appends 2 entries; B wins with C; B appends 1 entry; >; B -> A",
-            "deletes 1–2",
+            "deletes entries 1–2",
         ),
         ("A reboots", "crash; restart"),
         ("split B", "A, C | B"),

@@ -99,7 +99,7 @@ pub(super) fn explain_log_changes(list: &mut KeyList, scope: &LegendScope, colum
     if adds {
         list.add(KeySample::NewEntry, &sentence!(legend_new));
     }
-    // A lifeline has a note such as “deletes 2”.
+    // A lifeline has a note such as “deletes entry 2”.
     if deletes && !scope.has_lifelines {
         list.add_cell(CellStyle::StruckOut, &sentence!(legend_deleted));
     }

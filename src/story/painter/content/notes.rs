@@ -221,7 +221,8 @@ fn note_log(list: &mut NoteList, before: &ReplicaChange, after: &ReplicaChange) 
         } else {
             format!("{first}–{through}")
         };
-        list.add(Tone::Fault, sentence!(label_deletes, indexes));
+        let count = through - after.kept;
+        list.add(Tone::Fault, sentence!(label_deletes, indexes, count));
     }
     if after.snapshot != before.snapshot && after.snapshot > 0 {
         let index = after.snapshot;

@@ -3,7 +3,7 @@
 //! ```text
 //!            steps down        the notes: one line above the lifeline, and one below
 //! ━━━━━━━▸✓──[3]──⚠──────      the verdict at `turn_x`, then the term, then the signs
-//!            deletes 2
+//!            deletes entry 2
 //! ```
 //!
 //! The *verdict* is the tick or cross with which a receiver accepts or refuses a message. A row's notes, new term and

@@ -5,7 +5,7 @@
 //! |---|---|---|
 //! | a short one | `timeout` | |
 //! | a long one | its first half | its second half |
-//! | several | `commit 3 · steps down` | `deletes 4` |
+//! | several | `commit 3 · steps down` | `deletes entry 4` |
 
 use super::measure::note_font;
 use crate::story::painter::content::notes::LifelineNote;
