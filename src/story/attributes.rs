@@ -100,12 +100,18 @@ fn range(text: &str) -> Option<(usize, usize)> {
     (1 <= first && first <= last).then_some((first, last))
 }
 
-/// Reads a length such as `600` or `12.5cm`, if a picture can be that wide.
+/// Reads a length, if a picture can be that wide.
+fn width_in_pixels(text: &str) -> Option<i32> {
+    let allowed = PictureOptions::WIDTH_MIN..=PictureOptions::WIDTH_MAX;
+    length_in_pixels(text).filter(|width| allowed.contains(width))
+}
+
+/// Reads a length such as `600` or `12.5cm`.
 #[expect(
     clippy::cast_possible_truncation,
-    reason = "the cast saturates, and the result is checked"
+    reason = "the cast saturates, and the callers limit the result"
 )]
-fn width_in_pixels(text: &str) -> Option<i32> {
+pub fn length_in_pixels(text: &str) -> Option<i32> {
     let number = text.trim_end_matches(|sign: char| sign.is_ascii_alphabetic());
     let pixels_per_unit = match &text[number.len()..] {
         "" | "px" => 1.0,
@@ -116,7 +122,5 @@ fn width_in_pixels(text: &str) -> Option<i32> {
         _ => return None,
     };
     let number: f64 = number.parse().ok()?;
-    let width = (number * pixels_per_unit).round() as i32;
-    let allowed = PictureOptions::WIDTH_MIN..=PictureOptions::WIDTH_MAX;
-    allowed.contains(&width).then_some(width)
+    Some((number * pixels_per_unit).round() as i32)
 }

@@ -48,7 +48,7 @@ mod tokens;
 mod typos;
 mod wording;
 
-pub use attributes::attributes;
+pub use attributes::{attributes, length_in_pixels};
 pub use completion::completions;
 pub use doubt::StoryDoubt;
 pub use links::{is_link, link, open, unpacked};

@@ -167,6 +167,12 @@ class Warnings(DocumentTest):
         for slide, is_crowded in [
             (f"- Item\n\n{story()}", False),
             (f"{story()}::: notes\n{bullets}:::\n\n## Next\n\n{bullets}", False),
+            (f'{story()}<aside class="notes">\n\n{bullets}</aside>\n', False),
+            (f'<aside class="notes">\n\nHush\n\n</aside>\n\n{bullets}{story()}', True),
+            (f"{story()}::: notes\n{story() * 2}:::\n", False),
+            (f"::: r-stack\n{story() * 3}:::\n", False),
+            (f"![](icon.png){{height=20px}} ![](icon.png){{width=5mm}}\n\n{story()}", False),
+            (f"![](photo.png)\n\n{story()}", True),
             (bullets + story(), True),
             (columns("Left", bullets + story()), True),
         ]:

@@ -8,13 +8,14 @@
 //! *block* is a paragraph, a list or the like in pandoc's JSON, where each node is `{"t": TYPE, "c": CONTENT}`.
 
 use crate::notes::BlockKind;
-use crate::story::SlideArea;
+use crate::story::{SlideArea, length_in_pixels};
 use serde_json::Value;
 
 use super::code::{self, MarkedCode};
 use super::deck;
 use super::nodes::{self, Attributes};
 
+const SLIDE_HEIGHT: i32 = 720;
 pub(super) const CAPTION_HEIGHT: i32 = 56;
 /// A guess for an image or a drawing of the author's, whose size the filter does not know.
 const IMAGE_HEIGHT: i32 = 300;
@@ -123,8 +124,11 @@ fn height_needed(figure: &MarkedCode) -> i32 {
 
 /// Returns the height of everything in a node but our figures.
 fn text_height(node: &Value, width: i32, size: TextSize) -> i32 {
-    if is_latex_environment(node) || node["t"] == "Image" {
+    if is_latex_environment(node) {
         return IMAGE_HEIGHT;
+    }
+    if node["t"] == "Image" {
+        return image_height(node);
     }
     if !deck::is_visible(node) || MarkedCode::read(node).is_some() {
         return 0;
@@ -149,6 +153,14 @@ fn text_height(node: &Value, width: i32, size: TextSize) -> i32 {
         return height * 3 / 2 / column_count.max(1);
     }
     height
+}
+
+/// Returns the height that the author has given to an image, or else a guess.
+fn image_height(image: &Value) -> i32 {
+    let length = |name| length_in_pixels(&Attributes::of(image).take(name)?);
+    // A narrow image, such as an icon, is taken to be square.
+    let guess = length("width").unwrap_or(IMAGE_HEIGHT).min(IMAGE_HEIGHT);
+    length("height").unwrap_or(guess).clamp(0, SLIDE_HEIGHT)
 }
 
 /// True for raw LaTeX such as a drawing or a table.

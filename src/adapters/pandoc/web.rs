@@ -64,7 +64,8 @@ impl WebPage {
     /// Replaces our code blocks among blocks that lie below one another in an area.
     fn draw_blocks(&mut self, blocks: &mut [Value], mut area: SlideArea, drawer: &mut Drawer) {
         if drawer.target.has_fixed_web_slides() {
-            area = slide_room::for_each_figure(blocks, area, TextSize::REVEAL);
+            let shown = deck::taking_room_in_reveal(blocks);
+            area = slide_room::for_each_figure(&shown, area, TextSize::REVEAL);
         }
         for block in blocks {
             if block["t"] == "Div" && nodes::has_class(block, "columns") {
