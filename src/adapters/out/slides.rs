@@ -105,9 +105,13 @@ impl<'a> MarkdownDeck<'a> {
             if element.range.end > story.start {
                 return true;
             }
-            let written = &self.text[element.range.clone()];
-            opened += written.matches("<div").count();
-            closed += written.matches("</div").count();
+            // Code that only quotes a tag opens nothing.
+            for event in Parser::new(&self.text[element.range.clone()]) {
+                if let Event::Html(html) | Event::InlineHtml(html) = event {
+                    opened += html.matches("<div").count();
+                    closed += html.matches("</div").count();
+                }
+            }
         }
         opened > closed
     }
