@@ -14,6 +14,7 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
+use clap::builder::{PossibleValuesParser, TypedValueParser as _};
 
 use super::copy::{ForeignFiles, NotesCopy};
 use super::out::site::Site;
@@ -47,7 +48,7 @@ pub struct Options {
     #[arg(long, value_name = "CODE", value_parser = Language::parse, requires = "out")]
     lang: Option<Language>,
     /// With `slide`, give each step of a story its own slide, as for Marp [default: page].
-    #[arg(long, value_name = "page|slide", requires = "out")]
+    #[arg(long, value_parser = PossibleValuesParser::new(["page", "slide"]).try_map(|name| name.parse::<Layout>()), requires = "out")]
     layout: Option<Layout>,
     /// The pictures' colours, unless a block names its own. By default, they are dark if the reader's browser is.
     #[arg(long, value_parser = ["light", "dark"], requires = "out")]

@@ -8,8 +8,7 @@
 //! | `script = false` | no "Take over" | no "Take over" |
 //!
 //! The table holds for generators that publish the files of a folder, as mdBook and `VitePress` do. For others, there
-//! is
-//! only [`warn_unless_nearby`].
+//! is only [`warn_unless_nearby`].
 //!
 //! "Take over" is the button that turns a figure into a running cluster. The *tags* are our HTML elements, such as
 //! `<raft-cluster>`. A *generator* is the tool that builds the author's site.
