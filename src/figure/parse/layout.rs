@@ -2,6 +2,7 @@
 
 use raftarium_sentence::sentence;
 
+use super::line::{Line, is_log};
 use super::markup::{is_comment, is_rule};
 use super::names::{are_kin, is_label, stem};
 use super::tokens::{
@@ -87,14 +88,23 @@ pub(super) fn transposed(lines: &Lines) -> Option<Transposed> {
         logs[0].1 = format!("index: {} {}", indexes[0], indexes[0].saturating_add(1));
     }
     logs.extend(lines.iter().filter(|(_, text)| is_setting(text)).cloned());
+    let has_usual_titles = !corner.is_empty() && INDEX_NAMES.contains(&&*corner)
+        || HEADINGS.iter().any(|title| title.starts_with(&*family));
     Some(Transposed {
         lines: is_aligned
             .then_some(logs)
             .ok_or_else(|| error(*line, sentence!(not_aligned))),
         line: *line,
-        is_certain: !corner.is_empty() && INDEX_NAMES.contains(&&*corner)
-            || HEADINGS.iter().any(|title| title.starts_with(&*family)),
+        is_certain: has_usual_titles && !is_replica(heading),
     })
+}
+
+/// True for a name with a colon and a log, such as `a: empty, leader`, whose words would pass for a heading of names.
+fn is_replica(text: &str) -> bool {
+    let line = Line::split(text.trim_start());
+    // In `index: leader follower`, the roles are names.
+    let is_index = !line.is_quoted && INDEX_NAMES.contains(&&*keyword(&line.name));
+    line.has_colon && !is_index && is_log(line.rest)
 }
 
 /// Returns the cells of a line. Those between spaces have their positions.

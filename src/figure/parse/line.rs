@@ -130,22 +130,27 @@ impl Reader {
     }
 }
 
-/// Splits a log in square brackets from any text after them that is neither entries nor marks.
-pub(super) fn split_tail(log: &str) -> (&str, &str) {
-    let (entries, tail) = log.split_at(log.rfind(']').map_or(log.len(), |at| at + 1));
+/// True if a text holds nothing but entries and marks.
+pub(super) fn is_log(text: &str) -> bool {
     let mut row = Row {
         name: String::new(),
         log: None,
         crashed: false,
         leader: false,
     };
+    Reader::default().cells(text, &mut row).is_ok()
+}
+
+/// Splits a log in square brackets from any text after them that is neither entries nor marks.
+pub(super) fn split_tail(log: &str) -> (&str, &str) {
+    let (entries, tail) = log.split_at(log.rfind(']').map_or(log.len(), |at| at + 1));
     // A colon or a bar may belong to the next row, and dots stand for entries.
     let is_remark = log.starts_with('[')
         && tail.starts_with([' ', '\t', ','])
         && !has_any(tail, ":|[…")
         && !tail.contains("..")
         && !words(tail).next().is_some_and(begins_entry)
-        && Reader::default().cells(tail, &mut row).is_err();
+        && !is_log(tail);
     if is_remark {
         (entries, tail)
     } else {

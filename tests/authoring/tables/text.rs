@@ -123,6 +123,27 @@ fn names_stay_text() {
 }
 
 #[test]
+fn a_first_log_without_numbers_is_no_heading_above_numbered_replicas() {
+    for first in ["a: empty", "Server A: empty", "a: empty, crashed"] {
+        for second in ["1: empty, leader", "1: 1 1", "1: 1 1 2"] {
+            let text = format!("{first}\n{second}\n");
+            assert_eq!(table(&text).to_string(), text);
+        }
+    }
+    assert_eq!(table("Server A: / 1: 1 1").rows[0].name, "Server A");
+    assert_eq!(
+        table("slot: leader follower / 1 1 1 / 2 2 1"),
+        table("leader: 1 2 / follower: 1 1")
+    );
+    for heading in ["index: leader follower", "leader: follower:"] {
+        assert_eq!(
+            table(&format!("{heading} / 1: 1 1 / 2: 2 1")),
+            table("leader: 1 2 / follower: 1 1")
+        );
+    }
+}
+
+#[test]
 fn random_text_is_refused_or_survives_writing_and_answering() {
     let pieces = [
         "\na: ", "\nb:", "\n", " 1", " 1", " 2", "3", " ", ",", "|", "\t", "(", ")", "[", "\"",
