@@ -105,8 +105,11 @@ impl<'a> MarkdownDeck<'a> {
             if element.range.end > story.start {
                 return true;
             }
-            // Code that only quotes a tag opens nothing.
-            for event in Parser::new(&self.text[element.range.clone()]) {
+            // Code that only quotes a tag opens nothing. The range of indented code omits its first indent.
+            let start = self.text[..element.range.start]
+                .trim_end_matches([' ', '\t'])
+                .len();
+            for event in Parser::new(&self.text[start..element.range.end]) {
                 if let Event::Html(html) | Event::InlineHtml(html) = event {
                     opened += html.matches("<div").count();
                     closed += html.matches("</div").count();

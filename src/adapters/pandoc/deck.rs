@@ -118,35 +118,6 @@ pub(super) fn is_notes(block: &Value) -> bool {
     nodes::has_class(block, "notes")
 }
 
-/// Returns the blocks that take room in reveal.js, which has its own form of the speaker's notes, and stacks.
-pub(super) fn taking_room_in_reveal(blocks: &[Value]) -> Vec<Value> {
-    let mut kept = Vec::new();
-    let mut is_in_aside = false;
-    for block in blocks {
-        if block["t"] == "RawBlock" && block["c"][0] == "html" {
-            // pandoc makes a raw block of each tag of `<aside class="notes">`, and ordinary blocks of its contents.
-            let markup = block["c"][1].as_str().unwrap_or_default();
-            is_in_aside |= markup.starts_with("<aside") && markup.contains("notes");
-            is_in_aside &= !markup.contains("</aside>");
-        } else if !is_in_aside && !is_notes(block) {
-            kept.push(one_layer_of(block).unwrap_or(block).clone());
-        }
-    }
-    kept
-}
-
-/// The blocks of a stack lie on top of one another, so one stands for all. A block with a figure is preferred.
-fn one_layer_of(stack: &Value) -> Option<&Value> {
-    if !nodes::has_class(stack, "r-stack") {
-        return None;
-    }
-    let layers = nodes::blocks_of(stack);
-    layers
-        .iter()
-        .find(|layer| code::is_in(layer))
-        .or(layers.first())
-}
-
 /// False for the speaker's notes, a pause, and raw markup such as a comment.
 pub(super) fn is_visible(block: &Value) -> bool {
     if block["t"] == "RawBlock" {

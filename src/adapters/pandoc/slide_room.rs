@@ -95,6 +95,41 @@ pub(super) fn of_column(column: &Value, area: SlideArea) -> SlideArea {
     }
 }
 
+/// Returns the blocks that take room in reveal.js, which has stacks and its own form of the speaker's notes.
+pub(super) fn taking_room_in_reveal(blocks: &[Value], width: i32) -> Vec<Value> {
+    let mut kept = Vec::new();
+    let mut is_in_notes = false;
+    for block in blocks {
+        if block["t"] == "RawBlock" && block["c"][0] == "html" {
+            // pandoc makes a raw block of each tag of `<aside class="notes">`, and ordinary blocks of its contents.
+            let markup = block["c"][1].as_str().unwrap_or_default();
+            let mut words = markup.split([' ', '=', '"', '\'', '>']);
+            is_in_notes |= markup.starts_with("<aside") && words.any(|word| word == "notes");
+            is_in_notes &= !markup.contains("</aside>");
+        } else if !is_in_notes && !deck::is_notes(block) {
+            kept.push(part_taking_room(block, width));
+        }
+    }
+    kept
+}
+
+/// Reduces a `Div` to the blocks that take room. Any other block stays unchanged.
+fn part_taking_room(block: &Value, width: i32) -> Value {
+    if block["t"] != "Div" {
+        return block.clone();
+    }
+    let mut contents = taking_room_in_reveal(nodes::blocks_of(block), width);
+    if nodes::has_class(block, "r-stack") {
+        // The blocks of a stack lie on top of one another, so only the tallest counts.
+        let tallest = contents.into_iter().max_by_key(|layer| {
+            let figures: i32 = code::all_in(layer).iter().map(height_needed).sum();
+            figures + text_height(layer, width, TextSize::REVEAL)
+        });
+        contents = tallest.into_iter().collect();
+    }
+    nodes::div(&Attributes::of(block), &contents)
+}
+
 /// Divides the height that the text leaves equally among the figures. It is negative if the text alone is too tall.
 fn height_for_each_figure(blocks: &[Value], area: SlideArea, size: TextSize) -> i32 {
     let mut free = area.height;
@@ -128,7 +163,9 @@ fn text_height(node: &Value, width: i32, size: TextSize) -> i32 {
         return IMAGE_HEIGHT;
     }
     if node["t"] == "Image" {
-        return image_height(node);
+        // An icon lies within its line of text.
+        let height = image_height(node, width, size);
+        return if height > size.line_height { height } else { 0 };
     }
     if !deck::is_visible(node) || MarkedCode::read(node).is_some() {
         return 0;
@@ -156,11 +193,22 @@ fn text_height(node: &Value, width: i32, size: TextSize) -> i32 {
 }
 
 /// Returns the height that the author has given to an image, or else a guess.
-fn image_height(image: &Value) -> i32 {
-    let length = |name| length_in_pixels(&Attributes::of(image).take(name)?);
+fn image_height(image: &Value, width: i32, size: TextSize) -> i32 {
+    let length = |name, whole: i32| {
+        let text = Attributes::of(image).take(name)?;
+        if let Some(ems) = text.strip_suffix("em") {
+            // An em is roughly a line.
+            return Some(length_in_pixels(ems)?.saturating_mul(size.line_height));
+        }
+        length_in_pixels(&text).or_else(|| Some(whole * nodes::percent(&text)? / 100))
+    };
     // A narrow image, such as an icon, is taken to be square.
-    let guess = length("width").unwrap_or(IMAGE_HEIGHT).min(IMAGE_HEIGHT);
-    length("height").unwrap_or(guess).clamp(0, SLIDE_HEIGHT)
+    let guess = length("width", width)
+        .unwrap_or(IMAGE_HEIGHT)
+        .min(IMAGE_HEIGHT);
+    length("height", SLIDE_HEIGHT)
+        .unwrap_or(guess)
+        .clamp(0, SLIDE_HEIGHT)
 }
 
 /// True for raw LaTeX such as a drawing or a table.

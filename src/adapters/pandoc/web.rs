@@ -64,7 +64,7 @@ impl WebPage {
     /// Replaces our code blocks among blocks that lie below one another in an area.
     fn draw_blocks(&mut self, blocks: &mut [Value], mut area: SlideArea, drawer: &mut Drawer) {
         if drawer.target.has_fixed_web_slides() {
-            let shown = deck::taking_room_in_reveal(blocks);
+            let shown = slide_room::taking_room_in_reveal(blocks, area.width);
             area = slide_room::for_each_figure(&shown, area, TextSize::REVEAL);
         }
         for block in blocks {

@@ -98,7 +98,7 @@ fn a_story_that_breaks_the_columns_of_its_slide_gets_a_warning() {
     let block = story(TWO_STEPS);
     let notes = Notes::with(
         "a.md",
-        format!("<div>\n\n{block}\n</div>\n\nUse `<div>`.\n\n{block}"),
+        format!("<div>\n\n{block}\n</div>\n\nUse `<div>`:\n\n    <div>\n\n{block}"),
     );
     let output = notes.run("a.md --out out --layout slide", 0);
     assert!(stdout(&output).starts_with("a.md:3: warning: This story needs whole slides"));
