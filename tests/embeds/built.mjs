@@ -146,6 +146,9 @@ export async function presentsBuiltStory(browser, tools, site, plugin) {
       await page.keyboard.press("PageDown");
       await page.locator("#after.present .raft-current[data-step='3']").waitFor();
       await page.waitForFunction(() => document.querySelector("#after").scrollHeight <= Reveal.getConfig().height);
+      // This slide leaves its story too little room.
+      const messages = await page.consoleMessages();
+      assert.equal(messages.filter((message) => message.text().includes("a lecture hall needs")).length, 1);
       await page.goto(`${address}lecture.html?print-pdf`);
       await page.locator(".pdf-page").nth(4).waitFor();
       const printed = await page.locator(".raft-current").evaluateAll((frames) => frames.map(({ dataset }) => dataset.step));
