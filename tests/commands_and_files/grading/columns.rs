@@ -124,6 +124,24 @@ fn student_numbers_are_found_as_spreadsheets_and_keyboards_write_them() {
 }
 
 #[test]
+fn a_list_of_namesakes_below_an_unknown_heading_gives_no_points_to_another_namesake() {
+    let rows = [0, 1, 2, 3].map(|id| format!("710000{id},s{id}@example.edu,Wei Wang\n"));
+    let namesakes = format!("Tunnus,Posti,Nimi\n{}", rows.concat());
+    let others = "Name,Student number,Email\nWei Wang,7100008,w@example.edu\n";
+    let form = format!(
+        "Name,Student number,Email,Code\nWei Wang,7100001,s1@example.edu,{}\n",
+        solution(7_100_001)
+    );
+    let sheet = grade(&[
+        ("a.csv", others),
+        ("b.csv", &namesakes),
+        ("form.csv", &form),
+    ]);
+    assert_eq!(super::questions(&sheet).len(), 1, "{}", sheet.review());
+    assert!(!sheet.gradebook().contains(",10"), "{}", sheet.gradebook());
+}
+
+#[test]
 fn rows_about_the_assignments_are_named_and_are_no_students() {
     let list = "Last Name,First Name,Email Address,Quiz\nDatum,,,\n,,,\nPunkte,,,10\nCem,,,\nLee,Ann,ann@example.edu,\n";
     let sheet = grade(&[("list.csv", list), ("c/Ann Lee.txt", &solution(7_100_000))]);

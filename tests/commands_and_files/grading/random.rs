@@ -1,6 +1,6 @@
 //! Generated classes with namesakes, resubmissions, late folders, groups, strangers, and several lists and sheets.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 
 use raftarium::grading::{Grading, GradingOptions};
@@ -234,7 +234,12 @@ fn spread(
             tables[random.below(3)].push(row.clone());
         }
     }
-    let text = |rows: Vec<Vec<String>>| {
+    let text = |mut rows: Vec<Vec<String>>| {
+        // Below an unknown heading, a few names that recur may be the tutors'. The grader then asks the teacher.
+        let names: BTreeSet<_> = rows[1..].iter().map(|row| &row[0]).collect();
+        if names.len() < rows[1..].len().isqrt() {
+            rows[0][0] = "Name".into();
+        }
         let turn = random.below(3);
         let line = |mut row: Vec<String>| {
             row[..3].rotate_left(turn);
