@@ -11,7 +11,7 @@
 
 #![cfg(target_os = "linux")]
 
-use std::sync::Mutex;
+use std::process::Command;
 
 use raftarium_raft::ReplicaId;
 use raftarium_sim::Timeline;
@@ -26,8 +26,8 @@ const MEBIBYTE: u64 = 1024 * 1024;
 /// The memory budget of a world of five replicas and its history, with the default settings.
 const BUDGET_BYTES: u64 = 256 * MEBIBYTE;
 
-/// Makes the tests run one at a time, because they measure the memory of the whole process.
-static ALONE: Mutex<()> = Mutex::new(());
+/// The variable that names the only world which a child process runs.
+const ONLY_WORLD: &str = "RAFTARIUM_ONLY_WORLD";
 
 fn events() -> u64 {
     let asked = std::env::var("EVENTS").ok();
@@ -47,9 +47,8 @@ fn resident_bytes() -> u64 {
 }
 
 /// Runs a world as the page does at full speed, and returns the process's peak memory use in each tenth of
-/// the run. The figures may include memory left over from an earlier test.
+/// the run.
 fn run(name: &str, scenario: Scenario, events: u64) -> Vec<u64> {
-    let alone = ALONE.lock();
     scenario.validate().expect("a valid scenario");
     let mut timeline = Timeline::new(scenario, 7);
     let mut tenths = Vec::new();
@@ -73,15 +72,34 @@ fn run(name: &str, scenario: Scenario, events: u64) -> Vec<u64> {
         counters.committed_entries,
         timeline.weight(),
     );
-    drop(alone);
     tenths
 }
 
 /// Runs the scenario and asserts that its peak memory use stays within the budget.
 fn keeps_budget(name: &str, scenario: Scenario, events: u64) {
-    let tenths = run(name, scenario, events);
-    let most = tenths.iter().max().expect("there are ten");
-    assert!(*most <= BUDGET_BYTES, "{name}: {} MiB", most / MEBIBYTE);
+    let Ok(only_world) = std::env::var(ONLY_WORLD) else {
+        return run_in_own_process(name);
+    };
+    if only_world == name {
+        let tenths = run(name, scenario, events);
+        let most = tenths.iter().max().expect("there are ten");
+        assert!(*most <= BUDGET_BYTES, "{name}: {} MiB", most / MEBIBYTE);
+    }
+}
+
+/// Starts these tests again for one world. The allocator keeps freed memory for each thread, so in a shared process,
+/// the memory of earlier worlds would count too.
+fn run_in_own_process(name: &str) {
+    let output = Command::new(std::env::current_exe().expect("the tests have a file"))
+        .arg("--show-output")
+        .env(ONLY_WORLD, name)
+        .env_remove("RUST_TEST_NOCAPTURE")
+        .output()
+        .expect("the tests can be started");
+    let printed = String::from_utf8_lossy(&output.stdout);
+    assert!(output.status.success(), "{printed}");
+    let figures = printed.lines().find(|line| line.starts_with(name));
+    println!("{}", figures.expect("the world has run"));
 }
 
 fn at(at_us: u64, action: Action) -> TimedAction {
@@ -141,7 +159,7 @@ fn a_world_without_a_quorum_keeps_its_budget() {
             at(1_000_000, Action::crash(ReplicaId(3))),
             at(1_000_000, Action::crash(ReplicaId(4))),
         ];
-        keeps_budget("no quorum", scenario, events() / 2);
+        keeps_budget(&format!("no quorum, {reads:?}"), scenario, events() / 2);
     }
 }
 
