@@ -126,6 +126,11 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     // A gradebook has no room for remarks, so they go to the standard error. A failure to write them is
     // ignored.
     let _ = io::stderr().write_all(review.as_bytes());
+    let extension = options.out.as_deref().and_then(Path::extension);
+    if format == ResultsFormat::Text && extension.is_some_and(|it| it.eq_ignore_ascii_case("csv")) {
+        let hint = "the output is text; for a table, add --csv, or --points and --into";
+        let _ = writeln!(io::stderr(), "raftarium: {hint}");
+    }
     let (solved, all) = sheet.solved();
     Ok(Exit::clean_if(
         solved == all && sheet.questions().is_empty(),

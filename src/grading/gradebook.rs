@@ -1,6 +1,7 @@
 //! Writes the points into the teacher's table, in a form that the learning platform imports.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 use super::class::{Class, Source};
 use super::columns::TableKind;
@@ -23,7 +24,7 @@ const CANVAS_COLUMNS: [(&str, &str); 5] = [
     ("Section", "section sectionnames"),
 ];
 /// The last columns of the table that is made if the teacher has none.
-pub(super) const NEW_COLUMNS: [&str; 3] = ["Result", "Notes", "Code"];
+const NEW_COLUMNS: [&str; 3] = ["Result", "Notes", "Code"];
 /// The byte order mark, by which spreadsheets recognise UTF-8.
 pub(super) const BYTE_ORDER_MARK: &str = "\u{feff}";
 
@@ -40,6 +41,26 @@ pub(super) struct Target {
     /// True if the input is a Canvas quiz report, and the output is to be a file that Canvas's gradebook can
     /// import.
     converts_quiz: bool,
+}
+
+/// The layout of a table that the grader writes.
+pub(super) struct Layout {
+    pub(super) separator: char,
+    /// The index of the heading among the rows.
+    pub(super) heading: Option<usize>,
+    /// The columns that the grader computes.
+    pub(super) computed: Range<usize>,
+}
+
+impl Layout {
+    /// Returns the layout of a table of our own, which is computed from this column on.
+    pub(super) fn computed_from(column: usize) -> Self {
+        Self {
+            separator: ',',
+            heading: Some(0),
+            computed: column..usize::MAX,
+        }
+    }
 }
 
 impl Target {
@@ -193,6 +214,27 @@ impl Target {
         }
     }
 
+    /// Returns the layout of the table that [`write`](Self::write) returns.
+    pub(super) fn layout(&self, class: &Class) -> Layout {
+        let table = match class.main() {
+            Some(_) if self.converts_quiz => return Layout::computed_from(CANVAS_COLUMNS.len()),
+            Some(main) => &main.table,
+            None => return Layout::computed_from(1),
+        };
+        let added = table.width - usize::from(has_end_mark(table));
+        let computed = match (self.column, table.heading) {
+            (Some(column), _) => column..column + 1,
+            (None, Some(_)) => added..added + 1,
+            // Without a heading, an added column can't be distinguished from that of another homework.
+            (None, None) => 0..0,
+        };
+        Layout {
+            separator: table.separator,
+            heading: table.heading,
+            computed,
+        }
+    }
+
     /// Returns the teacher's table with the points filled in, and with only one row for each student. All
     /// other cells keep their exact text, unless a student has written a formula or a control character there.
     fn fill(&self, class: &Class, main: &Source, students: &[GradedStudent]) -> String {
@@ -219,9 +261,7 @@ impl Target {
         } else {
             BYTE_ORDER_MARK
         });
-        // Brightspace ends each row with “#”, and a new column has to come before that mark.
-        let has_end_mark = table.students().next().is_some()
-            && table.students().all(|row| row.cell(table.width - 1) == "#");
+        let has_end_mark = has_end_mark(table);
         let mut add = |mut cells: Vec<String>, value: Option<String>| {
             // Moodle would ignore a new column.
             if let Some(value) = value
@@ -324,6 +364,12 @@ impl Target {
         }
         text
     }
+}
+
+/// True if each row ends with “#”, as in Brightspace. A new column has to come before that mark.
+fn has_end_mark(table: &Table) -> bool {
+    table.students().next().is_some()
+        && table.students().all(|row| row.cell(table.width - 1) == "#")
 }
 
 /// Returns the cells for a student who is not in the main table. `entry` is their own row or first submission.

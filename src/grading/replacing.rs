@@ -1,19 +1,16 @@
-//! Decides whether the results may replace a file. The native command and the Node command both ask before any code
-//! is replayed.
+//! Decides whether the results may replace a file. The native command and the Node command both ask.
 //!
-//! The students' codes can't be made again, so a form must survive every slip. Earlier results may quote the same
-//! codes, and differ from the form only in having points.
+//! A table must keep every filled cell outside the columns that the command computes. Inputs and files with codes,
+//! which can't be made again, must also hold earlier results.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::class::Source;
-use super::columns::{Columns, TableKind};
 use super::files::{normalised, plain_text};
-use super::gradebook::{NEW_COLUMNS, Target};
-use super::points::Points;
-use super::sheet::{RESULT_COLUMNS, summary};
-use super::table::Table;
-use super::{Grading, GradingOptions, codes, lines, moodle};
+use super::gradebook::Layout;
+use super::sheet::summary;
+use super::table::{Row, Table};
+use super::{Grading, codes, lines};
 use crate::text::printable::printed;
 
 /// A form in which the results are written.
@@ -27,6 +24,18 @@ pub enum ResultsFormat {
     Gradebook,
     /// The results as data.
     Json,
+}
+
+/// The effect of writing the results over a file.
+enum Effect {
+    /// Only earlier results change.
+    RenewsResults,
+    /// The file is a table without results, and keeps all its cells.
+    OnlyAdds,
+    /// The file is a table, and would lose this cell.
+    Loses(String),
+    /// The file or the output is no table.
+    ReplacesAll,
 }
 
 impl Grading {
@@ -44,12 +53,12 @@ impl Grading {
     }
 
     /// Checks that the results may replace a file with these bytes, which the command reads under the paths `read_as`.
-    /// Call this after [`prepare`](Self::prepare).
+    /// Call this after [`prepare`](Self::prepare). It may replay the codes.
     ///
     /// # Errors
     /// Returns the reason why the file must stay.
     pub fn may_replace(
-        &self,
+        &mut self,
         format: ResultsFormat,
         read_as: &[String],
         bytes: &[u8],
@@ -58,58 +67,62 @@ impl Grading {
         let text = plain_text(bytes).unwrap_or_default();
         let held = intact_codes(&text);
         let paths: Vec<String> = read_as.iter().map(|path| normalised(path)).collect();
-        let is_table = matches!(format, ResultsFormat::Csv | ResultsFormat::Gradebook);
-        let table = if is_table && !looks_like_json(&text) {
-            Table::read(&lines::split(&text))
-        } else {
-            None
-        };
-        let is_results = has_own_layout(&text, !held.is_empty());
-        let target = Target::new(&self.class, self.replayer.exercise(), &self.options)
-            .map_err(|error| error.fault)?;
-        // A column that the teacher's table lacks counts even if all its points were left open.
-        let adds_column = target.column.is_none();
-        let is_filled = table.as_ref().is_some_and(|table| {
-            let column = table.column(&target.heading);
-            column.is_some_and(|column| {
-                is_graded(table, column) || adds_column && has_only_points(table, column)
-            })
-        });
         let main = self.class.main();
-        let added = main
-            .zip(table.as_ref())
-            .and_then(|(main, table)| added_columns(table, &main.table));
-        // Few students may have had points so far.
-        let is_same_class = match (&table, main, target.column) {
-            (Some(table), Some(main), Some(column)) => differs_only_in(column, table, &main.table),
-            _ => false,
-        };
-        let is_allowed = if paths.is_empty() {
-            // An earlier grading may have given its column another heading, or none.
-            is_results
-                || is_filled
-                || table.as_ref().is_some_and(is_graded_worksheet)
-                || added == Some(1)
-                    && table
-                        .as_ref()
-                        .is_some_and(|table| is_graded(table, table.width - 1))
-                || held.is_empty() && is_same_class
+        let list = main.filter(|main| is_list_in(main, &paths));
+        let extends_list = format == ResultsFormat::Gradebook && !text.is_empty() && list.is_some();
+        let old = if extends_list {
+            list.map(|list| list.table.clone())
         } else {
-            let is_extended = format == ResultsFormat::Gradebook
-                && !text.is_empty()
-                && main.is_some_and(|main| is_list_in(main, &paths));
-            // A folder or a pattern may include the last results. They must not be the only source of their codes.
-            let is_repeated = (is_results || is_filled && added == Some(adds_column.into()))
-                && (held.is_empty() || !held.is_disjoint(&self.codes_outside(&paths)));
-            is_extended || is_repeated
+            Table::read(&lines::split(&text))
         };
-        let reason = match (is_allowed, held.is_empty(), paths.is_empty()) {
-            (true, ..) => return Ok(()),
-            (_, false, _) => "the output would replace this file, which holds students' codes",
-            (_, _, false) => "the output would replace this input",
-            _ => "the output would replace this file, which does not hold earlier results",
+
+        let effect = if is_text_or_json_results(&text, !held.is_empty()) {
+            Effect::RenewsResults
+        } else {
+            self.effect_on(&text, old.as_ref(), format)?
         };
-        Err(reason.into())
+        // A folder or a pattern may include the last results. They must not be the only source of their codes.
+        let is_only_source =
+            !paths.is_empty() && !held.is_empty() && held.is_disjoint(&self.codes_outside(&paths));
+        let is_protected = !extends_list && (!held.is_empty() || !paths.is_empty());
+        let reason = match effect {
+            Effect::RenewsResults if !is_only_source => return Ok(()),
+            Effect::OnlyAdds if !is_protected => return Ok(()),
+            Effect::Loses(cell) if !is_protected => {
+                return Err(format!(
+                    "the output would lose this table's cell “{}”",
+                    printed(&cell)
+                ));
+            }
+            _ if !held.is_empty() => "this file, which holds students' codes",
+            _ if !paths.is_empty() => "this input",
+            _ => "this file, which does not hold earlier results of this kind",
+        };
+        Err(format!("the output would replace {reason}"))
+    }
+
+    /// Compares a file's text, and the table in it, with the results.
+    fn effect_on(
+        &mut self,
+        text: &str,
+        old: Option<&Table>,
+        format: ResultsFormat,
+    ) -> Result<Effect, String> {
+        if matches!(format, ResultsFormat::Text | ResultsFormat::Json) {
+            return Ok(Effect::ReplacesAll);
+        }
+        let sheet = self.finish().map_err(|error| error.fault)?;
+        let (written, layout) = if format == ResultsFormat::Csv {
+            (sheet.csv(), sheet.csv_layout())
+        } else {
+            (sheet.gradebook(), sheet.gradebook_layout())
+        };
+        let written = plain_text(written.as_bytes()).unwrap_or(written);
+        if written == text {
+            return Ok(Effect::RenewsResults);
+        }
+        let new = Table::rows_of(&lines::split(&written), layout.separator);
+        Ok(old.map_or(Effect::ReplacesAll, |old| compare(&old.rows, &new, &layout)))
     }
 
     /// Returns the codes in all files but these.
@@ -131,66 +144,81 @@ fn is_list_in(main: &Source, paths: &[String]) -> bool {
     main.is_class_list() && !main.table.has_codes() && paths.iter().any(is_source)
 }
 
-/// True if a text has a layout that only the results have, unlike a teacher's table with points.
-fn has_own_layout(text: &str, has_codes: bool) -> bool {
-    if looks_like_json(text) {
+/// True if a text holds results in one of the two formats that are no table.
+fn is_text_or_json_results(text: &str, has_codes: bool) -> bool {
+    if text.trim_start().starts_with('{') {
         let fields = [r#""own_seed":"#, r#""points_max":"#, r#""students":"#];
         return fields.iter().all(|field| text.contains(field));
     }
-    let heading = text.lines().next().unwrap_or_default();
     let last = text.lines().next_back().unwrap_or_default();
     let numbers: Vec<usize> = last
         .split(' ')
         .filter_map(|word| word.parse().ok())
         .collect();
-    heading.contains(&RESULT_COLUMNS.join(","))
-        || heading.contains(&NEW_COLUMNS.join(","))
-        || !has_codes
-            && matches!(numbers[..], [solved, all] if last == summary(solved, all).trim_end())
+    !has_codes && matches!(numbers[..], [solved, all] if last == summary(solved, all).trim_end())
 }
 
-fn looks_like_json(text: &str) -> bool {
-    text.trim_start().starts_with(['{', '['])
+/// Looks for each old row among the new ones. Rows and columns may move, but the cells of a row must stay together.
+fn compare(old: &[Row], new: &[Row], layout: &Layout) -> Effect {
+    let mut rows_with: BTreeMap<(usize, &str), Vec<&Row>> = BTreeMap::new();
+    for row in new {
+        for cell in filled_cells(row) {
+            rows_with.entry(cell).or_default().push(row);
+        }
+    }
+    let headings = layout.heading.and_then(|heading| new.get(heading));
+    let columns = new_columns(old, headings);
+    let mut effect = Effect::OnlyAdds;
+    for row in old {
+        let mut kept = Vec::new();
+        for (column, value) in filled_cells(row) {
+            match columns[column] {
+                None => return Effect::Loses(value.into()),
+                Some(column) if layout.computed.contains(&column) => effect = Effect::RenewsResults,
+                Some(column) => kept.push((column, value)),
+            }
+        }
+        // Beginning with the rarest cell keeps the time linear in the number of students.
+        kept.sort_by_key(|cell| rows_with.get(cell).map_or(0, Vec::len));
+        let rarest = kept.first().and_then(|cell| rows_with.get(cell));
+        let mut candidates = rarest.cloned().unwrap_or_default();
+        for (column, value) in kept {
+            candidates.retain(|candidate| candidate.cell(column) == value);
+            if candidates.is_empty() {
+                return Effect::Loses(value.into());
+            }
+        }
+    }
+    effect
 }
 
-/// True if each student's cell in a column is empty or holds points.
-fn has_only_points(table: &Table, column: usize) -> bool {
-    let mut cells = table.students().map(|row| row.cell(column));
-    cells.all(|cell| cell.is_empty() || Points::parse(cell).is_some())
+/// Returns the new position of each old column. Columns are matched by their headings, or else keep their positions.
+fn new_columns(old: &[Row], headings: Option<&Row>) -> Vec<Option<usize>> {
+    let width = old.iter().map(|row| row.cells.len()).max().unwrap_or(0);
+    let Some(headings) = headings else {
+        return (0..width).map(Some).collect();
+    };
+    let known: BTreeSet<&str> = filled_cells(headings).map(|(_, value)| value).collect();
+    let shared = |row: &&Row| {
+        filled_cells(row)
+            .filter(|(_, value)| known.contains(value))
+            .count()
+    };
+    let old_headings = old.iter().rev().max_by_key(shared);
+    // Columns with the same heading, or with none, are matched in their order.
+    let mut free: Vec<usize> = (0..headings.cells.len()).collect();
+    let find = |column| {
+        let heading = old_headings?.cell(column);
+        let found = free.iter().position(|new| headings.cell(*new) == heading)?;
+        Some(free.remove(found))
+    };
+    (0..width).map(find).collect()
 }
 
-/// True if a table begins with the rows of the main one, apart from the cells of one column.
-fn differs_only_in(column: usize, table: &Table, main: &Table) -> bool {
-    let mut pairs = table.rows.iter().zip(&main.rows);
-    table.width == main.width
-        && table.rows.len() >= main.rows.len()
-        && pairs.all(|(row, original)| {
-            (0..main.width).all(|other| other == column || row.cell(other) == original.cell(other))
-        })
-}
-
-/// True if at least half of the students have points in a column. In a form, only those with a code count.
-fn is_graded(table: &Table, column: usize) -> bool {
-    let is_form = table.has_codes();
-    let rows = table
-        .students()
-        .filter(|row| !is_form || row.line.has_code());
-    let (graded, open): (Vec<_>, Vec<_>) =
-        rows.partition(|row| Points::parse(row.cell(column)).is_some());
-    graded.len() >= open.len()
-}
-
-/// True for a Moodle worksheet that an earlier grading has filled, perhaps for another class.
-fn is_graded_worksheet(table: &Table) -> bool {
-    Columns::new(table, &GradingOptions::default()).kind == TableKind::MoodleWorksheet
-        && moodle::grade_column(table).is_some_and(|column| is_graded(table, column))
-}
-
-/// Returns the number of further columns, if a table has all columns of the main one.
-fn added_columns(table: &Table, main: &Table) -> Option<usize> {
-    let [own, original] = [table, main].map(|table| &table.rows[table.heading.unwrap_or(0)].cells);
-    let is_copy = original.iter().all(|cell| own.contains(cell));
-    table.width.checked_sub(main.width).filter(|_| is_copy)
+/// Returns the column and the value of each cell that is not empty.
+fn filled_cells(row: &Row) -> impl Iterator<Item = (usize, &str)> {
+    let cells = row.cells.iter().map(String::as_str).enumerate();
+    cells.filter(|(_, value)| !value.is_empty())
 }
 
 fn intact_codes(text: &str) -> BTreeSet<String> {

@@ -8,19 +8,17 @@ use serde::Serialize;
 
 use super::class::{Class, Source};
 use super::columns::{Columns, TableKind};
-use super::gradebook::{BYTE_ORDER_MARK, Target};
+use super::gradebook::{BYTE_ORDER_MARK, Layout, Target};
 use super::marker::Marker;
 use super::points::Points;
 use super::questions::{self, GradingQuestion};
 use super::student::{GradeStatus, GradedStudent};
+use super::table::Table;
 use super::{GradingOptions, copies};
 use crate::lesson::{Lesson, Replayed};
 use crate::sim::scenario::ScenarioError;
 use crate::text::decimal_seconds;
 use crate::text::printable::{no_formula, printed, record};
-
-/// The first columns that the table of results adds.
-pub(super) const RESULT_COLUMNS: [&str; 4] = ["solved", "seconds", "actions", "why not"];
 
 /// The results of a class, with one row for each student.
 #[derive(Clone, Debug)]
@@ -162,6 +160,23 @@ impl Sheet {
         self.remarks_with(&self.input_warnings)
     }
 
+    pub(super) fn csv_layout(&self) -> Layout {
+        Layout::computed_from(self.complete_table().map_or(1, |table| table.width))
+    }
+
+    pub(super) fn gradebook_layout(&self) -> Layout {
+        self.target.layout(&self.class)
+    }
+
+    /// Returns the main input table, if every student has a row in it.
+    fn complete_table(&self) -> Option<&Table> {
+        let main = self.class.main()?;
+        let mut students = self.report.students.iter();
+        students
+            .all(|student| student.row.is_some())
+            .then_some(&main.table)
+    }
+
     fn open(&self) -> Vec<&GradingQuestion> {
         let questions = self.report.questions.iter();
         questions
@@ -176,8 +191,7 @@ impl Sheet {
             tasks,
             ..
         } = &self.report;
-        let table = self.class.main().map(|main| &main.table);
-        let table = table.filter(|_| students.iter().all(|student| student.row.is_some()));
+        let table = self.complete_table();
         let has_notes = students.iter().any(|student| !student.notes.is_empty());
         let mut text = String::from(BYTE_ORDER_MARK);
         let mut add = |own: &[String], values: [&str; 10]| {
@@ -213,12 +227,11 @@ impl Sheet {
             ["the same as", "seed"]
         };
         let who = ["who".to_owned()];
-        let [solved, time, actions, why_not] = RESULT_COLUMNS;
         let headings = [
-            solved,
-            time,
-            actions,
-            why_not,
+            "solved",
+            "seconds",
+            "actions",
+            "why not",
             same,
             seed,
             "tasks solved",

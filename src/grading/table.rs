@@ -129,18 +129,23 @@ impl Table {
         self.students().any(|row| row.line.has_code())
     }
 
+    /// Splits each line into its cells.
+    pub(super) fn rows_of(lines: &[Line], separator: char) -> Vec<Row> {
+        // Use the byte 0xff as the record terminator, because it never occurs in UTF-8 and the lines are
+        // already split.
+        let mut reader = ReaderBuilder::new()
+            .delimiter(u8::try_from(separator).expect("each separator is ASCII"))
+            .terminator(Terminator::Any(0xff))
+            .build();
+        let rows = lines.iter().map(|line| split_row(&mut reader, line));
+        rows.collect()
+    }
+
     fn with_separator(lines: &[Line], separator: char) -> Option<Self> {
         if !lines.iter().any(|line| line.mended.contains(separator)) {
             return None;
         }
-        // Use the byte 0xff as the record terminator, because it never occurs in UTF-8 and the lines are
-        // already split.
-        let mut reader = ReaderBuilder::new()
-            .delimiter(u8::try_from(separator).ok()?)
-            .terminator(Terminator::Any(0xff))
-            .build();
-        let rows = lines.iter().map(|line| split_row(&mut reader, line));
-        let mut rows: Vec<Row> = rows.collect();
+        let mut rows = Self::rows_of(lines, separator);
         let heading = find_heading(&rows);
         let headings = heading.map(|index| rows[index].cells.clone());
         let last = rows.iter().rposition(|row| !row.line.is_blank());

@@ -72,7 +72,7 @@ impl ClassGrading {
         reason = "the bindings can't borrow a list of strings"
     )]
     pub fn reason_to_keep(
-        &self,
+        &mut self,
         bytes: &[u8],
         read_as: Vec<String>,
         is_csv: bool,

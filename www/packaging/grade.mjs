@@ -172,7 +172,12 @@ async function grade(
     stderr.write(results.review());
   } else {
     write(csv ? results.csv() : results.text());
-    if (csv) stderr.write(results.remarks());
+    if (csv) {
+      stderr.write(results.remarks());
+    } else if (out?.toLowerCase().endsWith(".csv")) {
+      const hint = "the output is text; for a table, add --csv, or --points and --into";
+      stderr.write(`raftarium: ${hint}\n`);
+    }
   }
   process.exitCode = report.solved === report.students.length && results.questions() === "" ? 0 : 1;
 }

@@ -116,6 +116,17 @@ fn only_force_replaces_a_file_that_the_option_could_not_have_written() {
 }
 
 #[test]
+fn text_in_a_csv_file_gets_a_hint() {
+    let folder = folder();
+    let hint = |line| stderr(&run(folder.path(), line)).contains("add --csv");
+    assert!(hint("grade codes.txt --out points.csv"));
+    assert!(!hint("grade codes.txt --out points.txt"));
+    let read = |name| fs::read(folder.path().join(name)).unwrap();
+    assert_eq!(read("points.csv"), read("points.txt"));
+    assert!(!hint("grade codes.txt --csv --out points.csv"));
+}
+
+#[test]
 fn a_dash_prints_exactly_the_file() {
     for line in cases().printed {
         let folder = folder();
