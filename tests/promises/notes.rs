@@ -1,14 +1,12 @@
-//! A copy that `notes . --out published` of commit 52f66c84 made, and the options that its blocks could have.
+//! The copies that `notes . --out published` of commits 52f66c84 and 363d0bf4 made, and the options that their
+//! blocks could have.
 
 use std::fs;
 use std::path::Path;
 
 use crate::program::{files_in, raftarium_in, stderr};
 
-const LECTURE: &str = concat!(
-    env!("CARGO_MANIFEST_DIR"),
-    "/tests/promises/saved/0.6.0/lecture"
-);
+const SAVED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/promises/saved");
 const STORY: &str = include_str!("saved/stories/questions.txt");
 
 fn publish(folder: &Path) {
@@ -27,17 +25,22 @@ fn picture(options: &str) -> String {
 
 #[test]
 fn an_earlier_copy_is_recognised_and_each_of_its_files_is_updated() {
+    assert_is_updated(&format!("{SAVED}/0.6.0/lecture"));
+    assert_is_updated(&format!("{SAVED}/0.7.0/lecture"));
+}
+
+fn assert_is_updated(saved: &str) {
     let folder = tempfile::tempdir().expect("a folder can be made");
     let copy = folder.path().join("published");
     fs::create_dir(&copy).unwrap();
-    for file in fs::read_dir(format!("{LECTURE}/published")).unwrap() {
+    for file in fs::read_dir(format!("{saved}/published")).unwrap() {
         let file = file.unwrap();
         fs::copy(file.path(), copy.join(file.file_name())).unwrap();
     }
     let before = files_in(&copy);
 
-    // The replica's name is in both pictures, and in the page's alternative text.
-    let lecture = fs::read_to_string(format!("{LECTURE}/lecture.md")).unwrap();
+    // The replica's name is in each picture, and in the page's alternative text.
+    let lecture = fs::read_to_string(format!("{saved}/lecture.md")).unwrap();
     fs::write(folder.path().join("lecture.md"), lecture.replace('B', "Z")).unwrap();
     publish(folder.path());
 

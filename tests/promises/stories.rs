@@ -101,5 +101,7 @@ fn marks_and_a_set_up_keep_their_steps() {
         { "step": 2, "replicas": ["A", "B", "C"] },
     ]);
     let earlier = serde_json::json!({ "error": null, "doubts": [], "marks": marks });
-    assert_prints("story", &format!("{FOLDER}/stories/marks.txt"), &earlier);
+    for file in ["stories/marks.txt", "0.7.0/marks.link"] {
+        assert_prints("story", &format!("{FOLDER}/{file}"), &earlier);
+    }
 }
