@@ -723,7 +723,7 @@ async function worksInOlderDevelopmentServer(browser, site) {
 async function worksWithoutBundler(browser, site) {
   const readme = readFileSync(join(site, "node_modules/raftarium/README.md"), "utf8");
   const tags = [...readme.matchAll(/```html(.*?)```/gs)].map(([, html]) => html);
-  writeFileSync(join(site, "readme.html"), `<!doctype html><meta charset="utf-8">${tags.join("")}`);
+  writeFileSync(join(site, "readme.html"), tags.join(""));
   const { page, complaints } = await open(browser, pathToFileURL(join(site, "readme.html")).href);
   await answers(page, "standalone.js");
   assert.deepEqual(complaints, []);

@@ -9,7 +9,7 @@ import { argv, env } from "node:process";
 import { fileURLToPath } from "node:url";
 import { build } from "vite";
 import { repositoryFields } from "./archives/repository.mjs";
-import { CONSTANTS } from "./constants.mjs";
+import { BYTE_ORDER_MARK, CONSTANTS } from "./constants.mjs";
 import { putCoreAndExample } from "./example.mjs";
 import { firstPicture } from "./first-picture.mjs";
 import { languageCodes } from "./languages/catalogue.mjs";
@@ -32,7 +32,7 @@ await putLight(folder);
 await script("src/app/embed/script.ts", "raftarium.js", "iife", [wasmInside()], folder);
 writeFileSync(
   join(folder, "raftarium.more.js"),
-  "// Empty: raftarium.js has everything. This file is for pages that name it.\n",
+  `${BYTE_ORDER_MARK}// Empty: raftarium.js has everything. This file is for pages that name it.\n`,
 );
 await script("src/app/embed/frame.ts", "embed.js", "iife", [], folder);
 copyFileSync(join(www, "packaging/embed.html"), join(folder, "embed.html"));

@@ -18,3 +18,6 @@ export const CONSTANTS = {
   __RAFTARIUM_VERSION__: JSON.stringify(read(new URL("../package.json", import.meta.url)).version),
   __RAFTARIUM_CLUSTER_SIZES__: JSON.stringify(["shipped", "shipped/flaws"].flatMap(clusterSizes)),
 };
+
+/** Without this mark, a browser reads a classic script in the encoding of its page or server. Modules are always UTF-8. */
+export const BYTE_ORDER_MARK = "\ufeff";

@@ -3,7 +3,7 @@
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "vite";
-import { CONSTANTS } from "./constants.mjs";
+import { BYTE_ORDER_MARK, CONSTANTS } from "./constants.mjs";
 import { languages } from "./languages/plugin.mjs";
 import { wasmGiven, workersInside } from "./plugins.mjs";
 import { words } from "./words.mjs";
@@ -27,7 +27,13 @@ export async function script(entry, file, format, plugins, into) {
     root: www,
     configFile: false,
     logLevel: "warn",
-    plugins: [words(), languages("single"), workersInside(), plugins],
+    plugins: [
+      words(),
+      languages("single"),
+      workersInside(),
+      plugins,
+      format === "iife" && markEncoding(),
+    ],
     worker: { plugins: () => [words(), wasmGiven()] },
     define: CONSTANTS,
     build: {
@@ -44,6 +50,19 @@ export async function script(entry, file, format, plugins, into) {
       },
     },
   });
+}
+
+/** Returns a plugin that begins each script with the byte order mark. @returns {import("vite").Plugin} */
+function markEncoding() {
+  return {
+    name: "raftarium-mark-encoding",
+    // The minifier would remove a banner that is only white space.
+    generateBundle(_, bundle) {
+      for (const output of Object.values(bundle)) {
+        if (output.type === "chunk") output.code = BYTE_ORDER_MARK + output.code;
+      }
+    },
+  };
 }
 
 /**

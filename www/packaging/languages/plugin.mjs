@@ -2,6 +2,7 @@
 
 import { createHash } from "node:crypto";
 import { env } from "node:process";
+import { BYTE_ORDER_MARK } from "../constants.mjs";
 import { PARTS } from "../split/plugin.mjs";
 import { compile, languageCodes, readCatalogue, TEXTS } from "./catalogue.mjs";
 import { prepareLanguage } from "./folder.mjs";
@@ -62,13 +63,9 @@ export function languages(build) {
   };
 }
 
-/** Returns the language file for the single files. It is ASCII, because a page on a disk may declare no encoding. */
+/** Returns the language file for the single files. */
 export function languageFile(/** @type {string} */ code, translations = compile(code)) {
-  const json = JSON.stringify(translations).replaceAll(
-    /[\u0080-\uffff]/g,
-    (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, "0")}`,
-  );
-  return `(globalThis.raftariumLanguages ??= {})["${code}"] = ${json};
+  return `${BYTE_ORDER_MARK}(globalThis.raftariumLanguages ??= {})["${code}"] = ${JSON.stringify(translations)};
 globalThis.dispatchEvent?.(new Event("raftariumLanguages"));
 `;
 }
