@@ -6,6 +6,7 @@ import { languages } from "./packaging/languages/plugin.mjs";
 import { laterJudge } from "./packaging/later-judge.mjs";
 import { lightFiles } from "./packaging/light.mjs";
 import { wasmGiven } from "./packaging/plugins.mjs";
+import { restOfSite } from "./packaging/serve/plugin.mjs";
 import { splitCore } from "./packaging/split/plugin.mjs";
 import { words } from "./packaging/words.mjs";
 
@@ -35,6 +36,7 @@ export default defineConfig(({ mode }) => ({
     firstPicture(),
     examplePage(),
     laterJudge(),
+    restOfSite(),
     // The first tier of checks has only the modules that `cargo xtask serve` builds.
     mode === "one-core"
       ? [preload("raftarium"), lightFiles(false)]

@@ -33,7 +33,11 @@ export function firstPicture({ inline = false } = {}) {
     },
     transformIndexHtml: {
       order: "post",
-      async handler(html, { bundle = {} }) {
+      async handler(html, { bundle = {}, path }) {
+        // The development server passes its other pages through here too.
+        if (path !== "/index.html") {
+          return html;
+        }
         if (!html.includes(MARKER)) {
           throw new Error(`index.html has no ${MARKER}`);
         }

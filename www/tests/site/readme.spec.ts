@@ -1,7 +1,10 @@
 /** The README's first command and its examples, as a newcomer uses them. */
 import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
+import { basename } from "node:path";
+import { env } from "node:process";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { createServer } from "vite";
+import { languageFile } from "../../packaging/languages/plugin.mjs";
 import { wasmInside } from "../../packaging/plugins.mjs";
 import { script } from "../../packaging/script.mjs";
 import {
@@ -42,6 +45,12 @@ test(
       await choose(cluster, "Crash");
       expect(await send(cluster, "get", { key: "colour" })).toBe("Answer: colour = blue");
       expect(await leaderOf(cluster)).not.toBe(first);
+
+      await page.getByRole("link", { name: "Manual" }).click();
+      await expect(page.getByRole("heading", { name: "Start here" })).toBeVisible();
+      const status = async (path: string) => (await fetch(new URL(path, page.url()))).status;
+      expect(await status("/player.html")).toBe(200);
+      expect(await status("/no-such-page")).toBe(404);
     } finally {
       await page.close();
       await server.close();
@@ -50,19 +59,32 @@ test(
 );
 
 test(
-  "the README's tags work offline from a disk, and so does an iframe",
+  "the README's tags work as typed, from a server and offline from a disk, and so does an iframe",
   { tag: "@journey" },
   async ({ page }, info) => {
     const readme = readFileSync(new URL("../../../README.md", import.meta.url), "utf8");
-    const examples = [...readme.matchAll(/```html(.*?)```/gs)].map(([, tags]) => tags);
+    const examples = [...readme.matchAll(/```html\r?\n(.*?)```/gs)].map(([, tags]) => tags);
     const file = info.outputPath("notes.html");
-    writeFileSync(file, `<!doctype html><meta charset="utf-8">${examples.join("")}`);
+    writeFileSync(file, examples.join(""));
     await script("src/app/embed/script.ts", "raftarium.js", "iife", [wasmInside()], info.outputDir);
+    // This server names no charset.
+    await page.route("http://127.0.0.1/*.*", (route) => {
+      const name = basename(route.request().url());
+      const contentType = name.endsWith(".js") ? "text/javascript" : "text/html";
+      return route.fulfill({ path: info.outputPath(name), contentType });
+    });
+    await page.goto("/notes.html");
+    expect(await page.evaluate(() => document.characterSet)).not.toBe("UTF-8");
+    await expect(page.locator("raft-cluster")).toContainText("1/10×");
+    await page.locator("raft-logs").scrollIntoViewIfNeeded();
+    await expect(page.locator("raft-logs")).toContainText("S2 and S3 can win");
+
     await page.context().setOffline(true);
     await page.goto(pathToFileURL(file).href);
 
     const cluster = page.locator("raft-cluster");
     await ready(cluster);
+    await expect(cluster).toContainText("1/10×");
     await speedUp(cluster, 1);
     await cluster.getByRole("button", { name: "Play", exact: true }).click();
     await expect(replica(cluster, /^R\d, leader/).first()).toBeAttached();
@@ -82,3 +104,24 @@ test(
     await expect(replica(framed, /^R\d, leader/).first()).toBeAttached();
   },
 );
+
+test("the other scripts and styles for a host's page name their encoding, or are ASCII", () => {
+  expect(languageFile("zh-Hans")[0]).toBe("\ufeff");
+  for (const name of ["figure.css", "stepper.js"]) {
+    const text = readFileSync(new URL(`../../../src/adapters/${name}`, import.meta.url), "utf8");
+    expect(text).not.toMatch(/\P{ASCII}/u);
+  }
+});
+
+test("a built page that is opened from a disk points to the single file", async ({
+  page,
+  complaints,
+}) => {
+  const site = env.RAFTARIUM_FIRST_TIER ? "dist-dev" : "dist";
+  await page.goto(new URL(`../../${site}/index.html#laboratory`, import.meta.url).href);
+  const link = page.getByRole("alert").getByRole("link");
+  await expect(link).toBeInViewport();
+  await expect(link).toHaveAttribute("href", "raftarium.html#laboratory");
+  // The browser reports the files that it refused.
+  complaints.splice(0);
+});

@@ -25,6 +25,18 @@ function showTooOld(): void {
   document.querySelector(".first-picture")?.replaceWith(reason);
 }
 
+/** Replaces the page with a link to the single file, because a browser loads neither modules nor our styles from a disk. */
+function showSingleFile(): void {
+  const link = document.createElement("a");
+  link.textContent = "raftarium.html";
+  link.href = `raftarium.html${location.search}${location.hash}`;
+  const [before = "", after = ""] = words.from_disk.split("{file}");
+  const reason = document.createElement("p");
+  reason.setAttribute("role", "alert");
+  reason.append(before, link, after);
+  document.body.replaceChildren(reason);
+}
+
 followAddress();
 classList.add("starting");
 if (!isTooOld()) {
@@ -48,6 +60,8 @@ document.addEventListener("DOMContentLoaded", () => {
     showTooOld();
   } else if (customElements.get("raft-cluster")) {
     window.removeEventListener("hashchange", followAddress);
+  } else if (location.protocol === "file:" && document.querySelector("script[type=module][src]")) {
+    showSingleFile();
   } else {
     classList.remove("starting");
   }
