@@ -2,7 +2,6 @@
 import { branchNameOf } from "../../src/base/text/branches.js";
 import { RaftNarrationPanel } from "../../src/cluster/panels/narration.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
-import { aimAtLeader, putBesideWaiting, putHere } from "../../src/model/core/requests.js";
 import { expect } from "../cluster.js";
 import { textIn } from "../rendered.js";
 import { test } from "./model.js";
@@ -15,7 +14,7 @@ test("a direct put is one sentence in the events, a step, its branch and a link"
   };
   lab.goTo(900_000);
   lab.goTo(500_000);
-  putHere(controller, 2);
+  controller.requests.putHere(2);
   lab.drawFrame();
   expectOnce(lab.journal);
   expectOnce(branchNameOf(controller.state.branches, 1));
@@ -41,12 +40,12 @@ for (const pauseUs of [0, 40_000, 1_300_000]) {
     for (const replica of [1, 3, 4]) {
       lab.apply({ crash: { replica } });
     }
-    aimAtLeader(lab.controller);
+    lab.controller.requests.aimAtLeader();
     void lab.controller.ask({ put: { key: "x", value: "1" } });
     for (const value of ["2", "3"]) {
       const untilUs = lab.view.now_us + pauseUs;
       lab.playUntil(() => lab.view.now_us >= untilUs);
-      expect(putBesideWaiting(lab.controller, { put: { key: "x", value } })).toBe(true);
+      expect(lab.controller.requests.putBesideWaiting({ put: { key: "x", value } })).toBe(true);
     }
     expect(lab.simulation.logCommands(2, 2, 9).filter(Boolean)).toEqual(["x=1", "x=2", "x=3"]);
     lab.apply({ restart: { replica: 1 } });
@@ -58,7 +57,7 @@ for (const pauseUs of [0, 40_000, 1_300_000]) {
 test("a put waits its turn if the others can elect a new leader", ({ lab }) => {
   lab.goTo(500_000);
   lab.apply({ isolate: { replica: 2 } });
-  aimAtLeader(lab.controller);
+  lab.controller.requests.aimAtLeader();
   void lab.controller.ask({ put: { key: "x", value: "1" } });
-  expect(putBesideWaiting(lab.controller, { put: { key: "x", value: "2" } })).toBe(false);
+  expect(lab.controller.requests.putBesideWaiting({ put: { key: "x", value: "2" } })).toBe(false);
 });

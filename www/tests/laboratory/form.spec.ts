@@ -80,7 +80,7 @@ test("stepping keeps the answer, also from a moment between two microseconds", a
 }) => {
   const cluster = await openElected(page);
   await call(cluster, ({ controller }) =>
-    controller.loop?.follow({ after: () => 500_000.5, endUs: 500_000 }),
+    controller.pace.follow({ after: () => 500_000.5, endUs: 500_000 }),
   );
   await expect
     .poll(() => call(cluster, ({ controller }) => controller.frame?.nowUs))

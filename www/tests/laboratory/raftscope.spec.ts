@@ -3,7 +3,6 @@
 import { unawareText } from "../../src/base/text/situation.js";
 import { menuFor } from "../../src/cluster/stage/menu-items.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
-import { aimAtLeader, misledTo } from "../../src/model/core/requests.js";
 import { button, embed } from "../arrangement/embed.js";
 import { call, clickOnStage, expect, view } from "../cluster.js";
 import { boxOf, overlap } from "../looks.js";
@@ -161,10 +160,10 @@ test("a step back keeps an earlier request waiting for its answer", async ({ lab
 test("the client's own menu overrides the form's choice of the leader", ({ lab }) => {
   wait(lab);
   lab.apply({ mislead: { client: 1, replica: 4 } });
-  expect(misledTo(lab.controller)).toBe(4);
-  aimAtLeader(lab.controller);
+  expect(lab.controller.requests.misledTo).toBe(4);
+  lab.controller.requests.aimAtLeader();
   lab.drawFrame();
-  expect(misledTo(lab.controller)).toBeUndefined();
+  expect(lab.controller.requests.misledTo).toBeUndefined();
 });
 
 test("a frame shows the speed, and one press shows Figure 2's variables beside the logs", async ({

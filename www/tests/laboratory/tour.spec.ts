@@ -1,7 +1,6 @@
 /** The user's own request, shown hop by hop. */
 import type { Operation, ReadMode } from "../../pkg/raftarium.js";
 import { RaftTour } from "../../src/cluster/controls/tour.js";
-import { aimAtLeader, putHere } from "../../src/model/core/requests.js";
 import { FIRST_SPEED } from "../../src/model/core/speed.js";
 import { tourPicture } from "../../src/model/describe/tour-picture.js";
 import { violations } from "../access/axe.js";
@@ -24,7 +23,7 @@ const HOPS_OF_PUT = [
 function begin(lab: Laboratory, scenario = "first-election"): void {
   lab.open(scenario, 500_000);
   lab.controller.speed = FIRST_SPEED;
-  aimAtLeader(lab.controller);
+  lab.controller.requests.aimAtLeader();
   lab.controller.play();
 }
 
@@ -128,7 +127,7 @@ test("a put in a minority says what it lacks, and time goes on", ({ lab }) => {
 
 test("“Put here” is followed up to its commit, because its client has left", ({ lab }) => {
   begin(lab);
-  putHere(lab.controller, 2);
+  lab.controller.requests.putHere(2);
   expect([...watch(lab).keys()]).toEqual(HOPS_OF_PUT.slice(1, -1));
 });
 

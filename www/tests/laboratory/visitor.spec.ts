@@ -3,7 +3,6 @@ import { MessageField, type Notice, type Operation } from "../../pkg/raftarium.j
 import { noticeText, noticeWeight } from "../../src/base/text/events/notices.js";
 import { RaftNow } from "../../src/cluster/panels/now.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
-import { aimAtLeader, putHere } from "../../src/model/core/requests.js";
 import { FIRST_SPEED } from "../../src/model/core/speed.js";
 import { expect } from "../cluster.js";
 import { textIn, textsIn } from "../rendered.js";
@@ -32,10 +31,10 @@ function actionsOf(
       expectTrueHop(lab);
     }
   };
-  controller.form = { takePut: () => ({ put: { key: "x", value: "direct" } }) };
+  controller.requests.form = { takePut: () => ({ put: { key: "x", value: "direct" } }) };
   return {
     put() {
-      aimAtLeader(controller);
+      controller.requests.aimAtLeader();
       lab.submit({ put: { key: "x", value: String(below(1000)) } });
       play(below(70));
     },
@@ -44,7 +43,7 @@ function actionsOf(
       lab.submit({ get: { key: "x" } }, below(2) ? { read_index: { followers: true } } : undefined);
       play(below(90));
     },
-    putHere: () => lab.view.leader && putHere(controller, lab.view.leader),
+    putHere: () => lab.view.leader && controller.requests.putHere(lab.view.leader),
     drop() {
       const [message] = lab.simulation.messages().slice(-MessageField.Stride);
       return message && controller.attempt({ drop: { message } });
@@ -69,7 +68,7 @@ function actionsOf(
 
 function expectTrueHop({ controller }: Laboratory): void {
   const hop = controller.state.tour?.hop;
-  const world = (controller.tour.replay?.run ?? controller.run)?.simulation;
+  const world = controller.shown.run?.simulation;
   if (!world || !hop || !("index" in hop)) {
     return;
   }

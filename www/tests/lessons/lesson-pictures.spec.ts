@@ -101,7 +101,7 @@ function faultsOfStores(cluster: JSHandle<RaftCluster>): Promise<string[]> {
     };
     // New colours make the stage draw its tables again.
     controller.refreshTheme();
-    stage.drawFrame(controller.frame);
+    stage.drawFrame();
     prototype.fillText = fillText;
     return (stage.layout?.replicas ?? []).flatMap(({ x, y, r }, at) => {
       const box = stage.layout?.storeBoxes?.[at] ?? { x: x - r, y: y - r, w: 2 * r, h: 2 * r };

@@ -2,7 +2,7 @@
 
 import type { Locator, Page } from "@playwright/test";
 import type { Question } from "../../src/features/guide/guide-state.js";
-import type { FrameLoop } from "../../src/model/core/world/frame-loop.js";
+import type { Pace } from "../../src/model/core/pace.js";
 import { call, expect, ready } from "../cluster.js";
 import { visit } from "../fixture/shared-tab.js";
 
@@ -24,10 +24,13 @@ export async function openScreen(page: Page, address = ""): Promise<Locator> {
 /** Makes the guide play ten times as far in each frame, for a test that looks only at its pauses. */
 export function hurry(cluster: Locator): Promise<void> {
   return call(cluster, ({ controller }) => {
-    const loop: FrameLoop = Object.getPrototypeOf(controller.loop);
-    const { follow } = loop;
-    loop.follow = function (flow) {
-      follow.call(this, flow && { endUs: flow.endUs, after: (us, ms) => flow.after(us, 10 * ms) });
+    const pace: Pace = Object.getPrototypeOf(controller.pace);
+    const { follow } = pace;
+    pace.follow = function (flow) {
+      follow.call(
+        this,
+        flow && { endUs: flow.endUs, after: (us, ms, speed) => flow.after(us, 10 * ms, speed) },
+      );
     };
   });
 }

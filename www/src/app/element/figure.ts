@@ -50,7 +50,8 @@ export class Figure implements ReactiveController {
   }
 
   #toSave(logsAlone: boolean): Still | undefined {
-    const { run, state } = this.#controller;
+    const { state } = this.#controller;
+    const { run } = state.shown;
     const { width = COLUMN_WIDTH, height } = (!logsAlone && this.#stage?.layout) || {};
     const parts = logsAlone ? LOGS_ALONE : this.#partsIn(state.sight);
     return run && stillOfRun(run, state, { parts, width, height, theme: themeAt(this.#host) });
@@ -73,7 +74,12 @@ export class Figure implements ReactiveController {
         const shown = { ...state, ...(isNew && sharing.stageAsLinked(state.source)) };
         const parts = (describe && stage.shown) || this.#partsIn(shown.sight);
         return asSvgElement(
-          stillOfRun(run, shown, { parts, describe, width, theme: this.#paperTheme() }),
+          stillOfRun(this.#controller.shown.run ?? run, shown, {
+            parts,
+            describe,
+            width,
+            theme: this.#paperTheme(),
+          }),
         );
       });
     } catch (error) {

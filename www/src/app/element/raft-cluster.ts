@@ -240,9 +240,9 @@ export class RaftCluster extends anyDocument(LitElement) {
     return this.#view?.controller.run;
   }
 
-  /** The state of the world in the last frame. */
+  /** The frame that was drawn last. While a request is replayed, it is an earlier moment than that of `simulation`. */
   get snapshot(): Frame | undefined {
-    return this.#view?.controller.frame;
+    return this.#view?.controller.shown.frame;
   }
 
   get inspected(): Subject | undefined {

@@ -77,7 +77,8 @@ export class Places {
     // The guide must close first, or it would take charge of the new cluster.
     await cluster.updateComplete;
     controller.guide.beginAt(0);
-    controller.set({ coursePage: undefined, guide: undefined, status: "" });
+    controller.set({ coursePage: undefined, guide: undefined });
+    controller.say("");
     this.open(this.#run ?? FIRST_SCENARIO);
     if (!this.#run && !controller.platform.prefersStillness()) {
       controller.play();

@@ -6,7 +6,7 @@ import { say } from "../../base/text/say.js";
 import type { State } from "../../model/core/state.js";
 
 /** Describes the leader's fetch, because that explains its victory, or else the latest fetch. */
-export function catchUpText({ run, frame }: State): string | undefined {
+export function catchUpText({ shown: { run, frame } }: State): string | undefined {
   if (run?.scenario.candidates_catch_up === false) {
     return undefined;
   }

@@ -18,8 +18,6 @@ import {
 } from "../../base/text/read-modes.js";
 import { say } from "../../base/text/say.js";
 import { NoWorldError } from "../../base/wasm/errors.js";
-import { PERSON } from "../../base/wasm/person.js";
-import { aimAtLeader, misledTo, putBesideWaiting } from "../../model/core/requests.js";
 import type { State } from "../../model/core/state.js";
 import { choiceField, select } from "../ui/fields.js";
 import { personIcon, restartIcon } from "../ui/icons.js";
@@ -70,14 +68,14 @@ export class RaftClientForm extends Part {
 
   override willUpdate(): void {
     if (this.isConnected) {
-      this.controller.form = this;
+      this.controller.requests.form = this;
     }
   }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback();
-    if (this.controller?.form === this) {
-      this.controller.form = undefined;
+    if (this.controller?.requests.form === this) {
+      this.controller.requests.form = undefined;
     }
   }
 
@@ -104,7 +102,7 @@ export class RaftClientForm extends Part {
     const request = this.#request();
     const put = () => this.#put();
     const adjusted =
-      (this.target ?? misledTo(this.controller)) !== undefined || this.reads !== "as_set";
+      (this.target ?? this.controller.requests.misledTo) !== undefined || this.reads !== "as_set";
     // A <form> would treat the menu's buttons as submit buttons.
     return html`<div role="form" aria-label=${controls.ask_the_cluster} ?data-adjusted=${adjusted} @input=${fitToText}>
       <b class="you">${personIcon}${words.you}</b>
@@ -182,12 +180,12 @@ export class RaftClientForm extends Part {
       <label title=${controls.at_about} @keydown=${keepKeys}>
         <span>${words.send_to}</span>
         ${select(
-          this.target ?? misledTo(this.controller),
+          this.target ?? this.controller.requests.misledTo,
           [[undefined, controls.at_any], ...targets],
           (target) => {
             this.target = target;
-            if (target === undefined && misledTo(this.controller)) {
-              aimAtLeader(this.controller);
+            if (target === undefined && this.controller.requests.misledTo) {
+              this.controller.requests.aimAtLeader();
             }
           },
         )}
@@ -238,20 +236,11 @@ export class RaftClientForm extends Part {
       return;
     }
     this.refusal = undefined;
-    if ("put" in operation && putBesideWaiting(this.controller, operation, this.target)) {
-      return;
-    }
-    if (this.target !== undefined) {
-      this.controller.attempt({ mislead: { client: PERSON, replica: this.target } });
-    } else if (!misledTo(this.controller)) {
-      aimAtLeader(this.controller);
-    }
-    const { controller } = this;
+    const { controller, target, hasStage } = this;
     const reads = "get" in operation ? this.#chosenReads() : undefined;
     this.unsent = operation;
     try {
-      const send = () => controller.ask(operation, reads);
-      await (this.hasStage ? controller.tour.follow(PERSON, send) : send());
+      await controller.requests.submit(operation, { target, reads, hasStage });
     } catch (error) {
       // After a move in time or to another run, the form shows that moment's request.
       if (!(error instanceof NoWorldError && controller.run)) {

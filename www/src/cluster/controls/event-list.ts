@@ -15,6 +15,7 @@ import { flawsText } from "../../base/text/flaws.js";
 import { clientName, replicaName, seconds, sentenceCase } from "../../base/text/names.js";
 import { joined, say } from "../../base/text/say.js";
 import type { Frame } from "../../model/core/session.js";
+import { shownJournal } from "../../model/core/shown.js";
 import type { EventFilter, State } from "../../model/core/state.js";
 import { Trace } from "../../model/core/time/trace.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
@@ -51,7 +52,7 @@ export class RaftEventList extends Part {
     announced: { state: true },
     folded: { type: Boolean },
   };
-  static override readonly draws = ["journal", "run", "frame", "eventFilter"] as const;
+  static override readonly draws = ["journal", "shown", "eventFilter"] as const;
   /**
    * True while another tab of the panels is selected. The journal is then hidden on screen, but its
    * events are still announced to screen readers and appear in a printout.
@@ -244,10 +245,13 @@ export class RaftEventList extends Part {
   }
 
   override render() {
-    const { journal, frame, eventFilter } = this.controller.state;
+    const { eventFilter } = this.controller.state;
+    const { frame } = this.controller.state.shown;
     const flaws = frame && flawsText(frame.view, this.controller.run);
     const caughtUp = catchUpText(this.controller.state);
-    const lines = eventFilter ? [] : journal.filter((line) => line.weight > 0);
+    const lines = eventFilter
+      ? []
+      : shownJournal(this.controller.state).filter((line) => line.weight > 0);
     return html`
       <header>
         <h2 id="heading">${words.what_happened}</h2>
@@ -279,7 +283,7 @@ export class RaftEventList extends Part {
   }
 
   #filters(eventFilter: EventFilter) {
-    const view = this.controller.state.frame?.view;
+    const view = this.controller.state.shown.frame?.view;
     const places = [
       ...(view?.replicas.map(({ id }) => [id, replicaName(id)] as const) ?? []),
       ...(view?.clients.map(({ id }) => [-id, sentenceCase(clientName(id))] as const) ?? []),
@@ -321,7 +325,7 @@ export class RaftEventList extends Part {
       this.#trace = trace;
       this.#sentences.clear();
     }
-    const last = trace.firstFrom((this.controller.frame?.nowUs ?? 0) + 1) - 1;
+    const last = trace.firstFrom((this.controller.shown.frame?.nowUs ?? 0) + 1) - 1;
     const sought = eventFilter.sought.trim().toLowerCase();
     const rows: { row: number; text: string }[] = [];
     for (let row = last; row >= Math.max(0, last - SEARCHED_MAX); row -= 1) {

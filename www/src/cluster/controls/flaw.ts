@@ -16,7 +16,7 @@ import { catchUpNote } from "./catch-up.js";
 
 export class RaftFlaw extends Part {
   static override properties = { explains: { attribute: false }, flawsOnly: { attribute: false } };
-  static override readonly draws = ["frame"] as const;
+  static override readonly draws = ["shown"] as const;
   /** True to include the flaw's explanation here, because no other part shows it. */
   declare explains: boolean;
   /** True if the lines around the stage report everything but flaws, which does not move the stage. */
@@ -45,7 +45,7 @@ export class RaftFlaw extends Part {
   ];
 
   override render() {
-    const view = this.controller.state.frame?.view;
+    const view = this.controller.state.shown.frame?.view;
     // There is room for only one warning. Prefer the broken rule, since it explains more.
     const note =
       view && (this.#flaws(view) ?? (this.flawsOnly ? undefined : strandedNote(this.controller)));
@@ -58,13 +58,13 @@ export class RaftFlaw extends Part {
   }
 
   #flaws(view: View) {
-    const text = flawsText(view, this.controller.run);
+    const text = flawsText(view, this.controller.state.shown.run);
     if (!text) {
       return undefined;
     }
     const { explains } = this;
     const bugs = [
-      ...bugsAmong(view.flaws, this.controller.run),
+      ...bugsAmong(view.flaws, this.controller.state.shown.run),
       ...furtherBugs(view).map(({ name }) => name),
     ];
     const effects = joined(
@@ -72,7 +72,7 @@ export class RaftFlaw extends Part {
       bugs.map((name) => ruleDescription(name).effect),
     );
     const only = view.flaws.length === 1 ? view.flaws[0] : undefined;
-    const idle = only && this.controller.state.run?.look((world) => world.idleText(only));
+    const idle = only && this.controller.state.shown.run?.look((world) => world.idleText(only));
     return html`<p role="note">
       <strong>${explains ? sentence(text) : text}</strong> ${explains ? effects : nothing}
       ${idle === undefined ? nothing : html`<br />${say(words.no_difference, { reason: worded(idle) })}`}
@@ -85,7 +85,7 @@ export class RaftFlaw extends Part {
  * “Why?” has the details.
  */
 export function strandedNote(controller: Controller) {
-  const all = controller.state.run?.look((world) => world.strandedFollowers()) ?? [];
+  const all = controller.state.shown.run?.look((world) => world.strandedFollowers()) ?? [];
   const [first] = all;
   if (!first) {
     return undefined;

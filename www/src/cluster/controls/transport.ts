@@ -11,7 +11,7 @@ import { PHONE, type WidthKind } from "../ui/styles/widths.css.js";
 
 export class RaftTransport extends Part {
   static override properties = { steps: { attribute: false }, width: { attribute: false } };
-  static override readonly draws = ["frame", "playing"] as const;
+  static override readonly draws = ["shown", "playing"] as const;
   /** True to offer single steps. */
   declare steps: boolean | undefined;
   /** A phone has no room for the time beside the timeline. */
@@ -69,7 +69,8 @@ export class RaftTransport extends Part {
 
   override render() {
     const { controller } = this;
-    const { frame, playing } = controller.state;
+    const { playing } = controller.state;
+    const { frame } = controller.state.shown;
     const button = (command: Command, icon: unknown) =>
       commandButton(command, controller, { icon, named: false });
     const play = commandButton(COMMANDS.play, controller, {

@@ -57,7 +57,7 @@ export class RaftMoreMenu extends Part {
 
   override render() {
     const { controller, has, alone } = this;
-    const time = say(words.time_now, { time: seconds(controller.state.frame?.nowUs ?? 0) });
+    const time = say(words.time_now, { time: seconds(controller.state.shown.frame?.nowUs ?? 0) });
     const hasTools = has.full || has.tabbed;
     const share = shareLines(controller);
     const lines = html`

@@ -52,7 +52,7 @@ export const timeLinesStyle = css`
 `;
 
 /** The state fields that `speedLine` and `timeLines` show. */
-export const TIME_FIELDS = ["frame", "span", "markKind", "speed", "slipping"] as const;
+export const TIME_FIELDS = ["shown", "span", "markKind", "speed", "slipping"] as const;
 
 export class RaftTimeMenu extends Part {
   static override readonly draws = TIME_FIELDS;
@@ -100,7 +100,7 @@ export class RaftTimeMenu extends Part {
 
   override render() {
     const { controller } = this;
-    const time = seconds(controller.state.frame?.nowUs ?? 0);
+    const time = seconds(controller.state.shown.frame?.nowUs ?? 0);
     const face = html`<b>${time}</b>${downIcon}`;
     return html`${speedLine(controller)}${menu(say(words.time_now, { time }), timeLines(controller), face)}`;
   }
@@ -129,7 +129,7 @@ export function speedLine(controller: Controller) {
 
 export function timeLines(controller: Controller) {
   const line = (command: Command) => commandLine(command, controller, { repeats: true });
-  const events = count(controller.state.frame?.view.events ?? 0);
+  const events = count(controller.state.shown.frame?.view.events ?? 0);
   const marks = (Object.keys(markNames()) as MarkKind[]).map((kind) => markLine(controller, kind));
   return html`${submenu(words.jump, marks)}
     ${[COMMANDS.step, COMMANDS.stepOverTicks].map(line)}

@@ -34,7 +34,7 @@ const pins = () =>
 
 export class RaftLegend extends Part {
   static override properties = { whole: { state: true } };
-  static override readonly draws = ["frame", "inspected", "colours", "offScreen"] as const;
+  static override readonly draws = ["shown", "inspected", "colours", "offScreen"] as const;
   static override shadowRootOptions = { ...Part.shadowRootOptions, delegatesFocus: true };
   /** True if all symbols are explained, and not only those on the stage. */
   declare private whole: boolean;
@@ -86,7 +86,8 @@ export class RaftLegend extends Part {
 
   /** Returns the symbols to explain, in the order of the legend. */
   #kinds(): readonly LegendKind[] {
-    const { frame, inspected, playing } = this.controller.state;
+    const { inspected, playing } = this.controller.state;
+    const { frame } = this.controller.state.shown;
     if (this.whole || !frame) {
       return LEGEND_KINDS;
     }

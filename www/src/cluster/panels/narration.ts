@@ -26,7 +26,7 @@ import { shared } from "../ui/styles/shared.css.js";
 const ACTIONS_MAX = 50;
 
 export class RaftNarrationPanel extends Part {
-  static override readonly draws = ["run", "frame", "branches", "failure"] as const;
+  static override readonly draws = ["shown", "branches", "failure"] as const;
 
   static override styles = [
     shared,
@@ -153,7 +153,8 @@ export class RaftNarrationPanel extends Part {
   }
 
   override render() {
-    const { run, frame, branches } = this.controller.state;
+    const { branches } = this.controller.state;
+    const { run, frame } = this.controller.state.shown;
     if (!run) {
       return nothing;
     }
@@ -182,14 +183,14 @@ export class RaftNarrationPanel extends Part {
   }
 
   #actionText(action: Action): string {
-    return keepPairs(actionText(action, this.controller.run?.scenario.timing?.tick_us));
+    return keepPairs(actionText(action, this.controller.state.shown.run?.scenario.timing?.tick_us));
   }
 
   #isChanged(run: RunningWorld): boolean {
     const { state } = this.controller;
     return (
       !mayNarrateRecording(state) &&
-      isChanged(run.interventionsUntil(state.frame?.view.events ?? 0))
+      isChanged(run.interventionsUntil(state.shown.frame?.view.events ?? 0))
     );
   }
 

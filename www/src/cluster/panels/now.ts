@@ -10,6 +10,7 @@ import { RESERVED } from "../../base/text/events/direct-puts.js";
 import { keepPairs, operationText, seconds } from "../../base/text/names.js";
 import { joined, say, translated } from "../../base/text/say.js";
 import { PERSON } from "../../base/wasm/person.js";
+import { shownJournal } from "../../model/core/shown.js";
 import { FIRST_SCENARIO, type State, type Tab } from "../../model/core/state.js";
 import {
   mayNarrateRecording,
@@ -28,7 +29,7 @@ export class RaftNow extends Part {
   static override properties = { tabbed: { attribute: false } };
   static override readonly draws = [
     "run",
-    "frame",
+    "shown",
     "journal",
     "branches",
     "inspected",
@@ -169,7 +170,8 @@ export class RaftNow extends Part {
 
 /** Returns the latest event once the reader has acted, in this visit or before a link was made. */
 function newsText(state: State): string | undefined {
-  const { run, frame, journal, branches } = state;
+  const { branches } = state;
+  const { run, frame } = state.shown;
   const done = (frame && run?.interventionsUntil(frame.view.events)) ?? [];
   const last = done.at(-1);
   if (!run || !frame || !last) {
@@ -190,13 +192,15 @@ function newsText(state: State): string | undefined {
     narrationSeed(run) === undefined &&
     typeof run.scenario.story !== "string" &&
     run.scenario.actions.some(({ at_us }) => at_us > last.at_us && at_us <= frame.nowUs);
-  const latest = resumes ? scenarioText(state) : journal.findLast(({ weight }) => weight > 0)?.text;
+  const latest = resumes
+    ? scenarioText(state)
+    : shownJournal(state).findLast(({ weight }) => weight > 0)?.text;
   const warning = overwriteText(run, done, frame.nowUs);
   return joined("sentences", [latest, warning]) || undefined;
 }
 
 /** Returns the current step of the scenario's own narration. */
-function scenarioText({ run, branches }: State): string | undefined {
+function scenarioText({ shown: { run }, branches }: State): string | undefined {
   const narration = run && narrationNow(run, branches?.shown);
   const text = narration
     ? (narration.steps[narration.came - 1]?.say ?? run.scenario.title)

@@ -27,7 +27,7 @@ import { shared } from "../ui/styles/shared.css.js";
 const MESSAGES_MAX = 60;
 
 export class RaftTable extends Part {
-  static override readonly draws = ["frame", "selected"] as const;
+  static override readonly draws = ["shown", "selected"] as const;
 
   static override styles = [
     shared,
@@ -67,7 +67,7 @@ export class RaftTable extends Part {
   ];
 
   override render() {
-    const { frame } = this.controller.state;
+    const { frame } = this.controller.state.shown;
     if (!frame) {
       return nothing;
     }

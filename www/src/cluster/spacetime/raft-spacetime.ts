@@ -125,7 +125,7 @@ export class RaftSpacetime extends Part {
   /** Requests a frame for the diagram alone, because nothing else changes during panning. */
   #redraw(): void {
     this.#surface.requestFrame(() => {
-      const { frame } = this.controller;
+      const { frame } = this.controller.shown;
       if (frame) {
         this.drawFrame(frame);
       }
@@ -202,7 +202,7 @@ export class RaftSpacetime extends Part {
 
   /** Returns the row on which the list is centred. */
   #middle(trace: Trace): number {
-    const nowUs = this.controller.frame?.nowUs ?? 0;
+    const nowUs = this.controller.shown.frame?.nowUs ?? 0;
     return this.selected ?? Math.max(0, trace.firstFrom(nowUs + 1) - 1);
   }
 
@@ -256,7 +256,7 @@ export class RaftSpacetime extends Part {
 
   #zoom(by: number, atUs?: number): void {
     const span = this.#shown();
-    const middle = atUs ?? this.controller.frame?.nowUs ?? (span.from_us + span.to_us) / 2;
+    const middle = atUs ?? this.controller.shown.frame?.nowUs ?? (span.from_us + span.to_us) / 2;
     this.#lengthUs = Math.min(
       Math.max(SPAN_MIN_US, (span.to_us - span.from_us) / by),
       Math.max(SPAN_FIRST_US, 1.1 * this.controller.time.endUs),
@@ -289,7 +289,7 @@ export class RaftSpacetime extends Part {
     if (this.#span) {
       return this.#span;
     }
-    const nowUs = this.controller.frame?.nowUs ?? 0;
+    const nowUs = this.controller.shown.frame?.nowUs ?? 0;
     const from_us = Math.max(0, nowUs - PAST_SHARE * this.#lengthUs);
     return { from_us, to_us: from_us + this.#lengthUs };
   }
@@ -364,7 +364,7 @@ export class RaftSpacetime extends Part {
     const picture = { trace, lanes, axis, sampler: this.#sampler, relations: this.#relations };
     const missing = this.#tiles.draw(brush, picture);
     drawTerms(brush, picture);
-    drawFrame(brush, picture, this.controller.frame?.nowUs ?? 0);
+    drawFrame(brush, picture, this.controller.shown.frame?.nowUs ?? 0);
     drawRing(brush, picture, this.selected, 3);
     drawRing(brush, picture, this.hovered?.row, 1.5);
     return missing;

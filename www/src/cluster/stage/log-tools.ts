@@ -13,7 +13,8 @@ import { pinIcon, rowsIcon, zoomInIcon, zoomOutIcon } from "../ui/icons.js";
  * scroll to hidden rows.
  */
 export function logTools(controller: Controller, stage: Stage | undefined, quiet = false) {
-  const { logs, frame } = controller.state;
+  const { logs } = controller.state;
+  const { frame } = controller.state.shown;
   if (!frame || !stage?.grid?.map) {
     return nothing;
   }

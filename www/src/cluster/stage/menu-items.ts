@@ -16,7 +16,6 @@ import { counted, joined, say, worded } from "../../base/text/say.js";
 import { findMessage, readMessages } from "../../base/wasm/in-flight.js";
 import { configurationOf, standingIn } from "../../base/wasm/membership.js";
 import { COMMANDS, type Command } from "../../model/core/commands.js";
-import { putHere } from "../../model/core/requests.js";
 import type { Frame } from "../../model/core/session.js";
 import type { State } from "../../model/core/state.js";
 import type { Subject } from "../../picture/scene/subject.js";
@@ -148,7 +147,7 @@ function shortcuts({ id: replica, status, role }: ReplicaView): MenuItem[] {
       controller.attempt({ restart: { replica } });
     }
   });
-  const request = item("request", (controller) => putHere(controller, replica));
+  const request = item("request", (controller) => controller.requests.putHere(replica));
   return status !== "running" ? [] : role === "leader" ? [reboot, request] : [reboot];
 }
 

@@ -9,10 +9,9 @@ import words from "../../../../src/text/en/status.json" with { type: "json" };
 import type { ReplicaView, StepSubject } from "../../../pkg/raftarium.js";
 import { inLanguageOf, loadLanguage } from "../../base/languages/languages.js";
 import { commandOf, spokenKeys } from "../../model/core/commands.js";
-import type { Frame } from "../../model/core/session.js";
 import type { State } from "../../model/core/state.js";
-import { framePicture, harmAt } from "../../model/describe/frame-picture.js";
-import { tourPicture } from "../../model/describe/tour-picture.js";
+import { harmAt } from "../../model/describe/frame-picture.js";
+import { pictureFor } from "../../model/describe/tour-picture.js";
 import { pointOn } from "../../picture/canvas/pixels.js";
 import type { Disc, Layout, Rect } from "../../picture/paint/layout.js";
 import type { StageParts } from "../../picture/paint/look.js";
@@ -54,7 +53,7 @@ export class RaftStage extends Part {
     drawn: { state: true },
   };
   static override readonly draws = [
-    "frame",
+    "shown",
     "playing",
     "selected",
     "opened",
@@ -135,8 +134,8 @@ export class RaftStage extends Part {
 
   /** The number of replicas. Without a frame, it is that of the last frame, or else the expected one. */
   get #size(): number {
-    const { frame, source } = this.controller;
-    return (frame?.view ?? this.drawing?.scene)?.replicas.length ?? expectedSize(source);
+    const { shown, source } = this.controller;
+    return (shown.frame?.view ?? this.drawing?.scene)?.replicas.length ?? expectedSize(source);
   }
 
   keepKind(keeps: boolean): void {
@@ -216,11 +215,10 @@ export class RaftStage extends Part {
   }
 
   /** Draws a frame. With reduced motion, a playing cluster is drawn at most once per `STILL_MS`. */
-  drawFrame(present: Frame): void {
-    const { state, tour } = this.controller;
-    const frame = tour.replay?.frame ?? present;
-    const run = tour.replay?.frame ? tour.replay.run : this.controller.run;
-    if (!run) {
+  drawFrame(): void {
+    const { state } = this.controller;
+    const { run, frame } = this.controller.shown;
+    if (!run || !frame) {
       return;
     }
     const nowMs = performance.now();
@@ -232,8 +230,7 @@ export class RaftStage extends Part {
     if (frame.view.replicas.length !== this.#fitted) {
       this.#fit();
     }
-    const describe =
-      this.director?.describe ?? (tour.pacer ? tourPicture(tour.pacer) : framePicture);
+    const describe = this.director?.describe ?? pictureFor(this.controller);
     const setting = { parts: this.shown, reducedMotion: this.#motion.matches };
     const { scene, look } = describe(this.controller, run, frame, setting);
     this.#stage?.draw(scene, {
@@ -264,7 +261,8 @@ export class RaftStage extends Part {
   }
 
   override render() {
-    const { frame, playing, selected, run } = this.controller.state;
+    const { playing, selected } = this.controller.state;
+    const { run, frame } = this.controller.state.shown;
     const { director, drawing } = this;
     const majorities = drawing?.scene.majorities;
     const overlays = drawing && director?.overlayText(drawing.scene);
@@ -347,7 +345,7 @@ export class RaftStage extends Part {
   };
   readonly #place = (subject: Subject) => this.#stage?.place(subject);
   #turnTo(subject: Subject): void {
-    if (subject.kind === "message" && this.controller.tour.replay) {
+    if (subject.kind === "message" && this.controller.shown.isReplay) {
       // The message has long arrived, so there is nothing to do to it.
       this.controller.pause();
     } else if (subject.kind === "replica" && this.controller.state.splitting) {
@@ -360,7 +358,7 @@ export class RaftStage extends Part {
   }
   /** Returns the visible log entries, in the order in which the keyboard steps through them. */
   readonly #entries = (): Item[] => {
-    const { frame, run } = this.controller.state;
+    const { frame, run } = this.controller.state.shown;
     const { grid, scene } = this.#stage?.drawing ?? {};
     return frame && run && grid && scene ? entryItems(grid, scene, frame.view, run.details) : [];
   };
@@ -400,12 +398,12 @@ export class RaftStage extends Part {
 
   #tooltip() {
     const hovered = this.hovered ?? (this.pointed?.kind === "entry" ? this.pointed : undefined);
-    const { opened, frame, run } = this.controller.state;
+    const { opened, shown } = this.controller.state;
+    const { frame, run } = shown;
     if (!hovered || opened || !frame || !run || (this.plain && hovered.kind !== "entry")) {
       return nothing;
     }
-    const { replay } = this.controller.tour;
-    const text = hoverText(hovered, replay?.frame ?? frame, replay?.frame ? replay.run : run);
+    const text = hoverText(hovered, frame, run);
     const place = this.#stage?.place(hovered);
     if (!text || !place) {
       return nothing;

@@ -47,7 +47,7 @@ export class RaftScrubber extends Part {
   static override properties = { pointed: { state: true } };
   static override readonly draws = [
     "offScreen",
-    "frame",
+    "shown",
     "branches",
     "span",
     "colours",
@@ -177,11 +177,12 @@ export class RaftScrubber extends Part {
 
   override updated(): void {
     this.#look();
-    this.#showNow(this.controller.frame?.nowUs ?? 0);
+    this.#showNow(this.controller.shown.frame?.nowUs ?? 0);
   }
 
   override render() {
-    const { frame, branches } = this.controller.state;
+    const { branches } = this.controller.state;
+    const { frame } = this.controller.state.shown;
     const nowUs = frame?.nowUs ?? 0;
     const endUs = this.controller.time.endUs;
     const { pointed } = this;
@@ -214,7 +215,7 @@ export class RaftScrubber extends Part {
   }
 
   #valueText(nowUs: number, endUs: number): string {
-    const { frame } = this.controller.state;
+    const { frame } = this.controller.state.shown;
     const replicas = [...(frame?.view.replicas ?? [])].sort((a, b) => b.term - a.term);
     const leaders = replicas.filter(
       ({ status, role }) => status === "running" && role === "leader",
@@ -385,7 +386,7 @@ export class RaftScrubber extends Part {
     }
     const span = this.#span();
     const length = span.to_us - span.from_us;
-    const nowUs = this.#wantedUs ?? this.controller.frame?.nowUs ?? 0;
+    const nowUs = this.#wantedUs ?? this.controller.shown.frame?.nowUs ?? 0;
     const steps: Record<string, number> = {
       ArrowLeft: nowUs - length * STEP,
       ArrowDown: nowUs - length * STEP,

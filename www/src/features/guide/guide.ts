@@ -7,7 +7,8 @@
 import assigned from "../../../../src/text/en/exercise.json" with { type: "json" };
 import { slowTimersText, withRemedy } from "../../base/text/situation.js";
 import type { Did } from "../../model/core/activity.js";
-import type { Controller, GuideListener } from "../../model/core/controller.js";
+import type { Controller } from "../../model/core/controller.js";
+import type { GuideListener } from "../../model/core/modules.js";
 import type { Frame } from "../../model/core/session.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { Attempt } from "./attempt.js";
@@ -88,7 +89,7 @@ export class Guide implements GuideListener {
     // lesson's timers, since an element with few controls has no other line for that.
     const { frame, run } = this.#controller;
     const slow = frame && run ? slowTimersText(frame.view, run.scenario.timing.tick_us) : "";
-    this.#controller.set({ status: withRemedy(slow) });
+    this.#controller.say(withRemedy(slow));
     this.#playback.forgetTries(false);
     this.#attempt.stop();
     this.#controller.pause();

@@ -4,8 +4,8 @@
  */
 import type { StoryMoment, Violation } from "../../../pkg/raftarium.js";
 import type { Controller } from "../../model/core/controller.js";
+import type { Stretch } from "../../model/core/pace.js";
 import { goOn } from "../../model/core/world/copies.js";
-import type { Flow } from "../../model/core/world/frame-loop.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { freeSpeed, type Pace, SLOT_US, Traffic } from "./pace.js";
 
@@ -89,9 +89,9 @@ export class Playback {
   }
 
   /** Plays to the end of a stretch, and pauses there. */
-  follow(flow: Flow): void {
+  follow(stretch: Stretch): void {
     this.#controller.play();
-    this.#controller.loop?.follow(flow);
+    this.#controller.pace.follow(stretch);
   }
 
   /**

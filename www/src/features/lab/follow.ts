@@ -155,7 +155,9 @@ export class Follow<Name extends keyof Reports> implements ReactiveController {
       return undefined;
     }
     return this.#run?.look((world) => {
-      const { shown: id, now: shown, branches } = world.branches();
+      const { shown: id, now, branches } = world.branches();
+      // A replay shows an earlier moment of the same branch.
+      const shown = this.#part.controller.state.shown.run?.now ?? now;
       const { end = shown, interventions } = branches.find((it) => it.id === id) ?? {};
       const before = this.#known;
       this.#known = { branch: `${id} ${interventions}`, moments: JSON.stringify([shown, end]) };

@@ -13,7 +13,6 @@ import type { Controller } from "./controller.js";
 import { ZOOM_MAX, ZOOM_MIN } from "./log-window.js";
 import { nextSpeed } from "./speed.js";
 import type { State } from "./state.js";
-import { stepBack, stepBackVisibly, stepForwards } from "./time/steps.js";
 
 export interface Command {
   /**
@@ -56,11 +55,11 @@ export const COMMANDS = {
   },
   nextChange: {
     ...named("next_change"),
-    run: (controller) => stepForwards(controller, "visible"),
+    run: (controller) => controller.steps.forwards("visible"),
   },
   previousChange: {
     ...named("previous_change"),
-    run: stepBackVisibly,
+    run: (controller) => controller.steps.backVisibly(),
   },
   step: {
     ...named("step", "."),
@@ -72,7 +71,7 @@ export const COMMANDS = {
   },
   stepBack: {
     ...named("step_back", ","),
-    run: stepBack,
+    run: (controller) => controller.steps.back(),
   },
   previousMark: {
     keys: ["["],

@@ -1,7 +1,7 @@
 /** Scrolls and zooms the logs. */
 
 import { FOLLOWING, type LogWindow } from "../../picture/paint/look.js";
-import type { Controller } from "./controller.js";
+import type { Uses } from "./modules.js";
 
 export const ZOOM_MIN = 0.4;
 export const ZOOM_MAX = 2.5;
@@ -18,13 +18,15 @@ export interface LogsInSight {
   readonly rowsAway: number;
 }
 
+type Needs = Uses<"store" | "live">;
+
 export class LogScroller {
   /** The part of the logs that the stage drew last. */
   inSight: LogsInSight = { first: 1, columns: 1, last: 0, rows: 0, rowsAway: 0 };
-  readonly #controller: Controller;
+  readonly #uses: Needs;
 
-  constructor(controller: Controller) {
-    this.#controller = controller;
+  constructor(uses: Needs) {
+    this.#uses = uses;
   }
 
   /**
@@ -46,7 +48,7 @@ export class LogScroller {
 
   /** Multiplies the width of the entries by a factor. */
   zoom(by: number): void {
-    const zoom = Math.min(ZOOM_MAX, Math.max(ZOOM_MIN, this.#controller.state.logs.zoom * by));
+    const zoom = Math.min(ZOOM_MAX, Math.max(ZOOM_MIN, this.#uses.store.state.logs.zoom * by));
     this.#show({ zoom: Math.abs(zoom - 1) < 0.05 ? 1 : zoom });
   }
 
@@ -55,17 +57,18 @@ export class LogScroller {
    * changed.
    */
   scroll(by: number): boolean {
-    const { row } = this.#controller.state.logs;
+    const { row } = this.#uses.store.state.logs;
     const next = Math.max(0, Math.min(row + by, this.inSight.rowsAway));
     this.#show({ row: next });
     return next !== row;
   }
 
   #show(change: Partial<LogWindow>): void {
-    const next = { ...this.#controller.state.logs, ...change };
+    const { store, live } = this.#uses;
+    const next = { ...store.state.logs, ...change };
     // The default window is always the `FOLLOWING` object, so it can be compared by identity.
     const usual = next.first === undefined && next.zoom === 1 && next.row === 0;
-    this.#controller.set({ logs: usual ? FOLLOWING : next });
-    this.#controller.redraw();
+    store.set({ logs: usual ? FOLLOWING : next });
+    live.loop?.redraw();
   }
 }

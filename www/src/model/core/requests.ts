@@ -1,13 +1,16 @@
-/** Sends requests to a chosen replica. They consist of ordinary actions, so links and files replay them. */
+/** Every way to send a request. Those to a chosen replica consist of ordinary actions, so links and files replay them. */
 import words from "../../../../src/text/en/status.json" with { type: "json" };
-import type { Operation, ReplicaView } from "../../../pkg/raftarium.js";
+import type { Answer, Operation, ReadMode, ReplicaView } from "../../../pkg/raftarium.js";
 import { directPutText, RESERVED } from "../../base/text/events/direct-puts.js";
 import { operationText, withoutStop } from "../../base/text/names.js";
 import { say } from "../../base/text/say.js";
 import { reachesMajority } from "../../base/text/waiting.js";
+import { errorText } from "../../base/wasm/errors.js";
 import { readMessages } from "../../base/wasm/in-flight.js";
+import { plain } from "../../base/wasm/load.js";
 import { PERSON } from "../../base/wasm/person.js";
-import type { Controller } from "./controller.js";
+import type { By } from "./activity.js";
+import type { Uses } from "./modules.js";
 import type { RunningWorld } from "./world/running-world.js";
 
 /** The key of the numbered commands, which an element without a form sends. */
@@ -15,88 +18,202 @@ const KEY = "n";
 /** Clients are added in batches, because each addition restarts the workload. */
 const BATCH = 50;
 
-/** Hands the form's put to a replica. */
-export function putHere(controller: Controller, replica: number): void {
-  const { form } = controller;
-  const put = form?.takePut();
-  if (put || !form) {
-    requestAt(controller, replica, put);
-  }
+interface Choices {
+  /** The replica that gets the request. By default, the leader gets it. */
+  readonly target?: number | undefined;
+  readonly reads?: ReadMode | undefined;
+  /** False if the element has no stage on which to follow the request. */
+  readonly hasStage?: boolean;
 }
 
-/**
- * Hands a new command to a replica at once. Its client is outside the workload and leaves after sending,
- * because a retry could append a second entry, or bring back one that was overwritten.
- */
-function requestAt(controller: Controller, replica: number, put?: Operation): void {
-  controller.withWorld((run) => {
-    const branch = run.call("branches").shown;
-    const { clients, workload } = run.call("view");
-    const last = Math.max(clients.at(-1)?.id ?? PERSON, RESERVED);
-    const client = last + 1;
-    const aim = { mislead: { client, replica } };
-    if (run.call("refusal", aim) !== undefined) {
-      // Only a larger workload adds clients, and they remain when it shrinks again.
-      const larger = { ...workload, clients: Math.ceil(last / BATCH) * BATCH };
-      run.call("apply", { set_workload: { workload: larger } });
-      run.call("apply", { set_workload: { workload } });
-    }
-    run.call("apply", aim);
-    const operation = put ?? { put: { key: KEY, value: String(countNumbered(run) + 1) } };
-    if (
-      controller.tour.follow(client, () =>
-        controller.attempt({ request: { client, operation } }),
-      ) &&
-      controller.attemptQuietly({ leave: { client } })
-    ) {
-      deliverRequest(controller, client, replica);
-    }
-    // A new branch would be named after its first action, which only prepares the client.
-    const { shown } = run.call("branches");
-    if (shown !== branch) {
-      controller.time.rename(shown, withoutStop(directPutText({ replica, operation })));
-    }
-  });
-}
+type Needs = Uses<"live" | "guide" | "status" | "session" | "actions" | "time" | "tour">;
 
-/**
- * Hands a put to the leader while no majority is connected, if the user's client still waits for that leader. The client
- * sends one request at a time, so the put would otherwise reach no log. Returns true if the put was handed over.
- */
-export function putBesideWaiting(controller: Controller, put: Operation, target?: number): boolean {
-  const { run } = controller;
-  const view = run?.look((world) => world.view());
-  const leader = view?.replicas.find(({ id }) => id === (target ?? view.leader));
-  const { current, queued, away } = view?.clients[PERSON - 1] ?? {};
-  const leads = leader?.role === "leader" && leader.status === "running";
-  if (
-    !run ||
-    !view ||
-    !leads ||
-    !current ||
-    queued ||
-    away ||
-    view.violation ||
-    // Another leader would erase the put, and only the user's own client retries.
-    view.replicas.some((replica) => replica.status === "running" && reachesMajority(view, replica))
-  ) {
-    return false;
+export class Requests {
+  /** The request form, if the element has one. `takePut` returns its key and value, unless they are invalid. */
+  form: { takePut(): Operation | undefined } | undefined;
+  readonly #uses: Needs;
+
+  constructor(uses: Needs) {
+    this.#uses = uses;
   }
-  // An earlier write must be in the log first, or it would overwrite the later one.
-  const isInOrder =
-    "get" in current.operation ||
-    holdsRequest(run, leader, current.sequence) ||
-    deliverRequest(controller, PERSON, leader.id);
-  if (isInOrder) {
-    requestAt(controller, leader.id, put);
-    // This is one of several requests.
-    controller.tour.end();
-    // The status line has the reason if the put was refused.
-    controller.say(
-      controller.state.status || say(words.put_by_other, { request: operationText(put) }),
+
+  /**
+   * Sends a request to the cluster as client 1. A read uses the mode `reads`, or by default the
+   * protocol's mode. Rejects with an error that can be shown to the user.
+   */
+  ask(operation: Operation, reads?: ReadMode, by: By = "person"): Promise<Answer> {
+    const { guide, session, actions, tour } = this.#uses;
+    void session.wake();
+    tour.end();
+    // The host may change its objects while the request waits for a world.
+    const [what, how] = [plain(operation) as Operation, plain(reads) as ReadMode | undefined];
+    const answer = session.isComing
+      ? session.whenThere(() => this.#request(what, how))
+      : this.#request(what, how);
+    if (by === "person") {
+      guide()?.acted({ asked: { operation } });
+    }
+    // With this handler a caller may drop the promise without an unhandled rejection.
+    answer.then(
+      (answer) => actions.report(by, { asked: { operation } }, { answered: { answer } }),
+      (error) => {
+        actions.report(by, { asked: { operation } }, { unanswered: { reason: errorText(error) } });
+      },
     );
+    return answer;
   }
-  return isInOrder;
+
+  /** Sends the request of the user's form. Resolves when the form has nothing more to wait for, and rejects like `ask`. */
+  async submit(
+    operation: Operation,
+    { target, reads, hasStage = true }: Choices = {},
+  ): Promise<void> {
+    const { actions, tour } = this.#uses;
+    if ("put" in operation && this.putBesideWaiting(operation, target)) {
+      return;
+    }
+    if (target !== undefined) {
+      actions.attempt({ mislead: { client: PERSON, replica: target } });
+    } else if (!this.misledTo) {
+      this.aimAtLeader();
+    }
+    const send = () => this.ask(operation, reads);
+    await (hasStage ? tour.follow(PERSON, send) : send());
+  }
+
+  /** Hands the form's put to a replica. */
+  putHere(replica: number): void {
+    const { form } = this;
+    const put = form?.takePut();
+    if (put || !form) {
+      this.#requestAt(replica, put);
+    }
+  }
+
+  /**
+   * Hands a put to the leader while no majority is connected, if the user's client still waits for that leader. The client
+   * sends one request at a time, so the put would otherwise reach no log. Returns true if the put was handed over.
+   */
+  putBesideWaiting(put: Operation, target?: number): boolean {
+    const { live, status, tour } = this.#uses;
+    const { run } = live;
+    const view = run?.look((world) => world.view());
+    const leader = view?.replicas.find(({ id }) => id === (target ?? view.leader));
+    const { current, queued, away } = view?.clients[PERSON - 1] ?? {};
+    const leads = leader?.role === "leader" && leader.status === "running";
+    if (
+      !run ||
+      !view ||
+      !leads ||
+      !current ||
+      queued ||
+      away ||
+      view.violation ||
+      // Another leader would erase the put, and only the user's own client retries.
+      view.replicas.some(
+        (replica) => replica.status === "running" && reachesMajority(view, replica),
+      )
+    ) {
+      return false;
+    }
+    // An earlier write must be in the log first, or it would overwrite the later one.
+    const isInOrder =
+      "get" in current.operation ||
+      holdsRequest(run, leader, current.sequence) ||
+      this.#deliverRequest(PERSON, leader.id);
+    if (isInOrder) {
+      this.#requestAt(leader.id, put);
+      // This is one of several requests.
+      tour.end();
+      status.show(say(words.put_by_other, { request: operationText(put) }), "remark");
+    }
+    return isInOrder;
+  }
+
+  /** Tells the user's client which replica leads, if one does and the client does not know. */
+  aimAtLeader(): void {
+    const { live, actions } = this.#uses;
+    const view = live.run?.look((world) => world.view());
+    const leader = view?.violation ? undefined : view?.leader;
+    if (leader !== undefined && leader !== view?.clients[PERSON - 1]?.believed_leader) {
+      actions.attemptQuietly({ mislead: { client: PERSON, replica: leader } });
+    }
+  }
+
+  /** The replica other than the leader to which an action has directed the user's next request. */
+  get misledTo(): number | undefined {
+    const { run, frame } = this.#uses.live;
+    const believed = frame?.view.clients[PERSON - 1]?.believed_leader;
+    if (!frame || believed === undefined || believed === frame.view.leader) {
+      return undefined;
+    }
+    const last = run
+      ?.actionsUntil(frame.view.now_us)
+      .findLast((action) =>
+        "mislead" in action
+          ? action.mislead.client === PERSON
+          : "request" in action && (action.request.client ?? PERSON) === PERSON,
+      );
+    return last && "mislead" in last ? believed : undefined;
+  }
+
+  async #request(operation: Operation, reads: ReadMode | undefined): Promise<Answer> {
+    const { live, session } = this.#uses;
+    try {
+      const run = session.world();
+      // ANCHOR: request
+      const sequence = run.call("request", operation, PERSON, reads);
+      live.loop?.resync();
+      return run.answerTo(sequence);
+      // ANCHOR_END: request
+    } catch (error) {
+      session.recoverFrom(error);
+      throw error;
+    }
+  }
+
+  /**
+   * Hands a new command to a replica at once. Its client is outside the workload and leaves after sending,
+   * because a retry could append a second entry, or bring back one that was overwritten.
+   */
+  #requestAt(replica: number, put?: Operation): void {
+    const { actions, time, tour } = this.#uses;
+    actions.withWorld((run) => {
+      const branch = run.call("branches").shown;
+      const { clients, workload } = run.call("view");
+      const last = Math.max(clients.at(-1)?.id ?? PERSON, RESERVED);
+      const client = last + 1;
+      const aim = { mislead: { client, replica } };
+      if (run.call("refusal", aim) !== undefined) {
+        // Only a larger workload adds clients, and they remain when it shrinks again.
+        const larger = { ...workload, clients: Math.ceil(last / BATCH) * BATCH };
+        run.call("apply", { set_workload: { workload: larger } });
+        run.call("apply", { set_workload: { workload } });
+      }
+      run.call("apply", aim);
+      const operation = put ?? { put: { key: KEY, value: String(countNumbered(run) + 1) } };
+      if (
+        tour.follow(client, () => actions.attempt({ request: { client, operation } })) &&
+        actions.attemptQuietly({ leave: { client } })
+      ) {
+        this.#deliverRequest(client, replica);
+      }
+      // A new branch would be named after its first action, which only prepares the client.
+      const { shown } = run.call("branches");
+      if (shown !== branch) {
+        time.rename(shown, withoutStop(directPutText({ replica, operation })));
+      }
+    });
+  }
+
+  /** Delivers a client's request at once. Returns false if none is on its way to this replica. */
+  #deliverRequest(client: number, replica: number): boolean {
+    const { live, actions } = this.#uses;
+    const sent = live.run
+      ?.look((world) => readMessages(world.messages(), Number.POSITIVE_INFINITY))
+      ?.findLast(({ from, to }) => from === -client && to === replica);
+    return sent !== undefined && actions.attemptQuietly({ deliver: { message: sent.id } });
+  }
 }
 
 /** True if the user's request is among a replica's uncommitted entries. */
@@ -112,39 +229,6 @@ function holdsRequest(
     }
   }
   return false;
-}
-
-/** Delivers a client's request at once. Returns false if none is on its way to this replica. */
-function deliverRequest(controller: Controller, client: number, replica: number): boolean {
-  const sent = controller.run
-    ?.look((world) => readMessages(world.messages(), Number.POSITIVE_INFINITY))
-    ?.findLast(({ from, to }) => from === -client && to === replica);
-  return sent !== undefined && controller.attemptQuietly({ deliver: { message: sent.id } });
-}
-
-/** Tells the user's client which replica leads, if one does and the client does not know. */
-export function aimAtLeader(controller: Controller): void {
-  const view = controller.run?.look((world) => world.view());
-  const leader = view?.violation ? undefined : view?.leader;
-  if (leader !== undefined && leader !== view?.clients[PERSON - 1]?.believed_leader) {
-    controller.attemptQuietly({ mislead: { client: PERSON, replica: leader } });
-  }
-}
-
-/** Returns the replica other than the leader to which an action has directed the user's next request. */
-export function misledTo({ run, frame }: Controller): number | undefined {
-  const believed = frame?.view.clients[PERSON - 1]?.believed_leader;
-  if (!frame || believed === undefined || believed === frame.view.leader) {
-    return undefined;
-  }
-  const last = run
-    ?.actionsUntil(frame.view.now_us)
-    .findLast((action) =>
-      "mislead" in action
-        ? action.mislead.client === PERSON
-        : "request" in action && (action.request.client ?? PERSON) === PERSON,
-    );
-  return last && "mislead" in last ? believed : undefined;
 }
 
 /** Counts the puts of `KEY` so far. The run itself keeps the count, so it continues in an opened link. */

@@ -13,11 +13,11 @@ import { count } from "../../base/text/names.js";
 import { joined, say } from "../../base/text/say.js";
 import { CoreError, errorText, NoWorldError } from "../../base/wasm/errors.js";
 import { CORE, loadCore, needRoom, shippedTitles } from "../../base/wasm/load.js";
-import type { Controller } from "./controller.js";
 import { failureOf } from "./events.js";
+import type { Uses } from "./modules.js";
 import { Presenter } from "./presenter.js";
 import { FIRST_SCENARIO, OF_NEW_WORLD } from "./state.js";
-import { NO_TIME } from "./time/travel.js";
+import { branchesNow, NO_TIME } from "./time/travel.js";
 import { FrameLoop } from "./world/frame-loop.js";
 import { leave, type Resident, settle } from "./world/residents.js";
 import { type Checkpoint, RunningWorld, type WorldSource } from "./world/running-world.js";
@@ -36,11 +36,21 @@ export interface Frame {
   recent: readonly Notice[];
 }
 
+interface Opener {
+  /** Opens the source and seed that the host has set, and reports that to the host. */
+  reopen(source: WorldSource, seed: number | undefined): void;
+  /** Sets up the display for a world that was just created. */
+  opened(source: WorldSource): void;
+}
+
+type Needs = Uses<"store" | "live" | "guide" | "status" | "display" | "pace">;
+
 export class Session implements Resident {
   /** The seed that was asked for. */
   seed: number | undefined;
   inSight = false;
-  readonly #controller: Controller;
+  readonly #uses: Needs;
+  readonly #opener: Opener;
   /** True if the element is in the page. */
   #attached = false;
   /** True if the element has become visible or received a call since it was attached. */
@@ -58,15 +68,16 @@ export class Session implements Resident {
   /** The downloads that the first world waits for, besides the core. */
   readonly #preparations: Promise<unknown>[] = [];
 
-  constructor(controller: Controller) {
-    this.#controller = controller;
+  constructor(uses: Needs, opener: Opener) {
+    this.#uses = uses;
+    this.#opener = opener;
   }
 
   // --- access to the world ---
 
   /** True if no world exists yet, but one is expected. */
   get isComing(): boolean {
-    return !this.#controller.run && this.#absent === undefined;
+    return !this.#uses.live.run && this.#absent === undefined;
   }
 
   get attached(): boolean {
@@ -74,7 +85,7 @@ export class Session implements Resident {
   }
 
   get awaited(): boolean {
-    return (this.#controller.run?.waiting ?? 0) > 0;
+    return (this.#uses.live.run?.waiting ?? 0) > 0;
   }
 
   /** Calls `act` as soon as a world has started. Rejects if no world will start. */
@@ -86,13 +97,14 @@ export class Session implements Resident {
 
   /** Returns the running world. Throws a `NoWorldError` if there is none. */
   world(): RunningWorld {
+    const { live } = this.#uses;
     needRoom();
     // The core may have failed in another cluster of the page.
     this.recover();
-    if (!this.#controller.run) {
+    if (!live.run) {
       throw new NoWorldError(this.#absent ?? NOT_YET);
     }
-    return this.#controller.run;
+    return live.run;
   }
 
   /**
@@ -101,15 +113,17 @@ export class Session implements Resident {
    * started. The core must be loaded. Throws if the source is invalid.
    */
   peek<T>(see: (run: RunningWorld, isNew: boolean) => T): T {
+    const { store, live } = this.#uses;
     this.recover();
-    const { run, source, platform } = this.#controller;
+    const { run } = live;
+    const { platform, state } = store;
     if (run) {
       return see(run, false);
     }
     const checkpoint = this.#checkpoint;
     const copy = checkpoint
       ? RunningWorld.replay(platform, checkpoint)
-      : RunningWorld.open(platform, source, this.seed);
+      : RunningWorld.open(platform, state.source, this.seed);
     try {
       copy.finishSeek();
       return see(copy, !checkpoint);
@@ -125,8 +139,8 @@ export class Session implements Resident {
    * loaded. Otherwise a world can only be requested with `want`.
    */
   get canOpen(): boolean {
-    const { run, state } = this.#controller;
-    return run !== undefined || (this.#awake && state.shipped.length > 0);
+    const { store, live } = this.#uses;
+    return live.run !== undefined || (this.#awake && store.state.shipped.length > 0);
   }
 
   /**
@@ -142,15 +156,16 @@ export class Session implements Resident {
    * delay means that a host that sets the scenario and then the seed causes only one restart.
    */
   openSoon(source: WorldSource, seed: number | undefined): void {
+    const { store, live } = this.#uses;
     this.want(source, seed);
     this.#openRequests += 1;
     this.#stale = true;
     queueMicrotask(() => {
       const stale = this.#stale;
       this.#stale = false;
-      if (stale && this.#controller.run) {
-        this.#controller.platform.resumeLanguage?.();
-        this.#controller.open(this.#controller.source, this.seed, "host");
+      if (stale && live.run) {
+        store.platform.resumeLanguage?.();
+        this.#opener.reopen(store.state.source, this.seed);
       }
     });
   }
@@ -164,26 +179,26 @@ export class Session implements Resident {
    * Starts a new world. If that fails, keeps the running world, shows the error and returns false.
    */
   open(source: WorldSource, seed: number | undefined): boolean {
-    const controller = this.#controller;
-    const before = { ...controller.state, seed: this.seed };
+    const { store } = this.#uses;
+    const before = { ...store.state, seed: this.seed };
     // Record the request first, because a listener that is notified of the new world may open
     // another one.
     const request = ++this.#openRequests;
     this.#stale = false;
     this.#note(source, seed);
-    controller.closeFailure();
-    for (const observer of controller.observers) {
+    store.closeFailure();
+    for (const observer of store.observers) {
       observer.leaving?.();
     }
     if (this.#start(source, seed)) {
-      controller.showOpened(source);
+      this.#opener.opened(source);
       return true;
     }
     if (request === this.#openRequests) {
       this.#note(before.source, before.seed);
     }
-    const { failure = before.failure, givenUp = before.givenUp } = controller.state;
-    controller.set({ failure, givenUp });
+    const { failure = before.failure, givenUp = before.givenUp } = store.state;
+    store.set({ failure, givenUp });
     return false;
   }
 
@@ -215,36 +230,38 @@ export class Session implements Resident {
    * and no world starts.
    */
   see(inSight: boolean): void {
+    const { live } = this.#uses;
     this.inSight = inSight;
-    this.#controller.loop?.skipWallTime();
+    live.loop?.skipWallTime();
     if (inSight) {
       void this.wake();
     }
-    if (this.#controller.run) {
+    if (live.run) {
       settle(this);
     }
   }
 
   /** Loads the core, and then resumes the previous world or starts a new one. */
   async wake(): Promise<void> {
-    const controller = this.#controller;
+    const { store, live } = this.#uses;
     if (this.#awake || !this.#attached) {
       return;
     }
     this.#awake = true;
     const isLoaded = await this.#load();
-    controller.platform.resumeLanguage?.();
-    if (!isLoaded || !this.#awake || controller.run || this.#resume()) {
+    store.platform.resumeLanguage?.();
+    if (!isLoaded || !this.#awake || live.run || this.#resume()) {
       return;
     }
-    const { source } = controller;
+    const { source } = store.state;
     if (this.#start(source, this.seed)) {
-      controller.showOpened(source);
+      this.#opener.opened(source);
       return;
     }
     // The world could not start. Retry without the seed, which may be the only invalid part. If
     // that fails too, run the default scenario instead of leaving the stage empty.
-    const others = this.seed === undefined ? [FIRST_SCENARIO] : [controller.source, FIRST_SCENARIO];
+    const others =
+      this.seed === undefined ? [FIRST_SCENARIO] : [store.state.source, FIRST_SCENARIO];
     for (const other of others) {
       this.#note(other, undefined);
       if (this.#start(other)) {
@@ -259,8 +276,8 @@ export class Session implements Resident {
    * failure. Does nothing if the core is intact.
    */
   recover(): void {
-    const controller = this.#controller;
-    const { run } = controller;
+    const { store, live, pace } = this.#uses;
+    const { run } = live;
     if (!run?.broken) {
       return;
     }
@@ -270,20 +287,20 @@ export class Session implements Resident {
       const cause = run.cause instanceof CoreError ? run.cause.cause : run.cause;
       what = () => say(words.core_failed, { event: count(events), error: errorText(cause) });
       // Playing on would run into the same failure.
-      controller.pause();
+      pace.pause();
     }
     const { touches, waiting } = run;
     this.#end("The simulator failed before the cluster answered.");
     let end = () => words.lost_for_good;
     try {
-      const again = RunningWorld.replay(controller.platform, run.seen);
+      const again = RunningWorld.replay(store.platform, run.seen);
       this.#begin(again);
       end = () => howFar(again.seen.events, events);
     } catch (error) {
       console.error(error);
       this.#expectNone(inEnglish(() => joined("sentences", [what(), end()])));
     }
-    controller.fail({
+    store.fail({
       message: () => joined("sentences", [what(), end(), givenUp(touches, waiting)]),
       code: "core",
       recording,
@@ -295,28 +312,30 @@ export class Session implements Resident {
    * again.
    */
   recoverFrom(error: unknown): void {
-    if (error instanceof CoreError && this.#controller.run?.broken) {
-      this.#controller.run.cause ??= error;
+    const { live } = this.#uses;
+    if (error instanceof CoreError && live.run?.broken) {
+      live.run.cause ??= error;
       this.recover();
     }
   }
 
   #note(source: WorldSource, seed: number | undefined): void {
+    const { store, live } = this.#uses;
     this.seed = seed;
-    this.#controller.set({ source, seed: this.#controller.seed });
+    store.set({ source, seed: live.run?.seed ?? seed });
   }
 
   /** Loads the core. Resolves to true on success, and never rejects. */
   async #load(): Promise<boolean> {
-    const controller = this.#controller;
+    const { store } = this.#uses;
     this.#absent = undefined;
     try {
       await loadCore();
       while (this.#preparations.length > 0) {
         await Promise.all(this.#preparations.splice(0));
       }
-      const known = controller.state.shipped;
-      controller.set({
+      const known = store.state.shipped;
+      store.set({
         unavailable: undefined,
         shipped: known.length > 0 ? known : shippedTitles(),
       });
@@ -324,10 +343,10 @@ export class Session implements Resident {
     } catch (error) {
       const message = () => say(words.core_not_loaded, { reason: loadingText(error) });
       this.#expectNone(inEnglish(message));
-      controller.fail({ message, code: "core" });
-      controller.set({ unavailable: message() });
+      store.fail({ message, code: "core" });
+      store.set({ unavailable: message() });
       CORE.afterRetry(() => {
-        controller.closeFailure();
+        store.closeFailure();
         this.#awake = false;
         void this.wake();
       });
@@ -337,7 +356,7 @@ export class Session implements Resident {
 
   #sleep(): void {
     this.#awake = false;
-    const checkpoint = this.#controller.run?.checkpoint() ?? this.#checkpoint;
+    const checkpoint = this.#uses.live.run?.checkpoint() ?? this.#checkpoint;
     // Discard the checkpoint if another world has been requested but has not started yet.
     this.#checkpoint = this.#stale ? undefined : checkpoint;
     this.#expectNone(TAKEN_OUT);
@@ -349,20 +368,20 @@ export class Session implements Resident {
    * fails.
    */
   #resume(): boolean {
-    const controller = this.#controller;
+    const { store, live, status } = this.#uses;
     if (!this.#checkpoint) {
       return false;
     }
     const { recording, events } = this.#checkpoint;
     this.#checkpoint = undefined;
-    const fail = (message: () => string) => controller.fail({ message, code: "core", recording });
+    const fail = (message: () => string) => store.fail({ message, code: "core", recording });
     try {
-      const run = RunningWorld.replay(controller.platform, { recording, events });
+      const run = RunningWorld.replay(store.platform, { recording, events });
       this.#begin(run);
-      if (run === controller.run) {
+      if (run === live.run) {
         // Refill the journal with the earlier events.
-        controller.loop?.jumped();
-        controller.say("");
+        live.loop?.jumped();
+        status.clear();
       }
       if (run.seen.events < events) {
         fail(() => say(words.taken_out, { extent: howFar(run.seen.events, events) }));
@@ -376,11 +395,11 @@ export class Session implements Resident {
 
   /** Creates and starts a world. On failure, reports the error and returns false. */
   #start(source: WorldSource, seed?: number): boolean {
-    const controller = this.#controller;
+    const { store, live, pace } = this.#uses;
     needRoom();
-    if (isName(source) && !controller.state.shipped.some(({ name }) => name === source)) {
+    if (isName(source) && !store.state.shipped.some(({ name }) => name === source)) {
       const reason = () => say(words.no_such_scenario, { name: String(source) });
-      controller.fail({
+      store.fail({
         message: () => say(words.not_runnable, { reason: reason() }),
         code: "scenario",
       });
@@ -388,66 +407,76 @@ export class Session implements Resident {
     }
     let run: RunningWorld;
     try {
-      run = RunningWorld.open(controller.platform, source, seed);
+      run = RunningWorld.open(store.platform, source, seed);
     } catch (error) {
       this.recoverFrom(error);
       // If a recovery ran, it has already reported the failure.
-      if (!(error instanceof CoreError && controller.run)) {
+      if (!(error instanceof CoreError && live.run)) {
         const failure = failureOf(error);
         const key = failure.path === "link" ? "link_not_opened" : "not_runnable";
         const message = () => say(words[key], { reason: shownError(error).replace(/^link: /, "") });
-        controller.fail({ ...failure, message });
+        store.fail({ ...failure, message });
       }
       return false;
     }
     // The previous world halted by itself and was not paused by the user, so play the new world.
-    if (controller.halted) {
-      controller.frame = undefined;
-      controller.play();
+    if (pace.halted) {
+      live.frame = undefined;
+      pace.play();
     }
     this.#begin(run);
     return true;
   }
 
   #begin(run: RunningWorld): void {
-    const controller = this.#controller;
+    const { store, live, guide, display, pace } = this.#uses;
     this.#end();
     run.broke = () => this.recover();
-    controller.loop = new FrameLoop(run, controller, new Presenter(controller, run));
-    controller.run = run;
+    const presenter = new Presenter(this.#uses, run, () => this.recover());
+    live.loop = new FrameLoop(run, pace, presenter, () => this.inSight);
+    live.run = run;
     this.#absent = undefined;
     for (const { go } of this.#waiting.splice(0)) {
       go();
     }
-    if (run !== controller.run) {
+    if (run !== live.run) {
       return;
     }
     // Switch from the inspector to the narration tab, because the inspected item belonged to the
     // previous world.
-    const tab = controller.state.tab === "inspect" ? "story" : controller.state.tab;
-    controller.set({ ...OF_NEW_WORLD, ...controller.time.now(), run, seed: run.seed, tab });
+    const tab = store.state.tab === "inspect" ? "story" : store.state.tab;
+    store.set({
+      ...OF_NEW_WORLD,
+      ...branchesNow(run, store.state),
+      shown: display.shown,
+      run,
+      seed: run.seed,
+      tab,
+    });
     // Register the world as in memory. This frees worlds if too many are out of view, and may free
     // the new world itself.
     settle(this);
-    if (controller.run) {
-      controller.guide?.began(controller.run);
+    if (live.run) {
+      guide()?.began(live.run);
     }
-    controller.send("raft-ready", { simulation: run.simulation });
-    if (run === controller.run) {
-      controller.loop.begin();
+    store.send("raft-ready", { simulation: run.simulation });
+    if (run === live.run) {
+      live.loop.begin();
     }
   }
 
   /** Frees the world, and rejects its pending requests with the given reason. */
   #end(why = "The cluster was closed before it answered."): void {
-    const controller = this.#controller;
-    const { run, loop } = controller;
+    const { store, live, display, pace } = this.#uses;
+    const { run, loop } = live;
     loop?.stop();
-    controller.loop = undefined;
-    controller.run = undefined;
-    controller.frame = undefined;
-    controller.set({
+    live.loop = undefined;
+    live.run = undefined;
+    live.frame = undefined;
+    pace.reset();
+    store.set({
       ...NO_TIME,
+      shown: display.shown,
       run: undefined,
       frame: undefined,
       journal: [],

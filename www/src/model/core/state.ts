@@ -10,6 +10,8 @@ import type { Pointing, Subject } from "../../picture/scene/subject.js";
 import type { Instruments } from "./controller.js";
 import type { TourState } from "./request-tour/tour.js";
 import type { Frame } from "./session.js";
+import type { Shown } from "./shown.js";
+import type { Status } from "./status.js";
 import { NO_TIME, type TimeState } from "./time/travel.js";
 import type { RunningWorld, WorldSource } from "./world/running-world.js";
 
@@ -29,6 +31,11 @@ export type Instrument = (typeof LAB_TABS | typeof LAB_SIGHTS)[number];
 
 export function isInstrument(name: string): name is Instrument {
   return [...LAB_TABS, ...LAB_SIGHTS].includes(name as Instrument);
+}
+
+/** True unless the name is an instrument's tab or view and the element has no instruments. */
+export function offers({ instruments }: State, name: string): boolean {
+  return instruments !== undefined || !isInstrument(name);
 }
 
 /** Links store these names, so the tab of the narration stays `story`. */
@@ -79,10 +86,13 @@ export interface EventFilter {
 export interface State extends TimeState {
   /** The replicas' names in the story that this cluster continues. Only the canvas shows them. @internal */
   readonly aliases?: readonly string[];
+  /** The moment that the panels describe. It is updated a few times per second. @internal */
+  readonly shown: Shown;
+  /** The live run, on which the controls act. */
   readonly run: RunningWorld | undefined;
-  /** The frame that the panels show. It is updated a few times per second. */
+  /** The live run's frame, which is updated together with `shown`. */
   readonly frame: Frame | undefined;
-  /** The latest events, each described in a sentence. */
+  /** The live run's latest events, each described in a sentence. */
   readonly journal: readonly JournalLine[];
   /** The notice with which the user's latest request ended, up to the shown moment. @internal */
   readonly ending?: Notice | undefined;
@@ -131,12 +141,10 @@ export interface State extends TimeState {
   readonly sight: StageMode;
   /** The topic with which the help begins, while it is open. */
   readonly helpShown: "keys" | "how" | false;
-  /** The sentence in the status line. */
+  /** @internal */
+  readonly statusLine: Status | undefined;
+  /** The sentence in the status line, for hosts. */
   readonly status: string;
-  /** A status that the laboratory only announces to screen readers, because its timeline shows the same. */
-  readonly quietStatus?: string;
-  /** The direction of the single step that the status describes, if it describes one. */
-  readonly stepped?: "forwards" | "back" | undefined;
   /** A link that is shown for the user to copy, because the clipboard is unavailable. */
   readonly link: string | undefined;
   /** The message about a failure, until it is closed. */
@@ -175,6 +183,7 @@ export const OF_NEW_WORLD = {
   splitting: false,
   logs: FOLLOWING,
   undoable: [],
+  statusLine: undefined,
   status: "",
 } as const;
 
@@ -182,6 +191,7 @@ export const OF_NEW_WORLD = {
 export function stateAtFirst(playing: boolean, speed: number): State {
   return {
     ...OF_NEW_WORLD,
+    shown: { run: undefined, frame: undefined, isReplay: false },
     run: undefined,
     frame: undefined,
     journal: [],

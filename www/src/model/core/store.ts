@@ -23,7 +23,7 @@ export interface Observer {
    * world.
    */
   leaving?(): void;
-  /** Draws a frame. The notices describe the events since the previous frame. */
+  /** Draws the shown frame. The notices describe the live run's events since the previous frame. */
   drawFrame?(frame: Frame, notices: readonly Notice[]): void;
 }
 
@@ -35,8 +35,6 @@ export function englishMessage({ message }: WordedFailure): string {
 }
 
 export class Store {
-  /** The wall time at which the status line was last set. */
-  saidMs = 0;
   readonly platform: Platform;
   readonly #host: EventTarget;
   readonly #observers = new Set<Observer>();
@@ -79,12 +77,6 @@ export class Store {
     for (const observer of this.observers) {
       observer.stateChanged?.(before, after);
     }
-  }
-
-  /** Puts a sentence into the status line. */
-  say(text: string, stepped?: State["stepped"]): void {
-    this.saidMs = this.platform.nowMs();
-    this.set({ status: text, stepped });
   }
 
   /** Reports a failure to the host, and displays it until the user closes the message. */

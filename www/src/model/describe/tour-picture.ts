@@ -4,6 +4,7 @@ import type { View } from "../../../pkg/raftarium.js";
 import { fullWords } from "../../base/text/message-words.js";
 import type { Link, Message, Replica } from "../../picture/scene/scene.js";
 import { Spotlight } from "../../picture/scene/spotlight.js";
+import type { Uses } from "../core/modules.js";
 import type { Carrier, Hop } from "../core/request-tour/hops.js";
 import type { Pacer } from "../core/request-tour/pacer.js";
 import { FIRST_SPEED } from "../core/speed.js";
@@ -24,6 +25,11 @@ class MessageSpotlight extends Spotlight {
   override lights(link: Link): boolean {
     return "id" in link && this.#carriers.some(({ id }) => id === link.id);
   }
+}
+
+/** Returns the way in which the shown frame is described. */
+export function pictureFor({ tour }: Uses<"tour">): DescribeFrame {
+  return tour.pacer ? tourPicture(tour.pacer) : framePicture;
 }
 
 export function tourPicture({ hop, carriers, isWaiting }: Pacer): DescribeFrame {

@@ -28,7 +28,7 @@ import { replicaFacts } from "./replica.js";
 const ENTRIES = 50;
 
 export class RaftInspector extends Part {
-  static override readonly draws = ["run", "frame", "inspected", "wonder"] as const;
+  static override readonly draws = ["shown", "inspected", "wonder"] as const;
 
   static override properties = { open: { state: true } };
   /**
@@ -160,7 +160,8 @@ export class RaftInspector extends Part {
 
   override render() {
     const { controller } = this;
-    const { run, frame, inspected } = controller.state;
+    const { inspected } = controller.state;
+    const { run, frame } = controller.state.shown;
     if (!frame || !run) {
       return nothing;
     }
@@ -186,7 +187,9 @@ export class RaftInspector extends Part {
               why,
               open: this.open,
               entry:
-                this.controller.run?.look((world) => entryThatMatters(world, detail.view)) ?? 0,
+                this.controller.state.shown.run?.look((world) =>
+                  entryThatMatters(world, detail.view),
+                ) ?? 0,
               toggle: (part, open) => this.#toggle(part, open),
               ask: (index) => this.controller.askWhy(subject.id, index),
               store: () => this.#store(subject.id),
@@ -202,7 +205,7 @@ export class RaftInspector extends Part {
               ${why}`;
       }
       case "entry": {
-        const { run } = this.controller.state;
+        const { run } = this.controller.state.shown;
         return run ? entryFacts(subject, run, frame, why) : nothing;
       }
       case "link":
@@ -220,15 +223,15 @@ export class RaftInspector extends Part {
   }
 
   #replica(id: number): ReplicaDetail | undefined {
-    return this.controller.run?.look((world) => world.replica(id, ENTRIES));
+    return this.controller.state.shown.run?.look((world) => world.replica(id, ENTRIES));
   }
 
   #store(id: number) {
-    return this.controller.run?.look((world) => world.store(id, ENTRIES)) ?? [];
+    return this.controller.state.shown.run?.look((world) => world.store(id, ENTRIES)) ?? [];
   }
 
   #message(subject: Subject & { kind: "message" }) {
-    const detail = this.controller.run?.look((world) => world.message(subject.id));
+    const detail = this.controller.state.shown.run?.look((world) => world.message(subject.id));
     if (detail) {
       this.#lastSeen = { subject, detail };
       return { detail, gone: false };

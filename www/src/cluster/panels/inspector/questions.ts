@@ -10,7 +10,7 @@ import type { Subject } from "../../../picture/scene/subject.js";
 import type { Asked } from "./raft-why.js";
 
 /** Returns the questions about the selected thing, or about the cluster if nothing is selected. */
-export function questionsOf({ run, frame, inspected, wonder }: State): readonly Asked[] {
+export function questionsOf({ shown: { run, frame }, inspected, wonder }: State): readonly Asked[] {
   return (
     (frame && run?.look((world) => questionsAbout(world, inspected, frame.view, wonder))) ?? []
   );

@@ -40,7 +40,7 @@ export class RaftWhy extends Part {
     chosen: { state: true },
     whole: { state: true },
   };
-  static override readonly draws = ["run", "frame", "playing", "branches"] as const;
+  static override readonly draws = ["shown", "playing", "branches"] as const;
   declare questions: readonly Asked[];
   /**
    * True to hide the chain of causes. Lessons do so, because clicking a cause would jump to another
@@ -173,12 +173,13 @@ export class RaftWhy extends Part {
 
   /** Extends the trace in which causes are looked up, while the world is paused. */
   drawFrame(frame: Frame): void {
-    const { run, state, playing } = this.controller;
-    const shown = state.branches?.shown;
-    if (this.brief || !run || shown === undefined || playing || state.seeking) {
+    const { state, playing } = this.controller;
+    const { run } = this.controller.shown;
+    if (this.brief || !run || playing || state.seeking) {
       return;
     }
-    const trace = Trace.upTo(run, shown, frame.nowUs, frame.view.events);
+    const branch = run.call("branches").shown;
+    const trace = Trace.upTo(run, branch, frame.nowUs, frame.view.events);
     if (trace && !trace.reaches(frame.nowUs)) {
       trace.advance(run, frame.nowUs);
       this.controller.redraw();
@@ -192,7 +193,7 @@ export class RaftWhy extends Part {
     if (!asked) {
       return nothing;
     }
-    const why = this.controller.run?.look((world) => world.explain(asked.question));
+    const why = this.controller.state.shown.run?.look((world) => world.explain(asked.question));
     return html`<section aria-label=${words.why}>
       ${questions.length > 1 ? this.#choice(asked) : html`<p class="asked">${asked.label}</p>`}
       ${why ? this.#answer({ ...why, answer: this.#dropText(asked) ?? why.answer }) : html`<p class="muted">${words.there_is_no_answer_to_this}</p>`}
@@ -201,7 +202,7 @@ export class RaftWhy extends Part {
 
   /** Returns the answer about a message that the user has dropped. The core does not know who dropped it. */
   #dropText({ question }: Asked): string | undefined {
-    const { run, frame } = this.controller.state;
+    const { run, frame } = this.controller.state.shown;
     if (!run || !frame || !("message" in question)) {
       return undefined;
     }
@@ -245,12 +246,13 @@ export class RaftWhy extends Part {
 
   /** Renders the chain of causes, backwards from the event that produced the current state. */
   #led(trail: Trail) {
-    const { run, playing } = this.controller;
+    const { playing } = this.controller;
+    const { run } = this.controller.shown;
     if (playing) {
       return html`<p class="rule">${words.pause_to_see_what_led_here}</p>`;
     }
     const trace = run?.trace;
-    const nowUs = this.controller.frame?.nowUs ?? 0;
+    const nowUs = this.controller.shown.frame?.nowUs ?? 0;
     if (!run || !trace?.reaches(nowUs)) {
       return html`<p class="rule">${words.looking_for_what_led_here}</p>`;
     }
@@ -288,6 +290,7 @@ export class RaftWhy extends Part {
 
   #goTo(trace: Trace, row: number): void {
     this.controller.goTo(trace.at(row, HappeningField.Event));
-    this.controller.point(row);
+    // The rows of a replay's trace may have other numbers than those of the live run.
+    this.controller.point(trace === this.controller.shown.run?.trace ? row : undefined);
   }
 }

@@ -34,7 +34,7 @@ export class RaftProperties extends Part {
     }
     const broken = report.filter(({ state }) => state === "broken").map(titleOf);
     const isExcused = report.some(({ state }) => state === "excused");
-    const view = this.controller.frame?.view;
+    const view = this.controller.shown.frame?.view;
     return html`
       <h2 class=${broken.length > 0 ? "broken" : ""} aria-live="polite">
         ${
@@ -77,7 +77,8 @@ export class RaftProperties extends Part {
     if (breach) {
       const time = this.#wayTo({ events: breach.event, at_us: breach.at_us }, standing);
       // Only the view's copy of this violation says whether a second vote caused it.
-      const view = standing.name === "write-before-send" ? this.controller.frame?.view : undefined;
+      const view =
+        standing.name === "write-before-send" ? this.controller.shown.frame?.view : undefined;
       const explained =
         view && [view.violation, ...view.broken].find((it) => it && "write_before_send" in it);
       const what = explained ? violationText(explained) : noticeText(breach);

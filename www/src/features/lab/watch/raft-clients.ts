@@ -33,7 +33,7 @@ definePart("raft-report-diagram", ReportDiagram);
 definePart("raft-report-list", ReportList);
 
 export class RaftClients extends Part {
-  static override readonly draws = ["frame", "offScreen"] as const;
+  static override readonly draws = ["shown", "offScreen"] as const;
   static override properties = { isList: { state: true } };
   static override styles = [
     shared,
@@ -105,7 +105,8 @@ export class RaftClients extends Part {
   }
 
   protected override willUpdate(): void {
-    const { frame, seeking, playing } = this.controller.state;
+    const { seeking, playing } = this.controller.state;
+    const { frame } = this.controller.state.shown;
     const { report } = this.#follow;
     if (!report) {
       this.#lanes = undefined;
@@ -245,7 +246,7 @@ export class RaftClients extends Part {
     if (run.undecided) {
       return { kind: "", title: words.undecided, about: words.undecided_about };
     }
-    if (this.controller.state.frame?.view.violation) {
+    if (this.controller.state.shown.frame?.view.violation) {
       return { kind: "", title: words.right, about: words.stopped };
     }
     const client = this.#staleClient();
@@ -256,7 +257,7 @@ export class RaftClients extends Part {
         about: words.stale_coming_about,
       };
     }
-    if (this.controller.state.frame?.view.counters.stale_reads) {
+    if (this.controller.state.shown.frame?.view.counters.stale_reads) {
       return { kind: "", title: words.stale_unseen, about: words.stale_unseen_about };
     }
     const right = is_full ? say(words.right_until, { time: lanes.time(run.end_us) }) : words.right;
@@ -290,7 +291,7 @@ export class RaftClients extends Part {
    * stale read as soon as the answer is sent, so playback may pause before the answer arrives.
    */
   #staleClient(): number | undefined {
-    const { recent = [], nowUs = 0 } = this.controller.state.frame ?? {};
+    const { recent = [], nowUs = 0 } = this.controller.state.shown.frame ?? {};
     const { operations = [], nodes = [] } = this.#lanes?.run ?? {};
     for (const { what, at_us } of recent) {
       if ("stale_read" in what) {
@@ -308,7 +309,7 @@ export class RaftClients extends Part {
     const client = this.#staleClient();
     const request = (view?: View) =>
       view?.clients.find((it) => it.id === client)?.current?.sequence;
-    const read = request(this.controller.state.frame?.view);
+    const read = request(this.controller.state.shown.frame?.view);
     this.controller.time.onTo((world) => request(world.view()) !== read);
   }
 

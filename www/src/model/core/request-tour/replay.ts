@@ -38,6 +38,7 @@ export class Replay {
       this.run.enter((world) => goOn(world, Math.floor(this.#clockUs)));
     }
     if (this.#isSeeking) {
+      this.#redraw();
       return;
     }
     this.#draw(this.run.takeNotices());
@@ -48,6 +49,7 @@ export class Replay {
     if (!hop && this.#clockUs < resumeUs) {
       this.#seek(resumeUs);
       this.pacer = new Pacer(request);
+      this.#redraw();
     } else if (isWaiting && this.#clockUs >= resumeUs) {
       this.pacer.resume();
     }
@@ -61,6 +63,16 @@ export class Replay {
     this.run.seek({ to: { time_us: us } });
     this.#isSeeking = true;
     this.#clockUs = us;
+  }
+
+  /** Keeps the frame in step with a seek, because panels read both the frame and the run. */
+  #redraw(): void {
+    this.frame &&= this.run.enter((world) => ({
+      view: world.view(),
+      messages: world.messages(),
+      nowUs: world.nowUs,
+      recent: [],
+    }));
   }
 
   #draw(notices: readonly Notice[]): void {

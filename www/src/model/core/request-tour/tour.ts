@@ -2,8 +2,9 @@
  * A tour shows the user's own request hop by hop. It changes only how fast the frame loop runs and what the stage
  * stresses, so the run is the same with and without it. Another request or a seek ends it, and any step or action ends a replay.
  */
-import type { CommandView, Operation, View } from "../../../../pkg/raftarium.js";
-import type { Controller } from "../controller.js";
+import type { Operation } from "../../../../pkg/raftarium.js";
+import type { Uses } from "../modules.js";
+import type { Flow } from "../pace.js";
 import { FIRST_SPEED } from "../speed.js";
 import type { State } from "../state.js";
 import { clientIn, type Hop } from "./hops.js";
@@ -15,7 +16,7 @@ const IN_A_ROW_MS = 2000;
 /** A tour ends after this wall time, for example if replicas keep redirecting its request. */
 const TOUR_MS_MAX = 20_000;
 
-const ENDS_TOUR: readonly (keyof State)[] = ["run", "speed", "sight", "failure"];
+const ENDS_TOUR: readonly (keyof State)[] = ["speed", "sight", "failure"];
 
 export interface TourState {
   readonly operation: Operation;
@@ -26,32 +27,34 @@ export interface TourState {
   readonly isSeeking: boolean;
 }
 
+type Needs = Uses<"store" | "live" | "status" | "display" | "pace" | "actions">;
+
 export class RequestTour {
   /** True if the host has chosen the usual speed explicitly. */
   hasHostSpeed = false;
-  replay: Replay | undefined;
-  readonly #controller: Controller;
-  #pacer: Pacer | undefined;
-  #shownMs = 0;
+  readonly #uses: Needs;
+  #current: { subject: Pacer | Replay; flow: Flow } | undefined;
   #requestMs = Number.NEGATIVE_INFINITY;
-  /** True if the cluster was paused before the replay, and must be paused after it. */
-  #wasPaused = false;
 
-  constructor(controller: Controller) {
-    this.#controller = controller;
-    controller.observe({ stateChanged: (before, after) => this.#stateChanged(before, after) });
+  constructor(uses: Needs) {
+    this.#uses = uses;
+    uses.store.observe({ stateChanged: (before, after) => this.#stateChanged(before, after) });
   }
 
   /** The pacer of the tour or of its replay. */
   get pacer(): Pacer | undefined {
-    return this.replay?.pacer ?? this.#pacer;
+    const subject = this.#current?.subject;
+    return subject instanceof Replay ? subject.pacer : subject;
   }
 
   /** Calls `send`, which makes a request as the given client, and starts a tour unless it would be in the way. */
   follow<T>(client: number, send: () => T): T {
-    const { platform, run, state } = this.#controller;
+    const { store, live } = this.#uses;
+    const { platform, state } = store;
+    const { run } = live;
     const nowMs = platform.nowMs();
-    const interrupts = this.#pacer !== undefined && !this.#pacer.isWaiting;
+    const subject = this.#current?.subject;
+    const interrupts = subject instanceof Pacer && !subject.isWaiting;
     const isInARow = interrupts || nowMs - this.#requestMs < IN_A_ROW_MS;
     this.#requestMs = nowMs;
     this.end();
@@ -64,82 +67,102 @@ export class RequestTour {
       !state.failure;
     const { current, queued } = run?.look((world) => clientIn(world.view(), client)) ?? {};
     if (isWanted && !isInARow && current && queued === 0) {
-      this.#begin({ client, sequence: current.sequence, operation: current.operation });
+      const pacer = new Pacer({ client, sequence: current.sequence, operation: current.operation });
+      this.#begin(pacer, this.#hopsFlow(pacer));
     }
     return sent;
   }
 
   /** Shows the user's latest answered request again. The cluster stands still meanwhile. */
   startReplay(): void {
-    const controller = this.#controller;
-    const { ending } = controller.state;
+    const { store, pace, actions } = this.#uses;
+    const { ending } = store.state;
     this.end();
-    controller.withWorld((run) => {
+    actions.withWorld((run) => {
       if (ending && "answered" in ending.what) {
-        this.replay = new Replay(run, ending.at_us, ending.what.answered);
-        this.#wasPaused = !controller.playing;
-        controller.say("");
-        controller.play();
+        const replay = new Replay(run, ending.at_us, ending.what.answered);
+        this.#begin(replay, this.#replayFlow(replay));
+        pace.play();
       }
     });
   }
 
-  endReplay(): void {
-    if (this.replay) {
-      this.end();
-    }
-  }
-
   /** Ends the tour or its replay. Time runs at the usual speed again. */
   end(): void {
-    if (this.pacer) {
-      const pauses = this.replay && this.#wasPaused;
-      this.replay?.free();
-      this.replay = undefined;
-      this.#pacer = undefined;
-      this.#controller.set({ tour: undefined });
-      this.#controller.redraw();
-      if (pauses) {
-        this.#controller.pause();
-      }
+    if (this.#current) {
+      this.#uses.pace.remove(this.#current.flow);
     }
   }
 
-  /** Returns the virtual time to show `elapsedMs` after `us`, or `undefined` without a tour. */
-  after(us: number, elapsedMs: number): number | undefined {
-    this.#shownMs += elapsedMs;
-    return this.#pacer?.after(us, elapsedMs, FIRST_SPEED);
-  }
-
-  /** Updates the tour before a frame is drawn. */
-  observe(view: View): void {
-    const controller = this.#controller;
-    const { pacer, replay } = this;
-    if (!pacer) {
-      return;
-    }
-    if (!replay) {
-      controller.run?.enter((world) => pacer.observe(world, view));
-    }
-    const { client, operation } = pacer.request;
-    const hasQueue = Boolean(clientIn(view, client)?.queued);
-    const isOver = replay
-      ? replay.isOver
-      : !pacer.hop || hasQueue || view.violation || this.#shownMs > TOUR_MS_MAX;
-    const isReplay = replay !== undefined;
-    const tour = { operation, hop: pacer.hop, isReplay, isSeeking: isReplay && !replay.frame };
-    if (isOver) {
-      this.end();
-    } else if (JSON.stringify(tour) !== JSON.stringify(controller.state.tour)) {
-      controller.set({ tour });
-    }
-  }
-
-  #begin(request: CommandView): void {
-    this.#pacer = new Pacer(request);
-    this.#shownMs = 0;
+  #begin(subject: Pacer | Replay, flow: Flow): void {
+    const { status, pace } = this.#uses;
+    this.#current = { subject, flow };
+    pace.add(flow);
     // The tour's sentence needs the line.
-    this.#controller.say("");
+    status.clear();
+  }
+
+  #hopsFlow(pacer: Pacer): Flow {
+    let shownMs = 0;
+    return {
+      after: (us, elapsedMs, speed) => {
+        shownMs += elapsedMs;
+        return pacer.after(us, elapsedMs, speed);
+      },
+      observe: ({ view }) => {
+        this.#uses.live.run?.enter((world) => pacer.observe(world, view));
+        const hasQueue = Boolean(clientIn(view, pacer.request.client)?.queued);
+        if (!pacer.hop || hasQueue || view.violation || shownMs > TOUR_MS_MAX) {
+          this.end();
+        } else {
+          this.#show(pacer);
+        }
+      },
+      ended: () => this.#forget(),
+    };
+  }
+
+  #replayFlow(replay: Replay): Flow {
+    const { display, pace } = this.#uses;
+    const wasPaused = !pace.playing;
+    return {
+      after: (_us, elapsedMs) => {
+        replay.advance(elapsedMs);
+        if (replay.frame) {
+          display.showReplay(replay.run, replay.frame);
+        }
+        return undefined;
+      },
+      observe: () => (replay.isOver ? this.end() : this.#show(replay.pacer, replay)),
+      changed: () => this.end(),
+      ended: () => {
+        this.#forget();
+        display.endReplay();
+        replay.free();
+        if (wasPaused) {
+          pace.pause();
+        }
+      },
+    };
+  }
+
+  #show({ request, hop }: Pacer, replay?: Replay): void {
+    const { store } = this.#uses;
+    const isReplay = replay !== undefined;
+    const tour = {
+      operation: request.operation,
+      hop,
+      isReplay,
+      isSeeking: isReplay && !replay.frame,
+    };
+    if (JSON.stringify(tour) !== JSON.stringify(store.state.tour)) {
+      store.set({ tour });
+    }
+  }
+
+  #forget(): void {
+    this.#current = undefined;
+    this.#uses.store.set({ tour: undefined });
   }
 
   #stateChanged(before: State, after: State): void {
@@ -147,14 +170,14 @@ export class RequestTour {
       return;
     }
     // A message takes the line, and with it the button “Skip”.
-    const isCovered = after.playing && after.status !== "" && after.status !== before.status;
+    const isCovered = after.playing && after.statusLine && after.statusLine !== before.statusLine;
     if (isCovered || ENDS_TOUR.some((name) => before[name] !== after[name])) {
       this.end();
     } else if (after.playing && !before.playing) {
-      this.#controller.say("");
-    } else if (after.opened) {
+      this.#uses.status.clear();
+    } else if (after.opened && this.#current?.subject instanceof Replay) {
       // A menu acts on the present.
-      this.endReplay();
+      this.end();
     }
   }
 }

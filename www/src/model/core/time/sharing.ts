@@ -19,9 +19,9 @@ import { payloadOf, tagOf } from "../../../base/wasm/match.js";
 import type { Still } from "../../../picture/canvas/still.js";
 import { FOLLOWING, type LogWindow } from "../../../picture/paint/look.js";
 import type { Subject } from "../../../picture/scene/subject.js";
-import type { Controller } from "../controller.js";
+import type { Uses } from "../modules.js";
 import { SPEED_MIN } from "../speed.js";
-import { type EventFilter, SIGHTS, type State, TABS } from "../state.js";
+import { type EventFilter, offers, SIGHTS, type State, TABS } from "../state.js";
 import { inCopy, playedTo } from "../world/copies.js";
 import type { WorldSource } from "../world/running-world.js";
 
@@ -32,6 +32,8 @@ export interface Written {
   speed?: boolean;
   layout?: boolean;
 }
+
+type Needs = Uses<"store" | "live" | "status" | "pace" | "time">;
 
 export class Sharing {
   /**
@@ -44,10 +46,12 @@ export class Sharing {
   picture: (subject: "stage" | "logs") => Still | undefined = () => undefined;
   /** Returns true if the side panel fits beside the stage. The element supplies it. */
   hasRoomForPanel: () => boolean = () => false;
-  readonly #controller: Controller;
+  readonly #uses: Needs;
+  readonly #dockPanel: () => void;
 
-  constructor(controller: Controller) {
-    this.#controller = controller;
+  constructor(uses: Needs, dockPanel: () => void) {
+    this.#uses = uses;
+    this.#dockPanel = dockPanel;
   }
 
   /**
@@ -55,8 +59,9 @@ export class Sharing {
    * no world.
    */
   address(): Address | undefined {
-    const view = viewOf(this.#controller.state);
-    return this.#controller.run?.look((world) => world.link(view));
+    const { store, live } = this.#uses;
+    const view = viewOf(store.state);
+    return live.run?.look((world) => world.link(view));
   }
 
   /** If the source is a link, returns the settings of the stage with which it will open. */
@@ -67,29 +72,28 @@ export class Sharing {
 
   /** If the source is a link, applies its display settings and returns true. */
   showAsLinked(source: WorldSource): boolean {
+    const { store, status, pace, time } = this.#uses;
     const shared = sharedIn(source);
     const written = this.#writtenBeside(source);
     this.written = {};
     if (!shared) {
       return false;
     }
-    const controller = this.#controller;
     const view = shared.view ?? {};
     // Restarting should run the scenario without the link's actions.
-    controller.set({ source: shared.shipped ?? shared.recording.scenario });
+    store.set({ source: shared.shipped ?? shared.recording.scenario });
     if (typeof view.speed_ppm === "number" && !written.speed) {
-      controller.speed = Math.max(SPEED_MIN, view.speed_ppm / 1e6);
+      pace.speed = Math.max(SPEED_MIN, view.speed_ppm / 1e6);
     }
     // If the link has no display settings, the host decides whether the world plays.
-    const { isHeavy } = controller.time;
-    controller.playing =
-      (shared.view && !written.paused ? !view.paused : controller.playing) && !isHeavy;
+    const { isHeavy } = time;
+    pace.playing = (shared.view && !written.paused ? !view.paused : pace.playing) && !isHeavy;
     if (isHeavy) {
-      controller.say(words.long_run);
+      status.show(words.long_run);
     }
     const tab = tabIn(view);
-    controller.set({
-      tab: TABS.find((it) => it === tab && controller.offers(it)) ?? controller.state.tab,
+    store.set({
+      tab: TABS.find((it) => it === tab && offers(store.state, it)) ?? store.state.tab,
       ...this.#stageIn(view, written),
       span: view.span ?? undefined,
       inspected: subjectIn(view),
@@ -98,9 +102,9 @@ export class Sharing {
     // Older links always name a tab, which is the narration unless their author chose another. The narration
     // also has a line below the stage, so its panel is not worth making a frame scroll.
     if (tab && (tab !== "story" || this.hasRoomForPanel())) {
-      controller.showPanel("docked");
+      this.#dockPanel();
     }
-    controller.time.compareWith(view.compared ?? undefined);
+    time.compareWith(view.compared ?? undefined);
     return true;
   }
 
@@ -114,7 +118,7 @@ export class Sharing {
       return;
     }
     if (address.fragment === undefined) {
-      this.#controller.say(words.too_large_for_a_link);
+      this.#uses.status.show(words.too_large_for_a_link);
       return;
     }
     const lacks = address.whole
@@ -128,14 +132,15 @@ export class Sharing {
    * omits.
    */
   async copy(link: string, lacks = ""): Promise<void> {
-    const isCopied = await this.#controller.platform.copy(link);
-    this.#controller.set({ link: isCopied ? undefined : link });
+    const { store, status } = this.#uses;
+    const isCopied = await store.platform.copy(link);
+    store.set({ link: isCopied ? undefined : link });
     const said = isCopied ? words.link_copied : words.copy_the_link;
-    this.#controller.say(joined("sentences", [said, lacks]));
+    status.show(joined("sentences", [said, lacks]));
   }
 
   closeLink(): void {
-    this.#controller.set({ link: undefined });
+    this.#uses.store.set({ link: undefined });
   }
 
   /**
@@ -144,7 +149,8 @@ export class Sharing {
    * shows a message and saves nothing.
    */
   saveScenario(): void {
-    const { run } = this.#controller;
+    const { store, live, status } = this.#uses;
+    const { run } = live;
     const recording = run?.look((world) => world.recording());
     if (!run || !recording) {
       return;
@@ -153,21 +159,21 @@ export class Sharing {
     const goal = run.look((world) => ({ events: world.events, digest: world.digest() }));
     const digest = goal && digestOf(scenario, recording.seed, goal.events);
     if (digest === undefined || digest !== goal?.digest) {
-      this.#controller.say(words.no_timed_actions);
+      status.show(words.no_timed_actions);
       return;
     }
-    const message = this.#controller.platform.download(
+    const message = store.platform.download(
       `raftarium-scenario-${recording.seed}.json`,
       "application/json",
       JSON.stringify(scenario, null, 2),
     );
-    this.#controller.say(joined("sentences", [message, words.same_digest]));
+    status.show(joined("sentences", [message, words.same_digest]));
   }
 
   /** Downloads a recording as a file that can be opened again. Returns the message for the user. */
   saveRecording(recording: Recording): string {
     const name = `raftarium-seed-${recording.seed}.json`;
-    return this.#controller.platform.download(
+    return this.#uses.store.platform.download(
       name,
       "application/json",
       JSON.stringify(recording, null, 2),
@@ -176,9 +182,10 @@ export class Sharing {
 
   /** Downloads the recording of the world, with all its branches. */
   save(): void {
-    const recording = this.#controller.run?.look((world) => world.tree());
+    const { live, status } = this.#uses;
+    const recording = live.run?.look((world) => world.tree());
     if (recording) {
-      this.#controller.say(this.saveRecording(recording));
+      status.show(this.saveRecording(recording));
     }
   }
 
@@ -187,9 +194,9 @@ export class Sharing {
   }
 
   #stageIn(view: SharedView, written: Written): Pick<State, "sight" | "logs"> {
-    const controller = this.#controller;
-    const linked = SIGHTS.find((it) => it === view.sight && controller.offers(it)) ?? "ring";
-    return { sight: written.layout ? controller.state.sight : linked, logs: logsIn(view) };
+    const { store } = this.#uses;
+    const linked = SIGHTS.find((it) => it === view.sight && offers(store.state, it)) ?? "ring";
+    return { sight: written.layout ? store.state.sight : linked, logs: logsIn(view) };
   }
 }
 

@@ -9,7 +9,8 @@ import { joined } from "../../../base/text/say.js";
 import { findMessage } from "../../../base/wasm/in-flight.js";
 import { payloadOf } from "../../../base/wasm/match.js";
 import { PERSON } from "../../../base/wasm/person.js";
-import type { Controller } from "../controller.js";
+import type { Uses } from "../modules.js";
+import type { State } from "../state.js";
 import type { RunningWorld } from "../world/running-world.js";
 
 /** After this many consecutive ticks, a step over ticks assumes that no other event will occur. */
@@ -19,52 +20,103 @@ const NOTICES_MAX = 64;
 /** A step back searches this many events for each replica, which spans the usual election timeout. */
 const EVENTS_BACK = 32;
 
-/** Pauses, and runs up to and including the next event of the wanted kind. */
-export function stepForwards(controller: Controller, to: "event" | "no_tick" | "visible"): void {
-  controller.pause();
-  controller.withWorld((run) => {
-    for (let ticks = 0; ticks < TICKS_MAX; ticks += 1) {
-      const due = run.enter(nextEventText);
-      const wasVisible = to === "visible" && watchNext(controller, run);
-      const kind = controller.loop?.step();
-      if (kind === Due.None) {
-        controller.say(due);
-        return;
-      }
-      if (wasVisible ? wasVisible() : kind !== Due.Tick || to === "event") {
-        controller.say(eventText(run, due, noticesOf(run, run.now.events)), "forwards");
-        return;
-      }
-    }
-    controller.say(failures.only_ticks_left);
-  });
-}
+type Needs = Uses<"store" | "live" | "status" | "pace" | "actions" | "time">;
 
-export function stepBack(controller: Controller): void {
-  undo(controller, (run) => run.now.events);
-}
+export class Steps {
+  readonly #uses: Needs;
 
-/** Goes back to just before the last event that changed the picture. */
-export function stepBackVisibly(controller: Controller): void {
-  undo(controller, (run) => {
-    const { events, replicas } = run.call("view");
-    if (controller.state.seeking || events === 0) {
-      return events;
+  constructor(uses: Needs) {
+    this.#uses = uses;
+  }
+
+  /** Pauses, and runs up to and including the next event of the wanted kind. */
+  forwards(to: "event" | "no_tick" | "visible"): void {
+    const { store, live, status, pace, actions } = this.#uses;
+    pace.pause();
+    actions.withWorld((run) => {
+      for (let ticks = 0; ticks < TICKS_MAX; ticks += 1) {
+        const due = run.enter(nextEventText);
+        const wasVisible = to === "visible" && watchNext(store.state, run);
+        const kind = live.loop?.step();
+        if (kind === Due.None) {
+          status.show(due);
+          return;
+        }
+        if (wasVisible ? wasVisible() : kind !== Due.Tick || to === "event") {
+          status.show(eventText(run, due, noticesOf(run, run.now.events)), "step_forwards");
+          return;
+        }
+      }
+      status.show(failures.only_ticks_left);
+    });
+  }
+
+  /** Goes back one event. */
+  back(): void {
+    this.#undo((run) => run.now.events);
+  }
+
+  /** Goes back to just before the last event that changed the picture. */
+  backVisibly(): void {
+    const { store } = this.#uses;
+    this.#undo((run) => {
+      const { events, replicas } = run.call("view");
+      if (store.state.seeking || events === 0) {
+        return events;
+      }
+      const from = Math.max(0, events - EVENTS_BACK * replicas.length);
+      let last = from + 1;
+      // `run.rewind` would reject the user's waiting requests, although the world returns to this event.
+      run.takeNotices();
+      run.enter((world) => world.rewind(from));
+      for (let event = from + 1; event <= events; event += 1) {
+        const wasVisible = watchNext(store.state, run);
+        run.enter((world) => world.proceed());
+        last = wasVisible() ? event : last;
+      }
+      // These notices have been reported before.
+      run.takeNotices();
+      return last;
+    });
+  }
+
+  /** Goes back to just before the event whose number `choose` returns. */
+  #undo(choose: (run: RunningWorld) => number): void {
+    const { live, status, actions, time } = this.#uses;
+    actions.withWorld((run) => {
+      const events = choose(run);
+      const notices = noticesOf(run, events);
+      const describe = () => {
+        // The seek may have been cancelled, or a host's listener may have gone elsewhere.
+        if (run === live.run && run.now.events === events - 1) {
+          status.show(eventText(run, run.look(nextEventText) ?? "", notices), "step_back");
+        }
+      };
+      time.seek({ to: { events: Math.max(events - 1, 0) } });
+      if (events === 0) {
+        status.show(words.nothing_to_undo);
+      } else {
+        this.#afterSeek(describe);
+      }
+    });
+  }
+
+  /** Calls `arrived` once no seek is in progress. In a long run, one step back takes several frames. */
+  #afterSeek(arrived: () => void): void {
+    const { store } = this.#uses;
+    if (!store.state.seeking) {
+      arrived();
+      return;
     }
-    const from = Math.max(0, events - EVENTS_BACK * replicas.length);
-    let last = from + 1;
-    // `run.rewind` would reject the user's waiting requests, although the world returns to this event.
-    run.takeNotices();
-    run.enter((world) => world.rewind(from));
-    for (let event = from + 1; event <= events; event += 1) {
-      const wasVisible = watchNext(controller, run);
-      run.enter((world) => world.proceed());
-      last = wasVisible() ? event : last;
-    }
-    // These notices have been reported before.
-    run.takeNotices();
-    return last;
-  });
+    const leave = store.observe({
+      drawFrame: () => {
+        if (!store.state.seeking) {
+          leave();
+          arrived();
+        }
+      },
+    });
+  }
 }
 
 /**
@@ -72,7 +124,7 @@ export function stepBackVisibly(controller: Controller): void {
  * Most ticks and disk writes are invisible: they send no message, and cause no notice. So are the
  * actions that prepare a client, and the events of clients outside the workload.
  */
-function watchNext({ state }: Controller, run: RunningWorld): () => boolean {
+function watchNext(state: State, run: RunningWorld): () => boolean {
   const inFlight = () => run.enter((world) => world.messages().length);
   const before = inFlight();
   const due = run.enter((world) => world.dueAction());
@@ -94,42 +146,6 @@ function watchNext({ state }: Controller, run: RunningWorld): () => boolean {
 
 function isDrawn(run: RunningWorld, client: number): boolean {
   return client <= PERSON + (run.call("view").workload.clients ?? 0);
-}
-
-/** Goes back to just before the event whose number `choose` returns. */
-function undo(controller: Controller, choose: (run: RunningWorld) => number): void {
-  controller.withWorld((run) => {
-    const events = choose(run);
-    const notices = noticesOf(run, events);
-    const describe = () => {
-      // The seek may have been cancelled, or a host's listener may have gone elsewhere.
-      if (run === controller.run && run.now.events === events - 1) {
-        controller.say(eventText(run, run.look(nextEventText) ?? "", notices), "back");
-      }
-    };
-    controller.goTo(Math.max(events - 1, 0));
-    if (events === 0) {
-      controller.say(words.nothing_to_undo);
-    } else {
-      afterSeek(controller, describe);
-    }
-  });
-}
-
-/** Calls `arrived` once no seek is in progress. In a long run, one step back takes several frames. */
-function afterSeek(controller: Controller, arrived: () => void): void {
-  if (!controller.state.seeking) {
-    arrived();
-    return;
-  }
-  const leave = controller.observe({
-    drawFrame: () => {
-      if (!controller.state.seeking) {
-        leave();
-        arrived();
-      }
-    },
-  });
 }
 
 function noticesOf(run: RunningWorld, events: number): Notice[] {

@@ -7,7 +7,7 @@ import type {
   Simulation,
 } from "../../../../pkg/raftarium.js";
 import { type Span, wholeRun, zoomed } from "../../../picture/canvas/time-scale.js";
-import type { Controller } from "../controller.js";
+import type { Uses } from "../modules.js";
 import type { RunningWorld } from "../world/running-world.js";
 import { forASlice } from "../world/slices.js";
 import { narrationNow } from "./narration.js";
@@ -56,11 +56,13 @@ export const NO_TIME: TimeState = {
   comparison: undefined,
 };
 
-export class TimeTravel {
-  readonly #controller: Controller;
+type Needs = Uses<"store" | "live" | "pace" | "actions">;
 
-  constructor(controller: Controller) {
-    this.#controller = controller;
+export class TimeTravel {
+  readonly #uses: Needs;
+
+  constructor(uses: Needs) {
+    this.#uses = uses;
   }
 
   // --- moments ---
@@ -70,8 +72,9 @@ export class TimeTravel {
    * progress over several frames, unless `atOnce` is set.
    */
   seek(request: SeekRequest, { atOnce = false } = {}): void {
-    this.#controller.pause();
-    this.#controller.withWorld(() => this.#controller.loop?.seek(request, atOnce));
+    const { live, pace, actions } = this.#uses;
+    pace.pause();
+    actions.withWorld(() => live.loop?.seek(request, atOnce));
   }
 
   /**
@@ -79,11 +82,12 @@ export class TimeTravel {
    * kept, so the next action starts a new branch.
    */
   scout(look: (world: Simulation) => void): void {
-    this.#controller.withWorld((run) => {
+    const { live, actions } = this.#uses;
+    actions.withWorld((run) => {
       const { events } = run.now;
       run.enter(look);
       run.rewind(events);
-      this.#controller.loop?.resync();
+      live.loop?.resync();
     });
   }
 
@@ -98,9 +102,10 @@ export class TimeTravel {
    * already violated, stays at the current moment and returns `undefined`.
    */
   onTo<T>(find: (world: Simulation) => T | false | undefined): T | undefined {
+    const { live, pace } = this.#uses;
     let found: { it: T; events: number } | undefined;
-    this.#controller.pause();
-    const { run } = this.#controller;
+    pace.pause();
+    const { run } = live;
     if (run?.look((world) => world.view().violation)) {
       return undefined;
     }
@@ -127,8 +132,9 @@ export class TimeTravel {
 
   /** Seeks forwards or backwards to a step of the narration. */
   toStep(step: number): void {
-    const { run } = this.#controller;
-    const narration = run && narrationNow(run, this.#controller.state.branches?.shown);
+    const { store, live } = this.#uses;
+    const { run } = live;
+    const narration = run && narrationNow(run, store.state.branches?.shown);
     const moment = narration?.moments[step];
     const { at_us, on } = narration?.steps[step] ?? {};
     if (at_us !== undefined && on === undefined) {
@@ -140,7 +146,8 @@ export class TimeTravel {
 
   /** Cancels the current seek, and stays at the moment that it has reached. */
   cancel(): void {
-    this.#controller.withWorld(() => this.#controller.loop?.cancelSeek());
+    const { live, actions } = this.#uses;
+    actions.withWorld(() => live.loop?.cancelSeek());
   }
 
   /**
@@ -148,21 +155,22 @@ export class TimeTravel {
    * inspected replica count.
    */
   toMark(way: "next" | "previous"): void {
-    const { markKind, inspected } = this.#controller.state;
+    const { markKind, inspected } = this.#uses.store.state;
     const replica =
       inspected?.kind === "replica" && markKind === "message" ? inspected.id : undefined;
     this.seek({ to: way === "next" ? { next: markKind } : { previous: markKind }, replica });
   }
 
   set markKind(markKind: MarkKind) {
-    this.#controller.set({ markKind });
+    this.#uses.store.set({ markKind });
   }
 
   /** The furthest moment of the shown branch, in microseconds. */
   get endUs(): number {
-    const { branches } = this.#controller.state;
+    const { store, live } = this.#uses;
+    const { branches } = store.state;
     const shown = branches?.branches.find(({ id }) => id === branches.shown);
-    return Math.max(shown?.end.at_us ?? 0, this.#controller.frame?.nowUs ?? 0);
+    return Math.max(shown?.end.at_us ?? 0, live.frame?.nowUs ?? 0);
   }
 
   /** The time span of the whole run, with some room for future events. */
@@ -172,13 +180,14 @@ export class TimeTravel {
 
   /** Zooms the timeline in by a factor, around the displayed moment. */
   zoom(by: number): void {
-    const span = this.#controller.state.span ?? this.whole;
-    this.showSpan(zoomed(span, this.whole, this.#controller.frame?.nowUs ?? 0, by));
+    const { store, live } = this.#uses;
+    const span = store.state.span ?? this.whole;
+    this.showSpan(zoomed(span, this.whole, live.frame?.nowUs ?? 0, by));
   }
 
   /** Makes the scrubber show this part of the run. `undefined` means the whole run. */
   showSpan(span: Span | undefined): void {
-    this.#controller.set({ span });
+    this.#uses.store.set({ span });
   }
 
   /**
@@ -186,47 +195,40 @@ export class TimeTravel {
    * made.
    */
   get isAtStart(): boolean {
-    const { branches, seeking } = this.#controller.state;
+    const { branches, seeking } = this.#uses.store.state;
     return seeking === undefined && (branches?.now.at_us ?? 0) === 0;
   }
 
   /** True if the current seek has more than `HEAVY_EVENTS` events left to replay. */
   get isHeavy(): boolean {
-    return (this.#controller.state.seeking?.left ?? 0) > HEAVY_EVENTS;
+    return (this.#uses.store.state.seeking?.left ?? 0) > HEAVY_EVENTS;
   }
 
   // --- branches ---
 
-  /**
-   * Returns up-to-date values for the state's `branches` and `picked`, without changing the state.
-   * `branches` is `undefined` without a world, and `picked` is `undefined` if the displayed branch
-   * has changed.
-   */
   now(): Pick<TimeState, "branches" | "picked"> {
-    const before = this.#controller.state;
-    const branches = this.#controller.run?.look((world) => world.branches());
-    const same = branches?.shown === before.branches?.shown;
-    return { branches, picked: same ? before.picked : undefined };
+    const { store, live } = this.#uses;
+    return branchesNow(live.run, store.state);
   }
 
   pick(picked: number): void {
-    this.#controller.set({ picked });
+    this.#uses.store.set({ picked });
   }
 
   rename(id: number, name: string): void {
     this.#changeBranches((run) => run.call("renameBranch", id, name));
-    this.#controller.set(this.now());
+    this.#uses.store.set(this.now());
   }
 
   remove(id: number): void {
     if (this.#changeBranches((run) => run.deleteBranch(id))) {
-      this.#controller.set({ ...this.now(), picked: undefined });
+      this.#uses.store.set({ ...this.now(), picked: undefined });
     }
   }
 
   restore(id: number): void {
     if (this.#changeBranches((run) => run.call("restoreBranch", id))) {
-      this.#controller.set({ ...this.now(), picked: id });
+      this.#uses.store.set({ ...this.now(), picked: id });
     }
   }
 
@@ -235,12 +237,13 @@ export class TimeTravel {
    * world to another moment.
    */
   #changeBranches(change: (run: RunningWorld) => void): boolean {
-    return this.#controller.withWorld((run) => {
+    const { live, actions } = this.#uses;
+    return actions.withWorld((run) => {
       const before = run.now;
       change(run);
-      this.#controller.loop?.resync();
+      live.loop?.resync();
       if (run.now.events !== before.events) {
-        this.#controller.loop?.jumped(before);
+        live.loop?.jumped(before);
       }
     });
   }
@@ -249,30 +252,31 @@ export class TimeTravel {
 
   /** Replays two branches, and then shows how they differ. */
   async compare(a: number, b: number): Promise<void> {
-    const { run } = this.#controller;
+    const { store, live } = this.#uses;
+    const { run } = live;
     const wanted = () => {
-      const { comparison } = this.#controller.state;
-      return comparison?.a === a && comparison.b === b && run === this.#controller.run;
+      const { comparison } = store.state;
+      return comparison?.a === a && comparison.b === b && run === live.run;
     };
     let progress = run?.look((world) => world.compare(a, b));
-    this.#controller.set({ comparison: progress && { a, b, result: undefined, ...progress } });
+    store.set({ comparison: progress && { a, b, result: undefined, ...progress } });
     while (run && progress && !progress.done) {
       await new Promise((resolve) => run.clock.nextFrame(resolve));
       if (!wanted()) {
         return;
       }
       progress = run.look((world) => forASlice(run.clock, (events) => world.compareOn(events)));
-      this.#controller.set({ comparison: progress && { a, b, result: undefined, ...progress } });
+      store.set({ comparison: progress && { a, b, result: undefined, ...progress } });
     }
     if (run && progress) {
       const result = run.look((world) => world.comparison());
-      this.#controller.set({ comparison: result && { a, b, result, ...progress } });
+      store.set({ comparison: result && { a, b, result, ...progress } });
     }
   }
 
   /** Compares the displayed branch with the branch at the given index, if there is one. */
   compareWith(place: number | undefined): void {
-    const { branches } = this.#controller.state;
+    const { branches } = this.#uses.store.state;
     const other = place === undefined ? undefined : branches?.branches[place];
     if (branches && other && other.id !== branches.shown) {
       void this.compare(branches.shown, other.id);
@@ -280,6 +284,20 @@ export class TimeTravel {
   }
 
   closeComparison(): void {
-    this.#controller.set({ comparison: undefined });
+    this.#uses.store.set({ comparison: undefined });
   }
+}
+
+/**
+ * Returns up-to-date values for the state's `branches` and `picked`, without changing the state.
+ * `branches` is `undefined` without a world, and `picked` is `undefined` if the displayed branch
+ * has changed.
+ */
+export function branchesNow(
+  run: RunningWorld | undefined,
+  before: TimeState,
+): Pick<TimeState, "branches" | "picked"> {
+  const branches = run?.look((world) => world.branches());
+  const same = branches?.shown === before.branches?.shown;
+  return { branches, picked: same ? before.picked : undefined };
 }

@@ -1,6 +1,6 @@
 /**
- * The frame loop, which drives virtual time. Each frame advances the virtual clock by speed ×
- * elapsed wall time, and runs the events that are due by then, in order. The Rust code has no wall
+ * The frame loop, which drives virtual time. Each frame advances the virtual clock as far as
+ * `Pace` allows, and runs the events that are due by then, in order. The Rust code has no wall
  * clock.
  *
  * In slow motion and when stepping, where the user can follow single events, JavaScript triggers
@@ -11,10 +11,8 @@
 import type { Notice, SeekProgress, SeekRequest, Simulation } from "../../../../pkg/raftarium.js";
 import { Due } from "../../../../pkg/raftarium.js";
 import type { When } from "../events.js";
-import type { RequestTour } from "../request-tour/tour.js";
-import type { Frame } from "../session.js";
+import type { Pace, Stretch } from "../pace.js";
 import { isSlowMotion } from "../speed.js";
-import { restMs } from "./quiet.js";
 import type { RunningWorld } from "./running-world.js";
 import { EVENTS_BETWEEN_NOTICES } from "./slices.js";
 
@@ -28,13 +26,6 @@ const BUDGET_MS = 10;
  */
 const FRAME_MS_MAX = 100;
 
-/** A schedule that advances virtual time at a varying speed until `endUs`. */
-export interface Flow {
-  /** Returns the virtual time to display `elapsedMs` of wall time after the moment `us`. */
-  after(us: number, elapsedMs: number): number;
-  readonly endUs: number;
-}
-
 export interface FrameSink {
   /** Draws the world at `nowUs`. The notices describe the events since the previous frame. */
   frame(nowUs: number, notices: Notice[]): void;
@@ -44,26 +35,11 @@ export interface FrameSink {
   failed(error: unknown): void;
 }
 
-/**
- * The playback settings that the frame loop follows. The controller owns them, because they outlive
- * a world.
- */
-interface Transport {
-  readonly playing: boolean;
-  readonly speed: number;
-  readonly frame: Frame | undefined;
-  readonly session: { readonly inSight: boolean };
-  /** @internal */
-  readonly tour: RequestTour;
-  pause(): void;
-}
-
 export class FrameLoop {
-  /** The ratio of virtual time to wall time while the loop follows a `Flow`. */
-  tempo: number | undefined;
   readonly #run: RunningWorld;
-  readonly #transport: Transport;
+  readonly #pace: Pace;
   readonly #sink: FrameSink;
+  readonly #isInSight: () => boolean;
   /**
    * The virtual clock. It is fractional, because in slow motion a frame can cover less than a
    * microsecond of virtual time.
@@ -77,38 +53,29 @@ export class FrameLoop {
   /** True while a seek is in progress. `#from` is the moment at which the seek started. */
   #seeking = false;
   #from: When | undefined;
-  /** The schedule that controls virtual time in place of the speed, until the schedule ends. */
-  #flow: Flow | undefined;
 
-  constructor(run: RunningWorld, transport: Transport, sink: FrameSink) {
+  constructor(run: RunningWorld, pace: Pace, sink: FrameSink, isInSight: () => boolean) {
     this.#run = run;
-    this.#transport = transport;
+    this.#pace = pace;
     this.#sink = sink;
+    this.#isInSight = isInSight;
     this.#clockUs = run.now.at_us;
     this.redraw();
   }
 
-  get #playing(): boolean {
-    return this.#transport.playing || this.#flow !== undefined;
-  }
-
   /** True if the computer is too slow for the requested speed. */
   get slipping(): boolean {
-    return this.#playing && this.#slipping;
+    return this.#pace.isRunning && this.#slipping;
   }
 
-  /**
-   * Makes virtual time follow the given schedule and pause at its end. With `undefined`, time
-   * follows the speed again.
-   */
-  follow(flow: Flow | undefined): void {
-    // A host that calls `play()` before every frame would otherwise stop the clock.
-    if (flow !== this.#flow || !this.#playing) {
-      this.#lastMs = undefined;
-    }
-    this.#flow = flow;
-    this.tempo = undefined;
-    this.redraw();
+  /** @deprecated Use `Controller.tempo`. */
+  get tempo(): number | undefined {
+    return this.#pace.tempo;
+  }
+
+  /** @deprecated Use `Pace.follow`. */
+  follow(stretch: Stretch | undefined): void {
+    this.#pace.follow(stretch);
   }
 
   /**
@@ -122,7 +89,7 @@ export class FrameLoop {
 
   /** Runs the next event of any kind immediately. */
   step(): Due {
-    this.#transport.tour.endReplay();
+    this.#pace.changed();
     this.#seeking = false;
     const dueUs = this.#run.enter((world) => world.dueAt());
     const due = dueUs === undefined ? Due.None : this.#run.enter((world) => proceed(world, dueUs));
@@ -138,7 +105,7 @@ export class FrameLoop {
    * loop.
    */
   resync(): void {
-    this.#transport.tour.endReplay();
+    this.#pace.changed();
     this.#seeking = false;
     this.#clockUs = this.#run.now.at_us;
     this.redraw();
@@ -197,7 +164,7 @@ export class FrameLoop {
     this.#requested = true;
     this.#run.clock.nextFrame((nowMs) => {
       this.#requested = false;
-      if (this.#transport.session.inSight && !this.#stopped) {
+      if (this.#isInSight() && !this.#stopped) {
         this.#frame(nowMs);
       }
     });
@@ -207,48 +174,43 @@ export class FrameLoop {
   stop(): void {
     this.#cancelRedraw?.();
     this.#stopped = true;
-    this.#flow = undefined;
   }
 
   #frame(nowMs: number): void {
     this.#cancelRedraw?.();
     const isBehind = nowMs - (this.#lastMs ?? 0) >= FRAME_MS_MAX;
-    const { tour } = this.#transport;
     try {
       const notices: Notice[] = [];
       if (this.#seeking) {
         this.#lastMs = undefined;
         this.#arrive(this.#run.seekOn());
-      } else if (this.#playing && tour.replay) {
-        tour.replay.advance(this.#elapsedMs(nowMs));
-      } else if (this.#playing) {
-        const elapsedMs = this.#elapsedMs(nowMs);
-        this.#run.enter((world) => this.#runTo(world, this.#flowOn(elapsedMs), notices));
+      } else if (this.#pace.isRunning) {
+        const untilUs = this.#pace.after(this.#clockUs, this.#elapsedMs(nowMs));
+        if (untilUs !== undefined) {
+          this.#run.enter((world) => this.#runTo(world, untilUs, notices));
+        }
       }
       notices.push(...this.#run.takeNotices());
       this.#sink.frame(this.#clockUs, notices);
     } catch (error) {
-      this.#flow = undefined;
-      tour.end();
+      if (!this.#stopped) {
+        this.#pace.reset();
+      }
       this.#sink.failed(error);
       return;
     }
-    if (this.#flow && this.#clockUs >= this.#flow.endUs) {
-      this.#transport.pause();
+    if (this.#stopped) {
+      // A listener has closed this world, and the pace may already serve the next one.
+      return;
     }
-    if (this.#playing || this.#seeking) {
-      this.#redrawAfter(isBehind ? 0 : this.#restMs());
+    this.#pace.reached(this.#clockUs);
+    if (this.#pace.isRunning || this.#seeking) {
+      this.#redrawAfter(isBehind || this.#seeking ? 0 : this.#pace.restMs);
     } else if (this.#run.recordsInMs > 0) {
       // The recording lacks the latest changes, and only a frame updates it. No frames run while
       // paused, so schedule one.
       this.#redrawAfter(this.#run.recordsInMs);
     }
-  }
-
-  /** Returns the wall time for which a playing cluster needs no new frame. */
-  #restMs(): number {
-    const { frame, speed, tour } = this.#transport;
-    return frame && !this.#flow && !this.#seeking && !tour.pacer ? restMs(frame, speed) : 0;
   }
 
   #redrawAfter(ms: number): void {
@@ -264,20 +226,6 @@ export class FrameLoop {
     const elapsedMs = Math.min(nowMs - (this.#lastMs ?? nowMs), FRAME_MS_MAX);
     this.#lastMs = nowMs;
     return elapsedMs;
-  }
-
-  /** Returns the virtual time after `elapsedMs` more wall time. */
-  #flowOn(elapsedMs: number): number {
-    const fromUs = this.#clockUs;
-    if (!this.#flow) {
-      const { tour, speed } = this.#transport;
-      return tour.after(fromUs, elapsedMs) ?? fromUs + elapsedMs * 1000 * speed;
-    }
-    const untilUs = this.#flow.after(fromUs, elapsedMs);
-    if (elapsedMs > 0) {
-      this.tempo = (untilUs - fromUs) / (elapsedMs * 1000);
-    }
-    return untilUs;
   }
 
   /** Updates the clock and the display with the progress of a seek. */
@@ -299,7 +247,7 @@ export class FrameLoop {
   #runTo(world: Simulation, untilUs: number, notices: Notice[]): void {
     const until = Math.floor(untilUs);
     const deadlineMs = this.#run.clock.nowMs() + BUDGET_MS;
-    const singly = isSlowMotion(this.#transport.speed);
+    const singly = isSlowMotion(this.#pace.speed);
     const most = EVENTS_BETWEEN_NOTICES;
     while (
       (singly ? proceedSingly(world, until, most) : world.proceedUntil(until, most)) === most

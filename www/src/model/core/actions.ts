@@ -1,0 +1,144 @@
+/** Applies actions to the live run, and reports their outcome to the user and the host. */
+import words from "../../../../src/text/en/status.json" with { type: "json" };
+import type { Action } from "../../../pkg/raftarium.js";
+import { shownError } from "../../base/text/failures.js";
+import { CoreError, errorText, NoWorldError } from "../../base/wasm/errors.js";
+import { plain } from "../../base/wasm/load.js";
+import { activityIn, type By, type CameOfIt, type Did } from "./activity.js";
+import { failureOf } from "./events.js";
+import type { Uses } from "./modules.js";
+import { inverseOf } from "./settings.js";
+import type { RunningWorld } from "./world/running-world.js";
+
+/** The maximum number of setting changes that can be undone. */
+const UNDOABLE_MAX = 50;
+
+type Needs = Uses<"store" | "live" | "status" | "session">;
+
+export class Actions {
+  readonly #uses: Needs;
+  readonly #acted: (did: Did) => void;
+
+  constructor(uses: Needs, acted: (did: Did) => void) {
+    this.#uses = uses;
+    this.#acted = acted;
+  }
+
+  /**
+   * Applies an action. Throws a `SimulationError` if the action is refused, and a `NoWorldError` if
+   * no world exists or is expected. If the world has not started yet, returns immediately and
+   * applies the action once the world has started. A refusal is then shown in the status line
+   * instead of being thrown.
+   */
+  apply(action: Action, by: By = "person"): void {
+    const { live, session } = this.#uses;
+    if (session.attached && session.isComing) {
+      void session.wake();
+      const kept = plain(action) as Action;
+      session.whenThere(() => this.attempt(kept, by)).catch(() => undefined);
+      return;
+    }
+    try {
+      session.world().call("apply", action);
+      live.loop?.resync();
+    } catch (error) {
+      session.recoverFrom(error);
+      this.report(by, { acted: { action } }, { refused: { reason: errorText(error) } });
+      throw error;
+    }
+    this.report(by, { acted: { action } }, { done: {} });
+  }
+
+  /**
+   * Applies an action, or shows in the status line why it was refused. Returns true if it was
+   * applied. Also sends a `raft-activity` event, and records how to undo a change of settings.
+   */
+  attempt(action: Action, by: By = "person"): boolean {
+    const { store, live } = this.#uses;
+    const { run, frame } = live;
+    const inverse = run && frame && inverseOf(action, run, frame.view);
+    const reason = this.#tryAction(action);
+    const done = reason === undefined;
+    if (done && inverse) {
+      store.set({ undoable: [...store.state.undoable, inverse].slice(-UNDOABLE_MAX) });
+    }
+    const cameOfIt = done ? { done: {} } : { refused: { reason } };
+    this.report(by, { acted: { action } }, cameOfIt);
+    return done;
+  }
+
+  /**
+   * Applies an action like `attempt`, but sends no `raft-activity` event and records nothing to
+   * undo. Used for actions that the page performs itself.
+   */
+  attemptQuietly(action: Action): boolean {
+    return this.#tryAction(action) === undefined;
+  }
+
+  /**
+   * Calls `use` with the world, and shows any error in the status line. Returns true on success.
+   */
+  withWorld(use: (run: RunningWorld) => void): boolean {
+    try {
+      use(this.#uses.session.world());
+      return true;
+    } catch (error) {
+      this.#explain(error);
+      return false;
+    }
+  }
+
+  /** Undoes the user's latest change of a setting. */
+  undoSetting(): void {
+    const { store, status } = this.#uses;
+    const { undoable } = store.state;
+    const last = undoable.at(-1);
+    if (last && this.attemptQuietly(last)) {
+      store.set({ undoable: undoable.slice(0, -1) });
+      status.show(words.setting_undone);
+    }
+  }
+
+  /**
+   * Reports an activity to the host. If it is an action that the user applied successfully, also
+   * calls `acted`. Call this last, because a host's listener may change anything.
+   */
+  report(by: By, did: Did, cameOfIt: CameOfIt): void {
+    const { store, live } = this.#uses;
+    if (by === "person" && "acted" in did && "done" in cameOfIt) {
+      this.#acted(did);
+    }
+    store.send("raft-activity", activityIn(live.run, { by, did, cameOfIt }));
+  }
+
+  /** Returns the reason for a refusal in English, for the host. The status line has the reader's language. */
+  #tryAction(action: Action): string | undefined {
+    const { live, status, session } = this.#uses;
+    try {
+      session.world().call("apply", action);
+      live.loop?.resync();
+      status.clear();
+      return undefined;
+    } catch (error) {
+      this.#explain(error);
+      return errorText(error);
+    }
+  }
+
+  /**
+   * Reports why an operation failed, in the status line and as a `raft-error` event. The event is
+   * omitted if the only problem is that no world exists. A core failure starts a recovery instead,
+   * which has its own message.
+   */
+  #explain(error: unknown): void {
+    const { store, live, status, session } = this.#uses;
+    if (error instanceof CoreError) {
+      session.recover();
+      return;
+    }
+    status.show(shownError(error));
+    if (live.run || !(error instanceof NoWorldError)) {
+      store.send("raft-error", failureOf(error));
+    }
+  }
+}

@@ -1,0 +1,179 @@
+/**
+ * Owns the pace: whether virtual time runs, and how fast. The frame loop asks only this module.
+ * To slow down for a new reason, write a `Flow`, and pass it to `Pace.add` while the reason lasts.
+ */
+import type { Notice } from "../../../pkg/raftarium.js";
+import type { Uses } from "./modules.js";
+import type { Frame } from "./session.js";
+import { SPEED_MAX, SPEED_MIN } from "./speed.js";
+import { restMs } from "./world/quiet.js";
+
+/** A reason for virtual time to depart from the chosen speed. It changes when events are seen, never which occur. */
+export interface Flow {
+  /**
+   * Returns the virtual time to show `elapsedMs` of wall time after the moment `us`. With
+   * `undefined`, the live run stands still, even if further events are due at `us`.
+   */
+  after(us: number, elapsedMs: number, speed: number): number | undefined;
+  /** Sees each frame of the live run before it is drawn, also while paused. If it changes the state, the panels update too. */
+  observe?(frame: Frame, notices: readonly Notice[]): void;
+  /** Called when a single step or an action changes the live run. */
+  changed?(): void;
+  /** Called after the flow was removed: by its owner, a seek, a failed frame or the end of the run. */
+  ended?(): void;
+}
+
+/** A flow with a planned end, such as a lesson's step. It may also be faster than the chosen speed. */
+export interface Stretch extends Pick<Flow, "after"> {
+  readonly endUs: number;
+}
+
+type Needs = Uses<"store" | "live" | "guide">;
+
+export class Pace {
+  /** True if playback was paused at a violation or another alarming event, and not by the user. */
+  halted = false;
+  /** True if the user prefers reduced motion and has not pressed “Play” yet. */
+  isStill: boolean;
+  /** The ratio of virtual time to wall time during a stretch. */
+  tempo: number | undefined;
+  readonly #uses: Needs;
+  readonly #flows = new Set<Flow>();
+  #stretch: Stretch | undefined;
+
+  constructor(uses: Needs) {
+    this.#uses = uses;
+    this.isStill = !this.playing;
+  }
+
+  get playing(): boolean {
+    return this.#uses.store.state.playing;
+  }
+
+  set playing(playing: boolean) {
+    const { store, live, guide } = this.#uses;
+    this.isStill &&= !playing;
+    if (playing && live.frame?.view.violation) {
+      // A world cannot advance after a property is violated, so it would only appear to play.
+      return;
+    }
+    this.halted = false;
+    this.follow(undefined);
+    store.set({ playing, slipping: playing && store.state.slipping });
+    if (!playing) {
+      guide()?.paused();
+    }
+  }
+
+  get speed(): number {
+    return this.#uses.store.state.speed;
+  }
+
+  set speed(speed: number) {
+    // NaN and non-positive speeds are ignored.
+    if (speed > 0) {
+      this.#uses.store.set({ speed: Math.min(Math.max(speed, SPEED_MIN), SPEED_MAX) });
+    }
+  }
+
+  play(): void {
+    this.playing = true;
+  }
+
+  pause(): void {
+    this.playing = false;
+  }
+
+  halt(): void {
+    this.pause();
+    this.halted = true;
+  }
+
+  // --- flows ---
+
+  /** Lets a flow slow time down. It outlasts pauses, and the slowest of several flows wins. */
+  add(flow: Flow): void {
+    this.#flows.add(flow);
+    this.#uses.live.loop?.redraw();
+  }
+
+  remove(flow: Flow): void {
+    if (this.#flows.delete(flow)) {
+      flow.ended?.();
+      this.#uses.live.loop?.redraw();
+    }
+  }
+
+  /** Plays a stretch, and pauses at its end. It overrides the speed and all other flows, until “Play” or “Pause”. */
+  follow(stretch: Stretch | undefined): void {
+    const { loop } = this.#uses.live;
+    // A host that calls `play()` before every frame would otherwise stop the clock.
+    if (stretch !== this.#stretch || !this.isRunning) {
+      loop?.skipWallTime();
+    }
+    this.#stretch = loop && stretch;
+    this.tempo = undefined;
+    loop?.redraw();
+  }
+
+  // --- for the frame loop and its presenter ---
+
+  get isRunning(): boolean {
+    return this.playing || this.#stretch !== undefined;
+  }
+
+  /** The wall time for which a running cluster needs no new frame. */
+  get restMs(): number {
+    const { frame } = this.#uses.live;
+    return frame && !this.#stretch && this.#flows.size === 0 ? restMs(frame, this.speed) : 0;
+  }
+
+  /** Returns the virtual time to show `elapsedMs` after `us`, or `undefined` if the live run stands still. */
+  after(us: number, elapsedMs: number): number | undefined {
+    const { speed } = this;
+    if (this.#stretch) {
+      const untilUs = this.#stretch.after(us, elapsedMs, speed);
+      if (elapsedMs > 0) {
+        this.tempo = ((untilUs ?? us) - us) / (elapsedMs * 1000);
+      }
+      return untilUs;
+    }
+    const limits = [...this.#flows].map((flow) => flow.after(us, elapsedMs, speed));
+    return limits.every((limit) => limit !== undefined)
+      ? Math.min(us + elapsedMs * 1000 * speed, ...limits)
+      : undefined;
+  }
+
+  observe(frame: Frame, notices: readonly Notice[]): void {
+    for (const flow of this.#flows) {
+      flow.observe?.(frame, notices);
+    }
+  }
+
+  /** Pauses if the moment that was just drawn ends the stretch. */
+  reached(us: number): void {
+    if (this.#stretch && us >= this.#stretch.endUs) {
+      this.pause();
+    }
+  }
+
+  changed(): void {
+    for (const flow of this.#flows) {
+      flow.changed?.();
+    }
+  }
+
+  /** Removes the added flows, whose reasons belong to the moment that the run has left. */
+  moved(): void {
+    for (const flow of [...this.#flows]) {
+      this.remove(flow);
+    }
+  }
+
+  /** Drops the stretch and all other flows. */
+  reset(): void {
+    this.#stretch = undefined;
+    this.tempo = undefined;
+    this.moved();
+  }
+}

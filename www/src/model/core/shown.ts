@@ -1,0 +1,54 @@
+/**
+ * Owns the moment on screen. A part that describes the cluster reads only `Shown`, so that no two
+ * parts describe different moments. A control reads the live run, because it acts on that.
+ */
+import { type JournalLine, withNotices } from "../../base/text/events/journal.js";
+import type { Uses } from "./modules.js";
+import type { Frame } from "./session.js";
+import type { State } from "./state.js";
+import type { RunningWorld } from "./world/running-world.js";
+
+/** The number of notices from which the journal of another moment is built. */
+export const JOURNAL_MAX = 300;
+
+export interface Shown {
+  readonly run: RunningWorld | undefined;
+  readonly frame: Frame | undefined;
+  /** True if `run` is a copy that plays an earlier stretch of the live run. */
+  readonly isReplay: boolean;
+}
+
+type Needs = Uses<"store" | "live">;
+
+export class Display {
+  readonly #uses: Needs;
+  #replay: Shown | undefined;
+
+  constructor(uses: Needs) {
+    this.#uses = uses;
+  }
+
+  /** The moment that the canvas draws. The presenter copies it to `state.shown` when the panels update. */
+  get shown(): Shown {
+    const { run, frame } = this.#uses.live;
+    return this.#replay ?? { run, frame, isReplay: false };
+  }
+
+  showReplay(run: RunningWorld, frame: Frame): void {
+    this.#replay = { run, frame, isReplay: true };
+  }
+
+  /** Returns to the live run. The panels return at once, so that the caller may free the copy. */
+  endReplay(): void {
+    if (this.#replay) {
+      this.#replay = undefined;
+      this.#uses.store.set({ shown: this.shown });
+    }
+  }
+}
+
+/** Returns the latest events up to the shown moment. */
+export function shownJournal({ shown: { run, isReplay }, journal }: State): readonly JournalLine[] {
+  const notices = isReplay && run?.look((world) => world.journal(JOURNAL_MAX));
+  return notices ? withNotices([], notices, run?.scenario.timing.tick_us) : journal;
+}

@@ -1,0 +1,69 @@
+/** Owns the status line: which sentence it holds, and for how long. */
+import type { Frame } from "./session.js";
+import type { Store } from "./store.js";
+
+/** No sentence stays longer than this while the world plays. */
+const TIMEOUT_MS = 6000;
+
+interface Rules {
+  /** A status never replaces one of a higher priority. */
+  readonly priority: number;
+  /** The status ends at the timeout, or sooner: when the world plays, or has had its first event. */
+  readonly end: "timeout" | "play" | "first_event";
+}
+
+const KINDS = {
+  /** The outcome of the user's latest command, or a host's sentence. */
+  message: { priority: 1, end: "timeout" },
+  /** The event of a single step, which is no longer “just now” once the world plays. */
+  step_forwards: { priority: 1, end: "play" },
+  step_back: { priority: 1, end: "play" },
+  /** A comment on a command, which must not hide its refusal. */
+  remark: { priority: 0, end: "timeout" },
+  /** The moment that a seek has reached. The timeline shows it too, so it is only for screen readers. */
+  moment: { priority: 0, end: "timeout" },
+  /** The reason why a new world does not play. */
+  start: { priority: 0, end: "first_event" },
+} as const satisfies Record<string, Rules>;
+
+export interface Status extends Rules {
+  readonly kind: keyof typeof KINDS;
+  readonly text: string;
+}
+
+export class StatusLine {
+  /** The wall time at which the line was last set. */
+  sinceMs = 0;
+  readonly #store: Store;
+
+  constructor(store: Store) {
+    this.#store = store;
+  }
+
+  /** Shows a sentence, unless the line holds a more important one. An empty sentence clears the line. */
+  show(text: string, kind: Status["kind"] = "message"): void {
+    const store = this.#store;
+    const status = { ...KINDS[kind], kind, text };
+    if (status.priority >= (store.state.statusLine?.priority ?? 0)) {
+      this.sinceMs = store.platform.nowMs();
+      store.set({ statusLine: text ? status : undefined, status: text });
+    }
+  }
+
+  clear(): void {
+    this.#store.set({ statusLine: undefined, status: "" });
+  }
+
+  /** Clears the line if its status has reached its end in this frame. */
+  expire({ view }: Frame): void {
+    const { state, platform } = this.#store;
+    const reached = {
+      timeout: state.playing && platform.nowMs() - this.sinceMs >= TIMEOUT_MS,
+      play: state.playing,
+      first_event: view.events > 0,
+    };
+    if (state.statusLine && (reached.timeout || reached[state.statusLine.end])) {
+      this.clear();
+    }
+  }
+}
