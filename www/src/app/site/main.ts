@@ -14,6 +14,7 @@ import { onDrop } from "../../cluster/ui/files/drops.js";
 import { catchLostFocus } from "../../cluster/ui/focus.js";
 import { submitByScript } from "../../cluster/ui/forms.js";
 import { shieldComposition } from "../../cluster/ui/keys.js";
+import { keepToursInBrowser } from "../../cluster/ui/tour-setting.js";
 import { restoreWayBack } from "../../cluster/ui/way-back.js";
 import type { Haste } from "../../features/guide/guide.js";
 import { isPastFirstStep } from "../element/parts/downloads.js";
@@ -35,6 +36,7 @@ if (isTooOld()) {
 CORE.prefetch();
 const cluster = document.querySelector("raft-cluster");
 restoreWayBack();
+keepToursInBrowser();
 showFace(faceOf(location), cluster);
 RaftCluster.define();
 if (cluster) {

@@ -24,14 +24,20 @@ import { count, counted, joined, say, sentenceCase } from "./say.js";
 
 export { count };
 
-/** Formats a virtual time in seconds, to the millisecond. */
+/** Formats a virtual time in seconds, to the millisecond. It truncates as the core does, so that both name an event by the same time. */
 export function seconds(us: number): string {
-  return `${(us / 1e6).toFixed(3)} s`;
+  return `${(Math.trunc(us / 1e3) / 1e3).toFixed(3)} s`;
 }
 
-/** Formats a duration in milliseconds if it is below one second, and otherwise in seconds. */
+/** Formats a duration in milliseconds if it is below one second, and otherwise in seconds. It truncates too. */
 export function duration(us: number): string {
-  return us < 1e6 ? `${Number((us / 1e3).toPrecision(3))} ms` : `${(us / 1e6).toFixed(2)} s`;
+  // A computed duration may be a rounding error below its whole number of microseconds.
+  const wholeUs = Math.round(us);
+  if (wholeUs >= 1e6) {
+    return `${(Math.trunc(wholeUs / 1e4) / 100).toFixed(2)} s`;
+  }
+  const thirdDigitUs = 10 ** Math.max(0, String(Math.abs(wholeUs)).length - 3);
+  return `${(wholeUs - (wholeUs % thirdDigitUs)) / 1e3} ms`;
 }
 
 /** Formats a speed, such as "1/10×" or "2×". */

@@ -14,6 +14,7 @@ import type {
 import { configurationOf, halvesOf } from "../wasm/membership.js";
 import { datum, duration, listed, replicaName, replicaNames } from "./names.js";
 import { counted, joined, say } from "./say.js";
+import { reachesMajority } from "./waiting.js";
 
 export interface Situation {
   /** The sentence that says which replicas lead, if any. */
@@ -36,7 +37,7 @@ export function situationOf(view: View, slowTimers = ""): Situation {
       more: members ? withoutLeader(view, members, running, slowTimers) : "",
     };
   }
-  const stuck = leaders.filter(({ id, membership }) => !reachesQuorum(view, membership, id));
+  const stuck = leaders.filter((leader) => !reachesMajority(view, leader));
   if (older.length > 0) {
     const terms = listed(leaders.map(({ term }) => String(term)).reverse());
     const two =
@@ -143,7 +144,7 @@ function withoutLeader(
       ? say(words.none_run, { replicas, votes })
       : say(words.few_run, { count: there, replicas, votes });
   }
-  if (!running.some(({ id }) => reachesQuorum(view, members, id))) {
+  if (!running.some((replica) => reachesMajority(view, replica))) {
     return words.none_reaches_a_majority;
   }
   const asking = running.filter(({ role }) => role === "candidate" || role === "pre_candidate");
@@ -156,21 +157,6 @@ function withoutLeader(
         }),
         slowTimers,
       ]);
-}
-
-/**
- * True if a replica reaches a majority of each half of the configuration. It reaches itself, and
- * each running voter whose direct link to it is cut in neither direction. Clogs are ignored.
- */
-function reachesQuorum({ replicas, cuts }: View, members: MembershipView, id: number): boolean {
-  const isCut = (other: number) =>
-    cuts.some(({ from, to }) => (from === id && to === other) || (from === other && to === id));
-  return halvesOf(members).every(({ voters, needed }) => {
-    const heard = replicas.filter(
-      (other) => voters.includes(other.id) && other.status === "running" && !isCut(other.id),
-    );
-    return heard.length >= needed;
-  });
 }
 
 /** Names the running followers that have not heard of the leader's latest commit, or returns an empty text. */

@@ -194,8 +194,8 @@ export class RaftScrubber extends Part {
         dir="ltr"
         aria-label=${words.virtual_time}
         aria-valuemin="0"
-        aria-valuemax=${Math.round(endUs / 1000)}
-        aria-valuenow=${Math.round(nowUs / 1000)}
+        aria-valuemax=${Math.floor(endUs / 1000)}
+        aria-valuenow=${Math.floor(nowUs / 1000)}
         aria-valuetext=${this.#valueText(nowUs, endUs)}
         aria-disabled=${branches ? nothing : "true"}
         @pointerdown=${this.#press}

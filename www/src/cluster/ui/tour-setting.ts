@@ -1,19 +1,24 @@
-/** The reader's choice of whether their own requests are shown hop by hop. It applies to every cluster of a site. */
+/** The reader's choice of whether their own requests are shown hop by hop. It applies to every cluster of a page. */
 import { stored } from "./storage.js";
 
 const KEY = "raftarium.tours";
 
-/** The choice, if the browser refused to store it. */
-let unstored: boolean | undefined;
+let isWanted = true;
+let keepsInBrowser = false;
+
+/** Reads the choice from `localStorage`, and keeps it there from now on. Only our own site may do so. */
+export function keepToursInBrowser(): void {
+  keepsInBrowser = true;
+  isWanted = stored((storage) => storage.getItem(KEY)) !== "off";
+}
 
 export function wantsTours(): boolean {
-  return unstored ?? stored((storage) => storage.getItem(KEY)) !== "off";
+  return isWanted;
 }
 
 export function chooseTours(wanted: boolean): void {
-  const isStored = stored((storage) => {
-    storage.setItem(KEY, wanted ? "on" : "off");
-    return true;
-  });
-  unstored = isStored ? undefined : wanted;
+  isWanted = wanted;
+  if (keepsInBrowser) {
+    stored((storage) => storage.setItem(KEY, wanted ? "on" : "off"));
+  }
 }

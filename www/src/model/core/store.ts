@@ -14,6 +14,8 @@ import type { State } from "./state.js";
  * listens to, and deeper events are dropped.
  */
 const NESTED_MAX = 20;
+/** The maximum number of changes that one change may cause. Without it, a cycle would freeze the page. */
+const CHANGES_MAX = 1000;
 
 /** An object that is notified of state changes and of each frame. */
 export interface Observer {
@@ -39,6 +41,8 @@ export class Store {
   readonly #host: EventTarget;
   readonly #observers = new Set<Observer>();
   #state: State;
+  /** The change that is being announced, and those that observers have made meanwhile. */
+  #changes: { before: State; after: State }[] = [];
   #sending = 0;
   #failed: { message: Wording; harm: Wording | undefined; run: State["run"] } | undefined;
 
@@ -67,15 +71,30 @@ export class Store {
   }
 
   /**
-   * Updates the state and notifies the observers. Only `core` and the guide call this. Parts call the
-   * controller's methods, which keep the fields consistent.
+   * Updates the state at once, and notifies the observers. If an observer makes a further change,
+   * all observers hear of the first change before any hears of the second. Only a field's owner
+   * calls this: parts call the controller's methods, which keep the fields consistent.
    */
   set(change: Partial<State>): void {
     const before = this.#state;
     const after = { ...before, ...change };
     this.#state = after;
-    for (const observer of this.observers) {
-      observer.stateChanged?.(before, after);
+    this.#changes.push({ before, after });
+    if (this.#changes.length > 1) {
+      return;
+    }
+    try {
+      // This loop also visits the changes that the observers add.
+      for (const { before, after } of this.#changes) {
+        if (this.#changes.length > CHANGES_MAX) {
+          throw new Error("An observer keeps changing the state that it observes.");
+        }
+        for (const observer of this.observers) {
+          observer.stateChanged?.(before, after);
+        }
+      }
+    } finally {
+      this.#changes = [];
     }
   }
 

@@ -209,7 +209,7 @@ function ticksOf(pen: Pen): Tick[] {
   const isFine = all.some((us) => us % 1000 !== 0);
   return all.map((us) => ({
     us,
-    text: isFine ? `${(us / 1e6).toFixed(4)} s` : pen.lanes.time(us),
+    text: isFine ? `${(Math.trunc(us / 100) / 1e4).toFixed(4)} s` : pen.lanes.time(us),
   }));
 }
 

@@ -30,7 +30,7 @@ export function timeText(run: Run, us: number): string {
   if (run.clock === "order") {
     return say(words.event, { number: count(Math.floor(us / 1000)) });
   }
-  const elapsed = seconds(us - (us % 1000));
+  const elapsed = seconds(us);
   if (run.time_of_day_us === undefined) {
     return elapsed;
   }

@@ -216,14 +216,17 @@ export class RunningWorld {
   }
 
   /**
-   * Like `enter`, but returns `undefined` instead of throwing any error, for example if the world
-   * is gone or refuses the call. Panels use this.
+   * Like `enter`, but returns `undefined` if the world is gone, refuses the call or fails. Any
+   * other error is a bug in the caller, and is thrown. Panels use this.
    */
   look<T>(see: (simulation: Simulation) => T): T | undefined {
     try {
       return this.enter(see);
-    } catch {
-      return undefined;
+    } catch (error) {
+      if (error instanceof NoWorldError || error instanceof CoreError || isSimulationError(error)) {
+        return undefined;
+      }
+      throw error;
     }
   }
 
