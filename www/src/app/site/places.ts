@@ -1,4 +1,16 @@
-/** The lessons and the laboratory share one element. This file remembers where the reader left each of them. */
+/**
+ * The lessons and the laboratory share one element. This file remembers where the reader left each of them.
+ *
+ * | state | holds if | the header's link to the other section |
+ * |---|---|---|
+ * | laboratory | no guide, and no lesson to return to | saves `#run`, and guides through the current cluster → lesson |
+ * | lesson | the guide is shown | saves `#lesson`, and opens `#run` or a healthy cluster → detour |
+ * | detour | no guide, `#lesson` is set, and the source is `#replacement` | saves `#run`, and opens `#lesson` → lesson |
+ *
+ * A link from the browser's history also turns a lesson into a detour, and opening another source ends
+ * a detour. `show` alone keeps the cluster, so exploring a lesson's cluster leads to “laboratory”, as
+ * does leaving an author's lesson or an exercise. The other sections only hide the element, and change no state.
+ */
 import { isExercise } from "../../features/guide/exercise/exercise.js";
 import { FIRST_SCENARIO } from "../../model/core/state.js";
 import type { WorldSource } from "../../model/core/world/running-world.js";
