@@ -1,17 +1,18 @@
 // Puts `examples/store` and the core that it imports into the site and into the npm package. Both
 // have the same layout, so the example is copied unchanged.
 
-import { copyFileSync, cpSync } from "node:fs";
+import { copyFileSync, cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { script, wasmBeside } from "./script.mjs";
+
+const EXAMPLE = new URL("../../examples/store/", import.meta.url);
 
 /** @param {string} folder */
 export async function putCoreAndExample(folder) {
   await script("src/app/embed/core.ts", "core.js", "es", [wasmBeside()], folder);
   const wasm = "raftarium_bg.wasm";
   copyFileSync(new URL(`../pkg/${wasm}`, import.meta.url), join(folder, wasm));
-  const example = new URL("../../examples/store", import.meta.url);
-  cpSync(example, join(folder, "examples/store"), { recursive: true });
+  cpSync(EXAMPLE, join(folder, "examples/store"), { recursive: true });
 }
 
 /** Returns the plugin that adds the example to the site. @returns {import("vite").Plugin} */
@@ -19,5 +20,34 @@ export function examplePage() {
   return {
     name: "raftarium:example-page",
     writeBundle: ({ dir }) => putCoreAndExample(dir ?? "dist"),
+    configureServer({ middlewares }) {
+      middlewares.use(serveExample);
+    },
   };
+}
+
+/**
+ * Serves the example, which is outside Vite's root, for `cargo xtask serve`.
+ *
+ * @type {import("vite").Connect.NextHandleFunction}
+ */
+function serveExample({ url = "" }, response, next) {
+  const read = (/** @type {string} */ name) => readFileSync(new URL(name, EXAMPLE), "utf8");
+  const send = (/** @type {string} */ type, /** @type {string} */ text) =>
+    response.writeHead(200, { "content-type": `${type}; charset=utf-8` }).end(text);
+  switch (url.split("?")[0]) {
+    case "/examples/store":
+      return response.writeHead(302, { location: "/examples/store/" }).end();
+    case "/examples/store/":
+    case "/examples/store/index.html":
+      // Nothing is bundled here, so the import map gets the source, which runs on the core.
+      return send(
+        "text/html",
+        read("index.html").replace("../../core.js", "/src/app/embed/core.ts"),
+      );
+    case "/examples/store/store.js":
+      return send("text/javascript", read("store.js"));
+    default:
+      return next();
+  }
 }
