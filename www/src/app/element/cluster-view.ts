@@ -8,7 +8,7 @@ import { RaftStage } from "../../cluster/stage/raft-stage.js";
 import { RaftStageA11y } from "../../cluster/stage/raft-stage-a11y.js";
 import { defineParts, type Elements } from "../../cluster/ui/define.js";
 import { submitByScript } from "../../cluster/ui/forms.js";
-import { keepArrowKeys, shieldComposition } from "../../cluster/ui/keys.js";
+import { shieldComposition } from "../../cluster/ui/keys.js";
 import { isExercise } from "../../features/guide/exercise/exercise.js";
 import { Controller } from "../../model/core/controller.js";
 import type { State } from "../../model/core/state.js";
@@ -80,7 +80,6 @@ export class ClusterView implements ReactiveController {
     controller.sharing.hasRoomForPanel = () => this.#width.kind === "window";
     submitByScript(host);
     shieldComposition(host);
-    host.addEventListener("keydown", keepArrowKeys);
     host.addController(new Visibility(host, controller));
     host.addController(this);
     controller.observe({

@@ -33,6 +33,7 @@ import { inEnglish } from "../../base/text/language.js";
 import { NoWorldError } from "../../base/wasm/errors.js";
 import { PLAYER_MODULE } from "../../base/wasm/modules.js";
 import { anyDocument } from "../../cluster/ui/any-document.js";
+import { keepUsedKeys } from "../../cluster/ui/host-keys.js";
 import { defineOwnRem, inOwnRem } from "../../cluster/ui/own-rem.js";
 import { PageScheme } from "../../cluster/ui/page-scheme.js";
 import { notLoadedText } from "../../cluster/ui/retry.js";
@@ -133,6 +134,7 @@ export class RaftCluster extends anyDocument(LitElement) {
     this.level = null;
     this.controls = "all";
     this.parts = null;
+    keepUsedKeys(this);
     if (CLUSTER_VIEW.value) {
       this.#begin(new CLUSTER_VIEW.value.ClusterView(this));
     }

@@ -254,7 +254,7 @@ function serve(origin: string): void {
   // closes whatever is open here. Shift+Escape also works, but some browsers use it for their task
   // manager.
   let escapedMs = Number.NEGATIVE_INFINITY;
-  window.addEventListener("keydown", (event) => {
+  const noteEscape = (event: KeyboardEvent) => {
     if (event.key !== "Escape" || event.repeat) {
       return;
     }
@@ -262,7 +262,10 @@ function serve(origin: string): void {
       send({ event: "raft-leave", detail: {} });
     }
     escapedMs = event.timeStamp;
-  });
+  };
+  // An Escape that the cluster has used does not bubble to the window.
+  cluster.addEventListener("keydown", (event) => noteEscape(event as KeyboardEvent));
+  window.addEventListener("keydown", (event) => event.target !== cluster && noteEscape(event));
 }
 
 async function answer({ call, args, set, read }: Question): Promise<unknown> {

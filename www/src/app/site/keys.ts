@@ -4,13 +4,11 @@
  * in another page handles them only on its stage.
  */
 
+import { FIELDS } from "../../cluster/ui/host-keys.js";
 import { PANELS_KEY, switchFocus } from "../../cluster/ui/keys.js";
 import { commandOf } from "../../model/core/commands.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
 
-/** Selects the controls in which letter keys type text or choose an option. */
-const FIELDS =
-  "input:not([type=checkbox], [type=radio], [type=range], [type=file]), select, textarea, [contenteditable]";
 /** Selects the controls that handle the space bar and Enter themselves. */
 const PRESSED = "button, a[href], summary, input, [role=menuitem], [role=tab], [role=treeitem]";
 /** Selects the controls that handle the arrow keys themselves. */

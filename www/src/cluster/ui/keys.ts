@@ -34,17 +34,6 @@ export function switchFocus(root: ShadowRoot): void {
 }
 
 /**
- * Keeps an arrow key from the host page if the element has used it. Books and slide decks turn the
- * page on these keys, and cannot see that a field in the shadow DOM has the focus.
- */
-export function keepArrowKeys(event: Event): void {
-  const isInField = (event.composedPath()[0] as Element).matches("input, select, textarea");
-  if (/^Arrow/.test((event as KeyboardEvent).key) && (event.defaultPrevented || isInField)) {
-    event.stopPropagation();
-  }
-}
-
-/**
  * Whether a key belongs to an input method, where Enter accepts a candidate and Escape drops it.
  * Safari ends the composition before it sends that key, which then only has the code 229.
  */

@@ -20,14 +20,12 @@ export class LiveCluster {
   render(step: number, names: readonly string[], leave: () => void) {
     const name = ({ target }: Event) =>
       (target as { controller?: Controller }).controller?.showAliases(names);
-    // The cluster's shortcuts must not reach a page or a laboratory around it.
-    const keep = (event: KeyboardEvent) => event.key.length === 1 && event.stopPropagation();
     const learn = (event: Event) => {
       event.stopPropagation();
       this.#tryExercise(true);
     };
     const isTrying = this.#isTrying;
-    return html`<div class="live" @keydown=${keep}>
+    return html`<div class="live">
       <div class="bar">
         <p>${continuation(step, names)} <span class="muted">${changedRules(this.#recording)}</span></p>
         <button @click=${() => (isTrying ? this.#tryExercise(false) : leave())}>${backIcon}${isTrying ? words.stop_trying : words.leave}</button>

@@ -11,6 +11,7 @@ import { inLanguageOf, loadLanguage } from "../../../base/languages/languages.js
 import { Lazy } from "../../../base/loading/lazy.js";
 import { STORIES_MODULE } from "../../../base/wasm/modules.js";
 import { anyDocument } from "../../../cluster/ui/any-document.js";
+import { keepUsedKeys } from "../../../cluster/ui/host-keys.js";
 import { defineOwnRem, inOwnRem } from "../../../cluster/ui/own-rem.js";
 import { PageScheme } from "../../../cluster/ui/page-scheme.js";
 import { notLoadedText, retryButton } from "../../../cluster/ui/retry.js";
@@ -128,6 +129,11 @@ export class RaftStory extends anyDocument(LitElement) {
     this.#internals.states.add(scheme);
     this.requestUpdate();
   });
+
+  constructor() {
+    super();
+    keepUsedKeys(this);
+  }
 
   /** @internal */
   static define(): void {

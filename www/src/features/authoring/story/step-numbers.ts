@@ -3,7 +3,6 @@ import { html, nothing } from "lit";
 import { live } from "lit/directives/live.js";
 import words from "../../../../../src/text/en/story-player.json" with { type: "json" };
 import { say } from "../../../base/text/say.js";
-import { keepArrowKeys } from "../../../cluster/ui/keys.js";
 import type { Step } from "./steps.js";
 
 /** The room of a step's number, and of the other controls in its row. Without that room, the steps have a slider. */
@@ -40,6 +39,6 @@ function buttons({ current, first, last, known, choose }: StepNumbers) {
 function slider({ current, first, last, choose }: StepNumbers) {
   const slide = ({ target }: Event) => choose((target as HTMLInputElement).valueAsNumber);
   return html`<input type="range" min=${first} max=${last} aria-label=${words.steps} .value=${live(String(current))}
-      @input=${slide} @keydown=${keepArrowKeys} />
+      @input=${slide} />
     <span aria-hidden="true">${current} / ${last}</span>`;
 }
