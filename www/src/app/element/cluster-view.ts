@@ -12,6 +12,7 @@ import { shieldComposition } from "../../cluster/ui/keys.js";
 import { isExercise } from "../../features/guide/exercise/exercise.js";
 import { Controller } from "../../model/core/controller.js";
 import type { State } from "../../model/core/state.js";
+import { Resolution } from "../../picture/canvas/repaint.js";
 import { absent, loading } from "./absent.js";
 import { laboratory, stageParts } from "./arrangements.js";
 import { Figure } from "./figure.js";
@@ -80,6 +81,7 @@ export class ClusterView implements ReactiveController {
     controller.sharing.hasRoomForPanel = () => this.#width.kind === "window";
     submitByScript(host);
     shieldComposition(host);
+    host.addController(new Resolution(() => controller.refreshTheme()));
     host.addController(new Visibility(host, controller));
     host.addController(this);
     controller.observe({

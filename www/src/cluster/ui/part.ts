@@ -3,6 +3,7 @@ import { LitElement, type PropertyDeclarations, type PropertyValues } from "lit"
 import type { Controller } from "../../model/core/controller.js";
 import type { State } from "../../model/core/state.js";
 import type { Observer } from "../../model/core/store.js";
+import { onContextRestored } from "../../picture/canvas/repaint.js";
 
 export abstract class Part extends LitElement implements Observer {
   static override properties: PropertyDeclarations = { controller: { attribute: false } };
@@ -15,9 +16,12 @@ export abstract class Part extends LitElement implements Observer {
   static readonly draws: readonly (keyof State)[] = [];
 
   #leave: (() => void) | undefined;
+  /** New colours make every part draw its canvases in full. */
+  readonly #repaint = () => this.controller.refreshTheme();
 
   override connectedCallback(): void {
     super.connectedCallback();
+    onContextRestored(this.renderRoot, this.#repaint);
     this.#join();
     // The state may have changed while the part was out of the page.
     this.requestUpdate();

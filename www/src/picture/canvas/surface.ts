@@ -16,9 +16,10 @@ import {
   shrinkCanvas,
   sizeCanvas,
 } from "./pixels.js";
+import { onContextRestored, Resolution } from "./repaint.js";
 
 interface Options {
-  /** Called when the canvas's parent element changes size. */
+  /** Called when the canvas's parent element changes size, or the canvas needs new pixels. */
   readonly resized: () => void;
   /** Returns a value that changes whenever the colours do. */
   readonly colours: () => unknown;
@@ -45,6 +46,7 @@ export class Surface implements ReactiveController {
   #colours: unknown;
   #magnification = 1;
   #frame = 0;
+  readonly #repaint = () => inLanguageOf(this.#host, this.#options.resized);
 
   constructor(host: LitElement, options: Options) {
     this.#host = host;
@@ -53,12 +55,14 @@ export class Surface implements ReactiveController {
       this.zoom = options.plain ? 1 : fontScale(host);
       this.width = (box?.contentRect.width ?? 0) / this.zoom;
       this.height = (box?.contentRect.height ?? 0) / this.zoom;
-      inLanguageOf(host, options.resized);
+      this.#repaint();
     });
     host.addController(this);
+    host.addController(new Resolution(this.#repaint));
   }
 
   hostConnected(): void {
+    onContextRestored(this.#host.renderRoot, this.#repaint);
     this.#host.requestUpdate();
   }
 

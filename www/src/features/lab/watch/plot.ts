@@ -5,6 +5,7 @@
 import uPlot from "uplot";
 import { count } from "../../../base/text/say.js";
 import { readTheme, type Theme } from "../../../picture/canvas/palette.js";
+import { onContextRestored } from "../../../picture/canvas/repaint.js";
 import type { Span } from "../../../picture/canvas/time-scale.js";
 import type { Fault } from "../../report/run.js";
 import type { Chart, Interval } from "./charts.js";
@@ -89,6 +90,8 @@ export class Plot {
       hooks: { drawClear: [(plot) => this.#shadeFaults(plot)] },
     };
     this.#plot = new uPlot(options, [[], ...series.map(() => [])], box);
+    // uPlot remembers the font and the colours that it has given the context, until it gets a size.
+    onContextRestored(this.#plot.root, () => this.#plot.setSize(this.#plot));
   }
 
   show(intervals: readonly Interval[], faults: readonly Fault[], span: Span): void {

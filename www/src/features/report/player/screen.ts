@@ -1,6 +1,7 @@
 /** The canvases on which the report and the workbench show a scene. */
 import { css, html, type LitElement, nothing, type ReactiveController } from "lit";
 import words from "../../../../../src/text/en/report.json" with { type: "json" };
+import { onContextRestored, Resolution } from "../../../picture/canvas/repaint.js";
 import type { Look } from "../../../picture/paint/look.js";
 import { FOLLOWING } from "../../../picture/paint/look.js";
 import { Stage } from "../../../picture/paint/stage.js";
@@ -70,6 +71,7 @@ export class Screen implements ReactiveController {
     this.#wantsCommands = commands;
     this.#host = host;
     host.addController(this);
+    host.addController(new Resolution(() => this.#refresh()));
   }
 
   hostConnected(): void {
@@ -87,6 +89,7 @@ export class Screen implements ReactiveController {
     if (back && between && front) {
       this.stage = new Stage(back, between, front);
       front.addEventListener("transitionend", () => this.#refresh());
+      onContextRestored(this.#host.renderRoot, () => this.#refresh());
       this.#arrange();
       this.hostConnected();
     }
