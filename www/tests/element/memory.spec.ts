@@ -1,5 +1,5 @@
 /** Tests that elements which are removed or out of sight give their memory back. */
-import { expect, ready, test, view } from "../cluster.js";
+import { expect, goTo, nextFrames, ready, test, view } from "../cluster.js";
 import { host } from "./host-page.js";
 
 // The browser counts nodes for a whole process, so the remains of other tests could hide a leak.
@@ -72,4 +72,20 @@ test("of sixteen elements those in sight run, and few others keep their memory",
   await first.evaluate((each) => each.scrollIntoView());
   await ready(first);
   expect((await view(first)).replicas).toHaveLength(5);
+});
+
+test("the list of events keeps no nodes of the lines that it has dropped", async ({ page }) => {
+  const cluster = await host(
+    page,
+    '<raft-cluster paused scenario="leader-crash" parts="ring narration"></raft-cluster>',
+  );
+  const list = cluster.locator("raft-event-list ol");
+  const nodesAt = async (us: number) => {
+    await goTo(cluster, us);
+    await nextFrames(page, 3);
+    return list.evaluate((it) => it.childNodes.length);
+  };
+  const many = await nodesAt(2_000_000);
+  expect(await nodesAt(0)).toBeLessThan(many);
+  expect(await nodesAt(2_000_000)).toBe(many);
 });

@@ -5,7 +5,6 @@
 
 import { css, html, nothing, type PropertyValues } from "lit";
 import { live } from "lit/directives/live.js";
-import { repeat } from "lit/directives/repeat.js";
 import words from "../../../../src/text/en/controls.json" with { type: "json" };
 import { HappeningField } from "../../../pkg/raftarium.js";
 import { inLanguageOf } from "../../base/languages/languages.js";
@@ -21,6 +20,7 @@ import { Trace } from "../../model/core/time/trace.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { checkBox, choicesOf, select } from "../ui/fields.js";
 import { Part } from "../ui/part.js";
+import { repeat } from "../ui/repeat.js";
 import { scrollable } from "../ui/scrollable.js";
 import { momentStyle } from "../ui/styles/moments.css.js";
 import { panel } from "../ui/styles/panel.css.js";

@@ -2,7 +2,6 @@
  * The legend. It explains the shapes on the stage, and draws them with the stage's own functions.
  */
 import { css, html } from "lit";
-import { repeat } from "lit/directives/repeat.js";
 import words from "../../../../src/text/en/legend.json" with { type: "json" };
 import { messageMeaning } from "../../base/text/messages.js";
 import type { State } from "../../model/core/state.js";
@@ -16,6 +15,7 @@ import {
 import { watchedIn } from "../../picture/scene/subject.js";
 import { checkBox } from "../ui/fields.js";
 import { Part } from "../ui/part.js";
+import { repeat } from "../ui/repeat.js";
 import { panel } from "../ui/styles/panel.css.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { kindsOnStage } from "./on-stage.js";

@@ -1,6 +1,5 @@
 /** The stage as tables: replicas, messages in flight, cut links, clients. */
 import { css, html, nothing } from "lit";
-import { repeat } from "lit/directives/repeat.js";
 import words from "../../../../src/text/en/table.json" with { type: "json" };
 import type { LinkView, ReplicaView, View } from "../../../pkg/raftarium.js";
 import { messageName } from "../../base/text/messages.js";
@@ -17,6 +16,7 @@ import { countMessages, readMessages } from "../../base/wasm/in-flight.js";
 import { configurationOf, standingIn } from "../../base/wasm/membership.js";
 import type { Frame } from "../../model/core/session.js";
 import { Part } from "../ui/part.js";
+import { repeat } from "../ui/repeat.js";
 import { panel } from "../ui/styles/panel.css.js";
 import { shared } from "../ui/styles/shared.css.js";
 

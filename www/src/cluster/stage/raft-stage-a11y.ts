@@ -4,7 +4,6 @@
  * items of one kind, and Up and Down move between kinds.
  */
 import { css, html, LitElement, nothing } from "lit";
-import { repeat } from "lit/directives/repeat.js";
 import words from "../../../../src/text/en/stage.json" with { type: "json" };
 import type { ClientView, ReplicaView, View } from "../../../pkg/raftarium.js";
 import { clientLabel, linkState, replicaLabel } from "../../base/text/labels.js";
@@ -19,6 +18,7 @@ import { LINKED_MAX } from "../../picture/paint/layout.js";
 import { pairsOf } from "../../picture/paint/world/links.js";
 import { type Subject, sameSubject, subjectKey } from "../../picture/scene/subject.js";
 import { hasModifier, itemAfter } from "../ui/keys.js";
+import { repeat } from "../ui/repeat.js";
 import { styled } from "../ui/styled.js";
 
 /** The maximum number of messages that the keyboard steps through. */

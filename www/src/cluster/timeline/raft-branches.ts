@@ -3,7 +3,6 @@
  * to its end. For the keyboard and screen readers it is a tree widget.
  */
 import { css, html, nothing, svg } from "lit";
-import { repeat } from "lit/directives/repeat.js";
 import words from "../../../../src/text/en/timeline.json" with { type: "json" };
 import type { Branches, BranchView } from "../../../pkg/raftarium.js";
 import { branchLabel, branchName, differsText } from "../../base/text/branches.js";
@@ -14,6 +13,7 @@ import { shareOf, wholeRun } from "../../picture/canvas/time-scale.js";
 import { commandButton } from "../ui/command-button.js";
 import { hasModifier } from "../ui/keys.js";
 import { Part } from "../ui/part.js";
+import { repeat } from "../ui/repeat.js";
 import { styled } from "../ui/styled.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { COLUMN } from "../ui/styles/widths.css.js";

@@ -5,12 +5,12 @@
 
 import { html, LitElement, nothing } from "lit";
 import { live } from "lit/directives/live.js";
-import { repeat } from "lit/directives/repeat.js";
 import words from "../../../../src/text/en/teachers.json" with { type: "json" };
 import type { GradingOptions, GradingReport } from "../../../pkg/raftarium.js";
 import { count, counted, say } from "../../base/text/say.js";
 import { anyLanguage } from "../../cluster/ui/any-language.js";
 import { download } from "../../cluster/ui/files/download.js";
+import { repeat } from "../../cluster/ui/repeat.js";
 import { shared } from "../../cluster/ui/styles/shared.css.js";
 import { type Answer, type Answers, hasAnswers } from "./answers.js";
 import { grades } from "./grading.css.js";
