@@ -57,11 +57,12 @@ test("a tag that React turns into properties behaves like the tag", async ({
 }) => {
   await page.evaluate(
     (link) => {
-      const written = { link, paused: "", speed: "0.5", layout: "rows" };
+      const written = { link, paused: "", instruments: "", speed: "0.5", layout: "rows" };
       document.body.replaceChildren(Object.assign(document.createElement("raft-cluster"), written));
     },
     await linkIn(page),
   );
   await ready(page.locator("raft-cluster"));
   expect(await shown(page.locator("raft-cluster"))).toEqual(WRITTEN);
+  await expect(page.locator("raft-cluster")).toHaveJSProperty("instruments", true);
 });

@@ -38,6 +38,7 @@ import { defineOwnRem, inOwnRem } from "../../cluster/ui/own-rem.js";
 import { PageScheme } from "../../cluster/ui/page-scheme.js";
 import { notLoadedText } from "../../cluster/ui/retry.js";
 import { ownSize, palette, reset, shared } from "../../cluster/ui/styles/shared.css.js";
+import { isOn } from "../../features/authoring/logs/unread.js";
 import type { GuidedController } from "../../features/guide/controller.js";
 import type { Failure, RaftClusterEventMap } from "../../model/core/events.js";
 import type { Frame } from "../../model/core/session.js";
@@ -209,8 +210,7 @@ export class RaftCluster extends anyDocument(LitElement) {
   }
 
   set paused(paused: boolean) {
-    // React passes the empty value of `paused=""` to the property.
-    this.playing = !paused && (paused as unknown) !== "";
+    this.playing = !isOn(paused);
     this.#call(({ given }) => given.note({ paused: this.paused }));
   }
 
@@ -223,8 +223,8 @@ export class RaftCluster extends anyDocument(LitElement) {
   }
 
   set instruments(wanted: boolean) {
-    this.#early.instruments = wanted;
-    this.#call((view) => view.setInstruments(wanted));
+    this.#early.instruments = isOn(wanted);
+    this.#call((view) => view.setInstruments(isOn(wanted)));
   }
 
   // --- methods and state; see `Controller` ---
