@@ -2,7 +2,7 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
-import { expect, test } from "../cluster.js";
+import { call, expect, test } from "../cluster.js";
 
 // Playwright's routes would turn the cache off, so these tests have a server of their own.
 test.use({ baseURL: "http://127.0.0.1", freshContext: true });
@@ -65,3 +65,29 @@ for (const name of Object.keys(PAGES)) {
     }
   });
 }
+
+test("the site offers a reload too, and keeps the reader's colours and pace", async ({
+  page,
+  complaints,
+}, info) => {
+  const site = await publish(info.project.use.baseURL ?? "");
+  try {
+    await page.goto(site.address);
+    await page.locator("header summary").click();
+    await page.locator("header").getByText("Dark").click();
+    await page.locator("header").getByText("Faster").click();
+    site.publishAnew();
+    await page.getByRole("link", { name: "Laboratory", exact: true }).click();
+    await page.getByRole("button", { name: "Reload for the new version" }).click();
+    await expect(page.getByRole("form")).toBeVisible();
+    const choices = await call(page.locator("raft-cluster"), (it) => [
+      it.theme,
+      it.controller.guide.haste,
+    ]);
+    expect(choices).toEqual(["dark", "faster"]);
+    await expect(page.locator("input[value=dark]")).toBeChecked();
+    expect(complaints.splice(0).filter((text) => !/404|\.v1\.js/.test(text))).toEqual([]);
+  } finally {
+    site.close();
+  }
+});

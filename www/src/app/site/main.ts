@@ -6,6 +6,7 @@ import browsers from "../../../../src/text/en/browsers.json" with { type: "json"
 import words from "../../../../src/text/en/status.json" with { type: "json" };
 import { AddressBar } from "./address.js";
 import "../element/included.js";
+import { noteEntry } from "../../base/loading/entry.js";
 import { loadingText } from "../../base/text/failures.js";
 import { say } from "../../base/text/say.js";
 import { CORE } from "../../base/wasm/load.js";
@@ -21,6 +22,7 @@ import { isPastFirstStep } from "../element/parts/downloads.js";
 import { CONTROLS, INSTRUMENTS, PANELS } from "../element/parts/groups.js";
 import { RaftCluster } from "../element/raft-cluster.js";
 import { type Face, faceOf, PROGRESS_KEY } from "../route.js";
+import { followChoice } from "./choices.js";
 import { showFace, showNotLoaded } from "./face.js";
 import type { takeFiles } from "./files.js";
 import { handOver } from "./first-picture/hand-over.js";
@@ -30,6 +32,12 @@ import { keepTitle } from "./title.js";
 if (isTooOld()) {
   // `first-picture/early.ts` shows the reason, because an old browser may not even get this far.
   throw new Error(browsers.too_old);
+}
+
+// The page that is one file names no script, and has no parts that a new version could delete.
+const script = document.querySelector("script[type=module][src]")?.getAttribute("src");
+if (script) {
+  noteEntry(location.href, script);
 }
 
 // Compile the core during the page's first render. The element reports any failure.
@@ -99,14 +107,7 @@ async function files() {
   return taker;
 }
 
-/** Calls `chosen` with the value whenever the user selects one of the inputs with this name. */
-function onChoice(name: string, chosen: (value: string) => void): void {
-  for (const field of document.querySelectorAll<HTMLInputElement>(`input[name=${name}]`)) {
-    field.addEventListener("change", () => chosen(field.value));
-  }
-}
-
-onChoice("theme", (value) => {
+followChoice("theme", (value) => {
   document.documentElement.dataset.theme = value;
   for (const element of [cluster, course, own, editor, document.querySelector("raft-teachers")]) {
     if (value === "system") {
@@ -116,7 +117,7 @@ onChoice("theme", (value) => {
     }
   }
 });
-onChoice("pace", (value) => {
+followChoice("pace", (value) => {
   if (cluster) {
     cluster.controller.guide.haste = value as Haste;
   }

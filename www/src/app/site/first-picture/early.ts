@@ -7,6 +7,7 @@
 import words from "../../../../../src/text/en/browsers.json" with { type: "json" };
 import { isTooOld } from "../../../cluster/ui/browser.js";
 import { faceOf, markFace, opensFirstStep } from "../../route.js";
+import { storedChoice } from "../choices.js";
 import { startLanguage } from "./site-language.js";
 
 const { classList } = document.body;
@@ -37,6 +38,8 @@ function showSingleFile(): void {
   document.body.replaceChildren(reason);
 }
 
+// The first picture must not flash in other colours.
+document.documentElement.dataset.theme = storedChoice("theme") ?? "system";
 followAddress();
 classList.add("starting");
 if (!isTooOld()) {
