@@ -8,13 +8,13 @@ import { answerText, datum, operationText, replicaName } from "../../base/text/n
 import { counted, joined, say, shown } from "../../base/text/say.js";
 import { obstacleOf } from "../../base/text/waiting.js";
 import { PERSON } from "../../base/wasm/person.js";
-import { copiesOf, isMajority } from "../../model/core/request-tour/hops.js";
 import type { Frame } from "../../model/core/session.js";
 import type { State } from "../../model/core/state.js";
+import { copiesOf, isMajority } from "../../model/core/tour/hops.js";
+import { copiesText, weakest } from "../../model/core/tour/sentences.js";
 import { directPutIn } from "../../model/core/world/details.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { endOf } from "../../picture/scene/scene.js";
-import { copiesText, weakest } from "./tour-text.js";
 
 export interface RequestState {
   readonly state: "waiting" | "answered" | "sent" | "failed";

@@ -2,10 +2,10 @@
 import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/tour.json" with { type: "json" };
 import { space } from "../../base/text/spacing.js";
+import { hopText } from "../../model/core/tour/sentences.js";
 import { clusterRoot } from "../ui/cluster-root.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/styles/shared.css.js";
-import { hopText } from "./tour-text.js";
 
 export class RaftTour extends Part {
   static override readonly draws = ["tour"] as const;

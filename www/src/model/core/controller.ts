@@ -13,7 +13,6 @@ import { LogScroller } from "./log-window.js";
 import type { GuideListener, Live } from "./modules.js";
 import { Pace } from "./pace.js";
 import type { Platform } from "./platform.js";
-import { RequestTour } from "./request-tour/tour.js";
 import { Requests } from "./requests.js";
 import { Selection } from "./selection.js";
 import { type Frame, Session } from "./session.js";
@@ -34,6 +33,7 @@ import { englishMessage, Store, type WordedFailure } from "./store.js";
 import { Sharing } from "./time/sharing.js";
 import { Steps } from "./time/steps.js";
 import { TimeTravel } from "./time/travel.js";
+import { Tour } from "./tour/tour.js";
 import type { FrameLoop } from "./world/frame-loop.js";
 import type { RunningWorld, WorldSource } from "./world/running-world.js";
 
@@ -59,7 +59,7 @@ export class Controller extends Store {
   /** @internal */
   readonly steps: Steps;
   /** @internal */
-  readonly tour: RequestTour;
+  readonly tour: Tour;
   /** @internal */
   readonly requests: Requests;
   readonly #live: Live = { run: undefined, loop: undefined, frame: undefined };
@@ -85,7 +85,7 @@ export class Controller extends Store {
     );
     const actions = new Actions({ store, live, status, session }, (did) => this.guide?.acted(did));
     const time = new TimeTravel({ store, live, pace, actions });
-    const tour = new RequestTour({ store, live, status, display, pace, actions });
+    const tour = new Tour({ store, live, status, display, pace, actions });
     this.#status = status;
     this.#display = display;
     this.pace = pace;

@@ -2,12 +2,12 @@
 import type { Actions } from "./actions.js";
 import type { Did } from "./activity.js";
 import type { Pace } from "./pace.js";
-import type { RequestTour } from "./request-tour/tour.js";
 import type { Frame, Session } from "./session.js";
 import type { Display } from "./shown.js";
 import type { StatusLine } from "./status.js";
 import type { Store } from "./store.js";
 import type { TimeTravel } from "./time/travel.js";
+import type { Tour } from "./tour/tour.js";
 import type { FrameLoop } from "./world/frame-loop.js";
 import type { RunningWorld } from "./world/running-world.js";
 
@@ -25,7 +25,7 @@ interface Modules {
   session: Session;
   actions: Actions;
   time: TimeTravel;
-  tour: RequestTour;
+  tour: Tour;
 }
 
 /** The run on which controls and the host act, also while a replay is shown. Only the session and its presenter write it. */

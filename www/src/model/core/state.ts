@@ -8,11 +8,11 @@ import type { Sort } from "../../base/text/events/sorts.js";
 import { FOLLOWING, type LogWindow } from "../../picture/paint/look.js";
 import type { Pointing, Subject } from "../../picture/scene/subject.js";
 import type { Instruments } from "./controller.js";
-import type { TourState } from "./request-tour/tour.js";
 import type { Frame } from "./session.js";
 import type { Shown } from "./shown.js";
 import type { Status } from "./status.js";
 import { NO_TIME, type TimeState } from "./time/travel.js";
+import type { TourState } from "./tour/tour.js";
 import type { RunningWorld, WorldSource } from "./world/running-world.js";
 
 /** The scenario that runs by default. */

@@ -5,9 +5,9 @@ import { fullWords } from "../../base/text/message-words.js";
 import type { Link, Message, Replica } from "../../picture/scene/scene.js";
 import { Spotlight } from "../../picture/scene/spotlight.js";
 import type { Uses } from "../core/modules.js";
-import type { Carrier, Hop } from "../core/request-tour/hops.js";
-import type { Pacer } from "../core/request-tour/pacer.js";
 import { FIRST_SPEED } from "../core/speed.js";
+import type { Carrier, Hop } from "../core/tour/hops.js";
+import type { Pacer } from "../core/tour/pacer.js";
 import { type DescribeFrame, framePicture } from "./frame-picture.js";
 
 /** The opacity of the messages that do not belong to the request. */

@@ -29,7 +29,7 @@ export interface TourState {
 
 type Needs = Uses<"store" | "live" | "status" | "display" | "pace" | "actions">;
 
-export class RequestTour {
+export class Tour {
   /** True if the host has chosen the usual speed explicitly. */
   hasHostSpeed = false;
   readonly #uses: Needs;

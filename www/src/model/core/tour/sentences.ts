@@ -1,11 +1,11 @@
 /** Makes the sentence for each hop of a request. */
-import words from "../../../../src/text/en/tour.json" with { type: "json" };
-import type { Operation } from "../../../pkg/raftarium.js";
-import { replicaName } from "../../base/text/names.js";
-import { say } from "../../base/text/say.js";
-import { tagOf } from "../../base/wasm/match.js";
-import { type Hop, isMajority } from "../../model/core/request-tour/hops.js";
-import type { Tally } from "../../picture/scene/scene.js";
+import words from "../../../../../src/text/en/tour.json" with { type: "json" };
+import type { Operation } from "../../../../pkg/raftarium.js";
+import { replicaName } from "../../../base/text/names.js";
+import { say } from "../../../base/text/say.js";
+import { tagOf } from "../../../base/wasm/match.js";
+import type { Tally } from "../../../picture/scene/scene.js";
+import { type Hop, isMajority } from "./hops.js";
 
 export function hopText(hop: Hop, operation: Operation): string {
   const request = words[`your_${tagOf(operation)}`];
