@@ -56,7 +56,7 @@ test("three puts without a majority make three entries, and waiting requests are
   await put.click();
   const output = form.locator("output");
   await expect(output).toHaveText(
-    "Saving x = 1 … No majority can answer. R2 has 1 of the 3 copies that it needs. 2 more wait: you send one request at a time.",
+    "Saving x = 1 … No majority can answer. R2 has 1 of 3 needed copies. 2 more wait: you send one request at a time.",
   );
 
   await page.setViewportSize({ width: 360, height: 700 });

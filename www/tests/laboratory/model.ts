@@ -117,6 +117,7 @@ export const test = base.extend<{ lab: Laboratory }>({
     const lab = new Laboratory();
     lab.controller.session.open(FIRST_SCENARIO, undefined);
     lab.controller.speed = 1;
+    lab.controller.tour.line = { hasCaptions: false, isNarrow: false };
     await use(lab);
     lab.controller.session.detach();
   },

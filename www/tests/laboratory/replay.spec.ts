@@ -44,7 +44,7 @@ async function readHops(cluster: RaftCluster, seed: number) {
       await new Promise((resolve) => setTimeout(resolve));
       const labels = find("raft-stage", "raft-stage-a11y")?.shadowRoot?.querySelectorAll("button");
       hops.push({
-        kind: controller.state.tour?.hop?.kind,
+        kind: controller.state.tour?.fact?.kind,
         canvas:
           stage.drawing?.scene.replicas.map(({ log }) => ({
             last: log?.last ?? 0,

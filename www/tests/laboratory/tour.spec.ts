@@ -8,16 +8,17 @@ import { button, embed } from "../arrangement/embed.js";
 import { call, choose, clickOnStage, expect, nextFrames } from "../cluster.js";
 import { textsIn } from "../rendered.js";
 import { type Laboratory, test } from "./model.js";
+import { read } from "./reader.js";
 
 const PUT = { put: { key: "x", value: "1" } };
 const GET = { get: { key: "x" } };
 const HOPS_OF_PUT = [
   "Your put travels to R2, the leader.",
-  "R2 appends your request as entry 2, and sends it to the followers.",
-  "Followers say yes. With its own, R2 counts 1 of the 3 copies that it needs.",
-  "Followers say yes. With its own, R2 counts 2 of the 3 copies that it needs.",
-  "A majority has entry 2, so R2 commits it and applies it to its store.",
-  "R2 answers you. Followers learn of the commit from its next message.",
+  "R2 appends it as entry 2, and sends copies.",
+  "Followers say yes. R2 counts 1 of 3 needed copies.",
+  "Followers say yes. R2 counts 2 of 3 needed copies.",
+  "With a majority, R2 commits and applies entry 2.",
+  "R2 sends you the answer.",
 ];
 
 function begin(lab: Laboratory, scenario = "first-election"): void {
@@ -53,12 +54,12 @@ function expectUsualSpeed(lab: Laboratory): void {
   expect(lab.view.now_us - beforeUs).toBe(100_000 * lab.controller.speed);
 }
 
-test("each hop of a put takes about a second, and then the speed returns", ({ lab }) => {
+test("a put takes at most 12 seconds, and then the speed returns", ({ lab }) => {
   begin(lab);
   lab.submit(PUT);
   const times = watch(lab);
   expect([...times.keys()]).toEqual(HOPS_OF_PUT);
-  expect([...times].filter(([, ms]) => ms < 500 || ms > 1600)).toEqual([]);
+  expect([...times.values()].reduce((sum, ms) => sum + ms)).toBeLessThan(12_000);
   expect(lab.answer).toBe("Saved x = 1");
   expectUsualSpeed(lab);
 });
@@ -115,14 +116,17 @@ test("a read under a lease asks no follower", ({ lab }) => {
   expect(hopsOf(lab, GET).slice(1, -1)).toEqual([expect.stringContaining("still holds its lease")]);
 });
 
-test("a put in a minority says what it lacks, and time goes on", ({ lab }) => {
+test("a put in a minority says what it lacks, in the line or else in the form", ({ lab }) => {
   begin(lab);
   lab.controller.apply({ partition: { groups: [[1, 2]] } });
-  expect(hopsOf(lab, PUT).at(-1)).toBe(
-    "R2 cannot commit entry 2: it counts only 2 of the 3 copies that it needs.",
+  lab.submit(PUT);
+  expect(read(lab, "lacks_copies").at(-1)?.text).toBe(
+    "R2 cannot commit entry 2: it counts only 2 of 3 needed copies.",
   );
-  expect(lab.view.now_us).toBeGreaterThan(900_000);
-  expect(lab.answer).toContain("R2 has 2 of the 3 copies that it needs.");
+  expect(lab.answer).not.toContain("copies");
+  lab.controller.tour.end();
+  expectUsualSpeed(lab);
+  expect(lab.answer).toContain("R2 has 2 of 3 needed copies.");
 });
 
 test("“Put here” is followed up to its commit, because its client has left", ({ lab }) => {
@@ -132,13 +136,14 @@ test("“Put here” is followed up to its commit, because its client has left",
 });
 
 const WITHOUT_TOUR: Record<string, (lab: Laboratory) => void> = {
-  "a chosen speed": (lab) => {
+  "a host's speed": (lab) => {
     lab.controller.speed = 1 / 20;
+    lab.controller.pace.isSpeedGiven = true;
     lab.submit(PUT);
   },
-  "a speed that is chosen on the way": (lab) => {
+  "full speed that is chosen on the way": (lab) => {
     lab.submit(PUT);
-    lab.controller.speed = 1 / 5;
+    lab.controller.speed = 1;
   },
   "reduced motion": (lab) => {
     lab.controller.platform.prefersStillness = () => true;
@@ -206,28 +211,40 @@ test("a replay shows the same hops, also in an opened link, and changes nothing"
   expect(events).toEqual([]);
 });
 
-test("a replay skips a long wait, and shows the attempt that succeeded", ({ lab }) => {
+test("a replay shows the wait, and the attempt that succeeded", ({ lab }) => {
   begin(lab);
   lab.controller.apply({ partition: { groups: [[1, 2]] } });
   lab.submit(PUT);
   lab.goTo(5_000_000);
   lab.controller.tour.startReplay();
   expect([...watch(lab).keys()].join("\n")).toMatch(
-    /R2 cannot commit.*R([345]) appends.*R\1 commits.*R\1 answers you/s,
+    /R2 cannot commit.*R([345]) appends.*R\1 commits.*R\1 sends you/s,
   );
+});
+
+test("a replay skips a long wait, up to the repair", ({ lab }) => {
+  begin(lab);
+  for (const replica of [1, 3, 4]) {
+    lab.controller.apply({ crash: { replica } });
+  }
+  lab.submit(PUT);
+  lab.goTo(20_000_000);
+  lab.controller.apply({ restart: { replica: 1 } });
+  lab.goTo(23_000_000);
+  lab.controller.tour.startReplay();
+  expect(read(lab).map(({ fact }) => fact.kind).join()).toMatch(/lacks_copies.*fault.*commit.*answer$/);
 });
 
 test("a lost answer is named, and the replay commits the put only once", ({ lab }) => {
   begin(lab);
   lab.submit(PUT);
-  lab.playUntil(() => lab.controller.state.tour?.hop?.kind === "answer");
+  lab.playUntil(() => lab.controller.state.tour?.fact?.kind === "answer");
   lab.controller.apply({ drop: { message: lab.controller.tour.pacer?.carriers[0]?.id ?? 0 } });
-  lab.controller.play();
-  watch(lab);
+  read(lab, "unanswered");
   expect(lab.answer).toContain("A message was lost");
   lab.goTo(3_000_000);
   lab.controller.tour.startReplay();
-  expect(watch(lab).get(`Replay: ${HOPS_OF_PUT[4]}`)).toBeLessThan(2000);
+  expect(watch(lab).get(`Replay: ${HOPS_OF_PUT[4]}`)).toBeLessThan(3000);
 });
 
 test("one press skips a tour, one replays it, and a setting turns it off", async ({ page }) => {
@@ -246,7 +263,7 @@ test("one press skips a tour, one replays it, and a setting turns it off", async
   await button(cluster, "Pause").click();
 
   await button(cluster, "More requests").click();
-  await cluster.getByRole("checkbox", { name: "Show my requests hop by hop" }).uncheck();
+  await cluster.getByRole("checkbox", { name: "Slow down and explain each step" }).uncheck();
   await expect(line).toHaveText("");
   const later = await embed(page, "phone");
   await button(later, "Put").click();

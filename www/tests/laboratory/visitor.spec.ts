@@ -8,6 +8,8 @@ import { expect } from "../cluster.js";
 import { textIn, textsIn } from "../rendered.js";
 import { seeds } from "../wide.js";
 import { type Laboratory, test } from "./model.js";
+import { expectTrueFact, read } from "./reader.js";
+import { factText } from "../../src/model/core/tour/sentences.js";
 
 /** Returns a function that draws whole numbers below a limit. */
 function generator(seed: number): (limit: number) => number {
@@ -21,16 +23,10 @@ function generator(seed: number): (limit: number) => number {
 function actionsOf(
   lab: Laboratory,
   below: (limit: number) => number,
+  play: (frames: number) => void,
 ): Record<string, () => unknown> {
   const { controller } = lab;
   const replica = () => 1 + below(5);
-  const play = (frames: number) => {
-    controller.play();
-    for (let frame = 0; frame < frames; frame += 1) {
-      lab.drawFrame();
-      expectTrueHop(lab);
-    }
-  };
   controller.requests.form = { takePut: () => ({ put: { key: "x", value: "direct" } }) };
   return {
     put() {
@@ -50,11 +46,27 @@ function actionsOf(
     },
     crash: () => controller.attempt({ crash: { replica: replica() } }),
     isolate: () => controller.attempt({ isolate: { replica: replica() } }),
+    crashLeader() {
+      controller.attempt({ crash: { replica: lab.view.leader ?? replica() } });
+      play(below(250));
+    },
+    partition() {
+      controller.attempt({ partition: { groups: [[...new Set([replica(), replica()])]] } });
+      play(below(150));
+    },
+    cut: () => controller.attempt({ cut: { from: replica(), to: replica(), both: below(2) === 0 } }),
+    restart: () => controller.attempt({ restart: { replica: replica() } }),
+    timeOutTwo() {
+      controller.attempt({ time_out: { replica: replica() } });
+      controller.attempt({ time_out: { replica: replica() } });
+      play(below(250));
+    },
     repair() {
       controller.attempt({ heal_all: {} });
       for (const { id } of lab.view.replicas.filter(({ status }) => status === "crashed")) {
         controller.attempt({ restart: { replica: id } });
       }
+      play(below(250));
     },
     play: () => play(below(60)),
     step: () => COMMANDS.nextChange.run(controller),
@@ -64,25 +76,6 @@ function actionsOf(
     replay: () => controller.tour.startReplay(),
     reload: () => lab.reload(),
   };
-}
-
-function expectTrueHop({ controller }: Laboratory): void {
-  const hop = controller.state.tour?.hop;
-  const world = controller.shown.run?.simulation;
-  if (!world || !hop || !("index" in hop)) {
-    return;
-  }
-  const entry = world.entry(hop.leader, hop.index);
-  const holders = [1, 2, 3, 4, 5].filter((id) => world.entry(id, hop.index)?.term === entry?.term);
-  expect({
-    operation: entry?.command?.operation,
-    isCommitted: world.replica(hop.leader, 0).view.commit_index >= hop.index,
-    hasCopies: hop.tallies.every(({ count }) => count <= holders.length),
-  }).toEqual({
-    operation: controller.state.tour?.operation,
-    isCommitted: hop.kind === "commit",
-    hasCopies: true,
-  });
 }
 
 function trueAnswer(lab: Laboratory, notices: readonly Notice[]): RegExp {
@@ -107,10 +100,14 @@ function trueAnswer(lab: Laboratory, notices: readonly Notice[]): RegExp {
 
 function expectTrueNarration(lab: Laboratory, notices: readonly Notice[], trail: string): void {
   const [line] = textsIn(lab.render(RaftNow, { tabbed: true }), "p.narration");
-  const notable = notices.filter((notice) => noticeWeight(notice) > 0);
+  const notable = notices.filter((notice) => noticeWeight(notice) > 0 && !("committed" in notice.what));
   const latest = notable.filter(({ event }) => event === notable.at(-1)?.event);
   const actions = latest.flatMap(({ what }) => ("done" in what ? [what.done.action] : []));
-  if (!notices.some(({ what }) => "done" in what)) {
+  const { conclusion } = lab.controller.state;
+  if (conclusion && line === textIn(factText(conclusion.fact))) {
+    const later = notices.filter(({ event }) => event > conclusion.events);
+    expect(later.filter(({ what }) => "done" in what || "answered" in what), trail).toEqual([]);
+  } else if (!notices.some(({ what }) => "done" in what)) {
     expect(JSON.stringify(lab.simulation.scenario().story), trail).toContain(line);
   } else if (actions.some((action) => "deliver" in action || "leave" in action)) {
     // The actions of “Put here” are one event for the reader.
@@ -130,14 +127,19 @@ test("the narration and the form are true after each action", { tag: "@wide" }, 
   for (const seed of seeds(10, 1)) {
     lab.open("first-election", 400_000);
     const below = generator(seed);
-    const actions = Object.entries(actionsOf(lab, below));
     let trail = `seed ${seed}:`;
+    const play = (frames: number) => read(lab, undefined, frames, trail);
+    const actions = Object.entries(actionsOf(lab, below, play));
     for (let left = 40; left > 0; left -= 1) {
       const [name, act] = actions[below(actions.length)] ?? [];
       trail += ` ${name}`;
       act?.();
       lab.controller.pause();
+      const { tour } = lab.controller.state;
       lab.drawFrame();
+      if (tour !== lab.controller.state.tour) {
+        expectTrueFact(lab, trail);
+      }
       const notices = lab.simulation.journal(10_000);
       expect(lab.controller.state.failure, trail).toBeUndefined();
       expect(lab.answer, trail).toMatch(trueAnswer(lab, notices));

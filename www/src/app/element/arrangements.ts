@@ -16,6 +16,7 @@ import type { WidthKind } from "../../cluster/ui/styles/widths.css.js";
 import { COMMANDS } from "../../model/core/commands.js";
 import type { Controller } from "../../model/core/controller.js";
 import { isInstrument, type StageMode } from "../../model/core/state.js";
+import type { TourLine } from "../../model/core/tour/tour.js";
 import type { StageParts } from "../../picture/paint/look.js";
 import { subjectParts } from "../../picture/paint/look.js";
 import { type Controls, hasPanel, hasStage, layoutIn, type PartName } from "./options.js";
@@ -66,6 +67,17 @@ export function laboratory(controller: Controller, options: Options) {
     ${steps ? html`<raft-compare .controller=${controller}></raft-compare>` : nothing}
     <raft-help .controller=${controller} .hasList=${full && tabbed}></raft-help>
   </div>`;
+}
+
+/** Returns the room that the laboratory has for a tour, which needs the stage. */
+export function tourLine(
+  { controls, parts, width }: Options,
+  sight: StageMode,
+): TourLine | undefined {
+  const full = controls === "all";
+  return hasStage(parts) && (!full || isOnStage(sight))
+    ? { hasCaptions: full && parts.has("story"), isNarrow: width !== "window" }
+    : undefined;
 }
 
 /** Returns the parts that the stage draws outside the guide. */
@@ -154,7 +166,7 @@ function stage(controller: Controller, { controls, parts, full, tabbed }: Plan) 
 /** Returns the form's row, and the line that shows the narration, the status or a failure. */
 function messageRows(controller: Controller, { controls, parts, full, tabbed, width }: Plan) {
   const { failure, givenUp, sight } = controller.state;
-  const showsStage = hasStage(parts) && (!full || isOnStage(sight));
+  const showsStage = tourLine({ controls, parts, width }, sight) !== undefined;
   const search = tabbed ? controller.instruments?.search : undefined;
   return html`<div class="messages">
     <div class="requests">

@@ -14,7 +14,7 @@ import { Controller } from "../../model/core/controller.js";
 import type { State } from "../../model/core/state.js";
 import { Resolution } from "../../picture/canvas/repaint.js";
 import { absent, loading } from "./absent.js";
-import { laboratory, stageParts } from "./arrangements.js";
+import { laboratory, stageParts, tourLine } from "./arrangements.js";
 import { Figure } from "./figure.js";
 import { GivenSource } from "./given-source.js";
 import { instrumentsFor } from "./instruments.js";
@@ -150,9 +150,9 @@ export class ClusterView implements ReactiveController {
     const isLesson = this.given.isGuided || isExercise(controller.state.source);
     const isGuided = parts.has("guide") || (host.parts === null && isLesson);
     this.#downloads.isLaboratory = !isGuided;
-    return isGuided
-      ? this.#guided()
-      : laboratory(controller, { controls, parts, width: this.#width.kind });
+    const options = { controls, parts, width: this.#width.kind };
+    controller.tour.line = isGuided ? undefined : tourLine(options, controller.state.sight);
+    return isGuided ? this.#guided() : laboratory(controller, options);
   }
 
   #guided() {

@@ -189,7 +189,7 @@ export class RaftCluster extends anyDocument(LitElement) {
     this.#early.speed = speed;
     this.#call(({ controller, given }) => {
       controller.speed = speed;
-      controller.tour.hasHostSpeed = speed === FIRST_SPEED;
+      controller.pace.isSpeedGiven ||= speed > 0;
       given.note({ speed: speed > 0 });
     });
   }

@@ -78,6 +78,8 @@ if (cluster) {
   listenEverywhere(cluster);
   // The laboratory is one press away from every lesson, so fetch it once the visitor's first run is under way.
   const { controller } = cluster;
+  // The site has no other subject than its cluster, so captions wait for the reader from the start.
+  controller.tour.hasReader = true;
   const stopWatching = controller.observe({
     drawFrame() {
       if (document.body.dataset.face === "laboratory" || isPastFirstStep(controller.state)) {

@@ -23,8 +23,11 @@ export interface Situation {
   readonly more: string;
 }
 
-/** `slowTimers` is a warning that is added wherever the user may wait for an election. */
-export function situationOf(view: View, slowTimers = ""): Situation {
+/**
+ * `slowTimers` is a warning that is added wherever the user may wait for an election. A `steady` summary names no
+ * candidates, since they change faster than it can be read.
+ */
+export function situationOf(view: View, slowTimers = "", steady = false): Situation {
   const members = configurationOf(view);
   const running = view.replicas.filter(({ status }) => status === "running");
   const leaders = running
@@ -34,7 +37,7 @@ export function situationOf(view: View, slowTimers = ""): Situation {
   if (!newest) {
     return {
       first: words.no_leader,
-      more: members ? withoutLeader(view, members, running, slowTimers) : "",
+      more: members ? withoutLeader(view, members, running, slowTimers, steady) : "",
     };
   }
   const stuck = leaders.filter((leader) => !reachesMajority(view, leader));
@@ -132,6 +135,7 @@ function withoutLeader(
   members: MembershipView,
   running: ReplicaView[],
   slowTimers: string,
+  steady: boolean,
 ): string {
   const few = halvesOf(members).find(
     ({ voters, needed }) => running.filter(({ id }) => voters.includes(id)).length < needed,
@@ -146,6 +150,9 @@ function withoutLeader(
   }
   if (!running.some((replica) => reachesMajority(view, replica))) {
     return words.none_reaches_a_majority;
+  }
+  if (steady) {
+    return withRemedy(slowTimers) || words.must_elect;
   }
   const asking = running.filter(({ role }) => role === "candidate" || role === "pre_candidate");
   return asking.length === 0

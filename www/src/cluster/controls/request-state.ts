@@ -28,10 +28,11 @@ export interface RequestState {
  * link. `unsent` is a request that no frame has shown yet.
  */
 export function requestState(
-  { frame, playing, run, ending }: State,
+  { frame, playing, run, ending, tour: shownTour }: State,
   unsent?: Operation,
 ): RequestState | undefined {
-  const underWay = frame && run && waiting(frame, playing, run);
+  // A tour counts the copies itself.
+  const underWay = frame && run && waiting(frame, playing, run, !shownTour);
   return underWay ?? (unsent && sent(unsent)) ?? (ending && ended(ending));
 }
 
@@ -41,7 +42,12 @@ function sent(operation: Operation): RequestState {
 }
 
 /** Describes the requests that wait in the user's client, or returns `undefined` if none does. */
-function waiting(frame: Frame, playing: boolean, run: RunningWorld): RequestState | undefined {
+function waiting(
+  frame: Frame,
+  playing: boolean,
+  run: RunningWorld,
+  counts: boolean,
+): RequestState | undefined {
   const { view } = frame;
   const client = view.clients.find(({ id }) => id === PERSON);
   if (!client || (!client.current && client.queued === 0)) {
@@ -64,7 +70,8 @@ function waiting(frame: Frame, playing: boolean, run: RunningWorld): RequestStat
   // A pause must not hide the count, since that is when users read it.
   const lasting = obstacleOf(view, client, true);
   const lacksMajority = lasting === "no_majority" || lasting === "asked_is_cut_off";
-  const copies = lacksMajority && current ? copiesState(run, view, current.sequence) : undefined;
+  const copies =
+    counts && lacksMajority && current ? copiesState(run, view, current.sequence) : undefined;
   const reason = copies?.brief ?? (obstacle ? words[`${obstacle}_briefly`] : words.one_at_a_time);
   return {
     state: "waiting",

@@ -14,9 +14,6 @@ import { shared } from "../ui/styles/shared.css.js";
 import { COLUMN, WINDOW } from "../ui/styles/widths.css.js";
 import { catchUpText } from "./catch-up.js";
 
-/** Above this speed, entries commit before a sentence about them can be read. */
-const READABLE_SPEED_MAX = 1 / 5;
-
 export class RaftSituation extends Part {
   static override readonly draws = ["frame", "tour"] as const;
 
@@ -55,14 +52,15 @@ export class RaftSituation extends Part {
     }
     const tickUs = this.controller.run?.scenario.timing.tick_us ?? 0;
     const slowTimers = view.violation ? "" : slowTimersText(view, tickUs);
-    const { first, more } = situationOf(view, slowTimers);
+    const { playing } = this.controller.state;
+    const { first, more } = situationOf(view, slowTimers, playing);
     const caughtUp = catchUpText(this.controller.state);
     if (caughtUp) {
       return html`<p><b>${first}</b>${space()}${joined("sentences", [caughtUp, more])}</p>`;
     }
-    const { playing, speed } = this.controller.state;
+    // Entries commit before a sentence about them can be read, and a tour counts the copies itself.
     // With a broken rule, the leader may not count as Raft does.
-    const showsEntries = !more && !hasBug(view) && !(playing && speed > READABLE_SPEED_MAX);
+    const showsEntries = !more && !hasBug(view) && !playing && !this.controller.state.tour;
     const waiting = showsEntries ? this.#waiting(view) : undefined;
     const news = more || joined("sentences", [crashedText(view), slowTimers]);
     return html`<p>${waiting ?? html`<b>${first}</b>${space()}${news || (showsEntries ? unawareText(view) : "")}`}</p>`;

@@ -1,6 +1,7 @@
 /** The panel with the running scenario's narration and its scheduled actions. */
 import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/panels.json" with { type: "json" };
+import tour from "../../../../src/text/en/tour.json" with { type: "json" };
 import type { Action } from "../../../pkg/raftarium.js";
 import { actionText, isRoutine } from "../../base/text/actions.js";
 import { isChanged } from "../../base/text/branches.js";
@@ -15,6 +16,7 @@ import {
   narrationNow,
   narrationSeed,
 } from "../../model/core/time/narration.js";
+import { factText } from "../../model/core/tour/sentences.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { commandButton } from "../ui/command-button.js";
 import { Part } from "../ui/part.js";
@@ -26,7 +28,7 @@ import { shared } from "../ui/styles/shared.css.js";
 const ACTIONS_MAX = 50;
 
 export class RaftNarrationPanel extends Part {
-  static override readonly draws = ["shown", "branches", "failure"] as const;
+  static override readonly draws = ["shown", "branches", "failure", "told", "caption"] as const;
 
   static override styles = [
     shared,
@@ -134,7 +136,8 @@ export class RaftNarrationPanel extends Part {
    * may be reading.
    */
   override updated(): void {
-    const now = this.renderRoot.querySelector(".now");
+    const now =
+      this.renderRoot.querySelector(".told li:last-child") ?? this.renderRoot.querySelector(".now");
     if (now === this.#seen) {
       return;
     }
@@ -178,7 +181,7 @@ export class RaftNarrationPanel extends Part {
               <p class="muted">${say(words.the_rule, { rule: source })}</p>
             </section>`,
       )}
-      ${this.#actions(run, frame?.view.now_us ?? 0)} ${this.#plot(run)}
+      ${this.#told()} ${this.#actions(run, frame?.view.now_us ?? 0)} ${this.#plot(run)}
     `;
   }
 
@@ -230,7 +233,7 @@ export class RaftNarrationPanel extends Part {
     const isAccurate = !this.#isChanged(run);
     return html`<ol class="steps" aria-label=${words.step_by_step}>
       ${steps.map((step, at) => {
-        const now = isAccurate && at === came - 1;
+        const now = isAccurate && at === (this.controller.state.caption?.step ?? came - 1);
         const moment = moments[at];
         const us = step.on === undefined ? (step.at_us ?? moment?.at_us) : moment?.at_us;
         return html`<li class=${now ? "now" : isAccurate && at < came ? "past" : "to-come"}>
@@ -245,6 +248,29 @@ export class RaftNarrationPanel extends Part {
         </li>`;
       })}
     </ol>`;
+  }
+
+  /** Renders the sentences that tours have shown, so that they can be read again. */
+  #told() {
+    const { told = [] } = this.controller.state;
+    if (told.length === 0) {
+      return nothing;
+    }
+    return html`<h3>${tour.told}</h3>
+      <ol class="told">
+        ${told.map(
+          ({ fact, events, atUs }) => html`<li>
+            <button class="moment"
+              title=${words.go_to_this_moment}
+              aria-label=${say(words.to, { time: seconds(atUs) })}
+              @click=${() => this.controller.goTo(events)}
+            >
+              ${seconds(atUs)}
+            </button>
+            <span>${factText(fact)}</span>
+          </li>`,
+        )}
+      </ol>`;
   }
 
   /** Renders the scenario's timed actions, both past and future. */

@@ -17,8 +17,10 @@ import {
   narrationNow,
   narrationSeed,
 } from "../../model/core/time/narration.js";
+import { factText } from "../../model/core/tour/sentences.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { strandedNote } from "../controls/flaw.js";
+import { passFocusOn, skipButton } from "../controls/tour.js";
 import { focusPanel } from "../ui/cluster-root.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/styles/shared.css.js";
@@ -35,6 +37,8 @@ export class RaftNow extends Part {
     "inspected",
     "wonder",
     "panel",
+    "caption",
+    "conclusion",
   ] as const;
   /** True if the element has the side panel, with the narration and “Why?”. */
   declare tabbed: boolean | undefined;
@@ -95,6 +99,10 @@ export class RaftNow extends Part {
         color: var(--_muted);
         font-weight: 600;
       }
+      button.skip {
+        flex: none;
+      }
+      button.skip,
       button.offer {
         color: var(--_accent);
         font-weight: 600;
@@ -104,6 +112,9 @@ export class RaftNow extends Part {
         .offer {
           --_lines: 1;
         }
+        .narration.paced {
+          --_lines: 2;
+        }
       }
       /* Where room is short, a narration that the host has not chosen gives way. */
       @container ${PHONE} or ${COLUMN} {
@@ -112,7 +123,12 @@ export class RaftNow extends Part {
         }
       }
       @container ${PHONE} {
-        .narration:has(+ button.offer),
+        .narration.paced,
+        .narration.news {
+          --_lines: 3;
+        }
+        .narration:not(.news, .paced):has(+ button.offer),
+        .narration:is(.news, .paced) + .offer,
         [role="note"] + .offer {
           display: none;
         }
@@ -128,18 +144,33 @@ export class RaftNow extends Part {
     super.stateChanged(before, after);
   }
 
+  override willUpdate(): void {
+    // The button is about to disappear, and the keyboard must not lose its place.
+    if (!this.controller.state.caption && this.renderRoot.querySelector(".skip:focus")) {
+      passFocusOn(this);
+    }
+  }
+
   override render() {
-    return html`${strandedNote(this.controller) ?? this.#narration()}${this.#offer()}`;
+    const skip = this.controller.state.caption ? skipButton(this) : nothing;
+    return html`${strandedNote(this.controller) ?? this.#narration()}${this.#offer()}${skip}`;
   }
 
   #narration() {
     const { state } = this.controller;
-    const news = newsText(state);
+    const caption = state.caption && factText(state.caption);
+    const news = caption ?? newsText(state);
     const text = this.tabbed && (news ?? scenarioText(state));
     if (!text) {
       return nothing;
     }
-    const kind = state.source === FIRST_SCENARIO && !news ? "default" : "";
+    const kind = caption
+      ? "paced"
+      : news
+        ? "news"
+        : state.source === FIRST_SCENARIO
+          ? "default"
+          : "";
     return html`<p class="narration ${kind}">
       <span>${keepPairs(text)}</span>
       <button aria-label=${words.read_the_narration} title=${text} @click=${() => this.#show("story")}></button>
@@ -194,9 +225,28 @@ function newsText(state: State): string | undefined {
     run.scenario.actions.some(({ at_us }) => at_us > last.at_us && at_us <= frame.nowUs);
   const latest = resumes
     ? scenarioText(state)
-    : shownJournal(state).findLast(({ weight }) => weight > 0)?.text;
+    : (conclusionText(state, last) ??
+      shownJournal(state).findLast(({ weight, isCommit }) => weight > 0 && !isCommit)?.text);
   const warning = overwriteText(run, done, frame.nowUs);
   return joined("sentences", [latest, warning]) || undefined;
+}
+
+/** Returns the last sentence of a tour, until an action, an answer or another leader outdates it. */
+function conclusionText(
+  { conclusion, ending, shown }: State,
+  last: Intervention,
+): string | undefined {
+  const { run, frame } = shown;
+  if (!conclusion || !run || !frame) {
+    return undefined;
+  }
+  const { fact, events, atUs, leader } = conclusion;
+  const isCurrent =
+    events <= frame.view.events &&
+    events > Math.max(last.after_events, ending?.event ?? 0) &&
+    leader === frame.view.leader &&
+    !run.scenario.actions.some(({ at_us }) => at_us > atUs && at_us <= frame.nowUs);
+  return isCurrent ? factText(fact) : undefined;
 }
 
 /** Returns the current step of the scenario's own narration. */

@@ -17,9 +17,9 @@ type Needs = Uses<"store" | "live" | "status" | "session">;
 
 export class Actions {
   readonly #uses: Needs;
-  readonly #acted: (did: Did) => void;
+  readonly #acted: (action: Action, by: By) => void;
 
-  constructor(uses: Needs, acted: (did: Did) => void) {
+  constructor(uses: Needs, acted: (action: Action, by: By) => void) {
     this.#uses = uses;
     this.#acted = acted;
   }
@@ -100,13 +100,13 @@ export class Actions {
   }
 
   /**
-   * Reports an activity to the host. If it is an action that the user applied successfully, also
+   * Reports an activity to the host. If it is an action that was applied successfully, also
    * calls `acted`. Call this last, because a host's listener may change anything.
    */
   report(by: By, did: Did, cameOfIt: CameOfIt): void {
     const { store, live } = this.#uses;
-    if (by === "person" && "acted" in did && "done" in cameOfIt) {
-      this.#acted(did);
+    if ("acted" in did && "done" in cameOfIt) {
+      this.#acted(did.acted.action, by);
     }
     store.send("raft-activity", activityIn(live.run, { by, did, cameOfIt }));
   }

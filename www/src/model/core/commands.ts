@@ -50,6 +50,7 @@ export const COMMANDS = {
         controller.say(words.play_stopped);
         return;
       }
+      controller.tour.hasReader = true;
       controller.playing = !controller.playing;
     },
   },

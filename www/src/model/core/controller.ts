@@ -83,7 +83,12 @@ export class Controller extends Store {
         opened: (source) => this.showOpened(source),
       },
     );
-    const actions = new Actions({ store, live, status, session }, (did) => this.guide?.acted(did));
+    const actions = new Actions({ store, live, status, session }, (action, by) => {
+      this.tour.acted(action, by);
+      if (by === "person") {
+        this.guide?.acted({ acted: { action } });
+      }
+    });
     const time = new TimeTravel({ store, live, pace, actions });
     const tour = new Tour({ store, live, status, display, pace, actions });
     this.#status = status;

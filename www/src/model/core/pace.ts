@@ -35,6 +35,8 @@ export class Pace {
   halted = false;
   /** True if the user prefers reduced motion and has not pressed “Play” yet. */
   isStill: boolean;
+  /** True if a host or a link has set the speed, and expects it to be kept. Setting the speed resets this. */
+  isSpeedGiven = false;
   /** The ratio of virtual time to wall time during a stretch. */
   tempo: number | undefined;
   readonly #uses: Needs;
@@ -72,6 +74,7 @@ export class Pace {
   set speed(speed: number) {
     // NaN and non-positive speeds are ignored.
     if (speed > 0) {
+      this.isSpeedGiven = false;
       this.#uses.store.set({ speed: Math.min(Math.max(speed, SPEED_MIN), SPEED_MAX) });
     }
   }

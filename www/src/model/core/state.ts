@@ -12,6 +12,8 @@ import type { Frame } from "./session.js";
 import type { Shown } from "./shown.js";
 import type { Status } from "./status.js";
 import { NO_TIME, type TimeState } from "./time/travel.js";
+import type { Caption } from "./tour/facts.js";
+import type { Told } from "./tour/live.js";
 import type { TourState } from "./tour/tour.js";
 import type { RunningWorld, WorldSource } from "./world/running-world.js";
 
@@ -96,8 +98,14 @@ export interface State extends TimeState {
   readonly journal: readonly JournalLine[];
   /** The notice with which the user's latest request ended, up to the shown moment. @internal */
   readonly ending?: Notice | undefined;
-  /** The user's request that is shown hop by hop. @internal */
+  /** The step of the user's request or fault that a tour shows. @internal */
   readonly tour?: TourState | undefined;
+  /** The scenario's caption for which a tour waits. @internal */
+  readonly caption?: Caption | undefined;
+  /** The facts that tours have shown on this branch, oldest first. @internal */
+  readonly told?: readonly Told[] | undefined;
+  /** The fact after which the latest tour had nothing more to say. @internal */
+  readonly conclusion?: Told | undefined;
   readonly playing: boolean;
   /** The ratio of virtual time to wall time. */
   readonly speed: number;

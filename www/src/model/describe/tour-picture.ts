@@ -6,11 +6,11 @@ import type { Link, Message, Replica } from "../../picture/scene/scene.js";
 import { Spotlight } from "../../picture/scene/spotlight.js";
 import type { Uses } from "../core/modules.js";
 import { FIRST_SPEED } from "../core/speed.js";
-import type { Carrier, Hop } from "../core/tour/hops.js";
+import type { Carrier, Fact } from "../core/tour/facts.js";
 import type { Pacer } from "../core/tour/pacer.js";
 import { type DescribeFrame, framePicture } from "./frame-picture.js";
 
-/** The opacity of the messages that do not belong to the request. */
+/** The opacity of the messages that do not belong to the sentence. */
 const FAINT = 0.25;
 
 /** Lights single messages instead of links, since a heartbeat may share their link. */
@@ -29,24 +29,28 @@ class MessageSpotlight extends Spotlight {
 
 /** Returns the way in which the shown frame is described. */
 export function pictureFor({ tour }: Uses<"tour">): DescribeFrame {
-  return tour.pacer ? tourPicture(tour.pacer) : framePicture;
+  const { pacer } = tour;
+  return pacer && !pacer.isIdle && pacer.fact?.kind !== "caption"
+    ? tourPicture(pacer)
+    : framePicture;
 }
 
-export function tourPicture({ hop, carriers, isWaiting }: Pacer): DescribeFrame {
+export function tourPicture({ fact, carriers, isRead }: Pacer): DescribeFrame {
+  const isWaiting = isRead && carriers.length === 0;
   return ({ state }, run, frame, setting) => {
     // A replay is slow, whatever speed the cluster has.
     const { scene, look } = framePicture({ state, tempo: FIRST_SPEED }, run, frame, setting);
     const stressed = (message: Message): Message => {
       const carrier = carriers.find(({ id }) => id === message.id);
       return carrier
-        ? { ...message, label: labelOf(carrier, hop, frame.view) ?? message.label }
+        ? { ...message, label: labelOf(carrier, fact, frame.view) ?? message.label }
         : { ...message, label: [], opacity: FAINT * (message.opacity ?? 1) };
     };
     return {
       scene: {
         ...scene,
         messages: isWaiting ? scene.messages : scene.messages.map(stressed),
-        replicas: scene.replicas.map((replica) => withTally(replica, hop)),
+        replicas: scene.replicas.map((replica) => withTally(replica, fact)),
       },
       look: { ...look, spotlight: new MessageSpotlight(carriers) },
     };
@@ -54,17 +58,22 @@ export function tourPicture({ hop, carriers, isWaiting }: Pacer): DescribeFrame 
 }
 
 /** Returns a label for a message whose usual one does not say what it means for the request. */
-function labelOf(carrier: Carrier, hop: Hop | undefined, view: View) {
-  if (hop?.kind === "round" || hop?.kind === "confirmations") {
-    return [carrier.from === hop.leader ? speech.do_i_lead : speech.you_lead];
+function labelOf(carrier: Carrier, fact: Fact | undefined, view: View) {
+  if (fact?.kind === "round" || fact?.kind === "confirmations") {
+    return [carrier.from === fact.leader ? speech.do_i_lead : speech.you_lead];
   }
-  return hop?.kind === "redirect"
+  return fact?.kind === "redirect"
     ? fullWords(carrier, view, { logs: true, terms: true, cells: [] }).lines
     : undefined;
 }
 
-function withTally(replica: Replica, hop: Hop | undefined): Replica {
-  return hop && "tallies" in hop && hop.leader === replica.id
-    ? { ...replica, acknowledged: hop.tallies }
+function withTally(replica: Replica, fact: Fact | undefined): Replica {
+  const { id, role, log } = replica;
+  // The badge and the sentence count the copies, so the log's row does not.
+  const uncounted = log?.copies
+    ? { ...replica, log: { ...log, copies: { ...log.copies, tallies: [] } } }
     : replica;
+  return fact && "tallies" in fact && "leader" in fact && fact.leader === id && role === "leader"
+    ? { ...uncounted, acknowledged: fact.tallies }
+    : uncounted;
 }

@@ -21,6 +21,8 @@ export interface JournalLine {
   text: string;
   weight: Weight;
   alarms: boolean;
+  /** True for a leader's commit, which follows most other events and must not displace them. @internal */
+  isCommit?: boolean;
   /** True for a direct put whose request has not been delivered yet. */
   awaitsDelivery?: boolean;
   /**
@@ -85,6 +87,7 @@ function lineOf(notice: Notice & { put?: DirectPut }, tickUs: number | undefined
     },
     weight: noticeWeight(notice),
     alarms: isAlarming(notice),
+    isCommit: "committed" in what,
     awaitsDelivery: put !== undefined && !isDelivery(notice),
     run: runOf(notice),
   };

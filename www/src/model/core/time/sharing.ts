@@ -20,7 +20,7 @@ import type { Still } from "../../../picture/canvas/still.js";
 import { FOLLOWING, type LogWindow } from "../../../picture/paint/look.js";
 import type { Subject } from "../../../picture/scene/subject.js";
 import type { Uses } from "../modules.js";
-import { SPEED_MIN } from "../speed.js";
+import { FIRST_SPEED, SPEED_MIN } from "../speed.js";
 import { type EventFilter, offers, SIGHTS, type State, TABS } from "../state.js";
 import { inCopy, playedTo } from "../world/copies.js";
 import type { WorldSource } from "../world/running-world.js";
@@ -84,6 +84,8 @@ export class Sharing {
     store.set({ source: shared.shipped ?? shared.recording.scenario });
     if (typeof view.speed_ppm === "number" && !written.speed) {
       pace.speed = Math.max(SPEED_MIN, view.speed_ppm / 1e6);
+      // Every link has a speed, even if its author chose none.
+      pace.isSpeedGiven = pace.speed !== FIRST_SPEED;
     }
     // If the link has no display settings, the host decides whether the world plays.
     const { isHeavy } = time;

@@ -2,19 +2,17 @@
 import type {
   ClientView,
   CommandView,
-  MessageDetail,
+  EntryView,
   ReplicaView,
   Simulation,
   View,
 } from "../../../../pkg/raftarium.js";
-import { type InFlight, readMessages } from "../../../base/wasm/in-flight.js";
 import { talliesOf } from "../../../base/wasm/membership.js";
 import type { Tally } from "../../../picture/scene/scene.js";
+import { type Carrier, leadersIn } from "./facts.js";
 
 /** The number of entries at the end of a log that are searched for a request. */
 const ENTRIES_BACK = 64;
-/** The number of messages in flight that are searched. A healthy cluster has far fewer. */
-const MESSAGES_MAX = 1024;
 
 /** A request's entry in the log of a leader. */
 export interface Copies {
@@ -37,10 +35,7 @@ export type Hop =
   | ({ readonly kind: "round" | "confirmations" | "lacks_confirmations" } & Round)
   | { readonly kind: "forward" | "read_index"; readonly replica: number; readonly leader: number }
   | { readonly kind: "may_read"; readonly leader: number; readonly by: "majority" | "lease" }
-  /** `isAhead` is true if the replica has committed more than one of its followers. */
-  | { readonly kind: "answer"; readonly replica: number; readonly isAhead: boolean };
-
-export type Carrier = Omit<InFlight, "entries"> & MessageDetail;
+  | { readonly kind: "answer"; readonly replica: number };
 
 export interface Position {
   /** The hop, or `undefined` if the request is answered, or nothing carries it now. */
@@ -51,25 +46,33 @@ export interface Position {
 
 const NOWHERE: Position = { hop: undefined, carriers: [] };
 
+type RequestId = Pick<CommandView, "client" | "sequence">;
+
+/** Returns a request's entries in a replica's log. Each retry may add one. */
+export function entriesOf(world: Simulation, replica: number, request: RequestId): EntryView[] {
+  const { client, sequence } = request;
+  return world
+    .replica(replica, ENTRIES_BACK)
+    .entries.filter(({ command }) => command?.client === client && command.sequence === sequence);
+}
+
 /** Returns the state of a request's entry at the leader with the newest term that has one. */
-export function copiesOf(
-  world: Simulation,
-  view: View,
-  { client, sequence }: Pick<CommandView, "client" | "sequence">,
-): Copies | undefined {
+export function copiesOf(world: Simulation, view: View, request: RequestId): Copies | undefined {
   for (const leader of leadersIn(view)) {
-    const { entries, followers } = world.replica(leader.id, ENTRIES_BACK);
     // A leader counts copies only of its own term's entries (§5.4.2).
-    const index = entries.find(
-      ({ term, command }) =>
-        term === leader.term && command?.client === client && command.sequence === sequence,
-    )?.index;
-    if (index !== undefined) {
-      const holders = followers.filter((it) => it.match_index >= index).map(({ id }) => id);
-      return { leader: leader.id, index, tallies: talliesAt(leader, holders) };
+    const own = entriesOf(world, leader.id, request).filter(({ term }) => term === leader.term);
+    const entry = own.find(({ index }) => index > leader.commit_index) ?? own.at(-1);
+    if (entry) {
+      return copiesAt(world, leader, entry.index);
     }
   }
   return undefined;
+}
+
+export function copiesAt(world: Simulation, leader: ReplicaView, index: number): Copies {
+  const { followers } = world.replica(leader.id, 0);
+  const holders = followers.filter((it) => it.match_index >= index).map(({ id }) => id);
+  return { leader: leader.id, index, tallies: talliesAt(leader, holders) };
 }
 
 /** A view omits idle clients outside the workload, so an ID is not a position. */
@@ -96,11 +99,7 @@ export class HopFinder {
     this.#request = request;
   }
 
-  locate(world: Simulation, view: View): Position {
-    const flight = readMessages(world.messages(), MESSAGES_MAX).flatMap((message) => {
-      const detail = world.message(message.id);
-      return detail ? [{ ...message, ...detail }] : [];
-    });
+  locate(world: Simulation, view: View, flight: readonly Carrier[]): Position {
     this.#noteRead(world, view, flight);
     const position =
       this.#atClient(view, flight) ??
@@ -110,17 +109,16 @@ export class HopFinder {
     const [first] = position.carriers;
     if (first?.kind === "client_request" || first?.kind === "read_index") {
       this.#arrival = { replica: first.to, atUs: first.view.arrive_us };
+      // A retry needs a decision and a round of its own.
+      this.#read = undefined;
+      this.#confirming = [];
+      this.#confirmed.clear();
     }
     return position;
   }
 
-  /** Returns the reason why the leader may answer, once it has one. That takes no time, so `locate` skips it. */
-  decision(world: Simulation, view: View): Hop | undefined {
-    const copies = copiesOf(world, view, this.#request);
-    if (copies) {
-      const commitIndex = view.replicas[copies.leader - 1]?.commit_index ?? 0;
-      return commitIndex >= copies.index ? { kind: "commit", ...copies } : undefined;
-    }
+  /** Returns the reason why a leader allows a read beside the log, once it has one. That takes no time, so `locate` skips it. */
+  readPermission(view: View): Hop | undefined {
     const leader = leadersIn(view).find(({ id }) => id === this.#read?.leader);
     if (!leader) {
       return undefined;
@@ -146,11 +144,7 @@ export class HopFinder {
       }
       const carriers = [carrier];
       if ("answer" in body && body.answer.sequence === sequence) {
-        const committed = view.replicas[from - 1]?.commit_index ?? 0;
-        const isAhead = view.replicas.some(
-          (it) => it.leader === from && it.commit_index < committed,
-        );
-        return { hop: { kind: "answer", replica: from, isAhead }, carriers };
+        return { hop: { kind: "answer", replica: from }, carriers };
       }
       if ("redirect" in body && body.redirect.sequence === sequence) {
         return { hop: { kind: "redirect", replica: from, leader: body.redirect.leader }, carriers };
@@ -265,13 +259,6 @@ export class HopFinder {
     }
     return undefined;
   }
-}
-
-/** Returns the running leaders, the one with the newest term first. */
-function leadersIn({ replicas }: View): ReplicaView[] {
-  return replicas
-    .filter(({ role, status }) => role === "leader" && status === "running")
-    .sort((one, other) => other.term - one.term);
 }
 
 /** Counts the voters among a leader and some of its followers. */

@@ -1,120 +1,190 @@
-/** Decides which hop of a request is shown, and how fast time runs meanwhile. */
-import type { CommandView, Simulation, View } from "../../../../pkg/raftarium.js";
-import { FLIGHT_MS, USUAL_LATENCY_US } from "../speed.js";
-import { type Carrier, type Hop, HopFinder, isMajority, type Position } from "./hops.js";
+/**
+ * Shows facts one after another, and decides how fast time runs meanwhile. Time does not pass the next event of
+ * interest before the sentence has been read, so the picture shows what the sentence says.
+ */
+import type { Notice, Simulation, View } from "../../../../pkg/raftarium.js";
+import { readingMs } from "../../../base/text/reading.js";
+import { FIRST_SPEED, FLIGHT_MS, USUAL_LATENCY_US } from "../speed.js";
+import { type Carrier, type Change, type Fact, flightIn, type Reporter } from "./facts.js";
+import { factText } from "./sentences.js";
 
-/** The wall times for which the picture rests: at a new hop, at a counted reply, and at the leader's decision. */
-const REST_MS = { hop: 350, reply: 500, decision: 1500 };
-/** The reason why a request waits is shown for this long, while time goes on. */
-const WAITING_MS = 4000;
+/** The wall time for which the picture rests when a count changes. */
+const COUNT_MS = 400;
+/** After a sentence has been read, its messages stay slow for at most this long, */
+const SLOW_MS_MAX = 3000;
+/** and the sentence stays for at most this long. */
+const LINGER_MS = 6000;
+
+/** These sentences describe messages, which move while the sentence is read. For the others, the picture rests. */
+const MOVING: readonly Fact["kind"][] = [
+  "request",
+  "retry",
+  "redirect",
+  "entry",
+  "entry_again",
+  "replies",
+  "round",
+  "confirmations",
+  "forward",
+  "read_index",
+  "answer",
+  "campaign",
+  "pre_vote",
+  "mismatch",
+];
 
 export class Pacer {
-  readonly request: CommandView;
-  hop: Hop | undefined;
-  carriers: readonly Carrier[] = [];
-  /** The latency of the hop's quickest message. One slow link must not hurry the others. */
-  latencyUs = USUAL_LATENCY_US;
-  readonly #finder: HopFinder;
-  #restMs = 0;
-  #hasDecided = false;
-  /** The wall time since the request got stuck. */
-  #waitedMs: number | undefined;
-  #events = -1;
-  #position: Position = { hop: undefined, carriers: [] };
+  /** The fact that was shown last. */
+  fact: Fact | undefined;
+  #queue: Fact[] = [];
+  /** The reading time that the sentence still needs, at the usual speed. It goes on falling below zero. */
+  #unreadMs = -Infinity;
+  #carriers: readonly Carrier[] = [];
+  #stopsUs: readonly number[] = [];
+  /** The virtual time that must not be reached before the sentence has been read. */
+  #limitUs = 0;
+  #isWriting = false;
+  /** The cluster as the reporters last saw it. */
+  #view: View | undefined;
+  /** True if the reporters have not seen the latest action yet. */
+  #isBehind = true;
 
-  constructor(request: CommandView) {
-    this.request = request;
-    this.#finder = new HopFinder(request);
+  /** `before` is the cluster before the action with which the tour begins. */
+  constructor(before?: View) {
+    this.#view = before;
   }
 
-  get isWaiting(): boolean {
-    return this.#waitedMs !== undefined;
+  get isRead(): boolean {
+    return this.#unreadMs <= 0 && this.#queue.length === 0;
   }
 
-  /** Slows down again after a wait. */
-  resume(): void {
-    this.#waitedMs = undefined;
+  /** True if there has been nothing to say for a while. */
+  get isIdle(): boolean {
+    return this.isRead && this.#unreadMs < -LINGER_MS;
   }
 
-  /** Updates the hop for the frame that is about to be drawn. Without a hop, there is nothing more to show. */
-  observe(world: Simulation, view: View): void {
-    if (this.#events < 0) {
-      // A replay may resume after the commit, if the answer was lost. The commit must not seem to occur twice.
-      this.#hasDecided = this.#finder.decision(world, view) !== undefined;
+  /** The messages that are stressed, and move slowly. */
+  get carriers(): readonly Carrier[] {
+    return this.#unreadMs > -SLOW_MS_MAX ? this.#carriers : [];
+  }
+
+  /** Takes the reporters' new facts, and moves on to the next sentence if it is due. */
+  observe(
+    world: Simulation,
+    view: View,
+    notices: readonly Notice[],
+    reporters: readonly Reporter[],
+  ): void {
+    const before = this.#view ?? view;
+    const hasMoved =
+      view.events !== before.events ||
+      this.#stopsUs.some((atUs) => atUs > before.now_us && atUs <= view.now_us);
+    const isDue = this.#unreadMs <= 0 && this.#queue.length > 0;
+    if (hasMoved || isDue || this.#isBehind) {
+      this.#view = view;
+      this.#isBehind = false;
+      this.#update({ world, before, view, notices, flight: flightIn(world) }, reporters);
     }
-    const hasChanged = view.events !== this.#events;
-    if (hasChanged) {
-      this.#events = view.events;
-      this.#position = this.#finder.locate(world, view);
-    }
-    if (this.#waitedMs !== undefined) {
-      this.hop = this.#waitedMs < WAITING_MS ? asWaiting(this.#position.hop) : undefined;
-      return;
-    }
-    const decision = hasChanged && !this.#hasDecided && this.#finder.decision(world, view);
-    if (decision) {
-      this.#hasDecided = true;
-      this.hop = decision;
-      this.carriers = [];
-      this.#restMs = REST_MS.decision;
-    } else if (hasChanged || this.#restMs <= 0) {
-      this.#show(this.#position);
-    }
+  }
+
+  /** Drops the sentences that wait, and the one that is shown. */
+  clear(): void {
+    this.interrupt();
+    this.fact = undefined;
+    this.#unreadMs = -Infinity;
+  }
+
+  /** Drops the sentences that wait, and lets the next fact replace the shown one at once. */
+  interrupt(): void {
+    this.#queue = [];
+    this.#isBehind = true;
+    this.#unreadMs = Math.min(0, this.#unreadMs);
   }
 
   /** Returns the virtual time to show `elapsedMs` after `us`. Time never runs faster than `speed`. */
   after(us: number, elapsedMs: number, speed: number): number {
-    const usualUs = us + elapsedMs * 1000 * speed;
-    if (this.#waitedMs !== undefined) {
-      this.#waitedMs += elapsedMs;
-      return usualUs;
-    }
-    if (this.#restMs > 0) {
-      this.#restMs -= elapsedMs;
+    // A faster speed shortens the rests, and a slower one leaves them as they are.
+    const spentMs = elapsedMs * Math.max(1, speed / FIRST_SPEED);
+    const unreadMs = this.#unreadMs;
+    this.#unreadMs -= spentMs;
+    if (this.#queue.length > 0 || this.#isBehind) {
       return us;
     }
-    // A frame ends at the next arrival, so that no reply goes uncounted, however slow the frames are.
-    const arrivals = this.carriers.map(({ view }) => view.arrive_us).filter((atUs) => atUs > us);
-    return Math.min(usualUs, us + (this.latencyUs * elapsedMs) / FLIGHT_MS, ...arrivals);
+    // A frame ends at the next event of interest, so that none is missed, however slow the frames are.
+    const stopsUs = [...this.#stopsUs, ...this.carriers.map(endUs)].filter((atUs) => atUs > us);
+    const limitsUs = [us + elapsedMs * 1000 * speed, ...stopsUs];
+    if (this.carriers.length > 0) {
+      // One slow link must not hurry the others.
+      const latencyUs = Math.min(...this.carriers.map(({ view }) => view.arrive_us - view.sent_us));
+      limitsUs.push(us + (Math.max(1, latencyUs) * spentMs) / FLIGHT_MS);
+    } else if (unreadMs > 0 && this.#isWriting) {
+      // The messages that the sentence describes leave after the write.
+      limitsUs.push(us + (USUAL_LATENCY_US * spentMs) / FLIGHT_MS);
+    }
+    if (unreadMs > spentMs) {
+      limitsUs.push(us + (Math.max(0, this.#limitUs - 1 - us) * spentMs) / unreadMs);
+    }
+    return Math.min(...limitsUs);
   }
 
-  #show({ hop, carriers }: Position): void {
-    const moving = carriers.filter(({ held }) => !held);
-    if (hop?.kind !== this.hop?.kind) {
-      // The first reply leaves while other messages still travel, and a rest would make them stutter.
-      const overlaps = hop?.kind === "replies" || hop?.kind === "confirmations";
-      this.#restMs = overlaps ? 0 : REST_MS.hop;
-    } else if (missing(hop) !== missing(this.hop) && missing(hop) <= 2) {
-      // A large cluster has too many replies to rest at each.
-      this.#restMs = REST_MS.reply;
+  #update(change: Change, reporters: readonly Reporter[]): void {
+    for (const fact of reporters.flatMap((reporter) => reporter.report(change))) {
+      if (this.#queue.length === 0 && !this.isIdle && isRecount(this.fact, fact)) {
+        this.fact = fact;
+        // A large cluster has too many replies to rest at each.
+        const rests = fact.kind === "vote" || missing(fact) <= 2;
+        this.#unreadMs = Math.max(this.#unreadMs, rests ? COUNT_MS : 0);
+      } else {
+        this.#queue.push(fact);
+      }
     }
-    if (moving.length > 0) {
-      const latencies = moving.map(({ view }) => view.arrive_us - view.sent_us);
-      this.latencyUs = Math.max(1, Math.min(...latencies));
-    } else {
-      // A disk is writing, which may take much longer than a quick network.
-      this.latencyUs = Math.max(this.latencyUs, USUAL_LATENCY_US);
+    const next = this.#unreadMs <= 0 ? this.#queue.shift() : undefined;
+    if (next) {
+      this.fact = next;
+      this.#unreadMs = readingMs(factText(next));
     }
-    const isHeld = carriers.length > 0 && moving.length === 0;
-    const isStuck = isHeld || hop?.kind === "lacks_copies" || hop?.kind === "lacks_confirmations";
-    this.hop = isStuck ? asWaiting(hop) : hop;
-    this.carriers = isStuck ? [] : carriers;
-    this.#waitedMs = isStuck ? 0 : undefined;
+    const active = reporters.filter(({ isOver }) => !isOver);
+    this.#carriers = active.flatMap(({ carriers }) => carriers);
+    this.#stopsUs = active.flatMap(({ stopsUs }) => stopsUs);
+    this.#isWriting = change.view.replicas.some(({ writing }) => writing);
+    this.#limitUs = this.#limitOf(change);
+  }
+
+  #limitOf({ view, flight }: Change): number {
+    const { fact } = this;
+    let awaited = this.#carriers;
+    if (fact?.kind === "caption") {
+      // A caption may describe any message.
+      awaited = flight.filter(({ held }) => !held);
+    } else if (!fact || !MOVING.includes(fact.kind) || (awaited.length === 0 && !this.#isWriting)) {
+      return 0;
+    } else if (fact.kind === "replies" || fact.kind === "confirmations") {
+      const replies = awaited.filter(({ to }) => to === fact.leader);
+      awaited = replies.length > 0 ? replies : awaited;
+    }
+    const timesUs = [...awaited.map(endUs), ...this.#stopsUs.filter((atUs) => atUs > view.now_us)];
+    return timesUs.length > 0 ? Math.min(...timesUs) : 0;
   }
 }
 
-/** Returns the number of replies that the leader still needs. */
-function missing(hop: Hop | undefined): number {
-  const tallies = hop && "tallies" in hop ? hop.tallies : [];
+/** True if a fact only changes the count in the sentence before it. */
+export function isRecount(shown: Fact | undefined, next: Fact): boolean {
+  if (shown?.kind === "vote" && next.kind === "vote") {
+    return shown.candidate === next.candidate && shown.term === next.term;
+  }
+  return (
+    (next.kind === "replies" || next.kind === "confirmations") &&
+    shown?.kind === next.kind &&
+    shown.leader === next.leader
+  );
+}
+
+/** Returns the number of replies that are still needed. */
+function missing(fact: Fact): number {
+  const tallies = "tallies" in fact ? fact.tallies : [];
   return Math.max(0, ...tallies.map(({ count, needed }) => needed - count));
 }
 
-/** A leader repeats its messages while it lacks a majority. The sentence must not change with each repetition. */
-function asWaiting(hop: Hop | undefined): Hop | undefined {
-  if (!hop || !("tallies" in hop) || isMajority(hop.tallies)) {
-    return undefined;
-  }
-  return "index" in hop
-    ? { ...hop, kind: "lacks_copies" }
-    : { ...hop, kind: "lacks_confirmations" };
+function endUs({ view }: Carrier): number {
+  return view.lost_us ?? view.arrive_us;
 }

@@ -1,29 +1,36 @@
 /** Shows an answered request again. It plays a copy of the run, so the run, its link and the host notice nothing. */
-import type { Notice, TraceEvent } from "../../../../pkg/raftarium.js";
+import type { CommandView, Notice, TraceEvent } from "../../../../pkg/raftarium.js";
 import type { Payload } from "../../../base/wasm/match.js";
 import type { Frame } from "../session.js";
 import { FIRST_SPEED } from "../speed.js";
 import { withRecent } from "../time/recent-notices.js";
 import { goOn } from "../world/copies.js";
 import { RunningWorld } from "../world/running-world.js";
+import type { Reporter } from "./facts.js";
+import { FaultReporter, hasConsequences } from "./faults.js";
 import { Pacer } from "./pacer.js";
-
-/** After a long wait, the replay resumes this many latencies before the answer, which is enough for one attempt. */
-const LAST_HOPS = 8;
+import { RequestReporter } from "./request.js";
 
 export class Replay {
   readonly run: RunningWorld;
   /** The frame to draw, once the copy has reached the request. */
   frame: Frame | undefined;
-  pacer: Pacer;
+  pacer = new Pacer();
   isOver = false;
   readonly #endUs: number;
+  readonly #request: CommandView;
+  /** The moments of the faults and repairs, at which a long wait may end. */
+  readonly #faultsUs: number[];
+  #reporters: Reporter[] = [];
   #clockUs = 0;
   #isSeeking = false;
 
   constructor(original: RunningWorld, endUs: number, request: Payload<TraceEvent, "answered">) {
     this.run = RunningWorld.open(original.clock, original.call("recording"), original.seed);
-    this.pacer = new Pacer(request);
+    this.#request = request;
+    this.#faultsUs = this.run
+      .interventionsUntil(Infinity)
+      .flatMap(({ action, at_us }) => (hasConsequences(action) ? at_us : []));
     this.#endUs = endUs;
     this.#seek(endUs - request.took_us);
   }
@@ -42,16 +49,15 @@ export class Replay {
       return;
     }
     this.#draw(this.run.takeNotices());
-    this.isOver = this.#clockUs >= this.#endUs;
+    this.isOver = this.#clockUs >= this.#endUs && this.pacer.isRead;
 
-    const { hop, isWaiting, latencyUs, request } = this.pacer;
-    const resumeUs = Math.floor(this.#endUs - LAST_HOPS * latencyUs);
-    if (!hop && this.#clockUs < resumeUs) {
+    // A long wait is skipped, up to the next fault or repair, or else the last attempt.
+    const timeoutUs = this.run.scenario.clients.request_timeout_us;
+    const faultUs = this.#faultsUs.find((atUs) => atUs > this.#clockUs) ?? Infinity;
+    const resumeUs = Math.min(faultUs - 1, this.#endUs - timeoutUs);
+    if (this.pacer.isIdle && this.#clockUs + timeoutUs < resumeUs) {
       this.#seek(resumeUs);
-      this.pacer = new Pacer(request);
       this.#redraw();
-    } else if (isWaiting && this.#clockUs >= resumeUs) {
-      this.pacer.resume();
     }
   }
 
@@ -60,6 +66,12 @@ export class Replay {
   }
 
   #seek(us: number): void {
+    const { timing, clients } = this.run.scenario;
+    this.pacer = new Pacer();
+    this.#reporters = [
+      new FaultReporter(timing.tick_us),
+      new RequestReporter(this.#request, clients.request_timeout_us),
+    ];
     this.run.seek({ to: { time_us: us } });
     this.#isSeeking = true;
     this.#clockUs = us;
@@ -80,7 +92,13 @@ export class Replay {
     const recent = withRecent(this.frame?.recent ?? [], notices, nowUs);
     this.run.enter((world) => {
       this.frame = { view: world.view(), messages: world.messages(), nowUs, recent };
-      this.pacer.observe(world, this.frame.view);
+      // An action at the moment of the answer is no part of the request.
+      this.pacer.observe(
+        world,
+        this.frame.view,
+        notices,
+        nowUs < this.#endUs ? this.#reporters : [],
+      );
     });
   }
 }

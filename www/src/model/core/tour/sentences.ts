@@ -1,13 +1,132 @@
-/** Makes the sentence for each hop of a request. */
+/** Makes the sentence for each fact of a tour. */
 import words from "../../../../../src/text/en/tour.json" with { type: "json" };
-import type { Operation } from "../../../../pkg/raftarium.js";
-import { replicaName } from "../../../base/text/names.js";
-import { say } from "../../../base/text/say.js";
-import { tagOf } from "../../../base/wasm/match.js";
+import { actionText } from "../../../base/text/actions.js";
+import { keepPairs, replicaName, replicaNames } from "../../../base/text/names.js";
+import { partsOf } from "../../../base/text/reading.js";
+import { joined, say, translated } from "../../../base/text/say.js";
+import { match, tagOf } from "../../../base/wasm/match.js";
 import type { Tally } from "../../../picture/scene/scene.js";
-import { type Hop, isMajority } from "./hops.js";
+import type { ElectionFact, Fact, Outlook, RequestFact } from "./facts.js";
+import { isMajority } from "./hops.js";
 
-export function hopText(hop: Hop, operation: Operation): string {
+/** A narrow line holds about this many words. */
+const NARROW_WORDS = 16;
+
+export function factText(fact: Fact): string {
+  if ("operation" in fact) {
+    return requestText(fact);
+  }
+  const replica = "replica" in fact ? replicaName(fact.replica) : "";
+  const leader = "leader" in fact && fact.leader !== undefined ? replicaName(fact.leader) : "";
+  switch (fact.kind) {
+    case "caption":
+      // Another language may have fewer parts.
+      return keepPairs(captionParts(fact.text)[fact.part ?? -1] ?? translated(fact.text));
+    case "fault":
+      return joined("sentences", [actionText(fact.action), outlookText(fact.outlook)]);
+    case "mismatch":
+      return say(words.mismatch, { replica, leader });
+    case "replaced": {
+      const { first, last } = fact;
+      if (!leader) {
+        return say(words.deleted, { replica, first });
+      }
+      return first === last
+        ? say(words.replaced_one, { replica, leader, first })
+        : say(words.replaced_many, { replica, leader, first, last });
+    }
+    case "snapshot":
+      return say(words.snapshot, { replica, index: fact.index });
+    case "caught_up":
+    case "missed_nothing": {
+      const replicas = replicaNames(fact.replicas);
+      const count = fact.replicas.length;
+      return fact.kind === "caught_up"
+        ? say(words.caught_up, { count, replicas, leader, index: fact.index })
+        : say(words.missed_nothing, { count, replicas, leader });
+    }
+    default:
+      return electionText(fact);
+  }
+}
+
+/** Divides a caption, in the reader's language, into parts that fit a narrow line. */
+export function captionParts(english: string): string[] {
+  return partsOf(translated(english), NARROW_WORDS);
+}
+
+function outlookText(outlook: Outlook): string {
+  if (!("leader" in outlook)) {
+    return words[outlook.kind];
+  }
+  const leader = replicaName(outlook.leader);
+  return outlook.kind === "reaches"
+    ? say(words.reaches, { leader, replicas: replicaNames(outlook.replicas) })
+    : say(words[outlook.kind], { leader });
+}
+
+function electionText(fact: ElectionFact): string {
+  const candidate = "candidate" in fact ? replicaName(fact.candidate) : "";
+  const term = "term" in fact ? fact.term : 0;
+  const voters = "voters" in fact ? replicaNames(fact.voters) : "";
+  switch (fact.kind) {
+    case "campaign":
+      if (!fact.byTimer) {
+        return say(words.campaign, { candidate, term });
+      }
+      return fact.rivals.length > 0
+        ? say(words.rival, { candidate, term, rivals: replicaNames(fact.rivals) })
+        : say(words.timeout, { candidate, term });
+    case "pre_vote":
+    case "hopeless":
+      return say(words[fact.kind], { candidate });
+    case "vote": {
+      const { count, needed } = weakest(fact.tallies);
+      const votes = amongVoters(say(words.votes, { has: count, count: needed }), fact.tallies);
+      return say(words.vote, { count: fact.voters.length, voters, candidate, votes });
+    }
+    case "refusal":
+      return refusalText(fact);
+    case "no_winner": {
+      const candidates = replicaNames(fact.candidates);
+      return say(fact.candidates.length > 1 ? words.split : words.too_few, { candidates, term });
+    }
+    case "more_elections":
+      return words.more_elections;
+    case "elected":
+      return fact.voters.length > 0
+        ? say(words.elected_by, { count: fact.voters.length, voters, candidate, term })
+        : say(words.elected, { candidate, term });
+    case "outdated_leader":
+    case "deposed":
+      return say(words[fact.kind], { replica: replicaName(fact.replica), term });
+    case "quorum_lost":
+      return say(words.quorum_lost, { replica: replicaName(fact.replica) });
+  }
+}
+
+function refusalText(fact: Extract<Fact, { kind: "refusal" }>): string {
+  const voter = replicaName(fact.voter);
+  const candidate = replicaName(fact.candidate);
+  return match(fact.reason, {
+    already_voted: ({ candidate: other }) =>
+      other === fact.voter
+        ? say(words.refuses_for_itself, { voter, candidate })
+        : say(words.refuses_for_other, { voter, candidate, other: replicaName(other) }),
+    older_term: ({ current: term }) => say(words.refuses_term, { voter, candidate, term }),
+    // With a bug, a voter compares only the lengths.
+    log_out_of_date: ({ ours, theirs }) =>
+      say(theirs.term < ours.term ? words.refuses_older_log : words.refuses_shorter_log, {
+        voter,
+        candidate,
+      }),
+    promised: () => say(words.refuses_for_lease, { voter, candidate }),
+    leader_alive: () => say(words.refuses_for_leader, { voter, candidate }),
+  });
+}
+
+function requestText(hop: RequestFact): string {
+  const { operation } = hop;
   const request = words[`your_${tagOf(operation)}`];
   const isGet = "get" in operation;
   const replica = "replica" in hop ? replicaName(hop.replica) : "";
@@ -55,13 +174,22 @@ export function hopText(hop: Hop, operation: Operation): string {
     case "read_index":
       return say(words.read_index, { replica, leader });
     case "answer":
-      return hop.isAhead && !isGet
-        ? say(words.answer_of_write, { replica })
-        : say(words.answer, { replica });
+      return say(words.answer, { replica });
+    case "retry":
+      return say(words.retry, { silent: replicaName(hop.silent), replica });
+    case "unanswered":
+      return say(hop.isDown ? words.unanswered_down : words.unanswered, { replica });
+    case "keeps_asking":
+      return words.keeps_asking;
+    case "inherited":
+      return say(words.inherited, { leader, index: hop.index });
+    case "entry_again":
+    case "repeat":
+      return say(words[hop.kind], { leader, index: hop.index, first: hop.first });
   }
 }
 
-/** Returns a phrase such as “2 of the 3 copies that it needs”. */
+/** Returns a phrase such as “2 of 3 needed copies”. */
 export function copiesText(tallies: readonly Tally[]): string {
   const { count, needed } = weakest(tallies);
   return amongVoters(say(words.copies, { has: count, count: needed }), tallies);

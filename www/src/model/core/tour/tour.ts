@@ -1,129 +1,234 @@
 /**
- * A tour shows the user's own request hop by hop. It changes only how fast the frame loop runs and what the stage
- * stresses, so the run is the same with and without it. Another request or a seek ends it, and any step or action ends a replay.
+ * Decides when a tour begins and ends. A tour shows the scenario's captions, the user's requests, and the consequences of
+ * the user's faults, one sentence at a time. It changes only the pace and what the stage stresses, so the run is the
+ * same with and without it.
  */
-import type { Operation } from "../../../../pkg/raftarium.js";
+import type { Action } from "../../../../pkg/raftarium.js";
+import { isChanged } from "../../../base/text/branches.js";
+import { PERSON } from "../../../base/wasm/person.js";
+import type { By } from "../activity.js";
 import type { Uses } from "../modules.js";
 import type { Flow } from "../pace.js";
-import { FIRST_SPEED } from "../speed.js";
+import { isSlowMotion } from "../speed.js";
 import type { State } from "../state.js";
-import { clientIn, type Hop } from "./hops.js";
-import { Pacer } from "./pacer.js";
+import { mayNarrateRecording, narrationSeed } from "../time/narration.js";
+import type { RunningWorld } from "../world/running-world.js";
+import { CaptionReporter } from "./captions.js";
+import type { Fact } from "./facts.js";
+import { FaultReporter, hasConsequences } from "./faults.js";
+import { clientIn } from "./hops.js";
+import { LiveTour } from "./live.js";
+import type { Pacer } from "./pacer.js";
 import { Replay } from "./replay.js";
+import { RequestReporter } from "./request.js";
 
 /** Requests that follow each other within this wall time are sent in a row. */
 const IN_A_ROW_MS = 2000;
-/** A tour ends after this wall time, for example if replicas keep redirecting its request. */
-const TOUR_MS_MAX = 20_000;
-
-const ENDS_TOUR: readonly (keyof State)[] = ["speed", "sight", "failure"];
+/** Labs that were written for RaftScope let students race the timers, so only requests slow this scenario down. */
+const RAFTSCOPE = "raftscope";
 
 export interface TourState {
-  readonly operation: Operation;
-  /** The hop. Only a replay goes on without one. */
-  readonly hop: Hop | undefined;
+  /** The fact in the line. Only a replay goes on without one. */
+  readonly fact: Fact | undefined;
   readonly isReplay: boolean;
   /** True while a replay is on its way to the request. */
   readonly isSeeking: boolean;
 }
 
+/** The room that an element has for a tour's sentences. */
+export interface TourLine {
+  readonly hasCaptions: boolean;
+  readonly isNarrow: boolean;
+}
+
 type Needs = Uses<"store" | "live" | "status" | "display" | "pace" | "actions">;
 
 export class Tour {
-  /** True if the host has chosen the usual speed explicitly. */
-  hasHostSpeed = false;
+  /** True on the site, and once the reader of an embedded cluster has pressed “Play” or acted. */
+  hasReader = false;
+  /** It is undefined in a lesson, and while the element shows no stage. */
+  line: TourLine | undefined;
   readonly #uses: Needs;
-  #current: { subject: Pacer | Replay; flow: Flow } | undefined;
+  #live: LiveTour | undefined;
+  #replay: { replay: Replay; flow: Flow } | undefined;
+  /** False once the run's captions were skipped, or an action may have made them untrue. */
+  #wantsCaptions = true;
+  /** True if captions may have to begin. A cluster that plays for hours should not look for them in each frame. */
+  #seeksCaptions = true;
+  #isSending = false;
   #requestMs = Number.NEGATIVE_INFINITY;
 
   constructor(uses: Needs) {
     this.#uses = uses;
-    uses.store.observe({ stateChanged: (before, after) => this.#stateChanged(before, after) });
+    uses.store.observe({
+      stateChanged: (before, after) => this.#stateChanged(before, after),
+      drawFrame: () => this.#drawn(),
+    });
   }
 
   /** The pacer of the tour or of its replay. */
   get pacer(): Pacer | undefined {
-    const subject = this.#current?.subject;
-    return subject instanceof Replay ? subject.pacer : subject;
+    return (this.#replay?.replay ?? this.#live)?.pacer;
   }
 
-  /** Calls `send`, which makes a request as the given client, and starts a tour unless it would be in the way. */
+  /** Calls `send`, which makes a request as the given client, and follows it unless that would be in the way. */
   follow<T>(client: number, send: () => T): T {
-    const { store, live } = this.#uses;
-    const { platform, state } = store;
-    const { run } = live;
-    const nowMs = platform.nowMs();
-    const subject = this.#current?.subject;
-    const interrupts = subject instanceof Pacer && !subject.isWaiting;
+    const { store, live, status } = this.#uses;
+    const nowMs = store.platform.nowMs();
+    const interrupts = this.#live?.request?.isWaiting === false;
     const isInARow = interrupts || nowMs - this.#requestMs < IN_A_ROW_MS;
     this.#requestMs = nowMs;
-    this.end();
-    const sent = send();
-    const isWanted =
-      platform.wantsTours?.() &&
-      !platform.prefersStillness() &&
-      state.speed === FIRST_SPEED &&
-      !this.hasHostSpeed &&
-      !state.failure;
-    const { current, queued } = run?.look((world) => clientIn(world.view(), client)) ?? {};
-    if (isWanted && !isInARow && current && queued === 0) {
-      const pacer = new Pacer({ client, sequence: current.sequence, operation: current.operation });
-      this.#begin(pacer, this.#hopsFlow(pacer));
+    this.#noteReader();
+    this.#isSending = true;
+    let sent: T;
+    try {
+      sent = send();
+    } finally {
+      this.#isSending = false;
+    }
+    if (isInARow) {
+      this.end();
+    } else if (live.run && this.#isWanted) {
+      // A request that is queued behind a waiting one leaves the tour with the waiting one.
+      const isQueued = live.run.look((world) => clientIn(world.view(), client)?.queued);
+      const request = isQueued ? undefined : reporterOf(live.run, client);
+      if (request) {
+        this.#interrupt(live.run).request = request;
+        // The tour's sentence needs the line.
+        status.clear();
+      }
     }
     return sent;
   }
 
+  /** Takes note of an action that has been applied. */
+  acted(action: Action, by: By): void {
+    const { store, live } = this.#uses;
+    if (by !== "person") {
+      this.end();
+      return;
+    }
+    this.#noteReader();
+    if ("request" in action || "mislead" in action) {
+      return;
+    }
+    this.#wantsCaptions = false;
+    if (this.#live?.captions) {
+      this.#stop();
+    }
+    if (live.run && hasConsequences(action) && this.#isWanted && store.state.source !== RAFTSCOPE) {
+      const tour = this.#interrupt(live.run);
+      tour.request ??= reporterOf(live.run, PERSON);
+    }
+  }
+
   /** Shows the user's latest answered request again. The cluster stands still meanwhile. */
   startReplay(): void {
-    const { store, pace, actions } = this.#uses;
+    const { store, status, pace, actions } = this.#uses;
     const { ending } = store.state;
-    this.end();
+    this.#stop();
     actions.withWorld((run) => {
       if (ending && "answered" in ending.what) {
         const replay = new Replay(run, ending.at_us, ending.what.answered);
-        this.#begin(replay, this.#replayFlow(replay));
+        this.#replay = { replay, flow: this.#replayFlow(replay) };
+        pace.add(this.#replay.flow);
+        status.clear();
         pace.play();
       }
     });
   }
 
-  /** Ends the tour or its replay. Time runs at the usual speed again. */
+  /** Skips the tour or its replay, and the run's remaining captions. Time runs at the usual speed again. */
   end(): void {
-    if (this.#current) {
-      this.#uses.pace.remove(this.#current.flow);
+    // Every request ends a tour, except the one that the tour is about to follow.
+    if (!this.#isSending) {
+      this.#wantsCaptions = false;
+      this.#stop();
     }
   }
 
-  #begin(subject: Pacer | Replay, flow: Flow): void {
-    const { status, pace } = this.#uses;
-    this.#current = { subject, flow };
-    pace.add(flow);
-    // The tour's sentence needs the line.
-    status.clear();
+  get #isWanted(): boolean {
+    const { platform, state } = this.#uses.store;
+    return Boolean(
+      this.line &&
+        isSlowMotion(state.speed) &&
+        !this.#uses.pace.isSpeedGiven &&
+        !state.failure &&
+        platform.wantsTours?.() &&
+        !platform.prefersStillness(),
+    );
   }
 
-  #hopsFlow(pacer: Pacer): Flow {
-    let shownMs = 0;
-    return {
-      after: (us, elapsedMs, speed) => {
-        shownMs += elapsedMs;
-        return pacer.after(us, elapsedMs, speed);
-      },
-      observe: ({ view }) => {
-        this.#uses.live.run?.enter((world) => pacer.observe(world, view));
-        const hasQueue = Boolean(clientIn(view, pacer.request.client)?.queued);
-        if (!pacer.hop || hasQueue || view.violation || shownMs > TOUR_MS_MAX) {
-          this.end();
-        } else {
-          this.#show(pacer);
-        }
-      },
-      ended: () => this.#forget(),
-    };
+  /** Called when the user acts. After going back in time, that abandons the future and its sentences. */
+  #noteReader(): void {
+    const { store, live } = this.#uses;
+    const events = live.frame?.view.events ?? 0;
+    this.hasReader = true;
+    store.set({ told: store.state.told?.filter((it) => it.events <= events) });
+  }
+
+  /** Returns the live tour without its sentences, which a new request or fault has made stale. */
+  #interrupt(run: RunningWorld): LiveTour {
+    const tour = this.#live ?? this.#begin();
+    tour.pacer.clear();
+    tour.captions = undefined;
+    if (this.#uses.store.state.source !== RAFTSCOPE) {
+      tour.faults ??= new FaultReporter(run.scenario.timing.tick_us);
+    }
+    return tour;
+  }
+
+  #begin(): LiveTour {
+    this.#live = new LiveTour(this.#uses, () => this.#forget());
+    this.#uses.pace.add(this.#live);
+    return this.#live;
+  }
+
+  #stop(): void {
+    const flow = this.#replay?.flow ?? this.#live;
+    if (flow) {
+      this.#uses.pace.remove(flow);
+    }
+  }
+
+  #forget(): void {
+    this.#live = undefined;
+    this.#replay = undefined;
+    this.#seeksCaptions = true;
+    this.#uses.store.set({ tour: undefined, caption: undefined });
+  }
+
+  #drawn(): void {
+    const { state } = this.#uses.store;
+    if (this.#live && !this.#isWanted) {
+      this.#stop();
+    }
+    const isWatched = this.hasReader && this.line?.hasCaptions && state.playing && !state.seeking;
+    if (this.#seeksCaptions && isWatched && !this.pacer) {
+      this.#seeksCaptions = false;
+      this.#beginCaptions();
+    }
+  }
+
+  #beginCaptions(): void {
+    const { state } = this.#uses.store;
+    const { run } = this.#uses.live;
+    if (!run || !this.#wantsCaptions || !this.#isWanted || state.source === RAFTSCOPE) {
+      return;
+    }
+    const steps = run.scenario.story;
+    const isTrue =
+      narrationSeed(run) === undefined &&
+      (mayNarrateRecording(state) || !isChanged(run.interventionsUntil(Infinity)));
+    // In the middle of a run, the current caption has been on screen already.
+    const next = run.enter((world) => (world.nowUs === 0 ? 0 : world.story().length));
+    if (isTrue && typeof steps !== "string" && next < steps.length) {
+      this.#begin().captions = new CaptionReporter(steps, next, () => Boolean(this.line?.isNarrow));
+    }
   }
 
   #replayFlow(replay: Replay): Flow {
-    const { display, pace } = this.#uses;
+    const { store, display, pace } = this.#uses;
     const wasPaused = !pace.playing;
     return {
       after: (_us, elapsedMs) => {
@@ -133,8 +238,16 @@ export class Tour {
         }
         return undefined;
       },
-      observe: () => (replay.isOver ? this.end() : this.#show(replay.pacer, replay)),
-      changed: () => this.end(),
+      observe: () => {
+        const shown = store.state.tour;
+        const tour = { fact: replay.pacer.fact, isReplay: true, isSeeking: !replay.frame };
+        if (replay.isOver) {
+          this.#stop();
+        } else if (tour.fact !== shown?.fact || tour.isSeeking !== shown?.isSeeking) {
+          store.set({ tour });
+        }
+      },
+      changed: () => this.#stop(),
       ended: () => {
         this.#forget();
         display.endReplay();
@@ -146,38 +259,32 @@ export class Tour {
     };
   }
 
-  #show({ request, hop }: Pacer, replay?: Replay): void {
-    const { store } = this.#uses;
-    const isReplay = replay !== undefined;
-    const tour = {
-      operation: request.operation,
-      hop,
-      isReplay,
-      isSeeking: isReplay && !replay.frame,
-    };
-    if (JSON.stringify(tour) !== JSON.stringify(store.state.tour)) {
-      store.set({ tour });
-    }
-  }
-
-  #forget(): void {
-    this.#current = undefined;
-    this.#uses.store.set({ tour: undefined });
-  }
-
   #stateChanged(before: State, after: State): void {
-    if (!this.pacer) {
-      return;
+    const { store, status } = this.#uses;
+    const changes = (...names: (keyof State)[]) => names.some((it) => before[it] !== after[it]);
+    this.#wantsCaptions ||= changes("run");
+    this.#seeksCaptions ||= changes("run", "playing", "speed");
+    // The sentences belong to one branch. An action that starts a branch keeps those of its past.
+    const isElsewhere = before.branches?.shown !== after.branches?.shown && !this.#live;
+    if (after.told && (changes("run") || isElsewhere)) {
+      store.set({ told: undefined, conclusion: undefined });
     }
-    // A message takes the line, and with it the button “Skip”.
-    const isCovered = after.playing && after.statusLine && after.statusLine !== before.statusLine;
-    if (isCovered || ENDS_TOUR.some((name) => before[name] !== after[name])) {
-      this.end();
-    } else if (after.playing && !before.playing) {
-      this.#uses.status.clear();
-    } else if (after.opened && this.#current?.subject instanceof Replay) {
-      // A menu acts on the present.
-      this.end();
+    // A message takes the line, and with it the button “Skip”. A menu acts on the present.
+    const isCovered = after.playing && after.statusLine && changes("statusLine");
+    const isEnded = this.#replay
+      ? isCovered || after.opened || changes("speed", "sight", "failure")
+      : changes("speed", "failure") && !this.#isWanted;
+    if (isEnded) {
+      this.#stop();
+    } else if (this.pacer && after.playing && !before.playing) {
+      status.clear();
     }
   }
+}
+
+/** Returns a reporter for the request that a client is sending, if there is one. */
+function reporterOf(run: RunningWorld, client: number): RequestReporter | undefined {
+  const current = run.look((world) => clientIn(world.view(), client)?.current);
+  const timeoutUs = run.scenario.clients.request_timeout_us;
+  return current && new RequestReporter({ client, ...current }, timeoutUs);
 }

@@ -1,0 +1,129 @@
+/** The facts that a tour can report. Each is true at the moment at which it is found; `sentences.ts` words it. */
+import type {
+  Action,
+  MessageDetail,
+  Notice,
+  Operation,
+  ReplicaView,
+  Simulation,
+  View,
+  VoteDecision,
+} from "../../../../pkg/raftarium.js";
+import { reachesMajority } from "../../../base/text/waiting.js";
+import { type InFlight, readMessages } from "../../../base/wasm/in-flight.js";
+import type { Tally } from "../../../picture/scene/scene.js";
+import type { Hop } from "./hops.js";
+
+/** The number of messages in flight that are searched. A healthy cluster has far fewer. */
+const MESSAGES_MAX = 1024;
+
+export type Fact = Caption | RequestFact | ElectionFact | FaultFact;
+
+/** A step of the scenario's narration, in English. A narrow line shows one `part` at a time. */
+export interface Caption {
+  readonly kind: "caption";
+  readonly step: number;
+  readonly text: string;
+  readonly part?: number;
+}
+
+export type RequestStep =
+  | Hop
+  | { kind: "retry"; silent: number; replica: number }
+  | { kind: "unanswered"; replica: number; isDown: boolean }
+  | { kind: "keeps_asking" }
+  /** A leader has committed the entry that an earlier leader appended. */
+  | { kind: "inherited"; leader: number; index: number }
+  | { kind: "entry_again" | "repeat"; leader: number; index: number; first: number };
+
+export type RequestFact = RequestStep & { readonly operation: Operation };
+
+export interface Campaign {
+  readonly candidate: number;
+  readonly term: number;
+}
+
+export type ElectionFact =
+  | ({ kind: "campaign"; byTimer: boolean; rivals: number[] } & Campaign)
+  | { kind: "pre_vote" | "hopeless"; candidate: number }
+  | ({ kind: "vote"; voters: number[]; tallies: readonly Tally[] } & Campaign)
+  | ({ kind: "refusal"; voter: number; reason: Exclude<VoteDecision, "granted"> } & Campaign)
+  | { kind: "no_winner"; candidates: number[]; term: number }
+  | { kind: "more_elections" }
+  /** `voters` completed the majority. It is empty if they are unknown. */
+  | ({ kind: "elected"; voters: number[] } & Campaign)
+  | { kind: "outdated_leader" | "deposed" | "quorum_lost"; replica: number; term: number };
+
+/** The state in which a fault or a repair leaves the cluster. */
+export type Outlook =
+  | { kind: "keeps_majority" | "has_majority" | "lacks_majority"; leader: number }
+  | { kind: "reaches"; leader: number; replicas: number[] }
+  | { kind: "needs_election" | "no_majority" };
+
+export type FaultFact =
+  | { kind: "fault"; action: Action; outlook: Outlook }
+  | { kind: "mismatch"; replica: number; leader: number }
+  /** `leader` is the replica whose log differs, if that is known to be the reason. */
+  | { kind: "replaced"; replica: number; first: number; last: number; leader: number | undefined }
+  | { kind: "snapshot"; replica: number; index: number }
+  | { kind: "caught_up" | "missed_nothing"; replicas: number[]; leader: number; index: number };
+
+export type Carrier = Omit<InFlight, "entries"> & MessageDetail;
+
+/** The events between two frames, and the cluster before and after them. */
+export interface Change {
+  readonly world: Simulation;
+  readonly before: View;
+  readonly view: View;
+  readonly notices: readonly Notice[];
+  readonly flight: readonly Carrier[];
+}
+
+/** Follows one subject through a run. It changes nothing, and knows neither sentences nor wall time. */
+export interface Reporter {
+  /** Returns the new facts, causes first. */
+  report(change: Change): Fact[];
+  /** The messages in flight that the reader should follow. */
+  readonly carriers: readonly Carrier[];
+  /** The virtual times at which a new fact may arise, besides the arrivals of the carriers. */
+  readonly stopsUs: readonly number[];
+  readonly isOver: boolean;
+}
+
+export function flightIn(world: Simulation): Carrier[] {
+  return readMessages(world.messages(), MESSAGES_MAX).flatMap((message) => {
+    const detail = world.message(message.id);
+    return detail ? [{ ...message, ...detail }] : [];
+  });
+}
+
+/** Returns the running leaders, the one with the newest term first. */
+export function leadersIn({ replicas }: View): ReplicaView[] {
+  return replicas
+    .filter(({ role, status }) => role === "leader" && status === "running")
+    .sort((one, other) => other.term - one.term);
+}
+
+/** True if a replica runs and reaches a majority, so that it could win an election or commit an entry. */
+export function isViable(view: View, id: number | undefined): boolean {
+  const replica = view.replicas[(id ?? 0) - 1];
+  return replica?.status === "running" && reachesMajority(view, replica);
+}
+
+/** Returns the times at which the election timers will run out. */
+export function timeoutsUs({ replicas }: View): number[] {
+  return replicas.flatMap(({ role, timer }) => (timer && role !== "leader" ? timer.due_us : []));
+}
+
+/** Counts how often each subject has been reported, so that a round that repeats is reported once. */
+export class Mentions {
+  readonly #counts = new Map<string, number>();
+
+  /** Counts a mention, and returns true unless the subject has had its share. */
+  admits(subject: readonly unknown[], timesMax = 1): boolean {
+    const key = subject.join();
+    const times = (this.#counts.get(key) ?? 0) + 1;
+    this.#counts.set(key, times);
+    return times <= timesMax;
+  }
+}

@@ -1,0 +1,202 @@
+/** Reports one request until its answer: its hops, its waits, its retries, and the entries that repeat it. */
+import type { CommandView, RequestView, View } from "../../../../pkg/raftarium.js";
+import { actionIn } from "../../../base/text/events/journal.js";
+import { hasBug } from "../../../base/wasm/rules.js";
+import { USUAL_LATENCY_US } from "../speed.js";
+import {
+  type Carrier,
+  type Change,
+  isViable,
+  leadersIn,
+  Mentions,
+  type Reporter,
+  type RequestFact,
+  type RequestStep,
+} from "./facts.js";
+import { hasConsequences } from "./faults.js";
+import { clientIn, copiesAt, entriesOf, type Hop, HopFinder } from "./hops.js";
+
+/** The number of attempts that are reported while nothing changes, with and without a leader that could answer. */
+const ATTEMPTS_MAX = { withLeader: 6, without: 1 };
+
+const WAITS: readonly RequestStep["kind"][] = [
+  "lacks_copies",
+  "lacks_confirmations",
+  "unanswered",
+  "keeps_asking",
+];
+
+export class RequestReporter implements Reporter {
+  carriers: readonly Carrier[] = [];
+  stopsUs: readonly number[] = [];
+  isOver = false;
+  /** True while the request makes no progress. */
+  isWaiting = false;
+  readonly #request: CommandView;
+  readonly #timeoutUs: number;
+  readonly #finder: HopFinder;
+  readonly #mentions = new Mentions();
+  /** The index of the request's last committed entry, or 0. It is undefined before the first report. */
+  #committed: number | undefined;
+  /** The index of the entry that took effect. In a busy log it is soon too far back to be found. */
+  #first: number | undefined;
+  /** The number of attempts before the latest fault or election. */
+  #attemptsBefore = 0;
+  /** The time at which the client stops waiting for a reply to its latest attempt, if that is known. */
+  #deadlineUs: number | undefined;
+  /** The replica that has left the previous attempt without a reply, if it has. */
+  #silent: number | undefined;
+  /** The leaders that have been found to lack a majority for the request. */
+  readonly #stuck = new Set<number>();
+
+  constructor(request: CommandView, timeoutUs: number) {
+    this.#request = request;
+    this.#timeoutUs = timeoutUs;
+    this.#finder = new HopFinder(request);
+  }
+
+  report(change: Change): RequestFact[] {
+    const { world, view, flight } = change;
+    const { client, sequence, operation } = this.#request;
+    const { current, away } = clientIn(view, client) ?? {};
+    if (current?.sequence !== sequence) {
+      this.isOver = true;
+      return [];
+    }
+    this.#noteAttempt(current, change);
+    const { hop, carriers } = this.#finder.locate(world, view, flight);
+    const decisions = this.#decisions(current, change);
+    const step = hop ? this.#stepAt(hop, current, change) : waitOf(current, view);
+    this.isWaiting = step !== undefined && WAITS.includes(step.kind);
+    this.carriers = this.isWaiting ? [] : carriers.filter(({ held }) => !held);
+    // A client that has left gets no answer, and does not retry.
+    this.isOver = Boolean(away) && (this.isWaiting || decisions.length > 0);
+    const isNews = step && (hop || !away) && this.#isNews(step, current, view);
+    return [...decisions, ...(isNews ? [step] : [])].map((fact) => ({ ...fact, operation }));
+  }
+
+  #noteAttempt({ attempts, asked }: RequestView, { before, view, notices, flight }: Change): void {
+    const { client, sequence } = this.#request;
+    const was = clientIn(before, client)?.current;
+    if (was?.sequence === sequence && was.attempts < attempts) {
+      // Without a deadline, the request is followed from the middle of a wait.
+      const isLate = view.now_us >= (this.#deadlineUs ?? 0);
+      const wasRedirected = clientIn(view, client)?.believed_leader !== undefined;
+      this.#silent = isLate && !wasRedirected ? was.asked : undefined;
+      this.#deadlineUs = undefined;
+    }
+    const sent = flight.findLast(({ from }) => from === -client);
+    if (sent) {
+      this.#deadlineUs = sent.view.sent_us + this.#timeoutUs;
+    }
+    // If the time of the next attempt is unknown, a frame must be too short for its message to arrive unseen.
+    const retryUs = asked === undefined ? undefined : this.#deadlineUs;
+    this.stopsUs = [retryUs ?? view.now_us + USUAL_LATENCY_US / 2];
+    const isNewSituation = notices.some(
+      (notice) => "leader_elected" in notice.what || hasConsequences(actionIn(notice)),
+    );
+    if (isNewSituation || this.#committed === undefined) {
+      this.#attemptsBefore = attempts;
+    }
+  }
+
+  /** Returns the leader's new reasons to answer. They take no time, so they are no hops. */
+  #decisions({ attempts }: RequestView, { world, view }: Change): RequestStep[] {
+    const facts: RequestStep[] = [];
+    const known = this.#committed;
+    this.#committed ??= 0;
+    for (const replica of leadersIn(view)) {
+      const leader = replica.id;
+      const [first, ...repeats] = entriesOf(world, leader, this.#request).filter(
+        ({ index }) => index <= replica.commit_index,
+      );
+      const index = (repeats.at(-1) ?? first)?.index ?? 0;
+      if (!first || index <= this.#committed) {
+        continue;
+      }
+      if (this.#committed === 0) {
+        facts.push(
+          first.term === replica.term
+            ? { kind: "commit", ...copiesAt(world, replica, first.index) }
+            : { kind: "inherited", leader, index: first.index },
+        );
+      }
+      this.#first ??= first.index;
+      // With a bug, the store may apply a request twice.
+      if (index > this.#first) {
+        facts.push(
+          hasBug(view)
+            ? { kind: "commit", ...copiesAt(world, replica, index) }
+            : { kind: "repeat", leader, index, first: this.#first },
+        );
+      }
+      this.#committed = index;
+    }
+    const read = this.#finder.readPermission(view);
+    if (read && this.#mentions.admits([read.kind, attempts])) {
+      facts.push(read);
+    }
+    // A request may be followed from its middle, and an earlier commit must not seem to occur now.
+    return known === undefined ? [] : facts;
+  }
+
+  #stepAt(hop: Hop, { attempts }: RequestView, { world, view }: Change): RequestStep {
+    if (hop.kind === "request" || hop.kind === "redirect") {
+      const next = hop.kind === "request" ? hop.replica : hop.leader;
+      const isPromising = next === view.leader && isViable(view, next);
+      if (!isPromising && this.#isRepetitive(attempts, view)) {
+        return { kind: "keeps_asking" };
+      }
+      return hop.kind === "request" && this.#silent !== undefined
+        ? { kind: "retry", silent: this.#silent, replica: hop.replica }
+        : hop;
+    }
+    if (!("tallies" in hop)) {
+      return hop;
+    }
+    if (WAITS.includes(hop.kind)) {
+      this.#stuck.add(hop.leader);
+    }
+    // A leader repeats its messages while it lacks a majority. The sentence must not change with each repetition.
+    if (this.#stuck.has(hop.leader) && !isViable(view, hop.leader)) {
+      return "index" in hop
+        ? { ...hop, kind: "lacks_copies" }
+        : { ...hop, kind: "lacks_confirmations" };
+    }
+    if (hop.kind === "entry") {
+      const { leader, index } = hop;
+      const first = this.#first ?? entriesOf(world, leader, this.#request)[0]?.index ?? index;
+      return first < index ? { kind: "entry_again", leader, index, first } : hop;
+    }
+    return hop;
+  }
+
+  #isRepetitive(attempts: number, view: View): boolean {
+    const most = isViable(view, view.leader) ? ATTEMPTS_MAX.withLeader : ATTEMPTS_MAX.without;
+    return attempts - this.#attemptsBefore > most;
+  }
+
+  #isNews(step: RequestStep, { attempts }: RequestView, view: View): boolean {
+    const { kind } = step;
+    if (kind === "keeps_asking") {
+      return this.#mentions.admits([kind, this.#attemptsBefore]);
+    }
+    if (kind === "unanswered" && this.#isRepetitive(attempts, view)) {
+      return false;
+    }
+    // An entry outlasts the attempt that made it, and so does a leader's lack of a majority.
+    const isLasting = "index" in step || kind === "lacks_confirmations";
+    const subject = isLasting ? [step.leader, "index" in step && step.index] : [attempts];
+    const counts = "tallies" in step ? step.tallies.map(({ count }) => count) : [];
+    return this.#mentions.admits([kind, ...subject, ...counts]);
+  }
+}
+
+function waitOf({ asked }: RequestView, view: View): RequestStep | undefined {
+  const replica = view.replicas[(asked ?? 0) - 1];
+  const isDown = replica?.status !== "running";
+  // The answer may only be waiting for a disk.
+  return replica && (isDown || !replica.writing)
+    ? { kind: "unanswered", replica: replica.id, isDown }
+    : undefined;
+}

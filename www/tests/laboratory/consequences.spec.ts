@@ -1,0 +1,183 @@
+/** Captions and the consequences of the user's faults wait for their reader. `read` checks each sentence and its time. */
+import type { Action } from "../../pkg/raftarium.js";
+import { partsOf, readingMs } from "../../src/base/text/reading.js";
+import { RaftSituation } from "../../src/cluster/controls/situation.js";
+import { RaftNarrationPanel } from "../../src/cluster/panels/narration.js";
+import { RaftNow } from "../../src/cluster/panels/now.js";
+import { COMMANDS } from "../../src/model/core/commands.js";
+import { FIRST_SPEED } from "../../src/model/core/speed.js";
+import { expect } from "../cluster.js";
+import { textIn, textsIn } from "../rendered.js";
+import { type Laboratory, test } from "./model.js";
+import { type Reading, read } from "./reader.js";
+
+const PUT = { put: { key: "x", value: "1" } };
+const CRASH = { crash: { replica: 2 } };
+const ELECTION = "campaign vote elected";
+
+function begin(lab: Laboratory, scenario = "first-election", us = 500_000): void {
+  lab.controller.tour.line = { hasCaptions: true, isNarrow: false };
+  lab.open(scenario, us);
+  lab.controller.speed = FIRST_SPEED;
+}
+
+function put(lab: Laboratory): void {
+  lab.controller.requests.aimAtLeader();
+  lab.submit(PUT);
+}
+
+const kinds = (readings: Reading[]) => readings.map(({ fact }) => fact.kind).join(" ");
+const totalMs = (readings: Reading[]) => readings.reduce((sum, { ms }) => sum + ms, 0);
+
+function after(lab: Laboratory, action: Action, until?: Reading["fact"]["kind"]): string {
+  lab.controller.apply(action);
+  return kinds(read(lab, until));
+}
+
+test("a text needs a quarter of a second for a word, and is divided only between sentences", () => {
+  expect(readingMs("No answer from R2, so you ask R3.")).toBe(2000);
+  expect(readingMs("R2 没有回复，所以你改问 R3。")).toBe(1940);
+  expect(partsOf("R1 leads. It commits (§5.4). Its answer takes 0.5 s.", 6)).toEqual([
+    "R1 leads. It commits (§5.4).",
+    "Its answer takes 0.5 s.",
+  ]);
+});
+
+for (const isNarrow of [false, true]) {
+  test(`a ${isNarrow ? "narrow" : "wide"} opening skips no caption, and has its leader within 20 s`, ({
+    lab,
+  }) => {
+    begin(lab, "first-election", 0);
+    lab.controller.tour.line = { hasCaptions: true, isNarrow };
+    COMMANDS.play.run(lab.controller);
+    const readings = read(lab);
+    const steps = lab.simulation.scenario().story as { say: string }[];
+    expect(textIn(readings.map(({ text }) => text).join(" "))).toBe(
+      steps.map(({ say }) => say).join(" "),
+    );
+    expect(totalMs(readings.filter(({ fact }) => "step" in fact && fact.step < 2))).toBeLessThan(
+      20_000,
+    );
+  });
+}
+
+test("a put is followed through its leader's crash, and can be read again", ({ lab }) => {
+  begin(lab);
+  put(lab);
+  read(lab, "replies");
+  expect(after(lab, CRASH, "answer")).toBe(
+    `fault unanswered ${ELECTION} inherited retry entry_again replies repeat answer`,
+  );
+  const again = () => textIn(lab.render(RaftNarrationPanel));
+  expect(again()).toContain("No answer from R2, so you ask R3.");
+  const why = (index: number) =>
+    JSON.stringify(lab.simulation.why({ entry: { replica: 3, index } }));
+  expect(why(2)).toContain("applied");
+  expect(why(4)).toContain("repeats the request");
+  expect(why(4)).not.toContain("applied");
+  read(lab, undefined, 20);
+  expect(after(lab, { restart: { replica: 2 } }, "caught_up")).toMatch(
+    /^fault (mismatch )?caught_up$/,
+  );
+
+  lab.goTo(510_000);
+  after(lab, { crash: { replica: 4 } }, "fault");
+  expect(again()).toContain("Your put travels");
+  expect(again()).not.toContain("No answer");
+});
+
+test("a split vote has its refusals, and then another election", ({ lab }) => {
+  begin(lab);
+  lab.apply(CRASH);
+  lab.controller.apply({ time_out: { replica: 1 } });
+  expect(after(lab, { time_out: { replica: 4 } }, "elected")).toBe(
+    `campaign campaign ${"refusal ".repeat(4)}vote no_winner ${ELECTION}`,
+  );
+});
+
+test("a put in a minority is saved by its retry, and healing replaces its first entry", ({
+  lab,
+}) => {
+  begin(lab);
+  lab.apply({ partition: { groups: [[1, 2]] } });
+  put(lab);
+  expect(kinds(read(lab))).toBe(
+    `request entry replies lacks_copies ${ELECTION} outdated_leader retry entry replies commit answer`,
+  );
+  expect(after(lab, { heal_all: {} }, "caught_up")).toBe(
+    "fault deposed replaced replaced caught_up",
+  );
+});
+
+test("a fault without consequences has one sentence, and hopeless elections have one more", ({
+  lab,
+}) => {
+  begin(lab);
+  const line = () => textsIn(lab.render(RaftNow, { tabbed: true }), "p.narration").join();
+  lab.controller.showPanel();
+  expect(after(lab, { crash: { replica: 4 } })).toBe("fault");
+  expect(line()).toContain("no election is needed");
+  expect(after(lab, { isolate: { replica: 5 } })).toBe("fault hopeless");
+  expect(lab.view.replicas[4]?.term).toBeGreaterThan(3);
+  expect(line()).toContain("in vain");
+});
+
+test("a slower speed shortens nothing, and a faster one shortens the rests", ({ lab }) => {
+  const [slow = 0, usual = 0, fast = 0] = [1 / 50, FIRST_SPEED, 1 / 2].map((speed) => {
+    begin(lab);
+    lab.controller.speed = speed;
+    put(lab);
+    const readings = read(lab);
+    expect(kinds(readings)).toBe("request entry replies commit answer");
+    return totalMs(readings);
+  });
+  expect(usual).toBeLessThanOrEqual(Math.min(slow, 12_000));
+  expect(fast).toBeLessThan(usual / 2);
+});
+
+const UNPACED: Record<string, (lab: Laboratory) => void> = {
+  "an embedded cluster that plays by itself": (lab) => begin(lab, "first-election", 0),
+  "a script's fault": ({ controller }) => controller.apply(CRASH, "host"),
+  "a skipped fault": (lab) => {
+    lab.apply(CRASH);
+    lab.controller.tour.end();
+  },
+  "a fault at 1×": (lab) => {
+    lab.apply(CRASH);
+    lab.controller.speed = 1;
+  },
+  "a fault at a link's speed": (lab) => {
+    lab.controller.open(lab.simulation.link({ speed_ppm: 50_000 }).fragment ?? "");
+    lab.apply(CRASH);
+  },
+  "a fault in RaftScope's scenario": (lab) => {
+    begin(lab, "raftscope");
+    lab.apply(CRASH);
+  },
+  "a fault with the setting off": (lab) => {
+    lab.controller.platform.wantsTours = () => false;
+    lab.apply(CRASH);
+  },
+};
+for (const [name, prepare] of Object.entries(UNPACED)) {
+  test(`${name} has no rests`, ({ lab }) => {
+    begin(lab);
+    prepare(lab);
+    const beforeUs = lab.view.now_us;
+    // The first frame only starts the clock.
+    lab.controller.pause();
+    expect(read(lab, undefined, 5)).toEqual([]);
+    expect(lab.view.now_us - beforeUs).toBe(400_000 * lab.controller.speed);
+  });
+}
+
+test("under steady requests, the headline changes only with the leader", ({ lab }) => {
+  begin(lab, "leader-crash", 800_000);
+  const headlines = new Set<string>();
+  lab.controller.play();
+  while (lab.view.now_us < 1_500_000) {
+    lab.drawFrame(130);
+    headlines.add(textIn(lab.render(RaftSituation)));
+  }
+  expect([...headlines]).toHaveLength(3);
+});

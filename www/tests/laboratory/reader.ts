@@ -1,0 +1,194 @@
+/** Watches the tours frame by frame. It checks each fact against the run, and each sentence's time against its length. */
+import type { Simulation, TraceEvent } from "../../pkg/raftarium.js";
+import { readMessages } from "../../src/base/wasm/in-flight.js";
+import type { Fact } from "../../src/model/core/tour/facts.js";
+import { factText } from "../../src/model/core/tour/sentences.js";
+import { expect } from "../cluster.js";
+import type { Laboratory } from "./model.js";
+
+const FRAME_MS = 100;
+const COUNTS: readonly Fact["kind"][] = ["replies", "confirmations", "vote"];
+
+export interface Reading {
+  readonly fact: Fact;
+  readonly text: string;
+  ms: number;
+}
+
+/** Plays until the tour ends, `until` is shown or the frames are used up. Returns the sentences that began meanwhile. */
+export function read(lab: Laboratory, until?: Fact["kind"], frames = 1200, trail = ""): Reading[] {
+  const { controller } = lab;
+  const shown = () => controller.state.tour?.fact ?? controller.state.caption;
+  const readings: Reading[] = [];
+  let fact = shown();
+  let current: Reading | undefined;
+  controller.play();
+  for (let frame = 0; frame < frames; frame += 1) {
+    lab.drawFrame(FRAME_MS);
+    const before = fact;
+    fact = shown();
+    if (current) {
+      current.ms += FRAME_MS;
+    }
+    if (fact !== before) {
+      expectTrueFact(lab, trail);
+      if (!(fact && fact.kind === before?.kind && COUNTS.includes(fact.kind))) {
+        expectTimeToRead(current, controller.speed, trail);
+        current = fact && { fact, text: factText(fact), ms: 0 };
+        readings.push(...(current ? [current] : []));
+      }
+    }
+    if (
+      (until && current?.fact.kind === until) ||
+      (readings.length > 0 && !controller.tour.pacer)
+    ) {
+      break;
+    }
+  }
+  return readings;
+}
+
+function expectTimeToRead(reading: Reading | undefined, speed: number, trail: string): void {
+  const words = reading?.text.split(/\s/).filter((word) => /\w/.test(word)).length ?? 0;
+  const neededMs = ((words * 60_000) / 240) * Math.min(1, 0.1 / speed);
+  expect(reading?.ms ?? 0, `${trail} ${reading?.text}`).toBeGreaterThanOrEqual(neededMs);
+}
+
+/** Checks the fact in the line. Call this in the frame in which it appears. */
+export function expectTrueFact({ controller }: Laboratory, trail: string): void {
+  const fact = controller.state.tour?.fact ?? controller.state.caption;
+  const world = controller.shown.run?.simulation;
+  if (fact && world) {
+    expect(isTrue(fact, world), `${trail} ${JSON.stringify(fact)}`).toBeTruthy();
+  }
+}
+
+/** Judges a fact by the logs, the disks and the journal. All replicas must be voters. */
+function isTrue(fact: Fact, world: Simulation): unknown {
+  const { replicas, cuts, clients, leader: newest, now_us } = world.view();
+  const ids = replicas.map(({ id }) => id);
+  const majority = Math.floor(ids.length / 2) + 1;
+  const at = (id: number) => world.replica(id, 0).view;
+  const runs = (id: number) => replicas[id - 1]?.status === "running";
+  const linked = (one: number, other: number) =>
+    [one, other].every(runs) &&
+    !cuts.some(({ from, to }) => (from === one && to === other) || (from === other && to === one));
+  const hasQuorum = (id: number) => ids.filter((other) => linked(id, other)).length >= majority;
+  const same = (one: unknown, other: unknown) => JSON.stringify(one) === JSON.stringify(other);
+  const occurred = (event: TraceEvent) =>
+    world.recent(Math.max(0, now_us - 50_000)).some(({ what }) => same(what, event));
+  const votedFor = (candidate: number, term: number) => (id: number) =>
+    at(id).term > term || (at(id).term === term && at(id).voted_for === candidate);
+  const holders = (leader: number, index: number) =>
+    ids.filter((id) => world.entry(id, index)?.term === world.entry(leader, index)?.term);
+  const request = clients[0]?.current;
+
+  if ("operation" in fact && "index" in fact) {
+    const { kind, leader, index } = fact;
+    const entry = world.entry(leader, index);
+    const first = Array.from({ length: index }, (_, before) => before + 1).find((it) =>
+      same(world.entry(leader, it)?.command, entry?.command),
+    );
+    const commits = ["commit", "inherited", "repeat"].includes(kind);
+    return (
+      same(entry?.command?.operation, fact.operation) &&
+      commits === at(leader).commit_index >= index &&
+      (!commits || holders(leader, index).length >= majority) &&
+      (kind !== "inherited" || entry?.term !== at(leader).term) &&
+      ("first" in fact ? fact.first === first && first < index : !commits || first === index) &&
+      (!("tallies" in fact) ||
+        fact.tallies.every((it) => it.count <= holders(leader, index).length))
+    );
+  }
+  switch (fact.kind) {
+    case "caption":
+      return fact.step < world.story().length;
+    case "request":
+      return request?.asked === fact.replica && fact.leads === (newest === fact.replica);
+    case "retry":
+      return request?.asked === fact.replica && now_us - request.since_us >= 500_000;
+    case "unanswered":
+      return request?.asked === fact.replica && fact.isDown !== runs(fact.replica);
+    case "keeps_asking":
+      return request && request.attempts > 1;
+    case "redirect":
+    case "answer":
+    case "forward":
+    case "read_index":
+      return same(request?.operation, fact.operation) && hasMessage(world, fact.replica);
+    case "round":
+    case "confirmations":
+    case "lacks_confirmations":
+    case "may_read":
+      return "get" in fact.operation && at(fact.leader).role === "leader";
+    case "fault": {
+      const { outlook, action } = fact;
+      const holds =
+        "leader" in outlook
+          ? outlook.leader === newest && hasQuorum(newest) !== (outlook.kind === "lacks_majority")
+          : !newest && ids.some(hasQuorum) === (outlook.kind === "needs_election");
+      const reaches =
+        outlook.kind !== "reaches" || outlook.replicas.every((id) => linked(id, outlook.leader));
+      return holds && reaches && occurred({ done: { action } });
+    }
+    case "campaign":
+      return (
+        occurred({ election_started: { replica: fact.candidate, term: fact.term } }) &&
+        fact.rivals.every((id) => id !== fact.candidate && votedFor(id, fact.term)(id))
+      );
+    case "pre_vote":
+      return at(fact.candidate).role === "pre_candidate";
+    case "hopeless":
+      return at(fact.candidate).role !== "follower" && !hasQuorum(fact.candidate);
+    case "vote":
+      return (
+        fact.voters.every(votedFor(fact.candidate, fact.term)) &&
+        same(fact.tallies, [{ count: at(fact.candidate).votes.length, needed: majority }])
+      );
+    case "refusal": {
+      const { reason, voter, candidate, term } = fact;
+      const [ours, theirs] = [voter, candidate].map(
+        (id) => (at(id).log.terms.at(-1) ?? 0) * 1e6 + at(id).log.last_index,
+      );
+      return (
+        (!("already_voted" in reason) || votedFor(reason.already_voted.candidate, term)(voter)) &&
+        (!("older_term" in reason) || at(voter).term > term) &&
+        (!("log_out_of_date" in reason) || Number(ours) > Number(theirs)) &&
+        !at(candidate).votes.includes(voter)
+      );
+    }
+    case "no_winner":
+      return fact.candidates.every(
+        (id) => at(id).term === fact.term && at(id).role === "candidate",
+      );
+    case "more_elections":
+      return replicas.some(({ role }) => role === "candidate");
+    case "elected":
+      return (
+        occurred({ leader_elected: { replica: fact.candidate, term: fact.term } }) &&
+        fact.voters.every(votedFor(fact.candidate, fact.term))
+      );
+    case "outdated_leader":
+      return at(fact.replica).role === "leader" && at(fact.replica).term < fact.term;
+    case "deposed":
+    case "quorum_lost":
+      return occurred({ stepped_down: { replica: fact.replica, term: fact.term } });
+    case "mismatch":
+      return !holders(fact.leader, at(fact.leader).log.last_index).includes(fact.replica);
+    case "replaced":
+      return occurred({ log_truncated: { replica: fact.replica, last_index: fact.first - 1 } });
+    case "snapshot":
+      return at(fact.replica).snapshot_index === fact.index;
+    case "caught_up":
+    case "missed_nothing":
+      return fact.replicas.every(
+        (id) => at(id).leader === fact.leader && holders(fact.leader, fact.index).includes(id),
+      );
+  }
+}
+
+function hasMessage(world: Simulation, replica: number): boolean {
+  return readMessages(world.messages(), Infinity).some(
+    ({ kind, from, to }) => /^(client|read)_/.test(kind) && [from, to].includes(replica),
+  );
+}
