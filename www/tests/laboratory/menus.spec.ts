@@ -163,6 +163,7 @@ test("the menu has the main verbs first, explains the others, and leads to the s
     "Cut off",
     "Freeze",
     "Put here",
+    "Get here",
     "Crash and restart",
     "Variables",
     "Stored keys",

@@ -97,6 +97,17 @@ export class Laboratory extends Driver {
     this.drawFrame();
   }
 
+  /** Gives the element a form, whose key is `x`. */
+  addForm(value: () => string): void {
+    const { requests } = this.controller;
+    requests.form = {
+      key: "x",
+      chosenReads: undefined,
+      takePut: () => ({ put: { key: "x", value: value() } }),
+      send: (operation, target) => requests.submit(operation, { target }).catch(() => undefined),
+    };
+  }
+
   /** Sends a request as the form does. */
   submit(operation: Operation, reads?: ReadMode): void {
     const { controller } = this;

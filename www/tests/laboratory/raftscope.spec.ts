@@ -187,7 +187,7 @@ test("a frame shows the speed, and one press shows Figure 2's variables beside t
   await expect(menu.locator("dl div")).toHaveText([
     "currentTerm 1",
     "votedFor R2",
-    "log[] 3 entries",
+    "log[] 4 entries",
     "commitIndex 1",
     "lastApplied 1",
     /^nextIndex\[\] R1:\d R3/,

@@ -1,11 +1,12 @@
 /** The user's own request, shown hop by hop. */
 import type { Operation, ReadMode } from "../../pkg/raftarium.js";
 import { RaftTour } from "../../src/cluster/controls/tour.js";
+import { menuFor } from "../../src/cluster/stage/menu-items.js";
 import { FIRST_SPEED } from "../../src/model/core/speed.js";
 import { tourPicture } from "../../src/model/describe/tour-picture.js";
 import { violations } from "../access/axe.js";
 import { button, embed } from "../arrangement/embed.js";
-import { call, choose, clickOnStage, expect, nextFrames } from "../cluster.js";
+import { call, choose, clickOnStage, expect, nextFrames, runFor } from "../cluster.js";
 import { textsIn } from "../rendered.js";
 import { type Laboratory, test } from "./model.js";
 import { read } from "./reader.js";
@@ -129,7 +130,48 @@ test("a put in a minority says what it lacks, in the line or else in the form", 
   expect(lab.answer).toContain("R2 has 2 of 3 needed copies.");
 });
 
-test("“Put here” is followed up to its commit, because its client has left", ({ lab }) => {
+test("any replica can be asked, unless the choice would be ignored", ({ lab }) => {
+  const { requests } = lab.controller;
+  const refusals = (id: number, reads?: ReadMode) => {
+    const { frame, state } = lab.controller;
+    const items = frame && menuFor({ kind: "replica", id }, frame, state, reads)?.items;
+    return items?.filter(({ label }) => label.endsWith(" here")).map(({ refused }) => refused);
+  };
+  begin(lab);
+  lab.addForm(() => "7");
+  requests.putHere(2);
+  expect([...watch(lab).keys()]).toEqual(HOPS_OF_PUT);
+  expect(refusals(4, { read_index: { followers: true } })).toEqual([
+    undefined,
+    expect.stringContaining("random"),
+  ]);
+  requests.getHere(4);
+  expect(read(lab, "redirect").at(-1)?.fact).toMatchObject({ replica: 4, leader: 2 });
+  expect(refusals(2)).toEqual([undefined, expect.stringContaining("wait")]);
+  watch(lab);
+  expect(lab.answer).toBe("Answer: x = 7");
+});
+
+test("a leader that is cut off takes several puts, and the first is followed to its answer", ({
+  lab,
+}) => {
+  begin(lab);
+  lab.apply({ isolate: { replica: 2 } });
+  for (const value of ["1", "2", "3"]) {
+    lab.addForm(() => value);
+    lab.controller.requests.putHere(2);
+  }
+  expect(lab.simulation.logCommands(2, 2, 3)).toEqual(["x=1", "x=2", "x=3"]);
+  expect(
+    read(lab, "answer")
+      .map(({ fact }) => fact.kind)
+      .join(),
+  ).toMatch(/elected.*retry.*answer$/);
+});
+
+test("without a form, “Put here” is followed up to its commit, because its client has left", ({
+  lab,
+}) => {
   begin(lab);
   lab.controller.requests.putHere(2);
   expect([...watch(lab).keys()]).toEqual(HOPS_OF_PUT.slice(1, -1));
@@ -232,7 +274,11 @@ test("a replay skips a long wait, up to the repair", ({ lab }) => {
   lab.controller.apply({ restart: { replica: 1 } });
   lab.goTo(23_000_000);
   lab.controller.tour.startReplay();
-  expect(read(lab).map(({ fact }) => fact.kind).join()).toMatch(/lacks_copies.*fault.*commit.*answer$/);
+  expect(
+    read(lab)
+      .map(({ fact }) => fact.kind)
+      .join(),
+  ).toMatch(/lacks_copies.*fault.*commit.*answer$/);
 });
 
 test("a lost answer is named, and the replay commits the put only once", ({ lab }) => {
@@ -280,7 +326,9 @@ test("“Put here” sends the form's key and value, and closes its menu", async
   await clickOnStage(cluster, 2);
   await choose(cluster, "Put here");
   await expect(cluster.locator("raft-action-menu")).toHaveCount(0);
-  await expect(cluster.locator("raft-tour")).toContainText("R2 appends");
+  await expect(cluster.locator("raft-tour")).toContainText("Your put travels to R2");
+  expect(await call(cluster, ({ controller }) => controller.state.inspected)).toBeUndefined();
+  await runFor(cluster, 50_000);
   expect(await call(cluster, ({ simulation }) => simulation?.logCommands(2, 2, 1))).toEqual([
     "y=3",
   ]);

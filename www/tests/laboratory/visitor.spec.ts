@@ -4,12 +4,12 @@ import { noticeText, noticeWeight } from "../../src/base/text/events/notices.js"
 import { RaftNow } from "../../src/cluster/panels/now.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
 import { FIRST_SPEED } from "../../src/model/core/speed.js";
+import { factText } from "../../src/model/core/tour/sentences.js";
 import { expect } from "../cluster.js";
 import { textIn, textsIn } from "../rendered.js";
 import { seeds } from "../wide.js";
 import { type Laboratory, test } from "./model.js";
 import { expectTrueFact, read } from "./reader.js";
-import { factText } from "../../src/model/core/tour/sentences.js";
 
 /** Returns a function that draws whole numbers below a limit. */
 function generator(seed: number): (limit: number) => number {
@@ -27,7 +27,7 @@ function actionsOf(
 ): Record<string, () => unknown> {
   const { controller } = lab;
   const replica = () => 1 + below(5);
-  controller.requests.form = { takePut: () => ({ put: { key: "x", value: "direct" } }) };
+  lab.addForm(() => "direct");
   return {
     put() {
       controller.requests.aimAtLeader();
@@ -39,7 +39,8 @@ function actionsOf(
       lab.submit({ get: { key: "x" } }, below(2) ? { read_index: { followers: true } } : undefined);
       play(below(90));
     },
-    putHere: () => lab.view.leader && controller.requests.putHere(lab.view.leader),
+    putHere: () => controller.requests.putHere(lab.view.leader ?? replica()),
+    getHere: () => controller.requests.getHere(replica()),
     drop() {
       const [message] = lab.simulation.messages().slice(-MessageField.Stride);
       return message && controller.attempt({ drop: { message } });
@@ -54,7 +55,8 @@ function actionsOf(
       controller.attempt({ partition: { groups: [[...new Set([replica(), replica()])]] } });
       play(below(150));
     },
-    cut: () => controller.attempt({ cut: { from: replica(), to: replica(), both: below(2) === 0 } }),
+    cut: () =>
+      controller.attempt({ cut: { from: replica(), to: replica(), both: below(2) === 0 } }),
     restart: () => controller.attempt({ restart: { replica: replica() } }),
     timeOutTwo() {
       controller.attempt({ time_out: { replica: replica() } });
@@ -100,13 +102,18 @@ function trueAnswer(lab: Laboratory, notices: readonly Notice[]): RegExp {
 
 function expectTrueNarration(lab: Laboratory, notices: readonly Notice[], trail: string): void {
   const [line] = textsIn(lab.render(RaftNow, { tabbed: true }), "p.narration");
-  const notable = notices.filter((notice) => noticeWeight(notice) > 0 && !("committed" in notice.what));
+  const notable = notices.filter(
+    (notice) => noticeWeight(notice) > 0 && !("committed" in notice.what),
+  );
   const latest = notable.filter(({ event }) => event === notable.at(-1)?.event);
   const actions = latest.flatMap(({ what }) => ("done" in what ? [what.done.action] : []));
   const { conclusion } = lab.controller.state;
   if (conclusion && line === textIn(factText(conclusion.fact))) {
     const later = notices.filter(({ event }) => event > conclusion.events);
-    expect(later.filter(({ what }) => "done" in what || "answered" in what), trail).toEqual([]);
+    expect(
+      later.filter(({ what }) => "done" in what || "answered" in what),
+      trail,
+    ).toEqual([]);
   } else if (!notices.some(({ what }) => "done" in what)) {
     expect(JSON.stringify(lab.simulation.scenario().story), trail).toContain(line);
   } else if (actions.some((action) => "deliver" in action || "leave" in action)) {

@@ -79,6 +79,9 @@ export const formStyle = css`
     padding: 0.25rem 0.5rem;
     color: var(--_muted);
   }
+  .menu label small {
+    grid-column: 1 / -1;
+  }
   .menu .setting {
     display: flex;
     min-height: var(--_target);

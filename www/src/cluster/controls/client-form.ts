@@ -12,6 +12,7 @@ import { shownError } from "../../base/text/failures.js";
 import { datum, labelled, operationText, replicaName } from "../../base/text/names.js";
 import {
   driftOf,
+  goesAnywhere,
   type ReadModeName,
   readModeNames,
   readModeOf,
@@ -43,11 +44,11 @@ export class RaftClientForm extends Part {
     unsent: { state: true },
     refusal: { state: true },
   };
-  static override readonly draws = ["playing", "run", "frame"] as const;
+  static override readonly draws = ["playing", "run", "frame", "tour"] as const;
   static override styles = [shared, menuStyle, formStyle];
   /** True if the stage is shown, without which a request cannot be followed. */
   declare hasStage: boolean;
-  declare private key: string;
+  declare key: string;
   /** The read mode for a get. */
   declare private reads: Reads;
   /** The replica that gets the requests. By default, the leader gets them. */
@@ -69,6 +70,9 @@ export class RaftClientForm extends Part {
   override willUpdate(): void {
     if (this.isConnected) {
       this.controller.requests.form = this;
+    }
+    if (this.#readsAnywhere) {
+      this.target = undefined;
     }
   }
 
@@ -114,7 +118,7 @@ export class RaftClientForm extends Part {
         autocomplete="off" autocapitalize="off" spellcheck="false"
         @input=${this.#valueTyped} @keydown=${onEnter(put)} />
       <button class="verb" title=${words.put_about} @click=${put}><span>${words.put_button}</span></button>
-      <button class="verb" title=${words.get_about} @click=${() => this.#submit({ get: { key } })}>
+      <button class="verb" title=${words.get_about} @click=${() => this.send({ get: { key } })}>
         <span>${say(words.get_button, { key: datum(key) })}</span>
       </button>
       ${menu(words.more_requests, this.#more(request))}
@@ -160,14 +164,14 @@ export class RaftClientForm extends Part {
     const swap = () => {
       // An empty field expects the key to be absent.
       const expected = this.#field("expected").value || undefined;
-      void this.#submit({ compare_and_set: { key, value: this.#field("value").value, expected } });
+      void this.send({ compare_and_set: { key, value: this.#field("value").value, expected } });
     };
     const replicas = this.controller.state.frame?.view.replicas ?? [];
     const targets = replicas.map(({ id }) => [id, replicaName(id)] as const);
     const modes = { as_set: controls.as_in_the_settings, ...readModeNames() };
     return html`
       ${request ? html`<div class="in-full" aria-hidden="true"><p>${request.text}</p><hr /></div>` : nothing}
-      ${menuLine(say(words.delete_button, { key: datum(key) }), () => this.#submit({ delete: { key } }))}
+      ${menuLine(say(words.delete_button, { key: datum(key) }), () => this.send({ delete: { key } }))}
       <hr />
       <label @keydown=${keepKeys}>
         <span>${words.expected_value}</span>
@@ -188,7 +192,9 @@ export class RaftClientForm extends Part {
               this.controller.requests.aimAtLeader();
             }
           },
+          this.#readsAnywhere,
         )}
+        ${this.#readsAnywhere ? html`<small>${words.target_ignored}</small>` : nothing}
       </label>
       <div title=${controls.read_about} @keydown=${keepKeys}>
         ${choiceField(words.read_mode, this.reads, modes, (reads) => {
@@ -221,23 +227,27 @@ export class RaftClientForm extends Part {
   #put() {
     const put = this.takePut();
     if (put) {
-      void this.#submit(put);
+      void this.send(put);
     }
   }
 
-  /** Returns the read mode chosen for a get, or `undefined` if the cluster's settings decide. */
-  #chosenReads(): ReadMode | undefined {
+  /** The read mode chosen for a get, or `undefined` if the cluster's settings decide. */
+  get chosenReads(): ReadMode | undefined {
     const set = this.controller.frame?.view.protocol.reads ?? { log: {} };
     return this.reads === "as_set" ? undefined : readModeOf(this.reads, driftOf(set));
   }
 
-  async #submit(operation: Operation) {
+  get #readsAnywhere(): boolean {
+    return goesAnywhere(this.chosenReads ?? this.controller.frame?.view.protocol.reads);
+  }
+
+  async send(operation: Operation, target = this.target) {
     if (!this.#field("key").reportValidity()) {
       return;
     }
     this.refusal = undefined;
-    const { controller, target, hasStage } = this;
-    const reads = "get" in operation ? this.#chosenReads() : undefined;
+    const { controller, hasStage } = this;
+    const reads = "get" in operation ? this.chosenReads : undefined;
     this.unsent = operation;
     try {
       await controller.requests.submit(operation, { target, reads, hasStage });

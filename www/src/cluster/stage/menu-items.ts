@@ -2,7 +2,7 @@
 import actions from "../../../../src/text/en/actions.json" with { type: "json" };
 import words from "../../../../src/text/en/stage.json" with { type: "json" };
 import menuWords from "../../../../src/text/en/stage-menus.json" with { type: "json" };
-import type { Action, ReplicaView, View } from "../../../pkg/raftarium.js";
+import type { Action, ReadMode, ReplicaView, View } from "../../../pkg/raftarium.js";
 import {
   type ActionItem,
   clientActions,
@@ -12,10 +12,13 @@ import {
 } from "../../base/text/action-menus.js";
 import { messageText } from "../../base/text/messages.js";
 import { clientName, replicaName, sentence, stateName } from "../../base/text/names.js";
+import { goesAnywhere } from "../../base/text/read-modes.js";
 import { counted, joined, say, worded } from "../../base/text/say.js";
 import { findMessage, readMessages } from "../../base/wasm/in-flight.js";
 import { configurationOf, standingIn } from "../../base/wasm/membership.js";
+import { PERSON } from "../../base/wasm/person.js";
 import { COMMANDS, type Command } from "../../model/core/commands.js";
+import { isBusy } from "../../model/core/requests.js";
 import type { Frame } from "../../model/core/session.js";
 import type { State } from "../../model/core/state.js";
 import type { Subject } from "../../picture/scene/subject.js";
@@ -51,21 +54,31 @@ export interface Menu {
 
 /**
  * Returns the menu for a subject, with a reason for each refused action. Returns `undefined` for a
- * log entry, which has no menu, and for a replica or message that no longer exists.
+ * log entry, which has no menu, and for a replica or message that no longer exists. `reads` is the form's read mode.
  */
-export function menuFor(subject: Subject, frame: Frame, state: State): Menu | undefined {
-  const menu = wholeMenu(subject, frame, state);
+export function menuFor(
+  subject: Subject,
+  frame: Frame,
+  state: State,
+  reads?: ReadMode,
+): Menu | undefined {
+  const menu = wholeMenu(subject, frame, state, reads);
   const refused = (item: MenuItem) => {
     const action = "action" in item ? item.action : item.needs;
     const reason = action && state.run?.look((world) => world.refusalText(action));
-    return reason && worded(reason);
+    return reason ? worded(reason) : item.refused;
   };
   return (
     menu && { ...menu, items: menu.items.map((item) => ({ ...item, refused: refused(item) })) }
   );
 }
 
-function wholeMenu(subject: Subject, { view, messages }: Frame, state: State): Menu | undefined {
+function wholeMenu(
+  subject: Subject,
+  { view, messages }: Frame,
+  state: State,
+  reads?: ReadMode,
+): Menu | undefined {
   const { selected } = state;
   switch (subject.kind) {
     case "replica": {
@@ -82,12 +95,13 @@ function wholeMenu(subject: Subject, { view, messages }: Frame, state: State): M
             "resume",
             "time_out",
             "request",
+            "get",
             "reboot",
             "partition",
           ],
           items: [
             ...withSelection(replicaActions(replica, view, selected), state, subject),
-            ...shortcuts(replica),
+            ...shortcuts(replica, view, reads),
             ...healAll(view),
           ],
         }
@@ -132,23 +146,41 @@ function countBetween(messages: Frame["messages"], ends: readonly number[]): num
   return all.filter(({ from, to }) => ends.includes(from) && ends.includes(to)).length;
 }
 
-/** Returns the items that apply several actions to a running replica. A deposed leader also takes requests. */
-function shortcuts({ id: replica, status, role }: ReplicaView): MenuItem[] {
-  const item = (name: "reboot" | "request", run: Command["run"]) => ({
+/** Returns the items that send the form's requests to a replica, and the one that crashes and restarts it. */
+function shortcuts(
+  { id: replica, status, role }: ReplicaView,
+  view: View,
+  reads = view.protocol.reads,
+): MenuItem[] {
+  const item = (name: "reboot" | "request" | "get", run: Command["run"], refused?: string) => ({
     name,
     label: menuWords[name],
     what: menuWords[`${name}_what`],
     group: actions.group_machine,
     command: { run },
-    needs: { crash: { replica } },
+    needs: name === "reboot" ? { crash: { replica } } : { mislead: { client: PERSON, replica } },
+    refused,
   });
   const reboot = item("reboot", (controller) => {
     if (controller.attempt({ crash: { replica } })) {
       controller.attempt({ restart: { replica } });
     }
   });
-  const request = item("request", (controller) => controller.requests.putHere(replica));
-  return status !== "running" ? [] : role === "leader" ? [reboot, request] : [reboot];
+  const waiting = isBusy(view) ? menuWords.still_waiting : undefined;
+  return [
+    ...(status === "running" ? [reboot] : []),
+    // A leader takes further puts from other clients, even if it has been deposed.
+    item(
+      "request",
+      ({ requests }) => requests.putHere(replica),
+      role === "leader" && status === "running" ? undefined : waiting,
+    ),
+    item(
+      "get",
+      ({ requests }) => requests.getHere(replica),
+      goesAnywhere(reads) ? menuWords.reads_anywhere : waiting,
+    ),
+  ];
 }
 
 /** Returns the item that heals all links, if any is faulty. A stage without buttons relies on it. */

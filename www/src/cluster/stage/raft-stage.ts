@@ -235,7 +235,8 @@ export class RaftStage extends Part {
     const { scene, look } = describe(this.controller, run, frame, setting);
     this.#stage?.draw(scene, {
       ...look,
-      focus: this.pointed ?? this.hovered ?? state.opened ?? state.inspected,
+      // The focus returns to a replica after its menu, and only a keyboard user needs to see that.
+      focus: (this.#isFocusVisible ? this.pointed : undefined) ?? this.hovered ?? state.opened ?? state.inspected,
     });
 
     // A message's menu needs the message's position, which is known only after drawing.
@@ -362,6 +363,10 @@ export class RaftStage extends Part {
     const { grid, scene } = this.#stage?.drawing ?? {};
     return frame && run && grid && scene ? entryItems(grid, scene, frame.view, run.details) : [];
   };
+  get #isFocusVisible(): boolean {
+    const twin = this.pointed && this.renderRoot.querySelector("raft-stage-a11y")?.shadowRoot;
+    return Boolean(twin?.querySelector(":focus-visible"));
+  }
   /** True once the hint about the stage's keys has been shown. */
   #keysHintShown = false;
   readonly #movedTo = (subject: Subject | undefined) => {
@@ -369,8 +374,7 @@ export class RaftStage extends Part {
     this.pointed = subject;
     // Show the hint only for keyboard focus. The focus also returns here after a touch closes a
     // menu.
-    const twin = this.renderRoot.querySelector("raft-stage-a11y")?.shadowRoot;
-    if (subject && !this.plain && !this.#keysHintShown && twin?.querySelector(":focus-visible")) {
+    if (subject && !this.plain && !this.#keysHintShown && this.#isFocusVisible) {
       this.#keysHintShown = true;
       this.controller.say(words.stage_keys);
     }

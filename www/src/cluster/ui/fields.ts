@@ -96,10 +96,15 @@ export function checkBox(label: string, value: boolean, set: (value: boolean) =>
 type Choice<T> = readonly [value: T, text: string];
 
 /** Renders a drop-down list without a label. The caller wraps it in one. */
-export function select<T>(value: T, choices: readonly Choice<T>[], set: (value: T) => void) {
+export function select<T>(
+  value: T,
+  choices: readonly Choice<T>[],
+  set: (value: T) => void,
+  disabled = false,
+) {
   const change = ({ target }: Event) =>
     set((choices[(target as HTMLSelectElement).selectedIndex] as Choice<T>)[0]);
-  return html`<select .value=${live(String(value ?? ""))} @change=${change}>
+  return html`<select .value=${live(String(value ?? ""))} ?disabled=${disabled} @change=${change}>
     ${choices.map(([it, text]) => html`<option value=${it ?? ""} ?selected=${it === value}>${text}</option>`)}
   </select>`;
 }

@@ -99,7 +99,7 @@ export class Controller extends Store {
     this.time = time;
     this.tour = tour;
     this.steps = new Steps({ store, live, status, pace, actions, time });
-    this.requests = new Requests({ live, guide, status, session, actions, time, tour });
+    this.requests = new Requests({ store, live, guide, status, session, actions, time, tour });
     this.#selection = new Selection({ store, live, guide, status, display, pace });
     this.sharing = new Sharing({ store, live, status, pace, time }, () => this.showPanel("docked"));
     this.logs = new LogScroller({ store, live });

@@ -1,16 +1,18 @@
 /** Every way to send a request. Those to a chosen replica consist of ordinary actions, so links and files replay them. */
 import words from "../../../../src/text/en/status.json" with { type: "json" };
-import type { Answer, Operation, ReadMode, ReplicaView } from "../../../pkg/raftarium.js";
+import type { Answer, Operation, ReadMode, ReplicaView, View } from "../../../pkg/raftarium.js";
 import { directPutText, RESERVED } from "../../base/text/events/direct-puts.js";
+import { shownError } from "../../base/text/failures.js";
 import { operationText, withoutStop } from "../../base/text/names.js";
 import { say } from "../../base/text/say.js";
 import { reachesMajority } from "../../base/text/waiting.js";
-import { errorText } from "../../base/wasm/errors.js";
+import { errorText, NoWorldError } from "../../base/wasm/errors.js";
 import { readMessages } from "../../base/wasm/in-flight.js";
 import { plain } from "../../base/wasm/load.js";
 import { PERSON } from "../../base/wasm/person.js";
 import type { By } from "./activity.js";
 import type { Uses } from "./modules.js";
+import { RAFTSCOPE } from "./state.js";
 import type { RunningWorld } from "./world/running-world.js";
 
 /** The key of the numbered commands, which an element without a form sends. */
@@ -26,11 +28,21 @@ interface Choices {
   readonly hasStage?: boolean;
 }
 
-type Needs = Uses<"live" | "guide" | "status" | "session" | "actions" | "time" | "tour">;
+export interface RequestForm {
+  readonly key: string;
+  /** The read mode for a get, or `undefined` if the cluster's settings decide. */
+  readonly chosenReads: ReadMode | undefined;
+  /** Returns the put that the fields describe, unless they are invalid. */
+  takePut(): Operation | undefined;
+  /** Submits a request, and shows the reason if it is refused. */
+  send(operation: Operation, target: number): unknown;
+}
+
+type Needs = Uses<"store" | "live" | "guide" | "status" | "session" | "actions" | "time" | "tour">;
 
 export class Requests {
-  /** The request form, if the element has one. `takePut` returns its key and value, unless they are invalid. */
-  form: { takePut(): Operation | undefined } | undefined;
+  /** The request form, if the element has one. */
+  form: RequestForm | undefined;
   readonly #uses: Needs;
 
   constructor(uses: Needs) {
@@ -81,13 +93,33 @@ export class Requests {
     await (hasStage ? tour.follow(PERSON, send) : send());
   }
 
-  /** Hands the form's put to a replica. */
+  /** Sends the form's put to a replica. A leader also takes it while the user waits, so that its log can get several entries. */
   putHere(replica: number): void {
+    const { store, live } = this.#uses;
     const { form } = this;
     const put = form?.takePut();
-    if (put || !form) {
-      this.#requestAt(replica, put);
+    const { run } = live;
+    const view = run?.look((world) => world.view());
+    if (!run || !view || (form && !put)) {
+      return;
     }
+    const { role, status } = view.replicas[replica - 1] ?? {};
+    const leads = role === "leader" && status === "running";
+    // Without a form, there is no place for the answer.
+    if (leads && (!put || store.state.source === RAFTSCOPE)) {
+      this.#requestAt(replica, put);
+    } else if (leads && put && isBusy(view)) {
+      // The user's earlier request may be on its way here, and must not be overtaken.
+      this.#deliverRequest(PERSON, replica);
+      this.#putByOther(replica, put);
+    } else {
+      this.#sendTo(replica, put ?? numberedPut(run));
+    }
+  }
+
+  /** Sends a get of the form's key to a replica. */
+  getHere(replica: number): void {
+    this.#sendTo(replica, { get: { key: this.form?.key ?? KEY } });
   }
 
   /**
@@ -95,8 +127,7 @@ export class Requests {
    * sends one request at a time, so the put would otherwise reach no log. Returns true if the put was handed over.
    */
   putBesideWaiting(put: Operation, target?: number): boolean {
-    const { live, status, tour } = this.#uses;
-    const { run } = live;
+    const { run } = this.#uses.live;
     const view = run?.look((world) => world.view());
     const leader = view?.replicas.find(({ id }) => id === (target ?? view.leader));
     const { current, queued, away } = view?.clients[PERSON - 1] ?? {};
@@ -122,10 +153,7 @@ export class Requests {
       holdsRequest(run, leader, current.sequence) ||
       this.#deliverRequest(PERSON, leader.id);
     if (isInOrder) {
-      this.#requestAt(leader.id, put);
-      // This is one of several requests.
-      tour.end();
-      status.show(say(words.put_by_other, { request: operationText(put) }), "remark");
+      this.#putByOther(leader.id, put);
     }
     return isInOrder;
   }
@@ -155,6 +183,24 @@ export class Requests {
           : "request" in action && (action.request.client ?? PERSON) === PERSON,
       );
     return last && "mislead" in last ? believed : undefined;
+  }
+
+  #sendTo(target: number, operation: Operation): void {
+    if (this.form) {
+      this.form.send(operation, target);
+      return;
+    }
+    this.submit(operation, { target }).catch((error) => {
+      // A move in time or to another run abandons the request, which is no failure.
+      if (!(error instanceof NoWorldError)) {
+        this.#uses.status.show(shownError(error));
+      }
+    });
+  }
+
+  #putByOther(replica: number, put: Operation): void {
+    this.#requestAt(replica, put);
+    this.#uses.status.show(say(words.put_by_other, { request: operationText(put) }), "remark");
   }
 
   async #request(operation: Operation, reads: ReadMode | undefined): Promise<Answer> {
@@ -191,11 +237,11 @@ export class Requests {
         run.call("apply", { set_workload: { workload } });
       }
       run.call("apply", aim);
-      const operation = put ?? { put: { key: KEY, value: String(countNumbered(run) + 1) } };
-      if (
-        tour.follow(client, () => actions.attempt({ request: { client, operation } })) &&
-        actions.attemptQuietly({ leave: { client } })
-      ) {
+      const operation = put ?? numberedPut(run);
+      const send = () => actions.attempt({ request: { client, operation } });
+      // A tour stays with the user's own request.
+      const isSent = isBusy({ clients }) ? send() : tour.follow(client, send);
+      if (isSent && actions.attemptQuietly({ leave: { client } })) {
         this.#deliverRequest(client, replica);
       }
       // A new branch would be named after its first action, which only prepares the client.
@@ -216,6 +262,12 @@ export class Requests {
   }
 }
 
+/** True if a new request of the user would be queued, and would later go to whichever replica then seems to lead. */
+export function isBusy({ clients }: Pick<View, "clients">): boolean {
+  const client = clients[PERSON - 1];
+  return Boolean(client?.current || client?.queued);
+}
+
 /** True if the user's request is among a replica's uncommitted entries. */
 function holdsRequest(
   run: RunningWorld,
@@ -231,12 +283,13 @@ function holdsRequest(
   return false;
 }
 
-/** Counts the puts of `KEY` so far. The run itself keeps the count, so it continues in an opened link. */
-function countNumbered(run: RunningWorld): number {
+/** Returns the next put of `KEY`. The run itself keeps the count, so it continues in an opened link. */
+function numberedPut(run: RunningWorld): Operation {
   // The list of actions is otherwise refreshed only after a frame.
   run.checkpoint();
-  return run.actionsUntil(run.now.at_us).filter((action) => {
+  const earlier = run.actionsUntil(run.now.at_us).filter((action) => {
     const operation = "request" in action && action.request.operation;
     return operation && "put" in operation && operation.put.key === KEY;
-  }).length;
+  });
+  return { put: { key: KEY, value: String(earlier.length + 1) } };
 }

@@ -19,6 +19,8 @@ import type { RunningWorld, WorldSource } from "./world/running-world.js";
 
 /** The scenario that runs by default. */
 export const FIRST_SCENARIO = "first-election";
+/** The scenario for labs that were written for RaftScope. Students race its timers, and count on its puts never being retried. */
+export const RAFTSCOPE = "raftscope";
 
 /** The arrangements of the stage. */
 export const LAYOUTS = ["ring", "rows", "disk", "regions"] as const;

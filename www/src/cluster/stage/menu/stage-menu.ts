@@ -33,9 +33,9 @@ export class StageMenu {
   }
 
   #menu(stage: Stage) {
-    const { state } = this.#host.controller;
+    const { state, requests } = this.#host.controller;
     const { opened, frame } = state;
-    const menu = opened && frame && menuFor(opened, frame, state);
+    const menu = opened && frame && menuFor(opened, frame, state, requests.form?.chosenReads);
     // An idle client is not drawn, but the table can open its menu.
     if (!menu || (opened.kind !== "client" && !stage.place(opened))) {
       return nothing;
@@ -129,6 +129,10 @@ export class StageMenu {
       }
     }
     this.#close(subject);
+    // The selection's ring and its question would cover the consequences. An open inspector keeps its subject.
+    if (this.#host.explains && controller.state.panel === "closed") {
+      controller.inspect(undefined);
+    }
   }
 
   /** Closes the menu, and returns the focus to its subject. */

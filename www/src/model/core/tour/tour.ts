@@ -10,7 +10,7 @@ import type { By } from "../activity.js";
 import type { Uses } from "../modules.js";
 import type { Flow } from "../pace.js";
 import { isSlowMotion } from "../speed.js";
-import type { State } from "../state.js";
+import { RAFTSCOPE, type State } from "../state.js";
 import { mayNarrateRecording, narrationSeed } from "../time/narration.js";
 import type { RunningWorld } from "../world/running-world.js";
 import { CaptionReporter } from "./captions.js";
@@ -24,8 +24,6 @@ import { RequestReporter } from "./request.js";
 
 /** Requests that follow each other within this wall time are sent in a row. */
 const IN_A_ROW_MS = 2000;
-/** Labs that were written for RaftScope let students race the timers, so only requests slow this scenario down. */
-const RAFTSCOPE = "raftscope";
 
 export interface TourState {
   /** The fact in the line. Only a replay goes on without one. */
@@ -86,7 +84,9 @@ export class Tour {
     } finally {
       this.#isSending = false;
     }
-    if (isInARow) {
+    // Further requests must not cut the consequences of a fault short.
+    const isAfterFault = this.#live?.request?.isWaiting || this.#live?.faults?.isOver === false;
+    if (isInARow && !isAfterFault) {
       this.end();
     } else if (live.run && this.#isWanted) {
       // A request that is queued behind a waiting one leaves the tour with the waiting one.
