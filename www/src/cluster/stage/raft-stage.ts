@@ -236,7 +236,11 @@ export class RaftStage extends Part {
     this.#stage?.draw(scene, {
       ...look,
       // The focus returns to a replica after its menu, and only a keyboard user needs to see that.
-      focus: (this.#isFocusVisible ? this.pointed : undefined) ?? this.hovered ?? state.opened ?? state.inspected,
+      focus:
+        (this.#isFocusVisible ? this.pointed : undefined) ??
+        this.hovered ??
+        state.opened ??
+        state.inspected,
     });
 
     // A message's menu needs the message's position, which is known only after drawing.
