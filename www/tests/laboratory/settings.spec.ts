@@ -20,9 +20,9 @@ test("size, timing and a broken rule are set in the page, for the next start", a
   const cluster = await openPage(page);
   await showTab(cluster, "Settings");
   const start = cluster.locator("raft-start-panel");
-  await start.getByText("Start again with other settings").click();
   await start.getByLabel("Replicas", { exact: true }).fill("7");
   await start.getByLabel("Replicas", { exact: true }).press("Tab");
+  await start.getByText("Timers, spare replicas and flaws").click();
   await start.getByLabel("Election timeout to, ticks").fill("60");
   await start.getByLabel("Election timeout to, ticks").press("Tab");
   await start.getByLabel("Planted flaw").selectOption({ index: 1 });

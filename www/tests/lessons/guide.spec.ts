@@ -223,6 +223,10 @@ test("the bar says “saved” only of the value that is in it", async ({ page }
   await expect(value).toHaveValue("9");
   await expect(bar(cluster).getByText("✓ saved")).toHaveCount(0);
   await bar(cluster).getByRole("button", { name: "Put" }).click();
+  await expect(bar(cluster).getByText("✓ x = 9 saved")).toBeVisible();
+  // This task is about a value that cannot be saved, so it needs a new one.
+  await expect(value).toHaveValue("10");
+  await value.fill("9");
   await expect(bar(cluster).getByText("✓ saved")).toBeVisible();
   await value.fill("10");
   await expect(bar(cluster).getByText("✓ saved")).toHaveCount(0);

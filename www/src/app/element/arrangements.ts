@@ -175,7 +175,7 @@ function messageRows(controller: Controller, { controls, parts, full, tabbed, wi
     </div>
     <div class="line">
       ${failure === undefined ? nothing : banner(failure, givenUp, controller, search)}
-      ${statusLine(controller.state, controls !== "none")}
+      ${statusLine(controller.state, controls !== "none", full && tabbed && controller.state.panel === "closed")}
       <raft-tour .controller=${controller}></raft-tour>
       ${full ? html`<raft-now .controller=${controller} .tabbed=${tabbed}></raft-now>` : nothing}
     </div>

@@ -123,7 +123,7 @@ export function statusName(status: Status): string {
 /**
  * Returns a replica's status if it is not running, with a note if its disk is corrupt. For a
  * running replica, returns its role, except that a follower that is a learner or not a member is
- * named as such.
+ * named as such, and so is a candidate that was removed.
  */
 export function stateName({ status, role, corrupt }: ReplicaView, standing: MemberKind): string {
   if (corrupt) {
@@ -131,6 +131,9 @@ export function stateName({ status, role, corrupt }: ReplicaView, standing: Memb
   }
   if (status !== "running") {
     return words[status];
+  }
+  if (standing === "outsider" && (role === "candidate" || role === "pre_candidate")) {
+    return say(words.removed, { role: words[role] });
   }
   const hasNoVote = standing === "learner" || standing === "outsider";
   return words[role === "follower" && hasNoVote ? standing : role];

@@ -12,6 +12,7 @@ import { hasBug } from "../../base/wasm/rules.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { COLUMN, WINDOW } from "../ui/styles/widths.css.js";
+import { abandonedText } from "./abandoned.js";
 import { catchUpText } from "./catch-up.js";
 
 export class RaftSituation extends Part {
@@ -62,7 +63,13 @@ export class RaftSituation extends Part {
     // With a broken rule, the leader may not count as Raft does.
     const showsEntries = !more && !hasBug(view) && !playing && !this.controller.state.tour;
     const waiting = showsEntries ? this.#waiting(view) : undefined;
-    const news = more || joined("sentences", [crashedText(view), slowTimers]);
+    const news =
+      more ||
+      joined("sentences", [
+        abandonedText(this.controller.state.shown),
+        crashedText(view),
+        slowTimers,
+      ]);
     return html`<p>${waiting ?? html`<b>${first}</b>${space()}${news || (showsEntries ? unawareText(view) : "")}`}</p>`;
   }
 

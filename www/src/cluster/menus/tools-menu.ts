@@ -62,6 +62,6 @@ function panelLines(part: Part) {
   return [
     line(lab.search, "search", words.search_about),
     line(lab.properties, "rules", words.properties_about),
-    line(panels.settings, "settings"),
+    line(panels.settings, "settings", words.settings_about),
   ];
 }

@@ -17,6 +17,7 @@ import { isBroken } from "../../model/describe/find-harm.js";
 import type { Subject } from "../../picture/scene/subject.js";
 import { isSameMove } from "./fairness.js";
 import type { GuideState, Step, Task } from "./guide-state.js";
+import { nextValue } from "./next-value.js";
 import { offeredIn } from "./offered.js";
 import { offersWhy } from "./panel/offers-why.js";
 import { asksQuestion, hasForm, lessonText } from "./state.js";
@@ -299,9 +300,11 @@ export class RaftGuideBar extends Part {
     // Ignore requests from earlier steps. Show a request's value and result only if the learner has
     // made a request in this step, or the solution was shown.
     const hasAsked = shown || made.some((move) => "request" in move);
+    const next = hasAsked && done && asked ? nextValue(this.#step?.task, asked) : undefined;
     if (!this.#typed) {
-      this.#value = (hasAsked ? asked : undefined) ?? firstValueIn(this.#step?.task) ?? "1";
+      this.#value = next ?? (hasAsked ? asked : undefined) ?? firstValueIn(this.#step?.task) ?? "1";
     }
+    const ofEarlier = next && say(words.value_saved, { value: `${KEY} = ${asked}` });
     return html`<form aria-label=${words.ask_the_cluster} @submit=${this.#submit}>
       <b>${words.you}</b>
       <label><b>${KEY} =</b>
@@ -319,7 +322,7 @@ export class RaftGuideBar extends Part {
         />
       </label>
       <button ?disabled=${ended}>${words.save}</button>
-      <output ?data-done=${done}>${hasAsked && this.#value === asked ? said : ""}</output>
+      <output ?data-done=${done}>${hasAsked && this.#value === asked ? said : ofEarlier}</output>
     </form>`;
   }
 

@@ -30,6 +30,7 @@ import {
 } from "./state.js";
 import { StatusLine } from "./status.js";
 import { englishMessage, Store, type WordedFailure } from "./store.js";
+import { announceNewBranches } from "./time/new-branch.js";
 import { Sharing } from "./time/sharing.js";
 import { Steps } from "./time/steps.js";
 import { TimeTravel } from "./time/travel.js";
@@ -103,6 +104,7 @@ export class Controller extends Store {
     this.#selection = new Selection({ store, live, guide, status, display, pace });
     this.sharing = new Sharing({ store, live, status, pace, time }, () => this.showPanel("docked"));
     this.logs = new LogScroller({ store, live });
+    announceNewBranches({ store, status });
   }
 
   /** The run and the frame on the canvas, which may be those of a replay. @internal */

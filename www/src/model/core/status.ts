@@ -22,6 +22,8 @@ const KINDS = {
   remark: { priority: 0, end: "timeout" },
   /** The moment that a seek has reached. The timeline shows it too, so it is only for screen readers. */
   moment: { priority: 0, end: "timeout" },
+  /** The place of the other branches, for an element that keeps them under “Explain”. */
+  branch: { priority: 0, end: "timeout" },
   /** The reason why a new world does not play. */
   start: { priority: 0, end: "first_event" },
 } as const satisfies Record<string, Rules>;

@@ -36,9 +36,11 @@ export class RaftStartPanel extends Part {
       }
       summary {
         min-height: 1.5rem;
-        margin-block: 0.75rem 0.25rem;
+        margin-block: 0.25rem;
         cursor: pointer;
-        font-weight: 650;
+      }
+      .buttons + h2 {
+        margin-top: 0.75rem;
       }
     `,
   ];
@@ -76,13 +78,16 @@ export class RaftStartPanel extends Part {
       <p class="buttons">
         ${commandButton(COMMANDS.undoSetting, controller)}
       </p>
-      <details>
-      <summary>${words.restart_with_other_settings}</summary>
+      <h2>${words.restart_with_other_settings}</h2>
       <p class="muted">${words.restart_about}</p>
       <div class="fields">
         ${numberField(words.replicas, replicas, { min: 1, max: REPLICAS_MAX - spares }, (value) =>
           set({ replicas: value }),
         )}
+      </div>
+      <details>
+      <summary>${words.restart_more}</summary>
+      <div class="fields">
         ${numberField(
           words.extra_replicas_not_members,
           spares,
@@ -103,13 +108,13 @@ export class RaftStartPanel extends Part {
         )}
       </div>
       ${timingNote(timing, delaysAt(run, 0))}
+      </details>
       <p class="buttons">
         <button class="primary" ?disabled=${this.draft === undefined} @click=${() => this.#start(wanted)}>
           ${words.restart}
         </button>
         <button ?disabled=${this.draft === undefined} @click=${() => this.#forget()}>${words.reset}</button>
       </p>
-      </details>
     `;
   }
 

@@ -29,6 +29,10 @@ export function roleName({ status, role, standing }: Role): string {
   if (role === "follower" && (standing === "learner" || standing === "outsider")) {
     return standing === "learner" ? words.learner : words.outside;
   }
+  if (standing === "outsider" && (role === "candidate" || role === "pre_candidate")) {
+    // It campaigns only because it has not heard of its removal (§6).
+    return words.removed;
+  }
   const names = {
     leader: words.leader,
     candidate: words.candidate,

@@ -1,0 +1,13 @@
+/** Says where the old future is, when an action in the past starts a new branch. */
+import words from "../../../../../src/text/en/status.json" with { type: "json" };
+import type { Uses } from "../modules.js";
+
+export function announceNewBranches({ store, status }: Uses<"store" | "status">): void {
+  store.observe({
+    stateChanged({ branches: before }, { branches: after }) {
+      if (before && after && !before.branches.some(({ id }) => id === after.shown)) {
+        status.show(words.new_branch, "branch");
+      }
+    },
+  });
+}
