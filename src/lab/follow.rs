@@ -1,6 +1,6 @@
 //! Replays the branch that the page shows, with an observer that sees every event.
 //!
-//! The page's own world keeps only the data that its views need. A [`Follower`] runs in a worker, catches up
+//! The page's own world keeps only the data that its views need. A [`Tracker`] runs in a worker, catches up
 //! on request, and replays only the new events.
 
 use serde::{Deserialize, Serialize};
@@ -59,16 +59,16 @@ pub struct FollowOrder {
     pub end: Moment,
 }
 
-/// A follower's progress after one call.
+/// A tracker's progress after one call.
 #[derive(Clone, Debug, Serialize)]
 pub struct Followed<Report> {
-    /// True if the follower has caught up. If false, the caller must call again.
+    /// True if the tracker has caught up. If false, the caller must call again.
     pub done: bool,
-    /// The moment that the follower's world has reached.
+    /// The moment that the tracker's world has reached.
     pub at: Moment,
     /// How many events this call has played.
     pub played: u64,
-    /// The observer's report, if the follower has caught up and the last report is out of date.
+    /// The observer's report, if the tracker has caught up and the last report is out of date.
     pub report: Option<Report>,
 }
 
@@ -84,7 +84,7 @@ pub enum FollowError {
 }
 
 /// Replays the branch that the page shows, and passes every event to an observer.
-pub struct Follower<O> {
+pub struct Tracker<O> {
     recording: Option<Recording>,
     rules: Rules,
     /// Earlier states, oldest first, and then the present one.
@@ -99,7 +99,7 @@ struct Observed<O> {
     is_reported: bool,
 }
 
-impl<O> Default for Follower<O> {
+impl<O> Default for Tracker<O> {
     fn default() -> Self {
         Self {
             recording: None,
@@ -109,7 +109,7 @@ impl<O> Default for Follower<O> {
     }
 }
 
-impl<O: Observer> Follower<O> {
+impl<O: Observer> Tracker<O> {
     /// Catches up with the page, by at most [`EVENTS_AT_ONCE`] events.
     ///
     /// # Errors

@@ -80,9 +80,9 @@ fn submit(world: &mut World, id: ReplicaId, step: Pending) {
     });
 }
 
-fn think(world: &mut World, id: ReplicaId, input: Input) {
+fn feed(world: &mut World, id: ReplicaId, input: Input) {
     world.with_server(id, |server, now_us, out| {
-        server.think_of(input, now_us, out);
+        server.feed(input, now_us, out);
     });
 }
 
@@ -179,7 +179,7 @@ fn a_disk_that_forgets_a_term_between_two_lives() {
             term: Term(2),
             body: Body::AppendStale,
         };
-        think(world, FOLLOWER, Input::Receive(message));
+        feed(world, FOLLOWER, Input::Receive(message));
         world.run_until(world.now_us() + 50_000);
         crash(world, FOLLOWER);
         let durable = world.server_mut(FOLLOWER).durable_mut();
@@ -199,7 +199,7 @@ fn a_snapshot_of_what_was_not_applied() {
             retain: 0,
         };
         memory.last_applied = memory.last_applied.previous();
-        think(world, FOLLOWER, Input::Compact(compact));
+        feed(world, FOLLOWER, Input::Compact(compact));
     });
 }
 
@@ -219,7 +219,7 @@ fn a_follower_that_has_lost_what_its_leader_believes_it_has() {
             term: Term(1),
             body: accepted,
         };
-        think(world, LEADER, Input::Receive(message));
+        feed(world, LEADER, Input::Receive(message));
     });
 }
 
@@ -263,7 +263,7 @@ fn a_snapshot_of_a_store_that_differs() {
             data: memory.store.snapshot(),
             retain: 0,
         };
-        think(world, FOLLOWER, Input::Compact(compact));
+        feed(world, FOLLOWER, Input::Compact(compact));
         world.run_until(1_500_000);
         assert_eq!(world.violation(), None);
         crash(world, FOLLOWER);
@@ -323,7 +323,7 @@ fn a_membership_that_is_not_in_the_log() {
 #[test]
 fn a_command_that_no_client_requested() {
     breaks(property::NO_PHANTOM_WRITES, |world| {
-        think(world, LEADER, Input::Propose(logged(7, put("x", "7"))));
+        feed(world, LEADER, Input::Propose(logged(7, put("x", "7"))));
     });
 }
 
@@ -333,7 +333,7 @@ fn stores_that_have_forgotten_their_sessions() {
         for server in &mut world.servers {
             server.volatile_mut().unwrap().store = Store::default();
         }
-        think(world, LEADER, Input::Propose(logged(1, put("x", "1"))));
+        feed(world, LEADER, Input::Propose(logged(1, put("x", "1"))));
     });
 }
 
@@ -387,7 +387,7 @@ fn what_was_applied_between_two_places_passes_a_test_or_not() {
 #[test]
 fn what_is_only_unusual_breaks_nothing() {
     let mut world = world();
-    think(&mut world, LEADER, Input::Propose(logged(1, put("x", "1"))));
+    feed(&mut world, LEADER, Input::Propose(logged(1, put("x", "1"))));
     crash(&mut world, FOLLOWER);
     world.apply(request("2")).unwrap();
     world.run_until(2_000_000);

@@ -3,18 +3,18 @@
 //! - `recording` is the file format, a list of `intervention`s. `check` validates a recording, `older`
 //!   converts one from another version, and `recorder` writes one without keeping past states.
 //! - `tree` holds the branches, `chronicle` a summary of the events on each branch, and `checkpoints` the
-//!   copies of the world. A `follower` is a world that replays a branch.
+//!   copies of the world. A `playhead` is a world that replays a branch.
 //! - `timeline` combines these: it displays one moment, seeks to another, and compares two branches.
 
 mod check;
 mod checkpoints;
 mod chronicle;
 mod error;
-mod follower;
 mod intervention;
 mod limits;
 mod moment;
 mod older;
+mod playhead;
 mod recorder;
 mod recording;
 mod timeline;

@@ -522,7 +522,7 @@ impl Server {
         self.volatile.as_mut()
     }
 
-    pub(super) fn think_of(&mut self, input: Input, now_us: u64, out: &mut impl Output) {
+    pub(super) fn feed(&mut self, input: Input, now_us: u64, out: &mut impl Output) {
         self.step_replica(input, None, now_us, out);
     }
 }

@@ -29,15 +29,15 @@ impl Server {
         now_us: u64,
         out: &mut impl Output,
     ) {
-        if let Some(pending) = self.think(input, message, now_us, out) {
+        if let Some(pending) = self.compute_effects(input, message, now_us, out) {
             self.submit(pending, now_us, out);
-            self.attend(now_us, out);
+            self.serve_waiting(now_us, out);
         }
     }
 
     /// Steps the replica and returns the effects without executing them. Returns `None` if the replica is not
     /// running.
-    pub(super) fn think(
+    pub(super) fn compute_effects(
         &mut self,
         input: Input,
         message: Option<MessageId>,

@@ -48,7 +48,7 @@ impl Server {
         let name = volatile.name_read(life);
         let command = Arc::clone(&request.command);
         volatile.reads.insert(name, Read { command });
-        let Some(mut pending) = self.think(Input::Read(name), None, now_us, out) else {
+        let Some(mut pending) = self.compute_effects(Input::Read(name), None, now_us, out) else {
             return;
         };
         if pending.effects.read == Some(ReadDecision::NoLeader) {

@@ -104,7 +104,8 @@ impl Server {
         }
         // ANCHOR: propose
         let entry = Logged::encode_parts(now_us, &request.command);
-        let Some(mut pending) = self.think(Input::Propose(entry), None, now_us, out) else {
+        let Some(mut pending) = self.compute_effects(Input::Propose(entry), None, now_us, out)
+        else {
             return;
         };
         // ANCHOR_END: propose
@@ -160,7 +161,7 @@ impl Server {
     /// Processes the waiting requests. A leader that can accept commands serves them, and a follower that
     /// knows the leader redirects them to it. Otherwise, requests that have waited too long are redirected
     /// without naming a leader.
-    pub(super) fn attend(&mut self, now_us: u64, out: &mut impl Output) {
+    pub(super) fn serve_waiting(&mut self, now_us: u64, out: &mut impl Output) {
         let id = self.id;
         if self
             .running()

@@ -64,7 +64,7 @@ impl Server {
             data,
             retain: u64::from(self.snapshots.retain_entries),
         };
-        let Some(pending) = self.think(Input::Compact(compact), None, now_us, out) else {
+        let Some(pending) = self.compute_effects(Input::Compact(compact), None, now_us, out) else {
             return;
         };
         if let Some(CompactDecision::Compacted { last }) = pending.effects.compact {

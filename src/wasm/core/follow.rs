@@ -1,7 +1,7 @@
 //! Replays the branch that the page shows in a worker, and collects data for the page's panels.
 //! `www/src/features/lab/follow.ts` calls these exports.
 
-use raftarium::lab::follow::{FollowOrder, Follower, Observer};
+use raftarium::lab::follow::{FollowOrder, Observer, Tracker};
 use raftarium::lab::properties::Trials;
 use raftarium::lab::read_with_rules;
 use raftarium::lab::watch::answers::Listener;
@@ -18,18 +18,18 @@ use crate::json::give;
 #[wasm_bindgen]
 #[derive(Default)]
 pub struct Followers {
-    answers: Follower<Listener>,
-    series: Follower<Sampler>,
-    standings: Follower<Trials>,
+    answers: Tracker<Listener>,
+    series: Tracker<Sampler>,
+    standings: Tracker<Trials>,
 }
 
 #[wasm_bindgen]
 #[allow(
     clippy::missing_errors_doc,
-    reason = "each fails as `Follower::follow` does"
+    reason = "each fails as `Tracker::follow` does"
 )]
 impl Followers {
-    /// Creates followers that have not replayed anything yet.
+    /// Creates trackers that have not replayed anything yet.
     #[wasm_bindgen(constructor)]
     pub fn new() -> Self {
         Self::default()
@@ -53,10 +53,10 @@ impl Followers {
 }
 
 fn follow(
-    follower: &mut Follower<impl Observer<Report: Serialize>>,
+    tracker: &mut Tracker<impl Observer<Report: Serialize>>,
     order: &str,
 ) -> Result<String, JsError> {
-    Ok(serde_json::to_string(&follower.follow(read(order)?)?)?)
+    Ok(serde_json::to_string(&tracker.follow(read(order)?)?)?)
 }
 
 fn read(order: &str) -> Result<FollowOrder, JsError> {

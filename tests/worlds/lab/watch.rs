@@ -1,10 +1,10 @@
-//! The follower, and the observers behind the clients' lanes and the plots.
+//! The tracker, and the observers behind the clients' lanes and the plots.
 
 use std::collections::BTreeMap;
 
 use raftarium::history::{Explanation, History, Verdict};
 use raftarium::judge::run::{FaultKind, Outcome, Role, Run};
-use raftarium::lab::follow::{FollowOrder, Followed, Follower, Observer};
+use raftarium::lab::follow::{FollowOrder, Followed, Observer, Tracker};
 use raftarium::lab::properties::{Margin, Trials};
 use raftarium::lab::watch::answers::Listener;
 use raftarium::lab::watch::series::{INTERVALS_MAX, Sampler};
@@ -32,8 +32,8 @@ fn play(timeline: &mut Timeline, until_us: u64) {
     timeline.advance(until_us);
 }
 
-/// Gets the follower's report for a timeline, as the page does.
-fn follow<O: Observer>(follower: &mut Follower<O>, timeline: &Timeline) -> Followed<O::Report> {
+/// Gets the tracker's report for a timeline, as the page does.
+fn follow<O: Observer>(tracker: &mut Tracker<O>, timeline: &Timeline) -> Followed<O::Report> {
     let all = timeline.branches();
     let end = all
         .branches
@@ -42,7 +42,7 @@ fn follow<O: Observer>(follower: &mut Follower<O>, timeline: &Timeline) -> Follo
         .unwrap()
         .end;
     let recording = Some(timeline.recording());
-    follower
+    tracker
         .follow(FollowOrder {
             recording,
             rules: timeline.world().rules().clone(),
@@ -53,7 +53,7 @@ fn follow<O: Observer>(follower: &mut Follower<O>, timeline: &Timeline) -> Follo
 }
 
 fn report<O: Observer>(timeline: &Timeline) -> O::Report {
-    follow(&mut Follower::<O>::default(), timeline)
+    follow(&mut Tracker::<O>::default(), timeline)
         .report
         .unwrap()
 }
@@ -81,12 +81,12 @@ impl Observer for Witness {
 #[test]
 fn a_follower_plays_only_what_is_new_and_goes_along_back_and_into_branches() {
     let mut timeline = played(shipped("minority-partition"), 6_000_000);
-    let mut follower = Follower::<Witness>::default();
+    let mut tracker = Tracker::<Witness>::default();
     let mut catch_up = |timeline: &Timeline| {
-        let (answer, world) = (follow(&mut follower, timeline), timeline.world());
+        let (answer, world) = (follow(&mut tracker, timeline), timeline.world());
         assert_eq!(answer.report, Some((world.events(), world.digest())));
         assert_eq!(answer.at, Moment::of(world));
-        assert_eq!(follow(&mut follower, timeline).report, None, "told once");
+        assert_eq!(follow(&mut tracker, timeline).report, None, "told once");
         answer.played
     };
     let first = catch_up(&timeline);
@@ -195,12 +195,11 @@ fn a_window_stays_small_raises_no_false_alarm_and_goes_back_with_the_page() {
         let mut scenario = shipped(name);
         (scenario.workload.clients, scenario.workload.keys) = (6, 3);
         scenario.workload.operations_per_second = 150;
-        let (mut timeline, mut follower) =
-            (played(scenario, 0), Follower::<Listener<24>>::default());
+        let (mut timeline, mut tracker) = (played(scenario, 0), Tracker::<Listener<24>>::default());
         let mut from_us = 0;
         for tenths in 1..40 {
             play(&mut timeline, tenths * 100_000);
-            let answers = follow(&mut follower, &timeline).report.unwrap();
+            let answers = follow(&mut tracker, &timeline).report.unwrap();
             assert!(answers.first_wrong_us.is_none() && !answers.run.undecided);
             assert!(answers.run.operations.len() <= 3 * 24);
             assert_order_explains(&answers.run);
@@ -208,7 +207,7 @@ fn a_window_stays_small_raises_no_false_alarm_and_goes_back_with_the_page() {
         }
         timeline.rewind(1_500).unwrap();
         let (back, now_us) = (
-            follow(&mut follower, &timeline).report.unwrap(),
+            follow(&mut tracker, &timeline).report.unwrap(),
             timeline.world().now_us(),
         );
         assert!(back.is_full);

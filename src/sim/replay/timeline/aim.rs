@@ -3,8 +3,8 @@
 use raftarium_raft::ReplicaId;
 use serde::{Deserialize, Serialize};
 
-use crate::replay::follower::Follower;
 use crate::replay::moment::{MarkKind, Moment};
+use crate::replay::playhead::Playhead;
 use crate::replay::tree::BranchId;
 use crate::view::trace::Notice;
 
@@ -110,7 +110,7 @@ pub(super) enum Aim {
 #[derive(Clone, Debug)]
 pub(super) struct Recall {
     /// A separate world for the replay, which starts at `from`.
-    pub(super) world: Follower,
+    pub(super) world: Playhead,
     pub(super) from: Moment,
     /// The event count at which the replay ends. The timeline already has the later notices.
     pub(super) until: u64,
@@ -161,7 +161,7 @@ pub(super) struct Forward {
 pub(super) struct Backward {
     pub(super) sought: Sought,
     /// The world that replays the current section, or `None` between two sections.
-    pub(super) world: Option<Follower>,
+    pub(super) world: Option<Playhead>,
     /// The current section begins after this many events.
     pub(super) from: u64,
     /// The current section ends before the event with this number.

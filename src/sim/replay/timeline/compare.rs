@@ -15,8 +15,8 @@ use super::comparison::{ComparedAnswer, ComparedRequest, Comparison, Side, compa
 use super::present::Timeline;
 use crate::client::RequestKey;
 use crate::replay::error::TimelineError;
-use crate::replay::follower::Follower;
 use crate::replay::moment::Moment;
+use crate::replay::playhead::Playhead;
 use crate::replay::tree::BranchId;
 use crate::scenario::action::Action;
 use crate::view::trace::{Notice, TraceEvent};
@@ -41,7 +41,7 @@ pub struct CompareProgress {
 /// A comparison in progress; see [`Timeline::compare`].
 #[derive(Clone, Debug)]
 pub struct Compare {
-    sides: [Follower; 2],
+    sides: [Playhead; 2],
     /// The furthest moment that each branch has reached.
     ends: [Moment; 2],
     at_us: u64,
@@ -97,7 +97,7 @@ impl Timeline {
         let at_us = at_us.unwrap_or(ends[0].at_us.min(ends[1].at_us));
         let from = self.may_differ_after(a, b);
         Ok(Compare {
-            sides: [a, b].map(|branch| self.follower(branch, |it| it.events <= from)),
+            sides: [a, b].map(|branch| self.playhead(branch, |it| it.events <= from)),
             ends,
             at_us,
             phase: Phase::Reach(from),
@@ -150,7 +150,7 @@ impl Compare {
     /// Returns the progress of the comparison.
     pub fn progress(&self) -> CompareProgress {
         let left =
-            |(side, end): (&Follower, &Moment)| end.events.saturating_sub(side.world.events());
+            |(side, end): (&Playhead, &Moment)| end.events.saturating_sub(side.world.events());
         let done = self.phase == Phase::Done;
         CompareProgress {
             done,
@@ -177,7 +177,7 @@ impl Compare {
 
     /// Runs both branches in lockstep until an event differs. Returns false if the budget runs out first.
     fn go_together(&mut self, timeline: &Timeline, budget: &mut u64) -> bool {
-        let goes_on = |(side, end): (&Follower, Moment)| side.world.events() < end.events;
+        let goes_on = |(side, end): (&Playhead, Moment)| side.world.events() < end.events;
         while self.sides.iter().zip(self.ends).all(goes_on) {
             if *budget < 2 {
                 *budget = 0;
@@ -218,7 +218,7 @@ impl Compare {
         }
         self.answers = AnswerDiff::default();
         for side in &mut self.sides {
-            *side = timeline.follower(side.line.branch(), |it| it.at_us <= self.at_us);
+            *side = timeline.playhead(side.line.branch(), |it| it.at_us <= self.at_us);
         }
     }
 

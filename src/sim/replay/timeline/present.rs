@@ -11,9 +11,9 @@ use crate::replay::checkpoints::{
     Checkpoint, Checkpoints, DropQueue, SPACING_EACH, SPACING_MIN, SPACING_SHARE,
 };
 use crate::replay::error::TimelineError;
-use crate::replay::follower::Follower;
 use crate::replay::intervention::{Intervention, weight};
 use crate::replay::moment::{LOOK_BACK_EVENTS, Moment, is_well_before, moment_of};
+use crate::replay::playhead::Playhead;
 use crate::replay::recording::ShownMoment;
 use crate::replay::tree::{Branch, BranchId, ROOT, Tree};
 use crate::scenario::action::Action;
@@ -41,7 +41,7 @@ const DROP_EVERY: u64 = 64;
 #[derive(Clone, Debug)]
 pub struct Timeline {
     /// The displayed world, together with the branch (and its ancestors) whose recorded actions it replays.
-    pub(super) now: Follower,
+    pub(super) now: Playhead,
     pub(super) tree: Tree,
     pub(super) copies: Checkpoints,
     pub(super) to_drop: DropQueue,
@@ -88,7 +88,7 @@ impl Timeline {
         let copies = Checkpoints::new(world.clone());
         let line = tree.line(ROOT);
         Self {
-            now: Follower::new(world, line, &tree),
+            now: Playhead::new(world, line, &tree),
             tree,
             copies,
             to_drop: DropQueue::default(),
@@ -355,9 +355,9 @@ impl Timeline {
     }
 
     /// Returns a separate world on the line of `branch`, at the last copy whose moment satisfies `before`.
-    pub(super) fn follower(&self, branch: BranchId, before: impl Fn(Moment) -> bool) -> Follower {
+    pub(super) fn playhead(&self, branch: BranchId, before: impl Fn(Moment) -> bool) -> Playhead {
         let line = self.tree.line(branch);
-        Follower::new(self.copies.last(&line, before).clone(), line, &self.tree)
+        Playhead::new(self.copies.last(&line, before).clone(), line, &self.tree)
     }
 
     /// Calls [`World::advance`], but also stops at the next recorded intervention.
@@ -398,7 +398,7 @@ impl Timeline {
         // The old copies lack these goals, so discard them all. The replay must not report its notices again.
         let outbox = std::mem::take(&mut self.outbox);
         self.copies = Checkpoints::new(world);
-        self.jump(self.follower(self.shown(), |_| true));
+        self.jump(self.playhead(self.shown(), |_| true));
         if let Ok(seek) = self.seek(SeekRequest::to(SeekTo::Moment(now))) {
             seek.finish();
         }
@@ -431,7 +431,7 @@ impl Timeline {
     }
 
     /// Replaces the displayed world with `to`.
-    pub(super) fn jump(&mut self, to: Follower) {
+    pub(super) fn jump(&mut self, to: Playhead) {
         let shared = to.line.shared_with(&self.now.line);
         let known = self.recent_from.events..=self.world().events().min(shared);
         let before = std::mem::replace(&mut self.now, to);

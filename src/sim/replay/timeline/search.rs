@@ -8,8 +8,8 @@ use super::aim::{Backward, Forward, Found, Sought, Target};
 use super::present::Timeline;
 use crate::replay::chronicle::MarkSpan;
 use crate::replay::error::TimelineError;
-use crate::replay::follower::Follower;
 use crate::replay::moment::{LOOK_BACK_EVENTS, MarkKind, is_about};
+use crate::replay::playhead::Playhead;
 use crate::replay::tree::Tree;
 use crate::scenario::action::Action;
 use crate::view::Endpoint;
@@ -91,7 +91,7 @@ impl Timeline {
 
     pub(super) fn search_backward(&mut self, search: &mut Backward, budget: &mut u64) -> Found {
         loop {
-            let Some(follower) = &mut search.world else {
+            let Some(playhead) = &mut search.world else {
                 // Choose the next section, which precedes the one just searched.
                 let kind = search.sought.kind;
                 let from = if kind == MarkKind::Message {
@@ -110,17 +110,17 @@ impl Timeline {
                 let Some(from) = from else {
                     return Found::Nothing;
                 };
-                let follower = self.follower(self.shown(), |it| it.events <= from);
-                search.from = follower.world.events();
-                search.world = Some(follower);
+                let playhead = self.playhead(self.shown(), |it| it.events <= from);
+                search.from = playhead.world.events();
+                search.world = Some(playhead);
                 continue;
             };
-            let ends = follower.world.events() + 1 >= search.until;
-            let probe = Probe::before(follower, &self.tree, search.sought);
+            let ends = playhead.world.events() + 1 >= search.until;
+            let probe = Probe::before(playhead, &self.tree, search.sought);
             if !ends && *budget == 0 {
                 return Found::NotYet;
             }
-            if ends || !matches!(follower.step(&self.tree), Ok(Some(_))) {
+            if ends || !matches!(playhead.step(&self.tree), Ok(Some(_))) {
                 if let Some(world) = search.world.take() {
                     self.to_drop.put(world.world);
                 }
@@ -131,9 +131,9 @@ impl Timeline {
                 continue;
             }
             *budget -= 1;
-            let heard = follower.world.take_notices();
-            if probe.is_met(search.sought, &follower.world, &heard) {
-                search.last = Some(follower.world.events());
+            let heard = playhead.world.take_notices();
+            if probe.is_met(search.sought, &playhead.world, &heard) {
+                search.last = Some(playhead.world.events());
             }
         }
     }
@@ -177,12 +177,12 @@ struct Probe {
 }
 
 impl Probe {
-    fn before(follower: &Follower, tree: &Tree, sought: Sought) -> Self {
+    fn before(playhead: &Playhead, tree: &Tree, sought: Sought) -> Self {
         if sought.kind != MarkKind::Message {
             return Self::default();
         }
-        let network = &follower.world.network;
-        let due = follower.next_due(tree).map(|due| due.action);
+        let network = &playhead.world.network;
+        let due = playhead.next_due(tree).map(|due| due.action);
         let message = match due {
             Some(Action::Deliver { message } | Action::Drop { message }) => network.get(message),
             _ => None,

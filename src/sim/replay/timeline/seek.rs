@@ -14,8 +14,8 @@ use super::aim::{
 };
 use super::present::Timeline;
 use crate::replay::error::TimelineError;
-use crate::replay::follower::Follower;
 use crate::replay::moment::{LOOK_BACK_EVENTS, Moment, is_well_before};
+use crate::replay::playhead::Playhead;
 use crate::replay::tree::{Branch, BranchId};
 
 /// A forward search gives up this many microseconds after the furthest moment that the branch has reached.
@@ -277,7 +277,7 @@ impl Timeline {
             return None;
         }
         let now = Moment::of(self.world());
-        let world = self.follower(self.shown(), |it| is_well_before(it, now));
+        let world = self.playhead(self.shown(), |it| is_well_before(it, now));
         Some(Box::new(Recall {
             from: Moment::of(&world.world),
             world,
@@ -335,7 +335,7 @@ impl Timeline {
             self.now.done = self.tree.done(&self.now.line, here.events);
             self.find_copies();
         } else {
-            self.jump(Follower::new(start.clone(), line, &self.tree));
+            self.jump(Playhead::new(start.clone(), line, &self.tree));
         }
     }
 

@@ -9,7 +9,7 @@ use serde::Serialize;
 use super::present::Timeline;
 use crate::causality::{CausalGraph, HAPPENINGS_MAX};
 use crate::replay::error::TimelineError;
-use crate::replay::follower::Follower;
+use crate::replay::playhead::Playhead;
 use crate::replay::tree::BranchId;
 
 /// The progress of a [`Tracing`].
@@ -33,7 +33,7 @@ pub struct TraceProgress {
 /// An event graph under construction; see [`Timeline::trace`].
 #[derive(Clone, Debug)]
 pub struct Tracing {
-    follower: Follower,
+    playhead: Playhead,
     from_us: u64,
     to_us: u64,
     room: usize,
@@ -55,7 +55,7 @@ impl Timeline {
     ) -> Result<Tracing, TimelineError> {
         self.tree.known(branch)?;
         Ok(Tracing {
-            follower: self.follower(branch, |it| it.at_us < from_us),
+            playhead: self.playhead(branch, |it| it.at_us < from_us),
             from_us,
             to_us,
             room: HAPPENINGS_MAX,
@@ -92,7 +92,7 @@ impl Tracing {
 
     /// Returns the traced branch.
     pub fn branch(&self) -> BranchId {
-        self.follower.line.branch()
+        self.playhead.line.branch()
     }
 
     /// Returns the start of the traced section, in microseconds.
@@ -107,7 +107,7 @@ impl Tracing {
 
     /// Returns the event graph as built so far.
     pub fn graph(&self) -> &CausalGraph {
-        self.follower.world.traced().unwrap_or(&self.empty)
+        self.playhead.world.traced().unwrap_or(&self.empty)
     }
 
     /// Returns the progress of the tracing.
@@ -119,7 +119,7 @@ impl Tracing {
             replayed: self.replayed,
             upto_us: match next_us {
                 None if !self.graph().is_full() => self.to_us,
-                _ => self.follower.world.now_us(),
+                _ => self.playhead.world.now_us(),
             },
             happenings,
             full: self.graph().is_full(),
@@ -131,11 +131,11 @@ impl Tracing {
         let Some(next_us) = self.next_us(timeline) else {
             return false;
         };
-        if next_us >= self.from_us && self.follower.world.traced().is_none() {
-            self.follower.world.begin_trace(self.room);
+        if next_us >= self.from_us && self.playhead.world.traced().is_none() {
+            self.playhead.world.begin_trace(self.room);
         }
-        let stepped = self.follower.step(&timeline.tree);
-        self.follower.world.drop_notices();
+        let stepped = self.playhead.step(&timeline.tree);
+        self.playhead.world.drop_notices();
         matches!(stepped, Ok(Some(_)))
     }
 
@@ -143,11 +143,11 @@ impl Tracing {
     /// not run that far, or the graph is full.
     fn next_us(&self, timeline: &Timeline) -> Option<u64> {
         let branch = timeline.tree.known(self.branch()).ok()?;
-        let events = self.follower.world.events();
+        let events = self.playhead.world.events();
         if events >= branch.seen.events.max(branch.end.events) || self.graph().is_full() {
             return None;
         }
-        let next_us = self.follower.next_due_us(&timeline.tree);
+        let next_us = self.playhead.next_due_us(&timeline.tree);
         next_us.filter(|&at_us| at_us <= self.to_us)
     }
 }

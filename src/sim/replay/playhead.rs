@@ -1,6 +1,5 @@
 //! A world that replays one branch of a timeline, including the history that the branch shares with its
-//! ancestors, and performs each recorded action at its time. This "follower" has nothing to do with Raft's
-//! role.
+//! ancestors, and performs each recorded action at its time.
 
 use super::error::TimelineError;
 use super::intervention::Intervention;
@@ -8,14 +7,14 @@ use super::tree::{Lineage, Tree};
 use crate::world::{Due, World};
 
 #[derive(Clone, Debug)]
-pub(super) struct Follower {
+pub(super) struct Playhead {
     pub(super) world: World,
     pub(super) line: Lineage,
     /// The number of recorded actions on this branch and its ancestors that have been replayed so far.
     pub(super) done: usize,
 }
 
-impl Follower {
+impl Playhead {
     /// Starts replaying `line` (a branch with its ancestors) from `world`, which must be at some moment of
     /// that history.
     pub(super) fn new(world: World, line: Lineage, tree: &Tree) -> Self {
