@@ -116,7 +116,7 @@ export async function anyHost({ seed, steps }) {
     ]);
   const put = () => pick(["x", "y", ""]);
   /** @type {Record<string, (guest: RaftCluster) => unknown>} */
-  const deeds = {
+  const hostCalls = {
     put: (guest) => ask(guest.put(put(), "1")),
     get: (guest) => ask(guest.get("x")),
     "put and leave": (guest) => {
@@ -209,7 +209,7 @@ export async function anyHost({ seed, steps }) {
 
   // Weight these operations, or most clusters would be detached or paused most of the time.
   const often = ["come", "come", "come", "come", "play all", "play all", "put", "get", "get"];
-  const names = [...Object.keys(deeds), ...often];
+  const names = [...Object.keys(hostCalls), ...often];
   for (let step = 0; step < steps; step += 1) {
     const guest = pick(guests);
     const name = pick(names);
@@ -217,7 +217,7 @@ export async function anyHost({ seed, steps }) {
     const others = elements.filter((element) => element !== guest);
     const before = others.map((element) => element.simulation);
     try {
-      deeds[name]?.(guest);
+      hostCalls[name]?.(guest);
     } catch (error) {
       judge(error, name);
     }

@@ -90,8 +90,8 @@ test("without the attribute the element starts no worker", async ({ page }) => {
     await showTab(cluster, tab);
     await expect(cluster.getByRole("tabpanel")).toContainText(/\S/);
   }
-  for (const sight of ["Both", "Space-time", "Ring"]) {
-    await use(cluster, sight);
+  for (const stageMode of ["Both", "Space-time", "Ring"]) {
+    await use(cluster, stageMode);
   }
   await goTo(cluster, 2_000_000);
   await expect(cluster.locator("raft-instrument")).toHaveCount(0);

@@ -80,7 +80,7 @@ test("a cluster whose memory was freed prints as the reader left it", async ({ p
   expect((await printed(page))[0]).not.toContain("Crashed");
   await call(cluster, (element) => {
     element.apply({ crash: { replica: 2 } });
-    element.controller.session.doze();
+    element.controller.session.suspend();
   });
   expect((await printed(page))[0]).toMatch(/Crashed.*x = 7/);
 });

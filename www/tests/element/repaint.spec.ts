@@ -55,9 +55,12 @@ test("a paused cluster of fixed size repaints its canvases", async ({ page }) =>
   await check("scrubber");
   await call(cluster, ({ controller }) => controller.showTab("legend"));
   await check("legend");
-  for (const sight of ["spacetime", "clients", "plots"] as const) {
-    await cluster.evaluate(({ controller }: RaftCluster, sight) => controller.showAs(sight), sight);
-    await check(sight);
+  for (const stageMode of ["spacetime", "clients", "plots"] as const) {
+    await cluster.evaluate(
+      ({ controller }: RaftCluster, stageMode) => controller.showAs(stageMode),
+      stageMode,
+    );
+    await check(stageMode);
   }
 });
 

@@ -4,8 +4,8 @@ import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { call, expect, ready, test } from "../cluster.js";
 import { host, rehost } from "./host-page.js";
 
-const LINKED = { paused: false, speed: 2, sight: "disk", seed: 7 };
-const WRITTEN = { paused: true, speed: 0.5, sight: "rows", seed: 7 };
+const LINKED = { paused: false, speed: 2, stageMode: "disk", seed: 7 };
+const WRITTEN = { paused: true, speed: 0.5, stageMode: "rows", seed: 7 };
 const SETTINGS = 'paused speed="0.5" layout="rows"';
 
 async function linkIn(page: Page): Promise<string> {
@@ -21,7 +21,7 @@ function shown(cluster: Locator) {
     paused,
     speed,
     seed,
-    sight: controller.state.sight,
+    stageMode: controller.state.stageMode,
   }));
 }
 
@@ -31,7 +31,7 @@ test("paused, speed and layout in the tag win over its link, in either order", a
     [`${link} ${SETTINGS}`]: WRITTEN,
     [`${SETTINGS} ${link}`]: WRITTEN,
     [link]: LINKED,
-    [`${link} layout="ring"`]: { ...LINKED, sight: "ring" },
+    [`${link} layout="ring"`]: { ...LINKED, stageMode: "ring" },
     [`${link} speed="fast" layout="spiral"`]: LINKED,
     [`${link.replace("link", "scenario")} ${SETTINGS}`]: LINKED,
   };

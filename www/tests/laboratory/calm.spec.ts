@@ -97,7 +97,7 @@ test("every line of the menus does what it says", async ({ page, context }) => {
   await goTo(cluster, 3_000_000);
   const state = () =>
     call(cluster, ({ controller: { state }, snapshot }) => ({
-      sight: state.sight,
+      stageMode: state.stageMode,
       tab: state.tab,
       markKind: state.markKind,
       seed: state.seed,
@@ -142,7 +142,7 @@ test("every line of the menus does what it says", async ({ page, context }) => {
   })) {
     await expectChange(name, (after) => after.tab === tab);
   }
-  for (const [name, sight] of Object.entries({
+  for (const [name, stageMode] of Object.entries({
     Both: "both",
     "Space-time": "spacetime",
     Clients: "clients",
@@ -150,7 +150,7 @@ test("every line of the menus does what it says", async ({ page, context }) => {
     Compare: "comparison",
     Ring: "ring",
   })) {
-    await expectChange(name, (after) => after.sight === sight);
+    await expectChange(name, (after) => after.stageMode === stageMode);
   }
   await click("Copy link");
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toContain("#run.");

@@ -7,7 +7,7 @@ import { pseudoSentence } from "../../packaging/languages/catalogue.mjs";
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { SYSTEMS } from "../../src/base/text/snippets.js";
 import type { RaftStory } from "../../src/features/authoring/story/raft-story.js";
-import { SIGHTS, TABS } from "../../src/model/core/state.js";
+import { STAGE_MODES, TABS } from "../../src/model/core/state.js";
 import { call, expect, goTo, nextFrames, openPage, test } from "../cluster.js";
 import { servePseudo, strayEnglish } from "../languages.js";
 import { hurry, openScreen } from "../lessons/lesson-screens.js";
@@ -140,9 +140,12 @@ test("the laboratory can be translated", { tag: "@all" }, async ({ page }) => {
   await clients.fill("2.6");
   await clients.blur();
   await expect(clients).toHaveValue("3");
-  for (const sight of SIGHTS) {
-    await cluster.evaluate(({ controller }: RaftCluster, sight) => controller.showAs(sight), sight);
-    await check(cluster.locator(parts[sight] ?? "raft-stage"));
+  for (const stageMode of STAGE_MODES) {
+    await cluster.evaluate(
+      ({ controller }: RaftCluster, stageMode) => controller.showAs(stageMode),
+      stageMode,
+    );
+    await check(cluster.locator(parts[stageMode] ?? "raft-stage"));
   }
   await click("raft-comparison .questions button");
   await check(cluster.locator("raft-comparison section"));

@@ -72,17 +72,17 @@ export function laboratory(controller: Controller, options: Options) {
 /** Returns the room that the laboratory has for a tour, which needs the stage. */
 export function tourLine(
   { controls, parts, width }: Options,
-  sight: StageMode,
+  stageMode: StageMode,
 ): TourLine | undefined {
   const full = controls === "all";
-  return hasStage(parts) && (!full || isOnStage(sight))
+  return hasStage(parts) && (!full || isOnStage(stageMode))
     ? { hasCaptions: full && parts.has("story"), isNarrow: width !== "window" }
     : undefined;
 }
 
 /** Returns the parts that the stage draws outside the guide. */
-export function stageParts(parts: ReadonlySet<PartName>, sight: StageMode): StageParts {
-  const layout = sight === "ring" ? undefined : layoutIn(sight);
+export function stageParts(parts: ReadonlySet<PartName>, stageMode: StageMode): StageParts {
+  const layout = stageMode === "ring" ? undefined : layoutIn(stageMode);
   return layout
     ? subjectParts(layout, false)
     : {
@@ -137,36 +137,36 @@ function moreMenu(controller: Controller, { controls, full, tabbed, width }: Pla
   return html`<raft-more-menu exportparts="scenario" .controller=${controller} .has=${stable({ full, tabbed })} .restarts=${controls === "all"} .alone=${width === "phone"}></raft-more-menu>`;
 }
 
-function isOnStage(sight: StageMode): boolean {
-  return sight === "both" || layoutIn(sight) !== undefined;
+function isOnStage(stageMode: StageMode): boolean {
+  return stageMode === "both" || layoutIn(stageMode) !== undefined;
 }
 
 /** Returns the picture of the cluster, or the view that the user has chosen instead. */
 function stage(controller: Controller, { controls, parts, full, tabbed }: Plan) {
-  const { sight } = controller.state;
-  return html`<div class="stage" ?data-comparing=${full && sight === "comparison"}>
+  const { stageMode } = controller.state;
+  return html`<div class="stage" ?data-comparing=${full && stageMode === "comparison"}>
       <raft-flaw .controller=${controller} .explains=${!parts.has("story")} .flawsOnly=${full}></raft-flaw>
       ${
         hasStage(parts)
           ? html`<raft-stage
               part="stage"
               .controller=${controller}
-              .shown=${stable(stageParts(parts, sight))}
+              .shown=${stable(stageParts(parts, stageMode))}
               .buttonless=${controls === "none"}
               .explains=${tabbed}
-              ?hidden=${full && !isOnStage(sight)}
+              ?hidden=${full && !isOnStage(stageMode)}
             ></raft-stage>`
           : nothing
       }
-      ${full && isInstrument(sight) ? html`<raft-instrument role="group" tabindex="0" aria-label=${menus.sights[sight]} .controller=${controller} .name=${sight}></raft-instrument>` : nothing}
-      ${full && (sight === "both" || sight === "spacetime") ? html`<raft-spacetime .controller=${controller}></raft-spacetime>` : nothing}
+      ${full && isInstrument(stageMode) ? html`<raft-instrument role="group" tabindex="0" aria-label=${menus.sights[stageMode]} .controller=${controller} .name=${stageMode}></raft-instrument>` : nothing}
+      ${full && (stageMode === "both" || stageMode === "spacetime") ? html`<raft-spacetime .controller=${controller}></raft-spacetime>` : nothing}
     </div>`;
 }
 
 /** Returns the form's row, and the line that shows the narration, the status or a failure. */
 function messageRows(controller: Controller, { controls, parts, full, tabbed, width }: Plan) {
-  const { failure, givenUp, sight } = controller.state;
-  const showsStage = tourLine({ controls, parts, width }, sight) !== undefined;
+  const { failure, givenUp, stageMode } = controller.state;
+  const showsStage = tourLine({ controls, parts, width }, stageMode) !== undefined;
   const search = tabbed ? controller.instruments?.search : undefined;
   return html`<div class="messages">
     <div class="requests">

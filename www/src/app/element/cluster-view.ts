@@ -49,7 +49,7 @@ const DRAWS: readonly (keyof State)[] = [
   "failure",
   "givenUp",
   "unavailable",
-  "sight",
+  "stageMode",
   "panel",
   "tab",
   "instruments",
@@ -74,8 +74,8 @@ export class ClusterView implements ReactiveController {
     this.#host = host;
     this.#downloads = new Downloads(host, controller, ClusterView.isIncluded);
     this.given = new GivenSource(controller, this.#downloads);
-    this.#figure = new Figure(host, controller, (sight) =>
-      stageParts(partsIn(host.parts, "all"), sight),
+    this.#figure = new Figure(host, controller, (stageMode) =>
+      stageParts(partsIn(host.parts, "all"), stageMode),
     );
     this.#width = new Width(host);
     controller.sharing.hasRoomForPanel = () => this.#width.kind === "window";
@@ -151,7 +151,7 @@ export class ClusterView implements ReactiveController {
     const isGuided = parts.has("guide") || (host.parts === null && isLesson);
     this.#downloads.isLaboratory = !isGuided;
     const options = { controls, parts, width: this.#width.kind };
-    controller.tour.line = isGuided ? undefined : tourLine(options, controller.state.sight);
+    controller.tour.line = isGuided ? undefined : tourLine(options, controller.state.stageMode);
     return isGuided ? this.#guided() : laboratory(controller, options);
   }
 

@@ -22,11 +22,15 @@ const NARROW_SHARE = 0.8;
 export class Figure implements ReactiveController {
   readonly #host: LitElement;
   readonly #controller: Controller;
-  readonly #partsIn: (sight: StageMode) => StageParts;
+  readonly #partsIn: (stageMode: StageMode) => StageParts;
   readonly #printout: Printout;
 
   /** `partsIn` returns the parts that the element's stage has in a view, outside the guide. */
-  constructor(host: LitElement, controller: Controller, partsIn: (sight: StageMode) => StageParts) {
+  constructor(
+    host: LitElement,
+    controller: Controller,
+    partsIn: (stageMode: StageMode) => StageParts,
+  ) {
     this.#host = host;
     this.#controller = controller;
     this.#partsIn = partsIn;
@@ -53,7 +57,7 @@ export class Figure implements ReactiveController {
     const { state } = this.#controller;
     const { run } = state.shown;
     const { width = COLUMN_WIDTH, height } = (!logsAlone && this.#stage?.layout) || {};
-    const parts = logsAlone ? LOGS_ALONE : this.#partsIn(state.sight);
+    const parts = logsAlone ? LOGS_ALONE : this.#partsIn(state.stageMode);
     return run && stillOfRun(run, state, { parts, width, height, theme: themeAt(this.#host) });
   }
 
@@ -72,7 +76,7 @@ export class Figure implements ReactiveController {
     try {
       return session.peek((run, isNew) => {
         const shown = { ...state, ...(isNew && sharing.stageAsLinked(state.source)) };
-        const parts = (describe && stage.shown) || this.#partsIn(shown.sight);
+        const parts = (describe && stage.shown) || this.#partsIn(shown.stageMode);
         return asSvgElement(
           stillOfRun(this.#controller.shown.run ?? run, shown, {
             parts,

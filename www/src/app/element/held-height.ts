@@ -27,7 +27,7 @@ export class HeldHeight implements Observer {
   }
 
   stateChanged(before: State, after: State): void {
-    const isRearranged = before.panel !== after.panel || before.sight !== after.sight;
+    const isRearranged = before.panel !== after.panel || before.stageMode !== after.stageMode;
     if (this.#phase === "waiting" && after.run) {
       this.#phase = "starting";
       this.#hold();

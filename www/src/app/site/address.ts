@@ -32,7 +32,7 @@ const KEPT = [
   "span",
   "comparison",
   "logs",
-  "sight",
+  "stageMode",
   "eventFilter",
   "guide",
 ] as const;

@@ -126,7 +126,7 @@ export class RaftExportDialog extends Part {
 
   /** The contents that can be saved now. Some views have no picture of the cluster. */
   get #contents(): Content[] {
-    const hasPicture = [...LAYOUTS, "both"].includes(this.controller.state.sight);
+    const hasPicture = [...LAYOUTS, "both"].includes(this.controller.state.stageMode);
     return CONTENTS.filter((content) => content !== "stage" || hasPicture);
   }
 

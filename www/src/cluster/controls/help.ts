@@ -6,7 +6,7 @@ import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/help.json" with { type: "json" };
 import how from "../../../../src/text/en/how.json" with { type: "json" };
 import { COMMANDS, keyName, MOVES } from "../../model/core/commands.js";
-import { type DeedName, perform } from "../../model/core/deeds.js";
+import { type DemonstrationName, perform } from "../../model/core/demonstrations.js";
 import { clusterRoot } from "../ui/cluster-root.js";
 import { dialogHeader } from "../ui/dialog.js";
 import { itemAfter, PANELS_KEY } from "../ui/keys.js";
@@ -15,13 +15,13 @@ import { dialog } from "../ui/styles/dialog.css.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { WINDOW } from "../ui/styles/widths.css.js";
 
-const DEEDS = {
+const DEMONSTRATIONS = {
   faults: ["crash", "cut", "drop", "two_leaders", "lose", "repair"],
   explore: ["write", "back", "branch", "why", "diagram", "link"],
   analyse: ["search", "clients", "plots", "rules", "flaws", "comparison"],
-} as const satisfies Record<string, readonly DeedName[]>;
-type DeedTopic = keyof typeof DEEDS;
-type Topic = DeedTopic | "legend" | "keys";
+} as const satisfies Record<string, readonly DemonstrationName[]>;
+type DemonstrationTopic = keyof typeof DEMONSTRATIONS;
+type Topic = DemonstrationTopic | "legend" | "keys";
 
 const KEYS: readonly { keys: readonly string[]; help(): string }[] = [
   ...MOVES,
@@ -36,7 +36,7 @@ const KEYS: readonly { keys: readonly string[]; help(): string }[] = [
  * The element that shows each action's result, unless the ring shows it. That element gets the
  * focus.
  */
-const SHOWN_IN: Partial<Record<DeedName, string>> = {
+const SHOWN_IN: Partial<Record<DemonstrationName, string>> = {
   flaws: "raft-side-panel",
   back: "raft-timeline",
   branch: "raft-branches",
@@ -186,8 +186,8 @@ export class RaftHelp extends Part {
 
   #topics(first: Topic) {
     const shown = this.chosen ?? first;
-    const lists = (Object.keys(DEEDS) as DeedTopic[]).filter(
-      (topic) => this.hasList && this.#deeds(topic).length > 0,
+    const lists = (Object.keys(DEMONSTRATIONS) as DemonstrationTopic[]).filter(
+      (topic) => this.hasList && this.#demonstrations(topic).length > 0,
     );
     const tab = (topic: Topic) => html`<button
       class="plain"
@@ -200,11 +200,11 @@ export class RaftHelp extends Part {
       }}
     >${words[`topic_${topic}`]}</button>`;
     return html`<div role="tablist" aria-label=${COMMANDS.help.label()}>${lists.map(tab)}${tab("legend")}${tab("keys")}</div>
-      <div role="tabpanel" aria-labelledby=${shown} tabindex=${shown in DEEDS ? nothing : 0}>${this.#content(shown)}</div>`;
+      <div role="tabpanel" aria-labelledby=${shown} tabindex=${shown in DEMONSTRATIONS ? nothing : 0}>${this.#content(shown)}</div>`;
   }
 
-  #deeds(topic: DeedTopic): DeedName[] {
-    return DEEDS[topic].filter((name) =>
+  #demonstrations(topic: DemonstrationTopic): DemonstrationName[] {
+    return DEMONSTRATIONS[topic].filter((name) =>
       name === "link" ? this.controller.sharing.base !== undefined : this.controller.offers(name),
     );
   }
@@ -218,7 +218,7 @@ export class RaftHelp extends Part {
     }
     return html`<p class="muted">${how.about}</p>
       <div class="list">
-        ${this.#deeds(topic).map(
+        ${this.#demonstrations(topic).map(
           (name) => html`<button class="plain" @click=${() => this.#choose(name)}>
             <b>${how.names[name]}</b> <span class="muted">${how.by_hand[name]}</span>
           </button>`,
@@ -272,14 +272,14 @@ export class RaftHelp extends Part {
   }
 
   /** Performs a line's action, and focuses the part that shows the result once that part is drawn. */
-  async #choose(name: DeedName): Promise<void> {
+  async #choose(name: DemonstrationName): Promise<void> {
     this.#resumes = false;
     this.controller.pause();
     this.#popover?.hidePopover();
     const root = clusterRoot(this);
     const opener = root?.activeElement;
     // The comparison view does not show actions on the cluster, so switch to the ring.
-    if (this.controller.state.sight === "comparison" && name !== "link") {
+    if (this.controller.state.stageMode === "comparison" && name !== "link") {
       this.controller.showAs("ring");
     }
     perform(name, this.controller);

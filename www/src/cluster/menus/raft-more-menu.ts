@@ -27,7 +27,7 @@ export class RaftMoreMenu extends Part {
     alone: { attribute: false },
     restarts: { attribute: false },
   };
-  static override readonly draws = ["run", "sight", "logs"] as const;
+  static override readonly draws = ["run", "stageMode", "logs"] as const;
   declare has: Equipment;
   /** True if this is the only menu, which then also stands for “Scenario”, “Explain” and the time. */
   declare alone: boolean;

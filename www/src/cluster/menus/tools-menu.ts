@@ -39,9 +39,9 @@ export function toolLines(part: Part, { full, tabbed }: Equipment) {
 
 function partitionLines(controller: Controller) {
   const split = () => {
-    const { sight } = controller.state;
+    const { stageMode } = controller.state;
     // These views have no replicas to click.
-    if (sight === "spacetime" || isInstrument(sight)) {
+    if (stageMode === "spacetime" || isInstrument(stageMode)) {
       controller.showAs("ring");
     }
     controller.split(true);

@@ -149,9 +149,9 @@ export class RaftNarrationPanel extends Part {
       return;
     }
     // Only the panel is scrolled: `scrollIntoView` would move the page as well.
-    const [step, sight] = [now.getBoundingClientRect(), panel.getBoundingClientRect()];
-    if (step.top < sight.top || step.bottom > sight.bottom) {
-      panel.scrollTop += step.top - sight.top - (sight.height - step.height) / 3;
+    const [step, viewport] = [now.getBoundingClientRect(), panel.getBoundingClientRect()];
+    if (step.top < viewport.top || step.bottom > viewport.bottom) {
+      panel.scrollTop += step.top - viewport.top - (viewport.height - step.height) / 3;
     }
   }
 

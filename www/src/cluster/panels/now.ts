@@ -35,7 +35,7 @@ export class RaftNow extends Part {
     "journal",
     "branches",
     "inspected",
-    "wonder",
+    "whyTopic",
     "panel",
     "caption",
     "conclusion",
@@ -186,7 +186,7 @@ export class RaftNow extends Part {
     if (asked) {
       return html`<button class="plain offer" @click=${() => this.#show("inspect")}><span>${asked.label}</span></button>`;
     }
-    if (this.#hasOpenedMenu || state.sight !== "ring") {
+    if (this.#hasOpenedMenu || state.stageMode !== "ring") {
       return nothing;
     }
     const byTouch = matchMedia("(pointer: coarse)").matches;

@@ -102,14 +102,14 @@ export class RaftSidePanel extends Part {
    */
   override stateChanged(before: State, after: State): void {
     super.stateChanged(before, after);
-    const asks = before.inspected !== after.inspected || before.wonder !== after.wonder;
+    const asks = before.inspected !== after.inspected || before.whyTopic !== after.whyTopic;
     if (before.tab !== after.tab || (asks && after.tab === "inspect")) {
       this.renderRoot.querySelector("[role=tabpanel]")?.scrollTo(0, 0);
     }
     // On a phone the panel is below the controls. A click on the stage also changes the tab, but
     // must not scroll the stage away.
     const isTool = before.tab !== after.tab && after.tab !== "inspect" && after.tab !== "story";
-    const isQuestion = before.wonder !== after.wonder && after.wonder !== undefined;
+    const isQuestion = before.whyTopic !== after.whyTopic && after.whyTopic !== undefined;
     const isOpening = before.panel === "closed" && after.panel === "opened";
     // A host or a link that chooses a tab must not scroll the page.
     const byUser =

@@ -40,7 +40,7 @@ export function stillOfRun(run: RunningWorld, state: State, options: Options): S
 
 /** Returns the SVG that stands for an embedded cluster where it cannot run. */
 export function fallbackPicture(run: RunningWorld, state: State, title?: string): string {
-  const layout = LAYOUTS.find((name) => name === state.sight);
+  const layout = LAYOUTS.find((name) => name === state.stageMode);
   const parts = { ring: true, logs: layout !== "regions", stores: true, layout };
   return asSvgText(
     stillOfRun(run, state, { parts, title, width: COLUMN_WIDTH, theme: defaultTheme("light") }),

@@ -286,16 +286,16 @@ export class RaftScrubber extends Part {
       return;
     }
     const span = this.#span();
-    const sight = [branches.shown, span.from_us, span.to_us, width].join();
+    const viewport = [branches.shown, span.from_us, span.to_us, width].join();
     const { endUs } = this.controller.time;
     const shown = branches.branches.find(({ id }) => id === branches.shown);
     // Build a key that changes whenever the overview may change. It includes the number of events,
     // because an action during a pause adds an event but no time. It includes the seek state,
     // because a run opened from a link knows its end before it has been replayed that far.
-    const known = `${sight} ${endUs} ${shown?.end.events} ${seeking === undefined}`;
+    const known = `${viewport} ${endUs} ${shown?.end.events} ${seeking === undefined}`;
     const nowMs = performance.now();
     const due = !playing || nowMs - this.#seenMs >= RENEWED_MS;
-    if (this.#seen === known || (this.#seen.startsWith(`${sight} `) && !due)) {
+    if (this.#seen === known || (this.#seen.startsWith(`${viewport} `) && !due)) {
       return;
     }
     this.#seen = known;

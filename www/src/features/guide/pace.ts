@@ -25,7 +25,7 @@ const QUIET_MS_PER_SECOND = 4000;
 const ANSWERED_US = 30_000;
 
 /** Maps elapsed wall time to virtual time. */
-export class Pace {
+export class PlannedStretch {
   readonly #fromUs: number;
   /** The wall time of each slot, in milliseconds. */
   readonly #slots: readonly number[];
@@ -137,7 +137,7 @@ export class Traffic {
    * Returns the pace for the recorded slots. `haste` scales the wall time: 1 is normal, and less is
    * faster.
    */
-  paceTo(fromUs: number, endUs: number, haste: number): Pace {
+  paceTo(fromUs: number, endUs: number, haste: number): PlannedStretch {
     const slots = this.#matters.map(() => 0);
     const slowMs = (FLIGHT_MS * SLOT_US) / this.usualUs;
     let leftMs = SLOW_MS;
@@ -157,7 +157,7 @@ export class Traffic {
       slots.fill((takesMs * haste) / Math.max(1, length), slot, end);
       slot = end;
     }
-    return new Pace(fromUs, endUs, slots);
+    return new PlannedStretch(fromUs, endUs, slots);
   }
 }
 

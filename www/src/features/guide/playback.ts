@@ -7,7 +7,7 @@ import type { Controller } from "../../model/core/controller.js";
 import type { Stretch } from "../../model/core/pace.js";
 import { goOn } from "../../model/core/world/copies.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
-import { freeSpeed, type Pace, SLOT_US, Traffic } from "./pace.js";
+import { freeSpeed, type PlannedStretch, SLOT_US, Traffic } from "./pace.js";
 
 /** The factor by which each pace setting multiplies the wall time that playback takes. */
 export const HASTES = { slower: 2, normal: 1, faster: 1 / 3 } as const;
@@ -150,7 +150,7 @@ export class Playback {
    * Simulates ahead from the shown moment to a step's moment, and returns the pace for that
    * stretch.
    */
-  paceOfStep(at: number): Pace {
+  paceOfStep(at: number): PlannedStretch {
     const traffic = new Traffic();
     let [fromUs, endUs] = [0, 0];
     this.#controller.time.scout((world) => {
@@ -188,7 +188,7 @@ export class Playback {
   }
 
   /** Simulates ahead from the shown moment to `endUs`, and returns the pace for that stretch. */
-  paceTo(endUs: number): Pace {
+  paceTo(endUs: number): PlannedStretch {
     const traffic = new Traffic();
     let fromUs = 0;
     this.#controller.time.scout((world) => {

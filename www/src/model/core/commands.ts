@@ -153,9 +153,9 @@ export const COMMANDS = {
   },
   spacetime: {
     keys: ["d"],
-    label: ({ sight }) => (sight === "ring" ? words.spacetime : words.ring_alone),
+    label: ({ stageMode }) => (stageMode === "ring" ? words.spacetime : words.ring_alone),
     help: () => words.spacetime_help,
-    run: (controller) => controller.showAs(controller.state.sight === "ring" ? "both" : "ring"),
+    run: (controller) => controller.showAs(controller.state.stageMode === "ring" ? "both" : "ring"),
   },
   faster: {
     ...named("faster", "+", "="),

@@ -386,11 +386,11 @@ export class Controller extends Store {
 
   /** Sets the instruments. Removing them also closes any tab or view that shows an instrument. */
   set instruments(instruments: Instruments | undefined) {
-    const { tab, sight } = this.state;
+    const { tab, stageMode } = this.state;
     this.set({
       instruments,
       tab: !instruments && isInstrument(tab) ? "story" : tab,
-      sight: !instruments && isInstrument(sight) ? "ring" : sight,
+      stageMode: !instruments && isInstrument(stageMode) ? "ring" : stageMode,
     });
     this.redraw();
   }
@@ -409,8 +409,8 @@ export class Controller extends Store {
   }
 
   /** Switches the stage to another view. */
-  showAs(sight: StageMode): void {
-    this.set({ sight });
+  showAs(stageMode: StageMode): void {
+    this.set({ stageMode });
     this.redraw();
   }
 

@@ -21,7 +21,7 @@ export class Selection {
       store.set({ tab: "inspect" });
     }
     if (!sameSubject(subject, store.state.inspected)) {
-      store.set({ inspected: subject, wonder: undefined });
+      store.set({ inspected: subject, whyTopic: undefined });
       guide()?.looked(subject !== undefined);
       this.#sendSelection();
       live.loop?.redraw();
@@ -31,7 +31,7 @@ export class Selection {
   /** Shows why an entry in a replica's log is or is not committed. */
   askWhy(replica: number, index: number): void {
     this.inspect({ kind: "replica", id: replica });
-    this.#uses.store.set({ wonder: { replica, index } });
+    this.#uses.store.set({ whyTopic: { replica, index } });
     this.showPanel();
   }
 
@@ -68,7 +68,7 @@ export class Selection {
    */
   askWhyNow(): void {
     this.inspect(undefined);
-    this.#uses.store.set({ tab: "inspect", wonder: "moment" });
+    this.#uses.store.set({ tab: "inspect", whyTopic: "moment" });
     this.showPanel();
   }
 

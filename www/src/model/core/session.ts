@@ -220,7 +220,7 @@ export class Session implements Resident {
     this.#sleep();
   }
 
-  doze(): void {
+  suspend(): void {
     this.#sleep();
     this.#absent = undefined;
   }

@@ -30,11 +30,11 @@ export const LAYOUTS = ["ring", "rows", "disk", "regions"] as const;
  * `flaws` tab is the second half of the `rules` tab.
  */
 const LAB_TABS = ["search", "rules", "flaws"] as const;
-const LAB_SIGHTS = ["clients", "plots", "comparison"] as const;
-export type Instrument = (typeof LAB_TABS | typeof LAB_SIGHTS)[number];
+const LAB_STAGE_MODES = ["clients", "plots", "comparison"] as const;
+export type Instrument = (typeof LAB_TABS | typeof LAB_STAGE_MODES)[number];
 
 export function isInstrument(name: string): name is Instrument {
-  return [...LAB_TABS, ...LAB_SIGHTS].includes(name as Instrument);
+  return [...LAB_TABS, ...LAB_STAGE_MODES].includes(name as Instrument);
 }
 
 /** True unless the name is an instrument's tab or view and the element has no instruments. */
@@ -61,14 +61,14 @@ export type Tab = (typeof TABS)[number];
 export type PanelState = "closed" | "opened" | "docked";
 
 /** The subject of a “Why?” question: a log entry, or the latest event. */
-export type Wonder = { readonly replica: number; readonly index: number } | "moment";
+export type WhyTopic = { readonly replica: number; readonly index: number } | "moment";
 
 /**
  * The views of the world: the ring with the logs, the space-time diagram, both together, or an
  * instrument.
  */
-export const SIGHTS = [...LAYOUTS, "both", "spacetime", ...LAB_SIGHTS] as const;
-export type StageMode = (typeof SIGHTS)[number];
+export const STAGE_MODES = [...LAYOUTS, "both", "spacetime", ...LAB_STAGE_MODES] as const;
+export type StageMode = (typeof STAGE_MODES)[number];
 
 /** A filter for the list of all events. */
 export interface EventFilter {
@@ -122,7 +122,7 @@ export interface State extends TimeState {
   /** The subject in the inspector. */
   readonly inspected: Subject | undefined;
   /** The entry or event that the user has asked “Why?” about, if any. */
-  readonly wonder: Wonder | undefined;
+  readonly whyTopic: WhyTopic | undefined;
   /** The selected event of the trace. */
   readonly happening: number | undefined;
   /** The IDs of the selected replicas, in ascending order. */
@@ -148,7 +148,7 @@ export interface State extends TimeState {
   readonly instruments?: Instruments | undefined;
   readonly panel: PanelState;
   readonly tab: Tab;
-  readonly sight: StageMode;
+  readonly stageMode: StageMode;
   /** The topic with which the help begins, while it is open. */
   readonly helpShown: "keys" | "how" | false;
   /** @internal */
@@ -187,7 +187,7 @@ export const OF_NEW_WORLD = {
   ending: undefined,
   inspected: undefined,
   pointing: undefined,
-  wonder: undefined,
+  whyTopic: undefined,
   happening: undefined,
   selected: [],
   splitting: false,
@@ -215,7 +215,7 @@ export function stateAtFirst(playing: boolean, speed: number): State {
     opened: undefined,
     panel: "closed",
     tab: "story",
-    sight: "ring",
+    stageMode: "ring",
     helpShown: false,
     link: undefined,
     failure: undefined,

@@ -106,9 +106,9 @@ export function isPastFirstStep({ guide, coursePage }: State): boolean {
 }
 
 /** True if a link or the host's script has opened something that is not among the controls. */
-function showsPanel({ tab, opened, helpShown, sight, comparison }: State): boolean {
+function showsPanel({ tab, opened, helpShown, stageMode, comparison }: State): boolean {
   const hasPanel = tab !== "story" && tab !== "events";
   return (
-    hasPanel || helpShown !== false || !layoutIn(sight) || (opened ?? comparison) !== undefined
+    hasPanel || helpShown !== false || !layoutIn(stageMode) || (opened ?? comparison) !== undefined
   );
 }

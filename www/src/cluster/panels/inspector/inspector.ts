@@ -28,7 +28,7 @@ import { replicaFacts } from "./replica.js";
 const ENTRIES = 50;
 
 export class RaftInspector extends Part {
-  static override readonly draws = ["shown", "inspected", "wonder"] as const;
+  static override readonly draws = ["shown", "inspected", "whyTopic"] as const;
 
   static override properties = { open: { state: true } };
   /**

@@ -5,14 +5,18 @@ import { count, replicaName } from "../../../base/text/names.js";
 import { say } from "../../../base/text/say.js";
 import { type Commitments, entryThatMatters, lastCommitted } from "../../../base/wasm/committed.js";
 import { isJoint } from "../../../base/wasm/membership.js";
-import type { State, Wonder } from "../../../model/core/state.js";
+import type { State, WhyTopic } from "../../../model/core/state.js";
 import type { Subject } from "../../../picture/scene/subject.js";
 import type { Asked } from "./raft-why.js";
 
 /** Returns the questions about the selected thing, or about the cluster if nothing is selected. */
-export function questionsOf({ shown: { run, frame }, inspected, wonder }: State): readonly Asked[] {
+export function questionsOf({
+  shown: { run, frame },
+  inspected,
+  whyTopic,
+}: State): readonly Asked[] {
   return (
-    (frame && run?.look((world) => questionsAbout(world, inspected, frame.view, wonder))) ?? []
+    (frame && run?.look((world) => questionsAbout(world, inspected, frame.view, whyTopic))) ?? []
   );
 }
 
@@ -20,12 +24,12 @@ function questionsAbout(
   world: Commitments,
   subject: Subject | undefined,
   view: View,
-  wonder: Wonder | undefined,
+  whyTopic: WhyTopic | undefined,
 ): readonly Asked[] {
   switch (subject?.kind) {
     case "replica": {
       const replica = view.replicas.find(({ id }) => id === subject.id);
-      return replica ? ofReplica(world, replica, view, wonder) : [];
+      return replica ? ofReplica(world, replica, view, whyTopic) : [];
     }
     case "message":
       return [{ label: words.what_becomes_of_it, question: { message: { message: subject.id } } }];
@@ -56,7 +60,7 @@ function questionsAbout(
           : words.what_happened_last_and_why,
         question: { moment: {} },
       };
-      const first = view.violation || wonder === "moment" ? [last, leads] : [leads, last];
+      const first = view.violation || whyTopic === "moment" ? [last, leads] : [leads, last];
       // Offer the question about the leader's entry even if all entries are committed. Otherwise
       // its button would flicker with each write.
       const leaders = view.replicas.filter(
@@ -104,14 +108,14 @@ function ofReplica(
   world: Commitments,
   replica: ReplicaView,
   { protocol: { reads } }: View,
-  wonder: Wonder | undefined,
+  whyTopic: WhyTopic | undefined,
 ): Asked[] {
   const { id, role, status, log } = replica;
   const name = replicaName(id);
   const all: Asked[] = [];
   const entry = (index: number) => ofEntry(world, replica, index);
-  if (typeof wonder === "object" && wonder.replica === id && wonder.index <= log.last_index) {
-    all.push(entry(wonder.index));
+  if (typeof whyTopic === "object" && whyTopic.replica === id && whyTopic.index <= log.last_index) {
+    all.push(entry(whyTopic.index));
   }
   const what =
     status !== "running"

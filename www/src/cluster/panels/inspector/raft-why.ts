@@ -164,7 +164,7 @@ export class RaftWhy extends Part {
   }
 
   override stateChanged(before: State, after: State): void {
-    if (before.inspected !== after.inspected || before.wonder !== after.wonder) {
+    if (before.inspected !== after.inspected || before.whyTopic !== after.whyTopic) {
       this.chosen = undefined;
       this.whole = false;
     }

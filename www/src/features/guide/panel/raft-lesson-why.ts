@@ -13,7 +13,7 @@ import { shared } from "../../../cluster/ui/styles/shared.css.js";
 
 export class RaftLessonWhy extends Part {
   static override properties = { open: { state: true } };
-  static override readonly draws = ["run", "frame", "inspected", "wonder"] as const;
+  static override readonly draws = ["run", "frame", "inspected", "whyTopic"] as const;
   declare private open: boolean;
 
   static override styles = [

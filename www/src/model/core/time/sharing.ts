@@ -21,7 +21,7 @@ import { FOLLOWING, type LogWindow } from "../../../picture/paint/look.js";
 import type { Subject } from "../../../picture/scene/subject.js";
 import type { Uses } from "../modules.js";
 import { FIRST_SPEED, SPEED_MIN } from "../speed.js";
-import { type EventFilter, offers, SIGHTS, type State, TABS } from "../state.js";
+import { type EventFilter, offers, STAGE_MODES, type State, TABS } from "../state.js";
 import { inCopy, playedTo } from "../world/copies.js";
 import type { WorldSource } from "../world/running-world.js";
 
@@ -65,7 +65,7 @@ export class Sharing {
   }
 
   /** If the source is a link, returns the settings of the stage with which it will open. */
-  stageAsLinked(source: WorldSource): Pick<State, "sight" | "logs"> | undefined {
+  stageAsLinked(source: WorldSource): Pick<State, "stageMode" | "logs"> | undefined {
     const shared = sharedIn(source);
     return shared && this.#stageIn(shared.view ?? {}, this.#writtenBeside(source));
   }
@@ -195,10 +195,10 @@ export class Sharing {
     return this.written.link === source ? this.written : {};
   }
 
-  #stageIn(view: SharedView, written: Written): Pick<State, "sight" | "logs"> {
+  #stageIn(view: SharedView, written: Written): Pick<State, "stageMode" | "logs"> {
     const { store } = this.#uses;
-    const linked = SIGHTS.find((it) => it === view.sight && offers(store.state, it)) ?? "ring";
-    return { sight: written.layout ? store.state.sight : linked, logs: logsIn(view) };
+    const linked = STAGE_MODES.find((it) => it === view.sight && offers(store.state, it)) ?? "ring";
+    return { stageMode: written.layout ? store.state.stageMode : linked, logs: logsIn(view) };
   }
 }
 
@@ -291,8 +291,18 @@ function happenedOf({ at, sought, sort }: EventFilter): SharedHappened {
 }
 
 function viewOf(state: State): SharedView {
-  const { playing, speed, tab, inspected, span, comparison, branches, logs, sight, eventFilter } =
-    state;
+  const {
+    playing,
+    speed,
+    tab,
+    inspected,
+    span,
+    comparison,
+    branches,
+    logs,
+    stageMode,
+    eventFilter,
+  } = state;
   const compared = branches?.branches.findIndex(({ id }) => id === comparison?.b) ?? -1;
   return {
     paused: !playing,
@@ -301,7 +311,7 @@ function viewOf(state: State): SharedView {
     ...(inspected ? { selection: selectionOf(inspected) } : {}),
     ...(span ? { span: { from_us: span.from_us, to_us: span.to_us } } : {}),
     ...(compared >= 0 ? { compared } : {}),
-    ...(sight === "ring" ? {} : { sight }),
+    ...(stageMode === "ring" ? {} : { sight: stageMode }),
     ...(eventFilter && state.panel !== "closed" ? { happened: happenedOf(eventFilter) } : {}),
     ...(logs === FOLLOWING
       ? {}

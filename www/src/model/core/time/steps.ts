@@ -131,7 +131,7 @@ function watchNext(state: State, run: RunningWorld): () => boolean {
   const arriving =
     due && "deliver" in due && findMessage(run.call("messages"), due.deliver.message);
   const isOffStage = arriving && arriving.to < 0 && !isDrawn(run, -arriving.to);
-  const isQuiet = !due || "tick" in due || ("persist" in due && state.sight !== "disk");
+  const isQuiet = !due || "tick" in due || ("persist" in due && state.stageMode !== "disk");
   return () => {
     const [notice] = run.call("journal", 1);
     const what = notice?.event === run.now.events ? notice.what : undefined;

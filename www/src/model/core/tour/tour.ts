@@ -272,7 +272,7 @@ export class Tour {
     // A message takes the line, and with it the button “Skip”. A menu acts on the present.
     const isCovered = after.playing && after.statusLine && changes("statusLine");
     const isEnded = this.#replay
-      ? isCovered || after.opened || changes("speed", "sight", "failure")
+      ? isCovered || after.opened || changes("speed", "stageMode", "failure")
       : changes("speed", "failure") && !this.#isWanted;
     if (isEnded) {
       this.#stop();

@@ -15,7 +15,7 @@ export interface Resident {
   /** True if a request is waiting for an answer. Such worlds are freed last. */
   readonly awaited: boolean;
   /** Frees the world's memory. */
-  doze(): void;
+  suspend(): void;
 }
 
 /** The sessions that have a world in memory, with the most recently seen one last. */
@@ -35,7 +35,7 @@ export function settle(resident: Resident): void {
   ];
   for (const one of inOrder.slice(0, Math.max(0, unseen.length - UNSEEN_MAX))) {
     residents.delete(one);
-    one.doze();
+    one.suspend();
   }
 }
 

@@ -1,5 +1,5 @@
 /**
- * The laboratory's one-click demonstrations (“deeds”). Each can start from any moment. This module
+ * The laboratory's one-click demonstrations. Each can start from any moment. This module
  * does not depend on elements.
  */
 import words from "../../../../src/text/en/how.json" with { type: "json" };
@@ -10,13 +10,13 @@ import { readMessages } from "../../base/wasm/in-flight.js";
 import type { Controller } from "./controller.js";
 import { FIRST_SCENARIO } from "./state.js";
 
-export type DeedName = keyof typeof words.names;
+export type DemonstrationName = keyof typeof words.names;
 
 /**
  * Performs a demonstration. Returns a sentence for the status line, or `undefined` if the
  * demonstration is impossible in the current cluster.
  */
-type Deed = (controller: Controller) => string | undefined;
+type Demonstration = (controller: Controller) => string | undefined;
 
 const BACK_US = 500_000;
 /** The time after which a sent message is far enough from its sender to be visible. */
@@ -27,17 +27,17 @@ const LOSES_A_WRITE = "ignores-older-log";
  * Performs a demonstration. Opens a new cluster for it if the current cluster is too small or too
  * damaged.
  */
-export function perform(name: DeedName, controller: Controller): void {
-  let said = DEEDS[name](controller);
+export function perform(name: DemonstrationName, controller: Controller): void {
+  let said = DEMONSTRATIONS[name](controller);
   if (said === undefined && controller.open(FIRST_SCENARIO)) {
-    said = joined("sentences", [words.anew, DEEDS[name](controller) ?? ""]);
+    said = joined("sentences", [words.anew, DEMONSTRATIONS[name](controller) ?? ""]);
   }
   if (said !== undefined) {
     controller.say(said);
   }
 }
 
-const DEEDS: Record<DeedName, Deed> = {
+const DEMONSTRATIONS: Record<DemonstrationName, Demonstration> = {
   flaws(controller) {
     controller.showTab("flaws");
     return "";
@@ -179,11 +179,11 @@ const DEEDS: Record<DeedName, Deed> = {
  * Wraps a demonstration that needs a leader, so that it first advances time until a leader exists.
  */
 function withLeader(
-  deed: (controller: Controller, leader: ReplicaView) => string | undefined,
-): Deed {
+  demonstration: (controller: Controller, leader: ReplicaView) => string | undefined,
+): Demonstration {
   return (controller) => {
     const leader = controller.time.onTo(leaderIn);
-    return leader && deed(controller, leader);
+    return leader && demonstration(controller, leader);
   };
 }
 
