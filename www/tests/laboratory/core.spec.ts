@@ -132,3 +132,15 @@ test("outside our site, the choice of tours touches no storage", () => {
   Reflect.deleteProperty(globalThis, "localStorage");
   expect({ choices, uses }).toEqual({ choices: [false, true], uses: 0 });
 });
+
+test("hosts can read the state by its earlier names", ({ lab: { controller } }) => {
+  controller.showAs("rows");
+  controller.askWhyNow();
+  controller.say("A step.", "back");
+  expect(controller.state).toMatchObject({
+    sight: "rows",
+    wonder: "moment",
+    status: "A step.",
+    stepped: "back",
+  });
+});

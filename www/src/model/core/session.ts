@@ -220,6 +220,11 @@ export class Session implements Resident {
     this.#sleep();
   }
 
+  /** @deprecated Use `suspend`. */
+  doze(): void {
+    this.suspend();
+  }
+
   suspend(): void {
     this.#sleep();
     this.#absent = undefined;

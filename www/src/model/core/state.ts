@@ -8,6 +8,7 @@ import type { Sort } from "../../base/text/events/sorts.js";
 import { FOLLOWING, type LogWindow } from "../../picture/paint/look.js";
 import type { Pointing, Subject } from "../../picture/scene/subject.js";
 import type { Instruments } from "./controller.js";
+import { type OldFields, withOldFields } from "./old-state.js";
 import type { Frame } from "./session.js";
 import type { Shown } from "./shown.js";
 import type { Status } from "./status.js";
@@ -87,7 +88,7 @@ export interface EventFilter {
  * All the state that the element displays. Each change replaces it with a new object. A feature may
  * declare further optional fields, which the model only carries.
  */
-export interface State extends TimeState {
+export interface State extends TimeState, OldFields {
   /** The replicas' names in the story that this cluster continues. Only the canvas shows them. @internal */
   readonly aliases?: readonly string[];
   /** The moment that the panels describe. It is updated a few times per second. @internal */
@@ -199,7 +200,7 @@ export const OF_NEW_WORLD = {
 
 /** Returns the state of an element that has no world yet. */
 export function stateAtFirst(playing: boolean, speed: number): State {
-  return {
+  return withOldFields({
     ...OF_NEW_WORLD,
     shown: { run: undefined, frame: undefined, isReplay: false },
     run: undefined,
@@ -226,5 +227,5 @@ export function stateAtFirst(playing: boolean, speed: number): State {
     givenUp: undefined,
     colours: 0,
     offScreen: true,
-  };
+  });
 }

@@ -1,0 +1,24 @@
+/** The fields that the state had in earlier versions. Hosts can still read them, but our own code does not. */
+import type { StageMode, State, WhyTopic } from "./state.js";
+
+export interface OldFields {
+  /** @deprecated Use `stageMode`. */
+  readonly sight: StageMode;
+  /** @deprecated Use `whyTopic`. */
+  readonly wonder: WhyTopic | undefined;
+  /** @deprecated The status, if it is only for screen readers. */
+  readonly quietStatus?: string | undefined;
+  /** @deprecated The direction of the single step that the status describes. */
+  readonly stepped?: "forwards" | "back" | undefined;
+}
+
+export function withOldFields(state: Omit<State, keyof OldFields>): State {
+  const { kind, text } = state.statusLine ?? {};
+  return {
+    ...state,
+    sight: state.stageMode,
+    wonder: state.whyTopic,
+    quietStatus: kind === "moment" ? text : undefined,
+    stepped: kind === "step_forwards" ? "forwards" : kind === "step_back" ? "back" : undefined,
+  };
+}
