@@ -126,7 +126,7 @@ export function loadCore(): void {
   initSync({ module: readFileSync(new URL("../../pkg/raftarium_bg.wasm", import.meta.url)) });
 }
 
-function started(scenario: Scenario): Simulation {
+export function started(scenario: Scenario): Simulation {
   loadCore();
   return new Simulation(scenario, 1);
 }
@@ -162,12 +162,12 @@ function runUntil(world: Simulation, isThere: (view: View) => boolean): void {
   }
 }
 
-function leaderOf(world: Simulation) {
+export function leaderOf(world: Simulation) {
   const { leader = 0 } = world.view();
   return world.replica(leader, 0).view;
 }
 
-function followersOf(world: Simulation): number[] {
+export function followersOf(world: Simulation): number[] {
   const { leader, replicas } = world.view();
   return replicas.map(({ id }) => id).filter((id) => id !== leader);
 }

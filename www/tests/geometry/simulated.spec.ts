@@ -57,7 +57,13 @@ function picturesOf(world: Simulation, name: string, parts: StageParts, turn: nu
     readEntries: entryReader(view, details),
     hidesIdleLinks: parts.layout !== undefined,
   };
-  return inEverySize(name, parts, { ...sceneOf(frame, details, { parts }), regions }, look, stages);
+  return inEverySize(
+    name,
+    parts,
+    { ...sceneOf(frame, details, { parts, comparesStores: true }), regions },
+    look,
+    stages,
+  );
 }
 
 function threeRegions(ids: readonly number[]): Regions {

@@ -11,6 +11,7 @@ import { boxAround, HEADER, LINKED_MAX } from "../../src/picture/paint/layout.js
 import type { GridRow } from "../../src/picture/paint/logs/grid.js";
 import { storeRow } from "../../src/picture/paint/logs/stores.js";
 import { type Ink, isIn, middleOf, overlap } from "./ink.js";
+import { inStoreList } from "./listed.js";
 import { type Drawn, THEME } from "./pictures.js";
 import type { ClusterState, ReplicaState } from "./state.js";
 
@@ -29,6 +30,7 @@ export function untrue(drawn: Drawn, state: ClusterState): string[] {
   );
   return [
     ...ofReplicas,
+    ...inStoreList(drawn, state),
     ...inIndices(drawn),
     ...inSharedRows(drawn),
     ...inLinks(drawn, state),
@@ -177,11 +179,23 @@ function* inStore(drawn: Drawn, { id, name, store }: ReplicaState): Faults {
   const texts = (box ? textInksIn(drawn, box) : []).map(({ mark }) => mark);
   // A value that is only in the log has lighter letters.
   const bold = texts.filter(({ weight }) => weight === 700).map(({ text, whole }) => whole ?? text);
-  const pairs = bold.join().match(/[^\s,]+ ?= ?[^\s,]+/g) ?? [];
+  const pairs =
+    bold
+      .join()
+      .replace("=,", "=")
+      .match(/[^\s,]+ ?= ?[^\s,]+/g) ?? [];
   const stored = [...store].map((pair) => pair.join("="));
+  const lastUsed = drawn.storeList?.summary.rows[0]?.key;
+  if (lastUsed !== undefined && !store.has(lastUsed)) {
+    stored.push(`${lastUsed}=–`);
+  }
   yield* pairs
     .filter((pair) => !stored.some((own) => isSame(pair, own)))
     .map((pair) => `does not store “${pair}”`);
+  // The list counts the other keys.
+  if (drawn.storeList) {
+    return;
+  }
   const notes = [words.more_keys, ...Object.values(words.key_count)];
   const note = texts.find(({ text }) => notes.some((sentence) => matches(sentence, text, "\\d+")));
   const [omitted = 0] =

@@ -69,6 +69,7 @@ function takenIn({ layout, drawing }: Stage): Disc[] {
     logs?.title,
     logs?.footer,
     stores,
+    layout.storeList,
     ...storeBoxes,
     ...regions,
     ...machines.flatMap(({ memory, disk }) => [memory, disk]),

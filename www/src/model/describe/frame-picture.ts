@@ -48,6 +48,9 @@ export function framePicture(
     parts,
     speed: tempo,
     isFast,
+    isPlaying: playing,
+    // A lesson's text refers to the values in the discs.
+    comparesStores: !filter && (!parts || (parts.ring && parts.stores)),
     nowMs: run.clock.nowMs(),
     watched: watchedIn(inspected),
     ...filter,

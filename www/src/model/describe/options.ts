@@ -12,7 +12,10 @@ export interface SceneOptions extends SceneFilter {
   readonly speed?: number | undefined;
   /** True if time runs too fast to read messages, or to follow each change of a store. */
   readonly isFast?: boolean | undefined;
-  /** The wall time, which limits how often the stores change while `isFast` is set. */
+  readonly isPlaying?: boolean;
+  /** True to compare the stores key by key, once the discs cannot hold them. */
+  readonly comparesStores?: boolean;
+  /** The wall time, which limits how often the stores change in a fast or busy run. */
   readonly nowMs?: number;
   /** The replica that the reader inspects. */
   readonly watched?: number | undefined;

@@ -9,6 +9,7 @@ import type { Client, LogsSummary, Scene } from "../../picture/scene/scene.js";
 import type { Frame } from "../core/session.js";
 import { DetailCache } from "../core/world/detail-cache.js";
 import { endingIn } from "../core/world/details.js";
+import { comparedStores } from "./compared-stores.js";
 import { isBroken } from "./find-harm.js";
 import { majoritiesIn } from "./majorities.js";
 import type { SceneOptions } from "./options.js";
@@ -40,6 +41,7 @@ export function sceneOf(frame: Frame, details: DetailCache, options: SceneOption
     cuts: view.cuts,
     clogs: view.clogs,
     logs: logsOf(view, details),
+    stores: options.comparesStores ? comparedStores(view, details, options) : undefined,
     majorities: view.replicas.some(({ membership }) => membership.index > 0)
       ? details.derived("majorities", view, majoritiesIn)
       : undefined,

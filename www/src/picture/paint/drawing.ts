@@ -4,6 +4,7 @@ import type { Scene } from "../scene/scene.js";
 import type { Disc, Layout } from "./layout.js";
 import type { LogGrid } from "./logs/grid.js";
 import type { Look } from "./look.js";
+import type { StoreList } from "./store/arrange.js";
 import type { Plate } from "./world/plates.js";
 
 /** The input of the painters. */
@@ -16,6 +17,7 @@ export interface Picture {
 /** A picture with the positions of its entries and messages, which change from frame to frame. */
 export interface Drawing extends Picture {
   readonly grid: LogGrid | undefined;
+  readonly storeList?: StoreList | undefined;
   readonly plates: readonly Plate[];
   /** The place of the ring's legend, if it is drawn. */
   readonly legend: Disc | undefined;

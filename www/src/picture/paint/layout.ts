@@ -55,6 +55,8 @@ export interface Layout extends Size {
   readonly hasStoresInDiscs?: boolean;
   readonly storeBoxes?: readonly Rect[] | undefined;
   readonly stores?: StoresPlan | undefined;
+  /** The list that shows each key once. Discs and boxes then show only the key last used. */
+  readonly storeList?: Rect | undefined;
 
   /** The room that is kept for menus. */
   readonly gutter?: Rect | undefined;
@@ -78,6 +80,8 @@ export interface LogsPlan {
   readonly rows: number;
   /** True if replicas share rows, because there are too many for one row each. */
   readonly shared: boolean;
+  /** True if the rows have room for only one short range of entries, without their commands. */
+  readonly isNarrow?: boolean;
   readonly rowHeight: number;
   /** The distance from the top of a row to its cells. */
   readonly cellTop: number;

@@ -23,6 +23,7 @@ import { badgePlaces } from "./marks/badges.js";
 import { drawPill, placePills } from "./marks/pills.js";
 import { drawCounters, placeVoterLabels } from "./members/counters.js";
 import { drawVoterOutlines, voterColumn } from "./members/outlines.js";
+import { ListPainter } from "./store/list.js";
 import { drawClients, drawClientTies, shownClients } from "./world/clients.js";
 import { drawElections, drawFlashes } from "./world/flashes.js";
 import { placeMessages } from "./world/flight.js";
@@ -61,6 +62,7 @@ export function paintStill(
 export class Painter {
   readonly #backdrop = new Backdrop();
   readonly #table = new LogTable();
+  readonly #list = new ListPainter();
   readonly #arranger = new PlateArranger();
 
   /** Draws a frame. `back` must still hold the last frame, and `brush` must be empty. */
@@ -72,6 +74,7 @@ export class Painter {
       ? this.#table.draw(back, layout.logs, picture, show)
       : placeMachines(picture);
     drawStoreTable(back, picture, show);
+    const storeList = this.#list.draw(back, picture, show);
 
     const cards = shownClients(picture).map(({ seat }) => seat);
     const marks = look.isFast
@@ -118,7 +121,7 @@ export class Painter {
       bands.length > 0 ? { ...layout.field, width: layout.width } : layout.field,
       look.playing === true && !look.reducedMotion,
     );
-    const drawing = { ...picture, grid, plates, legend };
+    const drawing = { ...picture, grid, storeList, plates, legend };
 
     drawVoterOutlines(brush, picture);
     overlays?.behindMessages(brush, drawing);

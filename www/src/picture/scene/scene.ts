@@ -18,6 +18,7 @@ import type {
   Status,
 } from "../../../pkg/raftarium.js";
 import type { Harm } from "./harm.js";
+import type { StoresSummary } from "./stores.js";
 
 export interface Scene {
   readonly replicas: readonly Replica[];
@@ -30,6 +31,8 @@ export interface Scene {
   readonly clogs?: readonly Link[] | undefined;
   /** A summary of all logs. It is needed only if a log omits its `entries`. */
   readonly logs?: LogsSummary | undefined;
+  /** A comparison of the stores. If it is given, the picture lists each key once. */
+  readonly stores?: StoresSummary | undefined;
   readonly harm?: Harm | undefined;
   /** True once a safety property is broken. Nothing is then coloured as a success. */
   readonly isBroken?: boolean | undefined;

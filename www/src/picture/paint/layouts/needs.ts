@@ -8,6 +8,8 @@ export interface Needs {
   readonly order?: readonly number[] | undefined;
   readonly hasBoard?: boolean;
   readonly hasAxis?: boolean;
+  /** See `Layout.storeList`. */
+  readonly hasStoreList?: boolean;
   /** True if a harm's evidence is drawn beside two replicas. */
   readonly hasEvidence?: boolean;
   /** The number of characters in the longest alias that differs from its name. */
@@ -24,6 +26,7 @@ export function needsOf(scene: Scene): Needs {
       0,
       ...scene.replicas.map(({ name, alias = name }) => (alias === name ? 0 : alias.length)),
     ),
+    hasStoreList: scene.stores !== undefined,
     hasAxis: leases !== undefined,
     hasEvidence: harm?.against !== undefined && harm.against.replica !== harm.wrong?.replica,
   };

@@ -11,6 +11,7 @@ import type { Needs } from "./needs.js";
 import { planRegions, REGIONS_HEIGHTS, REGIONS_MAX } from "./regions.js";
 import { planRing, ringHeights } from "./ring.js";
 import { planRows, rowsHeights } from "./rows.js";
+import { planListApart } from "./store-list.js";
 
 export const SIZE_MIN = { width: 240, height: 200 };
 
@@ -30,6 +31,15 @@ export function planStage(
   };
   const { style = DEFAULT_STYLE } = parts;
   const kind = kindOf(size.width, count, parts);
+  const apart =
+    kind !== "ring" &&
+    parts.stores &&
+    needs.hasStoreList &&
+    planListApart(size, heightFor(size.width, count, parts));
+  if (apart) {
+    const rest = planStage(apart.rest, count, clients, parts, { ...needs, hasStoreList: false });
+    return { ...rest, ...size, storeList: apart.storeList };
+  }
   if (kind === "regions" && regions && regions.groups.length <= REGIONS_MAX) {
     return planRegions(size, count, style, regions);
   }

@@ -5,7 +5,9 @@ import type { StageParts } from "../look.js";
 import { DEFAULT_STYLE } from "../style.js";
 import { seatInCorners, seatOnShelf, shelfHeight } from "./clients.js";
 import { seatCrowd } from "./crowd.js";
+import type { Needs } from "./needs.js";
 import { labelSizeFor, STORE_RADIUS_MIN, seatPolygon } from "./polygon.js";
+import { planLogsAndList } from "./store-list.js";
 import { planTables, tablesHeight, withStoreColumn } from "./tables.js";
 
 /** The logs are beside the ring from this width on, unless the stage is about as high as wide. */
@@ -27,7 +29,13 @@ const STORES_IN_DISCS_MAX = 5;
 const OBLONG_MAX = 1.3;
 export const GUTTER = { width: 208, from: 1050 };
 
-export function planRing(size: Size, count: number, clients: number, parts: StageParts): Layout {
+export function planRing(
+  size: Size,
+  count: number,
+  clients: number,
+  parts: StageParts,
+  { hasStoreList }: Needs = {},
+): Layout {
   const common = { ...size, count, style: parts.style ?? DEFAULT_STYLE };
   if (!parts.ring) {
     const inside = {
@@ -42,19 +50,25 @@ export function planRing(size: Size, count: number, clients: number, parts: Stag
   }
   const gutter =
     size.width >= GUTTER.from ? { x: 0, y: 0, w: GUTTER.width, h: size.height } : undefined;
-  const arrange = (stores: boolean): Layout => {
+  const arrange = (stores: boolean, planIn: typeof planLogsAndList = planTables): Layout => {
     const wanted = { ...parts, stores };
     const { ring, table, field } = split(size, gutter?.w ?? 0, count, wanted);
-    const tables = table && planTables(table, count, wanted);
+    const tables = table && planIn(table, count, wanted);
     // A small ring has no room inside for the stamp of a harm.
     const banner = ring.w < STAMP_INSIDE_FROM ? tables?.logs?.footer : undefined;
     return { ...common, ...seatAll(ring, count, clients), ...tables, field, gutter, banner };
   };
+  if (hasStoreList && parts.stores) {
+    const listed = arrange(count > LINKED_MAX || !parts.logs, planLogsAndList);
+    if (listed.storeList) {
+      return { ...listed, hasStoresInDiscs: count <= LINKED_MAX && hasLargeDiscs(listed) };
+    }
+  }
   if (count > LINKED_MAX || !parts.stores) {
     return arrange(parts.stores);
   }
   const layout = arrange(false);
-  if ((layout.replicas[0]?.r ?? 0) >= STORE_RADIUS_MIN) {
+  if (hasLargeDiscs(layout)) {
     return { ...layout, hasStoresInDiscs: true };
   }
   return parts.logs ? withStoreColumn(layout) : arrange(true);
@@ -78,6 +92,10 @@ export function ringHeights(width: number, count: number, parts: StageParts) {
         good: clamp(RING_HEIGHTS.good, RING.share * width + MARGIN, RING_HEIGHTS.most),
       }
     : { least: ring + least, good: Math.min(RING_HEIGHTS.good, RING_FLATNESS * width) + good };
+}
+
+function hasLargeDiscs({ replicas }: Layout): boolean {
+  return (replicas[0]?.r ?? 0) >= STORE_RADIUS_MIN;
 }
 
 /** Divides the stage, from `left` on, between the ring and the tables. */

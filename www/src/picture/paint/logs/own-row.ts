@@ -13,7 +13,7 @@ import type { Replica } from "../../scene/scene.js";
 import { watchedIn } from "../../scene/subject.js";
 import type { Picture } from "../drawing.js";
 import type { LogsPlan, Rect } from "../layout.js";
-import { drawStoreBox, storeLines } from "../world/store-box.js";
+import { drawStoreBox, lastUsedLines, storeLines } from "../world/store-box.js";
 import {
   cellOf,
   drawAppliedMark,
@@ -86,7 +86,10 @@ export function ownRow(
     ending: endingOf(replica, endsUnseen && slots.at(-1) === undefined),
     isCorrupt: replica.isCorrupt,
     termStyle,
-    store: storeBox && { box: storeBox, lines: storeLines(replica, storeBox.h) },
+    store: storeBox && {
+      box: storeBox,
+      lines: lastUsedLines(replica, { scene, look, layout }) ?? storeLines(replica, storeBox.h),
+    },
     // The indices of the marks. No entry has index 0, so 0 hides a mark.
     covered: isWatched ? (log.snapshot ?? 0) : 0,
     applied: isWatched ? (replica.store?.applied ?? 0) : 0,

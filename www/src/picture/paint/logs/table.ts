@@ -103,11 +103,11 @@ export class LogTable {
       last: heads.last,
       named: heads.selected === undefined ? heads.named : [heads.selected, ...heads.named],
       termWidth: Math.ceil(brush.font("center", 700).width(String(highestTerm))),
-      commandWidth: plan.shared ? 0 : commandWidthOf(brush, scene),
+      commandWidth: plan.shared || plan.isNarrow ? 0 : commandWidthOf(brush, scene),
       window,
     };
     const { columns, folds, panes } = planColumns(plan, needs, (count) =>
-      this.#panes.choose(heads, count, window, playing),
+      this.#panes.choose(plan.isNarrow ? singleRange(heads) : heads, count, window, playing),
     );
     const crowd = {
       replicas,
@@ -163,6 +163,12 @@ function commandWidthOf(brush: Brush, { replicas }: Scene): number {
     }
   }
   return widest && clamp(COMMAND.least, Math.ceil(widest), COMMAND.most);
+}
+
+/** Keeps only the entries around the one that matters most, or else the newest. */
+function singleRange({ last, selected, named }: Heads): Heads {
+  const end = Math.min(last, (selected ?? named[0] ?? last) + 1);
+  return { last: end, commit: end, differ: undefined, selected: undefined, named: [], ends: [] };
 }
 
 function headsOf({ scene, look }: Picture, { differ }: LogsSummary): Heads {

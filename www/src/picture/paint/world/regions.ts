@@ -12,7 +12,7 @@ const ARROW = "M0,0 L-1.2,.7 V-.7 z";
 const BELOW_NAMES = 30;
 
 /** Returns the band of the regions' names and distances, which labels keep clear of. */
-export function regionHeadings({ regions = [], width, height }: Layout): Disc[] {
+export function regionHeadings({ regions = [], field: { width, height } }: Layout): Disc[] {
   return regions
     .slice(0, 1)
     .map(({ y }) => discIn({ x: 0, y: 0, w: width, h: nameLine(y, height) + BELOW_NAMES }));
@@ -24,7 +24,13 @@ function nameLine(top: number, height: number): number {
 
 export function drawRegions(
   brush: Brush,
-  { scene, layout: { regions = [], width, height } }: Picture,
+  {
+    scene,
+    layout: {
+      regions = [],
+      field: { width, height },
+    },
+  }: Picture,
 ): void {
   const { names = [], distances = [] } = scene.regions ?? {};
   const { ink, muted } = brush.theme;

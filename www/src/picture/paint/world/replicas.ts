@@ -18,7 +18,14 @@ import { roleName } from "../logs/row-label.js";
 import { drawBadges } from "../marks/badges.js";
 import { CROSS } from "../marks/shapes.js";
 import { drawDisc, drawTimer } from "./discs.js";
-import { drawStoreBox, LINE_HEIGHT_MIN, lineCount, storeLines } from "./store-box.js";
+import {
+  drawStoreBox,
+  LINE_HEIGHT_MIN,
+  lastUsedLines,
+  lineCount,
+  stackedIfLong,
+  storeLines,
+} from "./store-box.js";
 
 /** The measures inside a disc, as shares of its radius. */
 const SHARES = {
@@ -28,6 +35,7 @@ const SHARES = {
   caption: 0.25,
   storeLine: 0.38,
   storeHeight: 0.86,
+  lastUsedHeight: 0.62,
   storeWidth: 1.56,
   nameWidth: 1.5,
   termWidth: 1.6,
@@ -38,6 +46,8 @@ const NAME_SIZE = { least: 12, most: 21 };
 const CAPTION_SIZE_MAX = 14;
 /** The least radius of a disc that shows both its role and its term. */
 export const BOTH_CAPTIONS_FROM = 30;
+/** The least radius of a disc that holds a key above its value, besides both captions. */
+const STACKED_FROM = 38.5;
 const LEADING = 3;
 /** A long term is narrowed by up to this factor before it is left out. */
 const SQUEEZE = 1.35;
@@ -85,15 +95,22 @@ function drawTexts(
   { x, y, r }: Disc,
   replica: Replica,
   ink: string,
-  { layout, look }: Picture,
+  picture: Picture,
 ): void {
+  const { layout, look } = picture;
   const isCrashed = replica.status === "crashed";
   const storeFrom = layout.kind === "rows" ? NAMED_INSIDE : 0;
   const store = layout.hasStoresInDiscs && !isCrashed && r >= storeFrom ? replica.store : undefined;
-  const storeRoom = Math.max(2 * LINE_HEIGHT_MIN, SHARES.storeHeight * r);
+  const w = Math.max(4 * TEXT_MIN, SHARES.storeWidth * r);
+  const lastUsed = store && lastUsedLines(replica, picture);
+  const single = lastUsed && r >= STACKED_FROM ? stackedIfLong(brush, lastUsed, w) : lastUsed;
+  const storeRoom = Math.max(
+    2 * LINE_HEIGHT_MIN,
+    (single ? SHARES.lastUsedHeight : SHARES.storeHeight) * r,
+  );
   const lines =
     store && (store.keys > 0 || layout.style.showsEmptyStores)
-      ? storeLines(replica, storeRoom)
+      ? (single ?? storeLines(replica, storeRoom))
       : undefined;
   const lineHeight = Math.max(LINE_HEIGHT_MIN, SHARES.storeLine * r);
   const storeHeight = lines ? Math.min(storeRoom, lineCount(lines) * lineHeight + LEADING) : 0;
@@ -152,7 +169,6 @@ function drawTexts(
       .text(role, x, nextLine(size + LEADING), isCrashed ? brush.theme.danger.edge : ink);
   }
   if (lines) {
-    const w = Math.max(4 * TEXT_MIN, SHARES.storeWidth * r);
     drawStoreBox(
       brush,
       { x: x - w / 2, y: nextLine(storeHeight) - storeHeight / 2, w, h: storeHeight },

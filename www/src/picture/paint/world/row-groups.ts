@@ -26,7 +26,8 @@ export function drawRowGroups(
   islands: readonly number[][],
   nameOf: (id: number) => string,
 ): void {
-  const { replicas, spacing, width, logs } = layout;
+  const { replicas, spacing, logs, storeList } = layout;
+  const width = logs && storeList && storeList.x > logs.area.x ? storeList.x : layout.width;
   const { danger } = brush.theme;
   const isPhone = width < PHONE_WIDTH;
   const margin = isPhone ? 4 : 24;

@@ -4,6 +4,7 @@ import { say } from "../../../base/text/say.js";
 import type { Brush } from "../../canvas/brush.js";
 import { TEXT_MIN } from "../../canvas/canvas-text.js";
 import type { Pair, Replica } from "../../scene/scene.js";
+import type { Picture } from "../drawing.js";
 import { clamp, type Rect } from "../layout.js";
 
 export const KEY_ORDER = new Intl.Collator("en", { numeric: true }).compare;
@@ -18,6 +19,8 @@ export interface StoreLines {
   readonly pairs: readonly Pair[];
   /** The last line, which counts the omitted keys or says why there are none. */
   readonly note: string | undefined;
+  /** True if each value is on a line below its key. */
+  readonly isStacked?: boolean;
 }
 
 /** Chooses the lines for a box of the given height. */
@@ -37,8 +40,29 @@ export function storeLines({ store, status }: Replica, height: number): StoreLin
   };
 }
 
-export function lineCount({ pairs, note }: StoreLines): number {
-  return pairs.length + (note ? 1 : 0);
+/** Returns only the key last used, if the picture has a list of the others. */
+export function lastUsedLines(
+  { id, store }: Replica,
+  { scene, layout }: Picture,
+): StoreLines | undefined {
+  const row = layout.storeList && store?.keys ? scene.stores?.rows[0] : undefined;
+  if (!row) {
+    return undefined;
+  }
+  // The logs also write an absent value as a dash.
+  const { value = "–" } = row.versions.find(({ holders }) => holders.includes(id)) ?? {};
+  return { pairs: [{ key: row.key, value }], note: undefined };
+}
+
+/** Stacks the lines if they would be cut short in a box of this width. */
+export function stackedIfLong(brush: Brush, lines: StoreLines, w: number): StoreLines {
+  const isLong = ({ key, value }: Pair) =>
+    brush.font("center", 700).width(`${key}=${value}`) > SQUEEZE * (w - 2 * PADDING);
+  return { ...lines, isStacked: lines.pairs.some(isLong) };
+}
+
+export function lineCount({ pairs, note, isStacked }: StoreLines): number {
+  return pairs.length * (isStacked ? 2 : 1) + (note ? 1 : 0);
 }
 
 /** Draws the lines. In a column all boxes are equally wide; elsewhere a box fits its text. */
@@ -57,7 +81,9 @@ export function drawStoreBox(
   const widest = (texts: string[]) => Math.max(1, ...texts.map((text) => brush.width(text)));
   // A long value first makes the letters smaller, then loses its spaces, and only then its end.
   brush.font("center", 700);
-  const texts = textsWith(widest(textsWith(" = ")) <= room ? " = " : "=");
+  const texts = lines.isStacked
+    ? pairs.flatMap(({ key, value }) => [`${key}=`, value || "“”"])
+    : textsWith(widest(textsWith(" = ")) <= room ? " = " : "=");
   const size = Math.floor(
     clamp(
       TEXT_MIN,

@@ -1,0 +1,72 @@
+/** Finds room for the list of keys. The stage keeps its size, and the logs give way before the ring. */
+import { clamp, FOOTER, type Layout, LINKED_MAX, MARGIN, type Rect, type Size } from "../layout.js";
+import type { StageParts } from "../look.js";
+import { planTables, tablesHeight } from "./tables.js";
+
+/** These heights hold the heading and three, five, ten and fourteen lines. */
+const LIST_HEIGHT = { least: 78, fair: 112, good: 232, most: 312 };
+const GAP = 6;
+/** Beside the list, the logs keep their names and their last few entries. */
+const BESIDE_LOGS = { from: 310, logsMin: 132, share: 0.6 };
+/** The list beside or below a layout that is not a ring. */
+const APART = { besideFrom: 960, width: 350, heightShare: 0.28 };
+
+/** Divides the tables' area between the logs and the list. Returns `undefined` if it cannot hold both. */
+export function planLogsAndList(
+  area: Rect,
+  count: number,
+  parts: StageParts,
+): Pick<Layout, "logs" | "storeList"> | undefined {
+  const wanted = { ...parts, stores: false };
+  const spareAfter = (rows: "least" | "good" | "roomy") =>
+    area.h - GAP - tablesHeight(count, wanted, rows);
+  const spare = spareAfter("least");
+  if (parts.logs && spare < LIST_HEIGHT.fair && area.w >= BESIDE_LOGS.from && count <= LINKED_MAX) {
+    return sideBySide(area, count, wanted);
+  }
+  if (spare < LIST_HEIGHT.least) {
+    return undefined;
+  }
+  const wantedHeight = clamp(LIST_HEIGHT.good, spareAfter("roomy"), LIST_HEIGHT.most);
+  const room = Math.max(spareAfter("good"), (spare + LIST_HEIGHT.fair) / 2);
+  const h = Math.floor(Math.min(wantedHeight, room, spare));
+  const above = area.h - GAP - h;
+  return {
+    logs: planTables({ ...area, h: above }, count, wanted).logs,
+    storeList: { ...area, y: Math.round(area.y + (parts.logs ? above : above / 2)), h },
+  };
+}
+
+/** Folds the logs to make room beside them. Their legend or map keeps the full width. */
+function sideBySide(area: Rect, count: number, wanted: StageParts) {
+  const w = Math.floor(Math.min(BESIDE_LOGS.share * area.w, area.w - BESIDE_LOGS.logsMin - GAP));
+  const { logs } = planTables({ ...area, w: area.w - w - GAP }, count, wanted);
+  return (
+    logs && {
+      logs: {
+        ...logs,
+        isNarrow: true,
+        footer: { ...area, y: logs.area.y + logs.area.h, h: FOOTER },
+      },
+      storeList: { ...logs.area, x: area.x + area.w - w, w, h: logs.area.h - 1 },
+    }
+  );
+}
+
+/** Takes the list's room from the side or the bottom of a stage, and returns the rest too. */
+export function planListApart(
+  { width, height }: Size,
+  leastHeight: number,
+): { rest: Size; storeList: Rect } | undefined {
+  if (width >= APART.besideFrom) {
+    const x = Math.round(width - APART.width - MARGIN);
+    const h = Math.min(LIST_HEIGHT.most, height - 2 * MARGIN);
+    const storeList = { x, y: Math.round((height - h) / 2), w: APART.width, h };
+    return { rest: { width: x - GAP, height }, storeList };
+  }
+  const h = Math.floor(Math.min(APART.heightShare * height, height - leastHeight - GAP));
+  const y = Math.floor(height - h - GAP);
+  return h < LIST_HEIGHT.least
+    ? undefined
+    : { rest: { width, height: y }, storeList: { x: MARGIN, y, w: width - 2 * MARGIN, h } };
+}

@@ -1,0 +1,225 @@
+/** The list that shows each key once: its rows, its room, and the entries to which its rows lead. */
+import { expect, test } from "@playwright/test";
+import type { Operation, Scenario, Simulation } from "../../pkg/raftarium.js";
+import { DetailCache } from "../../src/model/core/world/detail-cache.js";
+import { originOf, writesOf } from "../../src/model/describe/key-writes.js";
+import { entryReader, sceneOf } from "../../src/model/describe/simulated.js";
+import { boxAround, type Size } from "../../src/picture/paint/layout.js";
+import { EVERY_CASE, seeds } from "../wide.js";
+import { isIn, middleOf } from "./ink.js";
+import { illegible } from "./legibility.js";
+import { inStoreList, listedRows } from "./listed.js";
+import { followersOf, leaderOf, runFor, started, withValues } from "./moments.js";
+import {
+  ARRANGEMENTS,
+  draw,
+  expectNoFaults,
+  inBothLanguages,
+  inEverySize,
+  STAGES,
+} from "./pictures.js";
+import { stateOf } from "./state.js";
+
+/** The laboratory's stage at 1366×768, the same with the side panel, a column of 700 px, and a phone. */
+const LAPTOP = { width: 1302, height: 480 };
+const BESIDE_PANEL = { width: 890, height: 480 };
+const COLUMN = { width: 684, height: 400 };
+const PHONE = { width: 344, height: 466 };
+
+function pictureOf(world: Simulation) {
+  const details = new DetailCache((look) => look(world));
+  const frame = { view: world.view(), messages: world.messages(), nowUs: world.nowUs, recent: [] };
+  const scene = { ...sceneOf(frame, details, { comparesStores: true }), messages: [] };
+  return [scene, { readEntries: entryReader(frame.view, details) }] as const;
+}
+
+function drawn(world: Simulation, size: Size = LAPTOP) {
+  return draw("ring", size, ARRANGEMENTS.ring, ...pictureOf(world));
+}
+
+/** Sends the requests, and waits until the replicas that can have applied them. */
+function ask(world: Simulation, ...operations: Operation[]): Simulation {
+  for (const operation of operations) {
+    world.apply({ request: { operation } });
+    do {
+      runFor(world, 60_000);
+    } while (world.view().clients[0]?.current);
+  }
+  return runFor(world, 150_000);
+}
+
+function put(key: string, value: string): Operation {
+  return { put: { key, value } };
+}
+
+function cutOff(world: Simulation, minority: number[]): void {
+  const ids = world.view().replicas.map(({ id }) => id);
+  world.apply({ partition: { groups: [minority, ids.filter((id) => !minority.includes(id))] } });
+}
+
+/** R2 leads, and entries 2 to 4 hold the puts. */
+function withThreeKeys(scenario: Scenario = {}): Simulation {
+  const world = runFor(started({ replicas: 5, ...scenario }), 500_000);
+  return ask(world, put("name", "Alice"), put("city", "Boston"), put("zip", "02115"));
+}
+
+test("the rows say which replicas are behind, lack a key, or are down", () => {
+  const world = withThreeKeys();
+  cutOff(world, [4, 5]);
+  ask(world, put("city", "Paris"), put("greeting", "hello world"), { delete: { key: "zip" } });
+  expect(listedRows(drawn(world))).toEqual([
+    ["city", "Paris", "R1 R2 R3"],
+    ["Boston", "R4 R5, behind"],
+    ["greeting", "hello world", "R1 R2 R3; the others do not have it yet"],
+    ["name", "Alice", "all 5"],
+    ["zip", "no value", "R1 R2 R3"],
+    ["02115", "R4 R5, behind"],
+  ]);
+  world.apply({ crash: { replica: 5 } });
+  const picture = drawn(world);
+  expect(listedRows(picture)).toContainEqual(["name", "Alice", "4 of 5"]);
+  expect(picture.texts.map(({ mark }) => mark.text)).toContain("✕ R5 is down");
+});
+
+test("a replica that a bug made apply something else is not called behind", () => {
+  const world = withThreeKeys({ replicas: 4, flaw: "half-is-majority", stopped_by: [] });
+  const { id: leader } = leaderOf(world);
+  const [partner = 0, ...others] = followersOf(world);
+  cutOff(world, [leader, partner]);
+  runFor(ask(world, put("city", "Rome")), 1_000_000);
+  world.apply({ mislead: { client: 1, replica: leaderOf(world).id } });
+  ask(world, put("city", "Paris"), put("name", "Bob"));
+  const names = (ids: number[]) =>
+    ids
+      .map((id) => `R${id}`)
+      .sort()
+      .join(" ");
+  expect(listedRows(drawn(world)).slice(0, 4)).toEqual([
+    ["city", "Paris", names(others)],
+    ["Rome", `${names([leader, partner])}, applied something else`],
+    ["name", "Bob", names(others)],
+    ["Alice", `${names([leader, partner])}, behind`],
+  ]);
+});
+
+test("ordinary keys are whole and in order, and the ring stays as it is with two keys", () => {
+  const pairs = [..."abcdefgh"].map(
+    (end) => [`home_phone_${end}`, `+1 617 555 0100${end}`] as const,
+  );
+  const world = ask(started({ replicas: 5 }), ...pairs.map((pair) => put(...pair)).reverse());
+  ask(world, { get: { key: "home_phone_g" } });
+  const twoKeys = withValues({ replicas: 5 });
+  for (const [size, least] of [
+    [LAPTOP, 8],
+    [BESIDE_PANEL, 4],
+    [COLUMN, 4],
+    [PHONE, 1],
+  ] as const) {
+    const picture = drawn(world, size);
+    const legible = picture.texts
+      .filter(({ mark }) => mark.size >= 12)
+      .map(({ mark }) => mark.text);
+    const whole = pairs.filter((pair) => pair.every((text) => legible.includes(text)));
+    expect(whole.length, picture.name).toBeGreaterThanOrEqual(least);
+    expect(whole).toContain(pairs[6]);
+    expect(listedRows(picture)).toEqual(whole.map((pair) => [...pair, "all 5"]));
+
+    const before = drawn(twoKeys, size);
+    expect(before.storeList).toBeUndefined();
+    expect(picture.layout.replicas).toEqual(before.layout.replicas);
+    const disc = picture.layout.replicas[leaderOf(world).id - 1];
+    const inDisc = picture.texts.filter(({ box }) => disc && isIn(middleOf(box), boxAround(disc)));
+    expect(inDisc.map(({ mark }) => mark.whole ?? mark.text).join()).toMatch(
+      /Leader,home_phone_g.*term 1/,
+    );
+  }
+});
+
+test("a value leads to the entry that wrote it, until snapshots have replaced that entry", () => {
+  const world = withThreeKeys({ snapshots: { every_entries: 12, retain_entries: 1 } });
+  cutOff(world, [4, 5]);
+  const swap = { compare_and_set: { key: "city", expected: "Boston", value: "Paris" } };
+  // The second swap fails.
+  ask(world, swap, swap, { delete: { key: "zip" } });
+  const origin = (key: string, value: string | undefined, holder: number) =>
+    originOf(world, key, { value, holders: [holder] });
+  expect(origin("city", "Paris", 1)).toEqual({ replica: 1, index: 5 });
+  expect(origin("city", "Boston", 4)).toEqual({ replica: 4, index: 3 });
+  expect(origin("zip", undefined, 1)).toEqual({ replica: 1, index: 7 });
+  const [scene, look] = pictureOf(world);
+  for (const index of [1, 3, 7]) {
+    const inspected = { kind: "entry", replica: 1, index } as const;
+    const { grid } = draw("ring", PHONE, ARRANGEMENTS.ring, scene, { ...look, inspected });
+    expect(grid?.cell(1, index), `a phone shows entry ${index}`).toBeDefined();
+  }
+  const { entries } = world.replica(1, 100);
+  const retried = [...entries, ...entries.map((entry) => ({ ...entry, index: entry.index + 7 }))];
+  expect(writesOf("name", retried, world.view()).at(-1)?.index).toBe(2);
+
+  ask(world, ...[..."abcdefg"].map((key) => put(key, "1")));
+  expect(origin("city", "Paris", 1)).toBeUndefined();
+  expect(origin("name", "Alice", 1)).toEqual({ replica: 4, index: 2 });
+});
+
+const KEY_COUNTS = [0, 2, 3, 5, 9, 40, 200];
+const KEYS = ["k", "greeting", "城市", "🔑", "W".repeat(30)];
+const VALUES = [
+  "",
+  "7",
+  "hello world",
+  "你好，世界",
+  "很长的值".repeat(9),
+  "🎉👩‍👩‍👧🎉",
+  "W".repeat(90),
+];
+/** Matches the long keys and values, and any request in a disc, a card or an entry. */
+const MAY_BE_CUT = /WWW|很长|=|✓/;
+
+/** Fills a store, and then cuts off or crashes one follower after another while it changes. */
+function randomWorld(seed: number): Simulation {
+  let state = seed + 1;
+  const below = (limit: number) => {
+    state = (state * 48_271) % 2_147_483_647;
+    return state % limit;
+  };
+  const pick = (texts: readonly string[]) => texts[below(texts.length)] ?? "";
+  // Seven seeds in a row have each number of keys, and nearly each number of replicas.
+  const replicas = 3 + ((6 * seed + 6 + Math.floor(seed / 7)) % 7);
+  const keys = Array.from({ length: KEY_COUNTS[seed % 7] ?? 0 }, (_, at) => pick(KEYS) + at);
+  const world = runFor(started({ replicas }), 1_000_000);
+  ask(world, ...keys.map((key) => put(key, pick(VALUES))));
+  const lost = keys.length > 0 ? followersOf(world).slice(0, Math.floor((replicas - 1) / 2)) : [];
+  for (const [at, replica] of lost.entries()) {
+    cutOff(world, lost.slice(0, at + 1));
+    if (at > 0 && below(2) === 0) {
+      world.apply({ crash: { replica } });
+    }
+    ask(
+      world,
+      { delete: { key: pick(keys) } },
+      put(pick(keys), pick(VALUES)),
+      put(pick(keys), pick(VALUES)),
+    );
+  }
+  return world;
+}
+
+test("random stores under partitions are legible, and the rows equal the stores", {
+  tag: "@wide",
+}, async () => {
+  for (const seed of seeds(EVERY_CASE ? 70 : 7, 0)) {
+    const world = randomWorld(seed);
+    const state = stateOf(world);
+    const needsList = state.replicas.some(({ store }) => store.size > 2);
+    const stages = [PHONE, ...STAGES.filter((_, at) => (at + seed) % 3 === 0)];
+    await inBothLanguages(() => {
+      const pictures = inEverySize(`seed ${seed}`, ARRANGEMENTS.ring, ...pictureOf(world), stages);
+      expectNoFaults(pictures, (picture) => [
+        ...illegible(picture, MAY_BE_CUT),
+        ...inStoreList(picture, state),
+        ...(Boolean(picture.storeList) === needsList ? [] : ["the list is missing or needless"]),
+      ]);
+    })();
+    world.free();
+  }
+});
