@@ -20,11 +20,11 @@ import {
 } from "./pictures.js";
 import { stateOf } from "./state.js";
 
-/** The laboratory's stage at 1366×768, the same with the side panel, a column of 700 px, and a phone. */
+/** The laboratory's stage at 1366×768, the same with the side panel, a column of 700 px, and a phone whose form has two rows. */
 const LAPTOP = { width: 1302, height: 480 };
 const BESIDE_PANEL = { width: 890, height: 480 };
 const COLUMN = { width: 684, height: 400 };
-const PHONE = { width: 344, height: 466 };
+const PHONE = { width: 344, height: 440 };
 
 function pictureOf(world: Simulation) {
   const details = new DetailCache((look) => look(world));

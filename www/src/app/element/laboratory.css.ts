@@ -49,7 +49,7 @@ export const laboratoryLayout = css`
     display: contents;
   }
   .laboratory raft-stage {
-    flex: 1 1 var(--_good-height, 26rem);
+    flex: 1 1 calc(var(--_good-height, 26rem) - var(--_form-growth, 0px));
   }
   raft-instrument,
   raft-spacetime {
@@ -58,7 +58,7 @@ export const laboratoryLayout = css`
   }
   /* The view “Both” divides the height evenly. */
   .laboratory raft-stage:has(+ raft-spacetime) {
-    flex-basis: 26rem;
+    flex-basis: calc(26rem - var(--_form-growth, 0px));
   }
   raft-instrument {
     overflow: auto;
@@ -202,7 +202,7 @@ export const laboratoryLayout = css`
     /* Keep “Play” on one screen with the stage, as far as the stage's least height allows. */
     .laboratory.full raft-stage {
       --_other-rows: 15.75rem;
-      flex-basis: min(var(--_good-height, 33rem), 100svh - var(--_other-rows));
+      flex-basis: calc(min(var(--_good-height, 33rem), 100svh - var(--_other-rows)) - var(--_form-growth, 0px));
     }
     .laboratory.full raft-flaw[shown] + raft-stage {
       --_other-rows: 19.25rem;

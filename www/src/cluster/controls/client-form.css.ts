@@ -10,6 +10,10 @@ export const formStyle = css`
     gap: 0.5rem;
     height: var(--_target);
   }
+  .verbs,
+  .answer {
+    display: contents;
+  }
   .you {
     display: flex;
     flex: none;
@@ -49,7 +53,7 @@ export const formStyle = css`
   .verb span {
     white-space: nowrap;
   }
-  [role="form"] > .opener {
+  .verbs > .opener {
     position: relative;
     flex: none;
     margin-inline: -0.25rem;
@@ -59,7 +63,7 @@ export const formStyle = css`
     color: var(--_muted);
   }
   /* An option that is hidden in the closed menu still affects the requests. */
-  [data-adjusted] > .opener {
+  [data-adjusted] .verbs > .opener {
     background: var(--_tint);
     color: var(--_accent);
   }
@@ -180,7 +184,7 @@ export const formStyle = css`
     .replay span {
       display: none;
     }
-    [role="form"] > .opener {
+    .verbs > .opener {
       min-width: 2.5rem;
       margin-inline-end: -0.125rem;
     }
@@ -191,6 +195,47 @@ export const formStyle = css`
     .brief {
       font-size: 0.75rem;
     }
+  }
+  /* See form-wrap.ts. */
+  [role="form"][data-wraps] {
+    flex-wrap: wrap;
+    row-gap: 0.25rem;
+    height: auto;
+  }
+  [role="form"][data-wraps] > input {
+    max-width: calc(100% - 1.5rem);
+    padding-inline: 0.3125rem;
+  }
+  [data-wraps] :is(.verbs, .answer) {
+    display: flex;
+    align-items: center;
+    gap: inherit;
+  }
+  [data-wraps] .answer {
+    flex: 1 1 11rem;
+    min-width: 0;
+    min-height: 1.5rem;
+  }
+  [data-wraps] .verb[data-short] span {
+    display: none;
+  }
+  [data-wraps] .verb[data-short]::after {
+    content: attr(data-short);
+  }
+  [data-wraps] output b {
+    display: inline;
+  }
+  [data-wraps] .brief {
+    white-space: normal;
+  }
+  [data-wraps] [data-state="answered"] {
+    max-height: 6rem;
+    overflow-wrap: anywhere;
+  }
+  /* The button keeps its size for a finger, without making its line higher. */
+  [data-wraps] .answer button.replay:not(:disabled) {
+    margin-block: 0 calc(1.5rem - var(--_target));
+    padding-block: 0 calc(var(--_target) - 1.5rem);
   }
   /* With enlarged text on a phone, the controls fill the row, and the answer goes below them. */
   @container (max-width: 19rem) {

@@ -29,6 +29,7 @@ import { menuStyle } from "../ui/styles/menu.css.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { chooseTours, wantsTours } from "../ui/tour-setting.js";
 import { formStyle } from "./client-form.css.js";
+import { FormWrap } from "./form-wrap.js";
 import { type RequestState, requestState } from "./request-state.js";
 
 type Reads = ReadModeName | "as_set";
@@ -65,6 +66,7 @@ export class RaftClientForm extends Part {
     super();
     this.key = FIRST_KEY;
     this.reads = "as_set";
+    this.addController(new FormWrap(this));
   }
 
   override willUpdate(): void {
@@ -88,6 +90,13 @@ export class RaftClientForm extends Part {
     this.renderRoot.querySelector<HTMLElement>(".opener")?.focus({ preventScroll: true });
   }
 
+  setKey(key: string): void {
+    const field = this.#field("key");
+    field.value = key;
+    fitToText({ target: field });
+    this.key = key;
+  }
+
   /** Returns the put that the fields describe, and offers the next number. Without a key, asks for one. */
   takePut(): Operation | undefined {
     if (!this.#field("key").reportValidity()) {
@@ -105,6 +114,7 @@ export class RaftClientForm extends Part {
     const { key } = this;
     const request = this.#request();
     const put = () => this.#put();
+    const get = say(words.get_button, { key: datum(key) });
     const adjusted =
       (this.target ?? this.controller.requests.misledTo) !== undefined || this.reads !== "as_set";
     // A <form> would treat the menu's buttons as submit buttons.
@@ -117,15 +127,19 @@ export class RaftClientForm extends Part {
       <input name="value" aria-label=${controls.value} title=${controls.value} value="1"
         autocomplete="off" autocapitalize="off" spellcheck="false"
         @input=${this.#valueTyped} @keydown=${onEnter(put)} />
-      <button class="verb" title=${words.put_about} @click=${put}><span>${words.put_button}</span></button>
-      <button class="verb" title=${words.get_about} @click=${() => this.send({ get: { key } })}>
-        <span>${say(words.get_button, { key: datum(key) })}</span>
-      </button>
-      ${menu(words.more_requests, this.#more(request))}
-      ${request ? nothing : html`<span class="hint">${words.hint}</span>`}
-      ${request?.brief ? html`<span class="brief" aria-hidden="true">${request.brief}</span>` : nothing}
-      <output data-state=${request?.state ?? "none"} ${scrollable()}>${request?.text}</output>
-      ${request?.state === "answered" ? this.#replayButton() : nothing}
+      <div class="verbs">
+        <button class="verb" title=${words.put_about} @click=${put}><span>${words.put_button}</span></button>
+        <button class="verb" aria-label=${get} title=${words.get_about} data-short=${words.get_short} @click=${() => this.send({ get: { key } })}>
+          <span>${get}</span>
+        </button>
+        ${menu(words.more_requests, this.#more(request))}
+      </div>
+      <div class="answer">
+        ${request ? nothing : html`<span class="hint">${words.hint}</span>`}
+        ${request?.brief ? html`<span class="brief" aria-hidden="true">${request.brief}</span>` : nothing}
+        <output data-state=${request?.state ?? "none"} ${scrollable()}>${request?.text}</output>
+        ${request?.state === "answered" ? this.#replayButton() : nothing}
+      </div>
     </div>`;
   }
 
@@ -222,6 +236,7 @@ export class RaftClientForm extends Part {
 
   #valueTyped() {
     this.#counts = false;
+    this.requestUpdate();
   }
 
   #put() {
@@ -276,7 +291,7 @@ function keepKeys(event: KeyboardEvent): void {
 }
 
 /** Lets a field grow with its text, also where the browser can't do that by itself. */
-function fitToText({ target }: Event): void {
+function fitToText({ target }: Pick<Event, "target">): void {
   const { style, value } = target as HTMLInputElement;
   // A Chinese character is as wide as two digits.
   const wide = value.match(/[\u2e80-\ud7af\uff01-\uff60]/g)?.length ?? 0;

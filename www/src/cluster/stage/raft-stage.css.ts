@@ -57,6 +57,20 @@ export const stageStyles = css`
     border-color: var(--_accent);
     background: var(--_tint);
   }
+  /* See store-rows.ts. The canvas must show through, also with forced colours. */
+  .keys button,
+  .keys button:hover:not(:disabled) {
+    position: absolute;
+    min-height: 0;
+    padding: 0;
+    background: none;
+    border-color: var(--_accent);
+    outline-offset: -1px;
+    forced-color-adjust: none;
+  }
+  .keys button:not(:hover, :focus) {
+    opacity: 0;
+  }
   /* See partition-place.ts. */
   raft-partition {
     position: absolute;

@@ -36,6 +36,7 @@ import { PartitionPlace } from "./partition-place.js";
 import { expectedSize, placeholderScene } from "./placeholder.js";
 import { stageStyles } from "./raft-stage.css.js";
 import type { Item } from "./raft-stage-a11y.js";
+import { StoreRows } from "./store-rows.js";
 
 /** With reduced motion, the stage shows a series of still pictures, each for this long. */
 const STILL_MS = 500;
@@ -88,6 +89,7 @@ export class RaftStage extends Part {
   readonly #placePartition = () =>
     this.#stage && this.#partition.update(this.renderRoot, this.#stage);
   readonly #menu = new StageMenu(this);
+  readonly #storeRows = new StoreRows(this, (id, closed) => this.#menu.listKeys(id, closed));
   #swallowClick = false;
   readonly #logDrag = new LogDrag({
     stage: () => this.#stage,
@@ -243,6 +245,7 @@ export class RaftStage extends Part {
         state.inspected,
     });
 
+    this.#storeRows.follow(this.drawing?.storeList);
     // A message's menu needs the message's position, which is known only after drawing.
     if (state.opened && !this.renderRoot.querySelector("raft-action-menu")) {
       this.requestUpdate();
@@ -301,6 +304,7 @@ export class RaftStage extends Part {
         .values=${this.#values}
         @keydown=${this.#keydown}
       ></raft-stage-a11y>
+      ${this.#storeRows.render(this.#stage?.zoom)}
       <p class="unseen harm" aria-live="polite">${harm && harmText(harm)}</p>
       ${majorities ? html`<p class="unseen">${majoritiesText(majorities)}</p>` : nothing}
       ${overlays ? html`<p class="unseen">${overlays}</p>` : nothing}

@@ -32,6 +32,7 @@ export interface RequestForm {
   readonly key: string;
   /** The read mode for a get, or `undefined` if the cluster's settings decide. */
   readonly chosenReads: ReadMode | undefined;
+  setKey(key: string): void;
   /** Returns the put that the fields describe, unless they are invalid. */
   takePut(): Operation | undefined;
   /** Submits a request, and shows the reason if it is refused. */

@@ -3,6 +3,7 @@ import type { EntryView, ReplicaView, Simulation, View } from "../../../pkg/raft
 import { payloadOf } from "../../base/wasm/match.js";
 import { configurationOf, standingIn } from "../../base/wasm/membership.js";
 import { PERSON } from "../../base/wasm/person.js";
+import { clamp } from "../../picture/paint/layout.js";
 import { CALM_MS } from "../../picture/paint/logs/window.js";
 import type { KeyRow, StoresSummary, Version } from "../../picture/scene/stores.js";
 import type { DetailCache } from "../core/world/detail-cache.js";
@@ -17,6 +18,8 @@ const COMPARED_MAX = 1000;
 const ROWS_MAX = 32;
 /** The number of applied entries that are searched for recent keys, and after a bug for the past values. */
 const ENTRIES_BACK = { usual: 32, broken: 200 };
+/** The most entries that are read to get past the unapplied end of a log. */
+const UNAPPLIED_MAX = 200;
 
 /** Replicas that are known to have equal stores. */
 interface Group {
@@ -105,9 +108,9 @@ function groupsOf(world: Simulation, sorted: readonly ReplicaView[], readsAll: b
 }
 
 function lastApplied(world: Simulation, replica: ReplicaView, most: number): EntryView[] {
-  const count = Math.min(most, replica.last_applied);
-  const first = replica.last_applied - count + 1;
-  return Array.from({ length: count }, (_, at) => world.entry(replica.id, first + at) ?? []).flat();
+  const { id, log, last_applied: applied } = replica;
+  const count = most + clamp(0, log.last_index - applied, UNAPPLIED_MAX);
+  return world.replica(id, count).entries.filter(({ index }) => index <= applied);
 }
 
 /** `entries` are the last ones that the first group has applied. */

@@ -13,8 +13,8 @@ import { type Variables, variablesOf } from "./variables.js";
 
 export class StageMenu {
   readonly #host: RaftStage;
-  /** The replica whose keys are listed. */
-  #listed: number | undefined;
+  /** The replica whose keys are listed, and the function that returns the focus afterwards. */
+  #listed: { readonly id: number; readonly refocus: () => void } | undefined;
 
   constructor(host: RaftStage) {
     this.#host = host;
@@ -22,6 +22,12 @@ export class StageMenu {
 
   render(stage: Stage | undefined) {
     return html`${stage && this.#menu(stage)}${this.#store()}`;
+  }
+
+  /** Opens the table of a replica's keys. */
+  listKeys(id: number, refocus: () => void): void {
+    this.#listed = { id, refocus };
+    this.#host.requestUpdate();
   }
 
   /** Closes the menu if a press is outside it. */
@@ -82,7 +88,7 @@ export class StageMenu {
     const openers: Opener[] = [];
     if (subject.kind === "replica") {
       const open = () => {
-        this.#listed = subject.id;
+        this.listKeys(subject.id, () => this.#close(subject));
         controller.closeMenu();
       };
       openers.push({ label: words.all_keys, open });
@@ -104,14 +110,14 @@ export class StageMenu {
   }
 
   #store() {
-    const id = this.#listed;
-    if (id === undefined) {
+    if (!this.#listed) {
       return nothing;
     }
+    const { id, refocus } = this.#listed;
     const closed = () => {
       this.#listed = undefined;
       this.#host.requestUpdate();
-      this.#close({ kind: "replica", id });
+      refocus();
     };
     return html`<raft-store .controller=${this.#host.controller} .replica=${id} .closed=${closed}></raft-store>`;
   }

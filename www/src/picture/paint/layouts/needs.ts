@@ -8,6 +8,8 @@ export interface Needs {
   readonly order?: readonly number[] | undefined;
   readonly hasBoard?: boolean;
   readonly hasAxis?: boolean;
+  /** True if no client but the first is drawn. */
+  readonly hasLoneClient?: boolean;
   /** See `Layout.storeList`. */
   readonly hasStoreList?: boolean;
   /** True if a harm's evidence is drawn beside two replicas. */
@@ -26,6 +28,7 @@ export function needsOf(scene: Scene): Needs {
       0,
       ...scene.replicas.map(({ name, alias = name }) => (alias === name ? 0 : alias.length)),
     ),
+    hasLoneClient: scene.clients.slice(1).every(({ isHidden }) => isHidden),
     hasStoreList: scene.stores !== undefined,
     hasAxis: leases !== undefined,
     hasEvidence: harm?.against !== undefined && harm.against.replica !== harm.wrong?.replica,

@@ -34,7 +34,7 @@ export function planRing(
   count: number,
   clients: number,
   parts: StageParts,
-  { hasStoreList }: Needs = {},
+  { hasStoreList, hasLoneClient = false }: Needs = {},
 ): Layout {
   const common = { ...size, count, style: parts.style ?? DEFAULT_STYLE };
   if (!parts.ring) {
@@ -56,7 +56,14 @@ export function planRing(
     const tables = table && planIn(table, count, wanted);
     // A small ring has no room inside for the stamp of a harm.
     const banner = ring.w < STAMP_INSIDE_FROM ? tables?.logs?.footer : undefined;
-    return { ...common, ...seatAll(ring, count, clients), ...tables, field, gutter, banner };
+    return {
+      ...common,
+      ...seatAll(ring, count, clients, hasLoneClient),
+      ...tables,
+      field,
+      gutter,
+      banner,
+    };
   };
   if (hasStoreList && parts.stores) {
     const listed = arrange(count > LINKED_MAX || !parts.logs, planLogsAndList);
@@ -94,7 +101,7 @@ export function ringHeights(width: number, count: number, parts: StageParts) {
     : { least: ring + least, good: Math.min(RING_HEIGHTS.good, RING_FLATNESS * width) + good };
 }
 
-function hasLargeDiscs({ replicas }: Layout): boolean {
+function hasLargeDiscs({ replicas }: Pick<Layout, "replicas">): boolean {
   return (replicas[0]?.r ?? 0) >= STORE_RADIUS_MIN;
 }
 
@@ -140,14 +147,17 @@ function split(
 }
 
 /** Puts the clients into the corners above the ring, or on a shelf below it if they are too many. */
-function seatAll(area: Rect, count: number, clientCount: number) {
+function seatAll(area: Rect, count: number, clientCount: number, hasLoneClient: boolean) {
   const whole = seatReplicas(area, count);
   const corners = seatInCorners(area, whole.replicas);
   if (clientCount <= corners.length) {
     return { ...whole, clients: corners.slice(0, clientCount) };
   }
   const above = { ...area, h: area.h - shelfHeight(area.w, clientCount) };
-  return { ...seatReplicas(above, count), clients: seatOnShelf(area, clientCount) };
+  const shelved = { ...seatReplicas(above, count), clients: seatOnShelf(area, clientCount) };
+  // A shelf for clients that are not drawn must not cost the discs their stores.
+  const isTooCostly = hasLoneClient && hasLargeDiscs(whole) && !hasLargeDiscs(shelved);
+  return isTooCostly && corners.length > 0 ? { ...whole, clients: corners } : shelved;
 }
 
 function seatReplicas(area: Rect, count: number) {
