@@ -15,13 +15,12 @@ test("the logs of a crowd share rows, which stay as they are while requests come
   const rows = async () =>
     (await textsOf(cluster)).filter((text) => /^(R\d+|\d+ (in sync|crashed|behind))$/.test(text));
   const leader = await leaderOf(cluster);
-  // The second leader label belongs to the table of stores.
-  const calm = [`R${leader}`, "50 in sync", `R${leader}`];
+  const calm = [`R${leader}`, "50 in sync"];
   expect(await rows()).toEqual(calm);
   await call(cluster, (element) => element.play());
   for (let looks = 0; looks < 5; looks += 1) {
     // Each call of `rows` covers three frames. The labels must not change between frames.
-    expect([...new Set(await rows())]).toEqual(calm.slice(0, 2));
+    expect([...new Set(await rows())]).toEqual(calm);
   }
   await call(cluster, (element) => element.pause());
 
@@ -34,9 +33,7 @@ test("the logs of a crowd share rows, which stay as they are while requests come
     }
     controller.inspect({ kind: "replica", id: watched });
   }, others);
-  await expect
-    .poll(rows)
-    .toEqual([`R${leader}`, `R${others[0]}`, "47 in sync", "2 crashed", `R${leader}`]);
+  await expect.poll(rows).toEqual([`R${leader}`, `R${others[0]}`, "47 in sync", "2 crashed"]);
 
   // Screen readers get the same grouping.
   const entry = cluster
@@ -85,7 +82,9 @@ test("of a crowd's logs those that there was no room for are one press, or a tur
   // The leader stays on top for comparison, and the hidden rows are summarised.
   expect(after[0]).toBe(`R${leader}`);
   expect(after.some((text) => text.endsWith("others"))).toBe(true);
-  // After the last page of rows, the button returns to the first.
+  await cluster.getByRole("button", { name: "Other logs" }).click();
+  await expect.poll(labels).not.toEqual(after);
+  // After the third and last page of rows, the button returns to the first.
   await cluster.getByRole("button", { name: "Other logs" }).click();
   await expect.poll(labels).toEqual(before);
 

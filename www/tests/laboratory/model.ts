@@ -103,6 +103,7 @@ export class Laboratory extends Driver {
     requests.form = {
       key: "x",
       chosenReads: undefined,
+      setKey() {},
       takePut: () => ({ put: { key: "x", value: value() } }),
       send: (operation, target) => requests.submit(operation, { target }).catch(() => undefined),
     };

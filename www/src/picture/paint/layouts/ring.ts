@@ -26,6 +26,8 @@ const DISC_SHARES = [0.2, 0.2, 0.15, 0.14, 0.125, 0.117, 0.105, 0.097, 0.085, 0.
 const RADIUS = { good: 41, growth: 1.11, most: 70 };
 /** The most replicas whose discs can hold their stores on a phone. */
 const STORES_IN_DISCS_MAX = 5;
+/** Below the ring, tables of this height let the list show a key that differs, even if each text wraps. */
+const WITH_LIST_HEIGHT = 153;
 const OBLONG_MAX = 1.3;
 export const GUTTER = { width: 208, from: 1050 };
 
@@ -50,10 +52,10 @@ export function planRing(
   }
   const gutter =
     size.width >= GUTTER.from ? { x: 0, y: 0, w: GUTTER.width, h: size.height } : undefined;
-  const arrange = (stores: boolean, planIn: typeof planLogsAndList = planTables): Layout => {
+  const arrange = (stores: boolean, hasList = false): Layout => {
     const wanted = { ...parts, stores };
-    const { ring, table, field } = split(size, gutter?.w ?? 0, count, wanted);
-    const tables = table && planIn(table, count, wanted);
+    const { ring, table, field } = split(size, gutter?.w ?? 0, count, wanted, hasList);
+    const tables = table && (hasList ? planLogsAndList : planTables)(table, count, wanted);
     // A small ring has no room inside for the stamp of a harm.
     const banner = ring.w < STAMP_INSIDE_FROM ? tables?.logs?.footer : undefined;
     return {
@@ -66,7 +68,7 @@ export function planRing(
     };
   };
   if (hasStoreList && parts.stores) {
-    const listed = arrange(count > LINKED_MAX || !parts.logs, planLogsAndList);
+    const listed = arrange(count > LINKED_MAX || !parts.logs, true);
     if (listed.storeList) {
       return { ...listed, hasStoresInDiscs: count <= LINKED_MAX && hasLargeDiscs(listed) };
     }
@@ -111,6 +113,7 @@ function split(
   left: number,
   count: number,
   wanted: StageParts,
+  hasList: boolean,
 ): { ring: Rect; table?: Rect; field: Size } {
   const ringIn = (x: number, w: number, h: number) => ({
     ring: { x: x + RING_MARGIN, y: RING_MARGIN, w: w - 2 * RING_MARGIN, h: h - RING_MARGIN },
@@ -139,8 +142,13 @@ function split(
     count <= STORES_IN_DISCS_MAX
       ? height - ring
       : Math.min(height - ring, tablesHeight(count, wanted, "good"));
+  const forList = hasList ? Math.min(WITH_LIST_HEIGHT, height - RING_HEIGHTS.least) : 0;
   const h = Math.round(
-    clamp(tablesHeight(count, wanted, "least"), spare, tablesHeight(count, wanted, "roomy")),
+    clamp(
+      Math.max(forList, tablesHeight(count, wanted, "least")),
+      spare,
+      tablesHeight(count, wanted, "roomy"),
+    ),
   );
   const table = { x: left + MARGIN, y: height - h, w: width - left - 2 * MARGIN, h };
   return { ...ringIn(left, width - left, height - h), table };

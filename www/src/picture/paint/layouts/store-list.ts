@@ -48,7 +48,7 @@ function sideBySide(area: Rect, count: number, wanted: StageParts) {
         isNarrow: true,
         footer: { ...area, y: logs.area.y + logs.area.h, h: FOOTER },
       },
-      storeList: { ...logs.area, x: area.x + area.w - w, w, h: logs.area.h - 1 },
+      storeList: { x: area.x + area.w - w, y: area.y, w, h: logs.area.y + logs.area.h - area.y },
     }
   );
 }

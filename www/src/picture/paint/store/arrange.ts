@@ -18,10 +18,10 @@ const PITCH_MAX = 26;
 const LARGE_FROM = { w: 480, h: 200 };
 /** A key or value that is no wider than this many Chinese characters wraps before it is cut short. */
 const WHOLE = { key: 12, value: 16 };
-/** The shares of the width for a column of keys and for a long value. */
-const SHARES = { keys: 0.42, value: 0.45 };
-/** The shares of the width for a key and a value in a row that has no room to wrap. */
-const TIGHT = { key: 0.2, value: 0.25 };
+/** The shares of the width for the column of keys, for a long key and for a long value. */
+const SHARES = { keys: 0.42, key: 0.3, value: 0.45 };
+/** The share for a long key or value in a tight row, which also merges old values and shortens their holders. */
+const TIGHT_SHARE = 0.3;
 /** A key with more versions gets one line for each state. */
 const VERSIONS_MAX = 4;
 
@@ -135,10 +135,11 @@ class Arranger {
       const fitting = (mustStay ? [false, true] : [false])
         .map((isTight) => [...chosen, ...this.#drafts(row, isTight)])
         .find((drafts) => this.#flow(drafts).every(({ box }) => box.y + box.h <= bottom));
-      if (!fitting) {
+      if (fitting) {
+        chosen = fitting;
+      } else if (chosen.length > 0) {
         break;
       }
-      chosen = fitting;
     }
     return this.#flow(chosen);
   }
@@ -146,15 +147,17 @@ class Arranger {
   #drafts({ key, versions }: KeyRow, isTight: boolean): Draft[] {
     const { size, gap } = this.#measures;
     const room = this.#room;
-    const keyRoom = isTight ? TIGHT.key * room : WHOLE.key * size;
-    const valueRoom = isTight
-      ? TIGHT.value * room
-      : Math.max(WHOLE.value * size, SHARES.value * room);
-    const name = this.#piece("key", [valueText(key)], keyRoom);
+    const stored = (kind: "key" | "value", text: string | undefined) => {
+      const whole = this.#piece(kind, [valueText(text)]);
+      const most = isTight ? TIGHT_SHARE * room : Math.max(WHOLE[kind] * size, SHARES[kind] * room);
+      const isLong = whole.w >= Math.min(Math.floor(room), WHOLE[kind] * size + 1);
+      return isLong ? this.#piece(kind, [whole.text], most) : whole;
+    };
+    const name = stored("key", key);
     const [newest, ...older] = versions;
     const phrase = newKeyText(versions, this.#summary.total);
     if (newest && phrase) {
-      const value = this.#piece("value", [valueText(newest.value)], valueRoom);
+      const value = stored("value", newest.value);
       const holders = this.#piece("holders", [phrase]);
       if (name.w + value.w + holders.w + 2 * gap <= room) {
         return [{ key, versions: [newest, ...older], pieces: [name, value, holders] }];
@@ -165,7 +168,7 @@ class Arranger {
       const value =
         second || first.value === undefined
           ? this.#piece("absence", [second ? words.several_values : words.no_value])
-          : this.#piece("value", [valueText(first.value)], valueRoom);
+          : stored("value", first.value);
       const together = { ...first, holders: group.flatMap(({ holders }) => holders) };
       const forms = holderTexts(together, this.#summary);
       const rest = room - value.w - gap - (at === 0 ? name.w + gap : 0);
@@ -185,7 +188,8 @@ class Arranger {
     const valuesAt = Math.min(widest("key") + gap, SHARES.keys * room);
     const afterValues = valuesAt + widest("value", "absence") + gap;
     // Holders that have no room for a column end at the right edge.
-    const holdersAt = afterValues + widest("holders") <= room ? afterValues : room;
+    const spare = room - afterValues - widest("holders");
+    const holdersAt = spare >= 0 ? afterValues + Math.min(spare, gap) : room;
     let y = this.#area.y + heading;
     return drafts
       .toSorted((a, b) => KEY_ORDER(a.key, b.key) || Number(a.key > b.key) - Number(a.key < b.key))
