@@ -31,4 +31,5 @@ export {
   shippedTitles,
   start,
 } from "../../../pkg/raftarium.js";
-export { ClassGrading, CourseTable, describe, Node, Simulation } from "./core-classes.js";
+export { ClassGrading, CourseTable, Simulation } from "./core-classes.js";
+export { describe, Node } from "./node-class.js";

@@ -14,6 +14,10 @@ const REQUEST_FIELDS = new Set([
   "sequence",
 ]);
 
+/** `JSON.stringify` turns a `Uint8Array` into an object, of which `new Uint8Array` keeps nothing. */
+const JSON_ADVICE =
+  "To pass bytes through JSON, write Array.from(bytes), and read Uint8Array.from(array).";
+
 export function nodeError(
   message: string,
   code: NodeError["code"] = "argument",
@@ -43,18 +47,24 @@ export function copyVoters(voters: readonly number[]): number[] {
 
 export function copyStored(stored: unknown): Uint8Array[] {
   const records = copyArray("stored", stored ?? []);
-  return (
-    records?.map((record, place) => copyBytes(`stored[${place}]`, record, "record")) ?? [
-      copyBytes("stored", stored, "record"),
-    ]
-  );
+  if (!records) {
+    // One piece may be empty, like a new file.
+    return [copyBytes("stored", stored, "record")];
+  }
+  const copies = records.map((record, place) => copyBytes(`stored[${place}]`, record, "record"));
+  // A later write may be empty, but a node's first never is. The node would replace this disk.
+  if (copies.length > 0 && copies.every((record) => record.length === 0)) {
+    const problem = "every record is empty, so its bytes were lost; a new node takes an empty list";
+    throw nodeError(`stored: ${problem}. ${JSON_ADVICE}`, "record");
+  }
+  return copies;
 }
 
 /** `code` is the code of the error for bytes that are gone. */
 export function copyBytes(name: string, bytes: unknown, code: NodeError["code"]): Uint8Array {
   // Unlike `instanceof`, this getter accepts an array from another frame, and refuses a proxy.
   if (Reflect.get(Uint8Array.prototype, Symbol.toStringTag, bytes) !== "Uint8Array") {
-    throw nodeError(`${name}: must be a Uint8Array`);
+    throw nodeError(`${name}: must be a Uint8Array. ${JSON_ADVICE}`);
   }
   try {
     return new Uint8Array(bytes as Uint8Array);
