@@ -114,6 +114,7 @@ pub struct Step {
     pub so: Option<Goal>,
     /// The things that the step's text is about. They are outlined.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(target_family = "wasm", tsify(type = "StepSubject[]"))]
     pub about: Vec<Subject>,
     /// The panes that the page shows at this step, besides the ring of replicas.
     #[serde(default)]

@@ -13,7 +13,7 @@ export interface NodeOptions {
     seed?: number;
     /** The ticks between a leader's heartbeats. The default is 5. */
     heartbeat_ticks?: number;
-    /** The shortest election timeout, in ticks. The default is 15. */
+    /** The shortest election timeout, in ticks. It must be well above a round trip. The default is 15. */
     election_timeout_ticks_min?: number;
     /** The longest election timeout, in ticks. The default is 30. */
     election_timeout_ticks_max?: number;
@@ -70,17 +70,24 @@ export type NodeRequest =
     | ({ type: "get"; key: string } & Partial<NodeSession>)
     | (Exclude<NodeOperation, { type: "get" }> & NodeSession);
 
+/**
+ * A `Uint8Array` with an `ArrayBuffer` of its own, so that `fetch` and `Blob` take it. The buffer's
+ * type is left open, so that you can also make a `NodeWrite` from any `Uint8Array`.
+ */
+// @ts-ignore: Before TypeScript 5.7, `Uint8Array` has no parameter, and the first branch applies.
+export type NodeBytes = [unknown] extends [Uint8Array<any>] ? Uint8Array : Uint8Array<any>;
+
 /** A change to the disk. */
 export interface NodeWrite {
     /** One record. The bytes are empty if nothing has to be stored. */
-    bytes: Uint8Array;
+    bytes: NodeBytes;
     /** False if the record is to be appended. True if it replaces all earlier records, which must be atomic. */
     replaces: boolean;
 }
 
 /** The messages and replies that a confirmed write releases. */
 export interface NodeOutput {
-    messages: { to: number; bytes: Uint8Array }[];
+    messages: { to: number; bytes: NodeBytes }[];
     replies: NodeReply[];
 }
 
@@ -203,7 +210,7 @@ export interface NodeError extends Error {
     /**
      * - `argument`: an argument is invalid, and the message begins with its name. A call on a freed
      *   node or before `ready` has this code too.
-     * - `record`: the stored bytes are damaged or were transferred, or belong to another node or cluster.
+     * - `record`: the stored bytes are damaged, lost or transferred, or belong to another node or cluster.
      * - `message`: a message is damaged, or belongs to another node or cluster.
      * - `busy`: the node cannot take the request yet. The caller may try again later.
      * - `no_write`: there is no write to confirm.

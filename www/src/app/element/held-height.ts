@@ -10,7 +10,7 @@ import type { Observer } from "../../model/core/store.js";
 
 export class HeldHeight implements Observer {
   readonly #host: LitElement;
-  readonly #states: CustomStateSet;
+  readonly #states: Set<string>;
   #phase: "waiting" | "starting" | "running" = "waiting";
   #size = { width: 0, height: 0 };
   // Releasing changes the height, which an observer reports as an error within the same frame.
@@ -21,7 +21,7 @@ export class HeldHeight implements Observer {
     }
   });
 
-  constructor(host: LitElement, states: CustomStateSet) {
+  constructor(host: LitElement, states: Set<string>) {
     this.#host = host;
     this.#states = states;
   }

@@ -330,7 +330,7 @@ export class RaftStage extends Part {
   }
 
   /** The scene of the last frame, with the places at which it was drawn. */
-  get drawing() {
+  get drawing(): Stage["drawing"] | undefined {
     return this.#stage?.drawing;
   }
 

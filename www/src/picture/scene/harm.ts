@@ -7,7 +7,22 @@ import { replicaName } from "../../base/text/names.js";
 import { joined, say } from "../../base/text/say.js";
 import { PERSON } from "../../base/wasm/person.js";
 
-export type HarmKind = keyof typeof words.titles;
+/** The keys of `words.titles`. They are listed, because the npm package's types cannot import that file. */
+export type HarmKind =
+  | "two_leaders"
+  | "two_votes"
+  | "disagree"
+  | "saved_lost"
+  | "committed_lost"
+  | "entry_lost"
+  | "stale_read"
+  | "applied_twice"
+  | "no_majority"
+  | "not_on_disk"
+  | "not_loaded"
+  | "stalled"
+  | "broken"
+  | "two_majorities";
 
 /** A fact about one replica that is evidence of a harm. */
 export interface Evidence {

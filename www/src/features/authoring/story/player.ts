@@ -8,7 +8,7 @@ import { unsafeHTML } from "lit/directives/unsafe-html.js";
 import logs from "../../../../../src/text/en/logs.json" with { type: "json" };
 import words from "../../../../../src/text/en/story-player.json" with { type: "json" };
 import { say } from "../../../base/text/say.js";
-import { STORY_CORE } from "../../../base/wasm/stories.js";
+import { STORY_CORE, type StoryOptions } from "../../../base/wasm/stories.js";
 import { definePart } from "../../../cluster/ui/define.js";
 import { download } from "../../../cluster/ui/files/download.js";
 import { Printout } from "../../../cluster/ui/printout.js";
@@ -84,7 +84,7 @@ export class StoryPlayer extends LitElement implements StoryActions {
     return this.#story.range;
   }
 
-  get options() {
+  get options(): StoryOptions {
     return this.#story.options;
   }
 

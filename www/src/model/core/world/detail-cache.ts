@@ -56,7 +56,7 @@ export class DetailCache {
     return this.#detail("logs", events, (world) => world.logs());
   }
 
-  logWindow({ events }: View, first: number, count: number) {
+  logWindow({ events }: View, first: number, count: number): Float64Array {
     // Log windows are large, so all of them are dropped at the next event.
     const windows = this.#detail("windows", events, () => new Map<string, Float64Array>());
     const key = `${first} ${count}`;
