@@ -34,7 +34,7 @@ export default defineConfig(({ mode }) => ({
     words(),
     languages("site"),
     firstPicture(),
-    examplePage(),
+    examplePage(mode !== "one-core"),
     laterJudge(),
     restOfSite(),
     // The first tier of checks has only the modules that `cargo xtask serve` builds.

@@ -43,7 +43,7 @@ export function checkPromisedExports(site, tsc, run) {
   checkPins(join(site, "node_modules/raftarium"));
 
   writeFileSync(join(site, "promised.mts"), program());
-  const options = ["--ignoreConfig", "--strict", "--skipLibCheck", "--target", "ES2022", "promised.mts"];
+  const options = ["--ignoreConfig", "--strict", "--skipDefaultLibCheck", "--target", "ES2022", "promised.mts"];
   // The core has one declaration file and one module for Node, and another pair for browsers.
   run(site, tsc, ...options, "--module", "NodeNext", "--noEmit");
   run(site, tsc, ...options, "--module", "ESNext", "--moduleResolution", "Bundler", "--verbatimModuleSyntax");

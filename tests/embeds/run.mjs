@@ -340,6 +340,7 @@ const SYSTEMS = {
   },
   // The store's `Node` and its examples, from the npm archive in an empty folder.
   store: {
+    needs: "node",
     build(site) {
       installPackage(site);
       checkStore(site, run);
@@ -705,12 +706,14 @@ async function worksInJupyterLab(browser, address) {
 async function worksInOlderDevelopmentServer(browser, site) {
   const { createServer, version } = await import(pathToFileURL(join(work, "node_modules/vitepress/node_modules/vite/dist/node/index.js")));
   assert.ok(Number.parseInt(version) < 8);
-  writeFileSync(join(site, "main.js"), 'import "raftarium"; import * as core from "raftarium/core"; globalThis.core = core;');
+  const imports = 'import "raftarium"; import * as core from "raftarium/core"; import * as store from "raftarium/node";';
+  writeFileSync(join(site, "main.js"), `${imports} Object.assign(globalThis, { core, store });`);
   const server = await createServer({ root: site, logLevel: "error", server: { host: "127.0.0.1", port: 0, watch: null } });
   try {
     await server.listen();
     const { page } = await open(browser, server.resolvedUrls.local[0]);
-    await page.evaluate(() => core.ready());
+    await page.evaluate(() => Promise.all([core.ready(), store.ready()]));
+    assert.equal(await page.evaluate(() => new store.Node({ cluster: "test", id: 4, voters: [4] }).status().id), 4);
     assert.equal(await page.evaluate(() => new core.Simulation('{"replicas":3}', 7).view().replicas.length), 3);
     await answers(page, "the development server");
     await page.close();

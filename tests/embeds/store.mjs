@@ -10,28 +10,34 @@ import { useStoreExample } from "../../www/tests/store-example.mjs";
 
 const inCheckout = (/** @type {string} */ path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 
+/** @typedef {(cwd: string, program: string, ...args: string[]) => void} Run Runs a program, and throws if it fails. */
+
 /**
  * @param {string} site
- * @param {(cwd: string, program: string, ...args: string[]) => void} run Runs a program, and throws if it fails.
+ * @param {Run} run
  */
 export function checkStore(site, run) {
   const examples = join(site, "node_modules/raftarium/examples");
   const lines = readFileSync(join(examples, "store/store.js"), "utf8").trimEnd().split("\n");
   assert.ok(lines.length <= 200, "the page's script has at most 200 lines");
   run(site, execPath, "api.test.mjs");
+  run(site, execPath, "--conditions=core", "api.test.mjs");
   run(site, execPath, "isolation.test.mjs");
   run(site, execPath, "--allow-natives-syntax", "--no-concurrent-recompilation", "deoptimise.test.mjs");
+  cpSync(inCheckout("www/src/features/grading/ready/two-links.json"), join(site, "exercise.json"));
+  run(site, execPath, "proxy.test.mjs");
+  writeFileSync(join(site, "timeouts.mjs"), `export ${blockWith("library.md", "const timeouts")}`);
+  run(site, execPath, "cluster.test.mjs");
 
-  const [, program = ""] = /```js\n(.*?)```/s.exec(readFileSync(inCheckout("docs/src/library.md"), "utf8")) ?? [];
+  const program = blockWith("library.md", "function ask");
   assert.ok(program.trimEnd().split("\n").length <= 30, "the manual's store has at most 30 lines");
   writeFileSync(join(site, "manual.mjs"), program);
-  const printed = execFileSync(execPath, ["manual.mjs"], { cwd: site, encoding: "utf8", timeout: 120_000 });
-  assert.equal(printed, "ok\ntrue\n2\n");
+  for (const script of ["manual.mjs", bundleWithEsbuild(site, run, program)]) {
+    assert.equal(execFileSync(execPath, [script], { cwd: site, encoding: "utf8", timeout: 120_000 }), "ok\ntrue\n2\n");
+  }
 
   cpSync(join(examples, "replica.mjs"), join(site, "replica.mjs"));
-  const types = ["--types", "node", "--typeRoots", inCheckout("www/node_modules/@types")];
-  const options = "--ignoreConfig --strict --skipLibCheck --allowJs --checkJs --noEmit --module NodeNext".split(" ");
-  run(site, inCheckout("www/node_modules/.bin/tsc"), ...options, ...types, "api.test.mjs", "replica.mjs");
+  checkTypes(site, run);
 
   assert.ok(env.RAFTARIUM_PROGRAM, "`cargo xtask test embeds` sets RAFTARIUM_PROGRAM");
   const judge = "judge --strict --lock-step --seed 1 --wait 60 --report run.html --".split(" ");
@@ -59,6 +65,45 @@ export async function checkStoreInBrowser(browser, address, picture) {
     `${address}worker.js`,
   );
   assert.equal(status, "ok");
+  // The recipe for esbuild also works in a page, and for the core.
+  await page.evaluate((script) => import(script).then(() => {}), `${address}out/core.js`);
   assert.deepEqual(errors, []);
   await page.close();
+}
+
+/** Returns the first code block of a page of the manual that contains `words`. @type {(page: string, words: string) => string} */
+function blockWith(page, words) {
+  const blocks = readFileSync(inCheckout(`docs/src/${page}`), "utf8").matchAll(/```\w+\n(.*?)```/gs);
+  return [...blocks].find(([, code]) => code.includes(words))?.[1] ?? assert.fail(`${page} has no block with ${words}`);
+}
+
+/**
+ * Bundles the guide's program by the manual's recipe, once for each module. Returns the path of the first bundle.
+ *
+ * @type {(site: string, run: Run, program: string) => string}
+ */
+function bundleWithEsbuild(site, run, program) {
+  const main = blockWith("node.md", "ready(wasm)") + program.slice(program.indexOf("const voters"));
+  writeFileSync(join(site, "main.js"), main);
+  writeFileSync(join(site, "core.js"), main.replace("raftarium/node", "raftarium/core").replace("-node_bg", "_bg"));
+  const [, , ...options] = blockWith("node.md", "npx esbuild").trim().split(" ");
+  // VitePress brings esbuild and Vue.
+  run(site, join(site, "../node_modules/vitepress/node_modules/.bin/esbuild"), ...options, "core.js");
+  return "out/main.js";
+}
+
+/** Compiles the package's declarations too, for a server, for a page, and with TypeScript 5.4. @type {(site: string, run: Run) => void} */
+function checkTypes(site, run) {
+  const tsc = inCheckout("www/node_modules/.bin/tsc");
+  const olderTsc = inCheckout("www/node_modules/@custom-elements-manifest/analyzer/node_modules/typescript/bin/tsc");
+  const writeProject = (/** @type {string[]} */ files, /** @type {object} */ options) => {
+    const compilerOptions = { strict: true, noEmit: true, target: "ES2022", skipDefaultLibCheck: true, ...options };
+    writeFileSync(join(site, "tsconfig.json"), JSON.stringify({ files, compilerOptions }));
+  };
+  const withoutDom = { lib: ["ES2022"], types: ["node"], typeRoots: [inCheckout("www/node_modules/@types")] };
+  writeProject(["api.test.mjs", "replica.mjs"], { module: "NodeNext", checkJs: true, ...withoutDom });
+  run(site, tsc);
+  writeProject(["types.ts"], { module: "ESNext", moduleResolution: "Bundler", types: [] });
+  run(site, tsc);
+  run(site, execPath, olderTsc);
 }

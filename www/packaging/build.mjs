@@ -3,13 +3,14 @@
 //
 //     node packaging/build.mjs FOLDER
 
-import { copyFileSync, cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { argv, env } from "node:process";
 import { fileURLToPath } from "node:url";
 import { build } from "vite";
 import { repositoryFields } from "./archives/repository.mjs";
 import { BYTE_ORDER_MARK, CONSTANTS } from "./constants.mjs";
+import { portableDeclarations } from "./declarations.mjs";
 import { putCoreAndExample } from "./example.mjs";
 import { firstPicture } from "./first-picture.mjs";
 import { languageCodes } from "./languages/catalogue.mjs";
@@ -18,6 +19,7 @@ import { putLight } from "./light.mjs";
 import { putNodeTools } from "./node-tools.mjs";
 import { oneFile, wasmGiven, wasmInside, workersInside } from "./plugins.mjs";
 import { script, wasmBeside } from "./script.mjs";
+import { putOtherStoreEntries } from "./store.mjs";
 import { words } from "./words.mjs";
 
 const www = fileURLToPath(new URL("..", import.meta.url));
@@ -79,10 +81,15 @@ copyFileSync(join(folder, "raftarium.js"), join(npm, "standalone.js"));
 await putCoreAndExample(npm);
 await script("src/app/embed/core.inline.ts", "core.inline.js", "es", [wasmInside()], npm);
 await script("src/app/embed/core.node.ts", "core.node.js", "es", [wasmBeside()], npm);
+await putOtherStoreEntries(npm);
 await putNodeTools(npm);
 copyFileSync(join(www, "../examples/replica.mjs"), join(npm, "examples/replica.mjs"));
 copyFileSync(join(www, "packaging/README.md"), join(npm, "README.md"));
-cpSync(join(www, "pkg/raftarium.d.ts"), join(npm, "types/pkg/raftarium.d.ts"));
+mkdirSync(join(npm, "types/pkg"), { recursive: true });
+writeFileSync(
+  join(npm, "types/pkg/raftarium.d.ts"),
+  portableDeclarations(readFileSync(join(www, "pkg/raftarium.d.ts"), "utf8")),
+);
 
 const languageFiles = languageCodes().map((code) => {
   const name = `./raftarium.${code}.js`;
@@ -126,6 +133,14 @@ writeFileSync(
           node: { types: types("core.node"), default: "./core.node.js" },
           default: { types: types("core"), development: "./core.inline.js", default: "./core.js" },
         },
+        "./node": {
+          node: { types: types("node.node"), default: "./raftarium-node.node.js" },
+          default: {
+            types: types("node"),
+            development: "./raftarium-node.inline.js",
+            default: "./raftarium-node.js",
+          },
+        },
         "./markdown-it": {
           types: "./types/src/app/notes/markdown-it.d.ts",
           default: "./markdown-it.js",
@@ -134,6 +149,7 @@ writeFileSync(
           languageFiles.map((name) => [name, { types: LANGUAGE_TYPES, default: name }]),
         ),
         "./raftarium_bg.wasm": "./raftarium_bg.wasm",
+        "./raftarium-node_bg.wasm": "./raftarium-node_bg.wasm",
         "./custom-elements.json": "./custom-elements.json",
         "./package.json": "./package.json",
       },

@@ -1,25 +1,31 @@
-// Puts `examples/store` and the core that it imports into the site and into the npm package. Both
-// have the same layout, so the example is copied unchanged.
+// Puts `raftarium/core`, `raftarium/node` and `examples/store` into the site and into the npm package.
+// Both have the same layout, so the example is copied unchanged.
 
-import { copyFileSync, cpSync, readFileSync } from "node:fs";
+import { copyFileSync, cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { script, wasmBeside } from "./script.mjs";
+import { putStore } from "./store.mjs";
 
 const EXAMPLE = new URL("../../examples/store/", import.meta.url);
 
-/** @param {string} folder */
-export async function putCoreAndExample(folder) {
+/**
+ * @param {string} folder
+ * @param {boolean} isSplit False to use the core for the store too, as `cargo xtask serve` builds no other module.
+ */
+export async function putCoreAndExample(folder, isSplit = true) {
   await script("src/app/embed/core.ts", "core.js", "es", [wasmBeside()], folder);
   const wasm = "raftarium_bg.wasm";
   copyFileSync(new URL(`../pkg/${wasm}`, import.meta.url), join(folder, wasm));
+  if (isSplit) await putStore(folder);
+  else writeFileSync(join(folder, "raftarium-node.js"), 'export * from "./core.js";\n');
   cpSync(EXAMPLE, join(folder, "examples/store"), { recursive: true });
 }
 
 /** Returns the plugin that adds the example to the site. @returns {import("vite").Plugin} */
-export function examplePage() {
+export function examplePage(isSplit = true) {
   return {
     name: "raftarium:example-page",
-    writeBundle: ({ dir }) => putCoreAndExample(dir ?? "dist"),
+    writeBundle: ({ dir }) => putCoreAndExample(dir ?? "dist", isSplit),
     configureServer({ middlewares }) {
       middlewares.use(serveExample);
     },
@@ -33,17 +39,19 @@ export function examplePage() {
  */
 function serveExample({ url = "" }, response, next) {
   const read = (/** @type {string} */ name) => readFileSync(new URL(name, EXAMPLE), "utf8");
-  const send = (/** @type {string} */ type, /** @type {string} */ text) =>
+  const send = (/** @type {string} */ type, /** @type {string} */ text) => {
     response.writeHead(200, { "content-type": `${type}; charset=utf-8` }).end(text);
+  };
   switch (url.split("?")[0]) {
     case "/examples/store":
-      return response.writeHead(302, { location: "/examples/store/" }).end();
+      response.writeHead(302, { location: "/examples/store/" }).end();
+      return;
     case "/examples/store/":
     case "/examples/store/index.html":
       // Nothing is bundled here, so the import map gets the source, which runs on the core.
       return send(
         "text/html",
-        read("index.html").replace("../../core.js", "/src/app/embed/core.ts"),
+        read("index.html").replace("../../raftarium-node.js", "/src/app/embed/node.ts"),
       );
     case "/examples/store/store.js":
       return send("text/javascript", read("store.js"));

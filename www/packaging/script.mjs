@@ -45,7 +45,7 @@ export async function script(entry, file, format, plugins, into) {
       assetsInlineLimit: 0,
       lib: { entry: join(www, entry), formats: [format], fileName: () => file, name: "raftarium" },
       rolldownOptions: {
-        external: format === "es" ? [/^lit($|\/)/, /^node:/, /raftarium_bg\.wasm/] : [],
+        external: format === "es" ? [/^lit($|\/)/, /^node:/, /raftarium(-node)?_bg\.wasm/] : [],
         output: { codeSplitting: false },
       },
     },
@@ -66,26 +66,23 @@ function markEncoding() {
 }
 
 /**
- * Returns a plugin that makes the script load the core from `raftarium_bg.wasm` in its own folder.
+ * Returns a plugin that makes the script load its wasm module from `file` in its own folder.
  *
  * @returns {import("vite").Plugin}
  */
-export function wasmBeside() {
+export function wasmBeside(file = "raftarium_bg.wasm") {
   return {
     name: "raftarium-wasm-beside",
     enforce: "pre",
     transform(code, id) {
-      if (!/\/(pkg\/raftarium\.js|wasm-source\.ts)$/.test(id)) return undefined;
+      if (!/\/(pkg\/raftarium(-node)?\.js|wasm-source\.ts)$/.test(id)) return undefined;
       // Hide the URL from Vite, which would copy the file under another name. Copying is left to
       // the user's own bundler.
-      const address = /new URL\((['"])[^'"]*raftarium_bg\.wasm\1, import\.meta\.url\)/;
+      const address = /new URL\((['"])[^'"]*_bg\.wasm\1, import\.meta\.url\)/;
       return code.replace(address, "__RAFTARIUM_WASM__");
     },
     renderChunk(code) {
-      return code.replaceAll(
-        "__RAFTARIUM_WASM__",
-        'new URL("./raftarium_bg.wasm", import.meta.url)',
-      );
+      return code.replaceAll("__RAFTARIUM_WASM__", `new URL("./${file}", import.meta.url)`);
     },
   };
 }

@@ -9,3 +9,9 @@ declare module "virtual:raftarium-judge" {
   const packed: { judge: string; interpreter: string };
   export default packed;
 }
+
+/** The module of `raftarium/node`, in base64. */
+declare module "virtual:raftarium-node" {
+  const base64: string;
+  export default base64;
+}

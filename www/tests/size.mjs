@@ -1,4 +1,4 @@
-// Checks the compressed sizes of six first visits and of `raftarium.js` against
+// Checks the compressed sizes of six first visits, `raftarium.js` and `raftarium/node` against
 // `packaging/limits.json`. The argument is the folder of the files for embedding.
 //
 //     cargo xtask test size
@@ -51,3 +51,6 @@ await browser.close();
 server.close();
 const script = readFileSync(join(process.argv[2] ?? "", "raftarium.js"));
 check("raftarium.js", gzipSync(script, { level: 9 }).length);
+const sizeOf = (/** @type {string} */ name) =>
+  gzipSync(readFileSync(join(DIST, name)), { level: 9 }).length;
+check("raftarium/node", sizeOf("raftarium-node.js") + sizeOf("raftarium-node_bg.wasm"));

@@ -33,18 +33,25 @@ export async function useStoreExample(page, address) {
     }, selector);
   /** Writes a value of x, and returns the id of the leader. @param {string} value */
   const write = async (value) => {
-    await until("#write", "aria-disabled", /false/);
+    await until("#put", "aria-disabled", /false/);
     await page.evaluate((value) => {
       document.querySelector("[name=value]")?.setAttribute("value", value);
     }, value);
-    await click("#write");
+    await click("#put");
     return (await until("output", "text", new RegExp(`R(\\d) has committed x = ${value}`)))[1];
+  };
+  /** Reads x, and returns the id of the leader. @param {string} answer */
+  const read = async (answer) => {
+    await until("#get", "aria-disabled", /false/);
+    await click("#get");
+    return (await until("output", "text", new RegExp(`R(\\d) answers: x ${answer}`)))[1];
   };
   /** @param {string} value */
   const allHold = (value) =>
     until("canvas", "aria-label", new RegExp(`^(R\\d [a-z-]+: x = ${value}(; |$)){3}`));
 
   await page.goto(address);
+  await read("has no value");
   const leader = await write("one");
   await click(`#power-${leader}`);
   await until("canvas", "aria-label", new RegExp(`R${leader} crashed`));
@@ -57,7 +64,11 @@ export async function useStoreExample(page, address) {
 
   await page.reload();
   await allHold("four");
+  const cut = await read("= four");
+  await click(`#link-${cut}`);
   // The reloaded client must not be mistaken for a retry of the earlier one.
-  await write("five");
+  assert.notEqual(await write("five"), cut);
+  await until("canvas", "aria-label", new RegExp(`R${cut} [a-z-]+, cut off: x = four`));
+  await click(`#link-${cut}`);
   await allHold("five");
 }

@@ -101,6 +101,12 @@ const TABLES: Module = Module {
     name: "tables",
 };
 
+/// The part of the core that `raftarium/node` needs: the store alone.
+const NODE: Module = Module {
+    package: "raftarium-wasm-node",
+    name: "raftarium-node",
+};
+
 /// The adapters for course notes, which only Node.js loads.
 const NOTES: Module = Module {
     package: "raftarium-wasm-notes",
@@ -156,9 +162,10 @@ fn make(build: &Build) -> Outcome {
         // The light modules compile the root crate again, with other features. `serve` uses the core in their place.
         if build.is_shipped {
             // The judge is already built. Naming it keeps the features of all other crates, so they are reused.
-            let modules = [&PLAYER, &STORIES, &TABLES, &NOTES, &JUDGE];
+            let modules = [&PLAYER, &STORIES, &TABLES, &NODE, &NOTES, &JUDGE];
             run(&mut compile(&modules, build)?)?;
             finish(&NOTES, build)?;
+            finish(&NODE, build)?;
             finish(&TABLES, build)?;
             finish(&STORIES, build)?;
             finish(&PLAYER, build)?;

@@ -1,9 +1,10 @@
-// Tests the boundary of `Node`: its requests, replies, views and errors.
+// Tests the boundary of `Node`: its requests, replies, views and errors. `#store` is `raftarium/node`, or
+// `raftarium/core` with `--conditions=core`.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { runInNewContext } from "node:vm";
-import { describe, Node, ready } from "raftarium/core";
+import { describe, Node, ready } from "#store";
 
 await ready();
 const OPTIONS = { cluster: "test", id: 1, voters: [1], seed: 1, snapshot_entries: 4, store_bytes_max: 20, answer_bytes_max: 4 };
@@ -42,7 +43,7 @@ function cluster(ids) {
 test("each kind of request gets its reply, and a restart finds the store", () => {
   const { nodes: [node], records, run } = cluster([1]);
   const reason = "the client has used higher numbers; send new writes in next_session";
-  /** @type {[import("raftarium/core").NodeRequest, object][]} */
+  /** @type {[import("#store").NodeRequest, object][]} */
   const cases = [
     [{ type: "get", key: "é" }, { value: null }],
     [{ type: "cas", key: "é", expected: null, value: "😀", client: 1, sequence: 1 }, { swapped: true }],
@@ -128,6 +129,34 @@ test("bad arguments and bytes throw an error that names the cause, and change no
   const small = new Node({ ...OPTIONS, requests_max: 1 });
   small.request({ type: "get", key: "x" });
   assert.throws(() => small.request({ type: "get", key: "x" }), { name: "NodeError", code: "busy" });
+});
+
+test("records that have lost their bytes are refused, with advice that works", () => {
+  const { nodes: [node], records } = cluster([1]);
+  /** @type {(value: unknown[]) => number[][]} */
+  const throughJson = (value) => JSON.parse(JSON.stringify(value));
+  const message = /Array\.from\(bytes\)/;
+  assert.throws(() => new Node(OPTIONS, JSON.parse(JSON.stringify(records))), { code: "argument", message });
+  const emptied = throughJson(records).map((record) => new Uint8Array(record));
+  for (const lost of [emptied, [new Uint8Array()], [new Uint8Array(), new Uint8Array()]]) {
+    assert.throws(() => new Node(OPTIONS, lost), { name: "NodeError", code: "record", message });
+  }
+  const kept = throughJson(records.map((bytes) => Array.from(bytes))).map((array) => Uint8Array.from(array));
+  // A driver may also save the empty writes.
+  assert.deepEqual(new Node(OPTIONS, [...kept, new Uint8Array()]).view().log, node.view().log);
+  for (const fresh of [undefined, null, [], new Uint8Array()]) assert.equal(new Node(OPTIONS, fresh).status().term, 0);
+});
+
+test("the error for an unknown option lists all options", () => {
+  /** @type {Required<import("#store").NodeOptions>} */
+  const all = {
+    ...{ cluster: "test", id: 1, voters: [1], seed: 1 },
+    ...{ heartbeat_ticks: 1, election_timeout_ticks_min: 5, election_timeout_ticks_max: 9, snapshot_entries: 9 },
+    ...{ requests_max: 9, key_bytes_max: 9, value_bytes_max: 9, store_bytes_max: 99, answer_bytes_max: 99 },
+  };
+  const guessed = { ...all, electionTimeout: 9 };
+  const message = `electionTimeout: there is no such option; the options are ${Object.keys(all).join(", ")}`;
+  assert.throws(() => new Node(guessed), { code: "argument", message });
 });
 
 test("used numbers and a failed cas without room are refused, and harmless fields are not", () => {

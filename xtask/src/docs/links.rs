@@ -50,6 +50,8 @@ const SITE: &[&str] = &[
     "../?scenario=first-election",
     "../examples/store/",
     "../raftarium-light.zip",
+    "../raftarium-node.js",
+    "../raftarium-node_bg.wasm",
     "../replica.py",
 ];
 

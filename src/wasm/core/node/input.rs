@@ -2,12 +2,17 @@
 //! them into plain objects and arrays, so reading them never throws.
 
 use js_sys::{Array, JsString, Object, Reflect};
-use raftarium::kv::node::{ID_MAX, NodeConfig};
-use raftarium::kv::{ClientId, Command, Operation};
-use raftarium::raft::{NUMBER_MAX, ReplicaId};
+use raftarium_raft::kv::node::{ID_MAX, NodeConfig};
+use raftarium_raft::kv::{ClientId, Command, Operation};
+use raftarium_raft::{NUMBER_MAX, ReplicaId};
 use wasm_bindgen::prelude::*;
 
 use super::output::{number, throw};
+
+/// `tests/embeds/store/api.test.mjs` compares these names with those of `NodeOptions`.
+const OPTION_NAMES: &str = "cluster, id, voters, seed, heartbeat_ticks, election_timeout_ticks_min, \
+    election_timeout_ticks_max, snapshot_entries, requests_max, key_bytes_max, value_bytes_max, \
+    store_bytes_max, answer_bytes_max";
 
 #[wasm_bindgen]
 extern "C" {
@@ -60,7 +65,10 @@ pub(super) fn options(options: &JsValue) -> Result<Options, JsValue> {
             "value_bytes_max" => config.value_bytes_max = count()?,
             "store_bytes_max" => config.store_bytes_max = count()?,
             "answer_bytes_max" => config.answer_bytes_max = count()?,
-            _ => return Err(invalid(&name, "there is no such option")),
+            _ => {
+                let problem = format!("there is no such option; the options are {OPTION_NAMES}");
+                return Err(invalid(&name, &problem));
+            }
         }
     }
     // Election timeouts need no secure randomness, and Node.js 18 has no global `crypto`.

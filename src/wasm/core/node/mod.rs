@@ -7,7 +7,7 @@ mod input;
 mod output;
 
 use js_sys::Uint8Array;
-use raftarium::kv::{self, node};
+use raftarium_raft::kv::{self, node};
 use wasm_bindgen::prelude::*;
 
 use output::error;
@@ -15,7 +15,7 @@ use output::error;
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &str = include_str!("types.d.ts");
 
-/// The base class of the `Node` in `raftarium/core`, which guards its calls.
+/// The base class of the `Node` in `raftarium/node` and `raftarium/core`, which guards its calls.
 #[wasm_bindgen]
 pub struct Node {
     node: kv::Node,

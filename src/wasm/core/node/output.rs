@@ -1,9 +1,9 @@
 //! Turns a node's results and errors into the plain data of `types.d.ts`.
 
 use js_sys::{Array, Error, JSON, Object, Uint8Array};
-use raftarium::kv::node::{DiskWrite, NodeError, Outcome, Output, Reply};
-use raftarium::kv::{Answer, Logged, Node, Operation};
-use raftarium::raft::{Body, Entry, Message, Payload, ReplicaId, StartError, VotePurpose};
+use raftarium_raft::kv::node::{DiskWrite, NodeError, Outcome, Output, Reply};
+use raftarium_raft::kv::{Answer, Logged, Node, Operation};
+use raftarium_raft::{Body, Entry, Message, Payload, ReplicaId, StartError, VotePurpose};
 use serde_json::{Value, json};
 use wasm_bindgen::prelude::*;
 
