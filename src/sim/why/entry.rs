@@ -3,7 +3,8 @@
 //! An entry is committed once any leader has committed it, and stays so even if every replica forgets that in a
 //! crash. The checkers remember it. A replica's commit index says only what that replica knows.
 
-use raftarium_raft::{CommitDecision, Decision, LogIndex, Position, ReplicaId, Term};
+use raftarium_raft::kv::Logged;
+use raftarium_raft::{CommitDecision, Decision, LogIndex, Payload, Position, ReplicaId, Term};
 use raftarium_sentence::{Text, sentence};
 
 use super::counting::{self, on_the_way};
@@ -15,6 +16,9 @@ use crate::server::{Server, Volatile};
 use crate::text::{as_sentence, seconds};
 use crate::view::Status;
 use crate::world::World;
+
+/// The number of earlier entries that are searched for the request that an entry repeats.
+const REPEATS_BACK: u64 = 1000;
 
 /// The state of an entry in the whole cluster.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -102,8 +106,25 @@ pub(super) fn why(world: &World, server: &Server, index: LogIndex) -> Explanatio
         Some(leader) => counting::why(world, replica, leader, index),
         None => at_follower(world, server, Position { term, index }, fate),
     }
-    .after(verdict)
+    .after(verdict.then(repeat(server, index).unwrap_or_default()))
     .from(Trail::Appended { replica: id, index })
+}
+
+/// Returns a remark if an earlier entry holds the same request, because the store then skips this one (thesis §6.3).
+fn repeat(server: &Server, index: LogIndex) -> Option<Text> {
+    // A store with a bug may have applied both.
+    if server.flaws().any_ever() {
+        return None;
+    }
+    let command_at = |index| match &server.log().get(index)?.payload {
+        Payload::Command(bytes) => Logged::decode(bytes).ok().map(|logged| logged.command),
+        _ => None,
+    };
+    let command = command_at(index)?;
+    let first = (index.0.saturating_sub(REPEATS_BACK).max(1)..index.0)
+        .map(LogIndex)
+        .find(|&earlier| command_at(earlier).as_ref() == Some(&command))?;
+    Some(sentence!(entry_repeats, index, first))
 }
 
 /// Returns the last index that a replica's snapshot covers. The log may keep some of these entries too.
@@ -140,7 +161,9 @@ fn absent(world: &World, server: &Server, index: LogIndex) -> Explanation {
 fn known(server: &Server, volatile: &Volatile, index: LogIndex, term: Term) -> Explanation {
     let (id, replica) = (server.id(), &volatile.replica);
     let entry = entry(index, term).capital();
-    let verdict = if index <= volatile.last_applied {
+    let verdict = if let Some(repeat) = repeat(server, index) {
+        sentence!(committed, entry).then(repeat)
+    } else if index <= volatile.last_applied {
         sentence!(applied, entry, id)
     } else {
         sentence!(not_applied, entry, id)

@@ -1,6 +1,7 @@
 //! Claims about entries, and about the logs of followers.
 
-use raftarium::raft::{LogIndex, Position, ProgressState, ReplicaId};
+use raftarium::raft::kv::Logged;
+use raftarium::raft::{LogIndex, Payload, Position, ProgressState, ReplicaId};
 use raftarium::sim::view::{FollowerState, FollowerView, RoleKind};
 use raftarium::sim::why::Question;
 
@@ -111,6 +112,14 @@ pub(super) const CLAIMS: &[Claim] = &[
     }),
     ("does not know that. @ has been restarted", |facts, _| {
         facts.history.crashed_ever.contains(&facts.holder())
+    }),
+    ("entry # repeats the request in entry #", |facts, said| {
+        let command = |index| match &facts.log(facts.holder()).get(index)?.payload {
+            Payload::Command(bytes) => Some(Logged::decode(bytes).ok()?.command),
+            _ => None,
+        };
+        let first = command(said.index(1));
+        said.index(1) < said.index(0) && first.is_some() && first == command(said.index(0))
     }),
     (", and applied to @'s store", |facts, said| {
         facts.seen(said.replica(0)).last_applied >= facts.entry().index
