@@ -117,6 +117,14 @@ test("a fault without consequences has one sentence, and hopeless elections have
   expect(line()).toContain("in vain");
 });
 
+test("one cut link is not called harmless, because it deposes the leader", ({ lab }) => {
+  begin(lab);
+  lab.controller.apply({ cut: { from: 2, to: 4 } });
+  const readings = read(lab, "deposed");
+  expect(readings[0]?.fact).toMatchObject({ outlook: { kind: "loses", replicas: [4] } });
+  expect(kinds(readings)).toMatch(/^fault campaign .*deposed$/);
+});
+
 test("a slower speed shortens nothing, and a faster one shortens the rests", ({ lab }) => {
   const [slow = 0, usual = 0, fast = 0] = [1 / 50, FIRST_SPEED, 1 / 2].map((speed) => {
     begin(lab);

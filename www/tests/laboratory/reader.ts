@@ -128,7 +128,8 @@ function isTrue(fact: Fact, world: Simulation): unknown {
           ? outlook.leader === newest && hasQuorum(newest) !== (outlook.kind === "lacks_majority")
           : !newest && ids.some(hasQuorum) === (outlook.kind === "needs_election");
       const reaches =
-        outlook.kind !== "reaches" || outlook.replicas.every((id) => linked(id, outlook.leader));
+        !("replicas" in outlook) ||
+        outlook.replicas.every((id) => linked(id, outlook.leader) === (outlook.kind === "reaches"));
       return holds && reaches && occurred({ done: { action } });
     }
     case "campaign":

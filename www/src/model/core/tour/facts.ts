@@ -57,7 +57,7 @@ export type ElectionFact =
 /** The state in which a fault or a repair leaves the cluster. */
 export type Outlook =
   | { kind: "keeps_majority" | "has_majority" | "lacks_majority"; leader: number }
-  | { kind: "reaches"; leader: number; replicas: number[] }
+  | { kind: "reaches" | "loses"; leader: number; replicas: number[] }
   | { kind: "needs_election" | "no_majority" };
 
 export type FaultFact =

@@ -90,8 +90,16 @@ function outlookOf({ before, view }: Change, returned: number[]): Outlook {
   if (!isViable(before, leader)) {
     return { kind: "has_majority", leader };
   }
-  return returned.length > 0
-    ? { kind: "reaches", leader, replicas: returned }
+  if (returned.length > 0) {
+    return { kind: "reaches", leader, replicas: returned };
+  }
+  // These followers will start elections, although the leader can go on without them.
+  const blocked = [...view.cuts, ...view.clogs].filter(({ from }) => from === leader);
+  const replicas = view.replicas
+    .filter(({ id, status }) => status === "running" && blocked.some(({ to }) => to === id))
+    .map(({ id }) => id);
+  return replicas.length > 0
+    ? { kind: "loses", leader, replicas }
     : { kind: "keeps_majority", leader };
 }
 

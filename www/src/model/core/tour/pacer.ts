@@ -43,6 +43,7 @@ export class Pacer {
   #stopsUs: readonly number[] = [];
   /** The virtual time that must not be reached before the sentence has been read. */
   #limitUs = 0;
+  /** True if the sentence describes messages, and a disk may be holding them back. */
   #isWriting = false;
   /** The cluster as the reporters last saw it. */
   #view: View | undefined;
@@ -117,8 +118,7 @@ export class Pacer {
       // One slow link must not hurry the others.
       const latencyUs = Math.min(...this.carriers.map(({ view }) => view.arrive_us - view.sent_us));
       limitsUs.push(us + (Math.max(1, latencyUs) * spentMs) / FLIGHT_MS);
-    } else if (unreadMs > 0 && this.#isWriting) {
-      // The messages that the sentence describes leave after the write.
+    } else if (unreadMs > -SLOW_MS_MAX && this.#isWriting) {
       limitsUs.push(us + (USUAL_LATENCY_US * spentMs) / FLIGHT_MS);
     }
     if (unreadMs > spentMs) {
@@ -146,7 +146,8 @@ export class Pacer {
     const active = reporters.filter(({ isOver }) => !isOver);
     this.#carriers = active.flatMap(({ carriers }) => carriers);
     this.#stopsUs = active.flatMap(({ stopsUs }) => stopsUs);
-    this.#isWriting = change.view.replicas.some(({ writing }) => writing);
+    const isMoving = this.fact !== undefined && MOVING.includes(this.fact.kind);
+    this.#isWriting = isMoving && change.view.replicas.some(({ writing }) => writing);
     this.#limitUs = this.#limitOf(change);
   }
 

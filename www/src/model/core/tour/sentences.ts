@@ -60,8 +60,8 @@ function outlookText(outlook: Outlook): string {
     return words[outlook.kind];
   }
   const leader = replicaName(outlook.leader);
-  return outlook.kind === "reaches"
-    ? say(words.reaches, { leader, replicas: replicaNames(outlook.replicas) })
+  return "replicas" in outlook
+    ? say(words[outlook.kind], { leader, replicas: replicaNames(outlook.replicas) })
     : say(words[outlook.kind], { leader });
 }
 
