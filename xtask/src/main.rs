@@ -8,6 +8,7 @@
 
 mod build;
 mod checks;
+mod chromium;
 mod docs;
 mod package;
 mod process;

@@ -1,9 +1,11 @@
 //! Finds the programs that the commands need besides Rust, and installs them where that takes no password.
 
+use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fmt};
 
+use crate::chromium;
 use crate::process::{Failure, Outcome, command, output_of, run};
 use crate::setup::announce;
 
@@ -21,6 +23,8 @@ pub(crate) struct Program {
     /// The arguments of a call that must succeed. It prints the version if there is a `version_min`.
     probe: &'static [&'static str],
     version_min: Option<Version>,
+    /// The later versions that do not work.
+    versions_refused: Option<Range<Version>>,
     /// The names that its package has in Debian or Ubuntu, in order of preference.
     apt: &'static [&'static str],
     /// The name of its package in Homebrew.
@@ -38,6 +42,7 @@ const USUAL: Program = Program {
     places: &[],
     probe: &[],
     version_min: None,
+    versions_refused: None,
     apt: &[],
     brew: None,
     source: "",
@@ -48,7 +53,9 @@ pub(crate) const NODE: Program = Program {
     title: "Node.js",
     names: &["node"],
     probe: &["--version"],
+    // These are the versions of Vite and Rolldown.
     version_min: Some(Version::new(20, 19)),
+    versions_refused: Some(Version::new(21, 0)..Version::new(22, 12)),
     apt: &["nodejs"],
     brew: Some("node"),
     source: "https://nodejs.org",
@@ -150,7 +157,7 @@ pub(crate) const LATIN_MODERN: Program = Program {
 
 pub(crate) const CHROMIUM: Program = Program {
     title: "Chromium or Chrome",
-    variable: Some("RAFTARIUM_CHROMIUM"),
+    variable: Some(chromium::BROWSER_VARIABLE),
     names: &[
         "chromium",
         "chromium-browser",
@@ -162,9 +169,7 @@ pub(crate) const CHROMIUM: Program = Program {
         "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
         r"C:\Program Files\Google\Chrome\Application\chrome.exe",
     ],
-    apt: &["chromium", "chromium-browser"],
-    brew: Some("google-chrome"),
-    source: "https://www.google.com/chrome",
+    apt: &["chromium"],
     ..USUAL
 };
 
@@ -177,17 +182,14 @@ const HEADLESS: Program = Program {
 };
 
 pub(crate) const CHROMEDRIVER: Program = Program {
-    title: "ChromeDriver",
-    variable: Some("CHROMEDRIVER"),
+    title: "a matching ChromeDriver",
+    variable: Some(chromium::DRIVER_VARIABLE),
     names: &["chromedriver"],
     places: &[
         "/usr/lib/chromium-browser/chromedriver",
         "/usr/lib/chromium/chromedriver",
     ],
-    apt: &["chromium-driver", "chromium-chromedriver"],
-    // Homebrew has deprecated its cask, because the driver is not signed.
-    source: "Chrome for Testing (https://googlechromelabs.github.io/chrome-for-testing), \
-             in the version of your Chrome",
+    apt: &["chromium-driver"],
     ..USUAL
 };
 
@@ -268,19 +270,36 @@ impl Program {
         !self.is_only_for_linux || cfg!(target_os = "linux")
     }
 
-    fn find(&self) -> Option<PathBuf> {
-        // A path that the user has named is never replaced by another program.
-        let named = self.variable.and_then(env::var_os).map(PathBuf::from);
-        let path = named.or_else(|| {
-            let on_path = self.names.iter().filter_map(|name| which::which(name).ok());
-            let mut candidates = on_path.chain(self.places.iter().map(PathBuf::from));
-            candidates.find(|candidate| candidate.is_file())
-        })?;
+    /// Returns the program's path, if it is installed in a version that works.
+    pub(crate) fn find(&self) -> Option<PathBuf> {
+        let path = self.locate()?;
         let works = || {
-            let output = output_of(command(&path).args(self.probe));
-            output.is_some_and(|output| Version::first_in(&output) >= self.version_min)
+            self.probe_output()
+                .is_some_and(|output| self.accepts(&output))
         };
-        (path.is_file() && (self.probe.is_empty() || works())).then_some(path)
+        (self.probe.is_empty() || works()).then_some(path)
+    }
+
+    fn locate(&self) -> Option<PathBuf> {
+        // A path that the user has named is never replaced by another program.
+        if let Some(named) = self.variable.and_then(env::var_os) {
+            return Path::new(&named).is_file().then(|| named.into());
+        }
+        let on_path = self.names.iter().filter_map(|name| which::which(name).ok());
+        let mut candidates = on_path.chain(self.places.iter().map(PathBuf::from));
+        candidates.find(|candidate| candidate.is_file())
+    }
+
+    fn probe_output(&self) -> Option<String> {
+        output_of(command(self.locate()?).args(self.probe))
+    }
+
+    /// True if the version in this text works.
+    fn accepts(&self, text: &str) -> bool {
+        let version = Version::first_in(text);
+        let refused = self.versions_refused.as_ref().zip(version);
+        version >= self.version_min
+            && !refused.is_some_and(|(range, version)| range.contains(&version))
     }
 
     /// Returns the package that gives a recent enough version. `candidate` returns the version that apt offers
@@ -292,17 +311,26 @@ impl Program {
             return self.apt.first().copied();
         };
         let without_epoch = version.rsplit(':').next().unwrap_or_default();
-        (Version::first_in(without_epoch) >= self.version_min).then_some(name)
+        self.accepts(without_epoch).then_some(name)
     }
 }
 
 impl fmt::Display for Program {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.title)?;
-        if let Some(Version { major, minor }) = self.version_min {
-            write!(f, " {major}.{minor} or later")?;
+        match (self.version_min, &self.versions_refused) {
+            (Some(min), Some(Range { start, end })) => {
+                write!(f, " {min} to {}.x, or {end} or later", start.major - 1)
+            }
+            (Some(min), None) => write!(f, " {min} or later"),
+            (None, _) => Ok(()),
         }
-        Ok(())
+    }
+}
+
+impl fmt::Display for Version {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}.{}", self.major, self.minor)
     }
 }
 
@@ -361,24 +389,42 @@ pub(crate) fn require(wanted: &[&'static Program]) -> Outcome {
 
 /// Returns the error that names missing programs, and the command that installs them.
 pub(crate) fn not_found(missing: &[&Program]) -> Failure {
-    let mut hint = if cfg!(target_os = "macos") {
-        how_to_install(missing, "brew install", |program| program.brew)
+    let mut steps = Vec::new();
+    let mut absent = Vec::new();
+    for program in missing.iter().filter(|it| !chromium::is_in_pair(it)) {
+        // A package would not help if another version comes first on the PATH.
+        if program.version_min.is_some()
+            && let Some(version) = program.probe_output()
+        {
+            steps.push(format!(
+                "replace your {version} with a version from {}",
+                program.source
+            ));
+        } else if let Some(variable) = program.variable.filter(|it| env::var_os(it).is_some()) {
+            steps.push(format!("correct {variable}, which names no file"));
+        } else {
+            absent.push(*program);
+        }
+    }
+    steps.extend(if cfg!(target_os = "macos") {
+        how_to_install(&absent, "brew install", |program| program.brew)
     } else if has_apt() {
         let package = |program: &Program| program.apt_package(apt_candidate);
         how_to_install(
-            missing,
+            &absent,
             "sudo apt-get update && sudo apt-get install",
             package,
         )
     } else {
-        how_to_install(missing, "", |_| None)
-    };
-    for variable in missing.iter().filter_map(|program| program.variable) {
-        if env::var_os(variable).is_some() {
-            hint = format!("{variable} names no file, so correct it or {hint}");
-        }
+        how_to_install(&absent, "", |_| None)
+    });
+    if missing.iter().any(|program| chromium::is_in_pair(program)) {
+        steps.push(chromium::hint());
     }
-    Failure::new(format!("not found: {}", listed(missing)), hint)
+    Failure::new(
+        format!("not found: {}", listed(missing)),
+        steps.join(", and "),
+    )
 }
 
 /// Returns the names of programs, with commas between them.
@@ -392,7 +438,7 @@ fn how_to_install(
     missing: &[&Program],
     installer: &str,
     package: impl Fn(&Program) -> Option<&'static str>,
-) -> String {
+) -> Vec<String> {
     let (mut packages, mut steps) = (Vec::new(), Vec::new());
     for program in missing {
         match package(program) {
@@ -404,7 +450,7 @@ fn how_to_install(
     if !packages.is_empty() {
         steps.insert(0, format!("run `{installer} {}`", packages.join(" ")));
     }
-    steps.join(", and ")
+    steps
 }
 
 fn missing(wanted: &[&'static Program]) -> Vec<&'static Program> {
@@ -480,21 +526,31 @@ mod tests {
         let package = |program: &Program| program.apt_package(debian);
         assert_eq!(
             how_to_install(&[&NODE, &GO, &FIREFOX], "apt-get install", package),
-            "run `apt-get install golang-go firefox-esr`, \
-             and get Node.js 20.19 or later from https://nodejs.org"
+            [
+                "run `apt-get install golang-go firefox-esr`",
+                "get Node.js 20.19 to 20.x, or 22.12 or later from https://nodejs.org"
+            ]
         );
         assert_eq!(
             how_to_install(&[&NODE, &NPM], "brew install", |program| program.brew),
-            "run `brew install node`"
+            ["run `brew install node`"]
         );
     }
 
     #[test]
-    fn a_mac_gets_its_driver_from_chrome_for_testing() {
-        let hint = how_to_install(&[&CHROMIUM, &CHROMEDRIVER], "brew install", |it| it.brew);
-        let start =
-            "run `brew install google-chrome`, and get ChromeDriver from Chrome for Testing";
-        assert!(hint.starts_with(start), "{hint}");
+    fn the_versions_of_node_are_those_of_the_tools() {
+        let lock = include_str!("../../www/package-lock.json");
+        let lock: serde_json::Value = serde_json::from_str(lock).unwrap();
+        for package in ["", "node_modules/vite", "node_modules/rolldown"] {
+            let versions = &lock["packages"][package]["engines"]["node"];
+            assert_eq!(versions, "^20.19.0 || >=22.12.0", "{package}");
+        }
+        for version in ["v20.19.0", "v20.20.2", "v22.12.0", "v23.0.0", "v24.1.0"] {
+            assert!(NODE.accepts(version), "{version}");
+        }
+        for version in ["v18.20.4", "v20.18.3", "v21.0.0", "v21.7.3", "v22.11.0"] {
+            assert!(!NODE.accepts(version), "{version}");
+        }
     }
 
     #[test]

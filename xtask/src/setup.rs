@@ -50,18 +50,27 @@ pub(crate) fn node_packages() -> Outcome {
     let _alone = alone("packages")?;
     programs::require(&[&NODE, &NPM])?;
     let lock = www().join("package-lock.json");
-    let wanted = fs::read(&lock).map_err(|error| Failure::file(&lock, &error))?;
-    // `npm ci` empties the folder first, so this copy of the lock file exists only after a finished
-    // installation.
-    let installed = www().join("node_modules/.installed-lock.json");
-    if fs::read(&installed).is_ok_and(|bytes| bytes == wanted) {
+    let locked = fs::read_to_string(&lock).map_err(|error| Failure::file(&lock, &error))?;
+    // npm chooses the tools' binaries by these three values, and silently skips those that do not fit.
+    let node = "[process.version, process.platform, process.arch].join()";
+    let node = output_of(command("node").args(["--print", node])).unwrap_or_default();
+    let record = www().join("node_modules/.installed-from");
+    install_once(&record, &format!("{node}\n{locked}"), || {
+        announce("installing the page's packages (npm ci)");
+        run(npm()
+            .args(["ci", "--engine-strict", "--no-audit", "--no-fund"])
+            .current_dir(www()))
+    })
+}
+
+/// Calls `install`, unless the file `record` shows that the last installation had these inputs, and finished.
+fn install_once(record: &Path, inputs: &str, install: impl FnOnce() -> Outcome) -> Outcome {
+    if fs::read_to_string(record).is_ok_and(|recorded| recorded == inputs) {
         return Ok(());
     }
-    announce("installing the page's packages (npm ci)");
-    run(npm()
-        .args(["ci", "--no-audit", "--no-fund"])
-        .current_dir(www()))?;
-    fs::write(&installed, wanted).map_err(|error| Failure::file(&installed, &error))
+    let _ = fs::remove_file(record);
+    install()?;
+    fs::write(record, inputs).map_err(|error| Failure::file(record, &error))
 }
 
 /// Returns an `npm` command, from the Node.js on the PATH.
@@ -85,4 +94,19 @@ pub(crate) fn lock(folder: &Path, name: &str) -> Result<File, Failure> {
 /// Prints a progress message before a long set-up step.
 pub(crate) fn announce(what: &str) {
     eprintln!("  setup: {what}");
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_installation_is_repeated_after_an_interruption_or_with_other_inputs() {
+        let record = env::temp_dir().join(format!("raftarium-installed-{}", std::process::id()));
+        let interrupted = || Err(Failure::new("interrupted", ""));
+        install_once(&record, "v20", || Ok(())).unwrap();
+        install_once(&record, "v20", || unreachable!("it is installed")).unwrap();
+        assert!(install_once(&record, "v24", interrupted).is_err());
+        assert!(install_once(&record, "v20", interrupted).is_err());
+    }
 }

@@ -61,7 +61,9 @@ test("a frame calls into the core a few times, however much happens in it", asyn
   expect([calls.tick, calls.deliver, calls.nextDue]).toEqual([undefined, undefined, undefined]);
 });
 
-test("in slow motion JavaScript makes every tick and delivery happen", async ({ page }) => {
+test("in slow motion JavaScript makes every tick and delivery happen", { tag: "@journey" }, async ({
+  page,
+}) => {
   const cluster = await openPage(page);
   await speedUp(cluster, 10);
   await leaderOf(cluster);

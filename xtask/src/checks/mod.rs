@@ -19,8 +19,8 @@ use self::changed::Input;
 use self::choice::{Choice, Options};
 use self::list::{CHECKS, FOR_PINNED_RUST};
 use crate::process::{Failure, Outcome};
-use crate::programs::{self, Program};
-use crate::toolchain;
+use crate::programs::{self, CHROMEDRIVER, CHROMIUM, NODE, NPM, Program};
+use crate::{chromium, toolchain};
 
 const ALL_ADDS: &str = "\
 `cargo xtask test all` adds the judge, the command line, stories, all page tests, more seeds, optimised wasm,
@@ -82,7 +82,7 @@ pub(crate) fn run(options: &Options) -> Outcome {
     choose_seed(&chosen, options.seed)?;
     let possible = chosen.iter().filter(|check| check.is_possible());
     let needs: Vec<_> = possible.flat_map(|check| check.needs).copied().collect();
-    let missing = programs::provide(&needs);
+    let missing = provide(&needs)?;
     if !missing.is_empty() {
         println!("{}.", programs::not_found(&missing));
         println!("The checks that need these programs are skipped.\n");
@@ -144,6 +144,24 @@ impl Check {
             Status::Passed | Status::Failed | Status::Warned => {}
         }
     }
+}
+
+/// Provides the programs that the checks need, and returns those that are still missing.
+fn provide(needs: &[&'static Program]) -> Result<Vec<&'static Program>, Failure> {
+    // Too few checks run without Node.js to be worth the wait.
+    if needs.contains(&&NODE) {
+        programs::require(&[&NODE, &NPM])?;
+    }
+    let mut missing = programs::provide(needs);
+    let needs_pair = needs.contains(&&CHROMEDRIVER) || missing.contains(&&CHROMIUM);
+    if needs_pair && NODE.find().is_some() {
+        if chromium::provide()? {
+            missing.retain(|program| !chromium::is_in_pair(program));
+        } else if !missing.contains(&&CHROMEDRIVER) {
+            missing.push(&CHROMEDRIVER);
+        }
+    }
+    Ok(missing)
 }
 
 /// Fixes and prints the first seed, if one of the checks takes new seeds.

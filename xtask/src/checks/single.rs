@@ -6,6 +6,7 @@ use std::path::PathBuf;
 use std::process::{Command, ExitCode, ExitStatus};
 
 use super::{CHECKS, Check, wide};
+use crate::chromium;
 use crate::process::{self, Failure, Outcome, target};
 
 /// The options of the hidden command that `cargo xtask test` starts for each check.
@@ -43,7 +44,7 @@ fn spawn(check: &Check, options: &[&str]) -> bool {
         "--seed",
         &wide::first_seed().to_string(),
     ]);
-    let status = xtask.args(options).status();
+    let status = xtask.args(options).envs(chromium::variables()).status();
     // Status 1 is a failure that the process has reported itself.
     match status {
         Ok(status) if matches!(status.code(), Some(0 | 1)) => return status.success(),
