@@ -14,8 +14,11 @@ use super::pages::{html, markdown};
 use super::walk::FolderWalk;
 use super::{AdapterError, Host, PathKind};
 
-const PAGE_MIB_MAX: u64 = 256;
+const PAGE_MIB_MAX: u64 = 64;
 const PAGE_BYTES_MAX: u64 = PAGE_MIB_MAX * 1024 * 1024;
+/// Any space or punctuation mark may be markup, for which the parsers take up to 300 bytes. This limit keeps them under
+/// 2 GB, and still allows a long page whose bulk is embedded pictures.
+const PAGE_MILLION_SIGNS_MAX: usize = 3;
 const MARKDOWN: [&str; 7] = ["md", "markdown", "mdown", "mkd", "mdx", "qmd", "rmd"];
 const HTML: [&str; 3] = ["html", "htm", "xhtml"];
 
@@ -52,6 +55,13 @@ impl NotesFile {
                 "this text in UTF-16 is damaged",
             ));
         };
+        let is_sign = |byte: &u8| byte.is_ascii() && !byte.is_ascii_alphanumeric();
+        if text.bytes().filter(is_sign).count() > PAGE_MILLION_SIGNS_MAX * 1_000_000 {
+            let reason = format!(
+                "a page may have at most {PAGE_MILLION_SIGNS_MAX} million spaces and punctuation marks; divide it"
+            );
+            return Err(AdapterError::file(&self.path, reason));
+        }
         let mut page = read_page(text);
         if encoding == PageEncoding::Unknown {
             refuse_blocks_beyond_ascii(&mut page);

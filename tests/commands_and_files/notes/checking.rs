@@ -187,3 +187,12 @@ fn a_folder_is_searched_once_and_without_the_files_of_tools() {
     assert!(stdout(&notes.run(". b.qmd", 0)).starts_with("Checked 2 blocks"));
     assert!(stderr(&notes.run("c.md", 2)).contains("c.md: there is no such file"));
 }
+
+#[test]
+fn a_page_that_could_exhaust_the_memory_is_refused() {
+    let notes = Notes::with("dense.md", ">".repeat(3_000_001));
+    assert!(stderr(&notes.run("dense.md", 2)).contains("at most 3 million"));
+    let long = std::fs::File::create(notes.0.path().join("long.html")).unwrap();
+    long.set_len(65 << 20).unwrap();
+    assert!(stderr(&notes.run("long.html", 2)).contains("at most 64 MiB"));
+}
