@@ -20,6 +20,7 @@ use super::copy::{ForeignFiles, NotesCopy};
 use super::out::site::Site;
 use super::out::{ImageSettings, ImageStyle, PageImages};
 use super::pages::page::NotesPage;
+use super::pages::tag_mistakes::check_page;
 use super::report::{NotesReport, PageSettings};
 use super::sources::{self, NotesFile};
 use super::{AdapterError, Host, Verdict, live, mdbook};
@@ -127,7 +128,7 @@ fn check_notes(
     }
     print_findings(&report, options, out)?;
     // A check that found nothing must not look like a pass.
-    if !report.has_blocks() {
+    if report.has_checked_nothing() {
         return Err(nothing_found(&options.paths));
     }
     let mut summary = report.summary();
@@ -183,6 +184,7 @@ fn check_file(
         page.warnings.retain(|warning| !warning.suits_pandoc);
     }
     report.warn_of_fences(&name, &page);
+    report.record_tags(&name, &check_page(&page, source.tag_syntax()));
     let settings = settings_for(&page, options);
     let Some(folder) = &options.out else {
         for found in &page.blocks {

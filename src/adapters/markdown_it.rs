@@ -18,6 +18,7 @@ use super::live::script::{self, PublishedSite};
 use super::live::tags;
 use super::pages::markdown;
 use super::pages::page::NotesPage;
+use super::pages::tag_mistakes::{TagSyntax, check_html};
 use super::pages::tags::waiting_in_html;
 use super::report::{NotesReport, PageSettings};
 use super::{AdapterError, Host};
@@ -42,6 +43,9 @@ pub struct Request {
 enum Task {
     /// Draw a code block whose opening fence is in this line. The line is 0 if the block's text is a file of its own.
     Block { markdown: String, line: usize },
+    /// Warn of the mistakes in the tags of this HTML, which may become a template of Vue.
+    #[serde(rename_all = "camelCase")]
+    CheckTags { html: String, is_for_vue: bool },
     /// Return the markup that loads the script for the tags in this HTML, or else warn with this advice.
     Tags { html: String, advice: String },
     /// Check the author's `script`, and return the address to use. Most generators say nothing about their site.
@@ -67,6 +71,15 @@ pub fn answer(host: &dyn Host, request: &Request) -> Result<Answer, AdapterError
     let mut report = NotesReport::default();
     let result = match &request.task {
         Task::Block { markdown, line } => request.draw(&read_at(markdown, *line), &mut report)?,
+        Task::CheckTags { html, is_for_vue } => {
+            let syntax = if *is_for_vue {
+                TagSyntax::SelfClosing
+            } else {
+                TagSyntax::Html
+            };
+            report.record_tags(&request.file, &check_html(html, syntax));
+            None
+        }
         Task::Tags { html, advice } => request.load_for_tags(html, advice, &mut report),
         Task::Script { site: Some(site) } => site.choose_script(host, &request.script, &mut report),
         Task::Script { site: None } => request.check_script(host, &mut report),

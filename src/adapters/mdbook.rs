@@ -18,6 +18,7 @@ use super::live::tags;
 use super::origins::BlockOrigins;
 use super::pages::markdown;
 use super::pages::page::{FoundBlock, NotesPage};
+use super::pages::tag_mistakes::{TagSyntax, check_page};
 use super::pages::tags::waiting_in_page;
 use super::report::{NotesReport, PageSettings};
 use super::{AdapterError, Host, Verdict, write_json};
@@ -83,6 +84,7 @@ struct Preprocessor<'a> {
     script: BookScript<'a>,
     /// False for a renderer such as EPUB, which gets still pictures.
     renders_html: bool,
+    has_seen_chapter: bool,
     settings: PageSettings,
     report: NotesReport,
 }
@@ -100,6 +102,7 @@ impl<'a> Preprocessor<'a> {
             source_folder,
             script: BookScript::new(host, root, source_folder, &context["config"]),
             renders_html: context["renderer"] == "html",
+            has_seen_chapter: false,
             settings: PageSettings {
                 language: language.unwrap_or_default(),
                 shows_answers: ours["answers"] == true,
@@ -130,6 +133,7 @@ impl<'a> Preprocessor<'a> {
         let file = self.source_folder.join(source_path);
         let page = markdown::read(chapter["content"].as_str()?.into());
         self.report.warn_of_fences(&file.to_string_lossy(), &page);
+        self.check_tags(&page, &file);
 
         let mut current = Chapter {
             file: file.display().to_string(),
@@ -137,11 +141,27 @@ impl<'a> Preprocessor<'a> {
             path: path.into(),
             assets: PageAssets::default(),
         };
-        let text = page.replaced(|found| self.draw_block(found, &mut current));
-        match self.loader_for_tags(&page, &current) {
+        let mut text = page.replaced(|found| self.draw_block(found, &mut current));
+        let loader = self.loader_for_tags(&page, &current);
+        let is_front_page = !std::mem::replace(&mut self.has_seen_chapter, true);
+        if is_front_page && let Some(note) = self.script.note_for_front_page(path) {
+            text = format!("{text}\n\n{note}\n");
+        }
+        match loader {
             Some(loader) => Some(format!("{text}\n\n{loader}\n")),
             None => Some(text),
         }
+    }
+
+    fn check_tags(&mut self, page: &NotesPage, file: &Path) {
+        let mut name = file.display().to_string();
+        // mdBook has already expanded each `{{#include}}`, which moves the lines.
+        let written = self.host.read(&self.root.join(file)).unwrap_or_default();
+        if String::from_utf8_lossy(&written).contains("{{#") {
+            name += " with its includes";
+        }
+        self.report
+            .record_tags(&name, &check_page(page, TagSyntax::Html));
     }
 
     /// Returns the markup that loads the script for tags such as `<raft-cluster>`, or warns if that is impossible.

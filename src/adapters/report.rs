@@ -17,6 +17,7 @@ use raftarium_input::plain::{counted, echo};
 use serde::{Serialize, Serializer};
 
 use super::pages::page::{FoundBlock, NotesPage};
+use super::pages::tag_mistakes::CheckedTags;
 use super::{AdapterError, Verdict};
 use crate::notes::{Block, BlockFinding, BlockKind, Html, Image, Locale, Severity};
 use crate::story::Layout;
@@ -37,6 +38,8 @@ pub(super) struct PageSettings {
 pub(crate) struct NotesReport {
     blocks: Vec<CheckedBlock>,
     findings: Vec<PlacedFinding>,
+    #[serde(skip)]
+    cluster_count: usize,
 }
 
 #[derive(Serialize)]
@@ -96,6 +99,14 @@ impl NotesReport {
         }
     }
 
+    /// Adds the warnings about unclosed tags and unknown scenarios.
+    pub(super) fn record_tags(&mut self, file: &str, tags: &CheckedTags) {
+        self.cluster_count += tags.cluster_count;
+        for mistake in &tags.mistakes {
+            self.warn(file, Some(mistake.line), &mistake.message);
+        }
+    }
+
     /// Adds a warning that belongs to no block.
     pub(super) fn warn(&mut self, file: &str, line: Option<usize>, message: &str) {
         self.findings.push(PlacedFinding {
@@ -107,8 +118,8 @@ impl NotesReport {
         });
     }
 
-    pub(super) fn has_blocks(&self) -> bool {
-        !self.blocks.is_empty()
+    pub(super) fn has_checked_nothing(&self) -> bool {
+        self.blocks.is_empty() && self.cluster_count == 0
     }
 
     pub(super) fn error_count(&self) -> usize {
@@ -131,11 +142,15 @@ impl NotesReport {
     }
 
     pub(super) fn summary(&self) -> String {
-        let blocks = counted(self.blocks.len(), "block");
+        let checked = if self.blocks.is_empty() {
+            counted(self.cluster_count, "cluster")
+        } else {
+            counted(self.blocks.len(), "block")
+        };
         let errors = counted(self.error_count(), "error");
         let warnings = counted(self.count(Severity::Warning), "warning");
         let doubts = counted(self.count(Severity::Doubt), "doubt");
-        format!("Checked {blocks}: {errors}, {warnings}, {doubts}.")
+        format!("Checked {checked}: {errors}, {warnings}, {doubts}.")
     }
 
     /// Returns the exit status. An invalid block is bad input, whereas any other error is a failed check.

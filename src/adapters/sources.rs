@@ -10,6 +10,7 @@ use std::path::{Path, PathBuf};
 
 use super::pages::encoding::PageEncoding;
 use super::pages::page::NotesPage;
+use super::pages::tag_mistakes::TagSyntax;
 use super::pages::{html, markdown};
 use super::walk::FolderWalk;
 use super::{AdapterError, Host, PathKind};
@@ -31,6 +32,13 @@ pub(super) struct NotesFile {
 }
 
 impl NotesFile {
+    pub(super) fn tag_syntax(&self) -> TagSyntax {
+        match extension_of(&self.path).as_deref() {
+            Some("mdx" | "xhtml") => TagSyntax::SelfClosing,
+            _ => TagSyntax::Html,
+        }
+    }
+
     /// Reads a page, and finds its blocks. Returns nothing for a file that is no page.
     pub(super) fn read_if_page(
         &self,
@@ -155,7 +163,7 @@ fn folder_of<'a>(host: &dyn Host, argument: &'a Path) -> Result<&'a Path, Adapte
 
 /// Chooses the reader of a page by its extension.
 fn reader_for(path: &Path) -> Option<fn(String) -> NotesPage> {
-    let extension = path.extension()?.to_str()?.to_ascii_lowercase();
+    let extension = extension_of(path)?;
     if MARKDOWN.contains(&extension.as_str()) {
         Some(markdown::read)
     } else if HTML.contains(&extension.as_str()) {
@@ -163,4 +171,8 @@ fn reader_for(path: &Path) -> Option<fn(String) -> NotesPage> {
     } else {
         None
     }
+}
+
+fn extension_of(path: &Path) -> Option<String> {
+    Some(path.extension()?.to_str()?.to_ascii_lowercase())
 }

@@ -45,7 +45,7 @@ mod script;
 mod sections;
 mod tables;
 mod tokens;
-mod typos;
+pub(crate) mod typos;
 mod wording;
 
 pub use attributes::{attributes, length_in_pixels};

@@ -52,7 +52,7 @@ pub(super) fn nearest_setting(line: &str) -> Option<String> {
 }
 
 /// Returns the most similar of the known words, if any is similar enough.
-pub(super) fn nearest(typed: &str, known: &[&str]) -> Option<String> {
+pub(crate) fn nearest(typed: &str, known: &[&str]) -> Option<String> {
     similar_words(typed, known).first().map(ToString::to_string)
 }
 

@@ -38,7 +38,8 @@ export async function suppliesScriptToMdBook(browser, tools) {
   const command = `node '${join(tools.shipped, "npm/command-line.mjs")}' notes --mdbook`;
   writeFileSync(join(site, "book.toml"), `book.language = "zh-CN"\npreprocessor.raftarium.command = ${JSON.stringify(command)}\n`);
   writeFileSync(join(site, "src/lecture.md"), LECTURE);
-  appendFileSync(join(site, "src/SUMMARY.md"), "- [Exercise](week/tag.md)\n");
+  // mdBook copies the first chapter out of its folder, as the front page.
+  writeFileSync(join(site, "src/SUMMARY.md"), "- [Exercise](week/tag.md)\n- [Lecture](lecture.md)\n");
   mkdirSync(join(site, "src/week"));
   writeFileSync(join(site, "src/week/tag.md"), "<raft-cluster paused></raft-cluster>\n");
   const script = join(site, "src/raftarium_files/standalone.js");
@@ -49,8 +50,10 @@ export async function suppliesScriptToMdBook(browser, tools) {
   assert.equal(build(), build(), "a second write would make `mdbook serve` build for ever");
 
   const page = await browser.newPage();
-  await page.goto(pathToFileURL(join(site, "book/week/tag.html")).href);
-  await showsChinese(page, "raft-cluster");
+  for (const name of ["index.html", "week/tag.html"]) {
+    await page.goto(pathToFileURL(join(site, "book", name)).href);
+    await showsChinese(page, "raft-cluster");
+  }
   await page.goto(pathToFileURL(join(site, "book/lecture.html")).href);
   assert.equal(await page.locator("script[src*=raftarium]").count(), 0);
   await page.locator("#story[data-started] [data-do=live]").click();

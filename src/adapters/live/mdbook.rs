@@ -14,6 +14,7 @@ use std::path::Path;
 use serde_json::Value;
 
 use super::script::{self, PublishedSite};
+use super::tags::as_attribute;
 use crate::adapters::Host;
 use crate::adapters::report::NotesReport;
 
@@ -65,13 +66,30 @@ impl<'a> BookScript<'a> {
         if script::is_absolute(address) {
             return Some(address.into());
         }
-        // mdBook may use Windows' separator, which `Path` does not know in wasm.
-        let names = chapter
-            .split(['/', '\\'])
-            .filter(|name| !matches!(*name, "" | "."));
-        let folder_count = names.count().saturating_sub(1);
-        Some("../".repeat(folder_count) + address)
+        Some("../".repeat(folder_count(chapter)) + address)
     }
+
+    /// mdBook copies the first chapter to `index.html` without correcting its links, so `../a.js` would leave the book.
+    /// Returns a hidden element with the address within the book, if that chapter is in a folder and uses the script.
+    /// `www/src/app/notes/live-script.ts` reads it.
+    pub(crate) fn note_for_front_page(&self, chapter: &str) -> Option<String> {
+        let address = self.address.get()?.as_deref()?;
+        if script::is_absolute(address) || folder_count(chapter) == 0 {
+            return None;
+        }
+        let address = as_attribute(address);
+        Some(format!(
+            r#"<div data-raft-script="{address}" hidden></div>"#
+        ))
+    }
+}
+
+fn folder_count(chapter: &str) -> usize {
+    // mdBook may use Windows' separator, which `Path` does not know in wasm.
+    let names = chapter
+        .split(['/', '\\'])
+        .filter(|name| !matches!(*name, "" | "."));
+    names.count().saturating_sub(1)
 }
 
 /// `html` has the settings under `[output.html]`.

@@ -7,7 +7,8 @@ use serde_json::{Value, json};
 
 use super::{script, tags};
 use crate::adapters::Host;
-use crate::adapters::pages::tags::{CLUSTER, WaitingTag, waiting_in_html};
+use crate::adapters::pages::tag_mistakes::{TagSyntax, check_html};
+use crate::adapters::pages::tags::{CLUSTER, WaitingTag, may_have_tag, waiting_in_html};
 use crate::adapters::report::NotesReport;
 use crate::text::translation::Language;
 
@@ -16,7 +17,7 @@ const DOCUMENT: &str = "the document";
 const ADVICE: &str =
     "Put raftarium.js beside the page, and add `-M raftarium-script=raftarium.js`.";
 
-/// Checks the script's address, and makes the page load it if it has tags. `address` is empty if the author gave none.
+/// Checks the tags and the script's address, and makes the page load the script if it has tags. `address` is empty if the author gave none.
 pub(crate) fn finish_web_page(
     host: &dyn Host,
     document: &mut Value,
@@ -24,6 +25,7 @@ pub(crate) fn finish_web_page(
     language: Language,
     report: &mut NotesReport,
 ) {
+    warn_of_mistakes(document, report);
     if address.is_empty() {
         warn_of_clusters(document, ADVICE, report);
         return;
@@ -67,8 +69,13 @@ fn waiting_tags(document: &Value) -> Vec<WaitingTag> {
     waiting
 }
 
-fn may_have_tag(html: &str) -> bool {
-    html.to_ascii_lowercase().contains("<raft-")
+fn warn_of_mistakes(document: &Value, report: &mut NotesReport) {
+    let html = raw_html_in(document);
+    if may_have_tag(&html) {
+        for mistake in check_html(&html, TagSyntax::Html).mistakes {
+            report.warn(DOCUMENT, None, &mistake.message);
+        }
+    }
 }
 
 /// Joins all nodes such as `{"t": "RawBlock", "c": ["html", "<p>"]}`. Those in the metadata may load a script.

@@ -15,10 +15,15 @@ pub(crate) const NO_SCRIPTS: &str =
 
 /// Returns the loader, as one line of HTML. `www/src/app/notes/live-script.ts` reads it.
 pub(crate) fn loader(address: &str, language: Language) -> String {
-    let address = with_references(address, |sign| "&<>\"{\r\n".contains(sign));
+    let address = as_attribute(address);
     let code = language.code;
     let link = format!(r#"<a class="raft-loader" href="{address}" lang="{code}" hidden></a>"#);
     format!("<div>{link}{}</div>", assets::inline_script())
+}
+
+/// Escapes an address for an attribute in double quotation marks.
+pub(super) fn as_attribute(address: &str) -> String {
+    with_references(address, |sign| "&<>\"{\r\n".contains(sign))
 }
 
 /// Warns of each tag. `advice` says how this generator's pages get the script.

@@ -10,6 +10,7 @@
 //! | `html`, `html_code`, `html_tokens`, `html_text` | find the blocks in HTML |
 //! | `page` | holds a page's blocks, and replaces them |
 //! | `tags` | finds the tags that need a script in the browser |
+//! | `tag_mistakes` | finds unclosed tags and unknown scenarios |
 
 pub(super) mod dialects;
 pub(super) mod encoding;
@@ -22,4 +23,5 @@ mod html_text;
 mod html_tokens;
 pub(super) mod markdown;
 pub(super) mod page;
+pub(super) mod tag_mistakes;
 pub(super) mod tags;

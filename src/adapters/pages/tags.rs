@@ -1,13 +1,15 @@
 //! Finds the tags that only a script in the browser can draw, such as `<raft-cluster link="…">` for an exercise.
 //! An example in backticks, in a code block or in a comment is no tag.
 
+use std::borrow::Cow;
+
 use super::html_tokens::{HtmlKind, StartTag, tokens};
 use super::markdown;
 use super::page::{LineIndex, NotesPage};
 
 /// The tag of a cluster or an exercise. Unlike the other two, it has no code block that an adapter could draw.
 pub(crate) const CLUSTER: &str = "raft-cluster";
-const NAMES: [&str; 3] = [CLUSTER, "raft-story", "raft-logs"];
+pub(super) const NAMES: [&str; 3] = [CLUSTER, "raft-story", "raft-logs"];
 
 /// One of our tags, in a page that loads no script for it.
 pub(crate) struct WaitingTag {
@@ -17,10 +19,20 @@ pub(crate) struct WaitingTag {
 }
 
 pub(crate) fn waiting_in_page(page: &NotesPage) -> Vec<WaitingTag> {
+    waiting_in_html(&html_of(page))
+}
+
+/// False if a text has none of our tags, and so need not be parsed.
+pub(crate) fn may_have_tag(html: &str) -> bool {
+    html.to_ascii_lowercase().contains("<raft-")
+}
+
+/// Returns the page with the same lines, for a parser of HTML.
+pub(super) fn html_of(page: &NotesPage) -> Cow<'_, str> {
     if page.is_markdown {
-        waiting_in_html(&markdown::as_html(&page.text))
+        markdown::as_html(&page.text).into()
     } else {
-        waiting_in_html(&page.text)
+        page.text.as_str().into()
     }
 }
 

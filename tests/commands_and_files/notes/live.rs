@@ -1,11 +1,11 @@
-//! Tests that a tag gets the script for live clusters or a warning, and that a missing script is reported.
+//! Tests that a tag gets the script for live clusters or a warning, and that a broken tag or a missing script is reported.
 
 use std::fs::File;
 use std::process::{Command, Output};
 
 use serde_json::{Value, json};
 
-use super::{Notes, TABLE, table};
+use super::{Notes, TABLE, findings, table};
 use crate::program::{command, stderr, stdout};
 
 const TAG: &str = "<raft-cluster></raft-cluster>\n";
@@ -36,8 +36,12 @@ fn with_script(address: &str) -> Value {
 }
 
 fn document_with_tag(format: &str, script: &str) -> Output {
+    document(format, script, TAG)
+}
+
+fn document(format: &str, script: &str, html: &str) -> Output {
     let meta = json!({ "raftarium-script": { "t": "MetaString", "c": script } });
-    let document = json!({ "meta": meta, "blocks": [{ "t": "RawBlock", "c": ["html", TAG] }] });
+    let document = json!({ "meta": meta, "blocks": [{ "t": "RawBlock", "c": ["html", html] }] });
     let of_pandoc = [("PANDOC_VERSION", "3"), ("PANDOC_READER_OPTIONS", "{}")];
     adapt(command().arg(format).envs(of_pandoc), &document)
 }
@@ -93,4 +97,58 @@ fn a_script_that_points_nowhere_gets_one_warning() {
         assert_eq!(stderr(&output).matches("`gone.js`").count(), 1);
     }
     assert_eq!(stderr(&book(&with_script("/shared.js"), &figures)), "");
+}
+
+#[test]
+fn each_adapter_warns_of_an_unknown_scenario_and_an_unclosed_tag() {
+    let page = "<raft-cluster scenario=\"leader-crsh\"></raft-cluster>\n\n<raft-cluster paused />\n\nText\n";
+    for said in [
+        stderr(&book(&with_script("here.js"), page)).to_owned(),
+        stderr(&document("html", "here.js", page)).to_owned(),
+        stdout(&Notes::with("a.md", page).run("a.md", 0)).to_owned(),
+    ] {
+        assert_eq!(said.matches("warning: ").count(), 2, "{said}");
+        assert!(said.contains("Did you mean `leader-crash`?"), "{said}");
+        assert!(said.contains("Add </raft-cluster>"), "{said}");
+    }
+    assert_eq!(findings("a.md", page, 0), ["1 warning", "3 warning"]);
+    assert_eq!(findings("a.mdx", page, 0), ["1 warning"]);
+    let page = format!("<script src=raftarium.js></script>\n<RAFT-CLUSTER>\n{TAG}<raft-story/>");
+    assert_eq!(findings("a.html", page, 0), ["2 warning", "4 warning"]);
+}
+
+#[test]
+fn only_a_scenario_that_the_element_would_refuse_gets_a_warning() {
+    let wrong = ["lesson-11", "mine.json", "Leader-Crash"];
+    let right = [
+        "figure-8",
+        "votes-twice",
+        "lesson-10",
+        "lesson-3.2",
+        "exam-before",
+        "#learn.rules",
+        "run.1.AAAA",
+        "{\"replicas\": 3}",
+        "{{ page.scenario }}",
+    ];
+    let tags: Vec<_> = (wrong.iter().chain(&right))
+        .map(|name| format!("<raft-cluster scenario='{name}'></raft-cluster>"))
+        .collect();
+    assert_eq!(
+        findings("a.html", tags.join("\n"), 0),
+        ["1 warning", "2 warning", "3 warning"]
+    );
+}
+
+#[test]
+fn a_first_chapter_in_a_folder_also_has_the_scripts_address_within_the_book() {
+    let context = json!({ "renderer": "html", "config": with_script("here.js") });
+    let items = ["week/a.md", "week/b.md"]
+        .map(|path| json!({ "Chapter": { "path": path, "content": TAG } }));
+    let output = adapt(
+        command().args(["notes", "--mdbook"]),
+        &json!([context, { "items": items }]),
+    );
+    let note = r#"data-raft-script=\"here.js\""#;
+    assert_eq!(stdout(&output).matches(note).count(), 1);
 }

@@ -6,6 +6,17 @@ const SUPPLIED = "/raftarium_files/standalone.js";
 /** The classic scripts that have run or are on their way, by address. */
 const requested = new Map<string, Promise<unknown>>();
 
+/** mdBook defines this in each page: the relative address of the book's folder. */
+declare const path_to_root: unknown;
+
+/** Returns the script's address. The link is wrong on a book's front page, if that is a copy of a chapter in a folder. */
+export function addressOf(link: HTMLAnchorElement): string {
+  const inBook = document.querySelector<HTMLElement>("[data-raft-script]")?.dataset.raftScript;
+  return inBook && typeof path_to_root === "string"
+    ? new URL(path_to_root + inBook, document.baseURI).href
+    : link.href;
+}
+
 /** Resolves once the tag is defined. `language` is the code of the translation that the tag needs. */
 export async function defineTag(tag: string, address = "", language = "en"): Promise<void> {
   const isSupplied = address.endsWith(SUPPLIED);
@@ -27,7 +38,7 @@ export async function defineTag(tag: string, address = "", language = "en"): Pro
 export function followLoaders(): void {
   for (const link of document.querySelectorAll<HTMLAnchorElement>("a.raft-loader")) {
     link.classList.remove("raft-loader");
-    defineTag("raft-cluster", link.href, link.lang).catch(console.error);
+    defineTag("raft-cluster", addressOf(link), link.lang).catch(console.error);
   }
 }
 

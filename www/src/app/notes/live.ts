@@ -3,7 +3,7 @@ import { focusRegion } from "../../cluster/ui/focus.js";
 import { attributesIn } from "../../features/authoring/first-line.js";
 import { followLinks } from "../../features/authoring/logs/links.js";
 import type { RaftStory } from "../../features/authoring/story/raft-story.js";
-import { defineTag } from "./live-script.js";
+import { addressOf, defineTag } from "./live-script.js";
 import type { BuiltStory } from "./story.js";
 
 export function offerLiveTag(
@@ -12,7 +12,8 @@ export function offerLiveTag(
   signal: AbortSignal,
 ): void {
   const { tag = "", text = "" } = figure.dataset;
-  const address = figure.querySelector<HTMLAnchorElement>(".raft-script")?.href;
+  const script = figure.querySelector<HTMLAnchorElement>(".raft-script");
+  const address = script ? addressOf(script) : undefined;
   const goLive = async () => {
     figure.setAttribute("aria-busy", "true");
     figure.querySelector("[role=alert]")?.remove();

@@ -44,7 +44,7 @@ const OPTIONS = ["lang", "layout", "script"];
 const TAG_ADVICE =
   'Put raftarium.js beside the page, and give the plugin `script: "raftarium.js"`.';
 const TAG_ADVICE_FOR_VUE =
-  "Add raftarium.js to the site's `head`, and name the tag in Vue's `isCustomElement`.";
+  "Add raftarium.mjs to the site's `head`, and name the tag in Vue's `isCustomElement`.";
 
 /** Turns each code block that is marked `raft-story` or `raft-logs` into a figure. An error in one fails the build. */
 export default function raftarium({ renderer }: MarkdownIt, options: BuildOptions = {}): void {
@@ -123,13 +123,18 @@ class Builder {
     return ask({ ...request, task: { block: { markdown, line } } });
   }
 
-  /** Returns the markup that loads the script for tags such as `<raft-cluster>`, or warns if that is impossible. */
+  /** Checks tags such as `<raft-cluster>`. Returns the markup that loads their script, or warns if that is impossible. */
   loaderForTags(tokens: Token[], page: Page): string {
     const content = rawHtmlOf(tokens);
-    if (!/<raft-/i.test(content) || isSetUpForTags()) {
+    if (!/<raft-/i.test(content)) {
       return "";
     }
     const html = "\n".repeat(linesBeforeContent(page)) + content;
+    const checkTags = { html, isForVue: Boolean(page.sfcBlocks) };
+    ask({ ...this.#settings(page), task: { checkTags } });
+    if (isSetUpForTags()) {
+      return "";
+    }
     // Vue takes an unknown tag for a missing component, so a script alone would not help.
     const script = !page.sfcBlocks && this.#scriptAddress(page);
     const advice = page.sfcBlocks ? TAG_ADVICE_FOR_VUE : TAG_ADVICE;

@@ -1,0 +1,116 @@
+//! Finds the mistakes in our tags that a reader would otherwise be the first to see: a missing end tag, and a scenario
+//! that does not exist.
+
+use raftarium_input::link::{EXERCISE, RUN, is_link_of};
+use raftarium_input::plain::echo;
+
+use super::html_tokens::{HtmlKind, StartTag, tokens};
+use super::page::{LineIndex, NotesPage};
+use super::tags::{CLUSTER, NAMES, html_of, may_have_tag};
+use crate::sim::scenario::{Shipped, demonstrations, shipped};
+use crate::story::typos::nearest;
+
+const LESSON_COUNT: usize = 10;
+
+/// The language in which a page's tags are read.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum TagSyntax {
+    /// A browser ignores the slash of `<raft-cluster />`.
+    Html,
+    /// MDX, Vue and XHTML take `<raft-cluster />` for a complete element.
+    SelfClosing,
+}
+
+/// The result of checking a page's tags.
+#[derive(Default)]
+pub(crate) struct CheckedTags {
+    pub(crate) cluster_count: usize,
+    /// The mistakes, in the order of their lines.
+    pub(crate) mistakes: Vec<TagMistake>,
+}
+
+pub(crate) struct TagMistake {
+    pub(crate) line: usize,
+    pub(crate) message: String,
+}
+
+pub(crate) fn check_page(page: &NotesPage, syntax: TagSyntax) -> CheckedTags {
+    if !may_have_tag(&page.text) {
+        return CheckedTags::default();
+    }
+    let mut checked = check_html(&html_of(page), syntax);
+    // An unclosed story or table has its own error. It takes the rest of the page, and so is the last block.
+    if let Some(block) = page.blocks.last()
+        && block.error.is_some()
+    {
+        let line = block.lines.opening;
+        checked.mistakes.retain(|it| Some(it.line) != line);
+    }
+    checked
+}
+
+pub(crate) fn check_html(html: &str, syntax: TagSyntax) -> CheckedTags {
+    let index = LineIndex::of(html);
+    let mut checked = CheckedTags::default();
+    // For each of our names, the warnings about its open tags. An end tag withdraws the latest.
+    let mut unclosed = NAMES.map(|_| Vec::new());
+    let position_of = |name: &str| NAMES.iter().position(|ours| *ours == name);
+    for token in tokens(html.as_bytes()) {
+        if let HtmlKind::End(name) = &token.kind
+            && let Some(position) = position_of(name)
+        {
+            unclosed[position].pop();
+        } else if let HtmlKind::Start(tag) = &token.kind
+            && let Some(position) = position_of(&tag.name)
+        {
+            let line = index.line_at(token.range.start);
+            let mistake = |message| TagMistake { line, message };
+            if tag.name == CLUSTER {
+                checked.cluster_count += 1;
+                checked.mistakes.extend(scenario_warning(tag).map(mistake));
+            }
+            if !tag.is_self_closing || syntax == TagSyntax::Html {
+                unclosed[position].push(mistake(unclosed_warning(tag)));
+            }
+        }
+    }
+    checked.mistakes.extend(unclosed.into_iter().flatten());
+    checked.mistakes.sort_by_key(|mistake| mistake.line);
+    checked
+}
+
+fn unclosed_warning(tag: &StartTag) -> String {
+    let name = &tag.name;
+    let reason = if tag.is_self_closing {
+        ", because HTML ignores the slash in `/>`"
+    } else {
+        ""
+    };
+    format!("<{name}> is never closed, and may hide the text after it. Add </{name}>{reason}.")
+}
+
+fn scenario_warning(tag: &StartTag) -> Option<String> {
+    let name = tag.attributes.get("scenario")?;
+    // These signs belong to JSON, to a link, or to a placeholder that a generator fills in.
+    let is_no_name =
+        name.contains(['{', '#', '$', '<']) || is_link_of(RUN, name) || is_link_of(EXERCISE, name);
+    if is_no_name || Shipped::by_name(name).is_some() || is_lesson(name.trim()) {
+        return None;
+    }
+    let all = shipped().iter().chain(demonstrations());
+    let known: Vec<&str> = all.map(|scenario| scenario.name).collect();
+    let advice = match nearest(name, &known) {
+        Some(meant) => format!("Did you mean `{meant}`?"),
+        None => "The site's “Embed” writes the tag for any scenario.".into(),
+    };
+    Some(format!("There is no scenario `{}`. {advice}", echo(name)))
+}
+
+/// True for a name such as `lesson-3.2`, as `destinationIn` in the page's `course.ts` reads it. The part is not checked.
+fn is_lesson(name: &str) -> bool {
+    let chapter = name.split('.').next().unwrap_or_default();
+    match chapter.strip_prefix("lesson-") {
+        Some(number) => matches!(number.parse(), Ok(1..=LESSON_COUNT)),
+        None => matches!(chapter, "exam-before" | "exam-after"),
+    }
+}
