@@ -2,7 +2,7 @@
 // Each folder beside this file is a small site for one system. The site is copied, given the
 // shipped files, built, and opened. A put must be answered, and no error may be logged.
 // `fences` names a source file that also gets the blocks of `fences.md`, and the page that is made of it.
-// `bothScripts` repeats the visits with the light script, which runs the same code but loads it later.
+// `bothScripts` repeats the visits with the other script: the light one, or the single file if the site `isLight`.
 //
 //     node tests/embeds/run.mjs SHIPPED WORK [SYSTEM or GROUP...]
 //
@@ -33,6 +33,7 @@ import { serve } from "./serve.mjs";
 import { findsLateSteps, presents, prints } from "./slides.mjs";
 import { checkStore, checkStoreInBrowser } from "./store.mjs";
 import { showsTable } from "./tables.mjs";
+import { typesIntoForm } from "./typing.mjs";
 
 const here = dirname(fileURLToPath(import.meta.url));
 const { unzipSync } = createRequire(join(here, "../../www/package.json"))("fflate");
@@ -161,7 +162,7 @@ const SYSTEMS = {
   // Moodle and Canvas strip scripts from a page, so only the cluster in a frame remains.
   lms: {
     build(site) {
-      put(site, "frame.html");
+      putLight(site);
       const page = readFileSync(join(site, "page.html"), "utf8");
       writeFileSync(join(site, "page.html"), page.replace("https://example.edu/", ""));
     },
@@ -171,8 +172,9 @@ const SYSTEMS = {
     fences: { source: "content/logs/index.md", page: "logs/" },
     bothScripts: true,
     needs: "python",
+    isLight: true,
     build(site) {
-      put(join(site, "content/logs"), "raftarium.js");
+      putLight(join(site, "static"));
       run(site, python("hugo"), "--minify");
     },
     root: "public",
@@ -194,8 +196,9 @@ const SYSTEMS = {
     fences: { source: "docs/table.md", page: "table/", link: "Elections" },
     bothScripts: true,
     needs: "python",
+    isLight: true,
     build(site) {
-      put(join(site, "docs"), "raftarium.js");
+      putLight(join(site, "docs"));
       run(site, python("mkdocs"), "build", "--quiet");
     },
     root: "site",
@@ -209,7 +212,7 @@ const SYSTEMS = {
     firefox: true,
     // Instant navigation replaces the page's content and keeps its scripts.
     async then(page) {
-      assert.equal(await page.getByText("Here five replicas run").isVisible(), false);
+      assert.equal(await page.getByText("Five replicas load here").isVisible(), false);
       await page.getByRole("link", { name: "Logs", exact: true }).first().click();
       await page.getByRole("heading", { name: "Logs" }).waitFor();
       await answers(page, "Logs");
@@ -254,8 +257,9 @@ const SYSTEMS = {
     fences: { source: "docs/table.mdx", page: "table/", link: "Replicated logs" },
     bothScripts: true,
     needs: "node",
+    isLight: true,
     build(site) {
-      put(join(site, "static"), "raftarium.js");
+      putLight(join(site, "static"));
       // The cache would be deleted with the site.
       env.DOCUSAURUS_NO_PERSISTENT_CACHE = "true";
       // Docusaurus would start a process that looks for a newer version.
@@ -273,8 +277,9 @@ const SYSTEMS = {
     fences: { source: "table.md", page: "table.html", link: "Distributed systems" },
     bothScripts: true,
     needs: "node",
+    isLight: true,
     build(site) {
-      put(join(site, "public"), "raftarium.js");
+      putLight(join(site, "public"));
       run(site, node("vitepress"), "build");
     },
     root: ".vitepress/dist",
@@ -570,7 +575,7 @@ function frameOf(page) {
 }
 
 /** Opens a page, and collects the errors that it throws or logs. */
-async function open(browser, address, { offline = false, before, light } = {}) {
+async function open(browser, address, { offline = false, before, swapped } = {}) {
   const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
   const complaints = [];
   page.on("pageerror", (error) => complaints.push(`threw ${error.stack ?? error}`));
@@ -578,10 +583,10 @@ async function open(browser, address, { offline = false, before, light } = {}) {
     const outside = /favicon|ERR_NAME_NOT_RESOLVED/.test(`${message.text()} ${message.location().url}`);
     if (message.type() === "error" && !outside) complaints.push(`logged ${message.text()}`);
   });
-  if (light) {
-    const body = `import("${light}raftarium.mjs")`;
+  if (swapped) {
     // mdBook adds a hash to the name.
-    await page.route(/\/raftarium(-\w+)?\.js(\?|$)/, (route) => route.fulfill({ contentType: "text/javascript", body }));
+    const isSitesScript = ({ href, pathname }) => href !== swapped && /\/raftarium(-\w+)?\.m?js$/.test(pathname);
+    await page.route(isSitesScript, (route) => route.fulfill({ contentType: "text/javascript", body: `import("${swapped}")` }));
   }
   if (before) await page.addInitScript(before);
   await page.goto(address);
@@ -796,14 +801,15 @@ async function loadsFromAnotherOrigin(browser, address, site) {
   }
 }
 
-/** Checks the pages of a site. With `light`, the light script at that address takes the place of the single file. */
-async function checkPages(name, address, root, light) {
-  const { pages = [], files = [], tables = [], fences, offline, then } = SYSTEMS[name];
+/** Checks the pages of a site. With `swapped`, the script at that address takes the place of the site's own. */
+async function checkPages(name, address, root, swapped) {
+  const { pages = [], files = [], tables = [], fences, offline, then, isLight } = SYSTEMS[name];
+  const light = swapped ? !isLight : isLight;
   const served = (path) => [path, address + path];
   const onDisk = (path) => [path, pathToFileURL(join(root, path)).href];
   const visits = [...pages.map(served), ...files.map(onDisk), ...tables.map(served)];
   for (const [place, [path, where]] of visits.entries()) {
-    const { page, complaints } = await open(browser, where, { offline, light });
+    const { page, complaints } = await open(browser, where, { offline, swapped });
     const [isTable, hasFences] = [tables.includes(path), path === fences?.page];
     // A run then shows its end at once.
     if (isTable) await page.emulateMedia({ reducedMotion: "reduce" });
@@ -811,9 +817,11 @@ async function checkPages(name, address, root, light) {
     await (isTable ? showsTable(page) : answers(page, where));
     if (light) {
       const fetched = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name).join());
-      assert.match(fetched, /player_bg/);
+      assert.match(fetched, isTable ? /stories_bg/ : /player_bg/);
       assert.equal(fetched.includes("/deck-"), name === "reveal", "only slides fetch the code for slides");
-    } else {
+    }
+    if (!swapped) {
+      if (!isTable) await typesIntoForm(frameOf(page));
       await page.screenshot({ path: join(work, place === 0 ? `${name}.png` : `${name}-${place + 1}.png`) });
     }
     if (!isTable) await then?.(page, light);
@@ -890,7 +898,8 @@ for (const [name, system] of wanted) {
     try {
       system.served?.(root, server.address);
       await checkPages(name, server.address, root);
-      if (system.bothScripts) await checkPages(name, server.address, root, withCors.address);
+      const otherScript = withCors.address + (system.isLight ? "raftarium.js" : "raftarium.mjs");
+      if (system.bothScripts) await checkPages(name, server.address, root, otherScript);
       await system.more?.(browser, server.address, root);
       if (system.firefox) await inFirefox(server.address + system.pages[0], name);
     } finally {

@@ -6,8 +6,8 @@ theme:
   features:
     - navigation.instant
 extra_javascript:
-  - path: raftarium.js
-    defer: true
+  - path: raftarium.mjs
+    type: module
 markdown_extensions:
   - pymdownx.superfences:
       custom_fences:

@@ -5,7 +5,7 @@ export default defineConfig({
   integrations: [
     starlight({
       title: "Distributed systems",
-      head: [{ tag: "script", attrs: { src: "/raftarium.js", defer: true } }],
+      head: [{ tag: "script", attrs: { src: "/raftarium.mjs", type: "module" } }],
     }),
   ],
 });

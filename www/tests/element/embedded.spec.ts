@@ -420,8 +420,13 @@ test("“Embed this moment” gives what shows this very moment elsewhere", asyn
   }
   // A learning platform has only the address.
   await system.selectOption("iframe: Moodle, Canvas");
-  await expect(area).toHaveValue(/src="http:[^"]+\/frame\.html\?level=steps#run\.1\./);
-  await system.selectOption("HTML, Hugo, Jekyll");
+  await expect(area).toHaveValue(/src="http:[^"]+\/player\.html\?level=steps#run\.1\./);
+  await system.selectOption("iframe sandbox");
+  await expect(area).toHaveValue(/src="http:[^"]+\/embed\.html\?.* sandbox="allow-scripts/);
+  await system.selectOption("Hugo, Jekyll");
+  await expect(area).toHaveValue(/raftarium\.mjs/);
+  await expect(dialog.getByRole("link")).toHaveAttribute("href", /raftarium-light\.zip$/);
+  await system.selectOption("HTML");
   await expect(area).not.toHaveValue(/<svg/);
   await dialog.getByLabel("Include a picture").check();
   const written = await area.inputValue();

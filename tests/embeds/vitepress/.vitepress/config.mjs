@@ -1,6 +1,6 @@
 export default {
   title: "Distributed systems",
-  head: [["script", { src: "/raftarium.js", defer: "" }]],
+  head: [["script", { src: "/raftarium.mjs", type: "module" }]],
   vue: {
     template: { compilerOptions: { isCustomElement: (tag) => tag.startsWith("raft-") } },
   },

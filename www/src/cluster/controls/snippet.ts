@@ -3,7 +3,15 @@
  */
 import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/controls.json" with { type: "json" };
-import { SYSTEMS, type System, snippet, takesPicture } from "../../base/text/snippets.js";
+import { joined, say } from "../../base/text/say.js";
+import {
+  filesFor,
+  LIGHT_ARCHIVE,
+  SYSTEMS,
+  type System,
+  snippet,
+  takesPicture,
+} from "../../base/text/snippets.js";
 import { copyText } from "../ui/clipboard.js";
 import { choicesOf, select } from "../ui/fields.js";
 import { download } from "../ui/files/download.js";
@@ -66,7 +74,7 @@ export class RaftSnippet extends Part {
   override render() {
     const { link, picture, pictured, system } = this;
     const { base } = this.controller.sharing;
-    const [frame, script] = [besidePage(base, "frame.html"), besidePage(base, "raftarium.js")];
+    const site = base?.startsWith("http") ? base : undefined;
     return html`<div class="buttons">
         <label>
           ${words.for}
@@ -90,12 +98,11 @@ export class RaftSnippet extends Part {
         readonly
         spellcheck="false"
         aria-label=${words.code}
-        .value=${snippet(system, { link, frame, picture: pictured ? picture : undefined })}
+        .value=${snippet(system, { link, site, picture: pictured ? picture : undefined })}
         @focus=${(event: Event) => (event.target as HTMLTextAreaElement).select()}
       ></textarea>
       <p class="muted">
-        ${words.embed_script} ${script === undefined ? nothing : html`<a href=${script} download>${words.embed_load}</a>`}
-        ${system === "html" ? words.embed_hugo : nothing}
+        ${advice(system, site)} ${system === "hugo" ? words.embed_hugo : nothing}
       </p>`;
   }
 
@@ -114,10 +121,16 @@ export class RaftSnippet extends Part {
   };
 }
 
-/**
- * Returns the URL of a file next to the site's page, or `undefined` if the page has no HTTP
- * address.
- */
-function besidePage(page: string | undefined, file: string): string | undefined {
-  return page?.startsWith("http") ? new URL(file, page).href : undefined;
+/** Says which files the author needs, with a link if our own site serves them. */
+function advice(system: System, site: string | undefined) {
+  const files = filesFor(system, site !== undefined);
+  const [file] = files;
+  if (file === undefined) {
+    return nothing;
+  }
+  const text =
+    file === LIGHT_ARCHIVE
+      ? words.embed_light
+      : say(words.embed_script, { files: joined("and", files) });
+  return html`${text} ${site && html`<a href=${new URL(file, site).href} download>${say(words.embed_load, { file })}</a>`}`;
 }
