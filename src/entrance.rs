@@ -63,39 +63,83 @@ pub enum InputKind {
 impl InputKind {
     /// Returns the kind of a text, or `None` if it is none of ours.
     pub fn of(text: &str) -> Option<Self> {
-        let text = text.trim_start_matches('\u{feff}').trim_start();
+        Self::unless_figure(text)
+            .or_else(|| Self::of_figure(text))
+            .or_else(|| Self::of_links_among_words(trimmed(text)))
+    }
+
+    /// Returns the kind of a text that cannot be a story or a table. This needs neither of their readers, so a page with
+    /// a cluster does not download them.
+    pub fn unless_figure(text: &str) -> Option<Self> {
+        let text = trimmed(text);
+        if FileKind::of(text) == FileKind::Report {
+            return Some(Self::Report);
+        }
+        // A summary's ranges of seeds resemble the operations of a history.
+        if signs(text).is_ok_and(|fields| fields == ["campaign"]) {
+            return Some(Self::Summary);
+        }
+        if is_object(text) {
+            return Self::of_object(text);
+        }
         let first_line = text.lines().next()?;
-        let codes = || text.matches("run.1.").count();
-        let linked = Self::of_link(first_line).and_then(|_| Self::of_link(text));
-        let linked = linked.filter(|_| codes() < 2);
-        // A log may quote a link too, but not in a quarter of its lines.
-        let listed = || (codes() * 4 >= text.lines().count()).then_some(Self::Codes);
-        match FileKind::of(text) {
-            FileKind::Report => Some(Self::Report),
-            // A summary's ranges of seeds resemble the operations of a history.
-            _ if signs(text).is_ok_and(|fields| fields == ["campaign"]) => Some(Self::Summary),
-            FileKind::Document if Self::of_link(first_line).is_none() => Self::of_object(text),
-            // A story may begin with a comment that holds a link.
-            _ => Self::of_export(first_line)
-                .or_else(|| Self::of_figure(text))
-                .or(linked)
-                .or_else(listed),
+        // A story may begin with a comment that holds a link.
+        if Self::of_plain_link(first_line).is_some() && is_one_wrapped_link(text) {
+            return Self::of_plain_link(text);
+        }
+        Self::of_export(first_line)
+    }
+
+    /// Recognises a story, a table or their link, in a text to which [`Self::unless_figure`] has given no kind.
+    pub fn of_figure(text: &str) -> Option<Self> {
+        let text = trimmed(text);
+        if is_object(text) {
+            // A table may be an object of lists. A faulty scenario's single numbers must not pass for logs.
+            let has_logs = text.parse().is_ok_and(|table| longest_log(&table) > 1);
+            return (has_logs && signs(text).is_ok()).then_some(Self::Table);
+        }
+        match Self::of_written_figure(text) {
+            None if story::is_link(text.lines().next()?) => Self::of_figure_link(text),
+            kind => kind,
         }
     }
 
     /// Returns the kind of an address or of its fragment, or `None` if it is not one of our links.
     pub fn of_link(text: &str) -> Option<Self> {
+        Self::of_plain_link(text).or_else(|| Self::of_figure_link(text))
+    }
+
+    /// Recognises each link but that of a story or a table.
+    fn of_plain_link(text: &str) -> Option<Self> {
         if link::is_link(text) {
             Some(Self::RunLink)
         } else if lesson::is_exercise(text) {
             Some(Self::of_lesson(text))
-        } else if story::is_link(text) {
-            let is_table = story::open(text).is_ok_and(|text| !story::is_story(&text));
-            Some(if is_table { Self::Table } else { Self::Story })
         } else {
             let is_address = text.contains('#') && !text.trim().contains([' ', '"']);
             let section = fragment(text).split_once('.').map(|(section, _)| section);
             (is_address && matches!(section, Some("learn" | "own"))).then_some(Self::PageLink)
+        }
+    }
+
+    fn of_figure_link(text: &str) -> Option<Self> {
+        if !story::is_link(text) {
+            return None;
+        }
+        let is_table = story::open(text).is_ok_and(|text| !story::is_story(&text));
+        Some(if is_table { Self::Table } else { Self::Story })
+    }
+
+    /// Recognises a link that other words follow, or a list of students' codes.
+    fn of_links_among_words(text: &str) -> Option<Self> {
+        if is_object(text) {
+            return None;
+        }
+        let codes = code_count(text);
+        match Self::of_link(text.lines().next()?).and_then(|_| Self::of_link(text)) {
+            Some(kind) if codes < 2 => Some(kind),
+            // A log may quote a link too, but not in a quarter of its lines.
+            _ => (codes * 4 >= text.lines().count()).then_some(Self::Codes),
         }
     }
 
@@ -115,8 +159,6 @@ impl InputKind {
             _ if text.contains(':') && Scenario::from_json_with_rules(text).is_ok() => {
                 Self::Scenario
             }
-            // A table may be an object of lists. A faulty scenario's single numbers must not pass for logs.
-            _ if text.parse().is_ok_and(|table| longest_log(&table) > 1) => Self::Table,
             _ => return Self::of_export(text),
         })
     }
@@ -138,7 +180,7 @@ impl InputKind {
 
     /// Recognises a story or a table that can be read without its few faulty lines. Its author then gets the
     /// number of the first such line, while a log with a word such as “sends” stays a log.
-    fn of_figure(text: &str) -> Option<Self> {
+    fn of_written_figure(text: &str) -> Option<Self> {
         if text.len() > story::TEXT_BYTES_MAX {
             return None;
         }
@@ -167,6 +209,26 @@ impl InputKind {
         }
         None
     }
+}
+
+fn trimmed(text: &str) -> &str {
+    text.trim_start_matches('\u{feff}').trim_start()
+}
+
+fn is_object(text: &str) -> bool {
+    let first_line = text.lines().next().unwrap_or_default();
+    let is_link = link::is_link(first_line) || lesson::is_exercise(first_line);
+    !is_link && FileKind::of(text) == FileKind::Document
+}
+
+fn code_count(text: &str) -> usize {
+    text.matches("run.1.").count()
+}
+
+/// True if all further lines can be the rest of the first line's link, as after a mail program has wrapped it.
+fn is_one_wrapped_link(text: &str) -> bool {
+    let mut rest = text.lines().skip(1).flat_map(|line| line.trim().chars());
+    code_count(text) < 2 && rest.all(|sign| sign.is_ascii_alphanumeric() || "-_.".contains(sign))
 }
 
 /// True if a text is unlikely to be a table by accident. The reader takes `https://…` for an empty log, and a name

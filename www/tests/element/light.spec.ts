@@ -1,7 +1,7 @@
 /** Tests `raftarium.mjs`: the files that a page fetches, its look meanwhile, and a page with many figures. */
 import type { Page } from "@playwright/test";
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
-import { call, expect, goTo, nextFrames, ready, replica, test } from "../cluster.js";
+import { call, expect, goTo, nextFrames, ready, replica, test, view } from "../cluster.js";
 
 const TABLE = "<raft-logs answers>\nS1: 5 6 7\nS2: 5 8\nS3: 5 8\n</raft-logs>";
 const WINNERS = "S2 and S3 can win the next election.";
@@ -37,12 +37,13 @@ test("the light script shows a cluster and a table @journey", async ({ page }) =
   expect(parts.filter((name) => /guided|chapters|lessons|panels/.test(name))).toEqual([]);
 });
 
-test("a table fetches the simulator only for a run", async ({ page }) => {
+test("a table fetches the simulator only when the reader takes over", async ({ page }) => {
   const parts = await openLight(page, TABLE);
   await expect(page.getByText(WINNERS)).toBeVisible();
   expect(modulesIn(parts)).toEqual(["tables_bg"]);
   await page.locator(".demos button").first().click();
   await expect(page.locator(".run li").first()).toBeVisible();
+  expect(modulesIn(parts)).toEqual(["tables_bg", "stories_bg"]);
   await page.getByRole("button", { name: "Take over from here" }).click();
   await ready(page.locator("raft-cluster"));
   expect(modulesIn(parts).sort()).toEqual(["player_bg", "stories_bg", "tables_bg"]);
@@ -57,6 +58,68 @@ test("a story fetches the player only when the reader takes over", async ({ page
   await ready(page.locator("raft-cluster"));
   expect(modulesIn(parts)).toEqual(["stories_bg", "player_bg"]);
 });
+
+test("a cluster opens runs by itself, and a story after a download that can be retried", async ({
+  page,
+  complaints,
+}) => {
+  const parts = await openLight(page, "<raft-cluster paused></raft-cluster>");
+  const cluster = page.locator("raft-cluster");
+  await ready(cluster);
+  const drop = (text: string) =>
+    cluster.locator("raft-stage").evaluate((stage, text) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([text], "mine.txt"));
+      stage.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true }));
+    }, text);
+  const hasReplicas = (count: number) =>
+    expect.poll(async () => (await view(cluster)).replicas.length).toBe(count);
+  const link = await call(cluster, (it) => it.link ?? "");
+  await drop('{"replicas": 2}');
+  await hasReplicas(2);
+  await drop('{"scenario": {"replicas": 4}, "seed": 1, "interventions": []}');
+  await hasReplicas(4);
+  await drop(`${link.slice(0, 12)}\n${link.slice(12)}\n`);
+  await hasReplicas(5);
+  expect(modulesIn(parts)).toEqual(["player_bg"]);
+
+  await page.route(/stories_bg/, (route) => route.fulfill({ status: 503 }));
+  await drop(`# From https://example.org/${link}\nreplicas: A B C\nA wins`);
+  await expect(cluster.getByRole("alert")).toContainText("stories_bg");
+  await page.unroute(/stories_bg/);
+  await cluster.getByRole("button", { name: "Try again" }).click();
+  await hasReplicas(3);
+  await drop('{\n"a": [1, 1],\n"b": [1, 1],\n"c": [1],\n"d": [1]\n}');
+  await hasReplicas(4);
+  expect(complaints.splice(0).filter((text) => !text.includes("503"))).toEqual([]);
+});
+
+test("a table says so if the laboratory fails to load, and opens it after a retry", async ({
+  page,
+  complaints,
+}) => {
+  await page.route(/player_bg/, (route) => route.fulfill({ status: 503 }));
+  await openLight(page, TABLE);
+  await page.getByRole("button", { name: /laboratory/ }).click();
+  await expect(page.getByText("player_bg")).toBeVisible();
+  await page.unroute(/player_bg/);
+  await page.getByRole("button", { name: "Try again" }).click();
+  await ready(page.locator("raft-cluster"));
+  expect(complaints.splice(0).filter((text) => !text.includes("503"))).toEqual([]);
+});
+
+for (const end of ["the table has loaded", "the reader scrolls to it"]) {
+  test(`a cluster far below waits until ${end}`, async ({ page }) => {
+    const release = await holdBack(page, /tables_bg/);
+    const parts = await openLight(page, `${TABLE}<div style="height: 6000px"></div>${CLUSTER}`);
+    await expect.poll(() => parts).toContain("tables_bg");
+    await nextFrames(page, 3);
+    expect(modulesIn(parts)).toEqual(["tables_bg"]);
+    await (end === "the table has loaded" ? release() : page.evaluate(() => scrollTo(0, 6000)));
+    await expect.poll(() => parts).toContain("player_bg");
+    release();
+  });
+}
 
 test("a script can use a new cluster at once, also in a shadow root", async ({ page }) => {
   const parts = await openLight(page, "<div></div>");

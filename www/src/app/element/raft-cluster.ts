@@ -48,6 +48,7 @@ import type { RunningWorld, WorldSource } from "../../model/core/world/running-w
 import type { Subject } from "../../picture/scene/subject.js";
 import { absent, loading } from "./absent.js";
 import type { ClusterView } from "./cluster-view.js";
+import { turnToDownload } from "./download-turn.js";
 import { BROWSER } from "./platform.js";
 import { layout } from "./raft-cluster.css.js";
 import { VERSION } from "./version.js";
@@ -481,6 +482,7 @@ export class RaftCluster extends anyDocument(LitElement) {
   }
 
   async #download(): Promise<void> {
+    await turnToDownload(this);
     PLAYER_MODULE.prefetch();
     const { ClusterView, HeldHeight } = await CLUSTER_VIEW.loadOrReport((error) => {
       this.#failure = inLanguageOf(this, () => notLoadedText(error));

@@ -3,7 +3,7 @@ import controls from "../../../../src/text/en/controls.json" with { type: "json"
 import type { InputKind } from "../../../pkg/raftarium.js";
 import { say } from "../../base/text/say.js";
 import { inputKind, isDocument, isTestFile } from "../../base/wasm/load.js";
-import { textOf } from "../../cluster/controls/scenario-file.js";
+import { FIGURE_READER, figureReaderFor, textOf } from "../../cluster/controls/scenario-file.js";
 import { FILES_MAX, filesIn, headOf } from "../../cluster/ui/files/dropped.js";
 import type { Dropped, NamedFile } from "../../cluster/ui/files/drops.js";
 import { readFiles } from "../../features/course/files.js";
@@ -14,16 +14,18 @@ import type { RaftCluster } from "../element/raft-cluster.js";
 import { type Face, faceOf } from "../route.js";
 import { loadEditor, loadOwn, loadTeachers } from "./face.js";
 
+/** A figure is a story or a table. A file is superseded if the user has opened something else during a download. */
+type FileKind = InputKind | "figure" | "superseded";
+
 /** No story, table, link or saved work is longer, even in UTF-16. */
 const RECOGNISED_BYTES_MAX = 4 << 20;
 /** “For teachers” has no use for these kinds. */
-const NOT_FOR_GRADING: readonly InputKind[] = [
+const NOT_FOR_GRADING: readonly FileKind[] = [
   "scenario",
   "recording",
   "case",
   "test_file",
-  "story",
-  "table",
+  "figure",
   "report",
   "trace",
   "history",
@@ -70,16 +72,30 @@ export function takeFiles(cluster: RaftCluster | null, show: (face: Face) => voi
       return undefined;
     }
     const text = await fileText(file).catch(() => "");
-    const kind = inputKind(text);
+    const kind = inputKind(text) ?? (await figureKind(file, text));
     return kind && { file, text, kind };
+  }
+
+  async function figureKind(file: File, text: string): Promise<FileKind | undefined> {
+    if (cluster && ["learn", "laboratory"].includes(faceOf(location))) {
+      const reader = await figureReaderFor(file, cluster.controller);
+      if (!reader) {
+        return "superseded";
+      }
+      return reader.isFigure(text) ? "figure" : undefined;
+    }
+    // The other faces expect logs or students' codes, which must open even if this download fails.
+    const reader = await FIGURE_READER.load().catch(() => undefined);
+    return reader?.isFigure(text) ? "figure" : undefined;
   }
 
   /** Opens files in the place that suits them. */
   async function take(files: readonly NamedFile[]): Promise<void> {
     const only = await recognised(files);
     switch (only?.kind) {
-      case "story":
-      case "table":
+      case "superseded":
+        return;
+      case "figure":
         show("story");
         return (await loadEditor())?.open(only.text);
       case "page_link":

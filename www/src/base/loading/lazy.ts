@@ -14,6 +14,10 @@ export class Lazy<T> {
     this.#fetch = fetch;
   }
 
+  get isLoading(): boolean {
+    return this.#attempt !== undefined && this.value === undefined;
+  }
+
   /** Starts the download, unless it has started already. After a failure, the next call tries again. */
   load(): Promise<T> {
     this.#attempt ??= this.#fetch().then(

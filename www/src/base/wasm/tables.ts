@@ -5,10 +5,8 @@ import { CORE } from "./load.js";
 const functions = { answerFigure, readFigure, writeFigure };
 export type Tables = typeof functions;
 
-/** Returns the instance that must be loaded before `enterTables` is called. */
-export function tablesInstance() {
-  return CORE;
-}
+/** The instance that must be loaded before `enterTables` is called. */
+export const TABLES = CORE;
 
 export function enterTables<T>(call: (tables: Tables) => T): T {
   return CORE.enter(() => call(functions));

@@ -1,7 +1,7 @@
 /** Downloads the groups of parts that one element needs, and reports their failures. */
 
 import type { Lazy } from "../../../base/loading/lazy.js";
-import { notLoadedText } from "../../../cluster/ui/retry.js";
+import { loadFor } from "../../../cluster/controls/later-code.js";
 import type { Controller } from "../../../model/core/controller.js";
 import type { State } from "../../../model/core/state.js";
 import { layoutIn } from "../options.js";
@@ -55,21 +55,8 @@ export class Downloads {
   }
 
   async #request<T>(code: Lazy<T>): Promise<T> {
-    const controller = this.#controller;
-    let message: (() => string) | undefined;
-    const value = await code.loadOrReport((error) => {
-      controller.platform.resumeLanguage?.();
-      message = () => notLoadedText(error);
-      this.#failed.add(code);
-      controller.failDownload(message);
-    });
+    const value = await loadFor(this.#controller, code, () => this.#failed.add(code));
     this.#failed.delete(code);
-    if (message) {
-      controller.platform.resumeLanguage?.();
-      if (controller.state.failure === message()) {
-        controller.closeFailure();
-      }
-    }
     return value;
   }
 

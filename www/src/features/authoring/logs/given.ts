@@ -1,4 +1,4 @@
-/** A table of logs, and the core's answers about it. `tablesInstance()` must be loaded. */
+/** A table of logs, and the core's answers about it. `TABLES` must be loaded. */
 import words from "../../../../../src/text/en/logs.json" with { type: "json" };
 import type { FigureCell, FigureError, FigureTable, Text } from "../../../../pkg/raftarium.js";
 import { say, worded } from "../../../base/text/say.js";

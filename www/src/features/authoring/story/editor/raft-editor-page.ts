@@ -18,6 +18,8 @@ import { translatedExample } from "./captions.js";
 import { Drafts } from "./drafts.js";
 import { RaftEditor } from "./raft-editor.js";
 
+export { TABLES } from "../../../../base/wasm/tables.js";
+
 const FILES = import.meta.glob<string>("../../../../../../src/story/examples/*.txt", {
   query: "?raw",
   import: "default",
