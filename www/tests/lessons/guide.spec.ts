@@ -267,3 +267,10 @@ test("the manual opens from the page", async ({ page }) => {
     await expect(page).toHaveURL(new RegExp(`/docs/${file}\\.html$`));
   }
 });
+
+test("the header's menu leads to the store's example", async ({ page }) => {
+  await openGuide(page);
+  await page.locator("summary").click();
+  await page.getByRole("link", { name: "Three nodes in one short script" }).click();
+  await expect(page.getByRole("img")).toHaveAccessibleName(/R\d follower/);
+});
