@@ -16,7 +16,7 @@ const NOTICE =
 /** The other pages need no judge, and their controls must not move when the notice goes. */
 const STYLE = `
   #later-judge { margin: 0; padding: 0.4rem 1rem; text-align: center; background: #fde68a; color: #1c1917; }
-  body:not([data-face="own"]) #later-judge { display: none; }`;
+  body:not([data-section="own"]) #later-judge { display: none; }`;
 const REMOVE_NOTICE = `
   while (!(await fetch("${STATUS_PATH}").then((answer) => answer.json(), () => false))) {
     await new Promise((resolve) => setTimeout(resolve, ${POLL_MS}));

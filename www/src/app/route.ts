@@ -1,9 +1,9 @@
 /**
- * Decides which main section (face) of the page an address selects. The early start-up script uses
+ * Decides which main section of the page an address selects. The early start-up script uses
  * this file before anything is drawn, so the file imports no code.
  */
 
-export type Face = "learn" | "laboratory" | "own" | "story" | "teachers";
+export type Section = "learn" | "laboratory" | "own" | "story" | "teachers";
 
 /** The first scenario of lesson 1. It is also the cluster behind pages that show none. */
 export const FIRST_LESSON = "agreement";
@@ -11,7 +11,7 @@ export const FIRST_LESSON = "agreement";
 export const PROGRESS_KEY = "raftarium.progress";
 
 /** Returns the section of the page that an address selects. */
-export function faceOf({ hash, search }: Location): Face {
+export function sectionOf({ hash, search }: Location): Section {
   if (/^#(?:own|course)\b/.test(hash)) {
     return "own";
   }
@@ -38,15 +38,15 @@ export function withoutPunctuation(fragment: string): string {
  * True for the sections of the page that hide the cluster and manage the address themselves: “Your
  * own Raft”, “Write a story” and “For teachers”.
  */
-export function hidesCluster(face: string | undefined): boolean {
-  return face === "own" || face === "story" || face === "teachers";
+export function hidesCluster(section: string | undefined): boolean {
+  return section === "own" || section === "story" || section === "teachers";
 }
 
 /** True if an address shows the opening of lesson 1. A bare address does so only on a first visit. */
 export function opensFirstStep(address: Location): boolean {
   const explicit = ["#learn.lesson-1"];
   const fragments = hasProgress() ? explicit : ["", "#learn", ...explicit];
-  return faceOf(address) === "learn" && fragments.includes(address.hash);
+  return sectionOf(address) === "learn" && fragments.includes(address.hash);
 }
 
 function hasProgress(): boolean {
@@ -59,14 +59,14 @@ function hasProgress(): boolean {
 }
 
 /**
- * Marks a section of the page as the current one: sets `data-face` on the body for the style sheet,
+ * Marks a section of the page as the current one: sets `data-section` on the body for the style sheet,
  * and highlights the section's link in the header.
  */
-export function markFace(face: Face): void {
-  document.body.dataset.face = face;
+export function markSection(section: Section): void {
+  document.body.dataset.section = section;
   markLanguage();
   for (const link of document.querySelectorAll<HTMLAnchorElement>("nav a")) {
-    if (link.hash === `#${face}`) {
+    if (link.hash === `#${section}`) {
       link.setAttribute("aria-current", "page");
     } else {
       link.removeAttribute("aria-current");
@@ -81,13 +81,13 @@ export function markFace(face: Face): void {
 export function markLanguage(): void {
   const option = document.querySelector<HTMLElement>(".language :checked");
   const english = option?.dataset.english?.split(" ") ?? [];
-  const faces = {
-    main: document.body.dataset.face,
+  const sections = {
+    main: document.body.dataset.section,
     "raft-own": "own",
     "raft-teachers": "teachers",
   };
-  for (const [tag, face = ""] of Object.entries(faces)) {
-    if (english.includes(face)) {
+  for (const [tag, section = ""] of Object.entries(sections)) {
+    if (english.includes(section)) {
       document.querySelector(tag)?.setAttribute("lang", "en");
     } else {
       document.querySelector(tag)?.removeAttribute("lang");

@@ -99,9 +99,9 @@ test("in Chinese the titles are translated, and links to English pages say so", 
   await expect(page.locator("raft-lessons p:has([href^='#own'])")).toContainText("（英文）");
   await expect(page.locator(".translation-note")).not.toContainText(".po");
   const english = await page.locator(".language :checked").getAttribute("data-english");
-  for (const face of ["own", "teachers"]) {
-    const label = await page.locator(`nav [href="#${face}"]`).innerText();
-    expect(label.endsWith("（英文）"), label).toBe(english?.includes(face));
+  for (const section of ["own", "teachers"]) {
+    const label = await page.locator(`nav [href="#${section}"]`).innerText();
+    expect(label.endsWith("（英文）"), label).toBe(english?.includes(section));
   }
   await page.getByRole("link", { name: "实验室" }).click();
   await expect(page).toHaveTitle(/^实验室 · /);

@@ -13,7 +13,7 @@ async function notes(page: Page, body: string) {
     for (const sheet of document.styleSheets) {
       sheet.disabled = true;
     }
-    document.body.dataset.face = "";
+    document.body.dataset.section = "";
     document.body.innerHTML = body;
   }, body);
   return page.locator("raft-logs");

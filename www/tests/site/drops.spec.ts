@@ -27,9 +27,9 @@ async function drop(page: Page, text: string, as: "file" | "text" = "file"): Pro
 
 test("each of our inputs opens in its own part of the site", async ({ page }) => {
   const cluster = await openPage(page);
-  const opens = async (text: string, face: string, as?: "text") => {
+  const opens = async (text: string, section: string, as?: "text") => {
     await drop(page, text, as);
-    await expect(page.locator("body")).toHaveAttribute("data-face", face);
+    await expect(page.locator("body")).toHaveAttribute("data-section", section);
   };
   const editor = page.locator("raft-editor textarea").first();
   const title = () => call(cluster, ({ controller }) => controller.run?.scenario.title);

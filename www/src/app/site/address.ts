@@ -7,9 +7,9 @@
 import words from "../../../../src/text/en/status.json" with { type: "json" };
 import type { State } from "../../model/core/state.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
-import { type Face, faceOf, hidesCluster, withoutPunctuation } from "../route.js";
-import { lessonFragment, openLesson } from "./face.js";
+import { hidesCluster, type Section, sectionOf, withoutPunctuation } from "../route.js";
 import { Places } from "./places.js";
+import { lessonFragment, openLesson } from "./sections.js";
 
 /**
  * The minimum time between updates of the address after an action, or after a change of the view
@@ -87,7 +87,7 @@ export class AddressBar {
     if (isLinkText(location.hash)) {
       this.#written = location.hash;
       cluster.scenario = location.hash;
-    } else if (faceOf(location) === "learn") {
+    } else if (sectionOf(location) === "learn") {
       this.#written = location.hash;
       openLesson(location.hash, cluster);
     } else if (isAway() && !cluster.hasAttribute("scenario")) {
@@ -96,36 +96,36 @@ export class AddressBar {
   }
 
   /** Shows a section as the reader left it. */
-  returnTo(face: Face): void {
-    if (this.#mode !== "faulty" && this.#places.hasOther(face)) {
+  returnTo(section: Section): void {
+    if (this.#mode !== "faulty" && this.#places.hasOther(section)) {
       this.#write();
-      this.#put(`#${face}`, "pushState");
-      void this.#restore(face);
+      this.#put(`#${section}`, "pushState");
+      void this.#restore(section);
     } else {
-      this.turnTo(face);
+      this.turnTo(section);
     }
   }
 
-  async #restore(face: Face): Promise<void> {
+  async #restore(section: Section): Promise<void> {
     this.#mode = "opening";
-    await this.#places.restore(face);
+    await this.#places.restore(section);
     this.#mode = "writing";
     this.#writeAfter(0);
   }
 
   /** Shows a section, and takes the current cluster along. */
-  turnTo(face: Face): void {
-    if (hidesCluster(face)) {
+  turnTo(section: Section): void {
+    if (hidesCluster(section)) {
       this.#write();
       // The browser adds a history entry, and its `popstate` event calls `#follow`.
-      location.hash = `#${face}`;
+      location.hash = `#${section}`;
       return;
     }
     if (isAway()) {
-      this.#put(`#${face}`, "pushState");
+      this.#put(`#${section}`, "pushState");
       this.#writeAfter(0);
     }
-    this.#places.show(face);
+    this.#places.show(section);
   }
 
   leaving(): void {
@@ -161,26 +161,26 @@ export class AddressBar {
   #follow(): void {
     dropPunctuation();
     const { hash } = location;
-    const face = faceOf(location);
-    if ((hash === "#laboratory" || hash === "") && this.#places.hasOther(face)) {
+    const section = sectionOf(location);
+    if ((hash === "#laboratory" || hash === "") && this.#places.hasOther(section)) {
       this.#written = hash;
-      void this.#restore(face);
+      void this.#restore(section);
       return;
     }
-    if (hidesCluster(face) || isAway()) {
-      this.#places.show(face);
+    if (hidesCluster(section) || isAway()) {
+      this.#places.show(section);
     }
-    const isBare = hash === "" && document.body.dataset.face !== "learn";
-    if (hidesCluster(face) || hash === this.#written || isBare) {
+    const isBare = hash === "" && document.body.dataset.section !== "learn";
+    if (hidesCluster(section) || hash === this.#written || isBare) {
       return;
     }
     this.#written = hash;
     this.#mode = "opening";
-    if (face === "laboratory" && isLinkText(hash)) {
+    if (section === "laboratory" && isLinkText(hash)) {
       this.#places.leaveLesson();
     }
-    this.#places.show(face);
-    const isLesson = face === "learn" && !isLinkText(hash);
+    this.#places.show(section);
+    const isLesson = section === "learn" && !isLinkText(hash);
     if (isLesson) {
       openLesson(hash, this.#cluster);
     } else if (isLinkText(hash)) {
@@ -216,7 +216,7 @@ export class AddressBar {
       this.#writeAfter(DONE_MS);
       return;
     }
-    const learns = document.body.dataset.face === "learn";
+    const learns = document.body.dataset.section === "learn";
     const address = learns
       ? { fragment: lessonFragment(controller), whole: true }
       : controller.sharing.address();
@@ -255,7 +255,7 @@ function bareAddress(...others: string[]): string {
  * manages the address itself.
  */
 function isAway(): boolean {
-  return hidesCluster(document.body.dataset.face);
+  return hidesCluster(document.body.dataset.section);
 }
 
 /** True if a fragment is meant as the link to a run or an exercise, even a damaged one. It works without the core. */

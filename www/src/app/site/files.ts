@@ -11,8 +11,8 @@ import { RaftCourse } from "../../features/course/raft-course.js";
 import { isExercise } from "../../features/guide/exercise/exercise.js";
 import { fileText } from "../../model/core/file-text.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
-import { type Face, faceOf } from "../route.js";
-import { loadEditor, loadOwn, loadTeachers } from "./face.js";
+import { type Section, sectionOf } from "../route.js";
+import { loadEditor, loadOwn, loadTeachers } from "./sections.js";
 
 /** A figure is a story or a table. A file is superseded if the user has opened something else during a download. */
 type FileKind = InputKind | "figure" | "superseded";
@@ -32,10 +32,10 @@ const NOT_FOR_GRADING: readonly FileKind[] = [
 ];
 
 /**
- * Returns the functions that open chosen and dropped files. `show` switches to the face that
+ * Returns the functions that open chosen and dropped files. `show` switches to the section that
  * displays the opened files.
  */
-export function takeFiles(cluster: RaftCluster | null, show: (face: Face) => void) {
+export function takeFiles(cluster: RaftCluster | null, show: (section: Section) => void) {
   const course = document.querySelector("raft-course");
   const stage = document.querySelector("main");
   RaftCourse.define();
@@ -55,7 +55,7 @@ export function takeFiles(cluster: RaftCluster | null, show: (face: Face) => voi
 
   async function drop(dropped: readonly Dropped[]): Promise<void> {
     const files = await filesIn(dropped);
-    if (faceOf(location) === "teachers") {
+    if (sectionOf(location) === "teachers") {
       // A class list with short numbers has the shape of a table of logs.
       const only = await recognised(files.filter(({ name }) => !/\.[ct]sv$/i.test(name)));
       if (files.length > 1 || !only || !NOT_FOR_GRADING.includes(only.kind)) {
@@ -77,14 +77,14 @@ export function takeFiles(cluster: RaftCluster | null, show: (face: Face) => voi
   }
 
   async function figureKind(file: File, text: string): Promise<FileKind | undefined> {
-    if (cluster && ["learn", "laboratory"].includes(faceOf(location))) {
+    if (cluster && ["learn", "laboratory"].includes(sectionOf(location))) {
       const reader = await figureReaderFor(file, cluster.controller);
       if (!reader) {
         return "superseded";
       }
       return reader.isFigure(text) ? "figure" : undefined;
     }
-    // The other faces expect logs or students' codes, which must open even if this download fails.
+    // The other sections expect logs or students' codes, which must open even if this download fails.
     const reader = await FIGURE_READER.load().catch(() => undefined);
     return reader?.isFigure(text) ? "figure" : undefined;
   }
@@ -157,7 +157,7 @@ export function takeFiles(cluster: RaftCluster | null, show: (face: Face) => voi
         cluster.open(text);
       }
     } else {
-      if (faceOf(location) !== "own") {
+      if (sectionOf(location) !== "own") {
         show("own");
       }
       await (await loadOwn())?.open(files);

@@ -23,7 +23,7 @@ export function listenEverywhere(cluster: RaftCluster): void {
     if (
       // Shortcuts apply only in the laboratory. The guide uses only buttons, and “Your own Raft”
       // hides the cluster.
-      document.body.dataset.face !== "laboratory" ||
+      document.body.dataset.section !== "laboratory" ||
       event.defaultPrevented ||
       event.ctrlKey ||
       event.metaKey ||

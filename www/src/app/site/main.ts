@@ -21,12 +21,12 @@ import type { Haste } from "../../features/guide/guide.js";
 import { isPastFirstStep } from "../element/parts/downloads.js";
 import { CONTROLS, INSTRUMENTS, PANELS } from "../element/parts/groups.js";
 import { RaftCluster } from "../element/raft-cluster.js";
-import { type Face, faceOf, PROGRESS_KEY } from "../route.js";
+import { PROGRESS_KEY, type Section, sectionOf } from "../route.js";
 import { followChoice } from "./choices.js";
-import { showFace, showNotLoaded } from "./face.js";
 import type { takeFiles } from "./files.js";
 import { handOver } from "./first-picture/hand-over.js";
 import { listenEverywhere } from "./keys.js";
+import { showNotLoaded, showSection } from "./sections.js";
 import { keepTitle } from "./title.js";
 
 if (isTooOld()) {
@@ -45,7 +45,7 @@ CORE.prefetch();
 const cluster = document.querySelector("raft-cluster");
 restoreWayBack();
 keepToursInBrowser();
-showFace(faceOf(location), cluster);
+showSection(sectionOf(location), cluster);
 RaftCluster.define();
 if (cluster) {
   const { guide } = cluster.controller;
@@ -71,7 +71,7 @@ for (const name of ["scenario", "seed"] as const) {
 }
 
 const address = cluster && new AddressBar(cluster);
-const show = (face: Face) => (address ? address.turnTo(face) : showFace(face, null));
+const show = (section: Section) => (address ? address.turnTo(section) : showSection(section, null));
 if (cluster) {
   handOver(cluster);
   keepTitle(cluster);
@@ -82,7 +82,7 @@ if (cluster) {
   controller.tour.hasReader = true;
   const stopWatching = controller.observe({
     drawFrame() {
-      if (document.body.dataset.face === "laboratory" || isPastFirstStep(controller.state)) {
+      if (document.body.dataset.section === "laboratory" || isPastFirstStep(controller.state)) {
         stopWatching();
         for (const group of [CONTROLS, PANELS, INSTRUMENTS]) {
           group.prefetch();
@@ -143,7 +143,7 @@ const closeMenu = () => menu?.removeAttribute("open");
 const takeAlong = document.querySelector(".take-along");
 menu?.addEventListener("toggle", () => {
   const isInLesson =
-    document.body.dataset.face === "learn" && !cluster?.controller.state.coursePage;
+    document.body.dataset.section === "learn" && !cluster?.controller.state.coursePage;
   takeAlong?.toggleAttribute("hidden", !isInLesson);
 });
 takeAlong?.addEventListener("click", () => {
@@ -176,10 +176,10 @@ for (const link of document.querySelectorAll<HTMLAnchorElement>('header a[href^=
     // During a lesson, the link “Learn” opens the list of lessons. During an exercise it does
     // not, because the student would lose the attempt that is under way.
     const isInLesson =
-      document.body.dataset.face === "learn" && !cluster?.controller.state.guide?.exercise;
+      document.body.dataset.section === "learn" && !cluster?.controller.state.guide?.exercise;
     if (link.hash === "#learn" && isInLesson) {
       cluster?.controller.guide.school.openPage({ kind: "lessons" });
     }
-    address?.returnTo(faceOf({ hash: link.hash, search: "" } as Location));
+    address?.returnTo(sectionOf({ hash: link.hash, search: "" } as Location));
   });
 }

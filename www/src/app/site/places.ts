@@ -15,8 +15,8 @@ import { isExercise } from "../../features/guide/exercise/exercise.js";
 import { FIRST_SCENARIO } from "../../model/core/state.js";
 import type { WorldSource } from "../../model/core/world/running-world.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
-import type { Face } from "../route.js";
-import { lessonFragment, openLesson, showFace } from "./face.js";
+import type { Section } from "../route.js";
+import { lessonFragment, openLesson, showSection } from "./sections.js";
 
 export class Places {
   readonly #cluster: RaftCluster;
@@ -37,14 +37,14 @@ export class Places {
   }
 
   /** Shows a section with the current cluster. */
-  show(face: Face): void {
+  show(section: Section): void {
     const { run, sharing } = this.#cluster.controller;
-    if (face === "learn" && !this.#hasGuide) {
+    if (section === "learn" && !this.#hasGuide) {
       const link = sharing.address();
       this.#run = link?.whole ? link.fragment : run?.look((world) => world.tree());
       this.#lesson = undefined;
     }
-    showFace(face, this.#cluster);
+    showSection(section, this.#cluster);
   }
 
   /** Remembers and ends the current lesson, before the browser's history replaces it with the run of a link. */
@@ -65,23 +65,23 @@ export class Places {
   }
 
   /** True if the section has a cluster other than the current one. An author's lesson or exercise is the same in both. */
-  hasOther(face: Face): boolean {
+  hasOther(section: Section): boolean {
     const { source, guide, coursePage } = this.#cluster.controller.state;
     if (isExercise(source)) {
       return false;
     }
     return this.#hasGuide
-      ? face === "laboratory" && (coursePage !== undefined || !guide?.isOwn)
-      : face === "learn" && this.#lesson !== undefined && source === this.#replacement;
+      ? section === "laboratory" && (coursePage !== undefined || !guide?.isOwn)
+      : section === "learn" && this.#lesson !== undefined && source === this.#replacement;
   }
 
   /** Shows a section as the reader left it. The laboratory begins with a healthy cluster. */
-  async restore(face: Face): Promise<void> {
+  async restore(section: Section): Promise<void> {
     const cluster = this.#cluster;
     const { controller } = cluster;
     const lesson = this.#lesson ?? "";
-    this.show(face);
-    if (face === "learn") {
+    this.show(section);
+    if (section === "learn") {
       openLesson(lesson, cluster);
       return;
     }

@@ -27,7 +27,7 @@ export function keepTitle(cluster: RaftCluster): void {
   };
   watchLanguage(cluster, update);
   window.addEventListener("hashchange", update);
-  new MutationObserver(update).observe(document.body, { attributeFilter: ["data-face"] });
+  new MutationObserver(update).observe(document.body, { attributeFilter: ["data-section"] });
   cluster.controller.observe({
     stateChanged: (before, { run, coursePage, guide }) => {
       if (
@@ -45,11 +45,11 @@ function namesOf({
   state: { run, guide, coursePage },
   guide: { school },
 }: GuidedController): string[] {
-  const { face } = document.body.dataset;
-  if (face === "laboratory") {
+  const { section } = document.body.dataset;
+  if (section === "laboratory") {
     return [words.laboratory, translated(run?.scenario.title ?? "")];
   }
-  if (face !== "learn") {
+  if (section !== "learn") {
     const page = PAGES.find(([pattern]) => pattern.test(location.hash));
     return page ? [words[page[1]]] : [];
   }

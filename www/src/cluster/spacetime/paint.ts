@@ -122,11 +122,11 @@ function drawPartitions(brush: CanvasBrush, picture: Picture): void {
     const isCut = cutsIn(state.cuts);
     const groups = groupsOf([...trace.stretches.keys()], (a, b) => !isCut(a, b) && !isCut(b, a));
     for (const [at, group] of groups.entries()) {
-      const soil = theme.islands[at % theme.islands.length] ?? theme.faint;
+      const shade = theme.islands[at % theme.islands.length] ?? theme.faint;
       for (const id of group) {
         const y = laneY(lanes, id);
         if (y !== undefined && state.cuts.some((cut) => cut.from === id || cut.to === id)) {
-          brush.bar(from, y - lanes.laneHeight / 2, to - from, lanes.laneHeight, soil);
+          brush.bar(from, y - lanes.laneHeight / 2, to - from, lanes.laneHeight, shade);
         }
       }
     }

@@ -53,7 +53,7 @@ export interface Theme {
    */
   readonly islands: readonly string[];
   /** The background colour of every group of a partition in a lesson. */
-  readonly soil: string;
+  readonly shade: string;
   /** The background of the stage outside lessons. It is a soft grey, unless the host or the user chose the ground. */
   readonly panel: string;
   readonly accent: Paint;
@@ -168,7 +168,7 @@ function themeOf(
     };
   };
   const faint = mix(ground, line, 0.55);
-  const soil = toCss(mix(ground, line, 0.32));
+  const shade = toCss(mix(ground, line, 0.32));
   const accent = read("accent", defaults.accent);
   const success = read("success", defaults.success);
   return {
@@ -179,11 +179,11 @@ function themeOf(
     rim: toCss(standOut(line, ground, ink, SHAPE_CONTRAST)),
     line: toCss(line),
     faint: toCss(faint),
-    islands: [faint, mix(ground, accent, 0.15), mix(ground, success, 0.15)].map((soil) =>
-      toCss(soil),
+    islands: [faint, mix(ground, accent, 0.15), mix(ground, success, 0.15)].map((shade) =>
+      toCss(shade),
     ),
-    soil,
-    panel: soil,
+    shade,
+    panel: shade,
     accent: paint(accent),
     danger: paint(read("danger", defaults.danger)),
     success: paint(success),

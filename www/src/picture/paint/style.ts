@@ -7,7 +7,7 @@ import type { StageParts } from "./look.js";
 
 export interface Style {
   /** The theme's colours behind everything, behind a group of discs, and behind a group of rows. */
-  readonly grounds: Record<"ground" | "group" | "rows", "ground" | "panel" | "soil" | "faint">;
+  readonly grounds: Record<"ground" | "group" | "rows", "ground" | "panel" | "shade" | "faint">;
   /** On a canvas larger than this, the drawing is scaled up to use the space. */
   readonly fullSize: Size;
   /** The size of a client's card, and the measures of the band that holds it. A phone has its own. */

@@ -6,14 +6,14 @@
 
 import words from "../../../../../src/text/en/browsers.json" with { type: "json" };
 import { isTooOld } from "../../../cluster/ui/browser.js";
-import { faceOf, markFace, opensFirstStep } from "../../route.js";
+import { markSection, opensFirstStep, sectionOf } from "../../route.js";
 import { storedChoice } from "../choices.js";
 import { startLanguage } from "./site-language.js";
 
 const { classList } = document.body;
 
 function followAddress(): void {
-  markFace(faceOf(location));
+  markSection(sectionOf(location));
   classList.toggle("opens-other", !opensFirstStep(location));
 }
 

@@ -1,6 +1,6 @@
 import type { RaftCluster } from "../../element/raft-cluster.js";
-import { faceOf } from "../../route.js";
-import { loadOwn } from "../face.js";
+import { sectionOf } from "../../route.js";
+import { loadOwn } from "../sections.js";
 
 /**
  * Takes over the first picture (the HTML that the page shows before any script has arrived). From now
@@ -35,7 +35,7 @@ export function handOver({ controller }: RaftCluster): void {
     });
     follow();
   };
-  if (faceOf(location) === "own") {
+  if (sectionOf(location) === "own") {
     void loadOwn().then(begin);
   } else {
     begin();

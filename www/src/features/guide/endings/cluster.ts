@@ -108,10 +108,10 @@ function drawNetwork(
   sides: readonly number[][],
 ): number[] {
   const { area, unit, seatOf } = line;
-  const { soil, danger } = brush.theme;
+  const { shade, danger } = brush.theme;
   const spans = sides.map((ids) => spanOf(line, ids));
   for (const { x, w } of spans) {
-    brush.box(x, area.y, w, area.h, 18 * unit).fill(soil);
+    brush.box(x, area.y, w, area.h, 18 * unit).fill(shade);
   }
   const splits = spans.slice(1).map(({ x }) => x - (SPLIT_GAP * area.w) / 2);
   for (const x of splits) {

@@ -83,7 +83,7 @@ export class RaftEndings extends SliderPictures {
     const { width, height, margin, top, scale } = SAVED;
     const brush = new CanvasBrush(ctx, readTheme(shown, ctx));
     sizeCanvas(ctx, width, height, scale);
-    brush.bar(0, 0, width, height, brush.theme.soil);
+    brush.bar(0, 0, width, height, brush.theme.shade);
     brush.font("left", 700, 28).text(translated(title), margin, 44, brush.theme.ink);
     brush.font("right", 700, 18).text("Raftarium", width - margin, 44, brush.theme.muted);
     brush

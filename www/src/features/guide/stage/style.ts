@@ -41,7 +41,7 @@ const overlays: Overlays = {
 };
 
 export const LESSON_STYLE: Style = {
-  grounds: { ground: "ground", group: "soil", rows: "soil" },
+  grounds: { ground: "ground", group: "shade", rows: "shade" },
   fullSize: { width: 900, height: 680 },
   card: { r: 29, halfWidth: 108 },
   band: { margin: 24, top: 12, labelSize: 14 },

@@ -241,12 +241,12 @@ function drawDisk(brush: Brush, machine: Machine): void {
     size,
     stored,
   } = machine;
-  const { soil, faint, rim, ink, danger } = brush.theme;
+  const { shade, faint, rim, ink, danger } = brush.theme;
   const lid = DISK_LINES.lid * h;
   const arc = (by: number) => `a${w / 2},${lid} 0 0 0 ${by},0`;
   brush
     .path(`M${x},${y + lid} v${h - 2 * lid} ${arc(w)} V${y + lid}`)
-    .fill(soil)
+    .fill(shade)
     .stroke(rim, 1.5);
   brush
     .path(`M${x},${y + lid} ${arc(w)} ${arc(-w)}`)

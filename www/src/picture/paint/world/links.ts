@@ -111,7 +111,7 @@ export function pairsOf(count: number): Link[] {
 function drawIslands(brush: Brush, layout: Layout, islands: number[][]): void {
   const { theme } = brush;
   const { replicas, spacing } = layout;
-  const soil = groundsOf(theme, layout).group;
+  const shade = groundsOf(theme, layout).group;
   const r = replicas[0]?.r ?? 0;
   // Make the margin as wide as the space between neighbours allows.
   const shore = Math.max(r + 5, Math.min(r + 13, spacing / 2 - 4));
@@ -121,8 +121,8 @@ function drawIslands(brush: Brush, layout: Layout, islands: number[][]): void {
     // The path ends with a tiny segment, because the path around a single replica would otherwise
     // have no length and draw nothing.
     brush.path(`M${hull.map(({ x, y }) => `${x},${y}`).join(" ")} h.1 z`, "round");
-    brush.stroke(islands.length > 1 ? theme.line : soil, 2 * shore);
-    brush.stroke(soil, 2 * shore - 2.5).fill(soil);
+    brush.stroke(islands.length > 1 ? theme.line : shade, 2 * shore);
+    brush.stroke(shade, 2 * shore - 2.5).fill(shade);
   }
 }
 

@@ -39,13 +39,13 @@ export function drawRowGroups(
   const [surrounding] = islands
     .filter((ids) => starts.filter((row) => islandOf(row) === ids).length > 1)
     .sort((a, b) => b.length - a.length);
-  const soil = brush.theme[layout.style.grounds.rows];
-  const ground = surrounding ? soil : groundsOf(brush.theme, layout).ground;
+  const shade = brush.theme[layout.style.grounds.rows];
+  const ground = surrounding ? shade : groundsOf(brush.theme, layout).ground;
   const band = (x: number, y: number, h: number) =>
     brush.box(x, y, width - margin - x, h, isPhone ? 12 : 20);
   const { x = 0, y = 0, r = 0 } = replicas[(order[0] ?? 0) - 1] ?? {};
   if (surrounding) {
-    band(margin, y - spacing / 2 + 2, replicas.length * spacing - 4).fill(soil);
+    band(margin, y - spacing / 2 + 2, replicas.length * spacing - 4).fill(shade);
   }
   // A replica that is cut off lies between two lines, and only the first one names it.
   let lastAlone: number | undefined;
@@ -54,7 +54,7 @@ export function drawRowGroups(
     const rows = (starts[at + 1] ?? replicas.length) - row;
     const [above, below] = [at > 0 ? inset : 2, at + 1 < starts.length ? inset : 2];
     if (!surrounding) {
-      band(margin, top + above, rows * spacing - above - below).fill(soil);
+      band(margin, top + above, rows * spacing - above - below).fill(shade);
     } else if (islandOf(row) !== surrounding) {
       brush.faded(0.5, () =>
         band(x - r - FENCE_GAP, top + 2, rows * spacing - 4).stroke(danger.edge, 2, [7, 5]),

@@ -151,7 +151,7 @@ export class WorkbenchTimeline extends WorkbenchPart {
       const x = this.#x(Math.max(firstUs, fromUs));
       return { x, w: this.#x(Math.min(lastUs, toUs)) - x };
     };
-    brush.box(LEFT, y - h / 2, this.#x(lastUs) - LEFT, h, 4).fill(theme.soil);
+    brush.box(LEFT, y - h / 2, this.#x(lastUs) - LEFT, h, 4).fill(theme.shade);
     const pauses = lanes
       .of(node)
       .faults.filter(({ kind }) => kind === "pause")

@@ -1,5 +1,5 @@
 /**
- * Switches the page to one of its main sections (faces).
+ * Switches the page to one of its main sections.
  * An address that names a run or a scenario opens the laboratory. “Your own Raft” shows other runs,
  * so the cluster is hidden and paused there.
  */
@@ -26,17 +26,17 @@ import { fragmentOf, isExercise } from "../../features/guide/exercise/exercise.j
 import type { RaftOwn } from "../../features/own/raft-own.js";
 import { LABORATORY } from "../element/options.js";
 import type { RaftCluster } from "../element/raft-cluster.js";
-import { type Face, FIRST_LESSON, markFace } from "../route.js";
+import { FIRST_LESSON, markSection, type Section } from "../route.js";
 
-export function showFace(face: Face, cluster: RaftCluster | null): void {
-  markFace(face);
-  if (face === "own") {
+export function showSection(section: Section, cluster: RaftCluster | null): void {
+  markSection(section);
+  if (section === "own") {
     void loadOwn();
-  } else if (face === "story") {
+  } else if (section === "story") {
     void loadEditor();
-  } else if (face === "teachers") {
+  } else if (section === "teachers") {
     void loadTeachers();
-  } else if (face === "learn") {
+  } else if (section === "learn") {
     cluster?.setAttribute("parts", "guide");
   } else if (cluster && "controller" in cluster && isExercise(cluster.controller.source)) {
     // Without a list of parts, the element would show the guide for an exercise.
