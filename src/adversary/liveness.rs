@@ -20,7 +20,7 @@ use super::coverage::Goal;
 use super::monitor::{Monitor, leads};
 use super::nemesis::star;
 use super::run::Run;
-use crate::raft::ReplicaId;
+use crate::raft::{LogIndex, ReplicaId};
 use crate::rng::Pcg32;
 use crate::sim::World;
 use crate::sim::action::{Action, MessageId};
@@ -88,8 +88,12 @@ impl Run {
         };
         survivors.rest.faults = Some(faults);
         *rest = Some(survivors.rest.clone());
+        let committed = highest_commit(&self.world.view());
         self.await_rest(&survivors.rest)?;
-        self.monitor.seen.see(survivors.goal);
+        // A cluster that was already at rest does not show that a star can commit.
+        let is_idle_star =
+            survivors.goal == Goal::RestOfAStar && highest_commit(&self.world.view()) <= committed;
+        self.monitor.seen.see_if(survivors.goal, !is_idle_star);
         self.monitor
             .seen
             .see_if(Goal::RestWithIsolated, survivors.isolated);
@@ -472,6 +476,10 @@ pub(super) fn quorums(view: &View) -> Vec<Vec<ReplicaId>> {
     groups.sort_unstable();
     groups.dedup();
     groups
+}
+
+fn highest_commit(view: &View) -> Option<LogIndex> {
+    view.replicas.iter().map(|it| it.commit_index).max()
 }
 
 fn running(view: &View) -> BTreeSet<ReplicaId> {
