@@ -45,8 +45,12 @@ pub enum NodeError {
     #[error("too many requests are waiting; try again later")]
     Busy,
     /// The members can't be changed yet, because the leader must first commit an earlier change or the first
-    /// entry of its term, or is transferring its leadership. The caller may try again later.
-    #[error("the leader cannot change the members yet; try again later")]
+    /// entry of its term, or is transferring its leadership. Or the requested voters would have no majority
+    /// without members that are [silent](super::FollowerStatus::silent_ticks). The caller may try again later.
+    #[error(
+        "the leader cannot change the members yet: too many of these voters are silent (see silent_ticks \
+         in the status), or a change of members or of the leader is in progress; try again later"
+    )]
     ChangeTooEarly,
     /// The driver called `confirm_write` without a write from `take_write` in progress.
     #[error("there is no write to confirm")]

@@ -131,7 +131,8 @@ impl Node {
     /// [`Outcome::MembersChanged`].
     ///
     /// # Errors
-    /// Returns an error if the voters are invalid, or if the leader cannot take the request yet.
+    /// Returns an error if the voters are invalid, or if the leader cannot take the request yet. That includes
+    /// voters whose majority would need a member that has been silent for the shortest election timeout.
     pub fn change_members(
         &mut self,
         voters: impl IntoIterator<Item = ReplicaId>,
@@ -139,7 +140,7 @@ impl Node {
         let membership = Membership::of_voters(voters);
         check_voters(&membership.voters)?;
         match self.replica.change_decision(&membership) {
-            ChangeDecision::Started => {
+            ChangeDecision::Started if self.may_reach_quorum_of(&membership) => {
                 let id = self.requests.open()?;
                 self.requests.changes.push_back(id);
                 self.step(Input::ChangeMembership(membership));
@@ -240,6 +241,20 @@ impl Node {
             self.requests.queued_bytes = 0;
             self.answer_limit.reset();
         }
+    }
+
+    /// False if the members that are known to be silent deny these voters a majority. A configuration is in force
+    /// as soon as it is appended (§6), so the cluster could then neither commit the change nor undo it.
+    ///
+    /// A node that is no member yet counts as reachable, because the change waits until it has caught up.
+    fn may_reach_quorum_of(&self, membership: &Membership) -> bool {
+        let timeout = self.replica.config().settings.election_timeout_ticks_min;
+        self.replica.leadership().is_some_and(|leader| {
+            membership.is_quorum(|id| {
+                let progress = leader.followers.get(id);
+                progress.is_none_or(|progress| progress.unheard_ticks < timeout)
+            })
+        })
     }
 
     fn check_sizes(&self, operation: &Operation) -> Result<(), NodeError> {
