@@ -145,6 +145,20 @@ variants! {
         effect: wipes_disks_effect,
         source: "Raft Figure 2",
     }
+    #[doc(hidden)]
+    MinorityKeepsTerm = "minority-keeps-term" {
+        kind: Fix,
+        title: minority_keeps_term,
+        effect: minority_keeps_term_effect,
+        source: "thesis §9.6",
+    }
+    #[doc(hidden)]
+    EmptyProbes = "empty-probes" {
+        kind: Fix,
+        title: empty_probes,
+        effect: empty_probes_effect,
+        source: "thesis §3.5",
+    }
 }
 
 impl Variant {

@@ -22,8 +22,15 @@
 //!    Our log ends in a term before T, so it does not hold that entry.
 //! 4. *No leader remembers our copy.* A leader of the present term might: we may have told it that
 //!    our log matches up to E, and its `matchIndex` would be wrong. If we entered this term as
-//!    a candidate, we have told its leader nothing. Otherwise we enter the next term before we
-//!    discard anything.
+//!    a candidate, we have told its leader nothing. If T is the present term, its leader does not
+//!    hold E (step 2), so we have never confirmed E to it. Otherwise we enter the next term before
+//!    we discard anything.
+//!
+//! # Pre-vote
+//!
+//! A new term deposes the leader, so under pre-vote it needs a quorum that has no leader (thesis §9.6). Step 4
+//! therefore waits until a quorum has granted the pre-vote, or denied it only for our log. Until then we discard
+//! nothing. Runs without the fix `minority-keeps-term` enter the next term at once, even if T is the present term.
 //!
 //! # Finding where the logs diverge
 //!
@@ -39,6 +46,8 @@
 //! Two newer logs may conflict with each other, and could overwrite each other's batches for ever. So among
 //! the peers that still respond, only the one with the newest last entry may truncate our log.
 
+use std::collections::BTreeSet;
+use std::mem;
 use std::sync::Arc;
 
 use litemap::LiteMap;
@@ -54,10 +63,15 @@ use super::types::entries::Entries;
 use super::types::entry::Entry;
 use super::types::ids::{Position, ReplicaId};
 use super::types::message::Body;
+use crate::variant::Variant;
 
 /// The peers that have reported a newer log since this replica last heard from a leader.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct AheadPeers(LiteMap<ReplicaId, AheadPeer>);
+pub(super) struct AheadPeers {
+    peers: LiteMap<ReplicaId, AheadPeer>,
+    /// The voters that have granted the latest pre-vote, or denied it only because their log is newer.
+    leaderless: BTreeSet<ReplicaId>,
+}
 
 /// The state of catching up from one peer whose log is newer than this replica's.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -70,6 +84,8 @@ struct AheadPeer {
     end: Position,
     /// True if the peer has responded since this replica's current candidacy began.
     heard: bool,
+    /// True if the peer's entries were dropped in this candidacy, because they arrived before a quorum's pre-votes.
+    postponed: bool,
 }
 
 /// A batch of entries fetched from a peer with a newer log.
@@ -128,30 +144,54 @@ pub(super) fn on_fetch_log(
 impl AheadPeers {
     /// Records that the voter `from` has reported a newer log than this replica's.
     pub(super) fn remember(&mut self, from: ReplicaId) {
-        self.0.entry(from).or_default().heard = true;
+        self.peers.entry(from).or_default().heard = true;
+    }
+
+    /// Records that the voter `from` would grant its pre-vote to a log that is new enough. With a quorum of such
+    /// voters, requests the postponed entries again: a near peer might otherwise be too early in every candidacy.
+    pub(super) fn note_leaderless(&mut self, from: ReplicaId, core: &Core, effects: &mut Effects) {
+        self.leaderless.insert(from);
+        if !self.has_leaderless_quorum(core) {
+            return;
+        }
+        let mut postponed = Vec::new();
+        for (&id, peer) in self.peers.iter_mut() {
+            if mem::take(&mut peer.postponed) {
+                postponed.push(id);
+            }
+        }
+        for peer in postponed {
+            self.fetch_from(peer, core, effects);
+        }
+    }
+
+    fn has_leaderless_quorum(&self, core: &Core) -> bool {
+        core.is_quorum(|id| id == core.id() || self.leaderless.contains(&id))
     }
 
     /// Forgets all peers with newer logs, because a leader will bring this replica up to date.
     pub(super) fn clear(&mut self) {
         // This runs for every message from a leader, and the map is then usually empty.
-        if !self.0.is_empty() {
-            self.0.clear();
+        if !self.peers.is_empty() {
+            self.peers.clear();
         }
     }
 
     /// Requests the missing entries from every peer that has responded since the previous candidacy, and
     /// forgets the other peers.
     pub(super) fn fetch_from_all(&mut self, core: &mut Core, effects: &mut Effects) {
-        self.0.retain(|_, peer| peer.heard);
-        for (_, peer) in self.0.iter_mut() {
+        self.leaderless.clear();
+        self.peers.retain(|_, peer| peer.heard);
+        for (_, peer) in self.peers.iter_mut() {
             peer.heard = false;
+            peer.postponed = false;
         }
-        if !self.0.is_empty() {
+        if !self.peers.is_empty() {
             // The sender of a snapshot may be down. Drop a stalled transfer, so that another peer can begin
             // one.
             core.incoming.take_if(IncomingSnapshot::has_stalled);
         }
-        for &peer in self.0.keys() {
+        for &peer in self.peers.keys() {
             self.fetch_from(peer, core, effects);
         }
     }
@@ -188,7 +228,7 @@ impl AheadPeers {
         if role.leader(core.id()).is_some() {
             return;
         }
-        let Some(peer) = self.0.get_mut(&from) else {
+        let Some(peer) = self.peers.get_mut(&from) else {
             return;
         };
         peer.end = theirs;
@@ -200,7 +240,7 @@ impl AheadPeers {
         let Some(last) = last.filter(|_| theirs > log.last()) else {
             // The peer has nothing newer, so this replica has caught up. (If the peer's log were newer, it
             // would have sent at least one entry.)
-            self.0.remove(&from);
+            self.peers.remove(&from);
             return;
         };
         if self.matches(from, core).is_some_and(|known| last <= known) {
@@ -219,14 +259,23 @@ impl AheadPeers {
         if discards_after.is_some_and(|after| after < core.commit_index) {
             // The peer's entries conflict with committed ones, which a leader of a later term must have
             // written. So stop fetching from this peer.
-            self.0.remove(&from);
+            self.peers.remove(&from);
             return;
         }
         if discards_after.is_some() {
-            if self.0.values().any(|other| other.end > theirs) {
+            if self.peers.values().any(|other| other.end > theirs) {
                 return;
             }
-            if !matches!(role, Role::Candidate(_)) {
+            let keeps_term = core.settings().pre_vote && core.uses(Variant::MinorityKeepsTerm); // variant
+            let is_unconfirmed = matches!(role, Role::Candidate(_))
+                || (keeps_term && theirs.term == core.durable.term);
+            if !is_unconfirmed {
+                let has_quorum =
+                    matches!(role, Role::PreCandidate(_)) && self.has_leaderless_quorum(core);
+                if keeps_term && !has_quorum {
+                    self.peers.entry(from).or_default().postponed = true;
+                    return;
+                }
                 let Some(next) = core.durable.term.next() else {
                     return;
                 };
@@ -249,7 +298,7 @@ impl AheadPeers {
         if role.leader(core.id()).is_some() {
             return;
         }
-        let Some(peer) = self.0.get_mut(&from) else {
+        let Some(peer) = self.peers.get_mut(&from) else {
             return;
         };
         peer.heard = true;
@@ -282,14 +331,14 @@ impl AheadPeers {
     ) {
         if refused.index <= core.commit_index {
             // The peer's log differs from this one at a committed entry, so stop fetching from this peer.
-            self.0.remove(&from);
+            self.peers.remove(&from);
             return;
         }
         let requested = self.fetch_position(from, core);
         let found = self.matches(from, core).is_some();
         let probe = core.durable.log.last_at_most(refused);
         // Ignore an answer to an earlier request, which brings nothing new.
-        if let Some(peer) = self.0.get_mut(&from)
+        if let Some(peer) = self.peers.get_mut(&from)
             && !found
             && probe.is_some_and(|probe| probe < requested)
         {
@@ -309,13 +358,13 @@ impl AheadPeers {
         theirs: Position,
         effects: &mut Effects,
     ) {
-        if let Some(peer) = self.0.get_mut(&from) {
+        if let Some(peer) = self.peers.get_mut(&from) {
             peer.matches = Some(matches);
         }
         if theirs != core.durable.log.last() {
             return self.fetch_from(from, core, effects);
         }
-        self.0.remove(&from);
+        self.peers.remove(&from);
         if let Role::PreCandidate(candidate) | Role::Candidate(candidate) = role {
             // This replica's log is newer now, so voters that denied their vote may grant it.
             candidate.denials.clear();
@@ -326,7 +375,7 @@ impl AheadPeers {
     /// Returns the position in this replica's log after which to request entries from `peer`.
     fn fetch_position(&self, peer: ReplicaId, core: &Core) -> Position {
         let log = &core.durable.log;
-        let probe = self.0.get(&peer).and_then(|peer| peer.probe);
+        let probe = self.peers.get(&peer).and_then(|peer| peer.probe);
         let probe = probe.filter(|probe| log.term_at(probe.index) == Some(probe.term));
         (self.matches(peer, core).or(probe)).unwrap_or_else(|| log.last())
     }
@@ -334,7 +383,7 @@ impl AheadPeers {
     /// Returns the last position at which the log of `peer` was found to match, unless this replica has
     /// discarded that entry since.
     fn matches(&self, peer: ReplicaId, core: &Core) -> Option<Position> {
-        let matches = self.0.get(&peer)?.matches?;
+        let matches = self.peers.get(&peer)?.matches?;
         (core.durable.log.term_at(matches.index) == Some(matches.term)).then_some(matches)
     }
 }

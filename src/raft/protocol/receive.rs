@@ -115,6 +115,10 @@ impl Replica {
                     self.ahead.remember(from);
                 }
                 self.on_vote(from, granted, pre_vote, effects);
+                // A voter that hears from a leader neither grants a pre-vote nor reports its newer log.
+                if pre_vote && (granted || behind) && matches!(self.role, Role::PreCandidate(_)) {
+                    self.ahead.note_leaderless(from, &self.core, effects);
+                }
             }
             Body::TimeoutNow => self.on_timeout_now(from, effects),
 

@@ -93,6 +93,7 @@ impl Leader {
             progress.promised_in = round.min(latest);
         }
         progress.unheard_ticks = 0;
+        progress.unanswered_bytes = 0;
         Some(progress)
     }
 

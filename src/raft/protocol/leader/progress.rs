@@ -2,8 +2,10 @@
 
 use std::collections::VecDeque;
 
+use crate::protocol::core::Core;
 use crate::protocol::types::durable::Snapshot;
 use crate::protocol::types::ids::LogIndex;
+use crate::variant::Variant;
 
 /// The replication state that a leader keeps for one follower.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,6 +36,8 @@ pub struct Progress {
     pub(in crate::protocol) idle_ticks: u32,
     /// The heartbeat round in which the leader last sent the follower bytes of a snapshot.
     pub(super) chunk_round: u64,
+    /// The size of the probes' entries and the snapshot chunks that the follower was sent since its last answer.
+    pub(super) unanswered_bytes: usize,
     loss: Option<Loss>,
 }
 
@@ -116,6 +120,7 @@ impl Progress {
             catch_up: None,
             idle_ticks: 0,
             chunk_round: 0,
+            unanswered_bytes: 0,
             loss: None,
         }
     }
@@ -137,6 +142,14 @@ impl Progress {
             }
             ProgressState::Replicate { window } => !window.is_empty(),
         }
+    }
+
+    /// True if an unanswered probe or chunk is repeated with its contents, and false if it is repeated empty.
+    ///
+    /// The contents save a round trip after a short loss, but are wasted on a follower that is down. So they stop
+    /// once the copies add up to one full message.
+    pub(super) fn repeats_contents(&self, core: &Core) -> bool {
+        !core.uses(Variant::EmptyProbes) || self.unanswered_bytes < core.settings().bytes_max // variant
     }
 
     /// Records that the follower's log matches up to `match_index`. This ends probing, and ends a snapshot

@@ -417,7 +417,9 @@ impl<'a> Sending<'a> {
                     let (core, round) = (self.core, self.round);
                     return send_chunk(core, round, to, progress, heartbeat, self.effects);
                 }
-                ProgressState::Probe { awaiting } => !awaiting || heartbeat,
+                ProgressState::Probe { awaiting } => {
+                    !awaiting || (heartbeat && progress.repeats_contents(self.core))
+                }
                 ProgressState::Replicate { window } => {
                     let has_room = window.len() < settings.window_messages
                         && progress.bytes_in_flight() < settings.window_bytes;
@@ -462,6 +464,8 @@ impl<'a> Sending<'a> {
                 }
                 ProgressState::Probe { awaiting } => {
                     *awaiting = true;
+                    progress.unanswered_bytes =
+                        progress.unanswered_bytes.saturating_add(batch.sent.bytes);
                     return;
                 }
                 ProgressState::Replicate { .. } | ProgressState::Snapshot { .. } => {}

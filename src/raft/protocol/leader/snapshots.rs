@@ -12,7 +12,7 @@ use crate::protocol::types::ids::{Position, ReplicaId};
 use crate::protocol::types::message::Body;
 use crate::variant::Variant;
 
-/// A snapshot of at most this size is cheap enough to be repeated with each heartbeat, which saves a round trip.
+/// A snapshot of at most this size is cheap enough to be repeated with a heartbeat, which saves a round trip.
 const SMALL_SNAPSHOT_BYTES: usize = 16 * 1024;
 
 impl Leader {
@@ -94,6 +94,7 @@ pub(super) fn send_chunk(
     effects: &mut Effects,
 ) {
     let log_start = core.durable.log.base().index;
+    let repeats_contents = progress.repeats_contents(core);
     let ProgressState::Snapshot {
         snapshot,
         offset,
@@ -109,7 +110,8 @@ pub(super) fn send_chunk(
     // flight, switch only if the entries after the old snapshot are gone. Otherwise a follower on a slow link
     // could be restarted again and again, and never complete a snapshot.
     let unseen = *offset == 0 && (!*awaiting || snapshot.last.index < log_start);
-    let bytes_max = if *awaiting && repeats_only_lost_chunks(core, snapshot) {
+    let bytes_max = if *awaiting && (!repeats_contents || repeats_only_lost_chunks(core, snapshot))
+    {
         0
     } else {
         progress.chunk_round = round;
@@ -123,6 +125,7 @@ pub(super) fn send_chunk(
         progress.next_index = newest.last.index.next();
     }
     let chunk = snapshot.chunk_at(*offset, bytes_max);
+    progress.unanswered_bytes = progress.unanswered_bytes.saturating_add(chunk.bytes.len());
     let body = Body::InstallSnapshot {
         last: snapshot.last,
         membership: Arc::clone(&snapshot.membership),

@@ -1,6 +1,6 @@
-//! Three nodes with a perfect network and perfect disks.
+//! Nodes with perfect disks, on a network that has only the faults that a test asks for.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use raftarium_raft::ReplicaId;
 use raftarium_raft::kv::node::{DiskWrite, NodeConfig, Outcome, Outgoing, Reply};
@@ -13,11 +13,21 @@ pub(crate) struct Cluster {
     pub(crate) replies: Vec<Reply>,
     /// The node whose messages are lost, in both directions.
     pub(crate) isolated: Option<usize>,
+    /// The links, as sender and receiver, whose messages are lost.
+    cuts: BTreeSet<(usize, usize)>,
     pub(crate) latency_ticks: u32,
+    /// The further latency of the messages from some nodes.
+    pub(crate) delay_ticks: BTreeMap<usize, u32>,
+    /// The size of all messages to each node, including those that were lost.
+    pub(crate) bytes_to: BTreeMap<usize, usize>,
     pub(crate) longest_message: usize,
     ticks: u32,
     /// The messages in flight, each with the tick of its arrival.
     network: VecDeque<(u32, Outgoing)>,
+}
+
+pub(crate) fn id(node: usize) -> ReplicaId {
+    ReplicaId(node.try_into().unwrap())
 }
 
 pub(crate) fn config(id: u16) -> NodeConfig {
@@ -39,19 +49,30 @@ pub(crate) fn put(sequence: u64, key: &str, value: &str) -> Command {
 }
 
 impl Cluster {
-    /// Returns a cluster that has elected a leader, and the leader.
+    /// Returns a cluster of three nodes that has elected a leader, and the leader.
     pub(crate) fn start(configure: impl Fn(&mut NodeConfig)) -> (Self, usize) {
-        let start = |id| {
-            let mut config = config(id);
+        Self::of_size(3, 1, configure)
+    }
+
+    pub(crate) fn of_size(
+        size: usize,
+        seed: u64,
+        configure: impl Fn(&mut NodeConfig),
+    ) -> (Self, usize) {
+        let start = |node| {
+            let mut config = NodeConfig::new("test", id(node), (0..size).map(id));
             configure(&mut config);
-            Node::start(&config, 1, &[]).unwrap()
+            Node::start(&config, seed, &[]).unwrap()
         };
         let mut cluster = Self {
-            nodes: (0..3).map(start).collect(),
-            disks: vec![Vec::new(); 3],
+            nodes: (0..size).map(start).collect(),
+            disks: vec![Vec::new(); size],
             replies: Vec::new(),
             isolated: None,
+            cuts: BTreeSet::new(),
             latency_ticks: 0,
+            delay_ticks: BTreeMap::new(),
+            bytes_to: BTreeMap::new(),
             longest_message: 0,
             ticks: 0,
             network: VecDeque::new(),
@@ -65,6 +86,29 @@ impl Cluster {
     pub(crate) fn leader(&self) -> usize {
         let connected = usize::from(self.isolated == Some(0));
         self.nodes[connected].leader().unwrap().0.into()
+    }
+
+    /// Cuts every link for which `is_linked` is false, and repairs the others. Messages in flight are lost.
+    pub(crate) fn link(&mut self, is_linked: impl Fn(usize, usize) -> bool) {
+        let size = self.nodes.len();
+        let links = (0..size).flat_map(|from| (0..size).map(move |to| (from, to)));
+        self.cuts = links.filter(|&(from, to)| !is_linked(from, to)).collect();
+        self.network.clear();
+    }
+
+    /// Separates the nodes of `side` from all others.
+    pub(crate) fn split(&mut self, side: &[usize]) {
+        self.link(|from, to| side.contains(&from) == side.contains(&to));
+    }
+
+    /// Runs until the moment at which a node other than `old` leads, and returns that node.
+    pub(crate) fn await_successor(&mut self, old: usize) -> usize {
+        let successor = (0..1_000).find_map(|_| {
+            self.run(1);
+            (0..self.nodes.len())
+                .find(|&node| node != old && self.nodes[node].leader() == Some(id(node)))
+        });
+        successor.expect("a leader is elected")
     }
 
     pub(crate) fn run(&mut self, ticks: u32) {
@@ -109,10 +153,13 @@ impl Cluster {
             for message in messages {
                 let to = message.to.0.into();
                 self.longest_message = self.longest_message.max(message.bytes.len());
-                if to < self.nodes.len() && self.isolated != Some(from) && self.isolated != Some(to)
-                {
-                    self.network
-                        .push_back((self.ticks + self.latency_ticks, message));
+                *self.bytes_to.entry(to).or_default() += message.bytes.len();
+                let is_isolated = self.isolated == Some(from) || self.isolated == Some(to);
+                if to < self.nodes.len() && !is_isolated && !self.cuts.contains(&(from, to)) {
+                    let delay = self.delay_ticks.get(&from).unwrap_or(&0);
+                    let due = self.ticks + self.latency_ticks + delay;
+                    let place = self.network.partition_point(|(other, _)| *other <= due);
+                    self.network.insert(place, (due, message));
                 }
             }
             self.deliver();

@@ -1,7 +1,12 @@
 //! Tests of `kv::Node` through its public interface.
 
+#[path = "../support/seeds.rs"]
+mod seeds;
+
 mod bytes;
 mod catching_up;
 mod cluster;
+mod partitions;
 mod requests;
 mod sessions;
+mod silence;

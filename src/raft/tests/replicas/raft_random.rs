@@ -7,7 +7,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::support::{Machine, Server, has_few_seeds, seeds, tally};
+use raftarium_raft::flaw::Flaws;
 use raftarium_raft::rng::Pcg32;
+use raftarium_raft::variant::Variant;
 use raftarium_raft::{
     Body, Compact, Config, Effects, Input, Lease, Log, LogIndex, Membership, Message, Payload,
     Position, ReplicaId, Replication, Settings, Term,
@@ -112,11 +114,21 @@ impl World {
         self.nodes.get_mut(&id).unwrap()
     }
 
+    fn has_fixes(&self) -> bool {
+        self.seed.is_multiple_of(2)
+    }
+
     fn restart(&mut self, id: ReplicaId) {
         let seed = self.seed;
+        // In some worlds only every second replica has the fixes, as during an upgrade.
+        let has_fixes = self.has_fixes() || (seed.is_multiple_of(5) && id.0.is_multiple_of(2));
         let Node { server, machine } = self.node(id);
         let life = (u64::from(id.0) << 32) | (server.starts + 1);
         server.start(Pcg32::fork(seed, "replica", life));
+        if has_fixes {
+            let fixes = Variant::fixes().fold(Flaws::NONE, Flaws::with_variant);
+            server.replica.as_mut().unwrap().set_flaws(fixes);
+        }
         let snapshot = server.disk.snapshot.as_ref();
         *machine = snapshot.map_or(Machine::default(), |it| Machine::restore(&it.data));
     }
@@ -377,7 +389,6 @@ impl World {
     /// Cuts all links except those of `hub`, and checks that the cluster still commits a new entry. If no
     /// other replica reaches a quorum, the hub must be elected, even if its log is behind.
     fn commit_in_a_star(&mut self, hub: ReplicaId) {
-        self.see("star");
         for &from in &self.peers {
             let others = self.peers.iter().filter(|&&to| to != from);
             let cut = others.filter(|&&to| from != hub && to != hub);
@@ -392,6 +403,11 @@ impl World {
             }
             self.deliver_all();
             if self.committed.contains_key(&new_index.0) {
+                self.see(if self.has_fixes() {
+                    "commit in a star, with the fixes"
+                } else {
+                    "commit in a star"
+                });
                 return;
             }
         }
@@ -491,7 +507,8 @@ fn hostile_worlds_stay_safe_and_heal() {
         "crash",
         "compact",
         "handover",
-        "star",
+        "commit in a star",
+        "commit in a star, with the fixes",
         "fetched entries",
         "fetched snapshot",
     ] {
