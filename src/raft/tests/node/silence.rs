@@ -166,3 +166,23 @@ fn a_change_is_refused_exactly_if_its_live_voters_are_no_majority() {
         assert_eq!(has_changed, result.is_ok(), "seed {seed}");
     }
 }
+
+#[test]
+fn a_new_leader_does_not_count_on_a_voter_that_has_never_answered() {
+    let mut outage = Outage::new(1, None);
+    outage.write(1, 1);
+    let result =
+        outage.cluster.nodes[outage.leader].change_members([outage.leader, outage.dead].map(id));
+    assert_eq!(result, Err(NodeError::ChangeTooEarly));
+    outage.assert_changes_to(&[outage.leader, outage.live]);
+}
+
+#[test]
+fn a_change_may_be_repeated_while_its_new_node_has_not_started() {
+    let (mut cluster, leader) = Cluster::of_size(1, 1, |_| {});
+    for _ in 0..2 {
+        assert!(cluster.nodes[leader].change_members([0, 1].map(id)).is_ok());
+        cluster.run(100);
+    }
+    assert_eq!(cluster.request(leader, &put(1, "x", "1")), WRITTEN);
+}
