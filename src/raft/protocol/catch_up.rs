@@ -21,16 +21,16 @@
 //!    an entry of its own term after E (§5.4.2), and counts the replicas that hold that entry.
 //!    Our log ends in a term before T, so it does not hold that entry.
 //! 4. *No leader remembers our copy.* A leader of the present term might: we may have told it that
-//!    our log matches up to E, and its `matchIndex` would be wrong. If we entered this term as
-//!    a candidate, we have told its leader nothing. If T is the present term, its leader does not
-//!    hold E (step 2), so we have never confirmed E to it. Otherwise we enter the next term before
-//!    we discard anything.
+//!    our log matches up to E, and its `matchIndex` would be wrong. We have not if we are a
+//!    candidate, or have neither heard from that leader nor restarted in this term. Nor have we if T
+//!    is the present term, whose leader then lacks E (step 2). Otherwise we enter the next term
+//!    before we discard anything.
 //!
 //! # Pre-vote
 //!
 //! A new term deposes the leader, so under pre-vote it needs a quorum that has no leader (thesis §9.6). Step 4
 //! therefore waits until a quorum has granted the pre-vote, or denied it only for our log. Until then we discard
-//! nothing. Runs without the fix `minority-keeps-term` enter the next term at once, even if T is the present term.
+//! nothing. Without pre-vote or the fix `minority-keeps-term`, all but a candidate enter the next term at once.
 //!
 //! # Finding where the logs diverge
 //!
@@ -61,7 +61,7 @@ use super::role::Role;
 use super::rules;
 use super::types::entries::Entries;
 use super::types::entry::Entry;
-use super::types::ids::{Position, ReplicaId};
+use super::types::ids::{Position, ReplicaId, Term};
 use super::types::message::Body;
 use crate::variant::Variant;
 
@@ -71,6 +71,8 @@ pub(super) struct AheadPeers {
     peers: LiteMap<ReplicaId, AheadPeer>,
     /// The voters that have granted the latest pre-vote, or denied it only because their log is newer.
     leaderless: BTreeSet<ReplicaId>,
+    /// The latest term to whose leader this replica may have confirmed entries.
+    followed_in: Term,
 }
 
 /// The state of catching up from one peer whose log is newer than this replica's.
@@ -142,6 +144,14 @@ pub(super) fn on_fetch_log(
 }
 
 impl AheadPeers {
+    /// Creates the state of a replica that starts in `term`, and may have followed its leader before a crash.
+    pub(super) fn new(term: Term) -> Self {
+        Self {
+            followed_in: term,
+            ..Self::default()
+        }
+    }
+
     /// Records that the voter `from` has reported a newer log than this replica's.
     pub(super) fn remember(&mut self, from: ReplicaId) {
         self.peers.entry(from).or_default().heard = true;
@@ -169,8 +179,9 @@ impl AheadPeers {
         core.is_quorum(|id| id == core.id() || self.leaderless.contains(&id))
     }
 
-    /// Forgets all peers with newer logs, because a leader will bring this replica up to date.
-    pub(super) fn clear(&mut self) {
+    /// Forgets all peers with newer logs, because the leader of `term` will bring this replica up to date.
+    pub(super) fn note_leader(&mut self, term: Term) {
+        self.followed_in = term;
         // This runs for every message from a leader, and the map is then usually empty.
         if !self.peers.is_empty() {
             self.peers.clear();
@@ -267,8 +278,9 @@ impl AheadPeers {
                 return;
             }
             let keeps_term = core.settings().pre_vote && core.uses(Variant::MinorityKeepsTerm); // variant
+            let term = core.durable.term;
             let is_unconfirmed = matches!(role, Role::Candidate(_))
-                || (keeps_term && theirs.term == core.durable.term);
+                || (keeps_term && (self.followed_in < term || theirs.term == term));
             if !is_unconfirmed {
                 let has_quorum =
                     matches!(role, Role::PreCandidate(_)) && self.has_leaderless_quorum(core);
@@ -276,7 +288,7 @@ impl AheadPeers {
                     self.peers.entry(from).or_default().postponed = true;
                     return;
                 }
-                let Some(next) = core.durable.term.next() else {
+                let Some(next) = term.next() else {
                     return;
                 };
                 role.enter_term(core, next, effects);

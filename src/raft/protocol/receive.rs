@@ -265,6 +265,6 @@ impl Replica {
             self.follow(Some(leader), effects);
             self.core.reset_election_timer();
         }
-        self.ahead.clear();
+        self.ahead.note_leader(self.core.durable.term);
     }
 }

@@ -51,9 +51,9 @@ impl Replica {
     #[doc(hidden)]
     pub fn unchecked(config: Config, durable: Durable, rng: Pcg32) -> Self {
         Self {
+            ahead: AheadPeers::new(durable.term),
             core: Core::new(config, durable, rng),
             role: Role::Follower(Follower::default()),
-            ahead: AheadPeers::default(),
         }
     }
 

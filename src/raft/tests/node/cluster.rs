@@ -88,6 +88,12 @@ impl Cluster {
         self.nodes[connected].leader().unwrap().0.into()
     }
 
+    /// Restarts a node that has the default configuration, in a cluster to which no node was added.
+    pub(crate) fn restart(&mut self, node: usize) {
+        let config = NodeConfig::new("test", id(node), (0..self.nodes.len()).map(id));
+        self.nodes[node] = Node::start(&config, 1, &self.disks[node].concat()).unwrap();
+    }
+
     /// Cuts every link for which `is_linked` is false, and repairs the others. Messages in flight are lost.
     pub(crate) fn link(&mut self, is_linked: impl Fn(usize, usize) -> bool) {
         let size = self.nodes.len();

@@ -27,13 +27,13 @@ impl Succession {
         }
     }
 
-    /// Replaces the leader again. The followers' logs then end before their term, so that `old` can take their
-    /// entries only in a new term.
+    /// Replaces the leader again. The followers' logs then end before their term, which `old` overhears. Once
+    /// `old` has restarted, it can take their entries only in a new term.
     fn elect_another(&mut self) {
         self.cluster.run(50);
-        let away = [self.old, self.leader];
+        let Self { old, leader, .. } = *self;
         self.cluster
-            .link(|from, to| !away.contains(&from) && !away.contains(&to));
+            .link(|from, to| from != old && from != leader && to != leader);
         self.leader = self.cluster.await_successor(self.leader);
     }
 
@@ -102,6 +102,7 @@ fn a_minority_keeps_its_term_whenever_it_is_cut_off() {
         let followers = 1 + rng.below(3) as usize;
         let mut succession = Succession::new(2 * followers + 3, seed);
         succession.elect_another();
+        succession.cluster.restart(succession.old);
         // After one tick, the followers have the new leader's first entry.
         succession.cluster.run(rng.below(2));
         succession.assert_minority_is_harmless(followers, 100 + rng.below(200), seed);
@@ -113,6 +114,7 @@ fn voters_that_hear_from_a_leader_are_no_quorum_for_a_new_term() {
     for seed in seeds(0..20) {
         let mut succession = Succession::new(5, seed);
         succession.elect_another();
+        succession.cluster.restart(succession.old);
         let Succession { old, leader, .. } = succession;
         let term = succession.term(leader);
         let away = [old, succession.others()[0]];
@@ -127,14 +129,24 @@ fn voters_that_hear_from_a_leader_are_no_quorum_for_a_new_term() {
 }
 
 #[test]
-fn an_entry_that_the_leader_of_this_term_may_have_counted_is_not_discarded_in_this_term() {
-    let mut succession = Succession::new(5, 1);
-    succession.elect_another();
-    let old = succession.old;
-    let last = succession.cluster.nodes[old].replica().log().last();
-    succession.cluster.split(&[old, succession.others()[0]]);
-    succession.cluster.run(200);
-    assert_eq!(succession.cluster.nodes[old].replica().log().last(), last);
+fn a_minority_keeps_an_entry_that_it_may_have_confirmed_to_the_leader_of_its_term() {
+    for restarts in [false, true] {
+        let mut succession = Succession::new(5, 1);
+        succession.elect_another();
+        let Succession { old, leader, .. } = succession;
+        if restarts {
+            succession.cluster.restart(old);
+        } else {
+            succession
+                .cluster
+                .link(|from, to| from == leader && to == old);
+            succession.cluster.run(6);
+        }
+        let last = succession.cluster.nodes[old].replica().log().last();
+        succession.cluster.split(&[old, succession.others()[0]]);
+        succession.cluster.run(200);
+        assert_eq!(succession.cluster.nodes[old].replica().log().last(), last);
+    }
 }
 
 #[test]
@@ -143,6 +155,7 @@ fn a_star_commits_though_its_hub_must_discard_an_entry() {
         let mut rng = Pcg32::new(seed, 1);
         let mut succession = Succession::new(5 + rng.below(3) as usize, seed);
         succession.elect_another();
+        succession.cluster.restart(succession.old);
         succession.cluster.run(rng.below(2));
         let spokes = succession.others();
         for &spoke in &spokes {
@@ -161,6 +174,7 @@ fn a_star_commits_though_the_entries_always_arrive_before_the_last_pre_vote() {
         succession.cluster.split(&[succession.old]);
         succession.cluster.isolated = Some(far);
         succession.elect_another();
+        succession.cluster.restart(succession.old);
         succession.cluster.isolated = None;
         succession.cluster.delay_ticks.insert(far, 2);
         let near = succession.others();
@@ -170,14 +184,27 @@ fn a_star_commits_though_the_entries_always_arrive_before_the_last_pre_vote() {
 
 #[test]
 fn a_star_commits_though_its_hub_has_missed_the_removal_of_the_nodes_that_are_down() {
-    let mut succession = Succession::new(9, 1);
-    succession.cluster.run(50);
-    let Succession { old, leader, .. } = succession;
-    let spokes = &succession.others()[..3];
-    let voters = [&[old, leader], spokes].concat().into_iter().map(id);
-    succession.cluster.nodes[leader]
-        .change_members(voters)
-        .unwrap();
-    succession.cluster.run(50);
-    succession.assert_star_commits(spokes, 1);
+    for elects_another in [false, true] {
+        let mut succession = Succession::new(11, 1);
+        succession.cluster.run(50);
+        let Succession { old, leader, .. } = succession;
+        let mut spokes = succession.others()[..4].to_vec();
+        let voters = [&[old, leader], &spokes[..]].concat().into_iter().map(id);
+        succession.cluster.nodes[leader]
+            .change_members(voters)
+            .unwrap();
+        succession.cluster.run(50);
+        if elects_another {
+            succession.elect_another();
+            spokes.retain(|&spoke| spoke != succession.leader);
+        } else {
+            // The hub learns the term from the spokes' pre-votes, and then restarts.
+            succession
+                .cluster
+                .link(|from, to| spokes.contains(&from) && to == old);
+            succession.cluster.run(50);
+            succession.cluster.restart(old);
+        }
+        succession.assert_star_commits(&spokes, 1);
+    }
 }
