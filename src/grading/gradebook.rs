@@ -50,15 +50,18 @@ pub(super) struct Layout {
     pub(super) heading: Option<usize>,
     /// The columns that the grader computes.
     pub(super) computed: Range<usize>,
+    /// The computed columns that every output of this kind has.
+    pub(super) always: Range<usize>,
 }
 
 impl Layout {
-    /// Returns the layout of a table of our own, which is computed from this column on.
-    pub(super) fn computed_from(column: usize) -> Self {
+    /// Returns the layout of a table of our own, which ends with at least `count` computed columns.
+    pub(super) fn computed_from(column: usize, count: usize) -> Self {
         Self {
             separator: ',',
             heading: Some(0),
             computed: column..usize::MAX,
+            always: column..column + count,
         }
     }
 }
@@ -217,9 +220,9 @@ impl Target {
     /// Returns the layout of the table that [`write`](Self::write) returns.
     pub(super) fn layout(&self, class: &Class) -> Layout {
         let table = match class.main() {
-            Some(_) if self.converts_quiz => return Layout::computed_from(CANVAS_COLUMNS.len()),
+            Some(_) if self.converts_quiz => return Layout::computed_from(CANVAS_COLUMNS.len(), 1),
             Some(main) => &main.table,
-            None => return Layout::computed_from(1),
+            None => return Layout::computed_from(1, 1 + NEW_COLUMNS.len()),
         };
         let added = table.width - usize::from(has_end_mark(table));
         let computed = match (self.column, table.heading) {
@@ -231,6 +234,7 @@ impl Target {
         Layout {
             separator: table.separator,
             heading: table.heading,
+            always: computed.clone(),
             computed,
         }
     }

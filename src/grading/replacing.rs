@@ -79,7 +79,7 @@ impl Grading {
         let effect = if is_text_or_json_results(&text, !held.is_empty()) {
             Effect::RenewsResults
         } else {
-            self.effect_on(&text, old.as_ref(), format)?
+            self.effect_on(&text, old.as_ref(), !paths.is_empty(), format)?
         };
         // A folder or a pattern may include the last results. They must not be the only source of their codes.
         let is_only_source =
@@ -106,6 +106,7 @@ impl Grading {
         &mut self,
         text: &str,
         old: Option<&Table>,
+        is_input: bool,
         format: ResultsFormat,
     ) -> Result<Effect, String> {
         if matches!(format, ResultsFormat::Text | ResultsFormat::Json) {
@@ -121,7 +122,14 @@ impl Grading {
         if written == text {
             return Ok(Effect::RenewsResults);
         }
-        let new = Table::rows_of(&lines::split(&written), layout.separator);
+        let mut new = Table::rows_of(&lines::split(&written), layout.separator);
+        // A student's earlier attempt leaves the results, but is not lost while the input has it.
+        if !is_input
+            && let Some(main) = self.class.main()
+            && main.table.has_codes()
+        {
+            new.extend(main.table.students().cloned());
+        }
         Ok(old.map_or(Effect::ReplacesAll, |old| compare(&old.rows, &new, &layout)))
     }
 
@@ -168,13 +176,20 @@ fn compare(old: &[Row], new: &[Row], layout: &Layout) -> Effect {
     }
     let headings = layout.heading.and_then(|heading| new.get(heading));
     let columns = new_columns(old, headings);
+    // A teacher's own column “Notes” is not ours, unless our other columns are there too.
+    let has_results = layout
+        .always
+        .clone()
+        .all(|new| columns.contains(&Some(new)));
     let mut effect = Effect::OnlyAdds;
     for row in old {
         let mut kept = Vec::new();
         for (column, value) in filled_cells(row) {
             match columns[column] {
                 None => return Effect::Loses(value.into()),
-                Some(column) if layout.computed.contains(&column) => effect = Effect::RenewsResults,
+                Some(column) if has_results && layout.computed.contains(&column) => {
+                    effect = Effect::RenewsResults;
+                }
                 Some(column) => kept.push((column, value)),
             }
         }

@@ -161,7 +161,10 @@ impl Sheet {
     }
 
     pub(super) fn csv_layout(&self) -> Layout {
-        Layout::computed_from(self.complete_table().map_or(1, |table| table.width))
+        /// The number of columns from “solved” to the seed.
+        const USUAL_COLUMNS: usize = 6;
+        let first = self.complete_table().map_or(1, |table| table.width);
+        Layout::computed_from(first, USUAL_COLUMNS)
     }
 
     pub(super) fn gradebook_layout(&self) -> Layout {
