@@ -84,7 +84,9 @@ impl InputKind {
         }
         let first_line = text.lines().next()?;
         // A story may begin with a comment that holds a link.
-        if Self::of_plain_link(first_line).is_some() && is_one_wrapped_link(text) {
+        let may_be_comment = first_line.starts_with('#') || first_line.trim_end().contains(' ');
+        let is_link = Self::of_plain_link(first_line).is_some() && code_count(text) < 2;
+        if is_link && (!may_be_comment || is_one_wrapped_link(text)) {
             return Self::of_plain_link(text);
         }
         Self::of_export(first_line)
@@ -228,7 +230,7 @@ fn code_count(text: &str) -> usize {
 /// True if all further lines can be the rest of the first line's link, as after a mail program has wrapped it.
 fn is_one_wrapped_link(text: &str) -> bool {
     let mut rest = text.lines().skip(1).flat_map(|line| line.trim().chars());
-    code_count(text) < 2 && rest.all(|sign| sign.is_ascii_alphanumeric() || "-_.".contains(sign))
+    rest.all(|sign| sign.is_ascii_alphanumeric() || "-_.".contains(sign))
 }
 
 /// True if a text is unlikely to be a table by accident. The reader takes `https://…` for an empty log, and a name
@@ -245,4 +247,19 @@ fn is_meant_as_logs(table: &Table, text: &str, mistakes: usize) -> bool {
 fn longest_log(table: &Table) -> usize {
     let lengths = table.rows.iter().map(|row| row.entries().count());
     lengths.max().unwrap_or(0)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::InputKind;
+
+    #[test]
+    fn only_a_link_in_a_comment_needs_the_readers_of_figures() {
+        let link = "https://example.org/#run.1.AAAA.000000";
+        let mail = format!("{link}\nSent from my phone");
+        assert_eq!(InputKind::unless_figure(&mail), Some(InputKind::RunLink));
+        let story = format!("# {link}\nreplicas: A B C\nA wins");
+        assert_eq!(InputKind::unless_figure(&story), None);
+        assert_eq!(InputKind::of(&story), Some(InputKind::Story));
+    }
 }

@@ -77,6 +77,10 @@ export function takeFiles(cluster: RaftCluster | null, show: (section: Section) 
   }
 
   async function figureKind(file: File, text: string): Promise<FileKind | undefined> {
+    // A log or a history need not wait for the reader of figures.
+    if (/\.(log|jsonl|edn)$/i.test(file.name)) {
+      return undefined;
+    }
     if (cluster && ["learn", "laboratory"].includes(sectionOf(location))) {
       const reader = await figureReaderFor(file, cluster.controller);
       if (!reader) {
