@@ -6,7 +6,8 @@ import { RaftNarrationPanel } from "../../src/cluster/panels/narration.js";
 import { RaftNow } from "../../src/cluster/panels/now.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
 import { FIRST_SPEED } from "../../src/model/core/speed.js";
-import { expect } from "../cluster.js";
+import { button, SIZES } from "../arrangement/embed.js";
+import { expect, openAsVisitor } from "../cluster.js";
 import { textIn, textsIn } from "../rendered.js";
 import { type Laboratory, test } from "./model.js";
 import { type Reading, read } from "./reader.js";
@@ -183,4 +184,13 @@ test("under steady requests, the headline changes only with the leader", ({ lab 
     headlines.add(textIn(lab.render(RaftSituation)));
   }
   expect([...headlines]).toHaveLength(3);
+});
+
+test("a phone shows the opening's captions, and the keyboard skips them", async ({ page }) => {
+  await page.setViewportSize(SIZES.phone);
+  const cluster = await openAsVisitor(page);
+  await expect(cluster.locator("raft-now .paced")).toBeVisible();
+  await button(cluster, "Skip").press("Enter");
+  await expect(button(cluster, "More requests")).toBeFocused();
+  await expect(button(cluster, "Skip")).toHaveCount(0);
 });
