@@ -67,13 +67,13 @@ test("a put is followed through its leader's crash, and can be read again", ({ l
   put(lab);
   read(lab, "replies");
   expect(after(lab, CRASH, "answer")).toBe(
-    `fault unanswered ${ELECTION} inherited retry entry_again replies repeat answer`,
+    `fault still_travels unanswered ${ELECTION} inherited retry entry_again replies repeat answer`,
   );
   const again = () => textIn(lab.render(RaftNarrationPanel));
   expect(again()).toContain("No answer from R2, so you ask R3.");
   read(lab, undefined, 20);
   expect(after(lab, { restart: { replica: 2 } }, "caught_up")).toMatch(
-    /^fault (mismatch )?caught_up$/,
+    /^fault (mismatch )?sends caught_up$/,
   );
 
   lab.goTo(510_000);
@@ -87,7 +87,7 @@ test("a split vote has its refusals, and then another election", ({ lab }) => {
   lab.apply(CRASH);
   lab.controller.apply({ time_out: { replica: 1 } });
   expect(after(lab, { time_out: { replica: 4 } }, "elected")).toBe(
-    `campaign campaign ${"refusal ".repeat(4)}vote no_winner ${ELECTION}`,
+    `campaign campaign ${"refusal ".repeat(4)}vote vote no_winner ${ELECTION}`,
   );
 });
 
@@ -101,8 +101,9 @@ test("a put in a minority is saved by its retry, and healing replaces its first 
     `request entry replies lacks_copies ${ELECTION} outdated_leader retry entry replies commit answer`,
   );
   expect(after(lab, { heal_all: {} }, "caught_up")).toBe(
-    "fault deposed replaced replaced caught_up",
+    "fault sends deposed replaced replaced caught_up",
   );
+  expect(textIn(lab.render(RaftNarrationPanel))).toContain("R2's old entry 2 (put x = 1)");
 });
 
 test("a fault without consequences has one sentence, and hopeless elections have one more", ({
@@ -118,6 +119,33 @@ test("a fault without consequences has one sentence, and hopeless elections have
   expect(line()).toContain("in vain");
 });
 
+test("a restart that lets a standing candidate win shows its election", ({ lab }) => {
+  begin(lab);
+  for (const replica of [2, 1, 3]) {
+    lab.apply({ crash: { replica } });
+  }
+  lab.goTo(1_600_000);
+  expect(after(lab, { restart: { replica: 1 } }, "elected")).toMatch(
+    /^fault asks_again .*elected$/,
+  );
+});
+
+test("votes in flight still elect a candidate that has lost its majority", ({ lab }) => {
+  begin(lab);
+  after(lab, CRASH, "vote");
+  lab.controller.apply({ crash: { replica: 4 } });
+  expect(after(lab, { crash: { replica: 5 } }, "powerless")).toBe("fault elected powerless");
+});
+
+test("an old leader that outlives its successor is the one that catches up", ({ lab }) => {
+  begin(lab);
+  lab.apply({ isolate: { replica: 2 } });
+  lab.goTo(1_500_000);
+  lab.apply({ crash: { replica: lab.view.leader ?? 0 } });
+  lab.controller.apply({ heal_all: {} });
+  expect(read(lab, "caught_up").at(-1)?.fact).toMatchObject({ replicas: [2] });
+});
+
 test("one cut link is not called harmless, because it deposes the leader", ({ lab }) => {
   begin(lab);
   lab.controller.apply({ cut: { from: 2, to: 4 } });
@@ -129,7 +157,7 @@ test("one cut link is not called harmless, because it deposes the leader", ({ la
 test("a slower speed shortens nothing, and a faster one shortens the rests", ({ lab }) => {
   const [slow = 0, usual = 0, fast = 0] = [1 / 50, FIRST_SPEED, 1 / 2].map((speed) => {
     begin(lab);
-    lab.controller.speed = speed;
+    lab.controller.pace.speed = speed;
     put(lab);
     const readings = read(lab);
     expect(kinds(readings)).toBe("request entry replies commit answer");
@@ -148,7 +176,7 @@ const UNPACED: Record<string, (lab: Laboratory) => void> = {
   },
   "a fault at 1×": (lab) => {
     lab.apply(CRASH);
-    lab.controller.speed = 1;
+    lab.controller.pace.speed = 1;
   },
   "a fault at a link's speed": (lab) => {
     lab.controller.open(lab.simulation.link({ speed_ppm: 50_000 }).fragment ?? "");

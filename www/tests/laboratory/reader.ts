@@ -7,7 +7,6 @@ import { expect } from "../cluster.js";
 import type { Laboratory } from "./model.js";
 
 const FRAME_MS = 100;
-const COUNTS: readonly Fact["kind"][] = ["replies", "confirmations", "vote"];
 
 export interface Reading {
   readonly fact: Fact;
@@ -32,7 +31,13 @@ export function read(lab: Laboratory, until?: Fact["kind"], frames = 1200, trail
     }
     if (fact !== before) {
       expectTrueFact(lab, trail);
-      if (!(fact && fact.kind === before?.kind && COUNTS.includes(fact.kind))) {
+      if (fact?.kind === "elected" && !controller.shown.isReplay) {
+        const outlooks = readings.flatMap((it) =>
+          "outlook" in it.fact ? it.fact.outlook.kind : [],
+        );
+        expect(outlooks.at(-1) ?? "", trail).not.toMatch(/no_majority|keeps_majority/);
+      }
+      if (!countedIn(fact) || countedIn(fact) !== countedIn(before)) {
         expectTimeToRead(current, controller.speed, trail);
         current = fact && { fact, text: factText(fact), ms: 0 };
         readings.push(...(current ? [current] : []));
@@ -46,6 +51,14 @@ export function read(lab: Laboratory, until?: Fact["kind"], frames = 1200, trail
     }
   }
   return readings;
+}
+
+/** Names what a fact counts, if anything. A further count of the same thing is no new sentence. */
+function countedIn(fact: Fact | undefined): string | undefined {
+  if (fact?.kind === "replies" || fact?.kind === "confirmations") {
+    return `${fact.kind} ${fact.leader}`;
+  }
+  return fact?.kind === "vote" ? `votes ${fact.candidate} ${fact.term}` : undefined;
 }
 
 function expectTimeToRead(reading: Reading | undefined, speed: number, trail: string): void {
@@ -81,6 +94,8 @@ function isTrue(fact: Fact, world: Simulation): unknown {
     at(id).term > term || (at(id).term === term && at(id).voted_for === candidate);
   const holders = (leader: number, index: number) =>
     ids.filter((id) => world.entry(id, index)?.term === world.entry(leader, index)?.term);
+  const copies = () =>
+    readMessages(world.messages(), Infinity).filter(({ entries }) => entries > 0);
   const request = clients[0]?.current;
 
   if ("operation" in fact && "index" in fact) {
@@ -109,6 +124,10 @@ function isTrue(fact: Fact, world: Simulation): unknown {
       return request?.asked === fact.replica && now_us - request.since_us >= 500_000;
     case "unanswered":
       return request?.asked === fact.replica && fact.isDown !== runs(fact.replica);
+    case "still_travels":
+      return !runs(fact.replica) && copies().some(({ from }) => from === fact.replica);
+    case "sends":
+      return copies().some(({ from, to }) => from === fact.leader && to === fact.replica);
     case "keeps_asking":
       return request && request.attempts > 1;
     case "redirect":
@@ -123,6 +142,9 @@ function isTrue(fact: Fact, world: Simulation): unknown {
       return "get" in fact.operation && at(fact.leader).role === "leader";
     case "fault": {
       const { outlook, action } = fact;
+      if (outlook.kind === "electing") {
+        return isTrue({ ...outlook, kind: "asks_again" }, world);
+      }
       const holds =
         "leader" in outlook
           ? outlook.leader === newest && hasQuorum(newest) !== (outlook.kind === "lacks_majority")
@@ -139,6 +161,9 @@ function isTrue(fact: Fact, world: Simulation): unknown {
       );
     case "pre_vote":
       return at(fact.candidate).role === "pre_candidate";
+    case "asks_again":
+      return at(fact.candidate).role === "candidate" && at(fact.candidate).term === fact.term;
+    case "powerless":
     case "hopeless":
       return at(fact.candidate).role !== "follower" && !hasQuorum(fact.candidate);
     case "vote":

@@ -16,8 +16,8 @@ const GET = { get: { key: "x" } };
 const HOPS_OF_PUT = [
   "Your put travels to R2, the leader.",
   "R2 appends it as entry 2, and sends copies.",
-  "Followers say yes. R2 counts 1 of 3 needed copies.",
-  "Followers say yes. R2 counts 2 of 3 needed copies.",
+  "As yeses arrive, R2 counts 1 of 3 needed copies.",
+  "As yeses arrive, R2 counts 2 of 3 needed copies.",
   "With a majority, R2 commits and applies entry 2.",
   "R2 sends you the answer.",
 ];
@@ -180,12 +180,11 @@ test("without a form, “Put here” is followed up to its commit, because its c
 const WITHOUT_TOUR: Record<string, (lab: Laboratory) => void> = {
   "a host's speed": (lab) => {
     lab.controller.speed = 1 / 20;
-    lab.controller.pace.isSpeedGiven = true;
     lab.submit(PUT);
   },
   "full speed that is chosen on the way": (lab) => {
     lab.submit(PUT);
-    lab.controller.speed = 1;
+    lab.controller.pace.speed = 1;
   },
   "reduced motion": (lab) => {
     lab.controller.platform.prefersStillness = () => true;

@@ -109,7 +109,7 @@ export class RaftTimeMenu extends Part {
 export function speedLine(controller: Controller) {
   const { slipping, speed } = controller.state;
   const slide = ({ target }: Event) => {
-    controller.speed = STOPS[Number((target as HTMLInputElement).value)] ?? speed;
+    controller.pace.speed = STOPS[Number((target as HTMLInputElement).value)] ?? speed;
   };
   return html`<label class="speed">
     ${controls.speed}

@@ -160,13 +160,13 @@ export const COMMANDS = {
   faster: {
     ...named("faster", "+", "="),
     run: (controller) => {
-      controller.speed = nextSpeed(controller.speed, 1);
+      controller.pace.speed = nextSpeed(controller.speed, 1);
     },
   },
   slower: {
     ...named("slower", "-"),
     run: (controller) => {
-      controller.speed = nextSpeed(controller.speed, -1);
+      controller.pace.speed = nextSpeed(controller.speed, -1);
     },
   },
   select: {

@@ -142,6 +142,8 @@ export class Controller extends Store {
 
   set speed(speed: number) {
     this.pace.speed = speed;
+    // The user's own controls set the pace's speed directly.
+    this.pace.isSpeedGiven ||= speed > 0 && speed !== FIRST_SPEED;
   }
 
   get halted(): boolean {

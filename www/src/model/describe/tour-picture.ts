@@ -35,7 +35,13 @@ export function pictureFor({ tour }: Uses<"tour">): DescribeFrame {
     : framePicture;
 }
 
-export function tourPicture({ fact, carriers, isRead }: Pacer): DescribeFrame {
+export function tourPicture(pacer: Pacer): DescribeFrame {
+  const { fact, isRead } = pacer;
+  // Among the many ballots of a split vote, a refusal's sentence means only one.
+  const carriers =
+    fact?.kind === "refusal" && !isRead
+      ? pacer.carriers.filter(({ from, to }) => from === fact.voter && to === fact.candidate)
+      : pacer.carriers;
   const isWaiting = isRead && carriers.length === 0;
   return ({ state }, run, frame, setting) => {
     // A replay is slow, whatever speed the cluster has.

@@ -4,6 +4,7 @@ import { tagOf } from "../../../base/wasm/match.js";
 import { talliesOf } from "../../../base/wasm/membership.js";
 import {
   type Campaign,
+  type CampaignCause,
   type Carrier,
   type Change,
   type ElectionFact,
@@ -28,14 +29,16 @@ export class Elections {
   readonly #followed = new Map<number, number>();
   /** True once only the next winner is reported. */
   #isRepeating = false;
+  /** The term of each candidate that had no answers to await when the reports began. */
+  readonly #stalled = new Map<number, number>();
   #flight: readonly Carrier[] = [];
 
   /** Also follows the elections that are under way in `view`, whose ballots are among `flight`. */
   constructor(view: View, flight: readonly Carrier[]) {
     for (const replica of view.replicas.filter(isCampaigning)) {
-      if (flight.some((message) => isBallotOf(replica, message)) || replica.writing) {
-        this.#followed.set(replica.id, replica.term);
-      }
+      const isAsking = replica.writing || flight.some((message) => isBallotOf(replica, message));
+      const group = isAsking && isViable(view, replica.id) ? this.#followed : this.#stalled;
+      group.set(replica.id, replica.term);
     }
   }
 
@@ -45,11 +48,13 @@ export class Elections {
     }
     const { view, notices, flight } = change;
     const roles = notices.flatMap((notice) => this.#roleChange(notice, change));
+    const resumed = this.#resumptions(change);
     const candidates = view.replicas.filter(
       (it) => isCampaigning(it) && this.#followed.get(it.id) === it.term && isViable(view, it.id),
     );
     const facts = [
       ...roles,
+      ...resumed,
       ...this.#refusals(candidates, change),
       ...candidates.flatMap((candidate) => this.#votes(candidate, change)),
     ];
@@ -61,16 +66,33 @@ export class Elections {
     return [...facts, ...this.#failure(open, view)];
   }
 
+  /** A candidate repeats its requests within its term, so a repair may let it win without a new timeout. */
+  #resumptions({ view, flight }: Change): ElectionFact[] {
+    const facts: ElectionFact[] = [];
+    for (const replica of view.replicas.filter(({ id, term }) => this.#stalled.get(id) === term)) {
+      const { id: candidate, term, role } = replica;
+      const asks = flight.some((it) => isBallotOf(replica, it) && it.view.lost_us === undefined);
+      if (role === "candidate" && asks && isViable(view, candidate)) {
+        this.#stalled.delete(candidate);
+        this.#followed.set(candidate, term);
+        if (this.#mentions.admits(["asks_again"], PER_TERM_MAX)) {
+          facts.push({ kind: "asks_again", candidate, term });
+        }
+      }
+    }
+    return facts;
+  }
+
   #roleChange({ what, at_us }: Notice, change: Change): ElectionFact[] {
     const { before, notices } = change;
     if ("election_started" in what || "pre_vote_started" in what) {
       const { replica, term } =
         "election_started" in what ? what.election_started : what.pre_vote_started;
       // A pre-vote that is won, or a handover, also starts an election.
-      const byTimer =
-        (before.replicas[replica - 1]?.timer?.due_us ?? Infinity) <= at_us ||
-        notices.some((it) => "done" in it.what && "time_out" in it.what.done.action);
-      return this.#start({ candidate: replica, term }, byTimer, change);
+      const isDue = (before.replicas[replica - 1]?.timer?.due_us ?? Infinity) <= at_us;
+      const isForced = notices.some((it) => "done" in it.what && "time_out" in it.what.done.action);
+      const cause = isDue ? "timer" : isForced ? "action" : "message";
+      return this.#start({ candidate: replica, term }, cause, change);
     }
     if ("leader_elected" in what) {
       const { replica, term } = what.leader_elected;
@@ -90,13 +112,13 @@ export class Elections {
 
   #start(
     { candidate, term }: Campaign,
-    byTimer: boolean,
+    cause: CampaignCause,
     { before, view }: Change,
   ): ElectionFact[] {
     const mentions = this.#mentions;
     if (!isViable(view, candidate)) {
-      const isFirstTry = before.replicas[candidate - 1]?.role === "follower";
-      return isFirstTry && mentions.admits(["hopeless"]) ? [{ kind: "hopeless", candidate }] : [];
+      const isNews = cause === "action" || before.replicas[candidate - 1]?.role === "follower";
+      return isNews && mentions.admits(["hopeless"]) ? [{ kind: "hopeless", candidate }] : [];
     }
     if (view.replicas[candidate - 1]?.role === "pre_candidate") {
       if (!mentions.admits(["pre_vote", candidate]) || !mentions.admits(["pre_votes"], TERMS_MAX)) {
@@ -116,7 +138,7 @@ export class Elections {
       .filter((id) => this.#followed.get(id) === term && isViable(view, id));
     this.#followed.set(candidate, term);
     return mentions.admits(["campaign", term], PER_TERM_MAX)
-      ? [{ kind: "campaign", candidate, term, byTimer, rivals }]
+      ? [{ kind: "campaign", candidate, term, cause, rivals }]
       : [];
   }
 
@@ -134,6 +156,7 @@ export class Elections {
     const outdated = leadersIn(view).filter((it) => it.term < term);
     return [
       { kind: "elected", ...campaign, voters: isKnown ? voters : [] },
+      ...(isViable(view, candidate) ? [] : [{ kind: "powerless", candidate } as const]),
       ...outdated.map(({ id }) => ({ kind: "outdated_leader", replica: id, term }) as const),
     ];
   }
@@ -198,6 +221,26 @@ export class Elections {
   #repetition(): ElectionFact[] {
     return this.#mentions.admits(["more_elections"]) ? [{ kind: "more_elections" }] : [];
   }
+}
+
+/** Returns the newest candidate that may still win: it reaches a majority, or enough votes are under way. */
+export function contenderIn({ view, flight }: Change): ReplicaView | undefined {
+  const mayWin = (candidate: ReplicaView) => {
+    const { id, term, votes, membership } = candidate;
+    const asked = flight
+      .filter((it) => isBallotOf(candidate, it) && it.view.lost_us === undefined)
+      .filter(({ to }) => view.replicas[to - 1]?.status === "running")
+      .flatMap(({ from, to }) => [from, to]);
+    const writing = view.replicas.filter(
+      (it) => it.writing && it.term === term && it.voted_for === id,
+    );
+    const voters = [...votes, ...asked, ...writing.map((it) => it.id)];
+    return isViable(view, id) || isMajority(talliesOf(membership, voters));
+  };
+  return view.replicas
+    .filter((it) => it.role === "candidate" && it.status === "running" && !hasWinner(it, view))
+    .sort((one, other) => other.term - one.term)
+    .find(mayWin);
 }
 
 function isCampaigning({ role }: ReplicaView): boolean {

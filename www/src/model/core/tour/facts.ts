@@ -32,6 +32,8 @@ export type RequestStep =
   | { kind: "retry"; silent: number; replica: number }
   | { kind: "unanswered"; replica: number; isDown: boolean }
   | { kind: "keeps_asking" }
+  /** The messages of a leader that has gone down carry the request on. */
+  | { kind: "still_travels"; replica: number }
   /** A leader has committed the entry that an earlier leader appended. */
   | { kind: "inherited"; leader: number; index: number }
   | { kind: "entry_again" | "repeat"; leader: number; index: number; first: number };
@@ -43,9 +45,12 @@ export interface Campaign {
   readonly term: number;
 }
 
+export type CampaignCause = "timer" | "action" | "message";
+
 export type ElectionFact =
-  | ({ kind: "campaign"; byTimer: boolean; rivals: number[] } & Campaign)
-  | { kind: "pre_vote" | "hopeless"; candidate: number }
+  | ({ kind: "campaign"; cause: CampaignCause; rivals: number[] } & Campaign)
+  | ({ kind: "asks_again" } & Campaign)
+  | { kind: "pre_vote" | "hopeless" | "powerless"; candidate: number }
   | ({ kind: "vote"; voters: number[]; tallies: readonly Tally[] } & Campaign)
   | ({ kind: "refusal"; voter: number; reason: Exclude<VoteDecision, "granted"> } & Campaign)
   | { kind: "no_winner"; candidates: number[]; term: number }
@@ -58,13 +63,21 @@ export type ElectionFact =
 export type Outlook =
   | { kind: "keeps_majority" | "has_majority" | "lacks_majority"; leader: number }
   | { kind: "reaches" | "loses"; leader: number; replicas: number[] }
+  | ({ kind: "electing" } & Campaign)
   | { kind: "needs_election" | "no_majority" };
 
 export type FaultFact =
   | { kind: "fault"; action: Action; outlook: Outlook }
-  | { kind: "mismatch"; replica: number; leader: number }
-  /** `leader` is the replica whose log differs, if that is known to be the reason. */
-  | { kind: "replaced"; replica: number; first: number; last: number; leader: number | undefined }
+  | { kind: "mismatch" | "sends"; replica: number; leader: number }
+  /** `leader` is the replica whose log differs, if that is known to be the reason. `lost` was in the first entry. */
+  | {
+      kind: "replaced";
+      replica: number;
+      first: number;
+      last: number;
+      leader: number | undefined;
+      lost: Operation | undefined;
+    }
   | { kind: "snapshot"; replica: number; index: number }
   | { kind: "caught_up" | "missed_nothing"; replicas: number[]; leader: number; index: number };
 

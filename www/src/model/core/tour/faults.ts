@@ -2,7 +2,7 @@
 import type { Action, View } from "../../../../pkg/raftarium.js";
 import { actionIn } from "../../../base/text/events/journal.js";
 import { type Tag, tagOf } from "../../../base/wasm/match.js";
-import { Elections } from "./elections.js";
+import { contenderIn, Elections } from "./elections.js";
 import {
   type Carrier,
   type Change,
@@ -79,7 +79,12 @@ export class FaultReporter implements Reporter {
   }
 }
 
-function outlookOf({ before, view }: Change, returned: number[]): Outlook {
+function outlookOf(change: Change, returned: number[]): Outlook {
+  const contender = contenderIn(change);
+  if (contender) {
+    return { kind: "electing", candidate: contender.id, term: contender.term };
+  }
+  const { before, view } = change;
   const { leader } = view;
   if (leader === undefined) {
     return { kind: canElect(view) ? "needs_election" : "no_majority" };

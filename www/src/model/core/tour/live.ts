@@ -12,6 +12,13 @@ import type { RequestReporter } from "./request.js";
 
 /** The number of sentences that can be read again. */
 const TOLD_MAX = 100;
+/** Usually nothing follows these facts, so there is nothing to skip once they are read. */
+const FINAL: readonly (Fact["kind"] | undefined)[] = [
+  "elected",
+  "outdated_leader",
+  "caught_up",
+  "missed_nothing",
+];
 
 /** A fact that a tour has shown, and its moment. */
 export interface Told {
@@ -69,7 +76,8 @@ export class LiveTour implements Flow {
       pacer.clear();
     }
     const isOver = !this.request && pacer.isRead && reporters.every((it) => it.isOver);
-    this.#show(isOver || pacer.isIdle ? undefined : pacer.fact, view);
+    const seemsOver = !this.request && pacer.isRead && FINAL.includes(pacer.fact?.kind);
+    this.#show(isOver || seemsOver || pacer.isIdle ? undefined : pacer.fact, view);
     if (isOver || view.violation) {
       pace.remove(this);
     }
@@ -90,7 +98,9 @@ export class LiveTour implements Flow {
       store.set({ tour: undefined, caption: fact, conclusion: undefined });
     } else {
       // Each vote names another voter, so only the other counts replace their line.
-      const kept = isRecount(before, fact) && fact.kind !== "vote" ? told.slice(0, -1) : told;
+      const replaces =
+        told.at(-1)?.fact === fact || (isRecount(before, fact) && fact.kind !== "vote");
+      const kept = replaces ? told.slice(0, -1) : told;
       store.set({
         tour: { fact, isReplay: false, isSeeking: false },
         caption: undefined,

@@ -10,6 +10,8 @@ import { factText } from "./sentences.js";
 
 /** The wall time for which the picture rests when a count changes. */
 const COUNT_MS = 400;
+/** A further vote also changes the voter's name. */
+const VOTE_MS = 1200;
 /** After a sentence has been read, its messages stay slow for at most this long, */
 const SLOW_MS_MAX = 3000;
 /** and the sentence stays for at most this long. */
@@ -29,8 +31,11 @@ const MOVING: readonly Fact["kind"][] = [
   "read_index",
   "answer",
   "campaign",
+  "asks_again",
   "pre_vote",
   "mismatch",
+  "sends",
+  "still_travels",
 ];
 
 export class Pacer {
@@ -132,8 +137,8 @@ export class Pacer {
       if (this.#queue.length === 0 && !this.isIdle && isRecount(this.fact, fact)) {
         this.fact = fact;
         // A large cluster has too many replies to rest at each.
-        const rests = fact.kind === "vote" || missing(fact) <= 2;
-        this.#unreadMs = Math.max(this.#unreadMs, rests ? COUNT_MS : 0);
+        const countMs = missing(fact) <= 2 ? COUNT_MS : 0;
+        this.#unreadMs = Math.max(this.#unreadMs, fact.kind === "vote" ? VOTE_MS : countMs);
       } else {
         this.#queue.push(fact);
       }

@@ -1,5 +1,6 @@
 /** Reports how logs are repaired: which entries are replaced, and who catches up after a restart or a healed link. */
-import type { Notice, ReplicaView, View } from "../../../../pkg/raftarium.js";
+import type { EntryView, Notice, ReplicaView, View } from "../../../../pkg/raftarium.js";
+import { IS_REPLY } from "../../../base/text/messages.js";
 import { standingIn } from "../../../base/wasm/membership.js";
 import { hasBug } from "../../../base/wasm/rules.js";
 import { type Carrier, type Change, type FaultFact, leadersIn, Mentions } from "./facts.js";
@@ -12,26 +13,35 @@ export class Repairs {
   #mentions = new Mentions();
   /** The replicas that have returned and not caught up yet, each as it was before. */
   readonly #returned = new Map<number, ReplicaView>();
+  /** The last entry of each of them, which can no longer be read once it is replaced. */
+  readonly #lastEntries = new Map<number, EntryView | undefined>();
   /** The index up to which they must catch up. Under steady requests, no follower has the leader's newest entry. */
   #index = 0;
 
   /** Starts to follow the replicas that an action has restarted or connected to the leader, and returns them. */
-  noteReturns({ before, view, notices }: Change): number[] {
+  noteReturns({ world, before, view, notices }: Change): number[] {
     const restarted = notices.map(
       ({ what }) =>
         "done" in what && "restart" in what.done.action && what.done.action.restart.replica,
     );
-    const returned = view.replicas.filter(({ id }) => {
+    const reached = view.replicas.filter(({ id }) => {
       const leader = view.leader ?? id;
       const wasAway = !areLinked(before, id, leader) || restarted.includes(id);
       return id !== view.leader && wasAway && areLinked(view, id, leader);
     });
+    // A leader that meets entries of a newer term is itself the one that has been away.
+    const [leading] = leadersIn(view);
+    const behind = reached.filter(
+      ({ log }) => (log.terms.at(-1) ?? 0) <= (leading?.term ?? Infinity),
+    );
+    const returned = leading && behind.length < reached.length ? [leading, ...behind] : behind;
     for (const replica of returned) {
       this.#returned.set(replica.id, before.replicas[replica.id - 1] ?? replica);
+      this.#lastEntries.set(replica.id, world.replica(replica.id, 1).entries[0]);
     }
     this.#index = Math.max(...view.replicas.map(({ log }) => log.last_index));
     this.#mentions = new Mentions();
-    return returned.map(({ id }) => id);
+    return reached.map(({ id }) => id);
   }
 
   report(change: Change): FaultFact[] {
@@ -42,9 +52,12 @@ export class Repairs {
     if (!leader) {
       return facts;
     }
-    this.#returned.delete(leader.id);
+    if (leader.term > (this.#returned.get(leader.id)?.term ?? 0)) {
+      this.#returned.delete(leader.id);
+    }
     const awaited = view.replicas.filter(
       ({ id }) =>
+        id !== leader.id &&
         this.#returned.has(id) &&
         areLinked(view, id, leader.id) &&
         standingIn(leader.membership, id) !== "outsider",
@@ -53,10 +66,19 @@ export class Repairs {
     if (awaited.every((replica) => this.#hasCaughtUp(replica, leader, change))) {
       return [...facts, ...this.#arrivals(awaited, leader)];
     }
+    // The messages of a deposed leader, and their rejections, repair nothing.
     this.carriers = flight.filter(
-      ({ from, to, held }) =>
-        !held && Math.min(from, to) > 0 && awaited.some(({ id }) => id === from || id === to),
+      ({ from, to, kind, term, held }) =>
+        !held &&
+        term === leader.term &&
+        awaited.some(({ id }) =>
+          IS_REPLY[kind] ? from === id && to === leader.id : from === leader.id && to === id,
+        ),
     );
+    const sent = this.carriers.find(({ kind }) => kind === "append_entries");
+    if (sent && this.#mentions.admits(["sends"])) {
+      facts.push({ kind: "sends", replica: sent.to, leader: leader.id });
+    }
     return [...awaited.flatMap(({ id }) => this.#mismatch(id, change)), ...facts];
   }
 
@@ -67,9 +89,15 @@ export class Repairs {
     if ("log_truncated" in what && this.#mentions.admits(["replaced"], REPAIRS_MAX)) {
       const { replica, last_index: kept } = what.log_truncated;
       const last = before.replicas[replica - 1]?.log.last_index ?? 0;
-      // With a bug, a replica may delete entries that do not conflict.
-      const leader = hasBug(view) ? undefined : view.replicas[replica - 1]?.leader;
-      return last > kept ? [{ kind: "replaced", replica, first: kept + 1, last, leader }] : [];
+      // With a bug or a faulty disk, a replica may delete entries that are committed.
+      const isUnsafe = hasBug(view) || view.replicas.some(({ forgetful }) => forgetful);
+      const leader = isUnsafe ? undefined : view.replicas[replica - 1]?.leader;
+      const entry = this.#lastEntries.get(replica);
+      this.#lastEntries.delete(replica);
+      const lost = entry?.index === kept + 1 ? entry.command?.operation : undefined;
+      return last > kept
+        ? [{ kind: "replaced", replica, first: kept + 1, last, leader, lost }]
+        : [];
     }
     return [];
   }

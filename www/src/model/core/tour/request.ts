@@ -66,9 +66,10 @@ export class RequestReporter implements Reporter {
     this.#noteAttempt(current, change);
     const { hop, carriers } = this.#finder.locate(world, view, flight);
     const decisions = this.#decisions(current, change);
-    const step = hop ? this.#stepAt(hop, current, change) : waitOf(current, view);
+    const orphans = hop ? [] : this.#orphans(change);
+    const step = hop ? this.#stepAt(hop, current, change) : waitOf(current, view, orphans);
     this.isWaiting = step !== undefined && WAITS.includes(step.kind);
-    this.carriers = this.isWaiting ? [] : carriers.filter(({ held }) => !held);
+    this.carriers = this.isWaiting ? [] : [...carriers, ...orphans].filter(({ held }) => !held);
     // A client that has left gets no answer, and does not retry.
     this.isOver = Boolean(away) && (this.isWaiting || decisions.length > 0);
     const isNews = step && (hop || !away) && this.#isNews(step, current, view);
@@ -116,7 +117,7 @@ export class RequestReporter implements Reporter {
       }
       if (this.#committed === 0) {
         facts.push(
-          first.term === replica.term
+          first.term === replica.term || hasBug(view)
             ? { kind: "commit", ...copiesAt(world, replica, first.index) }
             : { kind: "inherited", leader, index: first.index },
         );
@@ -171,6 +172,17 @@ export class RequestReporter implements Reporter {
     return hop;
   }
 
+  /** Returns the copies of the request that are in flight from a replica that has gone down. */
+  #orphans({ view, flight }: Change): Carrier[] {
+    const { client, sequence } = this.#request;
+    return flight.filter(
+      ({ from, held, entries }) =>
+        !held &&
+        view.replicas[from - 1]?.status !== "running" &&
+        entries.some(({ command }) => command?.client === client && command.sequence === sequence),
+    );
+  }
+
   #isRepetitive(attempts: number, view: View): boolean {
     const most = isViable(view, view.leader) ? ATTEMPTS_MAX.withLeader : ATTEMPTS_MAX.without;
     return attempts - this.#attemptsBefore > most;
@@ -192,7 +204,14 @@ export class RequestReporter implements Reporter {
   }
 }
 
-function waitOf({ asked }: RequestView, view: View): RequestStep | undefined {
+function waitOf(
+  { asked }: RequestView,
+  view: View,
+  [orphan]: readonly Carrier[],
+): RequestStep | undefined {
+  if (orphan) {
+    return { kind: "still_travels", replica: orphan.from };
+  }
   const replica = view.replicas[(asked ?? 0) - 1];
   const isDown = replica?.status !== "running";
   // The answer may only be waiting for a disk.

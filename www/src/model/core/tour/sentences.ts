@@ -1,7 +1,7 @@
 /** Makes the sentence for each fact of a tour. */
 import words from "../../../../../src/text/en/tour.json" with { type: "json" };
 import { actionText } from "../../../base/text/actions.js";
-import { keepPairs, replicaName, replicaNames } from "../../../base/text/names.js";
+import { keepPairs, operationText, replicaName, replicaNames } from "../../../base/text/names.js";
 import { partsOf } from "../../../base/text/reading.js";
 import { joined, say, translated } from "../../../base/text/say.js";
 import { match, tagOf } from "../../../base/wasm/match.js";
@@ -25,11 +25,20 @@ export function factText(fact: Fact): string {
     case "fault":
       return joined("sentences", [actionText(fact.action), outlookText(fact.outlook)]);
     case "mismatch":
-      return say(words.mismatch, { replica, leader });
+    case "sends":
+      return say(words[fact.kind], { replica, leader });
     case "replaced": {
       const { first, last } = fact;
       if (!leader) {
         return say(words.deleted, { replica, first });
+      }
+      if (first === last && fact.lost) {
+        return say(words.replaced_request, {
+          replica,
+          leader,
+          first,
+          request: operationText(fact.lost),
+        });
       }
       return first === last
         ? say(words.replaced_one, { replica, leader, first })
@@ -56,6 +65,9 @@ export function captionParts(english: string): string[] {
 }
 
 function outlookText(outlook: Outlook): string {
+  if (outlook.kind === "electing") {
+    return say(words.electing, { candidate: replicaName(outlook.candidate), term: outlook.term });
+  }
   if (!("leader" in outlook)) {
     return words[outlook.kind];
   }
@@ -71,12 +83,20 @@ function electionText(fact: ElectionFact): string {
   const voters = "voters" in fact ? replicaNames(fact.voters) : "";
   switch (fact.kind) {
     case "campaign":
-      if (!fact.byTimer) {
+      if (fact.cause === "message") {
         return say(words.campaign, { candidate, term });
       }
       return fact.rivals.length > 0
-        ? say(words.rival, { candidate, term, rivals: replicaNames(fact.rivals) })
-        : say(words.timeout, { candidate, term });
+        ? say(fact.cause === "timer" ? words.rival : words.forced_rival, {
+            candidate,
+            term,
+            rivals: replicaNames(fact.rivals),
+          })
+        : say(fact.cause === "timer" ? words.timeout : words.forced, { candidate, term });
+    case "asks_again":
+      return say(words.asks_again, { candidate, term });
+    case "powerless":
+      return say(words.lacks_majority, { leader: candidate });
     case "pre_vote":
     case "hopeless":
       return say(words[fact.kind], { candidate });
@@ -179,6 +199,8 @@ function requestText(hop: RequestFact): string {
       return say(words.retry, { silent: replicaName(hop.silent), replica });
     case "unanswered":
       return say(hop.isDown ? words.unanswered_down : words.unanswered, { replica });
+    case "still_travels":
+      return say(words.still_travels, { replica });
     case "keeps_asking":
       return words.keeps_asking;
     case "inherited":
