@@ -100,6 +100,23 @@ test("a replica that a bug made apply something else is not called behind", () =
     ["name", "Bob", names(others)],
     ["Alice", `${names([leader, partner])}, behind`],
   ]);
+
+  // The recent entries no longer show how the difference arose.
+  ask(world, ...Array.from({ length: 200 }, () => put("zip", "1")));
+  expect(listedRows(drawn(world))[1]).toEqual(["Rome", `${names([leader, partner])}, different`]);
+});
+
+test("a store that is too large to compare says so", () => {
+  const workload = { clients: 32, operations_per_second: 1000, reads: 0, keys: 10_000 };
+  const world = runFor(started({ replicas: 3, workload }), 3_000_000);
+  const picture = drawn(world, PHONE);
+  expect(picture.texts.map(({ mark }) => mark.text)).toContain("first 1000 keys compared");
+  const { replicas } = stateOf(world);
+  for (const { key, versions } of picture.scene.stores?.rows ?? []) {
+    for (const { value, holders } of versions) {
+      expect(holders.filter((id) => replicas[id - 1]?.store.get(key) !== value)).toEqual([]);
+    }
+  }
 });
 
 test("ordinary keys are whole and in order, and the ring stays as it is with two keys", () => {
