@@ -24,7 +24,8 @@ export function* inStoreList(drawn: Drawn, { replicas }: ClusterState): Generato
       yield `the row of “${key}” does not begin with its key`;
     }
     const unlisted = new Map(running.map(({ id, store }) => [id, written(store.get(key))]));
-    for (const [value, holders = ""] of rows) {
+    for (const row of rows) {
+      const [value, holders = ""] = row[0] === words.old ? row.slice(1) : row;
       const ids = [...unlisted.keys()].filter(
         (id) => value === words.several_values || unlisted.get(id) === value,
       );

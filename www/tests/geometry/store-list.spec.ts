@@ -69,11 +69,11 @@ test("the rows say which replicas are behind, lack a key, or are down", () => {
   ask(world, put("city", "Paris"), put("greeting", "hello world"), { delete: { key: "zip" } });
   expect(listedRows(drawn(world))).toEqual([
     ["city", "Paris", "R1 R2 R3"],
-    ["Boston", "R4 R5, behind"],
+    ["old", "Boston", "R4 R5, behind"],
     ["greeting", "hello world", "R1 R2 R3; the others do not have it yet"],
     ["name", "Alice", "all 5"],
     ["zip", "no value", "R1 R2 R3"],
-    ["02115", "R4 R5, behind"],
+    ["old", "02115", "R4 R5, behind"],
   ]);
   world.apply({ crash: { replica: 5 } });
   const picture = drawn(world);
@@ -98,7 +98,7 @@ test("a replica that a bug made apply something else is not called behind", () =
     ["city", "Paris", names(others)],
     ["Rome", `${names([leader, partner])}, applied something else`],
     ["name", "Bob", names(others)],
-    ["Alice", `${names([leader, partner])}, behind`],
+    ["old", "Alice", `${names([leader, partner])}, behind`],
   ]);
 
   // The recent entries no longer show how the difference arose.

@@ -62,7 +62,7 @@ export class StoreRows {
     ]);
     const current = this.#buttons.find(({ id }) => id === this.#current) ?? this.#buttons[0];
     const button = ({ id, label, box: { x, y, w, h }, press }: Button) => html`<button
-      tabindex=${id === current?.id ? 0 : -1} aria-label=${label} title=${label}
+      tabindex=${id === current?.id ? 0 : -1} data-subject="store" aria-label=${label} title=${label}
       ${styled({ left: `${x * zoom}px`, top: `${y * zoom}px`, width: `${w * zoom}px`, height: `${h * zoom}px` })}
       @focus=${() => this.#arrive(id)} @click=${press}
     ></button>`;

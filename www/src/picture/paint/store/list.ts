@@ -1,7 +1,8 @@
 /**
- * Draws the list that shows each key once, with the replicas that hold each of its values. An old
- * value has a dashed outline, and one that a bug caused has a solid one.
+ * Draws the list that shows each key once, with the replicas that hold each of its values. A key with
+ * several values is shaded, and a value that a bug caused has an outline.
  */
+import words from "../../../../../src/text/en/store.json" with { type: "json" };
 import { currentLanguage } from "../../../base/text/language.js";
 import type { Brush } from "../../canvas/brush.js";
 import type { Show } from "../backdrop.js";
@@ -9,6 +10,7 @@ import type { Picture } from "../drawing.js";
 import { arrangeList, type ListRow, type ListText, listFont, type StoreList } from "./arrange.js";
 
 const OUTLINE_INSET = 3;
+const BRANCH = "M.2,-.5 V0 H.7";
 
 export class ListPainter {
   #list: StoreList | undefined;
@@ -42,7 +44,12 @@ function drawList(brush: Brush, { area, size, rows, texts }: StoreList): void {
     .fill(surface)
     .stroke(line);
   for (const row of rows) {
-    drawRowGround(brush, row);
+    drawRowGround(
+      brush,
+      row,
+      rows.some((other) => other !== row && other.key === row.key),
+    );
+    drawBranch(brush, row, texts[0]?.box.x ?? area.x, size);
   }
   for (const text of texts) {
     write(text, text.kind === "more" ? accent.edge : text.kind === "down" ? danger.edge : ink);
@@ -69,16 +76,40 @@ function shortened(brush: Brush, { text, box }: ListText, rivals: readonly ListT
   return looksAlike ? brush.fittedEnds(text, box.w) : brush.fitted(text, box.w);
 }
 
-function drawRowGround(brush: Brush, { box, versions: [{ state }] }: ListRow): void {
-  const { faint, plain, ink, danger } = brush.theme;
+/** Shades a key's versions as one block. Dashes would not do, because in the logs they mean “not committed”. */
+function drawRowGround(brush: Brush, row: ListRow, differs: boolean): void {
+  const { faint, surface, plain, danger } = brush.theme;
+  const { x, y, w, h } = row.box;
+  const [{ state }] = row.versions;
+  if (differs) {
+    brush.bar(x + OUTLINE_INSET, y, w - 2 * OUTLINE_INSET, h, plain.tint);
+  }
   if (state === "newest") {
-    brush.bar(box.x + 1, box.y, box.w - 2, 1, faint);
+    brush.bar(x + 1, y, w - 2, differs ? 2 : 1, differs ? surface : faint);
+  } else if (state === "diverged") {
+    brush
+      .box(x + OUTLINE_INSET, y + 0.5, w - 2 * OUTLINE_INSET, h - 1, 4)
+      .fill(danger.tint)
+      .stroke(danger.edge, 2);
+  }
+}
+
+/** Ties a further version to the key above it, and calls an old value old, as far as there is room. */
+function drawBranch(
+  brush: Brush,
+  { versions: [{ state }], texts: [first] }: ListRow,
+  left: number,
+  size: number,
+): void {
+  const { ink } = brush.theme;
+  const x = left + size;
+  if (!first || first.kind === "key" || first.box.x < x) {
     return;
   }
-  brush.box(box.x + OUTLINE_INSET, box.y + 0.5, box.w - 2 * OUTLINE_INSET, box.h - 1, 4);
-  if (state === "diverged") {
-    brush.fill(danger.tint).stroke(danger.edge, 2);
-  } else {
-    brush.fill(plain.tint).stroke(ink, 1, [3, 2]);
+  const y = first.box.y + first.box.h / 2;
+  brush.shape(BRANCH, left, y, size).stroke(ink, 1.25);
+  const fits = x + listFont(brush, "absence", size).width(words.old) + size / 2 <= first.box.x;
+  if (state === "behind" && first.kind === "value" && fits) {
+    brush.text(words.old, x, y, ink);
   }
 }
