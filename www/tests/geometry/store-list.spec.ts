@@ -26,8 +26,12 @@ const BESIDE_PANEL = { width: 890, height: 480 };
 const COLUMN = { width: 684, height: 400 };
 const PHONE = { width: 344, height: 440 };
 
+/** Each world keeps its cache, as in the page, so that an outdated list fails a test. */
+const caches = new WeakMap<Simulation, DetailCache>();
+
 function pictureOf(world: Simulation) {
-  const details = new DetailCache((look) => look(world));
+  const details = caches.get(world) ?? new DetailCache((look) => look(world));
+  caches.set(world, details);
   const frame = { view: world.view(), messages: world.messages(), nowUs: world.nowUs, recent: [] };
   const scene = { ...sceneOf(frame, details, { comparesStores: true }), messages: [] };
   return [scene, { readEntries: entryReader(frame.view, details) }] as const;
@@ -41,6 +45,10 @@ function drawn(world: Simulation, size: Size = LAPTOP) {
 function ask(world: Simulation, ...operations: Operation[]): Simulation {
   for (const operation of operations) {
     world.apply({ request: { operation } });
+    if (operation === operations.at(-1)) {
+      // This fills the cache with the stores from before the request.
+      pictureOf(world);
+    }
     do {
       runFor(world, 60_000);
     } while (world.view().clients[0]?.current);
@@ -156,13 +164,13 @@ test("a value leads to the entry that wrote it, until snapshots have replaced th
   const world = withThreeKeys({ snapshots: { every_entries: 12, retain_entries: 1 } });
   cutOff(world, [4, 5]);
   const swap = { compare_and_set: { key: "city", expected: "Boston", value: "Paris" } };
-  // The second swap fails.
-  ask(world, swap, swap, { delete: { key: "zip" } });
+  // The second swap and the second delete have no effect.
+  ask(world, swap, swap, { delete: { key: "zip" } }, { delete: { key: "zip" } });
   const origin = (key: string, value: string | undefined, holder: number) =>
     originOf(world, key, { value, holders: [holder] });
-  expect(origin("city", "Paris", 1)).toEqual({ replica: 1, index: 5 });
-  expect(origin("city", "Boston", 4)).toEqual({ replica: 4, index: 3 });
-  expect(origin("zip", undefined, 1)).toEqual({ replica: 1, index: 7 });
+  expect(origin("city", "Paris", 1)).toEqual({ replica: 1, index: 5, isCertain: true });
+  expect(origin("city", "Boston", 4)).toEqual({ replica: 4, index: 3, isCertain: true });
+  expect(origin("zip", undefined, 1)).toEqual({ replica: 1, index: 7, isCertain: true });
   const [scene, look] = pictureOf(world);
   for (const index of [1, 3, 7]) {
     const inspected = { kind: "entry", replica: 1, index } as const;
@@ -170,12 +178,16 @@ test("a value leads to the entry that wrote it, until snapshots have replaced th
     expect(grid?.cell(1, index), `a phone shows entry ${index}`).toBeDefined();
   }
   const { entries } = world.replica(1, 100);
-  const retried = [...entries, ...entries.map((entry) => ({ ...entry, index: entry.index + 7 }))];
+  const retried = [...entries, ...entries.map((entry) => ({ ...entry, index: entry.index + 8 }))];
   expect(writesOf("name", retried, world.view()).at(-1)?.index).toBe(2);
+  // Without the entries before them, either swap may have failed.
+  expect(writesOf("city", entries.slice(3), world.view())).toEqual(
+    [5, 6].map((index) => ({ index, value: "Paris", isCertain: false })),
+  );
 
   ask(world, ...[..."abcdefg"].map((key) => put(key, "1")));
   expect(origin("city", "Paris", 1)).toBeUndefined();
-  expect(origin("name", "Alice", 1)).toEqual({ replica: 4, index: 2 });
+  expect(origin("name", "Alice", 1)).toEqual({ replica: 4, index: 2, isCertain: true });
 });
 
 const KEY_COUNTS = [0, 2, 3, 5, 9, 40, 200];

@@ -3,7 +3,6 @@
  * and screen readers. Together the buttons are one stop for Tab, and Up and Down move among them.
  */
 import { html, nothing } from "lit";
-import { repeat } from "lit/directives/repeat.js";
 import stageWords from "../../../../src/text/en/stage.json" with { type: "json" };
 import menuWords from "../../../../src/text/en/stage-menus.json" with { type: "json" };
 import words from "../../../../src/text/en/store.json" with { type: "json" };
@@ -13,7 +12,9 @@ import { originOf } from "../../model/describe/key-writes.js";
 import type { Rect } from "../../picture/paint/layout.js";
 import type { ListRow, StoreList } from "../../picture/paint/store/arrange.js";
 import { downTexts, holderTexts, valueText } from "../../picture/paint/store/phrases.js";
+import type { StoresSummary, Version } from "../../picture/scene/stores.js";
 import { hasModifier, itemAfter } from "../ui/keys.js";
+import { repeat } from "../ui/repeat.js";
 import { styled } from "../ui/styled.js";
 import type { RaftStage } from "./raft-stage.js";
 
@@ -81,7 +82,7 @@ export class StoreRows {
         ),
       ),
       box: row.box,
-      press: () => this.#choose(row),
+      press: () => this.#choose(row, summary),
     }));
     if (omitted && title) {
       buttons.unshift({
@@ -95,27 +96,20 @@ export class StoreRows {
   }
 
   /** Highlights the entry that wrote the row's value, and puts the key into the form. */
-  #choose({ key, versions: [version] }: ListRow): void {
+  #choose({ key, versions: [version, ...others] }: ListRow, summary: StoresSummary): void {
     const { controller } = this.#host;
     const origin = controller.shown.run?.look((world) => originOf(world, key, version));
     controller.requests.form?.setKey(key);
-    controller.inspect(origin && { kind: "entry", ...origin });
+    controller.inspect(origin && { kind: "entry", replica: origin.replica, index: origin.index });
     if (origin) {
       // Pinned logs would not move to the entry.
       controller.logs.pin(undefined);
     }
-    const pair = pairText(key, version.value);
-    if (version.value !== undefined) {
-      controller.say(
-        origin
-          ? say(words.written_by, { index: origin.index, pair })
-          : say(words.compacted, { pair }),
-      );
-    } else if (origin) {
-      controller.say(say(words.deleted_by, { index: origin.index, key: valueText(key) }));
-    } else {
-      const replica = replicaName(Math.min(...version.holders));
-      controller.say(say(words.never_written, { replica, key: valueText(key) }));
+    // A status would end a replay.
+    if (!controller.shown.isReplay) {
+      const text = originText(key, version, origin);
+      const [holders = ""] = holderTexts(version, summary);
+      controller.say(others.length > 0 ? labelled(holders, text) : text);
     }
   }
 
@@ -132,6 +126,29 @@ export class StoreRows {
       }),
     );
   }
+}
+
+function originText(
+  key: string,
+  { value, holders }: Version,
+  origin: ReturnType<typeof originOf>,
+): string {
+  if (value === undefined) {
+    return origin?.isCertain
+      ? say(words.deleted_by, { index: origin.index, key: valueText(key) })
+      : say(words.never_written, {
+          replica: replicaName(Math.min(...holders)),
+          key: valueText(key),
+        });
+  }
+  const pair = pairText(key, value);
+  if (!origin) {
+    return say(words.compacted, { pair });
+  }
+  const { index, isCertain } = origin;
+  return isCertain
+    ? say(words.written_by, { index, pair })
+    : say(words.maybe_written_by, { index, pair });
 }
 
 function pairText(key: string, value: string | undefined): string {

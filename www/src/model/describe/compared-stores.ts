@@ -131,10 +131,10 @@ function versionsOf(
     // A replica that is merely behind has the value that the newest store had at its index.
     const writes = writesOf(key, entries, view);
     const then = writes.findLast(({ index }) => index <= applied);
-    if (applied === newest?.applied || (then && then.value !== value)) {
+    if (applied === newest?.applied || (then?.isCertain && then.value !== value)) {
       return "diverged";
     }
-    return then ? "behind" : "unexplained";
+    return then && then.value === value ? "behind" : "unexplained";
   };
   const versions: (Version & { holders: number[] })[] = [];
   for (const { ids, applied, pairs } of groups) {

@@ -1,5 +1,5 @@
 /** Finds the log entries that wrote a key. */
-import type { EntryView, Simulation, View } from "../../../pkg/raftarium.js";
+import type { EntryView, Operation, Simulation, View } from "../../../pkg/raftarium.js";
 import { payloadOf } from "../../base/wasm/match.js";
 import type { Version } from "../../picture/scene/stores.js";
 import { isBroken } from "./find-harm.js";
@@ -10,27 +10,40 @@ const ENTRIES_MAX = 65_535;
 interface Write {
   readonly index: number;
   readonly value: string | undefined;
+  /** False if the entry may have had no effect, which only earlier entries would show. */
+  readonly isCertain: boolean;
 }
 
 /**
  * Returns the writes of a key among consecutive entries. Like the store, it skips a repeated request
- * and a swap that fails. If the entries begin the log, the key is absent at index 0.
+ * and one that has no effect. If the entries begin the log, the key is absent at index 0.
  */
 export function writesOf(key: string, entries: readonly EntryView[], view: View): Write[] {
   const appliesRetries = [...view.flaws, ...view.mended_flaws].includes("applies-retries");
-  const writes: Write[] = entries[0]?.index === 1 ? [{ index: 0, value: undefined }] : [];
+  const isComplete = entries[0]?.index === 1;
+  const writes: Write[] = isComplete ? [{ index: 0, value: undefined, isCertain: true }] : [];
   const seen = new Set<string>();
+  const clients = new Set<number>();
   for (const { index, command } of entries) {
-    if (!command || "get" in command.operation || payloadOf(command.operation).key !== key) {
+    if (!command) {
       continue;
     }
-    const { operation } = command;
+    const { client, operation } = command;
+    // A client's first request here may repeat one from before these entries.
+    const mayRepeat = !isComplete && !clients.has(client);
+    clients.add(client);
+    if ("get" in operation || payloadOf(operation).key !== key) {
+      continue;
+    }
     const request = JSON.stringify(command);
     const last = writes.at(-1);
-    const fails =
-      "compare_and_set" in operation && last && last.value !== operation.compare_and_set.expected;
-    if (!fails && (appliesRetries || !seen.has(request))) {
-      writes.push({ index, value: "delete" in operation ? undefined : payloadOf(operation).value });
+    const isKnown = last?.isCertain === true;
+    if (
+      !(isKnown && hasNoEffect(operation, last.value)) &&
+      (appliesRetries || !seen.has(request))
+    ) {
+      const value = "delete" in operation ? undefined : payloadOf(operation).value;
+      writes.push({ index, value, isCertain: !mayRepeat && (isKnown || "put" in operation) });
     }
     seen.add(request);
   }
@@ -42,7 +55,7 @@ export function originOf(
   world: Simulation,
   key: string,
   { value, holders }: Pick<Version, "value" | "holders">,
-): { replica: number; index: number } | undefined {
+): { replica: number; index: number; isCertain: boolean } | undefined {
   const view = world.view();
   const own = holders.flatMap((id) => view.replicas[id - 1] ?? []);
   const applied = Math.max(...own.map(({ last_applied }) => last_applied));
@@ -54,8 +67,16 @@ export function originOf(
       (write) => write.index <= end && write.value === value,
     );
     if (write) {
-      return write.index > 0 ? { replica: id, index: write.index } : undefined;
+      return write.index > 0
+        ? { replica: id, index: write.index, isCertain: write.isCertain }
+        : undefined;
     }
   }
   return undefined;
+}
+
+function hasNoEffect(operation: Operation, held: string | undefined): boolean {
+  return "compare_and_set" in operation
+    ? operation.compare_and_set.expected !== held
+    : "delete" in operation && held === undefined;
 }
