@@ -115,7 +115,7 @@ test("a replica that a bug made apply something else is not called behind", () =
 });
 
 test("a store that is too large to compare says so", () => {
-  const workload = { clients: 32, operations_per_second: 1000, reads: 0, keys: 10_000 };
+  const workload = { clients: 32, operations_per_second: 1000, reads: 0, keys: 10_000 } as const;
   const world = runFor(started({ replicas: 3, workload }), 3_000_000);
   const picture = drawn(world, PHONE);
   expect(picture.texts.map(({ mark }) => mark.text)).toContain("first 1000 keys compared");
