@@ -1,10 +1,12 @@
 /** The rules of the modules in `model/core`. These tests need no browser. */
 import { duration, seconds } from "../../src/base/text/names.js";
 import { situationOf } from "../../src/base/text/situation.js";
+import { RaftStore } from "../../src/cluster/stage/menu/raft-store.js";
 import { chooseTours, wantsTours } from "../../src/cluster/ui/tour-setting.js";
 import type { Flow } from "../../src/model/core/pace.js";
 import { StatusLine } from "../../src/model/core/status.js";
 import { expect } from "../cluster.js";
+import { textIn } from "../rendered.js";
 import { test } from "./model.js";
 
 const PUT = { put: { key: "x", value: "1" } };
@@ -35,7 +37,7 @@ test("the slowest flow sets the pace, outlasts a pause, and ends at a seek", ({ 
   expect(ended).toEqual([10, 20]);
 });
 
-test("the events are those of a replay's moment, until a step or another run ends it", ({
+test("the events and the table of keys are those of a replay's moment, until a step or another run ends it", ({
   lab,
 }) => {
   const { controller } = lab;
@@ -45,9 +47,12 @@ test("the events are those of a replay's moment, until a step or another run end
     lab.goTo(1_000_000);
     lab.apply({ crash: { replica: 4 } });
     expect(lab.journal).toContain("R4 crashes");
+    const table = () => textIn(lab.render(RaftStore, { replica: 2 }));
+    const liveTable = table();
     controller.tour.startReplay();
     lab.drawFrame();
     expect(lab.journal).not.toContain("R4 crashes");
+    expect(table()).not.toBe(liveTable);
     end();
     expect(controller.state.shown.run).toBe(controller.run);
   }
@@ -133,7 +138,7 @@ test("outside our site, the choice of tours touches no storage", () => {
   expect({ choices, uses }).toEqual({ choices: [false, true], uses: 0 });
 });
 
-test("hosts can read the state by its earlier names", ({ lab: { controller } }) => {
+test("hosts can use the state by its earlier names", ({ lab: { controller } }) => {
   controller.showAs("rows");
   controller.askWhyNow();
   controller.say("A step.", "back");
@@ -142,5 +147,11 @@ test("hosts can read the state by its earlier names", ({ lab: { controller } }) 
     wonder: "moment",
     status: "A step.",
     stepped: "back",
+  });
+  controller.set({ sight: "disk", wonder: undefined, status: "Hello." });
+  expect(controller.state).toMatchObject({
+    stageMode: "disk",
+    whyTopic: undefined,
+    statusLine: { text: "Hello." },
   });
 });

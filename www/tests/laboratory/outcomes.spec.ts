@@ -27,10 +27,21 @@ test("a removed replica is called so, and its abandoned return is reported", ({ 
 
 test("only an action in the past says where the old future is kept", ({ lab }) => {
   const kind = () => lab.controller.state.statusLine?.kind;
+  lab.controller.hasExplain = true;
   lab.goTo(900_000);
   lab.choose(1, "Crash");
-  expect(kind()).not.toBe("branch");
+  expect(kind()).not.toBe("remark");
   lab.goTo(500_000);
   lab.choose(3, "Crash");
-  expect(kind()).toBe("branch");
+  expect(kind()).toBe("remark");
+  lab.goTo(400_000);
+  lab.controller.say("An earlier message.");
+  void lab.controller.ask({ get: { key: "x" } });
+  lab.drawFrame();
+  expect(kind()).toBe("remark");
+  // The open panel shows the branches itself.
+  lab.controller.showPanel();
+  lab.goTo(300_000);
+  lab.choose(3, "Crash");
+  expect(kind()).toBe("moment");
 });

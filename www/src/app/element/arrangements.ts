@@ -37,6 +37,10 @@ interface Plan extends Options {
   steps: boolean;
 }
 
+export function hasExplain({ controls, parts }: Options): boolean {
+  return controls === "all" && hasStage(parts) && parts.has("story");
+}
+
 /** Renders the laboratory with the controls and parts that the host has chosen. */
 export function laboratory(controller: Controller, options: Options) {
   const { controls, parts } = options;
@@ -45,7 +49,7 @@ export function laboratory(controller: Controller, options: Options) {
   const steps = controls === "steps" || controls === "all";
   const plan = { ...options, full, tabbed, steps };
   // Only an element with the button “Explain” can close its panel.
-  const panel = full && tabbed ? controller.state.panel : "docked";
+  const panel = hasExplain(options) ? controller.state.panel : "docked";
   const sided = hasPanel(parts) && hasStage(parts) && panel !== "closed";
   // These tabs are read together with the picture. The others are tools, which need more room.
   const explaining =
@@ -175,7 +179,7 @@ function messageRows(controller: Controller, { controls, parts, full, tabbed, wi
     </div>
     <div class="line">
       ${failure === undefined ? nothing : banner(failure, givenUp, controller, search)}
-      ${statusLine(controller.state, controls !== "none", full && tabbed && controller.state.panel === "closed")}
+      ${statusLine(controller.state, controls !== "none")}
       <raft-tour .controller=${controller}></raft-tour>
       ${full ? html`<raft-now .controller=${controller} .tabbed=${tabbed}></raft-now>` : nothing}
     </div>

@@ -14,7 +14,7 @@ import { Controller } from "../../model/core/controller.js";
 import type { State } from "../../model/core/state.js";
 import { Resolution } from "../../picture/canvas/repaint.js";
 import { absent, loading } from "./absent.js";
-import { laboratory, stageParts, tourLine } from "./arrangements.js";
+import { hasExplain, laboratory, stageParts, tourLine } from "./arrangements.js";
 import { Figure } from "./figure.js";
 import { GivenSource } from "./given-source.js";
 import { instrumentsFor } from "./instruments.js";
@@ -152,6 +152,7 @@ export class ClusterView implements ReactiveController {
     this.#downloads.isLaboratory = !isGuided;
     const options = { controls, parts, width: this.#width.kind };
     controller.tour.line = isGuided ? undefined : tourLine(options, controller.state.stageMode);
+    controller.hasExplain = !isGuided && hasExplain(options);
     return isGuided ? this.#guided() : laboratory(controller, options);
   }
 

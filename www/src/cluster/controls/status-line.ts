@@ -6,11 +6,10 @@ import type { State } from "../../model/core/state.js";
 import { scrollable } from "../ui/scrollable.js";
 
 /** Renders the line. A figure without controls mentions neither its moment nor the button “Play”. */
-export function statusLine(state: State, hasControls: boolean, hidesBranches: boolean) {
+export function statusLine(state: State, hasControls: boolean) {
   const kind = state.statusLine?.kind;
   const isAboutPlayback = kind === "moment" || kind === "start";
-  const isOmitted = (isAboutPlayback && !hasControls) || (kind === "branch" && !hidesBranches);
-  const text = isOmitted ? undefined : state.statusLine?.text;
+  const text = isAboutPlayback && !hasControls ? undefined : state.statusLine?.text;
   const label =
     kind === "step_forwards" || kind === "step_back"
       ? html`<b>${kind === "step_back" ? words.undone : words.just_now}</b>${space()}`

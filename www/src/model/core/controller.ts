@@ -63,6 +63,8 @@ export class Controller extends Store {
   readonly tour: Tour;
   /** @internal */
   readonly requests: Requests;
+  /** True if the element keeps its panels and branches under the button “Explain”. @internal */
+  hasExplain = false;
   readonly #live: Live = { run: undefined, loop: undefined, frame: undefined };
   readonly #status: StatusLine;
   readonly #display: Display;
@@ -104,7 +106,7 @@ export class Controller extends Store {
     this.#selection = new Selection({ store, live, guide, status, display, pace });
     this.sharing = new Sharing({ store, live, status, pace, time }, () => this.showPanel("docked"));
     this.logs = new LogScroller({ store, live });
-    announceNewBranches({ store, status });
+    announceNewBranches({ store, status }, () => this.hasExplain);
   }
 
   /** The run and the frame on the canvas, which may be those of a replay. @internal */

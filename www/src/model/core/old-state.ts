@@ -1,5 +1,6 @@
-/** The fields that the state had in earlier versions. Hosts can still read them, but our own code does not. */
+/** The fields that the state had in earlier versions. Hosts can still use them, but our own code does not. */
 import type { StageMode, State, WhyTopic } from "./state.js";
+import { statusOf } from "./status.js";
 
 export interface OldFields {
   /** @deprecated Use `stageMode`. */
@@ -20,5 +21,18 @@ export function withOldFields(state: Omit<State, keyof OldFields>): State {
     wonder: state.whyTopic,
     quietStatus: kind === "moment" ? text : undefined,
     stepped: kind === "step_forwards" ? "forwards" : kind === "step_back" ? "back" : undefined,
+  };
+}
+
+/** Adds the present fields to a change that names earlier ones. */
+export function fromOldFields(change: Partial<State>): Partial<State> {
+  const { sight, wonder, status, stepped } = change;
+  return {
+    ...(sight && { stageMode: sight }),
+    ...("wonder" in change && { whyTopic: wonder }),
+    ...(status !== undefined && {
+      statusLine: statusOf(status, stepped ? `step_${stepped}` : "message"),
+    }),
+    ...change,
   };
 }

@@ -55,7 +55,7 @@ export class Requests {
    * protocol's mode. Rejects with an error that can be shown to the user.
    */
   ask(operation: Operation, reads?: ReadMode, by: By = "person"): Promise<Answer> {
-    const { guide, session, actions, tour } = this.#uses;
+    const { guide, status, session, actions, tour } = this.#uses;
     void session.wake();
     tour.end();
     // The host may change its objects while the request waits for a world.
@@ -64,6 +64,8 @@ export class Requests {
       ? session.whenThere(() => this.#request(what, how))
       : this.#request(what, how);
     if (by === "person") {
+      // As with an action, the outcome of the previous command is now stale.
+      status.clear();
       guide()?.acted({ asked: { operation } });
     }
     // With this handler a caller may drop the promise without an unhandled rejection.

@@ -22,8 +22,6 @@ const KINDS = {
   remark: { priority: 0, end: "timeout" },
   /** The moment that a seek has reached. The timeline shows it too, so it is only for screen readers. */
   moment: { priority: 0, end: "timeout" },
-  /** The place of the other branches, for an element that keeps them under “Explain”. */
-  branch: { priority: 0, end: "timeout" },
   /** The reason why a new world does not play. */
   start: { priority: 0, end: "first_event" },
 } as const satisfies Record<string, Rules>;
@@ -31,6 +29,10 @@ const KINDS = {
 export interface Status extends Rules {
   readonly kind: keyof typeof KINDS;
   readonly text: string;
+}
+
+export function statusOf(text: string, kind: Status["kind"]): Status | undefined {
+  return text ? { ...KINDS[kind], kind, text } : undefined;
 }
 
 export class StatusLine {
@@ -45,10 +47,9 @@ export class StatusLine {
   /** Shows a sentence, unless the line holds a more important one. An empty sentence clears the line. */
   show(text: string, kind: Status["kind"] = "message"): void {
     const store = this.#store;
-    const status = { ...KINDS[kind], kind, text };
-    if (status.priority >= (store.state.statusLine?.priority ?? 0)) {
+    if (KINDS[kind].priority >= (store.state.statusLine?.priority ?? 0)) {
       this.sinceMs = store.platform.nowMs();
-      store.set({ statusLine: text ? status : undefined, status: text });
+      store.set({ statusLine: statusOf(text, kind), status: text });
     }
   }
 

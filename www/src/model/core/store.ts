@@ -5,7 +5,7 @@
 import type { Notice } from "../../../pkg/raftarium.js";
 import { inEnglish, spelled, type Wording } from "../../base/text/language.js";
 import type { Failure, RaftClusterEventMap } from "./events.js";
-import { withOldFields } from "./old-state.js";
+import { fromOldFields, withOldFields } from "./old-state.js";
 import type { Platform } from "./platform.js";
 import type { Frame } from "./session.js";
 import type { State } from "./state.js";
@@ -78,7 +78,7 @@ export class Store {
    */
   set(change: Partial<State>): void {
     const before = this.#state;
-    const after = withOldFields({ ...before, ...change });
+    const after = withOldFields({ ...before, ...fromOldFields(change) });
     this.#state = after;
     this.#changes.push({ before, after });
     if (this.#changes.length > 1) {

@@ -93,14 +93,14 @@ export class RaftStore extends Part {
     </dialog>`;
   }
 
-  #viewIn({ frame }: State): ReplicaView | undefined {
+  #viewIn({ shown: { frame } }: State): ReplicaView | undefined {
     return frame?.view.replicas.find(({ id }) => id === this.replica);
   }
 
   #contents({ id, keys, last_applied }: ReplicaView) {
     const { sought = "", page: wanted = 0 } = this;
     const limit = Math.min(sought ? keys : (wanted + 1) * PAGE_KEYS, KEYS_MAX);
-    const read = this.controller.run?.look((world) => world.store(id, limit)) ?? [];
+    const read = this.controller.state.shown.run?.look((world) => world.store(id, limit)) ?? [];
     const found = read.filter(({ key }) => key.includes(sought));
     const total = sought ? found.length : Math.min(keys, KEYS_MAX);
     const page = Math.max(0, Math.min(wanted, Math.ceil(total / PAGE_KEYS) - 1));

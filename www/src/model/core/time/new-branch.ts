@@ -2,11 +2,15 @@
 import words from "../../../../../src/text/en/status.json" with { type: "json" };
 import type { Uses } from "../modules.js";
 
-export function announceNewBranches({ store, status }: Uses<"store" | "status">): void {
+export function announceNewBranches(
+  { store, status }: Uses<"store" | "status">,
+  hasExplain: () => boolean,
+): void {
   store.observe({
-    stateChanged({ branches: before }, { branches: after }) {
-      if (before && after && !before.branches.some(({ id }) => id === after.shown)) {
-        status.show(words.new_branch, "branch");
+    stateChanged({ branches: before }, { branches: after, panel }) {
+      const areHidden = hasExplain() && panel === "closed";
+      if (areHidden && before && after && !before.branches.some(({ id }) => id === after.shown)) {
+        status.show(words.new_branch, "remark");
       }
     },
   });
