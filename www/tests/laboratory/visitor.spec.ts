@@ -150,7 +150,8 @@ test("the narration and the form are true after each action", { tag: "@wide" }, 
       const notices = lab.simulation.journal(10_000);
       expect(lab.controller.state.failure, trail).toBeUndefined();
       expect(lab.answer, trail).toMatch(trueAnswer(lab, notices));
-      expectTrueNarration(lab, notices, trail);
+      // During a replay, the line describes the replay.
+      expectTrueNarration(lab, lab.controller.shown.run?.simulation.journal(10_000) ?? [], trail);
     }
   }
 });
