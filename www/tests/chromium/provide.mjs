@@ -6,7 +6,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { env, exit } from "node:process";
+import { env, exit, stderr } from "node:process";
 import { createInterface } from "node:readline";
 import { parseArgs } from "node:util";
 
@@ -19,7 +19,8 @@ async function obstacle(/** @type {Pair} */ { browser, driver }) {
   if (!browser) return "no Chromium or Chrome was found";
   if (!driver) return "no ChromeDriver was found";
   const signal = AbortSignal.timeout(START_MS_MAX);
-  const server = spawn(driver, ["--port=0"], { signal, stdio: ["ignore", "pipe", "inherit"] });
+  const server = spawn(driver, ["--port=0"], { signal, stdio: ["ignore", "pipe", "pipe"] });
+  server.stderr.pipe(stderr);
   try {
     await Promise.race([
       openSession(server.stdout, browser),
@@ -30,6 +31,9 @@ async function obstacle(/** @type {Pair} */ { browser, driver }) {
     return `${driver} cannot start ${browser}: ${/** @type {Error} */ (error).message}`;
   } finally {
     server.kill();
+    // A browser that a wrapper script has started may outlive the driver, and keep these pipes open.
+    server.stdout.destroy();
+    server.stderr.destroy();
   }
 }
 

@@ -11,8 +11,9 @@ import { promisify } from "node:util";
 import { expect, test } from "@playwright/test";
 import { strToU8, zipSync } from "fflate";
 
-/** A driver that starts only a browser whose file holds "matching". */
+/** A driver that starts only a browser whose file holds "matching". Its child lives until the output is closed. */
 const DRIVER = `#!/usr/bin/env node
+process.getBuiltinModule("child_process").spawn("sh", ["-c", "while echo; do sleep 1; done"], { stdio: "inherit" });
 const { createServer } = process.getBuiltinModule("http");
 const server = createServer(async (request, response) => {
   const body = (await request.toArray()).join("");
