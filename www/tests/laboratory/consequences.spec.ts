@@ -62,6 +62,24 @@ for (const isNarrow of [false, true]) {
   });
 }
 
+test("captions that a request covers are shown after it", ({ lab }) => {
+  begin(lab, "first-election", 280_000);
+  COMMANDS.play.run(lab.controller);
+  lab.drawFrame();
+  put(lab);
+  expect(kinds(read(lab))).toMatch(/answer caption caption$/);
+});
+
+test("captions of one moment take turns, even if time does not wait", ({ lab }) => {
+  begin(lab, "first-election", 310_000);
+  lab.controller.showPanel();
+  lab.controller.play();
+  const line = Object.assign(new RaftNow(), { controller: lab.controller, tabbed: true });
+  expect(textIn(line.render())).toContain("heartbeats");
+  lab.drawFrame(6000);
+  expect(textIn(line.render())).toContain("never has two leaders");
+});
+
 test("a put is followed through its leader's crash, and can be read again", ({ lab }) => {
   begin(lab);
   put(lab);
@@ -169,6 +187,11 @@ test("a slower speed shortens nothing, and a faster one shortens the rests", ({ 
 
 const UNPACED: Record<string, (lab: Laboratory) => void> = {
   "an embedded cluster that plays by itself": (lab) => begin(lab, "first-election", 0),
+  "a link to the opening": (lab) => {
+    begin(lab, "first-election", 0);
+    lab.controller.tour.hasReader = true;
+    lab.controller.open(lab.simulation.link({ speed_ppm: 100_000 }).fragment ?? "");
+  },
   "a script's fault": ({ controller }) => controller.apply(CRASH, "host"),
   "a skipped fault": (lab) => {
     lab.apply(CRASH);

@@ -8,11 +8,13 @@ import type { Action, Intervention } from "../../../pkg/raftarium.js";
 import { isChanged } from "../../base/text/branches.js";
 import { RESERVED } from "../../base/text/events/direct-puts.js";
 import { keepPairs, operationText, seconds } from "../../base/text/names.js";
+import { readingMs } from "../../base/text/reading.js";
 import { joined, say, translated } from "../../base/text/say.js";
 import { PERSON } from "../../base/wasm/person.js";
 import { shownJournal } from "../../model/core/shown.js";
 import { FIRST_SCENARIO, type State, type Tab } from "../../model/core/state.js";
 import {
+  firstCurrentStep,
   mayNarrateRecording,
   narrationNow,
   narrationSeed,
@@ -44,6 +46,8 @@ export class RaftNow extends Part {
   declare tabbed: boolean | undefined;
 
   #hasOpenedMenu = false;
+  /** The narration's step that was shown last, and the wall time at which it appeared. */
+  #last = { step: -1, sinceMs: 0 };
 
   static override styles = [
     shared,
@@ -160,7 +164,8 @@ export class RaftNow extends Part {
     const { state } = this.controller;
     const caption = state.caption && factText(state.caption);
     const news = caption ?? newsText(state);
-    const text = this.tabbed && (news ?? scenarioText(state));
+    const step = this.#step();
+    const text = this.tabbed && (news ?? scenarioText(state, step));
     if (!text) {
       return nothing;
     }
@@ -175,6 +180,25 @@ export class RaftNow extends Part {
       <span>${keepPairs(text)}</span>
       <button aria-label=${words.read_the_narration} title=${text} @click=${() => this.#show("story")}></button>
     </p>`;
+  }
+
+  /** Returns the narration's step to show. Steps of the same moment take turns, even if time does not wait for them. */
+  #step(): number | undefined {
+    const { state, platform } = this.controller;
+    const narration = state.shown.run && narrationNow(state.shown.run, state.branches?.shown);
+    if (!narration) {
+      return undefined;
+    }
+    const { steps, came, moments } = narration;
+    const last = this.#last;
+    const nowMs = platform.nowMs();
+    const isRead = nowMs - last.sinceMs >= readingMs(translated(steps[last.step]?.say ?? ""));
+    const due = Math.max(firstCurrentStep(moments.slice(0, came)), last.step + (isRead ? 1 : 0));
+    const step = state.caption?.step ?? Math.min(came - 1, state.playing ? due : Infinity);
+    if (step !== last.step) {
+      this.#last = { step, sinceMs: nowMs };
+    }
+    return step;
   }
 
   #offer() {
@@ -250,10 +274,10 @@ function conclusionText(
 }
 
 /** Returns the current step of the scenario's own narration. */
-function scenarioText({ shown: { run }, branches }: State): string | undefined {
+function scenarioText({ shown: { run }, branches }: State, step?: number): string | undefined {
   const narration = run && narrationNow(run, branches?.shown);
   const text = narration
-    ? (narration.steps[narration.came - 1]?.say ?? run.scenario.title)
+    ? (narration.steps[step ?? narration.came - 1]?.say ?? run.scenario.title)
     : run?.scenario.story;
   if (!run || typeof text !== "string" || text === "") {
     return undefined;

@@ -7,6 +7,7 @@ import type { Uses } from "./modules.js";
 import type { Frame } from "./session.js";
 import { SPEED_MAX, SPEED_MIN } from "./speed.js";
 import { restMs } from "./world/quiet.js";
+import type { RunningWorld } from "./world/running-world.js";
 
 /** A reason for virtual time to depart from the chosen speed. It changes when events are seen, never which occur. */
 export interface Flow {
@@ -37,6 +38,8 @@ export class Pace {
   isStill: boolean;
   /** True if a host or a link has set the speed, and expects it to be kept. Setting the speed resets this. */
   isSpeedGiven = false;
+  /** The run whose link has set the speed. Even at the usual speed, its captions do not hold it back. */
+  linkedRun: RunningWorld | undefined;
   /** The ratio of virtual time to wall time during a stretch. */
   tempo: number | undefined;
   readonly #uses: Needs;

@@ -59,3 +59,11 @@ export function mayNarrateRecording({ run, shipped }: State): boolean {
     Boolean(run?.recorded.length) && !shipped.some(({ title }) => title === run?.scenario.title)
   );
 }
+
+/** Returns the first of the steps that were reached together with the last one. All of them are still current. */
+export function firstCurrentStep(reached: readonly (StoryMoment | undefined)[]): number {
+  return Math.max(
+    0,
+    reached.findIndex((moment) => moment?.at_us === reached.at(-1)?.at_us),
+  );
+}

@@ -87,6 +87,7 @@ export class Sharing {
       pace.speed = Math.max(SPEED_MIN, view.speed_ppm / 1e6);
       // Every link has a speed, even if its author chose none.
       pace.isSpeedGiven = pace.speed !== FIRST_SPEED;
+      pace.linkedRun = this.#uses.live.run;
     }
     // If the link has no display settings, the host decides whether the world plays.
     const { isHeavy } = time;

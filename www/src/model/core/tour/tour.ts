@@ -11,7 +11,7 @@ import type { Uses } from "../modules.js";
 import type { Flow } from "../pace.js";
 import { isSlowMotion } from "../speed.js";
 import { RAFTSCOPE, type State } from "../state.js";
-import { mayNarrateRecording, narrationSeed } from "../time/narration.js";
+import { firstCurrentStep, mayNarrateRecording, narrationSeed } from "../time/narration.js";
 import type { RunningWorld } from "../world/running-world.js";
 import { CaptionReporter } from "./captions.js";
 import type { Fact } from "./facts.js";
@@ -53,6 +53,8 @@ export class Tour {
   #wantsCaptions = true;
   /** True if captions may have to begin. A cluster that plays for hours should not look for them in each frame. */
   #seeksCaptions = true;
+  /** The first caption that had not been read when a request interrupted the captions. */
+  #unreadStep: number | undefined;
   #isSending = false;
   #requestMs = Number.NEGATIVE_INFINITY;
 
@@ -170,6 +172,10 @@ export class Tour {
   /** Returns the live tour without its sentences, which a new request or fault has made stale. */
   #interrupt(run: RunningWorld): LiveTour {
     const tour = this.#live ?? this.#begin();
+    const { fact, isRead } = tour.pacer;
+    if (tour.captions) {
+      this.#unreadStep = fact?.kind === "caption" && !isRead ? fact.step : run.call("story").length;
+    }
     tour.pacer.clear();
     tour.captions = undefined;
     if (this.#uses.store.state.source !== RAFTSCOPE) {
@@ -213,15 +219,20 @@ export class Tour {
   #beginCaptions(): void {
     const { state } = this.#uses.store;
     const { run } = this.#uses.live;
-    if (!run || !this.#wantsCaptions || !this.#isWanted || state.source === RAFTSCOPE) {
+    const unread = this.#unreadStep ?? Infinity;
+    this.#unreadStep = undefined;
+    const isFree = run !== this.#uses.pace.linkedRun && this.#wantsCaptions;
+    if (!run || !isFree || !this.#isWanted || state.source === RAFTSCOPE) {
       return;
     }
     const steps = run.scenario.story;
     const isTrue =
       narrationSeed(run) === undefined &&
       (mayNarrateRecording(state) || !isChanged(run.interventionsUntil(Infinity)));
-    // In the middle of a run, the current caption has been on screen already.
-    const next = run.enter((world) => (world.nowUs === 0 ? 0 : world.story().length));
+    // In the middle of a run, the current captions have been on screen already, unless a request covered them.
+    const reached = run.call("story");
+    const resumed = Math.min(reached.length, Math.max(unread, firstCurrentStep(reached)));
+    const next = run.now.at_us === 0 ? 0 : resumed;
     if (isTrue && typeof steps !== "string" && next < steps.length) {
       this.#begin().captions = new CaptionReporter(steps, next, () => Boolean(this.line?.isNarrow));
     }
