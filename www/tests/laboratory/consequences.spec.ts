@@ -164,6 +164,19 @@ test("an old leader that outlives its successor is the one that catches up", ({ 
   expect(read(lab, "caught_up").at(-1)?.fact).toMatchObject({ replicas: [2] });
 });
 
+test("a removed replica's elections are no consequence of a fault", ({ lab }) => {
+  begin(lab);
+  lab.apply({ change_membership: { voters: [1, 2, 3, 5], learners: [] } });
+  lab.goTo(2_000_000);
+  expect(lab.view.replicas[3]?.role).toBe("candidate");
+  lab.controller.apply({ crash: { replica: 5 } });
+  lab.controller.play();
+  lab.playUntil(() => !lab.controller.tour.pacer);
+  expect(lab.controller.state.told).toMatchObject([
+    { fact: { outlook: { kind: "keeps_majority" } } },
+  ]);
+});
+
 test("one cut link is not called harmless, because it deposes the leader", ({ lab }) => {
   begin(lab);
   lab.controller.apply({ cut: { from: 2, to: 4 } });

@@ -8,6 +8,7 @@ import {
   type Carrier,
   type Change,
   type ElectionFact,
+  isOutsider,
   isViable,
   leadersIn,
   Mentions,
@@ -118,7 +119,9 @@ export class Elections {
     const mentions = this.#mentions;
     if (!isViable(view, candidate)) {
       const isNews = cause === "action" || before.replicas[candidate - 1]?.role === "follower";
-      return isNews && mentions.admits(["hopeless"]) ? [{ kind: "hopeless", candidate }] : [];
+      return isNews && !isOutsider(view, candidate) && mentions.admits(["hopeless"])
+        ? [{ kind: "hopeless", candidate }]
+        : [];
     }
     if (view.replicas[candidate - 1]?.role === "pre_candidate") {
       if (!mentions.admits(["pre_vote", candidate]) || !mentions.admits(["pre_votes"], TERMS_MAX)) {
@@ -239,6 +242,7 @@ export function contenderIn({ view, flight }: Change): ReplicaView | undefined {
   };
   return view.replicas
     .filter((it) => it.role === "candidate" && it.status === "running" && !hasWinner(it, view))
+    .filter(({ id }) => !isOutsider(view, id))
     .sort((one, other) => other.term - one.term)
     .find(mayWin);
 }

@@ -11,6 +11,7 @@ import type {
 } from "../../../../pkg/raftarium.js";
 import { reachesMajority } from "../../../base/text/waiting.js";
 import { type InFlight, readMessages } from "../../../base/wasm/in-flight.js";
+import { configurationOf, standingIn } from "../../../base/wasm/membership.js";
 import type { Tally } from "../../../picture/scene/scene.js";
 import type { Hop } from "./hops.js";
 
@@ -120,7 +121,14 @@ export function leadersIn({ replicas }: View): ReplicaView[] {
 /** True if a replica runs and reaches a majority, so that it could win an election or commit an entry. */
 export function isViable(view: View, id: number | undefined): boolean {
   const replica = view.replicas[(id ?? 0) - 1];
-  return replica?.status === "running" && reachesMajority(view, replica);
+  return (
+    replica?.status === "running" && !isOutsider(view, replica.id) && reachesMajority(view, replica)
+  );
+}
+
+/** True if a replica is no member. One that was removed may not know it, and start elections that the others ignore. */
+export function isOutsider(view: View, id: number): boolean {
+  return id !== view.leader && standingIn(configurationOf(view), id) === "outsider";
 }
 
 /** Returns the times at which the election timers will run out. */

@@ -71,7 +71,7 @@ export class FaultReporter implements Reporter {
       const timeoutUs = (view.timing.election_timeout_ticks_max ?? 0) * this.#tickUs;
       this.#settledUs = view.now_us + QUIET_TIMEOUTS * timeoutUs;
     }
-    const awaitsLeader = !isViable(view, view.leader) && canElect(view);
+    const awaitsLeader = view.leader === undefined && canElect(view);
     this.isOver = view.now_us >= this.#settledUs && (!awaitsLeader || this.#elections.isExhausted);
     this.carriers = [...this.#elections.carriers, ...this.#repairs.carriers];
     this.stopsUs = timeoutsUs(view);

@@ -59,7 +59,14 @@ export class LiveTour implements Flow {
   }
 
   changed(): void {
-    this.pacer.interrupt();
+    const { store, live } = this.#uses;
+    const dropped = this.pacer.interrupt().filter(({ kind }) => kind !== "caption");
+    // These facts were true in the last frame, so they can still be read under “Narration”.
+    if (live.frame && dropped.length > 0) {
+      const { events, now_us: atUs, leader } = live.frame.view;
+      const missed = dropped.map((fact) => ({ fact, events, atUs, leader }));
+      store.set({ told: [...(store.state.told ?? []), ...missed].slice(-TOLD_MAX) });
+    }
   }
 
   observe({ view }: Frame, notices: readonly Notice[]): void {

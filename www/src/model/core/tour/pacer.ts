@@ -41,7 +41,7 @@ const MOVING: readonly Fact["kind"][] = [
 export class Pacer {
   /** The fact that was shown last. */
   fact: Fact | undefined;
-  #queue: Fact[] = [];
+  readonly #queue: Fact[] = [];
   /** The reading time that the sentence still needs, at the usual speed. It goes on falling below zero. */
   #unreadMs = -Infinity;
   #carriers: readonly Carrier[] = [];
@@ -100,11 +100,11 @@ export class Pacer {
     this.#unreadMs = -Infinity;
   }
 
-  /** Drops the sentences that wait, and lets the next fact replace the shown one at once. */
-  interrupt(): void {
-    this.#queue = [];
+  /** Drops the sentences that wait, and lets the next fact replace the shown one at once. Returns the dropped facts. */
+  interrupt(): Fact[] {
     this.#isBehind = true;
     this.#unreadMs = Math.min(0, this.#unreadMs);
+    return this.#queue.splice(0);
   }
 
   /** Returns the virtual time to show `elapsedMs` after `us`. Time never runs faster than `speed`. */

@@ -107,6 +107,7 @@ export class Tour {
   acted(action: Action, by: By): void {
     const { store, live } = this.#uses;
     if (by !== "person") {
+      this.#forgetFuture();
       this.end();
       return;
     }
@@ -161,11 +162,15 @@ export class Tour {
     );
   }
 
-  /** Called when the user acts. After going back in time, that abandons the future and its sentences. */
   #noteReader(): void {
+    this.hasReader = true;
+    this.#forgetFuture();
+  }
+
+  /** An action after going back in time abandons the future, and so its sentences. */
+  #forgetFuture(): void {
     const { store, live } = this.#uses;
     const events = live.frame?.view.events ?? 0;
-    this.hasReader = true;
     store.set({ told: store.state.told?.filter((it) => it.events <= events) });
   }
 
@@ -276,7 +281,10 @@ export class Tour {
     this.#wantsCaptions ||= changes("run");
     this.#seeksCaptions ||= changes("run", "playing", "speed");
     // The sentences belong to one branch. An action that starts a branch keeps those of its past.
-    const isElsewhere = before.branches?.shown !== after.branches?.shown && !this.#live;
+    const branch = after.branches?.shown;
+    const isElsewhere =
+      branch !== before.branches?.shown &&
+      before.branches?.branches.some(({ id }) => id === branch);
     if (after.told && (changes("run") || isElsewhere)) {
       store.set({ told: undefined, conclusion: undefined });
     }
