@@ -77,18 +77,15 @@ export function takeFiles(cluster: RaftCluster | null, show: (section: Section) 
   }
 
   async function figureKind(file: File, text: string): Promise<FileKind | undefined> {
-    // A log or a history need not wait for the reader of figures.
-    if (/\.(log|jsonl|edn)$/i.test(file.name)) {
-      return undefined;
-    }
-    if (cluster && ["learn", "laboratory"].includes(sectionOf(location))) {
+    const isNamedAsLog = /\.(log|jsonl|edn)$/i.test(file.name);
+    if (cluster && !isNamedAsLog && ["learn", "laboratory"].includes(sectionOf(location))) {
       const reader = await figureReaderFor(file, cluster.controller);
       if (!reader) {
         return "superseded";
       }
       return reader.isFigure(text) ? "figure" : undefined;
     }
-    // The other sections expect logs or students' codes, which must open even if this download fails.
+    // This file is probably a log or students' codes, which must open even if this download fails.
     const reader = await FIGURE_READER.load().catch(() => undefined);
     return reader?.isFigure(text) ? "figure" : undefined;
   }
