@@ -168,7 +168,8 @@ fn run_from_manual(folder: &Path, files: &str) -> String {
         })
         .collect();
     // The grades of an earlier run must not pass for new ones.
-    let _ = fs::remove_file(folder.join("grades.csv"));
+    let grades = folder.join(words.last().expect("the command ends with its output"));
+    let _ = fs::remove_file(&grades);
     let output = raftarium_in(folder, &words[1..]);
     assert_eq!(output.status.code(), Some(1), "{}", stderr(&output));
     assert!(
@@ -176,7 +177,7 @@ fn run_from_manual(folder: &Path, files: &str) -> String {
         "{}",
         stderr(&output)
     );
-    fs::read_to_string(folder.join("grades.csv")).expect("it was written")
+    fs::read_to_string(grades).expect("it was written")
 }
 
 #[test]
