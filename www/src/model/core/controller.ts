@@ -53,6 +53,8 @@ export class Controller extends Store {
   readonly time: TimeTravel;
   readonly sharing: Sharing;
   readonly logs: LogScroller;
+  /** Sends a request. It is `Requests.ask` itself, which keeps the path to Rust short. */
+  readonly ask: (operation: Operation, reads?: ReadMode, by?: By) => Promise<Answer>;
   /** The guide that leads through the lesson. `features/guide/controller.ts` adds it to a cluster that shows a lesson. */
   guide: GuideListener | undefined;
   /** @internal */
@@ -103,6 +105,7 @@ export class Controller extends Store {
     this.tour = tour;
     this.steps = new Steps({ store, live, status, pace, actions, time });
     this.requests = new Requests({ store, live, guide, status, session, actions, time, tour });
+    this.ask = this.requests.ask.bind(this.requests);
     this.#selection = new Selection({ store, live, guide, status, display, pace });
     this.sharing = new Sharing({ store, live, status, pace, time }, () => this.showPanel("docked"));
     this.logs = new LogScroller({ store, live });
@@ -210,10 +213,6 @@ export class Controller extends Store {
 
   undoSetting(): void {
     this.#actions.undoSetting();
-  }
-
-  ask(operation: Operation, reads?: ReadMode, by: By = "person"): Promise<Answer> {
-    return this.requests.ask(operation, reads, by);
   }
 
   // --- selection ---
