@@ -27,7 +27,7 @@ function controls(page: Page): Promise<string[]> {
   return page.locator(kinds).evaluateAll((all) => {
     const isContent = (node: Element | undefined): boolean =>
       node !== undefined &&
-      (node.closest("raft-stage-a11y, raft-event-list, raft-now, [role=tabpanel]") !== null ||
+      (node.closest("[data-subject], raft-event-list, raft-now, [role=tabpanel]") !== null ||
         isContent((node.getRootNode() as Partial<ShadowRoot>).host));
     return all
       .filter((control) => control.checkVisibility() && !isContent(control))
