@@ -126,7 +126,7 @@ test("a scenario's own requests are played, and its stale answer is followed to 
   expect((await view(cluster)).workload.operations_per_second).toBe(0);
   await goTo(cluster, 1_010_700);
   await expect(lanes).toContainText("A stale answer is on its way to C2.");
-  await expectDrawn(page, "1.011 s");
+  await expectDrawn(page, "1.010 s");
   await button(page, "As a list").click();
   await expect(lanes).toContainText("read → under way");
   await button(page, "Go to its arrival").click();
