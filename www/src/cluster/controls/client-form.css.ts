@@ -83,8 +83,9 @@ export const formStyle = css`
     padding: 0.25rem 0.5rem;
     color: var(--_muted);
   }
-  .menu label small {
-    grid-column: 1 / -1;
+  .menu [role="note"] {
+    display: block;
+    padding-inline: 0.5rem;
   }
   .menu .setting {
     display: flex;

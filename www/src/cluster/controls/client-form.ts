@@ -208,8 +208,8 @@ export class RaftClientForm extends Part {
           },
           this.#readsAnywhere,
         )}
-        ${this.#readsAnywhere ? html`<small>${words.target_ignored}</small>` : nothing}
       </label>
+      ${this.#readsAnywhere ? html`<small role="note">${words.target_ignored}</small>` : nothing}
       <div title=${controls.read_about} @keydown=${keepKeys}>
         ${choiceField(words.read_mode, this.reads, modes, (reads) => {
           this.reads = reads;
