@@ -89,6 +89,11 @@ test("a put is followed through its leader's crash, and can be read again", ({ l
   );
   const again = () => textIn(lab.render(RaftNarrationPanel));
   expect(again()).toContain("No answer from R2, so you ask R3.");
+  const why = (index: number) =>
+    JSON.stringify(lab.simulation.why({ entry: { replica: 3, index } }));
+  expect(why(2)).toContain("applied");
+  expect(why(4)).toContain("repeats the request");
+  expect(why(4)).not.toContain("applied");
   read(lab, undefined, 20);
   expect(after(lab, { restart: { replica: 2 } }, "caught_up")).toMatch(
     /^fault (mismatch )?sends caught_up$/,
