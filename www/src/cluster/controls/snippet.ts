@@ -3,7 +3,7 @@
  */
 import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/controls.json" with { type: "json" };
-import { joined, say } from "../../base/text/say.js";
+import { shown } from "../../base/text/say.js";
 import {
   filesFor,
   LIGHT_ARCHIVE,
@@ -131,6 +131,6 @@ function advice(system: System, site: string | undefined) {
   const text =
     file === LIGHT_ARCHIVE
       ? words.embed_light
-      : say(words.embed_script, { files: joined("and", files) });
-  return html`${text} ${site && html`<a href=${new URL(file, site).href} download>${say(words.embed_load, { file })}</a>`}`;
+      : shown(words.embed_script, { files: html`<code>${files.join(", ")}</code>` });
+  return html`${text} ${site && html`<a href=${new URL(file, site).href} download>${shown(words.embed_load, { file: html`<code>${file}</code>` })}</a>`}`;
 }
