@@ -87,11 +87,13 @@ function delayText(ruling: Ruling, sentUs: number, usualUs?: number, endUs?: num
   if (endUs === undefined) {
     return say(words.still_waiting, { goal, time: duration(AHEAD_US) });
   }
+  // The ends are known only to the millisecond, so a fraction would claim too much.
+  const fromUs = sentUs - (sentUs % LOOK_US);
   return usualUs !== undefined && endUs > usualUs
     ? say(words.delayed, {
         goal,
-        time: duration(endUs - sentUs),
-        usual: duration(usualUs - sentUs),
+        time: duration(endUs - fromUs),
+        usual: duration(usualUs - fromUs),
       })
     : say(words.not_delayed, { goal });
 }
