@@ -35,7 +35,7 @@ export function firstPicture({ inline = false } = {}) {
       order: "post",
       async handler(html, { bundle = {}, path }) {
         // The development server passes its other pages through here too.
-        if (path !== "/index.html") {
+        if (path !== "/" && path !== "/index.html") {
           return html;
         }
         if (!html.includes(MARKER)) {
