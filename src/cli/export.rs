@@ -11,6 +11,7 @@ use raftarium::sim::Timeline;
 use raftarium::sim::causality::HAPPENINGS_MAX;
 use raftarium::text::seconds;
 
+use super::output::{Force, Format as OutputFormat, Output, is_dash};
 use super::run::{UNTIL_US, microseconds};
 use super::source::Chosen;
 use super::{CliError, Exit, SEED_MAX, differs, differs_from_us, number_in};
@@ -54,8 +55,16 @@ pub(super) struct Options {
     /// The end of the export [default: 10, or the moment that a link shows].
     #[arg(long, value_name = "SECONDS", value_parser = microseconds)]
     until: Option<u64>,
-    /// Draw the SVG picture for a dark background.
-    #[arg(long)]
+    /// Write the export to this file instead of printing it.
+    #[arg(long, value_name = "FILE")]
+    out: Option<PathBuf>,
+    #[command(flatten)]
+    force: Force,
+    /// The SVG picture's colours [default: light].
+    #[arg(long, value_parser = ["light", "dark"])]
+    theme: Option<String>,
+    /// The older spelling of --theme dark.
+    #[arg(long, hide = true, conflicts_with = "theme")]
     dark: bool,
     /// The greatest number of events to keep in memory. If there are more, the end is left out. A history is
     /// always complete.
@@ -69,6 +78,16 @@ pub(super) struct Options {
 }
 
 pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliError> {
+    let Some(output) = options.output()? else {
+        return export(options, out);
+    };
+    let mut bytes = Vec::new();
+    let exit = export(options, &mut bytes)?;
+    output.write(bytes)?;
+    Ok(exit)
+}
+
+fn export(options: &Options, out: &mut impl Write) -> Result<Exit, CliError> {
     let chosen = Chosen::read(options.file.as_deref(), options.shipped.as_deref())?;
     let recording = chosen.shared(options.seed)?.recording;
     let (title, seed) = (recording.scenario.title.clone(), recording.seed);
@@ -103,7 +122,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     if is_diagram && chosen.is_story {
         eprintln!(
             "raftarium: a story's events all have the same time, and include the messages that it drops unseen; \
-             `raftarium story --svg` draws its steps"
+             `raftarium story --out` draws its steps"
         );
     }
     let mut from_us = options.from;
@@ -141,13 +160,26 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
 }
 
 impl Options {
+    /// Returns the file to write, unless the export is printed.
+    fn output(&self) -> Result<Option<Output>, CliError> {
+        let file = self.out.as_deref().filter(|file| !is_dash(file));
+        let inputs = self.file.as_slice();
+        if matches!(self.format, Format::Svg) {
+            return Output::for_svg(file, inputs, self.force);
+        }
+        let format = OutputFormat::Export(self.export_format());
+        Output::optional(file, format, inputs, self.force)
+    }
+
     fn export_format(&self) -> ExportFormat {
         match self.format {
             Format::Jsonl => ExportFormat::Jsonl,
             Format::Chrome => ExportFormat::Chrome,
             Format::Shiviz => ExportFormat::Shiviz,
             Format::Mermaid => ExportFormat::Mermaid,
-            Format::Svg if self.dark => ExportFormat::SvgDark,
+            Format::Svg if self.dark || self.theme.as_deref() == Some("dark") => {
+                ExportFormat::SvgDark
+            }
             Format::Svg => ExportFormat::Svg,
             Format::Tla => ExportFormat::Tla,
             Format::History => ExportFormat::History,
@@ -175,9 +207,9 @@ impl Options {
 
     /// Rejects contradictory options before the simulation starts.
     fn check(&self, until: u64) -> Result<(), CliError> {
-        if self.dark && !matches!(self.format, Format::Svg) {
+        if (self.dark || self.theme.is_some()) && !matches!(self.format, Format::Svg) {
             return Err(CliError::option(
-                "--dark",
+                if self.dark { "--dark" } else { "--theme" },
                 "it applies only to the format svg",
             ));
         }

@@ -3,6 +3,7 @@
 use std::error::Error;
 use std::io::{self, Write};
 use std::path::PathBuf;
+use std::slice;
 
 use clap::Args;
 use raftarium::entrance::InputKind;
@@ -24,7 +25,7 @@ pub(super) struct Options {
     #[arg(long, group = "format")]
     json: bool,
     /// Draw the table as SVG, into this file or to the standard output.
-    #[arg(long, group = "format", value_name = "OUT", num_args = 0..=1, default_missing_value = "-")]
+    #[arg(long = "out", visible_alias = "svg", group = "format", value_name = "OUT", num_args = 0..=1, default_missing_value = "-")]
     svg: Option<PathBuf>,
     #[command(flatten)]
     force: Force,
@@ -60,7 +61,11 @@ struct DescribedDoubt<'a> {
 pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliError> {
     let mut input = Input::open(&options.file, &[InputKind::Table])?;
     let file = &input.name();
-    let output = Output::for_svg(options.svg.as_deref(), &options.file, options.force)?;
+    let output = Output::for_svg(
+        options.svg.as_deref(),
+        slice::from_ref(&options.file),
+        options.force,
+    )?;
     let text = input.figure_text(TEXT_BYTES_MAX)?;
     let Reading { table, doubts } = &text
         .parse::<Reading>()

@@ -61,7 +61,7 @@ pub(super) struct Options {
     #[arg(long, visible_aliases = ["log-net-send", "log-net-recv"])]
     log_stderr: bool,
     /// Write the report to this file, even if all runs pass.
-    #[arg(long, value_name = "FILE")]
+    #[arg(long = "out", visible_alias = "report", value_name = "FILE")]
     report: Option<PathBuf>,
     #[command(flatten)]
     force: Force,

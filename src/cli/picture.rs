@@ -1,4 +1,4 @@
-//! The options that `story --svg` and `figure --svg` share.
+//! The options that `story --out` and `figure --out` share.
 
 use std::io::{self, Write};
 

@@ -13,11 +13,13 @@ use raftarium::kv::Answer;
 use raftarium::raft::{Membership, NUMBER_MAX, ReplicaId, Term};
 use raftarium::sim::action::Action;
 use raftarium::sim::notice::TraceEvent;
+use raftarium::sim::scenario::RuleName;
 use raftarium::sim::view::RoleKind;
 use raftarium::sim::{CandidateFetch, Recording, Timeline, World};
 use raftarium::text::seconds;
 use raftarium_input::plain::counted;
 
+use super::flaws::flaw;
 use super::notices::{self, Explained};
 use super::source::{AFTER_US, Chosen};
 use super::{
@@ -39,6 +41,9 @@ pub(super) struct Options {
     /// The seed [default: the scenario's, or 1].
     #[arg(long, value_parser = number_in(0..=SEED_MAX))]
     seed: Option<u64>,
+    /// Switch on this bug or variant in all replicas. `raftarium flaws --rules` lists the names.
+    #[arg(long, value_name = "NAME", value_parser = flaw)]
+    flaw: Option<RuleName>,
     /// The end of the run, in seconds of virtual time [default: 10, or the moment that a link shows].
     #[arg(long, value_name = "SECONDS", value_parser = microseconds)]
     until: Option<u64>,
@@ -51,7 +56,8 @@ pub(super) struct Options {
 }
 
 pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliError> {
-    let chosen = Chosen::read(options.file.as_deref(), options.shipped.as_deref())?;
+    let chosen = Chosen::read(options.file.as_deref(), options.shipped.as_deref())?
+        .with_flaw(options.flaw)?;
     let Plan {
         recording,
         case,

@@ -45,7 +45,7 @@ pub(super) struct Source {
     #[arg(long, conflicts_with = "file", value_parser = number_in(0..=SEED_MAX))]
     seed: Option<u64>,
     /// Switch on this bug or variant in all replicas. `raftarium flaws --rules` lists the names.
-    #[arg(long, value_name = "NAME", conflicts_with = "file", value_parser = flaw)]
+    #[arg(long, value_name = "NAME", value_parser = flaw)]
     flaw: Option<RuleName>,
     /// Run the seed with the fixes to the protocol, as `swarm` does.
     #[arg(long, conflicts_with = "file")]
@@ -62,7 +62,7 @@ impl Source {
         }
         let Chosen {
             document, rules, ..
-        } = Chosen::read(self.file.as_deref(), None)?;
+        } = Chosen::read(self.file.as_deref(), None)?.with_flaw(self.flaw)?;
         let value = document
             .into_case(AFTER_US)
             .map_err(|error| self.error(error))?;
@@ -152,6 +152,31 @@ impl Chosen {
             rules: document.rules,
             name: input.name(),
         })
+    }
+
+    /// Switches on the bug or variant of `--flaw`, in addition to those that the input names.
+    pub(super) fn with_flaw(mut self, flaw: Option<RuleName>) -> Result<Self, CliError> {
+        let Some(rule) = flaw else {
+            return Ok(self);
+        };
+        let recording = self.document.clone().into_recording();
+        let recording = recording.map_err(|error| self.error(error))?;
+        // A recorded action may name a message or a leader, which need not exist under other rules.
+        if !recording.is_untouched() {
+            return Err(self.error(
+                "--flaw needs a scenario; recorded actions make sense only with their original rules",
+            ));
+        }
+        let mut scenario = recording.scenario;
+        scenario.seed = Some(recording.seed);
+        match rule {
+            RuleName::Flaw(flaw) if scenario.flaw.is_none_or(|own| own == flaw) => {
+                scenario.flaw = Some(flaw);
+            }
+            _ => self.rules = self.rules.with(rule, None),
+        }
+        self.document = Document::Scenario(Box::new(scenario));
+        Ok(self)
     }
 
     /// Returns the run with all its branches, in the form that a link stores.

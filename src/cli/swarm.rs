@@ -43,7 +43,7 @@ pub(super) struct Options {
     #[arg(long, value_name = "NAME", value_parser = flaw)]
     flaw: Option<RuleName>,
     /// Save the first ten failing runs in this folder, for `replay`.
-    #[arg(long, value_name = "FOLDER")]
+    #[arg(long = "out", visible_alias = "save", value_name = "FOLDER")]
     save: Option<PathBuf>,
     #[command(flatten)]
     force: Force,
@@ -114,6 +114,14 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     if let Some(error) = unsaved {
         return Err(error);
     }
+    if !summary.clean && summary.campaign.failures.is_empty() {
+        // The hint follows the summary. A failed write is reported when the output is flushed again.
+        let _ = out.flush();
+        eprintln!(
+            "raftarium: no run failed; the status is 1 only because some coverage goals were not reached. \
+             Run more seeds"
+        );
+    }
     Ok(Exit::clean_if(summary.clean))
 }
 
@@ -130,7 +138,7 @@ fn campaign(
     let start = std::time::Instant::now();
     let interrupted = signals::finish_early()?;
     if let Some(folder) = &options.save {
-        output::refuse_dash("--save", Some(folder))?;
+        output::refuse_dash("--out", Some(folder))?;
         // Create the folder first, so that a long campaign is not wasted.
         files::make_folder(folder)?;
     }

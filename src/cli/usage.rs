@@ -1,9 +1,9 @@
-//! Explains two common mistakes in a command line of `judge`, for which clap's own tips mislead.
+//! Explains common mistakes in a command line, for which clap's own tips mislead.
 
 use std::ffi::OsString;
 use std::path::Path;
 
-use clap::error::ErrorKind;
+use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Arg, Args, Command, Error};
 
 use super::maelstrom;
@@ -13,12 +13,42 @@ use crate::cli::judge::{quoted, unquoted};
 /// Returns a better error for the arguments of the process if there is one, and otherwise clap's.
 pub(super) fn explain(error: Error) -> Error {
     let arguments: Vec<OsString> = std::env::args_os().skip(1).collect();
-    match arguments.split_first() {
-        Some((subcommand, rest)) if subcommand == "judge" => mistake(rest).map_or(error, |text| {
-            Error::raw(ErrorKind::UnknownArgument, text + "\n")
-        }),
-        _ => error,
-    }
+    let Some((subcommand, rest)) = arguments.split_first() else {
+        return error;
+    };
+    let explanation = match subcommand.to_str() {
+        Some("judge") => mistake(rest),
+        Some(name @ ("story" | "figure")) if lacks_file(&error) => {
+            input_taken_as_output(name, rest)
+        }
+        _ => None,
+    };
+    explanation.map_or(error, |text| {
+        Error::raw(ErrorKind::UnknownArgument, text + "\n")
+    })
+}
+
+fn lacks_file(error: &Error) -> bool {
+    error.kind() == ErrorKind::MissingRequiredArgument
+        && matches!(
+            error.get(ContextKind::InvalidArg),
+            Some(ContextValue::Strings(missing)) if missing.iter().any(|name| name == "<FILE>")
+        )
+}
+
+/// Returns the explanation if the only file follows the output's flag, whose value is optional.
+fn input_taken_as_output(subcommand: &str, arguments: &[OsString]) -> Option<String> {
+    let place = arguments
+        .iter()
+        .position(|word| word == "--out" || word == "--svg")?;
+    let flag = arguments[place].display();
+    let file = arguments.get(place + 1)?.to_string_lossy();
+    (!file.starts_with("--")).then(|| {
+        format!(
+            "the input is missing, because `{file}` after {flag} names the output. Put the input first:\n\n    \
+             raftarium {subcommand} INPUT {flag} picture.svg"
+        )
+    })
 }
 
 /// Returns the explanation if the arguments have one of Maelstrom's options, or a program without `--` before it.

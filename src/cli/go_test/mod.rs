@@ -90,7 +90,7 @@ pub(super) struct Options {
     threads: Option<usize>,
     /// Record one run of each Raft test, even if it passes, and save the most telling one as HTML [default: only failed
     /// runs, in raftarium-report.html].
-    #[arg(long, value_name = "FILE")]
+    #[arg(long = "out", visible_alias = "report", value_name = "FILE")]
     report: Option<PathBuf>,
     #[command(flatten)]
     force: Force,
@@ -104,7 +104,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
         package::find(&options.folder).map_err(|cause| CliError::file(&options.folder, cause))?;
     let stop = signals::interrupt()?;
     if let Some(file) = &options.report {
-        output::refuse_dash("--report", Some(file))?;
+        output::refuse_dash("--out", Some(file))?;
         Output::new(
             file,
             Format::Report,

@@ -66,7 +66,7 @@ pub(super) struct Row {
     pub(super) fingerprint: u64,
     pub(super) first_failure: Option<Example>,
     pub(super) first_undecided: Option<Example>,
-    /// This is kept only for `--report`.
+    /// This is kept only for `--out`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) first_passed: Option<Example>,
 }

@@ -289,7 +289,7 @@ const TOPICS: &[Topic] = &[
             },
             Example {
                 purpose: "Draw the logs for an exam",
-                command: "raftarium figure logs.txt --svg logs.svg --no-answers",
+                command: "raftarium figure logs.txt --out logs.svg --no-answers",
             },
         ],
         details: &[
@@ -309,11 +309,11 @@ const TOPICS: &[Topic] = &[
             },
             Example {
                 purpose: "Draw a panel for each step",
-                command: "raftarium story story.txt --svg story.svg",
+                command: "raftarium story story.txt --out story.svg",
             },
             Example {
                 purpose: "Draw one step at the width of a LaTeX article",
-                command: "raftarium story story.txt --svg step.svg --range 1 --width 345pt",
+                command: "raftarium story story.txt --out step.svg --range 1 --width 345pt",
             },
         ],
         details: &[

@@ -23,7 +23,7 @@ pub(super) fn conclude(
     }
     if exit == Exit::Clean && lacks_report {
         return Err(CliError::option(
-            "--report",
+            "--out",
             "no run failed, but the report could not be written",
         ));
     }

@@ -75,7 +75,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
 
 /// Refuses an output that would replace the program, a test file or the other output.
 fn check_outputs(options: &Options) -> Result<(), CliError> {
-    output::refuse_dash("--report", options.report.as_deref())?;
+    output::refuse_dash("--out", options.report.as_deref())?;
     output::refuse_dash("--gradescope", options.gradescope.as_deref())?;
     let mut inputs = program::files(&options.program);
     inputs.extend_from_slice(&options.course.files);

@@ -3,6 +3,7 @@
 
 use quick_xml::events::Event;
 use raftarium::entrance::InputKind;
+use raftarium::export::ExportFormat;
 use serde_json::Value;
 
 use super::Existing;
@@ -33,6 +34,8 @@ pub(in crate::cli) enum Format {
     /// A run with its end and its failure.
     Case,
     Gradescope,
+    /// An export other than a picture.
+    Export(ExportFormat),
 }
 
 impl Format {
@@ -50,7 +53,8 @@ impl Format {
             Self::Svg => "a picture that Raftarium drew",
             Self::Report => "a report that Raftarium wrote",
             Self::Scenario => "a scenario",
-            Self::Case => "a run that --save wrote",
+            Self::Case => "a run that `replay`, `shrink` or `swarm` saved",
+            Self::Export(_) => "recognisable as an export in this format",
             Self::Gradescope => "a result that --gradescope wrote",
         };
         Err(format!(
@@ -71,6 +75,7 @@ impl Format {
             }
             Self::Case => is_case(&json()),
             Self::Gradescope => is_gradescope_result(&json()),
+            Self::Export(format) => is_export(format, &text),
         }
     }
 }
@@ -84,6 +89,16 @@ fn is_our_picture(text: &str) -> bool {
     let names = attributes.map(|attribute| attribute.key.into_inner());
     // Notes may begin with a pasted picture, and continue after it.
     names.eq(SVG_ATTRIBUTES.map(str::as_bytes)) && text.ends_with("</svg>")
+}
+
+fn is_export(format: ExportFormat, text: &str) -> bool {
+    let first_line = text.lines().next().unwrap_or_default();
+    match format {
+        ExportFormat::Jsonl => InputKind::of(text) == Some(InputKind::Trace),
+        ExportFormat::Tla => first_line == "---- MODULE RaftariumTrace ----",
+        // Nothing distinguishes the other formats from a user's own diagram, trace or history.
+        _ => false,
+    }
 }
 
 fn is_report(text: &str) -> bool {

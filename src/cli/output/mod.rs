@@ -73,10 +73,10 @@ impl Output {
             .transpose()
     }
 
-    /// Returns the output for `--svg`, unless the picture goes to the standard output.
+    /// Returns the output for a picture, unless it goes to the standard output.
     pub(super) fn for_svg(
         file: Option<&Path>,
-        input: &Path,
+        inputs: &[PathBuf],
         force: Force,
     ) -> Result<Option<Self>, CliError> {
         let file = file.filter(|file| !is_dash(file));
@@ -86,10 +86,10 @@ impl Output {
                 .iter()
                 .any(|other| extension.eq_ignore_ascii_case(other))
         {
-            let cause = "--svg writes only SVG; name a .svg file, and convert it, for example with rsvg-convert";
+            let cause = "this command writes only SVG; name a .svg file, and convert it, for example with rsvg-convert";
             return Err(CliError::file(file, cause));
         }
-        Self::optional(file, Format::Svg, &[input.to_owned()], force)
+        Self::optional(file, Format::Svg, inputs, force)
     }
 
     /// Checks that a file can be written. If it is an input or is not empty, `may_replace` decides. `--force`

@@ -23,7 +23,7 @@ pub(super) struct Options {
     #[arg(long, group = "format")]
     json: bool,
     /// Draw the steps as SVG, into this file or to the standard output.
-    #[arg(long, group = "format", value_name = "OUT", num_args = 0..=1, default_missing_value = "-")]
+    #[arg(long = "out", visible_alias = "svg", group = "format", value_name = "OUT", num_args = 0..=1, default_missing_value = "-")]
     svg: Option<PathBuf>,
     #[command(flatten)]
     force: Force,
@@ -39,7 +39,7 @@ pub(super) struct Options {
     /// The view on paper. With logs, all steps form one compact figure.
     #[arg(long, value_name = "VIEW", value_parser = ["lifelines", "logs"], requires = "svg", conflicts_with_all = ["json", "link", "view"])]
     print: Option<String>,
-    /// Draw one picture, or a file for each slide: a-1.svg, a-2.svg and so on for --svg a.svg [default: page].
+    /// Draw one picture, or a file for each slide: a-1.svg, a-2.svg and so on for --out a.svg [default: page].
     #[arg(long, value_parser = ["page", "slide"], requires = "svg", conflicts_with_all = ["json", "link"])]
     layout: Option<String>,
     /// Leave out some of legend, store and voters, as in --hide legend,store.

@@ -1,7 +1,8 @@
-//! `raftarium story --svg`: draws a story as one picture, or as a file for each slide.
+//! `raftarium story --out`: draws a story as one picture, or as a file for each slide.
 
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
+use std::slice;
 
 use raftarium::story::{
     Layout, Painter, Slide, SlideArea, SlidePaging, StoryPerformance, StoryView,
@@ -45,7 +46,11 @@ pub(super) fn draw(
             writeln!(io::stderr(), "warning: {}", warning.text.english())?;
         }
     } else {
-        let output = Output::for_svg(options.svg.as_deref(), &options.file, options.force)?;
+        let output = Output::for_svg(
+            options.svg.as_deref(),
+            slice::from_ref(&options.file),
+            options.force,
+        )?;
         let picture = match choices.print_view {
             Some(StoryView::Logs) => painter.compact_file(),
             _ => painter.file(),
@@ -110,7 +115,7 @@ fn write_slides(options: &Options, slides: &[Slide], out: &mut impl Write) -> Re
     let Some(file) = options.svg.as_deref().filter(|file| !is_dash(file)) else {
         let [slide] = slides else {
             return Err(CliError::option(
-                "--svg",
+                "--out",
                 "each slide needs a file; give a name such as slide.svg",
             ));
         };
@@ -127,7 +132,7 @@ fn write_slides(options: &Options, slides: &[Slide], out: &mut impl Write) -> Re
     for number in 1..=slides.len() {
         outputs.extend(Output::for_svg(
             Some(&numbered(file, number)),
-            &options.file,
+            slice::from_ref(&options.file),
             options.force,
         )?);
     }

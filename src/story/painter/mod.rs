@@ -23,7 +23,7 @@
 //!    lifeline, to clear the note above; see `add_signs` in `layout/column.rs`.
 //! 3. In `content/lifeline_keys.rs`, give it a key in `explain_signs`. The key's words go into `src/text/en/narration.json`.
 //! 4. Translate those words: run `cargo xtask translations zh-Hans --update`, and fill in `src/text/zh-Hans.po`.
-//! 5. Look at it with `cargo run -- story FILE --svg out.svg`, and test it in `tests/authoring/stories/picture.rs`.
+//! 5. Look at it with `cargo run -- story FILE --out out.svg`, and test it in `tests/authoring/stories/picture.rs`.
 //!
 //! A sign on an entry needs a field in `ShownEntry` and a place in `layout/row.rs`, as `is_new` has.
 

@@ -41,8 +41,9 @@ fn a_campaign_of_a_few_worlds_has_not_tested_enough() {
     assert!(said.contains("NEVER HAPPENED"), "{said}");
     assert!(said.contains("2 runs (seeds 1..3), "), "{said}");
     assert!(said.contains("not tested enough"), "{said}");
+    let hint = stderr(&run);
     assert!(
-        stderr(&run).is_empty(),
+        hint.starts_with("raftarium: no run failed") && hint.lines().count() == 1,
         "no progress bar where there is no terminal"
     );
 }
@@ -350,10 +351,7 @@ fn bad_input_is_named() {
             &["replay", text(&nobody)],
             "end.rest.living: there is no R9",
         ),
-        (
-            &["replay", "--flaw", "votes-twice", text(&broken)],
-            "cannot be used",
-        ),
+        (&["replay", "--fixes", text(&broken)], "cannot be used"),
         (
             &["replay", text(&impossible)],
             "interventions[0]: R1 is running",

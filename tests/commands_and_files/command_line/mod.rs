@@ -4,6 +4,7 @@
 mod advice;
 mod figure;
 mod files;
+mod flags;
 mod grade;
 mod help;
 mod inputs;

@@ -2,7 +2,7 @@
 //!
 //! | seed | result | the report |
 //! |---|---|---|
-//! | 1 | passes | is written only if the user has asked for it with `--report` |
+//! | 1 | passes | is written only if the user has asked for it with `--out` |
 //! | 2 | is undecided | is written |
 //! | 3 | fails | is replaced, because a failure is worse |
 //! | 4 | fails | still shows seed 3 |
@@ -57,7 +57,7 @@ impl Report {
         Self { path, shown: None }
     }
 
-    /// Writes the report of a run that is worse than all before it. A clean pass gets one only with `--report`.
+    /// Writes the report of a run that is worse than all before it. A clean pass gets one only with `--out`.
     pub(super) fn write_if_worst(
         &mut self,
         seed: u64,

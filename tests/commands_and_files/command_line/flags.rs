@@ -1,0 +1,128 @@
+//! The flags that several commands share, and the hints for confusing results.
+
+use std::fs;
+use std::process::Output;
+
+use raftarium::sim::scenario::demonstrations;
+use serde_json::Value;
+use tempfile::TempDir;
+
+use crate::program::{raftarium_in, stderr, stdout};
+
+fn folder() -> TempDir {
+    let folder = TempDir::new().unwrap();
+    fs::write(folder.path().join("story.txt"), "replicas: A B C\nA wins").unwrap();
+    fs::write(folder.path().join("logs.txt"), "a: 1 1\nb: 1\nc: 1").unwrap();
+    folder
+}
+
+#[track_caller]
+fn run(folder: &TempDir, line: &str, status: i32) -> Output {
+    let output = raftarium_in(folder, &line.split(' ').collect::<Vec<_>>());
+    assert_eq!(
+        output.status.code(),
+        Some(status),
+        "{line}: {}",
+        stderr(&output)
+    );
+    output
+}
+
+fn read(folder: &TempDir, name: &str) -> String {
+    fs::read_to_string(folder.path().join(name)).unwrap()
+}
+
+#[test]
+fn out_writes_the_same_file_as_the_older_flag() {
+    for (command, older) in [
+        ("story story.txt", "--svg"),
+        ("figure logs.txt", "--svg"),
+        ("replay story.txt", "--save"),
+    ] {
+        let folder = folder();
+        run(&folder, &format!("{command} --out new"), 0);
+        run(&folder, &format!("{command} {older} old"), 0);
+        assert_eq!(read(&folder, "new"), read(&folder, "old"), "{command}");
+    }
+}
+
+#[test]
+fn an_export_replaces_only_a_file_that_it_recognises() {
+    for (format, is_recognised) in [
+        ("jsonl", true),
+        ("svg", true),
+        ("tla", true),
+        ("chrome", false),
+        ("shiviz", false),
+        ("mermaid", false),
+        ("history", false),
+    ] {
+        let folder = folder();
+        let export = format!("export {format} story.txt");
+        let printed = run(&folder, &export, 0);
+        let written = run(&folder, &format!("{export} --out file"), 0);
+        assert_eq!(stdout(&written), "");
+        assert_eq!(read(&folder, "file"), stdout(&printed));
+
+        run(
+            &folder,
+            &format!("{export} --out file"),
+            if is_recognised { 0 } else { 2 },
+        );
+        run(&folder, &format!("{export} --out file --force"), 0);
+        run(&folder, &format!("{export} --out logs.txt"), 2);
+        run(&folder, &format!("{export} --out story.txt --force"), 2);
+    }
+}
+
+#[test]
+fn an_exported_picture_takes_a_theme() {
+    let folder = folder();
+    let picture = |flags| run(&folder, &format!("export svg story.txt{flags}"), 0).stdout;
+    assert_eq!(picture(" --theme dark"), picture(" --dark"));
+    assert_eq!(picture(" --theme light"), picture(""));
+    assert_ne!(picture(" --theme dark"), picture(""));
+    run(&folder, "export tla story.txt --theme dark", 2);
+}
+
+#[test]
+fn flaw_acts_like_the_field_of_a_scenario() {
+    let folder = folder();
+    let shipped = demonstrations().iter().find(|it| it.name == "votes-twice");
+    let mut scenario: Value = shipped.unwrap().json().parse().unwrap();
+    scenario.as_object_mut().unwrap().remove("flaw").unwrap();
+    fs::write(folder.path().join("correct.json"), scenario.to_string()).unwrap();
+    for command in ["run", "replay"] {
+        run(&folder, &format!("{command} correct.json"), 0);
+        let flawed = run(
+            &folder,
+            &format!("{command} correct.json --flaw votes-twice"),
+            1,
+        );
+        let shipped = run(&folder, &format!("{command} votes-twice"), 1);
+        assert_eq!(stdout(&flawed), stdout(&shipped));
+    }
+
+    let both = run(&folder, "run votes-twice --flaw keeps-conflicts", 1);
+    assert_eq!(stdout(&both).matches("FLAWED, ").count(), 2);
+    let recorded = run(&folder, "run story.txt --flaw votes-twice", 2);
+    assert!(stderr(&recorded).contains("--flaw needs a scenario"));
+}
+
+#[test]
+fn a_confusing_result_gets_a_hint_on_the_standard_error() {
+    let folder = folder();
+    for (line, status, hint) in [
+        ("story --svg story.txt", 2, "raftarium story INPUT --svg"),
+        ("figure --out logs.txt", 2, "raftarium figure INPUT --out"),
+        ("link leader-crash", 0, "--page"),
+        ("story story.txt --link", 0, "--page"),
+        ("swarm --seeds 1", 1, "no run failed"),
+    ] {
+        let output = run(&folder, line, status);
+        assert!(stderr(&output).contains(hint), "{}", stderr(&output));
+        assert!(!stdout(&output).contains(hint));
+    }
+    let complete = run(&folder, "link leader-crash --page https://example.org/", 0);
+    assert_eq!(stderr(&complete), "");
+}
