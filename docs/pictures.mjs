@@ -22,18 +22,18 @@ const TEST_FILES = [
 const EMBED = fileURLToPath(new URL("../tests/embeds/plain/index.html", import.meta.url));
 const SCHEMES = ["light", "dark"];
 
-/** The animation plays the last `spanUs` before each step in frames of `stepUs`, and rests at the step. */
-const FAILOVER = { steps: [0, 2, 3], spanUs: 42_000, stepUs: 1_500, frameMs: 90, restMs: 3000 };
+/** The time between two frames of the animation, and its rest after each result. */
+const FRAME_MS = 128;
+const REST_MS = 1500;
 
 /** Each `show` opens a part of the page and returns it. `film` returns the frames of an animation. */
 const PICTURES = {
   failover: { schemes: SCHEMES, film: filmFailover },
-  cluster: { schemes: SCHEMES, show: showCluster },
+  cluster: { schemes: ["light"], show: showCluster },
   endings: { schemes: ["light"], show: (page) => showLesson(page, "3.8.7", "raft-endings canvas") },
   course: { schemes: ["light"], show: showCourse },
   report: { schemes: ["light"], show: showReport },
   embed: { schemes: ["light"], show: showEmbed },
-  logs: { schemes: ["light"], show: showLogs },
 };
 
 const { server, url } = await serve(DIST);
@@ -47,7 +47,7 @@ try {
       const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, colorScheme });
       const frames = await film?.(page);
       const image = frames
-        ? sharp(frames.map(({ png }) => png), { join: { animated: true } })
+        ? sharp(frames.map(({ png }) => png), { join: { animated: true }, limitInputPixels: false })
         : sharp(await (await show(page)).screenshot());
       const delay = frames?.map(({ ms }) => ms);
       const bytes = await image.webp({ lossless: true, loop: 0, delay }).toBuffer();
@@ -61,7 +61,6 @@ try {
   await browser.close();
   server.close();
 }
-
 
 /** Opens the cluster just after a crash, while the new leader's first entries are in flight. */
 async function showCluster(page) {
@@ -85,27 +84,17 @@ async function showEmbed(page) {
   return { screenshot: () => page.screenshot({ fullPage: true }) };
 }
 
-/** Opens the README's table of logs. */
-async function showLogs(page) {
-  const readme = await readFile(new URL("../README.md", import.meta.url), "utf8");
-  const [table] = /^<raft-logs.*?<\/raft-logs>/ms.exec(readme);
-  await page.setViewportSize({ width: 800, height: 600 });
-  await page.setContent(`<!doctype html><script src="${url}raftarium.js"></script>${table}`);
-  await page.getByText("can win the next election").first().waitFor();
-  return page.locator("raft-logs");
-}
-
-async function goTo(page, us, settleMs = 500) {
+async function goTo(page, us) {
   await page.waitForFunction(() => document.querySelector("raft-cluster")?.snapshot);
-  await page.evaluate(async ([us, settleMs]) => {
+  await page.evaluate(async (us) => {
     const { controller } = document.querySelector("raft-cluster");
     controller.pause();
     controller.time.seek({ to: { time_us: us } });
     do {
       await new Promise(requestAnimationFrame);
     } while (controller.state.seeking);
-    await new Promise((resolve) => setTimeout(resolve, settleMs));
-  }, [us, settleMs]);
+    await new Promise((resolve) => setTimeout(resolve, 500));
+  }, us);
 }
 
 /** Runs four of the shipped test files, to compare eager replication with the default. */
@@ -129,26 +118,42 @@ async function showReport(page) {
   return page;
 }
 
-/** Returns the frames of lesson 2's failover that loses a value, followed by its two endings. */
+/** Returns the frames of a put, the leader's crash and a get, at the laboratory's own pace. */
 async function filmFailover(page) {
-  const { steps, spanUs, stepUs, frameMs, restMs } = FAILOVER;
-  await page.setViewportSize({ width: 1200, height: 690 });
+  await page.setViewportSize({ width: 1120, height: 720 });
+  await page.clock.install();
+  await page.goto(`${url}#laboratory`);
+  await goTo(page, 500_000);
+  // From here on, the page's time passes only between screenshots.
+  await page.clock.pauseAt(await page.evaluate(() => Date.now() + 5000));
+  const cluster = page.locator("raft-cluster");
+  const form = cluster.getByRole("form", { name: "Ask the cluster" });
   const frames = [];
-  for (const step of steps) {
-    const cluster = await showLesson(page, `2.10.${step + 1}`, "raft-stage");
-    const endUs = await cluster.evaluate(({ controller }) => {
-      // A paused step draws only the messages that it is about, unless it names nothing.
-      const { lesson, at } = controller.state.guide;
-      lesson.steps[at].about = [];
-      return controller.frame.nowUs;
-    });
-    for (let us = endUs - spanUs; us <= endUs; us += stepUs) {
-      await goTo(page, us, 50);
-      frames.push({ png: await cluster.screenshot(), ms: us < endUs ? frameMs : restMs });
-    }
-  }
-  const endings = await showLesson(page, "2.11.5", "raft-endings canvas");
-  return [...frames, { png: await endings.screenshot(), ms: 2 * restMs }];
+  const shoot = async (ms) => {
+    await page.clock.runFor(FRAME_MS);
+    frames.push({ png: await page.screenshot({ animations: "disabled" }), ms });
+  };
+  const filmTour = async () => {
+    do {
+      await shoot(FRAME_MS);
+    } while (await cluster.evaluate(({ controller }) => Boolean(controller.state.tour)));
+    await shoot(REST_MS);
+  };
+
+  await cluster.getByRole("button", { name: "Play", exact: true }).click();
+  await shoot(REST_MS);
+  await form.getByRole("button", { name: /^Put/ }).click();
+  await filmTour();
+  await cluster.getByRole("button", { name: /^R\d, leader/ }).click({ force: true });
+  const crash = cluster.getByRole("menuitem", { name: "Crash" }).first();
+  await crash.hover();
+  await shoot(REST_MS);
+  await crash.click();
+  await page.mouse.move(0, 0);
+  await filmTour();
+  await form.getByRole("button", { name: /^Get/ }).click();
+  await filmTour();
+  return frames;
 }
 
 async function showLesson(page, address, selector) {

@@ -35,6 +35,9 @@ export function checkStore(site, run) {
   for (const script of ["manual.mjs", bundleWithEsbuild(site, run, program)]) {
     assert.equal(execFileSync(execPath, [script], { cwd: site, encoding: "utf8", timeout: 120_000 }), "ok\ntrue\n2\n");
   }
+  writeFileSync(join(site, "readme.mjs"), blockWith("../../README.md", "new Node"));
+  const printed = execFileSync(execPath, ["readme.mjs"], { cwd: site, encoding: "utf8", timeout: 120_000 });
+  assert.match(printed, /^Node [012] is the leader/);
 
   cpSync(join(examples, "replica.mjs"), join(site, "replica.mjs"));
   checkTypes(site, run);

@@ -59,13 +59,14 @@ test(
 );
 
 test(
-  "the README's tags work as typed, from a server and offline from a disk, and so does an iframe",
+  "the README's tags work as typed, from a server and offline from a disk, and so do a table and an iframe",
   { tag: "@journey" },
   async ({ page }, info) => {
     const readme = readFileSync(new URL("../../../README.md", import.meta.url), "utf8");
     const examples = [...readme.matchAll(/```html\r?\n(.*?)```/gs)].map(([, tags]) => tags);
     const file = info.outputPath("notes.html");
-    writeFileSync(file, examples.join(""));
+    const logs = "<raft-logs answers><pre>S1: 5 6 7\nS2: 5 8\nS3: 5 8</pre></raft-logs>";
+    writeFileSync(file, examples.join("") + logs);
     await script("src/app/embed/script.ts", "raftarium.js", "iife", [wasmInside()], info.outputDir);
     // This server names no charset.
     await page.route("http://127.0.0.1/*.*", (route) => {
