@@ -74,7 +74,8 @@ export class Store {
   /**
    * Updates the state at once, and notifies the observers. If an observer makes a further change,
    * all observers hear of the first change before any hears of the second. Only a field's owner
-   * calls this: parts call the controller's methods, which keep the fields consistent.
+   * calls this: parts call the controller's methods, which keep the fields consistent. The site
+   * also clears the fields of a section that the visitor leaves.
    */
   set(change: Partial<State>): void {
     const before = this.#state;
