@@ -80,6 +80,12 @@ pub(crate) enum Shape {
         to: Point,
         ink: Ink,
     },
+    /// The line from a mark's ring to its words. It runs vertically and then horizontally to `turn`, and likewise to `end`.
+    Pointer {
+        start: Point,
+        turn: Point,
+        end: Point,
+    },
     Box(BoxKind, Rect),
     /// The cell of a log's entry, with its texts.
     Entry {
@@ -186,6 +192,8 @@ pub(crate) enum BoxKind {
 pub(crate) enum GroupKind {
     Plain,
     Legend,
+    /// The words of a mark.
+    Mark,
     /// The faded columns of earlier steps.
     Earlier,
     /// The arrow of the message with this ID, or the tick or cross that stands for it if it is a reply.

@@ -232,13 +232,18 @@ impl<'a> Painter<'a> {
             return Vec::new();
         }
         let first_strip = self.strip(steps.start);
+        let mut keys = Vec::new();
+        if self.grid.has_role_signs() {
+            keys = content::legend::role_signs(&self.source, steps.clone());
+        }
         let scope = LegendScope {
             steps,
             has_lifelines: self.grid.has_lifelines(),
             earlier_columns: first_strip.map_or(0, |strip| strip.earlier_count()),
             motion,
         };
-        content::legend::keys(&self.source, &scope)
+        keys.append(&mut content::legend::keys(&self.source, &scope));
+        keys
     }
 
     fn theme(&self) -> Theme<'_> {

@@ -90,8 +90,15 @@ impl<'a> Band<'a> {
         let growth = share(spare, self.tiles.len()).min(GROWTH_MAX);
         let mut x = grid.names_width;
         let mut height = 0;
-        for tile in &self.tiles {
-            let placed = tile.place(tile.width + growth);
+        for (position, tile) in self.tiles.iter().enumerate() {
+            let width = tile.width + growth;
+            let is_last = position + 1 == self.tiles.len();
+            let room = if is_last {
+                grid.width - sizes.margin - x
+            } else {
+                width
+            };
+            let placed = tile.place(width, room);
             drawing.group_at(point(x, 0), GroupKind::Plain, placed.drawing);
             x += placed.width + sizes.large_gap;
             height = height.max(placed.height + sizes.gap);

@@ -119,23 +119,19 @@ fn compact_grid(painter: &Painter, outline: &Outline) -> Grid {
     let has_lifelines = false;
     let mut grid = Grid::new(&sizes, painter.grid.width, outline, labels, has_lifelines);
     // The grid has widened the gaps for rings, but the rings of tiles are tighter.
-    grid.sizes = sizes;
+    grid.sizes = tile_layout::sizes_for_marks(&sizes, outline, grid.full_room());
+    grid.use_role_signs();
     grid
 }
 
-/// Returns the keys for the signs of roles, and the ordinary keys except those for new and deleted entries.
+/// Returns the ordinary keys, except those for new and deleted entries.
 fn legend_keys(painter: &Painter) -> Vec<legend::LegendKey> {
-    if painter.options.hide.legend {
-        return Vec::new();
-    }
-    let mut keys = legend::role_signs(&painter.source, painter.chosen_steps());
-    for key in painter.legend_keys(painter.chosen_steps(), Motion::Still) {
-        if !matches!(
+    let mut keys = painter.legend_keys(painter.chosen_steps(), Motion::Still);
+    keys.retain(|key| {
+        !matches!(
             key.sample,
             KeySample::NewEntry | KeySample::Cell(CellStyle::StruckOut)
-        ) {
-            keys.push(key);
-        }
-    }
+        )
+    });
     keys
 }

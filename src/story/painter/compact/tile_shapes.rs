@@ -11,17 +11,21 @@
 //!
 //! Each replica has a *row*, and each cell in it a *slot*. Both count from 0.
 
-use super::tile_layout::{MeasuredTile, SIGN_WIDTH, row_top};
+use super::tile_layout::{
+    FOOTER_WIDTH, MeasuredTile, RAIL_OVERHANG, SIGN_WIDTH, beside_words, row_top,
+};
 use super::{BOLD_TYPE, TYPE};
 use crate::story::painter::content::styled::StyledText;
 use crate::story::painter::drawing::{
-    BoxKind, Drawing, GroupKind, Ink, LineKind, Shape, SizedDrawing, point,
+    BoxKind, Drawing, GroupKind, Ink, LineKind, Rect, Shape, SizedDrawing, point,
 };
+use crate::story::painter::layout::pointers::{self, MarkedRows};
 use crate::story::painter::layout::{paragraph, row};
 
 impl MeasuredTile<'_> {
-    /// Returns the tile. Its footer may use this width, which is at least the tile's own.
-    pub(super) fn place(&self, width: i32) -> SizedDrawing {
+    /// Returns the tile. Its footer may use this width, which is at least the tile's own. The words of its marks may
+    /// use all `room` up to the next tile or the margin.
+    pub(super) fn place(&self, width: i32, room: i32) -> SizedDrawing {
         let mut drawing = Drawing::default();
         self.add_headings(&mut drawing);
         for row in 0..self.content.rows.len() {
@@ -30,32 +34,48 @@ impl MeasuredTile<'_> {
         self.add_faults(&mut drawing);
         self.add_rings(&mut drawing);
 
-        let mut height = row_top(self.sizes, self.content.rows.len());
-        let mut add_to_footer = |lines: SizedDrawing| {
+        let mut height = self.add_mark_words(&mut drawing, width, room);
+        for sentence in &self.content.voters {
+            let lines = paragraph::place(&StyledText::literal(sentence), TYPE, Ink::Muted, width);
             drawing.group_at(point(0, height), GroupKind::Plain, lines.drawing);
             height += lines.height;
-        };
-        for mark in &self.content.marks {
-            add_to_footer(paragraph::place(
-                &mark.named_words,
-                BOLD_TYPE,
-                Ink::Accent,
-                width,
-            ));
-        }
-        for sentence in &self.content.voters {
-            add_to_footer(paragraph::place(
-                &StyledText::literal(sentence),
-                TYPE,
-                Ink::Muted,
-                width,
-            ));
         }
         SizedDrawing {
             drawing,
             width,
             height,
         }
+    }
+
+    /// Adds the words of the marks beside the rows if they fit there, and else below. Returns the tile's height so far.
+    fn add_mark_words(&self, drawing: &mut Drawing, width: i32, room: i32) -> i32 {
+        let marks = &self.content.marks;
+        let top = row_top(self.sizes, 0);
+        let bottom = row_top(self.sizes, self.content.rows.len());
+        let rail = self.rows_width + RAIL_OVERHANG;
+        let left = rail + pointers::rails_width(marks) + pointers::WORDS_DISTANCE;
+        let column = Rect {
+            left,
+            top,
+            width: room - left,
+            height: bottom - top,
+        };
+        if column.width >= FOOTER_WIDTH
+            && pointers::words_height(marks, BOLD_TYPE, column.width) <= column.height
+        {
+            pointers::add_beside(drawing, self, marks, BOLD_TYPE, column);
+            return bottom;
+        }
+        let width = width - beside_words(marks);
+        let height = pointers::words_height(marks, BOLD_TYPE, width);
+        let footer = Rect {
+            left: 0,
+            top: bottom,
+            width,
+            height,
+        };
+        pointers::add_below(drawing, self, marks, BOLD_TYPE, footer, rail);
+        footer.bottom()
     }
 
     fn add_headings(&self, drawing: &mut Drawing) {
@@ -105,12 +125,8 @@ impl MeasuredTile<'_> {
 
     fn add_rings(&self, drawing: &mut Drawing) {
         for mark in &self.content.marks {
-            // Neighbouring rows share one ring.
-            for rows in mark.runs() {
-                let ring = self
-                    .marked_area(rows, &mark.target)
-                    .grown(self.sizes.cell.gap / 2);
-                drawing.add(Shape::Box(BoxKind::Ring, ring));
+            for ring in &mark.rings {
+                drawing.add(Shape::Box(BoxKind::Ring, self.ring(mark, ring)));
             }
         }
     }

@@ -36,6 +36,58 @@ impl Slot {
     }
 }
 
+/// The number of slots that a story's logs need for the author's marks.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct MarkedSlots {
+    /// This many show every marked entry.
+    all: usize,
+    /// This many show the first and the last entry of each mark.
+    ends: usize,
+}
+
+impl MarkedSlots {
+    /// Counts for logs that reach `last_index`.
+    pub(super) fn of(source: &PictureSource, last_index: usize) -> Self {
+        let indexes = source.story.first_index..last_index + 1;
+        let mut most = Self::default();
+        for step in &source.story.steps {
+            let ranges: Vec<_> = step.marks.iter().filter_map(|mark| mark.entries).collect();
+            if ranges.is_empty() {
+                continue;
+            }
+            let mut marked = Vec::new();
+            let mut ends = Vec::new();
+            for index in indexes.clone() {
+                if ranges
+                    .iter()
+                    .any(|&(first, last)| first <= index && index <= last)
+                {
+                    marked.push(index);
+                }
+                if ranges
+                    .iter()
+                    .any(|&(first, last)| first == index || index == last)
+                {
+                    ends.push(index);
+                }
+            }
+            most.all = most.all.max(with_gaps(&indexes, &marked).len());
+            most.ends = most.ends.max(with_gaps(&indexes, &ends).len());
+        }
+        most
+    }
+
+    /// Returns the number of slots for which the other parts of a picture give way, if it can have at most `capacity`.
+    /// A range such as `entries 1-90` fits in no case, and so needs only its ends.
+    pub(crate) fn within(self, capacity: usize) -> usize {
+        if self.all <= capacity {
+            self.all
+        } else {
+            self.ends
+        }
+    }
+}
+
 /// Returns the position of the slot that shows an index, or of the gap that stands for it.
 /// In `… 39 40 41 …`, index 7 has position 0, and index 40 has position 2.
 pub(super) fn slot_of(index: usize, slots: &[Slot]) -> usize {
@@ -78,12 +130,17 @@ pub(super) fn of_step(
     // While the logs are short, the empty slots have their indexes too.
     let last = longest.max(source.hidden_entries() + slot_count);
 
-    // In order of importance: the marked entries, any entry that breaks a safety property, the last index, each
-    // log's first change, and each log's end.
+    // In order of importance: the ends of the marks, the other marked entries, any entry that breaks a safety
+    // property, the last index, each log's first change, and each log's end.
     let mut important = Vec::new();
     for (first_marked, last_marked) in step.marks.iter().filter_map(|mark| mark.entries) {
         important.push(first_marked);
         important.push(last_marked);
+    }
+    for (first_marked, last_marked) in step.marks.iter().filter_map(|mark| mark.entries) {
+        if last_marked - first_marked < slot_count {
+            important.extend(first_marked..last_marked);
+        }
     }
     important.extend(step.harms().filter_map(harmed_index));
     important.push(last);

@@ -3,13 +3,14 @@
 //! `mark entry 2 at S1 S2 S4 > 3 of 5` gives two rings, because only neighbouring rows can share one:
 //!
 //! ```text
-//! S1   1 ╭2╮   3 of 5
-//! S2   1 ╰2╯
-//! S3   1
-//! S4   1 (2)
+//! S1   1 ╭2╮─┬─ 3 of 5
+//! S2   1 ╰2╯ │
+//! S3   1     │
+//! S4   1 (2)─┘
 //! ```
 //!
 //! A *row* is a replica's position in the picture, and a *slot* is a cell's position in a drawn log. Both count from 0.
+//! The line from a ring to its words may need a *lane* between two rows. Lane `n` runs above row `n`.
 
 use std::ops::Range;
 
@@ -17,18 +18,22 @@ use raftarium_sentence::{Join, Text, sentence};
 
 use super::indexes::{Slot, slot_of};
 use super::styled::StyledText;
-use super::{PictureSource, markdown, row_of};
+use super::{PictureSource, markdown, network, row_of};
 use crate::story::Mark;
 
 #[derive(Clone)]
 pub(crate) struct ShownMark {
-    /// The marked rows, from the top. There is at least one.
-    pub rows: Vec<usize>,
+    /// The rings, from the top. There is at least one.
+    pub rings: Vec<Ring>,
     pub target: MarkTarget,
     /// The author's words, which may be empty.
     pub words: StyledText,
-    /// The words for a place away from the ring. They name the ring if it could be mistaken: `S5: can still win`.
-    pub named_words: StyledText,
+}
+
+#[derive(Clone)]
+pub(crate) struct Ring {
+    pub rows: Range<usize>,
+    pub lane: usize,
 }
 
 /// The part of each marked row that is ringed.
@@ -38,23 +43,12 @@ pub(crate) enum MarkTarget {
     Slots(Range<usize>),
 }
 
-impl ShownMark {
-    /// Returns the rows of each ring.
-    pub(crate) fn runs(&self) -> Vec<Range<usize>> {
-        let mut runs: Vec<Range<usize>> = Vec::new();
-        for &row in &self.rows {
-            match runs.last_mut() {
-                Some(run) if run.end == row => run.end += 1,
-                _ => runs.push(row..row + 1),
-            }
-        }
-        runs
-    }
-}
-
 /// Returns the marks of a step whose logs show these slots.
 pub(super) fn of_step(source: &PictureSource, step: usize, slots: &[Slot]) -> Vec<ShownMark> {
     let marks = &source.story.steps[step].marks;
+    let walls = network::walls(source.timeline.after_step(step));
+    let mut taken = Vec::new();
+    let mut shares_lane = false;
     let mut shown = Vec::new();
     for mark in marks {
         let target = match mark.entries {
@@ -64,16 +58,26 @@ pub(super) fn of_step(source: &PictureSource, step: usize, slots: &[Slot]) -> Ve
             None => MarkTarget::Replicas,
         };
         let words = markdown::read(&mark.words);
-        let named_words = match distinguishing_name(source, mark, marks) {
-            Some(name) => words.with_prefix(&format!("{}: ", source.words(&name))),
-            None => words.clone(),
-        };
+        let mut rings = Vec::new();
+        for rows in neighbouring_rows(mark) {
+            let lane = best_lane(&rows, &taken, &walls);
+            if !words.is_empty() {
+                shares_lane |= taken.contains(&lane);
+                taken.push(lane);
+            }
+            rings.push(Ring { rows, lane });
+        }
         shown.push(ShownMark {
-            rows: mark.replicas.iter().copied().map(row_of).collect(),
+            rings,
             target,
             words,
-            named_words,
         });
+    }
+    // Lines that run together don't show which words belong to which ring.
+    for (mark, ShownMark { words, .. }) in marks.iter().zip(&mut shown) {
+        if shares_lane && !words.is_empty() {
+            *words = words.with_prefix(&format!("{}: ", source.words(&name(source, mark))));
+        }
     }
     shown
 }
@@ -91,26 +95,35 @@ pub(super) fn spoken(source: &PictureSource, step: usize) -> Vec<Text> {
     sentences
 }
 
-/// Returns the shortest name that distinguishes a mark among all marks of its step, unless its words need none.
-fn distinguishing_name(source: &PictureSource, mark: &Mark, all: &[Mark]) -> Option<Text> {
-    if mark.words.is_empty() || all.len() == 1 {
-        return None;
+/// Returns the rows of each ring.
+fn neighbouring_rows(mark: &Mark) -> Vec<Range<usize>> {
+    let mut runs: Vec<Range<usize>> = Vec::new();
+    for row in mark.replicas.iter().copied().map(row_of) {
+        match runs.last_mut() {
+            Some(run) if run.end == row => run.end += 1,
+            _ => runs.push(row..row + 1),
+        }
     }
+    runs
+}
+
+/// Returns the lane nearest to a ring's middle that has no other line, and if possible no wall of a split network.
+/// It prefers the lower of two, because the indexes are above the first row.
+fn best_lane(rows: &Range<usize>, taken: &[usize], walls: &[usize]) -> usize {
+    let drawbacks = |lane: &usize| {
+        let off_centre = (2 * lane).abs_diff(rows.start + rows.end);
+        (taken.contains(lane), walls.contains(lane), off_centre)
+    };
+    let lanes = (rows.start..=rows.end).rev();
+    lanes.min_by_key(drawbacks).unwrap_or(rows.end)
+}
+
+/// Names everything that a mark rings, such as `entry 2 at A, B`.
+fn name(source: &PictureSource, mark: &Mark) -> Text {
     let names = Text::list(Join::Items, mark.replicas.iter().map(|&id| source.name(id)));
     let Some((first, last)) = mark.entries else {
-        let begins_with_name = mark.words.split(' ').next() == Some(source.name(mark.replicas[0]));
-        return if begins_with_name { None } else { Some(names) };
+        return names;
     };
     let entries = crate::figure::labels::entries(first, last);
-    let on_these_entries = all
-        .iter()
-        .filter(|other| other.entries == mark.entries)
-        .count();
-    if on_these_entries == 1 {
-        Some(entries)
-    } else if on_these_entries == all.len() {
-        Some(names)
-    } else {
-        Some(sentence!(label_entries_at, entries, names))
-    }
+    sentence!(label_entries_at, entries, names)
 }

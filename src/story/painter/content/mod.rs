@@ -46,7 +46,7 @@ pub(super) mod column;
 pub(super) mod descriptions;
 mod exchange;
 mod heading;
-mod indexes;
+pub(super) mod indexes;
 pub(super) mod legend;
 mod lifeline_keys;
 mod log_keys;

@@ -9,6 +9,7 @@
 use raftarium_sentence::sentence;
 
 use super::exchange::Exchange;
+use super::indexes::MarkedSlots;
 use super::logs::TrackedLogs;
 use super::marks::{self, ShownMark};
 use super::replica::{self, RoleLabel, StoreLabel};
@@ -32,6 +33,7 @@ pub(crate) struct Outline {
     pub last_index: usize,
     /// The number of indexes from the first one that is shown to the last.
     pub index_count: usize,
+    pub marked_slots: MarkedSlots,
     pub roles: Vec<RoleLabel>,
     /// The lines of all configurations, such as `A B C`.
     pub voter_lines: Vec<String>,
@@ -92,6 +94,7 @@ impl Outline {
             highest_term_label: source.words(&sentence!(label_term, term = highest_term)),
             last_index,
             index_count: last_index.saturating_sub(source.hidden_entries()),
+            marked_slots: MarkedSlots::of(source, last_index),
             roles: roles(source, &states),
             voter_lines: states
                 .iter()

@@ -5,7 +5,6 @@
 
 use raftarium_sentence::sentence;
 
-use super::marks::{self, ShownMark};
 use super::styled::{StyledText, TextStyle};
 use super::{PictureSource, prose};
 use crate::story::painter::drawing::Ink;
@@ -77,11 +76,6 @@ pub(crate) fn of_step(
         }
     }
     paragraphs
-}
-
-/// Returns the author's marks in a step, with their rows and words, but without their places in the logs.
-pub(crate) fn marks(source: &PictureSource, step: usize) -> Vec<ShownMark> {
-    marks::of_step(source, step, &[])
 }
 
 /// Returns the words that keep a single slide from being taken for correct Raft. They are empty if it is.

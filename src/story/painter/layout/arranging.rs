@@ -14,13 +14,10 @@
 use super::grid::{Arrangement, Grid};
 use super::state_widths::StateWidths;
 use super::{footer, marks};
-use crate::story::painter::content::marks::MarkTarget;
 use crate::svg::times;
 
 /// More columns of overwritten entries would look like a second log.
 const OLD_COLUMNS_MAX: usize = 3;
-/// With this many cells, a log can show any entry: `… 7 …`.
-const SLOTS_FOR_A_MARK: usize = 3;
 
 pub(super) fn arrange(grid: &mut Grid, has_lifelines: bool) {
     (grid.arrangement, grid.state) = if !has_lifelines {
@@ -35,7 +32,7 @@ pub(super) fn arrange(grid: &mut Grid, has_lifelines: bool) {
         place_mark_words(grid, lifelines_width_min(grid));
     } else {
         // Words are nearly as clear below the logs, so they are not worth making the lifelines wrap.
-        place_mark_words(grid, 2 * lifelines_width_min(grid));
+        place_mark_words(grid, lifelines_width_min(grid) * 3 / 2);
     }
 }
 
@@ -44,28 +41,37 @@ pub(super) fn arrange(grid: &mut Grid, has_lifelines: bool) {
 fn state_beside_lifelines(grid: &Grid) -> Option<StateWidths> {
     let sizes = &grid.sizes;
     let room = grid.width - grid.names_width - lifelines_width_min(grid);
-    let state = grid.ideal_state.squeezed(sizes, room);
-    let mut needed = state.total(sizes);
+    let marked = slots_for_marks(grid);
+    let state = grid.ideal_state.squeezed(sizes, room, marked);
+    let mut needed = state;
     if is_too_narrow_for_words(grid, &state) {
-        needed += sizes.gap + mark_words_width(grid);
+        needed.mark_words = mark_words_width(grid);
     }
-    let is_acceptable = needed <= room && state.shows_enough_of(sizes, &grid.ideal_state);
+    let is_acceptable = needed.total(sizes) <= room
+        && state.slot_count >= marked
+        && state.shows_enough_of(sizes, &grid.ideal_state);
     is_acceptable.then_some(state)
 }
 
 /// Returns the state's widths for `Below` and `Alone`, where the voters go below the rows and need no column.
 fn state_at_full_width(grid: &Grid) -> StateWidths {
     let room = grid.width - grid.names_width;
-    let mut ideal = grid.ideal_state.without_voters_column();
-    let state = ideal.squeezed(&grid.sizes, room);
-    let mut marks = grid.footnotes.marks.iter().flatten();
-    let has_marked_entries = marks.any(|mark| matches!(mark.target, MarkTarget::Slots(_)));
-    if has_marked_entries && state.slot_count < ideal.slot_count.min(SLOTS_FOR_A_MARK) {
-        // The entry at which the author points matters more than the store.
-        ideal.store = 0;
-        return ideal.squeezed(&grid.sizes, room);
+    let marked = slots_for_marks(grid);
+    let ideal = grid.ideal_state.without_voters_column();
+    // The entries at which the author points matter more than the store, and than the words for the roles.
+    for parts in [ideal, ideal.without_store()] {
+        let state = parts.squeezed(&grid.sizes, room, marked);
+        if state.slot_count >= marked {
+            return state;
+        }
     }
-    state
+    let barest = ideal.without_store().with_role_signs();
+    barest.squeezed(&grid.sizes, room, marked)
+}
+
+fn slots_for_marks(grid: &Grid) -> usize {
+    let room = grid.width - grid.names_width;
+    grid.ideal_state.slots_for_marks(&grid.sizes, room)
 }
 
 /// Gives overwritten entries columns of their own, if there is room.
@@ -80,10 +86,8 @@ fn add_old_columns(grid: &mut Grid) {
 
 /// Gives the words of marks a column, if it leaves the lifelines this width. Other words get room below the logs.
 fn place_mark_words(grid: &mut Grid, lifelines_width: i32) {
-    grid.state.mark_words = mark_words_width(grid);
-    if spare_room(grid, lifelines_width) < 0 {
-        grid.state.mark_words = 0;
-    }
+    let spare = spare_room(grid, lifelines_width);
+    grid.state.mark_words = marks::column_width(grid, spare, marks::COLUMN_WIDTH_EM_MAX);
     grid.footer_height = footer::greatest_height(grid);
 }
 
@@ -93,11 +97,7 @@ fn is_too_narrow_for_words(grid: &Grid, state: &StateWidths) -> bool {
 }
 
 fn mark_words_width(grid: &Grid) -> i32 {
-    let steps = grid.footnotes.marks.iter();
-    steps
-        .map(|step| marks::column_width(&grid.sizes, step))
-        .max()
-        .unwrap_or(0)
+    marks::column_width(grid, grid.width, marks::COLUMN_WIDTH_EM_MAX)
 }
 
 /// Returns the width by which the state can grow, if any lifelines beside it keep this width.

@@ -46,6 +46,8 @@ pub(crate) struct Grid {
     pub(super) footnotes: Footnotes,
     /// The height of the footnotes below the logs, in the step that has the most.
     pub(super) footer_height: i32,
+    /// The width to the left of the state that the footnotes may use too. Only a slide has some.
+    pub(super) footer_overhang: i32,
     /// The width of the names, with the margin before them and the gap after them.
     pub names_width: i32,
     /// The widths that would show every text and entry in full.
@@ -73,6 +75,7 @@ impl Grid {
             overwritten_max: outline.overwritten_max,
             footnotes: outline.footnotes.clone(),
             footer_height: 0,
+            footer_overhang: 0,
             names_width: sizes.margin + name_width + sizes.gap,
             ideal_state,
             state: ideal_state,
@@ -113,6 +116,24 @@ impl Grid {
     /// Returns the number of cells that fit into each log.
     pub(crate) fn slot_count(&self) -> usize {
         self.state.slot_count
+    }
+
+    /// True if signs have replaced the roles and terms.
+    pub(crate) fn has_role_signs(&self) -> bool {
+        self.state.has_role_signs
+    }
+
+    /// Replaces the roles and terms with signs, as the compact figure always does.
+    pub(crate) fn use_role_signs(&mut self) {
+        self.state = self.state.with_role_signs();
+    }
+
+    /// True if this grid has given up no entry or column that the other one has.
+    pub(crate) fn shows_as_much_as(&self, other: &Self) -> bool {
+        self.slot_count() >= other.slot_count()
+            && (self.state.has_store() || !other.state.has_store())
+            && (self.state.mark_words > 0 || other.state.mark_words == 0)
+            && (!self.has_role_signs() || other.has_role_signs())
     }
 
     pub(crate) fn row_count(&self) -> usize {

@@ -1,127 +1,162 @@
 //! Places a step's *marks*: the rings by which an author points at entries or replicas, and their words.
 //!
-//! Words never lie on the rows, so they cover nothing. They go beside their rings if the grid has a column for them,
-//! and each mark has its rows to itself. Otherwise they go below the rows, and name their rings where necessary:
-//!
-//! ```text
-//!  A   1 ╭2╮  2 of 3              A   1 ╭2╮
-//!  B   1 ╰2╯                      B   1 ╰2╯
-//! (C)  1      cannot win         (C)  1
-//!                                entry 2: 2 of 3
-//!                                C: cannot win
-//! ```
-
-use std::ops::Range;
+//! Words never lie on the rows, so they cover nothing. They go beside the rows if the grid has a column for them, and
+//! otherwise below. `pointers.rs` connects them with their rings.
 
 use super::grid::{Arrangement, Grid};
+use super::pointers::{self, MarkedRows, WORDS_DISTANCE};
 use super::{paragraph, state_places as places};
-use crate::story::painter::content::marks::{MarkTarget, ShownMark};
-use crate::story::painter::content::state::StateBlock;
-use crate::story::painter::drawing::{BoxKind, Drawing, GroupKind, Ink, Rect, Shape, point};
+use crate::story::painter::content::marks::{MarkTarget, Ring, ShownMark};
+use crate::story::painter::content::row::{LogCell, StateRow};
+use crate::story::painter::content::state::{StateBlock, StatePart};
+use crate::story::painter::drawing::{BoxKind, Drawing, Point, Rect, Shape, point};
 use crate::story::painter::sizes::{Sizes, TypeSize};
 
 /// The distance from a cell to the middle of its ring's line.
 pub(super) const RING_DISTANCE: i32 = 3;
-/// The greatest width of words beside their ring, in multiples of their font's size.
+/// The greatest width of words beside the rows, in multiples of their font's size.
 pub(super) const COLUMN_WIDTH_EM_MAX: i32 = 13;
+/// In a narrower column, words may take only two lines.
+pub(super) const COLUMN_WIDTH_EM_MIN: i32 = 8;
 
-/// Returns the rings and the words.
+/// Returns the rings, the words and the lines between them.
 pub(super) fn place(grid: &Grid, block: &StateBlock) -> Drawing {
     let mut drawing = Drawing::default();
+    let rows = Rows { grid, block };
     for mark in &block.marks {
-        for rows in mark.runs() {
-            let mut rect = ring(grid, mark, rows);
-            if has_hanging_entries(grid, block, mark) {
-                // The ring passes below the entries that hang from the row above, and below its own.
-                rect.top += grid.sizes.tiny_gap;
-                rect.height += places::hanging_depth(grid) - grid.sizes.tiny_gap;
-            }
-            drawing.add(Shape::Box(BoxKind::Ring, rect));
+        for ring in &mark.rings {
+            drawing.add(Shape::Box(BoxKind::Ring, rows.ring(mark, ring)));
         }
     }
-    if fit_beside(grid, &block.marks) {
-        add_words_beside(&mut drawing, grid, &block.marks);
+    let size = words_size(&grid.sizes);
+    let room = room_for_words(grid);
+    if grid.state.mark_words > 0 {
+        pointers::add_beside(&mut drawing, &rows, &block.marks, size, room);
     } else {
-        add_words_below(&mut drawing, grid, &block.marks);
+        let rail = places::first_rail(grid);
+        pointers::add_below(&mut drawing, &rows, &block.marks, size, room, rail);
     }
     drawing
 }
 
-/// Returns the width that the words of a step's marks need beside the rows.
-pub(super) fn column_width(sizes: &Sizes, marks: &[ShownMark]) -> i32 {
-    let font = words_size(sizes).font;
-    let mut widest = 0;
-    for mark in marks {
-        widest = widest.max(paragraph::used_width(
-            &mark.words,
-            font,
-            COLUMN_WIDTH_EM_MAX * font.size,
-        ));
+/// Returns the width of a column for the words of all marks, or 0 if it needs more than the `spare` width. The words
+/// wrap at `least_em`, or as much later as keeps them beside their own rings.
+pub(super) fn column_width(grid: &Grid, spare: i32, least_em: i32) -> i32 {
+    let size = words_size(&grid.sizes);
+    let font = size.font;
+    let room = spare - WORDS_DISTANCE - grid.sizes.tiny_gap;
+    let widest = COLUMN_WIDTH_EM_MAX * font.size;
+    for em in least_em..=COLUMN_WIDTH_EM_MAX {
+        let mut width = 0;
+        let mut is_too_high = false;
+        for mark in grid.footnotes.marks.iter().flatten() {
+            let unbroken = paragraph::widest_word(&mark.words, font).min(widest);
+            let line = room.min(em * font.size).max(unbroken);
+            let rows = &mark.rings[0].rows;
+            let height_max = if room < COLUMN_WIDTH_EM_MIN * font.size {
+                2 * size.line_height
+            } else {
+                places::row_top(grid, rows.end) - places::row_top(grid, rows.start)
+            };
+            width = width.max(paragraph::used_width(&mark.words, font, line));
+            is_too_high |= line < widest && paragraph::height(&mark.words, size, line) > height_max;
+        }
+        if width <= room && !is_too_high {
+            return width;
+        }
     }
-    widest
+    0
 }
 
 /// Returns the height that the words of a step's marks need below the rows.
 pub(super) fn height_below(grid: &Grid, marks: &[ShownMark]) -> i32 {
-    if fit_beside(grid, marks) {
-        return 0;
+    let room = room_for_words(grid);
+    (pointers::words_height(marks, words_size(&grid.sizes), room.width) - room.height).max(0)
+}
+
+/// Returns the room for the words. Its height counts only the part beside the rows.
+fn room_for_words(grid: &Grid) -> Rect {
+    let footer = places::footer(grid);
+    let rails = grid.state.mark_rails + WORDS_DISTANCE;
+    if grid.state.mark_words == 0 {
+        let width = footer.width + grid.sizes.tiny_gap - rails;
+        return Rect {
+            width,
+            height: 0,
+            ..footer
+        };
     }
-    let size = words_size(&grid.sizes);
-    let room = places::footer(grid).width;
-    marks
-        .iter()
-        .map(|mark| paragraph::height(&mark.named_words, size, room))
-        .sum()
+    let top = places::row_top(grid, places::FIRST_ROW) - places::row_gap(grid) / 2;
+    Rect {
+        left: places::first_rail(grid) + rails,
+        top,
+        width: grid.state.mark_words,
+        height: footer.top - places::row_gap(grid) / 2 - top,
+    }
 }
 
-fn fit_beside(grid: &Grid, marks: &[ShownMark]) -> bool {
-    grid.state.mark_words > 0 && fit_in_column(grid, marks, grid.state.mark_words)
+/// The rows at the end of a step.
+struct Rows<'a> {
+    grid: &'a Grid,
+    block: &'a StateBlock,
 }
 
-/// True if, in a column of this width, all words fit beside their own rings, and beside no other.
-pub(super) fn fit_in_column(grid: &Grid, marks: &[ShownMark], width: i32) -> bool {
-    for mark in marks.iter().filter(|mark| !mark.words.is_empty()) {
-        let rows = rows_of_tallest_ring(mark);
-        let is_level = |other: &&ShownMark| other.rows.iter().any(|row| rows.contains(row));
-        let room = places::row_top(grid, rows.end) - places::row_top(grid, rows.start);
-        let height = paragraph::height(&mark.words, words_size(&grid.sizes), width);
-        if height > room || marks.iter().filter(is_level).count() > 1 {
-            return false;
+impl MarkedRows for Rows<'_> {
+    fn ring(&self, mark: &ShownMark, ring: &Ring) -> Rect {
+        let grid = self.grid;
+        let first = ringed_part(grid, mark, ring.rows.start);
+        let last = ringed_part(grid, mark, ring.rows.end - 1);
+        let mut rect = first.through(last).grown(RING_DISTANCE);
+        if has_hanging_entries(grid, self.block, mark) {
+            // The ring passes below the entries that hang from the row above, and below its own.
+            rect.top += grid.sizes.tiny_gap;
+            rect.height += places::hanging_depth(grid) - grid.sizes.tiny_gap;
+        }
+        rect
+    }
+
+    fn row_end(&self, row: usize) -> Point {
+        let mut x = 0;
+        for timed in &self.block.parts {
+            x = x.max(match &timed.part {
+                StatePart::Replica(replica) if replica.row == row => right_edge(self.grid, replica),
+                // The frame around a lost entry counts as a cell.
+                StatePart::Harm {
+                    slot: Some(slot), ..
+                } => places::cell_rect(self.grid, row, *slot).right(),
+                _ => 0,
+            });
+        }
+        point(x, places::row_middle(self.grid, row))
+    }
+
+    fn lane_y(&self, row: usize) -> i32 {
+        let grid = self.grid;
+        let top = places::row_top(grid, row);
+        if row == places::FIRST_ROW {
+            // The lane passes below the headings.
+            top - RING_DISTANCE
+        } else if grid.hangs_old_entries() && !self.block.overwritten.is_empty() {
+            top - grid.sizes.tiny_gap
+        } else {
+            top - places::row_gap(grid) / 2
         }
     }
-    true
 }
 
-fn add_words_beside(drawing: &mut Drawing, grid: &Grid, marks: &[ShownMark]) {
-    let size = words_size(&grid.sizes);
-    for mark in marks {
-        let words = paragraph::place(&mark.words, size, Ink::Accent, grid.state.mark_words);
-        let middle = ring(grid, mark, rows_of_tallest_ring(mark)).centre().y;
-        let origin = point(places::mark_words_left(grid), middle - words.height / 2);
-        drawing.group_at(origin, GroupKind::Plain, words.drawing);
+/// Returns the right edge of everything that follows a replica's role, or 0 if nothing does.
+fn right_edge(grid: &Grid, replica: &StateRow) -> i32 {
+    let has_replaced =
+        |cell: &LogCell| matches!(cell, LogCell::Entry(entry) if entry.replaced.is_some());
+    let has_old_cell = grid.state.old_column_count > 0 && replica.cells.iter().any(has_replaced);
+    if has_old_cell || (grid.state.has_store() && replica.store.is_some()) {
+        return places::first_rail(grid);
     }
-}
-
-/// Centres the words of each mark below its ring, as far as the edges allow.
-fn add_words_below(drawing: &mut Drawing, grid: &Grid, marks: &[ShownMark]) {
-    let size = words_size(&grid.sizes);
-    let footer = places::footer(grid);
-    let mut top = footer.top;
-    for mark in marks {
-        let width = paragraph::used_width(&mark.named_words, size.font, footer.width);
-        let words = paragraph::place(&mark.named_words, size, Ink::Accent, width);
-        let centred = ring(grid, mark, rows_of_tallest_ring(mark)).centre().x - width / 2;
-        let left = centred.min(footer.right() - width).max(footer.left);
-        drawing.group_at(point(left, top), GroupKind::Plain, words.drawing);
-        top += words.height;
+    match (replica.cells.iter()).rposition(|cell| !matches!(cell, LogCell::Empty)) {
+        Some(slot) => places::cell_rect(grid, replica.row, slot).right(),
+        None if grid.state.has_voters_column() => places::log_left(grid),
+        None => 0,
     }
-}
-
-/// Returns a mark's ring around some neighbouring rows.
-fn ring(grid: &Grid, mark: &ShownMark, rows: Range<usize>) -> Rect {
-    let first = ringed_part(grid, mark, rows.start);
-    let last = ringed_part(grid, mark, rows.end - 1);
-    first.through(last).grown(RING_DISTANCE)
 }
 
 /// Returns the marked cells of a row, or else its role with any name before it.
@@ -152,15 +187,8 @@ fn has_hanging_entries(grid: &Grid, block: &StateBlock, mark: &ShownMark) -> boo
             .any(|old| slots.contains(&old.slot))
 }
 
-pub(super) fn rows_of_tallest_ring(mark: &ShownMark) -> Range<usize> {
-    mark.runs()
-        .into_iter()
-        .max_by_key(Range::len)
-        .expect("a mark has a row")
-}
-
 /// The words are bold, so that they belong to the thick ring in greyscale too.
-pub(super) fn words_size(sizes: &Sizes) -> TypeSize {
+fn words_size(sizes: &Sizes) -> TypeSize {
     TypeSize {
         font: sizes.remark.font.bold(),
         ..sizes.remark

@@ -30,7 +30,7 @@
 //! | `measure`, with `note_lines` | fits a column's texts, and finds its width |
 //! | `column`, with `lines`, `arrows` and `vertical_arrows` | places the contents of a column |
 //! | `strip` | joins columns, and wraps those of a long step |
-//! | `names`, `legend`, and `state` with `state_places`, `row`, `footer` and `marks` | place these parts |
+//! | `names`, `legend`, and `state` with `state_places`, `row`, `footer`, `marks` and `pointers` | place these parts |
 //! | `paragraph` | wraps a caption |
 //! | `slide` | places the same parts on slides |
 //! | `panel` | stacks the parts and the sentences, for paper |
@@ -51,6 +51,7 @@ pub(super) mod names;
 mod note_lines;
 pub(super) mod panel;
 pub(super) mod paragraph;
+pub(super) mod pointers;
 pub(super) mod row;
 pub(super) mod slide;
 pub(super) mod state;

@@ -13,7 +13,7 @@
 
 use super::grid::Grid;
 use super::state_places::{
-    cell_rect, hanging_depth, old_cell_rect, store_rect, text_left, two_baselines,
+    cell_rect, hanging_depth, old_cell_rect, role_rect, store_rect, text_left, two_baselines,
 };
 use super::state_widths::role_font;
 use crate::story::painter::content::replica::StoreLabel;
@@ -60,6 +60,12 @@ fn add_role(drawing: &mut Drawing, grid: &Grid, replica: &StateRow) {
     let x = text_left(grid);
     let [upper, lower] = two_baselines(grid, replica.row);
     let role = &replica.role;
+    if grid.has_role_signs() {
+        if let Some(sign) = Sign::of_role(role.kind) {
+            drawing.sign(sign, role_rect(grid, replica.row).centre());
+        }
+        return;
+    }
     if role.words.is_empty() {
         // A slide does not name its followers.
         let at = point(x, i32::midpoint(upper, lower));

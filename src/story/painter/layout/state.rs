@@ -119,7 +119,7 @@ fn add_left_heading(drawing: &mut Drawing, grid: &Grid) {
     if grid.state.has_voters_column() {
         let at = point(grid.state.role, y);
         drawing.label(at, font, Ink::Muted, &grid.labels.voters);
-    } else if grid.slot_count() > 0 {
+    } else if grid.slot_count() > 0 && !grid.has_role_signs() {
         let words = font.fit(&grid.labels.index, grid.state.role - sizes.gap);
         let x = places::log_left(grid) - sizes.tiny_gap - font.width(&words);
         drawing.label(point(x, y), font, Ink::Muted, &words);
@@ -160,7 +160,7 @@ fn add_waiting(drawing: &mut Drawing, grid: &Grid, words: &str) {
 
 /// Shows a split network by a line above each of these rows.
 fn add_walls(drawing: &mut Drawing, grid: &Grid, rows: &[usize]) {
-    let span = grid.sizes.margin..places::mark_words_left(grid);
+    let span = grid.sizes.margin..places::rows_right(grid);
     for &row in rows {
         let y = places::row_top(grid, row) - grid.sizes.gap / 2;
         drawing.horizontal(LineKind::Wall, span.clone(), y);

@@ -1,7 +1,7 @@
 //! Computes the coordinates within the block of roles, logs and stores, in pixels from its top left corner.
 //!
 //! ```text
-//!     role_left         log_left                    mark_words_left
+//!     role_left         log_left                    first_rail
 //!     │         voters  │ 1     2    old 2  store   │          headings_baseline
 //! A    leader   A B C   ┌ 1 ┐ ┌ 3 ┐  ┌ 2 ┐  ┌─────┐  3 of 5    row_top
 //!      term 3           └x=1┘ └y=2┘  └y=1┘  └ x=1 ┘
@@ -15,6 +15,7 @@
 //! in the footer. An overwritten entry that has no column, such as “old 2”, hangs under the cell that replaced it.
 
 use super::grid::{Arrangement, Grid};
+use super::pointers;
 use crate::story::painter::drawing::Rect;
 use crate::svg::times;
 
@@ -38,9 +39,9 @@ pub(super) fn width(grid: &Grid) -> i32 {
 pub(super) fn footer(grid: &Grid) -> Rect {
     let margin = grid.sizes.margin;
     Rect {
-        left: margin,
+        left: margin - grid.footer_overhang,
         top: row_top(grid, grid.row_count()),
-        width: width(grid) - 2 * margin,
+        width: width(grid) - 2 * margin + grid.footer_overhang,
         height: grid.footer_height,
     }
 }
@@ -94,9 +95,16 @@ fn row_distance(grid: &Grid) -> i32 {
     if grid.hangs_old_entries() {
         // Overwritten entries are named under the cells, and need a taller row.
         sizes.row_height
-    } else {
+    } else if grid.footnotes.marks.is_empty() {
         sizes.cell.height + sizes.gap
+    } else {
+        sizes.cell.height + pointers::ROW_GAP
     }
+}
+
+/// Returns the distance between the cells of two rows.
+pub(super) fn row_gap(grid: &Grid) -> i32 {
+    row_top(grid, FIRST_ROW + 1) - row_top(grid, FIRST_ROW) - grid.sizes.cell.height
 }
 
 /// Returns the distance from a cell to the baseline of an overwritten entry that hangs under it.
@@ -142,9 +150,15 @@ pub(super) fn old_cell_rect(grid: &Grid, row: usize, column: usize) -> Rect {
     }
 }
 
-/// Returns the left edge of the last column, which has the author's words about marked entries or replicas.
-pub(super) fn mark_words_left(grid: &Grid) -> i32 {
-    role_left(grid) + grid.state.total(&grid.sizes) - grid.sizes.margin - grid.state.mark_words
+/// Returns the right edge of the logs and stores.
+pub(super) fn rows_right(grid: &Grid) -> i32 {
+    let sizes = &grid.sizes;
+    role_left(grid) + grid.state.total(sizes) - sizes.margin - grid.state.for_marks(sizes)
+}
+
+/// Returns the first place after the rows at which the line from a ring to its words can run up or down.
+pub(super) fn first_rail(grid: &Grid) -> i32 {
+    rows_right(grid) + grid.sizes.tiny_gap
 }
 
 pub(super) fn store_rect(grid: &Grid, row: usize) -> Rect {

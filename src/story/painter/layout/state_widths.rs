@@ -15,7 +15,9 @@
 //!
 //! The *lifelines* are the replicas' lines through time. The *grid* (`grid.rs`) puts the state beside or below them.
 
+use super::pointers;
 use crate::sim::view::RoleKind;
+use crate::story::painter::content::indexes::MarkedSlots;
 use crate::story::painter::content::outline::{FixedLabels, Outline};
 use crate::story::painter::content::replica::RoleLabel;
 use crate::story::painter::sizes::Sizes;
@@ -26,15 +28,20 @@ use crate::svg::{fitting, share, times};
 const SLOTS_ENOUGH: usize = 12;
 /// Commands are shortened only as far as is needed to show this many cells.
 const SLOTS_WORTH_SHORTENING: usize = 4;
+/// The width of a role that is only a sign.
+const ROLE_SIGN_WIDTH: i32 = 24;
 
 /// The widths of the parts of a row. A part that the story does not need has the width 0.
 #[derive(Clone, Copy)]
 pub(super) struct StateWidths {
     pub role: i32,
+    pub has_role_signs: bool,
     /// The width of the configurations in a column of their own, beside the lifelines.
     pub voters_column: i32,
     /// The number of cells in a log.
     pub slot_count: usize,
+    /// The number of cells that the author's marks need.
+    pub marked_slots: MarkedSlots,
     pub cell: i32,
     /// The width below which a term or an index would not fit into its cell.
     cell_min: i32,
@@ -43,6 +50,8 @@ pub(super) struct StateWidths {
     /// The width of each of those columns, with the gap before it.
     pub old_column: i32,
     pub store: i32,
+    /// The width for the vertical parts of the lines from rings to their words.
+    pub mark_rails: i32,
     /// The width of the words of the author's marks, after the store. The grid adds it if it has room to spare.
     pub mark_words: i32,
 }
@@ -54,15 +63,23 @@ impl StateWidths {
         let cell = for_commands.clamp(sizes.state.cell_width, sizes.state.cell_width_max);
         let cell_min = least_cell_width(sizes, outline);
         let old_heading = sizes.label.font.width(&outline.old_entry_label);
+        let rails = outline
+            .footnotes
+            .marks
+            .iter()
+            .map(|step| pointers::rails_width(step));
         Self {
             role: role_width(sizes, outline),
+            has_role_signs: false,
             voters_column: voters_column_width(sizes, outline, labels),
             slot_count: outline.index_count,
+            marked_slots: outline.marked_slots,
             cell: cell.max(cell_min),
             cell_min,
             old_column_count: 0,
             old_column: sizes.large_gap + cell.max(cell_min).max(old_heading),
             store: ideal_store_width(sizes, outline, labels),
+            mark_rails: rails.max().unwrap_or(0),
             mark_words: 0,
         }
     }
@@ -80,11 +97,34 @@ impl StateWidths {
         self
     }
 
-    /// Returns widths for this much room. It narrows the store, then the cells, and at last omits entries.
+    pub(super) fn without_store(mut self) -> Self {
+        self.store = 0;
+        self
+    }
+
+    pub(super) fn with_role_signs(mut self) -> Self {
+        self.role = ROLE_SIGN_WIDTH;
+        self.has_role_signs = true;
+        self
+    }
+
+    /// Returns the number of cells that the marks need, in a picture that has at most this room for the state.
+    pub(super) fn slots_for_marks(&self, sizes: &Sizes, room: i32) -> usize {
+        let barest = self
+            .without_voters_column()
+            .without_store()
+            .with_role_signs();
+        let for_log = room - barest.total_without_log(sizes);
+        self.marked_slots
+            .within(fitting(for_log, self.cell_min + sizes.cell.gap))
+    }
+
+    /// Returns widths for this much room. It narrows the store, then the cells, and at last omits entries. Commands
+    /// are shortened further if the marks need more slots.
     ///
     /// Suppose that 200 pixels remain for ten cells of 60, with gaps of 3. Four cells are worth shortening the commands,
     /// so each gets 200 / 4 - 3 = 47 pixels, and the log shows four slots.
-    pub(super) fn squeezed(mut self, sizes: &Sizes, room: i32) -> Self {
+    pub(super) fn squeezed(mut self, sizes: &Sizes, room: i32, marked_slots: usize) -> Self {
         if self.total(sizes) <= room {
             return self;
         }
@@ -97,7 +137,8 @@ impl StateWidths {
         let wanted_slots = if self.has_bare_cells(sizes) {
             self.slot_count
         } else {
-            self.slot_count.min(SLOTS_WORTH_SHORTENING)
+            self.slot_count
+                .min(SLOTS_WORTH_SHORTENING.max(marked_slots))
         };
         let room_for_cell = share(room_for_log, wanted_slots) - sizes.cell.gap;
         self.cell = room_for_cell.clamp(self.cell_min, self.cell);
@@ -124,8 +165,16 @@ impl StateWidths {
         let with_gap = |width| if width > 0 { sizes.gap + width } else { 0 };
         let after_log = times(self.old_column_count, self.old_column)
             + with_gap(self.store)
-            + with_gap(self.mark_words);
+            + self.for_marks(sizes);
         self.role + self.voters_column + after_log + sizes.margin
+    }
+
+    /// Returns the width after the store, for the lines and the words of marks.
+    pub(super) fn for_marks(&self, sizes: &Sizes) -> i32 {
+        if self.mark_words == 0 {
+            return self.mark_rails;
+        }
+        sizes.tiny_gap + self.mark_rails + pointers::WORDS_DISTANCE + self.mark_words
     }
 
     /// True if the cells are narrower than they are high. Such a cell has only a term, and loses nothing by shrinking.

@@ -26,6 +26,8 @@ const DENSE_DOTS: &str = "1 2";
 const SHORT_DASHES: &str = "3 3";
 const LONG_DASHES: &str = "4 2";
 
+const DOT_RADIUS: i32 = 3;
+
 /// A triangle that points to the right, with its tip at the origin.
 const ARROWHEAD: &str = "M1 0l-8 3.3v-6.6z";
 
@@ -76,6 +78,18 @@ pub(super) fn arrowhead(svg: &mut Svg, colours: &Colours, tip: Point, angle: i32
 pub(super) fn hairline(svg: &mut Svg, colours: &Colours, from: Point, to: Point, ink: Ink) {
     svg.line((from.x, from.y), (to.x, to.y))
         .stroke(colour_of(colours, ink), THIN);
+}
+
+/// Draws the line from a ring to its words. A dot distinguishes that ring from any other that the line crosses.
+pub(super) fn pointer(svg: &mut Svg, colours: &Colours, start: Point, turn: Point, end: Point) {
+    let path = format!(
+        "M{} {}V{}H{}V{}H{}",
+        start.x, start.y, turn.y, turn.x, end.y, end.x
+    );
+    svg.path(path, &colours.accent, "1.2")
+        .set("class", "ring-line");
+    svg.circle(start.x, start.y, DOT_RADIUS)
+        .fill(&colours.accent);
 }
 
 fn stroke(svg: &mut Svg, colours: &Colours, path: &str, pen: Pen) {

@@ -57,6 +57,7 @@ fn write_shape(svg: &mut Svg, shape: &Shape, theme: Theme) {
         Shape::Shaft { start, route, pen } => lines::shaft(svg, colours, *start, *route, *pen),
         Shape::Arrowhead { tip, angle, ink } => lines::arrowhead(svg, colours, *tip, *angle, *ink),
         Shape::Hairline { from, to, ink } => lines::hairline(svg, colours, *from, *to, *ink),
+        Shape::Pointer { start, turn, end } => lines::pointer(svg, colours, *start, *turn, *end),
         Shape::Box(kind, rect) => boxes::write(svg, theme, *kind, *rect),
         Shape::Entry {
             rect,
@@ -80,6 +81,7 @@ fn write_shape(svg: &mut Svg, shape: &Shape, theme: Theme) {
 fn with_kind(group: Element<'_>, kind: GroupKind) -> Element<'_> {
     match kind {
         GroupKind::Plain => group,
+        GroupKind::Mark => group.set("class", "ring-words"),
         GroupKind::Legend => group.set("class", "legend"),
         GroupKind::Earlier => group.set("class", "earlier").set("opacity", "0.45"),
         GroupKind::Message(id) => group.set("data-message", id),

@@ -13,7 +13,6 @@ use crate::story::painter::drawing::Ink;
 use crate::story::painter::layout::slide::canvas::Canvas;
 use crate::story::painter::layout::slide::columns::{self, SlideColumn};
 use crate::story::painter::layout::slide::pages::{self, Page};
-use crate::story::painter::layout::slide::widths;
 use crate::story::painter::{Painter, StoryView};
 use crate::story::{PerformedStep, posing};
 
@@ -31,22 +30,12 @@ pub(super) struct Scene {
     /// The look of the replicas' lines at the end of the step. An error has none.
     pub end: Option<CrossSection>,
     pub paragraphs: Vec<SlideParagraph>,
-    /// True if the words of the author's marks are among the paragraphs, because they don't fit beside their rings.
-    pub has_marks_in_paragraphs: bool,
 }
 
 impl Scene {
     fn of_step(painter: &Painter, ruler: &Ruler, step: usize) -> Self {
-        let grid = &ruler.widest_grid();
         let source = &painter.source;
-        let mut paragraphs = sentences::of_step(source, step, painter.chosen_steps().start);
-        let marks = sentences::marks(source, step);
-        let has_marks_in_paragraphs = widths::of_mark_words(grid, &marks).is_none();
-        if has_marks_in_paragraphs {
-            for mark in marks {
-                paragraphs.push(SlideParagraph::main(mark.named_words, Ink::Accent));
-            }
-        }
+        let paragraphs = sentences::of_step(source, step, painter.chosen_steps().start);
         let mut columns = Vec::new();
         if painter.grid.has_lifelines() {
             columns = fullest_columns(source, ruler, step);
@@ -58,7 +47,6 @@ impl Scene {
             columns,
             end: Some(column::after_step(source, step)),
             paragraphs,
-            has_marks_in_paragraphs,
         }
     }
 
@@ -106,7 +94,6 @@ pub(super) fn all(painter: &Painter, ruler: &Ruler) -> Vec<Scene> {
             columns: Vec::new(),
             end: None,
             paragraphs: vec![SlideParagraph::aside(&error, Ink::Danger)],
-            has_marks_in_paragraphs: false,
         });
     }
     scenes

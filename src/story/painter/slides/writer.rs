@@ -9,9 +9,7 @@ use super::scene::Scene;
 use super::sizes::LABEL;
 use super::{Slide, SlideArea, SlidePaging};
 use crate::story::painter::Painter;
-use crate::story::painter::content::marks::ShownMark;
 use crate::story::painter::content::state::StateBlock;
-use crate::story::painter::content::styled::StyledText;
 use crate::story::painter::content::{PictureSource, brief, descriptions, sentences};
 use crate::story::painter::drawing::Drawing;
 use crate::story::painter::layout::slide::canvas::Canvas;
@@ -73,13 +71,11 @@ impl<'a> SlideWriter<'a> {
         for (position, page) in fit.pages.iter().enumerate() {
             let mut drawing = place::blank(canvas);
             if let Some(end) = &scene.end {
-                let mut state = state_after(source, scene, page, canvas);
-                let worded_marks = take_mark_words(scene, &mut state);
+                let state = state_after(source, scene, page, canvas);
                 let picture = SlidePicture {
                     columns: &scene.columns[page.columns.clone()],
                     end,
                     state,
-                    worded_marks,
                 };
                 place::add_picture(&mut drawing, &canvas.grid, page.kind, &picture);
                 let number = self.number(scene.step, position, fit.pages.len());
@@ -157,17 +153,4 @@ fn state_after(source: &PictureSource, scene: &Scene, page: &Page, canvas: &Canv
         block.overwritten.clear();
     }
     block
-}
-
-/// Leaves only rings in the block, because a slide places their words itself. Returns the marks with words to place.
-fn take_mark_words(scene: &Scene, block: &mut StateBlock) -> Vec<ShownMark> {
-    let mut worded = Vec::new();
-    for mark in &mut block.marks {
-        if !scene.has_marks_in_paragraphs && !mark.words.is_empty() {
-            worded.push(mark.clone());
-        }
-        mark.words = StyledText::default();
-        mark.named_words = StyledText::default();
-    }
-    worded
 }

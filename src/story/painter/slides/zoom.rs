@@ -121,7 +121,7 @@ impl Ruler {
             // The other scenes stay as near to those as they can.
             return self.stretched(least, scenes);
         }
-        let most_entries = self.canvas(least).grid.slot_count();
+        let fullest = self.canvas(least).grid;
         // A looser spacing also enlarges the cells and the marks, which gains more than slightly larger labels.
         for spacing in [Spacing::LOOSE, Spacing::MEDIUM, Spacing::TIGHT] {
             for label_pixels in (least.label_pixels..=PIXELS_MAX).rev() {
@@ -129,8 +129,8 @@ impl Ruler {
                     label_pixels,
                     spacing,
                 };
-                let keeps_entries = self.canvas(zoom).grid.slot_count() >= most_entries;
-                if keeps_entries && self.count_slides(zoom, scenes) == fewest_slides {
+                let keeps_parts = self.canvas(zoom).grid.shows_as_much_as(&fullest);
+                if keeps_parts && self.count_slides(zoom, scenes) == fewest_slides {
                     return self.stretched(zoom, scenes);
                 }
             }

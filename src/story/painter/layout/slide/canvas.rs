@@ -12,7 +12,7 @@
 use crate::story::painter::content::sentences::{Prominence, SlideParagraph};
 use crate::story::painter::drawing::{Rect, SizedDrawing};
 use crate::story::painter::layout::grid::Grid;
-use crate::story::painter::layout::paragraph;
+use crate::story::painter::layout::{paragraph, state_places};
 
 /// The least room beside the state that is worth filling with a part of a step, or with sentences.
 const PANE_WIDTH_MIN: i32 = 190;
@@ -46,7 +46,10 @@ impl Canvas {
     pub(super) fn below_picture(&self) -> Rect {
         let sizes = &self.grid.sizes;
         // The last row already ends with some room, so the usual gap below lifelines is not needed.
-        let top = self.grid.strip_height() - sizes.large_gap;
+        let mut top = self.grid.strip_height() - sizes.large_gap;
+        if self.grid.footer_height > 0 {
+            top = state_places::footer(&self.grid).bottom();
+        }
         Rect {
             left: sizes.margin,
             top,
@@ -57,10 +60,13 @@ impl Canvas {
 
     /// Returns the room for sentences that take the place of the lifelines.
     pub(super) fn pane(&self) -> Rect {
-        Rect {
-            width: self.grid.last_room() - 2 * self.grid.sizes.large_gap,
-            ..self.whole()
+        let mut pane = self.whole();
+        pane.width = self.grid.last_room() - 2 * self.grid.sizes.large_gap;
+        if self.grid.footer_height > 0 {
+            // The words of marks may extend below the pane.
+            pane.height = pane.height.min(state_places::footer(&self.grid).top);
         }
+        pane
     }
 
     /// Returns the room for sentences on a slide without a picture.

@@ -12,11 +12,10 @@
 //! | `canvas`, with `widths` | divides a slide's room among these parts |
 //! | `columns` | measures and places the exchanges of messages |
 //! | `pages` | divides a step among as many slides as it needs |
-//! | `place`, with `words` | draws one of those slides |
+//! | `place` | draws one of those slides |
 
 pub(crate) mod canvas;
 pub(crate) mod columns;
 pub(crate) mod pages;
 pub(crate) mod place;
 pub(crate) mod widths;
-mod words;

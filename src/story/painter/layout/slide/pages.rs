@@ -131,7 +131,7 @@ fn add_paragraphs(
 /// Returns a page that repeats the picture for a step's questions, if they fit together. The audience needs to see
 /// both while it thinks.
 fn question_page(canvas: &Canvas, picture: &Page, paragraphs: &[SlideParagraph]) -> Option<Page> {
-    // After the caption, only questions and the words of marks are prominent.
+    // After the caption, only questions are prominent.
     let is_prominent = |&at: &usize| matches!(paragraphs[at].prominence, Prominence::Main);
     let range = (1..paragraphs.len()).find(is_prominent)?..paragraphs.len();
     let questions = &paragraphs[range.clone()];

@@ -6,9 +6,7 @@
 use super::canvas::Canvas;
 use super::columns::{self, SlideColumn};
 use super::pages::PageKind;
-use super::words;
 use crate::story::painter::content::column::CrossSection;
-use crate::story::painter::content::marks::ShownMark;
 use crate::story::painter::content::sentences::SlideParagraph;
 use crate::story::painter::content::state::StateBlock;
 use crate::story::painter::drawing::{
@@ -23,10 +21,7 @@ pub(crate) struct SlidePicture<'a> {
     pub columns: &'a [SlideColumn],
     /// The look of the lifelines at the end of the step.
     pub end: &'a CrossSection,
-    /// The state, whose marks have only their rings.
     pub state: StateBlock,
-    /// The marks whose words go beside their rings.
-    pub worded_marks: Vec<ShownMark>,
 }
 
 /// Returns a slide that has only its background.
@@ -121,10 +116,7 @@ fn add_lifelines(drawing: &mut Drawing, grid: &Grid, picture: &SlidePicture, wid
 
 fn add_state(drawing: &mut Drawing, grid: &Grid, picture: &SlidePicture) {
     let origin = point(grid.names_width + grid.last_room(), 0);
-    let mut state = state::still(grid, &picture.state);
-    for mark in &picture.worded_marks {
-        words::add(&mut state.drawing, grid, &picture.state, mark);
-    }
+    let state = state::still(grid, &picture.state);
     drawing.group_at(origin, GroupKind::Plain, state.drawing);
 }
 

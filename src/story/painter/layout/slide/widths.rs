@@ -3,29 +3,34 @@
 //! On a page, a wide state goes below the *lifelines*, the replicas' lines through time. A slide is too low for that, so
 //! its state is always at the right. A long log gives way first: of 40 entries, perhaps only `… 35 36 37 38 39 40` stay.
 //! After that the lifelines get whatever is left, which may be nothing.
+//!
+//! Marked entries never give way. In a narrow picture, the words of marks go below the logs, then the stores go, and
+//! then signs replace the roles. If the state is still too wide, the caller must choose smaller type.
 
 use crate::story::painter::StoryView;
-use crate::story::painter::content::marks::ShownMark;
 use crate::story::painter::layout::grid::{Arrangement, Grid};
-use crate::story::painter::layout::{marks, paragraph};
+use crate::story::painter::layout::state_widths::StateWidths;
+use crate::story::painter::layout::{footer, marks};
 use crate::svg::{fitting, times};
 
 /// A long log leaves the lifelines this width, which holds about three exchanges of messages.
 const LIFELINES_WIDTH: i32 = 270;
 /// A log gives up entries for the lifelines only if it is wider than this. The paper's Figure 7 is not.
 const LOG_WIDTH_ENOUGH: i32 = 290;
-/// The widths at which the words of a mark may wrap, in multiples of their font's size.
-const WORDS_WIDTHS_EM: [i32; 3] = [8, 10, 13];
+/// Fewer cells than a gap, an entry and another gap would show nothing.
+const SLOTS_MIN: usize = 3;
+/// The words of marks get a column only if it leaves a log this many cells.
+const SLOTS_BEFORE_WORDS: usize = 5;
+/// A slide with more cells would be illegible, so a longer marked range keeps only its ends.
+const MARKED_SLOTS_MAX: usize = 24;
 
 /// Puts the state beside the lifelines, and sets the widths of its parts.
 pub(crate) fn arrange(grid: &mut Grid, view: StoryView) {
     let sizes = grid.sizes;
     let mut state = grid.ideal_state;
     grid.arrangement = Arrangement::Beside;
-    for step in &grid.footnotes.marks {
-        state.mark_words = state.mark_words.max(of_mark_words(grid, step).unwrap_or(0));
-    }
-    let mut room = grid.width - grid.names_width;
+    let full_room = grid.width - grid.names_width;
+    let mut room = full_room;
     if view == StoryView::Lifelines {
         // If a step shrinks to fit, its lifelines must gain from that, and not only its log.
         room -= LIFELINES_WIDTH.max(grid.width / 2);
@@ -35,34 +40,39 @@ pub(crate) fn arrange(grid: &mut Grid, view: StoryView) {
     }
 
     // Cells without commands lose nothing by becoming narrow, but a few of them gain little.
+    let marked = state.marked_slots.within(MARKED_SLOTS_MAX);
+    state.mark_words = marks::column_width(grid, full_room, marks::COLUMN_WIDTH_EM_MIN);
     let has_many_cells = times(state.slot_count, state.cell) > LOG_WIDTH_ENOUGH / 2;
-    if has_many_cells && state.has_bare_cells(&sizes) {
-        state.cell = state.squeezed(&sizes, room).cell;
+    if state.has_bare_cells(&sizes) && (has_many_cells || state.total(&sizes) > full_room) {
+        state.cell = state.squeezed(&sizes, room, marked).cell;
     }
+    state = with_room_for_marks(grid, state, marked);
+
     let without_log = state.total_without_log(&sizes);
-    let at_most = grid.width - grid.names_width - without_log;
-    let for_log = (room - without_log).max(LOG_WIDTH_ENOUGH).min(at_most);
-    // Fewer cells than a gap, an entry and another gap would show nothing.
-    let slot_count = fitting(for_log, state.cell + sizes.cell.gap).max(3);
-    state.slot_count = state.slot_count.min(slot_count);
+    let for_log = (room - without_log)
+        .max(LOG_WIDTH_ENOUGH)
+        .min(full_room - without_log);
+    let slot_count = fitting(for_log, state.cell + sizes.cell.gap);
+    state.slot_count = state.slot_count.min(slot_count.max(SLOTS_MIN).max(marked));
     grid.state = state;
+    grid.footer_overhang = grid.names_width + grid.last_room();
+    grid.footer_height = footer::greatest_height(grid);
 }
 
-/// Returns the least width in which the words of a step's marks fit beside their rings. There is none if the words are
-/// too long, or if two marks are level with each other.
-pub(crate) fn of_mark_words(grid: &Grid, step: &[ShownMark]) -> Option<i32> {
-    let font = marks::words_size(&grid.sizes).font;
-    for em in WORDS_WIDTHS_EM {
-        let mut width = 0;
-        for mark in step {
-            let room = paragraph::widest_word(&mark.words, font).max(em * font.size);
-            width = width.max(paragraph::used_width(&mark.words, font, room));
-        }
-        if width <= marks::COLUMN_WIDTH_EM_MAX * font.size
-            && marks::fit_in_column(grid, step, width)
-        {
-            return Some(width);
+/// Gives up the parts that leave too little room for this many cells.
+fn with_room_for_marks(grid: &Grid, mut state: StateWidths, marked: usize) -> StateWidths {
+    let spare = |mut state: StateWidths, slot_count: usize| {
+        state.slot_count = state.slot_count.min(slot_count);
+        grid.width - grid.names_width - state.total(&grid.sizes)
+    };
+    state.mark_words = 0;
+    if marked > 0 && spare(state, marked) < 0 {
+        state = state.without_store();
+        if spare(state, marked) < 0 {
+            state = state.with_role_signs();
         }
     }
-    None
+    let for_words = spare(state, marked.max(SLOTS_BEFORE_WORDS));
+    state.mark_words = marks::column_width(grid, for_words, marks::COLUMN_WIDTH_EM_MIN);
+    state
 }
