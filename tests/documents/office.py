@@ -184,6 +184,17 @@ class Warnings(DocumentTest):
                 warnings = self.pandoc(f"## T\n\n{slide}", "--to", "revealjs").stderr
                 self.assertEqual("warning" in warnings, is_crowded, warnings)
 
+    def test_columns_with_a_story_share_the_width_that_is_left(self):
+        plain = columns("Left", story())
+        for slide, expected in [
+            (plain, ["50", "50"]),
+            (plain.replace("::: column\n", "::: {.column width=30%}\n", 1), ["30", "70"]),
+            (columns("Left", "Right"), []),
+        ]:
+            with self.subTest(slide):
+                html = self.pandoc(f"## T\n\n{slide}", "--to", "revealjs").stdout
+                self.assertEqual(re.findall(r'class="column"\s+style="width:(\d+)%', html), expected)
+
     def test_a_table_with_tabs_names_the_flag_that_keeps_them(self):
         table = "```raft-logs\n\t1\t2\nServer 1\t1\t1\nServer 2\t1\t\n```\n"
         filter_failed = 83

@@ -25,7 +25,7 @@ const TABLE_ROW_HEIGHT: i32 = 50;
 /// A figure gets this height even in a column that is already full.
 const HEIGHT_MIN: i32 = 200;
 /// The width that pandoc gives to a column that names none.
-const COLUMN_PERCENT: i32 = 48;
+pub(super) const COLUMN_PERCENT: i32 = 48;
 
 /// The measures of text in a deck's default theme.
 #[derive(Clone, Copy)]
@@ -230,6 +230,6 @@ fn lines_height(node: &Value, width: i32, size: TextSize) -> i32 {
 }
 
 /// Converts a count to `i32`, with a limit against overflow. Anything beyond a thousand fills a slide anyway.
-fn capped(count: usize) -> i32 {
+pub(super) fn capped(count: usize) -> i32 {
     i32::try_from(count.min(1_000)).expect("it is small")
 }

@@ -9,6 +9,7 @@ use serde_json::Value;
 
 use super::code::{self, MarkedCode};
 use super::drawer::Drawer;
+use super::nodes::Attributes;
 use super::slide_room::{self, TextSize};
 use super::{deck, nodes};
 use crate::adapters::assets::PageAssets;
@@ -19,6 +20,11 @@ const WITHIN_MARGINS: SlideArea = SlideArea {
     width: 888,
     ..SlideArea::REVEAL
 };
+
+/// The room that pandoc's style sheet leaves between two columns.
+const COLUMN_GAP: i32 = 48;
+/// The least width of a column that names none, if the others claim everything.
+const COLUMN_PERCENT_MIN: i32 = 10;
 
 /// The things that the figures of one page share.
 pub(super) struct WebPage {
@@ -69,8 +75,14 @@ impl WebPage {
         }
         for block in blocks {
             if block["t"] == "Div" && nodes::has_class(block, "columns") {
+                if code::is_in(block) {
+                    give_widths(nodes::blocks_of_mut(block));
+                }
+                let mut shared = area;
+                shared.width -= COLUMN_GAP
+                    * slide_room::capped(nodes::blocks_of(block).len().saturating_sub(1));
                 for column in nodes::blocks_of_mut(block) {
-                    let area = slide_room::of_column(column, area);
+                    let area = slide_room::of_column(column, shared);
                     self.draw_blocks(slice::from_mut(column), area, drawer);
                 }
             } else {
@@ -120,5 +132,29 @@ impl WebPage {
             nodes::raw_block("html", "</figcaption></figure>"),
         ];
         Some(nodes::div(&attributes, &figure))
+    }
+}
+
+/// Divides the remaining width among the columns that name none. A browser would size them by their contents, and so
+/// leave almost nothing for a figure, which takes its width from its column.
+fn give_widths(columns: &mut [Value]) {
+    let mut free_percent = 100;
+    let mut without_width = Vec::new();
+    for column in columns {
+        let mut attributes = Attributes::of(column);
+        if let Some(width) = attributes.take("width") {
+            // The share of a width such as `300px` is unknown, and so is guessed.
+            free_percent -= nodes::percent(&width).unwrap_or(slide_room::COLUMN_PERCENT);
+        } else if column["t"] == "Div" && nodes::has_class(column, "column") {
+            without_width.push((column, attributes));
+        }
+    }
+    let count = slide_room::capped(without_width.len());
+    for (column, mut attributes) in without_width {
+        let percent = (free_percent / count).max(COLUMN_PERCENT_MIN);
+        attributes
+            .pairs
+            .push(("width".into(), format!("{percent}%")));
+        *column = nodes::div(&attributes, nodes::blocks_of(column));
     }
 }
