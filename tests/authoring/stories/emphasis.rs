@@ -10,7 +10,7 @@ use super::{example, played};
 const START: &str = "replicas: A B C D E; A wins; put x=1 at A; put y=2 at A; A -> B D";
 
 /// Returns the texts inside each ring.
-fn ringed(markup: &str) -> Vec<String> {
+pub(super) fn ringed(markup: &str) -> Vec<String> {
     let document = Document::parse(markup).unwrap();
     let mut contents = Vec::new();
     for picture in document
@@ -28,7 +28,7 @@ fn ringed(markup: &str) -> Vec<String> {
 }
 
 /// Draws a story in every view at several widths, and checks that each picture is legible.
-fn every_picture(text: &str) -> Vec<String> {
+pub(super) fn every_picture(text: &str) -> Vec<String> {
     let story = played(text);
     let mut pictures = Vec::new();
     for width in [280, 360, 760, 1200] {
@@ -97,15 +97,17 @@ fn rings_cross_no_overwritten_entry() {
 }
 
 #[test]
-fn words_name_their_ring_unless_they_are_beside_it() {
-    let marked = |marks, width| {
-        panel_texts(&file(&played(&format!("{START}; {marks}; > End")), width)).remove(0)
-    };
-    let apart = "mark entry 2 at A B > copied; mark E > behind";
-    assert!(marked(apart, 1200).contains("|copied|behind|"));
-    assert!(marked(apart, 280).contains("|entry 2: copied|E: behind|"));
-    let level = "mark entry 1 at A > old; mark entry 2 at A > new";
-    assert!(marked(level, 1200).contains("|entry 1: old|entry 2: new|"));
+fn words_name_their_ring_in_full_only_if_their_lines_run_together() {
+    let marked =
+        |marks| panel_texts(&file(&played(&format!("{START}; {marks}; > End")), 1200)).remove(0);
+    let two = "mark entry 1 at B > old; mark entry 2 at B > new";
+    let three = format!("{two}; mark B > slow");
+    for words in ["|old|", "|new|"] {
+        assert!(marked(two).contains(words));
+    }
+    for words in ["|entry 1 at B: old|", "|entry 2 at B: new|", "|B: slow|"] {
+        assert!(marked(&three).contains(words));
+    }
 }
 
 #[test]

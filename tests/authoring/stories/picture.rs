@@ -6,7 +6,7 @@ use raftarium::story::{
 use raftarium_sentence::Text;
 use roxmltree::{Document, Node};
 
-use super::{events, example, played};
+use super::{events, example, played, pointing};
 
 pub(super) fn options(width: i32) -> PictureOptions {
     PictureOptions {
@@ -76,8 +76,11 @@ fn number(node: Node, name: &str) -> f64 {
 
 /// Returns an element's `x` and `y` in the whole picture.
 fn position(node: Node) -> [f64; 2] {
-    let mut x = number(node, "x");
-    let mut y = number(node, "y");
+    in_picture(node, [number(node, "x"), number(node, "y")])
+}
+
+/// Converts a point of an element to one of the whole picture.
+pub(super) fn in_picture(node: Node, [mut x, mut y]: [f64; 2]) -> [f64; 2] {
     for transform in node
         .ancestors()
         .filter_map(|outer| outer.attribute("transform"))
@@ -127,7 +130,7 @@ pub(super) fn encloses(outer: [f64; 4], inner: [f64; 4]) -> bool {
     outer[0] <= inner[0] && outer[1] <= inner[1] && inner[2] <= outer[2] && inner[3] <= outer[3]
 }
 
-fn are_apart(one: [f64; 4], other: [f64; 4]) -> bool {
+pub(super) fn are_apart(one: [f64; 4], other: [f64; 4]) -> bool {
     one[2] <= other[0] || other[2] <= one[0] || one[3] <= other[1] || other[3] <= one[1]
 }
 
@@ -141,9 +144,13 @@ pub(super) fn visible_texts(picture: Node) -> Vec<([f64; 4], String)> {
         .collect()
 }
 
-/// Checks each `svg` element of some markup: nothing is clipped, and no text or ring crosses a text.
+/// Checks each `svg` element of some markup: nothing is clipped, no text or ring crosses a text, and the words of each
+/// mark have a line to a ring.
 pub(super) fn assert_legible(markup: &str, context: &str) {
-    let document = Document::parse(markup).expect(context);
+    assert_document_legible(&Document::parse(markup).expect(context), context);
+}
+
+pub(super) fn assert_document_legible(document: &Document, context: &str) {
     for picture in document
         .descendants()
         .filter(|node| node.has_tag_name("svg"))
@@ -160,6 +167,7 @@ pub(super) fn assert_legible(markup: &str, context: &str) {
                 );
             }
         }
+        pointing::assert_connected(picture, &texts, context);
         for ring in rings(picture) {
             assert!(encloses(frame, ring), "a ring is clipped in {context}");
             for (text, words) in &texts {
@@ -191,11 +199,11 @@ fn check_other_options(text: &str, story: &StoryPerformance) {
         };
         let context = format!("{width} px with {hide:?} of\n{text}");
         let painter = || Painter::new(story, &options, &Text::english);
-        for panel in painter().panels().unwrap() {
-            assert_legible(&panel, &context);
-        }
-        for part in painter().compact_figure().unwrap() {
-            assert_legible(&part.svg, &format!("the compact figure at {context}"));
+        let steps = &story.steps[story.steps.len() / 2..];
+        let parts = painter().compact_figure().unwrap();
+        let compact: String = parts.into_iter().map(|part| part.svg).collect();
+        for markup in [painter().panels().unwrap().concat(), compact] {
+            pointing::assert_legible_with_marks(&markup, steps, &context);
         }
     }
 }
@@ -218,17 +226,14 @@ pub(super) fn check(text: &str, story: &StoryPerformance) {
             .into_iter()
             .map(|step| step.picture)
             .collect();
-        assert_legible(&format!("<all>{on_screen}</all>"), &context);
         let panels = painter.panels().unwrap();
         for markup in [on_screen, panels.concat()] {
+            pointing::assert_legible_with_marks(&markup, &story.steps, &context);
             assert_eq!(
                 message_ids(&format!("<all>{markup}</all>")),
                 sent,
                 "{context}"
             );
-        }
-        for panel in panels {
-            assert_legible(&panel, &context);
         }
     }
 }

@@ -21,13 +21,14 @@ pub(super) const DISK_LINES: &str =
     "; @ restarts with an empty disk; @ loses its disk; @ loses its vote; @ loses # entries";
 
 /// These lines change only the picture.
-const DIRECTIONS: [&str; 7] = [
+const DIRECTIONS: [&str; 8] = [
     "mark @",
     "mark @ @ > can still win",
     "mark all > a remark that is much too long for a single line beside any of these rings",
     "mark entry # > # of 5",
     "mark entry # at L @",
     "mark entries 1-# at L > 尚未提交",
+    "mark entries #-4 > both safe",
     "begin here",
 ];
 

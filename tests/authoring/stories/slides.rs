@@ -3,16 +3,16 @@
 use std::fs;
 
 use raftarium::story::{
-    Bugs, Origin, Painter, PictureOptions, Slide, SlideArea, SlidePaging, Slides, StoryPerformance,
+    Bugs, Painter, PictureOptions, Slide, SlideArea, SlidePaging, Slides, StoryPerformance,
     StoryView, perform,
 };
 use raftarium_sentence::Text;
 use roxmltree::Document;
 
 use super::picture::{assert_legible, bounds, content, message_ids};
-use super::{EXAMPLES, events, example, played};
+use super::{EXAMPLES, example, omissions, played, pointing};
 
-const AREAS: [SlideArea; 6] = [
+pub(super) const AREAS: [SlideArea; 6] = [
     SlideArea::FULL,
     SlideArea::POWERPOINT,
     SlideArea::BEAMER,
@@ -34,7 +34,7 @@ fn with_options(story: &StoryPerformance, options: &PictureOptions) -> Slides {
     .unwrap()
 }
 
-fn deck(story: &StoryPerformance, area: SlideArea, paging: SlidePaging) -> Slides {
+pub(super) fn deck(story: &StoryPerformance, area: SlideArea, paging: SlidePaging) -> Slides {
     Painter::slides(
         story,
         &PictureOptions::default(),
@@ -50,7 +50,7 @@ fn split(text: &str) -> Vec<Slide> {
 }
 
 /// Returns the texts of a slide, each between bars.
-fn texts(slide: &Slide) -> String {
+pub(super) fn texts(slide: &Slide) -> String {
     let document = Document::parse(&slide.svg).unwrap();
     let texts = document
         .descendants()
@@ -59,7 +59,7 @@ fn texts(slide: &Slide) -> String {
 }
 
 /// Returns the size of a slide's smallest text, in pixels of its area.
-fn smallest_text(slide: &Slide, area: SlideArea) -> f64 {
+pub(super) fn smallest_text(slide: &Slide, area: SlideArea) -> f64 {
     let document = Document::parse(&slide.svg).unwrap();
     let view_box = document.root_element().attribute("viewBox").unwrap();
     let units: Vec<f64> = view_box
@@ -79,39 +79,29 @@ fn smallest_text(slide: &Slide, area: SlideArea) -> f64 {
     smallest.unwrap() * scale + 1e-9
 }
 
-/// Checks that no text overlaps another or is clipped. Without a warning, each text has 20 pixels, and no message is
-/// missing. The random stories are checked by this too, each in one kind of deck.
+/// Checks that no text overlaps another or is clipped. Without a warning, each text has 19 pixels. Each mark is complete,
+/// and each message leaves a trace. The random stories are checked by this too, each in one kind of deck.
 pub(super) fn check(text: &str, story: &StoryPerformance) {
     let area = AREAS[text.len() % AREAS.len()];
     let paging = [SlidePaging::Split, SlidePaging::OnePerStep][text.len() / AREAS.len() % 2];
     let context = format!("{paging:?} in {area:?} of\n{text}");
     let Slides { slides, warnings } = deck(story, area, paging);
-    let mut drawn = Vec::new();
     for slide in &slides {
-        assert_legible(&slide.svg, &context);
+        if slide.svg.contains("class=\"ring\"") {
+            pointing::assert_legible_with_marks(
+                &slide.svg,
+                &story.steps[slide.step..=slide.step],
+                &context,
+            );
+        } else {
+            assert_legible(&slide.svg, &context);
+        }
         assert!(
-            !warnings.is_empty() || smallest_text(slide, area) >= 20.0,
+            !warnings.is_empty() || smallest_text(slide, area) >= 19.0,
             "{context}"
         );
-        drawn.extend(message_ids(&slide.svg));
     }
-    // A long step omits a leader's refused tries, and the heartbeats that announce a commit.
-    let refusals = events(story).filter(|event| {
-        event
-            .messages
-            .iter()
-            .any(|message| message.refusal.is_some())
-    });
-    let refused_lines: Vec<usize> = refusals.map(|event| event.line).collect();
-    for event in events(story) {
-        let is_routine =
-            matches!(event.origin, Origin::Announcement) || refused_lines.contains(&event.line);
-        let is_drawn = event
-            .messages
-            .iter()
-            .all(|message| drawn.contains(&message.id));
-        assert!(is_drawn || is_routine || !warnings.is_empty(), "{context}");
-    }
+    omissions::assert_traced(story, &slides, &context);
 }
 
 #[test]
@@ -263,19 +253,16 @@ fn only_a_timeout_that_has_a_line_of_its_own_is_shown() {
 }
 
 #[test]
-fn a_refusal_is_omitted_only_in_a_long_step_and_without_a_line_of_its_own() {
-    let start = format!("{FIVE}; A appends 1 entry; A sends to B; > One");
-    let long = "B wins; A wins; ".repeat(5);
-    for (lines, expected) in [
-        ("B wins; B sends to C".into(), true),
-        (format!("{long}A sends to C"), false),
-        (format!("{long}A sends to C, once; A sends to C"), true),
-    ] {
-        let words: String = split(&format!("{start}; {lines}; > Two"))
-            .iter()
-            .map(texts)
-            .collect();
-        assert_eq!(words.contains("|no entry 1|"), expected, "{lines}: {words}");
+fn labels_of_nineteen_pixels_get_no_warning() {
+    let story = played(&format!("{FIVE}; > One"));
+    for (height, pixels, count) in [(395, 19.0..20.0, 0), (375, 18.0..19.0, 1)] {
+        let area = SlideArea {
+            width: 1200,
+            height,
+        };
+        let Slides { slides, warnings } = deck(&story, area, SlidePaging::OnePerStep);
+        assert!(pixels.contains(&smallest_text(&slides[0], area)));
+        assert_eq!(warnings.len(), count);
     }
 }
 

@@ -5,7 +5,7 @@
 //!
 //! 1. The scene has the zoom that the whole story shares, on several slides if the deck allows that.
 //! 2. It shrinks, by less than a third.
-//! 3. It shows only the logs, and shrinks as far as it must. Legible logs are worth more than illegible messages.
+//! 3. It shows only the logs, says so, and shrinks as far as it must. Legible logs are worth more than illegible messages.
 
 use std::slice;
 
@@ -15,17 +15,19 @@ use super::SlidePaging;
 use super::scene::Scene;
 use super::zoom::{LEGIBLE_PIXELS, Ruler, Zoom};
 use crate::story::painter::StoryView;
+use crate::story::painter::content::PictureSource;
 use crate::story::painter::layout::slide::canvas::Canvas;
 use crate::story::painter::layout::slide::pages::Page;
 
 /// A scene keeps its messages if it fits at this share of the story's size.
 const SHRUNK_PERCENT_MIN: i32 = 70;
+/// Labels of this size are so nearly legible that a warning would only hide the serious ones.
+const TOLERATED_PIXELS: i32 = 19;
 
 /// Fits the scenes of one story.
 pub(super) struct Fitter<'a> {
     pub ruler: &'a Ruler,
     pub shared: Zoom,
-    pub paging: SlidePaging,
 }
 
 /// A way in which a scene fits.
@@ -39,16 +41,19 @@ pub(super) struct Fit {
 
 impl Fitter<'_> {
     /// Returns the best way to show a scene, or `None` if its text fits at no size.
-    pub(super) fn fit(&self, scene: &Scene) -> Option<Fit> {
+    pub(super) fn fit(&self, source: &PictureSource, scene: &mut Scene) -> Option<Fit> {
         let pixels_min = self.expected_pixels() * SHRUNK_PERCENT_MIN / 100;
         let complete = self.largest_fit(scene, self.ruler.view, pixels_min.max(1));
+        if complete.is_none() && self.ruler.view == StoryView::Lifelines {
+            scene.admit_missing_messages(source);
+        }
         complete.or_else(|| self.largest_fit(scene, StoryView::Logs, 1))
     }
 
     /// Returns the warning about all slides, if even the shared zoom is too small.
     pub(super) fn story_warning(&self) -> Option<Text> {
         let pixels = self.shared.label_pixels;
-        (pixels < LEGIBLE_PIXELS).then(|| sentence!(slides_small, pixels))
+        (pixels < TOLERATED_PIXELS).then(|| sentence!(slides_small, pixels))
     }
 
     /// Returns the warning about a scene that fares worse than the rest of the story.
@@ -56,7 +61,7 @@ impl Fitter<'_> {
         let step = scene.step + 1;
         if fit.view != self.ruler.view {
             Some(sentence!(slide_without_messages, step))
-        } else if fit.label_pixels < self.expected_pixels() {
+        } else if fit.label_pixels < self.expected_pixels().min(TOLERATED_PIXELS) {
             Some(sentence!(slide_shrunk, step, pixels = fit.label_pixels))
         } else {
             None
@@ -84,7 +89,9 @@ impl Fitter<'_> {
     fn fit_at(&self, scene: &Scene, view: StoryView, zoom: Zoom) -> Option<Fit> {
         let canvas = self.ruler.canvas(zoom);
         let pages = scene.pages(&canvas, view)?;
-        if self.paging == SlidePaging::OnePerStep && pages.len() > 1 {
+        // The sentence about missing messages must stay with the picture that lacks them.
+        let may_split = self.ruler.paging == SlidePaging::Split && !scene.has_trace;
+        if !may_split && pages.len() > 1 {
             return None;
         }
         Some(Fit {

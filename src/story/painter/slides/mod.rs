@@ -80,19 +80,21 @@ pub(super) fn paint(
     check_step_count(painter)?;
     let area = area.clamped();
     let writer = SlideWriter::new(painter, area, paging);
-    let mut ruler = Ruler::new(painter, area, writer.footer_width());
-    let scenes = scene::all(painter, &ruler);
-    ruler.omit_stores_if_crowded(&scenes);
+    let mut ruler = Ruler::new(painter, area, paging, writer.footer_width());
+    let mut scenes = scene::all(painter, &ruler);
+    if ruler.omit_stores_if_crowded(&scenes) {
+        // More messages may fit now.
+        scenes = scene::all(painter, &ruler);
+    }
     let fitter = Fitter {
         ruler: &ruler,
-        shared: ruler.shared_zoom(&scenes, paging),
-        paging,
+        shared: ruler.shared_zoom(&scenes),
     };
 
     let mut deck = Slides::default();
-    for scene in &scenes {
+    for scene in &mut scenes {
         let step = scene.step;
-        let Some(fit) = fitter.fit(scene) else {
+        let Some(fit) = fitter.fit(&painter.source, scene) else {
             return Err(sentence!(slide_impossible, step = step + 1));
         };
         // A step with questions has two scenes, but needs only one warning.

@@ -3,8 +3,11 @@
 //! A *scene* is one press of the clicker. A step is one scene, or two if it has questions: first without the answers,
 //! and then with them. An error is a last scene, which has no picture.
 
-use std::iter;
+use std::{iter, mem};
 
+use raftarium_sentence::{Text, sentence};
+
+use super::SlidePaging;
 use super::zoom::Ruler;
 use crate::story::painter::content::column::{self, Column, CrossSection};
 use crate::story::painter::content::sentences::{self, SlideParagraph};
@@ -30,23 +33,80 @@ pub(super) struct Scene {
     /// The look of the replicas' lines at the end of the step. An error has none.
     pub end: Option<CrossSection>,
     pub paragraphs: Vec<SlideParagraph>,
+    /// True if the paragraph after the caption names messages that are not drawn.
+    pub has_trace: bool,
 }
 
 impl Scene {
     fn of_step(painter: &Painter, ruler: &Ruler, step: usize) -> Self {
         let source = &painter.source;
-        let paragraphs = sentences::of_step(source, step, painter.chosen_steps().start);
-        let mut columns = Vec::new();
-        if painter.grid.has_lifelines() {
-            columns = fullest_columns(source, ruler, step);
-        }
-        Self {
+        let mut scene = Self {
             step,
             is_unanswered: source.open_step.is_some(),
             repeated_columns: 0,
-            columns,
+            columns: Vec::new(),
             end: Some(column::after_step(source, step)),
-            paragraphs,
+            paragraphs: sentences::of_step(source, step, painter.chosen_steps().start),
+            has_trace: false,
+        };
+        if painter.grid.has_lifelines() {
+            scene.choose_columns(source, ruler);
+        } else if painter.options.view == StoryView::Lifelines {
+            scene.admit_missing_messages(source);
+        }
+        scene
+    }
+
+    /// Takes the step's columns in the first form that fits on a slide: with unbroken notes, with narrow ones, with folded
+    /// refusals, or without routine messages.
+    fn choose_columns(&mut self, source: &PictureSource, ruler: &Ruler) {
+        let step = self.step;
+        let slide = ruler.comfortable_grid();
+        let mut grid = ruler.widest_grid();
+        for note_width in [UNBROKEN_NOTE_WIDTH, grid.sizes.column.note_width] {
+            grid.sizes.column.note_width = note_width;
+            self.columns = columns::measure(&grid, brief::columns(source, step));
+            if columns::fit_on_one_slide(&slide, &self.columns) {
+                return;
+            }
+        }
+        // The answer to a question may depend on any message.
+        if !source.story.steps[step].questions.is_empty() {
+            return;
+        }
+        let canvas = ruler.canvas(ruler.least_zoom());
+        self.columns = columns::measure(&grid, abridged::folded(source, step));
+        if columns::fit_on_one_slide(&canvas.grid, &self.columns) {
+            return;
+        }
+        let (shortest, trace) = abridged::shortest(source, step);
+        let folded = mem::replace(&mut self.columns, columns::measure(&grid, shortest));
+        self.set_trace(source, trace);
+        // A step that is split anyway keeps its messages, or else the trace would be on another slide than the gap.
+        let slide_count = self.pages(&canvas, ruler.view).map(|pages| pages.len());
+        if ruler.paging == SlidePaging::Split && slide_count != Some(1) {
+            self.columns = folded;
+            self.set_trace(source, None);
+        }
+    }
+
+    /// Says that the step's messages are not drawn, if it has any.
+    pub(super) fn admit_missing_messages(&mut self, source: &PictureSource) {
+        let step = source.story.steps.get(self.step);
+        if step.is_some_and(|step| step.events.iter().any(|event| !event.messages.is_empty())) {
+            self.set_trace(source, Some(sentence!(omitted_all_messages)));
+        }
+    }
+
+    fn set_trace(&mut self, source: &PictureSource, trace: Option<Text>) {
+        let after_caption = 1;
+        if self.has_trace {
+            self.paragraphs.remove(after_caption);
+        }
+        self.has_trace = trace.is_some();
+        if let Some(trace) = trace {
+            let paragraph = SlideParagraph::aside(&source.words(&trace), Ink::Muted);
+            self.paragraphs.insert(after_caption, paragraph);
         }
     }
 
@@ -94,6 +154,7 @@ pub(super) fn all(painter: &Painter, ruler: &Ruler) -> Vec<Scene> {
             columns: Vec::new(),
             end: None,
             paragraphs: vec![SlideParagraph::aside(&error, Ink::Danger)],
+            has_trace: false,
         });
     }
     scenes
@@ -126,23 +187,4 @@ fn notes_in(column: &Column) -> impl Iterator<Item = &str> {
 fn shows_all_messages(unanswered: &PerformedStep, answered: &PerformedStep) -> bool {
     let count = |step: &PerformedStep| step.events.iter().flat_map(|event| &event.messages).count();
     !posing::shows_only_causes(answered) && count(unanswered) == count(answered)
-}
-
-/// Returns a step's columns in the first form that fits on a slide: with unbroken notes, with narrow ones, or abridged.
-fn fullest_columns(source: &PictureSource, ruler: &Ruler, step: usize) -> Vec<SlideColumn> {
-    let slide = ruler.comfortable_grid();
-    let mut grid = ruler.widest_grid();
-    for note_width in [UNBROKEN_NOTE_WIDTH, grid.sizes.column.note_width] {
-        grid.sizes.column.note_width = note_width;
-        let all = columns::measure(&grid, brief::columns(source, step));
-        if columns::fit_on_one_slide(&slide, &all) {
-            return all;
-        }
-    }
-    // The answer to a question may depend on any message.
-    if source.story.steps[step].questions.is_empty() {
-        columns::measure(&grid, abridged::columns(source, step))
-    } else {
-        columns::measure(&grid, brief::columns(source, step))
-    }
 }

@@ -41,6 +41,7 @@ impl Zoom {
 pub(super) struct Ruler {
     /// The view of the story, which is `Logs` also if it has too many messages to draw.
     pub view: StoryView,
+    pub paging: SlidePaging,
     area: SlideArea,
     outline: Outline,
     labels: FixedLabels,
@@ -49,7 +50,12 @@ pub(super) struct Ruler {
 }
 
 impl Ruler {
-    pub(super) fn new(painter: &Painter, area: SlideArea, footer_width: i32) -> Self {
+    pub(super) fn new(
+        painter: &Painter,
+        area: SlideArea,
+        paging: SlidePaging,
+        footer_width: i32,
+    ) -> Self {
         let mut outline = Outline::of(&painter.source);
         let mut view = StoryView::Lifelines;
         if !painter.grid.has_lifelines() {
@@ -58,6 +64,7 @@ impl Ruler {
         }
         Self {
             view,
+            paging,
             area,
             outline,
             labels: FixedLabels::of(&painter.source),
@@ -84,7 +91,7 @@ impl Ruler {
         self.canvas(Zoom::tight(1)).grid
     }
 
-    /// Returns the grid on which a step must fit, or else it loses its routine columns.
+    /// Returns the grid on which a step must fit, or else it is abridged.
     pub(super) fn comfortable_grid(&self) -> Grid {
         let zoom = Zoom {
             label_pixels: LEGIBLE_PIXELS,
@@ -95,25 +102,32 @@ impl Ruler {
 
     /// Gives up the stores if some scene lacks room, and the story has marks or configurations. Those are its subject
     /// then, and its committed entries still show what is stored. A story with questions may ask about its stores.
-    pub(super) fn omit_stores_if_crowded(&mut self, scenes: &[Scene]) {
+    /// Returns true if it has given them up.
+    pub(super) fn omit_stores_if_crowded(&mut self, scenes: &[Scene]) -> bool {
         let has_other_subject =
             !self.outline.footnotes.marks.is_empty() || !self.outline.voter_lines.is_empty();
         let has_questions = scenes.iter().any(|scene| scene.is_unanswered);
         let is_crowded =
             self.count_slides(Zoom::tight(LEGIBLE_PIXELS), scenes) != Some(scenes.len());
-        if is_crowded && has_other_subject && !has_questions {
-            self.outline.has_stores = false;
-        }
+        let omits = self.outline.has_stores && is_crowded && has_other_subject && !has_questions;
+        self.outline.has_stores &= !omits;
+        omits
     }
 
-    /// Returns the zoom that all scenes share. It is less than legible only if the replicas or their logs don't fit.
-    pub(super) fn shared_zoom(&self, scenes: &[Scene], paging: SlidePaging) -> Zoom {
+    /// Returns the smallest zoom that scenes may share. It is less than legible only if the replicas or their logs don't fit.
+    pub(super) fn least_zoom(&self) -> Zoom {
         let mut least = Zoom::tight(LEGIBLE_PIXELS);
         while least.label_pixels > 1 && !self.canvas(least).holds_picture() {
             least.label_pixels -= 1;
         }
+        least
+    }
+
+    /// Returns the zoom that all scenes share.
+    pub(super) fn shared_zoom(&self, scenes: &[Scene]) -> Zoom {
+        let least = self.least_zoom();
         let fewest_slides = self.count_slides(least, scenes);
-        let must_shrink_some = match paging {
+        let must_shrink_some = match self.paging {
             SlidePaging::Split => fewest_slides.is_none(),
             SlidePaging::OnePerStep => fewest_slides != Some(scenes.len()),
         };

@@ -4,6 +4,8 @@ import { SCREEN } from "../embed/slides/room.js";
 /** The size of a label in a picture's own units. */
 const LABEL_UNITS = 11;
 const LEGIBLE_PX = 20;
+/** The build gives no warning about labels of this size either. */
+const TOLERATED_PX = 19;
 
 const warned = new WeakSet<Element>();
 
@@ -22,7 +24,7 @@ export function warnIfIllegible(figure: HTMLElement): void {
     SCREEN.height / screen.clientHeight,
   );
   const pixels = Math.round((LABEL_UNITS * width * toUsualScreen) / picture.viewBox.baseVal.width);
-  if (pixels > 0 && pixels < LEGIBLE_PX) {
+  if (pixels > 0 && pixels < TOLERATED_PX) {
     warned.add(figure);
     console.warn(
       `This story's labels have ${pixels} pixels, but a lecture hall needs ${LEGIBLE_PX}. Give it more room on its slide.`,
