@@ -180,7 +180,9 @@ fn a_column_of_a_slide_shows_all_five_entries() {
     )
     .unwrap();
     let slide = &deck.slides[0];
-    assert!(texts(slide).contains("|1|2|3|4|5|"), "{}", texts(slide));
+    for words in ["|1|2|3|4|5|", "|S1, S2, S3: both safe|"] {
+        assert!(texts(slide).contains(words), "{}", texts(slide));
+    }
     assert_legible_with_marks(&slide.svg, &story.steps, "a column");
     assert!(deck.warnings.is_empty(), "{:?}", deck.warnings);
 }

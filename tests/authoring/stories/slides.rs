@@ -305,9 +305,10 @@ fn long_logs_captions_and_marks_lose_no_words_in_any_area() {
             height: 0,
         }]) {
             for paging in [SlidePaging::Split, SlidePaging::OnePerStep] {
-                let last = deck(&story, area, paging).slides.pop().unwrap();
-                assert_legible(&last.svg, &rest);
-                assert!(texts(&last).contains("end|"), "{rest}");
+                // A caption that is too long follows the picture, which has the words of the marks.
+                let slides = deck(&story, area, paging).slides;
+                let worded = slides.iter().rfind(|slide| texts(slide).contains("end|"));
+                assert_legible(&worded.expect(&rest).svg, &rest);
             }
         }
     }

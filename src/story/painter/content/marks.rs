@@ -28,6 +28,8 @@ pub(crate) struct ShownMark {
     pub target: MarkTarget,
     /// The author's words, which may be empty.
     pub words: StyledText,
+    /// The words for a place below the last row, which name the replicas if that row is not marked: `A, B: 2 of 3`.
+    pub words_below: StyledText,
 }
 
 #[derive(Clone)]
@@ -70,13 +72,26 @@ pub(super) fn of_step(source: &PictureSource, step: usize, slots: &[Slot]) -> Ve
         shown.push(ShownMark {
             rings,
             target,
+            words_below: words.clone(),
             words,
         });
     }
-    // Lines that run together don't show which words belong to which ring.
-    for (mark, ShownMark { words, .. }) in marks.iter().zip(&mut shown) {
-        if shares_lane && !words.is_empty() {
-            *words = words.with_prefix(&format!("{}: ", source.words(&name(source, mark))));
+    for (mark, shown) in marks.iter().zip(&mut shown) {
+        if shown.words.is_empty() {
+            continue;
+        }
+        let named = |name: Text| {
+            shown
+                .words
+                .with_prefix(&format!("{}: ", source.words(&name)))
+        };
+        let row_count = source.story.names.len();
+        if shares_lane {
+            // Lines that run together don't show which words belong to which ring.
+            shown.words = named(full_name(source, mark));
+            shown.words_below = shown.words.clone();
+        } else if shown.rings.iter().all(|ring| ring.rows.end < row_count) {
+            shown.words_below = named(replica_names(source, mark));
         }
     }
     shown
@@ -119,11 +134,15 @@ fn best_lane(rows: &Range<usize>, taken: &[usize], walls: &[usize]) -> usize {
 }
 
 /// Names everything that a mark rings, such as `entry 2 at A, B`.
-fn name(source: &PictureSource, mark: &Mark) -> Text {
-    let names = Text::list(Join::Items, mark.replicas.iter().map(|&id| source.name(id)));
+fn full_name(source: &PictureSource, mark: &Mark) -> Text {
+    let names = replica_names(source, mark);
     let Some((first, last)) = mark.entries else {
         return names;
     };
     let entries = crate::figure::labels::entries(first, last);
     sentence!(label_entries_at, entries, names)
+}
+
+fn replica_names(source: &PictureSource, mark: &Mark) -> Text {
+    Text::list(Join::Items, mark.replicas.iter().map(|&id| source.name(id)))
 }

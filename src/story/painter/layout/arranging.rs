@@ -18,6 +18,8 @@ use crate::svg::times;
 
 /// More columns of overwritten entries would look like a second log.
 const OLD_COLUMNS_MAX: usize = 3;
+/// A log with a marked entry keeps its store only beside this many cells, or else its commands would be illegible.
+const SLOTS_BESIDE_STORE: usize = 3;
 
 pub(super) fn arrange(grid: &mut Grid, has_lifelines: bool) {
     (grid.arrangement, grid.state) = if !has_lifelines {
@@ -59,9 +61,10 @@ fn state_at_full_width(grid: &Grid) -> StateWidths {
     let marked = slots_for_marks(grid);
     let ideal = grid.ideal_state.without_voters_column();
     // The entries at which the author points matter more than the store, and than the words for the roles.
-    for parts in [ideal, ideal.without_store()] {
+    let beside_store = ideal.slot_count.min(SLOTS_BESIDE_STORE).max(marked);
+    for (parts, least) in [(ideal, beside_store), (ideal.without_store(), marked)] {
         let state = parts.squeezed(&grid.sizes, room, marked);
-        if state.slot_count >= marked {
+        if marked == 0 || state.slot_count >= least {
             return state;
         }
     }

@@ -30,11 +30,12 @@ pub(super) fn place(grid: &Grid, block: &StateBlock) -> Drawing {
     }
     let size = words_size(&grid.sizes);
     let room = room_for_words(grid);
+    let marks = worded_for_place(grid, &block.marks);
     if grid.state.mark_words > 0 {
-        pointers::add_beside(&mut drawing, &rows, &block.marks, size, room);
+        pointers::add_beside(&mut drawing, &rows, &marks, size, room);
     } else {
         let rail = places::first_rail(grid);
-        pointers::add_below(&mut drawing, &rows, &block.marks, size, room, rail);
+        pointers::add_below(&mut drawing, &rows, &marks, size, room, rail);
     }
     drawing
 }
@@ -71,7 +72,19 @@ pub(super) fn column_width(grid: &Grid, spare: i32, least_em: i32) -> i32 {
 /// Returns the height that the words of a step's marks need below the rows.
 pub(super) fn height_below(grid: &Grid, marks: &[ShownMark]) -> i32 {
     let room = room_for_words(grid);
-    (pointers::words_height(marks, words_size(&grid.sizes), room.width) - room.height).max(0)
+    let marks = worded_for_place(grid, marks);
+    (pointers::words_height(&marks, words_size(&grid.sizes), room.width) - room.height).max(0)
+}
+
+/// Returns the marks with the words that suit their place, beside the rows or below.
+fn worded_for_place(grid: &Grid, marks: &[ShownMark]) -> Vec<ShownMark> {
+    let mut marks = marks.to_vec();
+    if grid.state.mark_words == 0 {
+        for mark in &mut marks {
+            mark.words = mark.words_below.clone();
+        }
+    }
+    marks
 }
 
 /// Returns the room for the words. Its height counts only the part beside the rows.
