@@ -1,5 +1,6 @@
 /** Finds the messages of a picture whose way a reader could not follow. */
 import { boxAround, type Disc, gapBetween } from "../../src/picture/paint/layout.js";
+import { badgePlaces } from "../../src/picture/paint/marks/badges.js";
 import type { Plate } from "../../src/picture/paint/world/plates.js";
 import { spotAt, spotOnTrack } from "../../src/picture/paint/world/tracks.js";
 import { isIn, middleOf } from "./ink.js";
@@ -34,17 +35,19 @@ function faultsOfLabel(plate: Plate, labelled: readonly Plate[], { layout }: Dra
 }
 
 function faultsOfWay(plate: Plate, labelled: readonly Plate[], drawn: Drawn): string[] {
-  const { message, track } = plate;
-  const { layout, look, texts, scene } = drawn;
-  if (!look.spotlight?.lights(message) || track.isCut || message.isLost) {
+  const { track, tip } = plate;
+  const { layout, texts, scene } = drawn;
+  if (!tip) {
     return [];
   }
-  const tip = spotOnTrack(track, 1);
   const head = { x: tip.x - HEAD * Math.cos(tip.angle), y: tip.y - HEAD * Math.sin(tip.angle) };
   // A short link of a ring may have no room for both its label and its arrowhead.
   const faults = labelled
     .filter((label) => hides(label, head) && (layout.kind || label !== plate))
     .map((label) => `${nameOf(label)} hides the arrowhead of ${nameOf(plate)}`);
+  if (!track.corners && badgePlaces(drawn).some((badge) => hides(badge, head))) {
+    faults.push(`a badge hides the arrowhead of ${nameOf(plate)}`);
+  }
   // The evidence of a harm takes the gutter on purpose.
   if (layout.kind !== "rows" || scene.harm) {
     return faults;

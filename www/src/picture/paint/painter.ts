@@ -26,7 +26,7 @@ import { drawVoterOutlines, voterColumn } from "./members/outlines.js";
 import { ListPainter } from "./store/list.js";
 import { drawClients, drawClientTies, shownClients } from "./world/clients.js";
 import { drawElections, drawFlashes } from "./world/flashes.js";
-import { placeMessages } from "./world/flight.js";
+import { placeMessages, withArrow } from "./world/flight.js";
 import { logBands } from "./world/gutter.js";
 import { labelMessages } from "./world/labels.js";
 import { cutMarks } from "./world/links.js";
@@ -115,8 +115,10 @@ export class Painter {
     ];
     const legend = placeRingLegend(brush, picture, taken);
     const bands = rows.hasWideLabels ? logBands(layout) : [];
+    const covers = look.spotlight ? [...pills, ...badgePlaces(picture)] : [];
+    const flight = placeMessages(scene, layout).map((it) => withArrow(it, look, covers));
     const plates = this.#arranger.arrange(
-      labelMessages(brush, picture, placeMessages(scene, layout)),
+      labelMessages(brush, picture, flight),
       [...taken, ...bands, ...voterColumn(picture), ...(legend ? [legend] : [])],
       bands.length > 0 ? { ...layout.field, width: layout.width } : layout.field,
       look.playing === true && !look.reducedMotion,

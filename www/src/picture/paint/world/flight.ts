@@ -1,7 +1,7 @@
 /** Puts the messages on their tracks, and groups equal ones. */
 
 import type { Message, Scene } from "../../scene/scene.js";
-import type { Layout } from "../layout.js";
+import { type Disc, gapBetween, type Layout } from "../layout.js";
 import type { Look } from "../look.js";
 import { type Spot, spotOnTrack, type Track, trackBetween } from "./tracks.js";
 
@@ -12,10 +12,17 @@ const REACH = { dots: 35, labels: 90 };
 /** Dots that would hide one another travel side by side, in this many lanes. */
 const LANES = { count: 4, width: 12 };
 
+/** The shares of its track at which an arrow may end, best first. */
+const TIP_SHARES = Array.from({ length: 26 }, (_, step) => 1 - step / 50);
+/** The radius of the room for an arrowhead. */
+export const ARROWHEAD = 7;
+
 export interface PlacedMessage {
   readonly message: Message;
   readonly track: Track;
   readonly spot: Spot;
+  /** The end of its arrow, if it has one. */
+  readonly tip?: Spot;
   /** The sideways offset of `spot` from the track. */
   readonly aside: number;
   /** The IDs of the equal messages for which this one stands, with its own first. */
@@ -55,9 +62,29 @@ export function placeMessages(scene: Scene, layout: Layout): PlacedMessage[] {
   return flight;
 }
 
-/** True if an arrow is drawn to the receiver: a text is about the message, and it will arrive. */
-export function hasArrow({ message, track }: PlacedMessage, { spotlight }: Look): boolean {
-  return Boolean(spotlight?.lights(message)) && !track.isCut && !message.isLost;
+/** Gives a message an arrow if a text is about it, and it will arrive. The arrow ends before any of `covers` would hide its head. */
+export function withArrow(
+  placed: PlacedMessage,
+  { spotlight }: Look,
+  covers: readonly Disc[],
+): PlacedMessage {
+  const { message, track } = placed;
+  if (!spotlight?.lights(message) || track.isCut || message.isLost) {
+    return placed;
+  }
+  const isFree = (share: number) => {
+    const head = arrowheadAt(spotOnTrack(track, share));
+    return covers.every((cover) => gapBetween(head, cover) >= 0);
+  };
+  // Among rows, only the last short piece of a track points at the receiver.
+  const share = track.corners ? 1 : (TIP_SHARES.find(isFree) ?? 1);
+  return { ...placed, tip: spotOnTrack(track, share) };
+}
+
+/** Returns the room for an arrowhead, which lies behind its tip. */
+export function arrowheadAt({ x, y, angle }: Spot): Disc {
+  const back = ARROWHEAD / 2;
+  return { x: x - back * Math.cos(angle), y: y - back * Math.sin(angle), r: ARROWHEAD };
 }
 
 /**

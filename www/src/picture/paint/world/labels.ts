@@ -4,7 +4,7 @@ import { halves, lettersIn, wrapped } from "../../canvas/lines.js";
 import type { Message } from "../../scene/scene.js";
 import type { Picture } from "../drawing.js";
 import { type Layout, LINKED_MAX, PHONE_WIDTH } from "../layout.js";
-import { hasArrow, type PlacedMessage } from "./flight.js";
+import type { PlacedMessage } from "./flight.js";
 import { gutterWidth } from "./gutter.js";
 import type { Label, PlateRequest } from "./plates.js";
 import { isClientLink, isSameLink } from "./tracks.js";
@@ -46,7 +46,6 @@ export function labelMessages(
       dot: isCrowd || placed.message.label?.length === 0 ? QUIET_DOT : DOT_RADIUS,
       isNeeded: false,
       mayRepeat: true,
-      hasArrow: false,
     }));
   }
   const speeches = speechesOf(
@@ -78,7 +77,7 @@ export function labelMessages(
       const dot = message.label?.length === 0 && !isLit(message) ? QUIET_DOT : DOT_RADIUS;
       const isNeeded = isLit(message) && sentences.length > 0;
       const mayRepeat = isLit(message) || !isRows || !layout.style.rows.sharesLabels;
-      return { placed, labels, dot, isNeeded, mayRepeat, hasArrow: hasArrow(placed, look) };
+      return { placed, labels, dot, isNeeded, mayRepeat };
     });
 }
 

@@ -9,9 +9,8 @@ import type { Message } from "../../scene/scene.js";
 import type { Drawing } from "../drawing.js";
 import { boxAround, type Disc, gapBetween, LINKED_MAX } from "../layout.js";
 import { drawPauseBadge } from "../marks/badges.js";
-import { hasArrow } from "./flight.js";
 import type { Label, Plate } from "./plates.js";
-import { isClientLink, pathOf, spotOnTrack } from "./tracks.js";
+import { isClientLink, pathOf } from "./tracks.js";
 
 const ARROWHEAD = "M.3,0 L-1.3,.8 V-.8 z";
 /** An arrowhead on a short stem, which begins under its plate. */
@@ -32,15 +31,14 @@ type Style = Pick<Message, "isReply" | "isLost" | "isDuplicate" | "isHeld">;
 export function drawWays(brush: Brush, { plates, look, layout }: Drawing): void {
   const hasTails = plates.length <= TAILED_MAX && layout.count <= LINKED_MAX;
   for (const plate of plates) {
-    const { message, track, spot, lines } = plate;
+    const { message, track, spot, tip, lines } = plate;
     const { edge } = paintOf(brush, message);
     const isLit = look.spotlight?.lights(message);
     // A message that shares a label is a dot, which alone would not show its sender.
     const isInLane =
       layout.style.rows.sharesLabels && layout.kind === "rows" && Boolean(message.label?.length);
     const hasLine = isLit || lines.length > 0 || isInLane;
-    if (hasArrow(plate, look)) {
-      const tip = spotOnTrack(track, 1);
+    if (tip) {
       brush.path(pathOf(track, tip)).stroke(edge, 2.5);
       brush.shape(ARROWHEAD, tip.x, tip.y, 8, tip.angle).fill(edge);
     } else if (hasLine && (!track.isCut || layout.style.tracesCutMessages)) {
@@ -125,7 +123,7 @@ export function drawDirections(brush: Brush, { plates, look, layout }: Drawing):
     const isOpposed = plates.some(
       ({ message: { from, to } }) => from === message.to && to === message.from,
     );
-    const isDirected = hasArrow(plate, look) && (hasOwnLane || !isOpposed);
+    const isDirected = plate.tip && (hasOwnLane || !isOpposed);
     brush.faded(isLit ? 1 : (message.opacity ?? 1), () => {
       if (Math.abs(spot.x - x) > halfWidth || Math.abs(spot.y - y) > r) {
         // Connect a plate that is beside its track to its position on the track.

@@ -4,9 +4,9 @@
  */
 import type { Point } from "../../canvas/hit.js";
 import type { Disc, Size } from "../layout.js";
-import type { PlacedMessage } from "./flight.js";
+import { ARROWHEAD, arrowheadAt, type PlacedMessage } from "./flight.js";
 import { bestPlace, type Place, type Surroundings } from "./plate-place.js";
-import { isSameLink, spotOnTrack, type Track } from "./tracks.js";
+import { isSameLink, spotOnTrack } from "./tracks.js";
 
 /** The text of a message, and the size of its plate. `r` is half the plate's height. */
 export interface Label {
@@ -33,8 +33,6 @@ export interface PlateRequest {
   readonly isNeeded: boolean;
   /** False if the message is a dot once its sender has an equal label on the stage. */
   readonly mayRepeat: boolean;
-  /** True if an arrow is drawn to the receiver. */
-  readonly hasArrow: boolean;
 }
 
 /** A message as it is drawn. Its `spot` is the point on the track to which the plate is attached. */
@@ -45,8 +43,6 @@ interface Choice {
   readonly place: Place;
 }
 
-/** The radius of the room for an arrowhead. */
-const ARROWHEAD = 7;
 /**
  * These are added to the cost of a label's place. `line` is charged for each line of text, and `change` if
  * the label had another number of lines in the last frame.
@@ -71,9 +67,9 @@ export class PlateArranger {
   ): Plate[] {
     const before = glides ? this.#offsets : undefined;
     const obstacles = [...taken];
-    const arrowheads = requests
-      .filter(({ hasArrow }) => hasArrow)
-      .map(({ placed }) => arrowheadOn(placed.track));
+    const arrowheads = requests.flatMap(({ placed }) =>
+      placed.tip ? arrowheadAt(placed.tip) : [],
+    );
     const sentences = new Set<string | undefined>();
     const shown = new Set<string>();
     this.#offsets = new Map();
@@ -120,13 +116,6 @@ export class PlateArranger {
       return plate;
     });
   }
-}
-
-/** Returns the room for an arrowhead, which lies behind its tip. */
-function arrowheadOn(track: Track): Disc {
-  const { x, y, angle } = spotOnTrack(track, 1);
-  const back = ARROWHEAD / 2;
-  return { x: x - back * Math.cos(angle), y: y - back * Math.sin(angle), r: ARROWHEAD };
 }
 
 /** Returns the best form of the sentence that covers nothing, or else of the brief label. */
