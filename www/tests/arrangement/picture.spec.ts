@@ -67,7 +67,7 @@ test("in a text column the stage is most of the element, and a phone has one men
   }
 });
 
-test("the sentence counts down the yeses, and each step names its event", async ({
+test("the sentence names the awaited entry, and each step names its event", async ({
   sharedPage: page,
 }) => {
   const cluster = await embed(page, "frame");
@@ -81,8 +81,7 @@ test("the sentence counts down the yeses, and each step names its event", async 
     sentences.add(await sentence.innerText());
   }
   expect([...sentences].filter((text) => text.includes("needs"))).toEqual([
-    "R2 leads term 1 and needs 2 more yeses to commit x = 3.",
-    "R2 leads term 1 and needs one more yes to commit x = 3.",
+    "R2 leads term 1 and needs a majority to commit x = 3.",
   ]);
   await expect(sentence).toHaveText(
     "R2 leads term 1. 4 followers don't know yet that entry 2 is committed.",
@@ -91,7 +90,7 @@ test("the sentence counts down the yeses, and each step names its event", async 
   const event = await status.innerText();
   await button(cluster, "Step back").click();
   await expect(status).toHaveText(event.replace("Just now:", "Undone:"));
-  await expect(sentence).toContainText("one more yes");
+  await expect(sentence).toContainText("needs a majority");
 });
 
 test("the laboratory keeps the narration in sight beside a named step", async ({

@@ -9,6 +9,7 @@ import { FIRST_SPEED } from "../../src/model/core/speed.js";
 import { button, SIZES } from "../arrangement/embed.js";
 import { expect, openAsVisitor } from "../cluster.js";
 import { textIn, textsIn } from "../rendered.js";
+import { EVERY_CASE } from "../wide.js";
 import { type Laboratory, test } from "./model.js";
 import { type Reading, read } from "./reader.js";
 
@@ -62,22 +63,145 @@ for (const isNarrow of [false, true]) {
   });
 }
 
-test("captions that a request covers are shown after it", ({ lab }) => {
-  begin(lab, "first-election", 280_000);
+const stepsIn = (readings: Reading[]) =>
+  readings.flatMap(({ fact }) => ("step" in fact ? fact.step : []));
+
+test("no built-in scenario skips a caption, even at its halt", { tag: "@wide" }, ({ lab }) => {
+  const { controller } = lab;
+  controller.tour.hasReader = true;
+  const all = controller.state.shipped.map(({ name }) => name).filter((it) => it !== "raftscope");
+  for (const name of EVERY_CASE ? all : ["ignores-older-log", "replicated-put", "figure-8"]) {
+    begin(lab, name, 0);
+    // This is nearly the fastest speed with rests, so it takes few frames.
+    controller.pace.speed = 0.9;
+    const { story = "" } = lab.simulation.scenario();
+    const steps = typeof story === "string" ? [] : story.map((_, step) => step);
+    const shown: number[] = [];
+    // A run may go on after it has halted at a stale read.
+    for (
+      let plays = 0;
+      plays < 9 && shown.length < steps.length && !lab.view.violation;
+      plays += 1
+    ) {
+      shown.push(...stepsIn(read(lab, undefined, 1200, name)));
+    }
+    expect.soft(shown, name).toEqual(steps);
+    expect(controller.halted || !lab.view.violation, name).toBe(true);
+  }
+});
+
+test("“Skip” and “Pause” do not wait for the captions before a halt", ({ lab }) => {
+  const { controller } = lab;
+  controller.tour.hasReader = true;
+  for (const press of [() => controller.tour.end(), () => controller.pause()]) {
+    begin(lab, "ignores-older-log", 910_000);
+    read(lab, "caption");
+    expect(lab.view.violation).toBeDefined();
+    expect(controller.state.harm).toBeUndefined();
+    press();
+    lab.drawFrame();
+    expect(controller.state.harm).toBeDefined();
+  }
+});
+
+test("captions that a request covers are shown after it, and outdated ones have their time", ({
+  lab,
+}) => {
+  begin(lab, "first-election", 100_000);
   COMMANDS.play.run(lab.controller);
   lab.drawFrame();
   put(lab);
-  expect(kinds(read(lab))).toMatch(/answer caption caption$/);
+  read(lab, "answer");
+  const readings = read(lab);
+  expect(stepsIn(readings)).toEqual([1, 2, 3, 4]);
+  expect(readings[0]?.fact).toMatchObject({ pastUs: lab.simulation.story()[1]?.at_us });
 });
 
-test("captions of one moment take turns, even if time does not wait", ({ lab }) => {
-  begin(lab, "first-election", 310_000);
+test("captions take turns, even if time does not wait", ({ lab }) => {
+  begin(lab, "first-election", 0);
   lab.controller.showPanel();
   lab.controller.play();
   const line = Object.assign(new RaftNow(), { controller: lab.controller, tabbed: true });
-  expect(textIn(line.render())).toContain("heartbeats");
-  lab.drawFrame(6000);
-  expect(textIn(line.render())).toContain("never has two leaders");
+  const texts = Array.from({ length: 90 }, () => {
+    lab.drawFrame(500);
+    return textIn(line.render());
+  });
+  for (const { say } of lab.simulation.scenario().story as { say: string }[]) {
+    expect(500 * texts.filter((text) => text.includes(say)).length, say).toBeGreaterThanOrEqual(
+      readingMs(say),
+    );
+  }
+});
+
+test("after steps back, the account repeats from there and goes on", ({ lab }) => {
+  const [straight, stepped] = [0, 12].map((steps) => {
+    begin(lab);
+    put(lab);
+    read(lab, "replies");
+    after(lab, CRASH, "elected");
+    for (let left = steps; left > 0; left -= 1) {
+      COMMANDS.previousChange.run(lab.controller);
+      lab.drawFrame();
+    }
+    const rest = kinds(read(lab, "answer"));
+    return { rest, told: lab.controller.state.told?.map(({ fact }) => fact) };
+  });
+  expect(stepped?.rest).toBe(`${ELECTION} ${straight?.rest}`);
+  expect(stepped?.told).toEqual(straight?.told);
+});
+
+test("a rival's late vote does not displace the winner", ({ lab }) => {
+  begin(lab);
+  lab.controller.apply(CRASH);
+  expect(after(lab, { restart: { replica: 2 } })).toMatch(/campaign campaign .* elected$/);
+});
+
+test("a new leader is not said to lack copies that it has yet to send", ({ lab }) => {
+  begin(lab);
+  after(lab, CRASH, "campaign");
+  lab.controller.requests.getHere(3);
+  expect(kinds(read(lab, "answer"))).toMatch(/elected entry replies commit answer$/);
+});
+
+test("the account ends although no replica runs", ({ lab }) => {
+  begin(lab);
+  for (const { id } of lab.view.replicas) {
+    lab.controller.apply({ crash: { replica: id } });
+  }
+  expect(kinds(read(lab))).toBe("fault");
+  expect(lab.controller.tour.pacer).toBeUndefined();
+});
+
+test("every refusal of a split vote is reported", ({ lab }) => {
+  begin(lab);
+  lab.apply(CRASH);
+  for (const replica of [1, 3, 4, 5]) {
+    lab.controller.apply({ time_out: { replica } });
+  }
+  expect(kinds(read(lab, "no_winner")).match(/refusal/g)).toHaveLength(4 * 3);
+});
+
+test("a leader that hears no follower keeps them from an election", ({ lab }) => {
+  begin(lab);
+  for (const from of [1, 3, 4, 5]) {
+    lab.controller.apply({ cut: { from, to: 2, both: false } });
+  }
+  expect(read(lab)).toMatchObject([{ fact: { outlook: { kind: "unheard" } } }]);
+});
+
+test("the user's own link keeps the rests, even after a link with a speed", ({ lab }) => {
+  const { controller } = lab;
+  for (const speed of [FIRST_SPEED, 1 / 5]) {
+    begin(lab);
+    controller.pace.speed = speed;
+    const link = controller.sharing.address()?.fragment ?? "";
+    controller.sharing.ownLink = speed === FIRST_SPEED ? undefined : link;
+    controller.open(lab.simulation.link({ speed_ppm: 50_000 }).fragment ?? "");
+    controller.open(link);
+    lab.drawFrame();
+    expect(controller.speed).toBe(speed);
+    expect(after(lab, CRASH, "campaign")).toBe("fault campaign");
+  }
 });
 
 test("a put is followed through its leader's crash, and can be read again", ({ lab }) => {
@@ -221,6 +345,10 @@ const UNPACED: Record<string, (lab: Laboratory) => void> = {
   },
   "a fault at a link's speed": (lab) => {
     lab.controller.open(lab.simulation.link({ speed_ppm: 50_000 }).fragment ?? "");
+    lab.apply(CRASH);
+  },
+  "a fault at a link's speed of 1/10×": (lab) => {
+    lab.controller.open(lab.simulation.link({ speed_ppm: 100_000 }).fragment ?? "");
     lab.apply(CRASH);
   },
   "a fault in RaftScope's scenario": (lab) => {

@@ -61,3 +61,22 @@ test("a put waits its turn if the others can elect a new leader", ({ lab }) => {
   void lab.controller.ask({ put: { key: "x", value: "1" } });
   expect(lab.controller.requests.putBesideWaiting({ put: { key: "x", value: "2" } })).toBe(false);
 });
+
+test("the replies to direct puts are shown, and only a committed put is called so", ({ lab }) => {
+  const { controller } = lab;
+  const status = () => textIn(controller.state.status);
+  lab.goTo(500_000);
+  controller.requests.putHere(2);
+  controller.requests.putHere(2);
+  lab.playUntil(() => lab.view.now_us > 600_000);
+  expect(status()).toMatch(/Committed: put n = \d and put n = \d/);
+  expect(lab.answer).toBe("Committed n = 2");
+
+  lab.apply({ isolate: { replica: 2 } });
+  controller.requests.putHere(2);
+  lab.goTo(1_500_000);
+  lab.apply({ heal_all: {} });
+  lab.playUntil(() => lab.view.now_us > 1_800_000);
+  expect(status()).toContain("without confirming put n = 3");
+  expect(lab.answer).toMatch(/^Sent n = 3/);
+});

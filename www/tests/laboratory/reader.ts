@@ -53,6 +53,32 @@ export function read(lab: Laboratory, until?: Fact["kind"], frames = 1200, trail
   return readings;
 }
 
+/** Checks a complete account of a fault: it has a consequence or a reason, and names each replica that has won since. */
+export function expectCompleteAccount(
+  lab: Laboratory,
+  readings: readonly Reading[],
+  sinceUs: number,
+  trail: string,
+): void {
+  const facts = readings.map(({ fact }) => fact).filter((fact) => !("operation" in fact));
+  const reasons = ["keeps_majority", "no_majority", "unheard", "stalemate"];
+  const texts = `${trail} ${readings.map(({ text }) => text).join(" ")}`;
+  expect(
+    facts.some((fact) => !("outlook" in fact) || reasons.includes(fact.outlook.kind)),
+    texts,
+  ).toBe(true);
+  expect(lab.controller.tour.pacer, texts).toBeUndefined();
+  const winners = lab.simulation
+    .journal(10_000)
+    .flatMap(({ at_us, what }) =>
+      at_us > sinceUs && "leader_elected" in what ? what.leader_elected.replica : [],
+    );
+  const named = facts.flatMap((fact) => (fact.kind === "elected" ? fact.candidate : []));
+  // Once a replica has won twice, the rounds repeat.
+  const repeats = new Set(named).size < named.length;
+  expect(named, texts).toEqual(repeats ? winners.slice(0, named.length) : winners);
+}
+
 /** Names what a fact counts, if anything. A further count of the same thing is no new sentence. */
 function countedIn(fact: Fact | undefined): string | undefined {
   if (fact?.kind === "replies" || fact?.kind === "confirmations") {
@@ -64,7 +90,9 @@ function countedIn(fact: Fact | undefined): string | undefined {
 function expectTimeToRead(reading: Reading | undefined, speed: number, trail: string): void {
   const words = reading?.text.split(/\s/).filter((word) => /\w/.test(word)).length ?? 0;
   const neededMs = ((words * 60_000) / 240) * Math.min(1, 0.1 / speed);
-  expect(reading?.ms ?? 0, `${trail} ${reading?.text}`).toBeGreaterThanOrEqual(neededMs);
+  expect(reading?.ms ?? 0, `${trail} ${reading?.text}`).toBeGreaterThanOrEqual(
+    Math.round(neededMs),
+  );
 }
 
 /** Checks the fact in the line. Call this in the frame in which it appears. */
@@ -140,19 +168,31 @@ function isTrue(fact: Fact, world: Simulation): unknown {
     case "lacks_confirmations":
     case "may_read":
       return "get" in fact.operation && at(fact.leader).role === "leader";
+    case "unchanged":
     case "fault": {
-      const { outlook, action } = fact;
+      const { outlook } = fact;
       if (outlook.kind === "electing") {
         return isTrue({ ...outlook, kind: "asks_again" }, world);
       }
       const holds =
         "leader" in outlook
-          ? outlook.leader === newest && hasQuorum(newest) !== (outlook.kind === "lacks_majority")
+          ? outlook.leader === newest &&
+            hasQuorum(newest) !== ["lacks_majority", "unheard", "stalemate"].includes(outlook.kind)
           : !newest && ids.some(hasQuorum) === (outlook.kind === "needs_election");
       const reaches =
         !("replicas" in outlook) ||
         outlook.replicas.every((id) => linked(id, outlook.leader) === (outlook.kind === "reaches"));
-      return holds && reaches && occurred({ done: { action } });
+      const able = ids.filter(hasQuorum);
+      const stays =
+        outlook.kind === "unheard"
+          ? able.every((id) => !cuts.some(({ from, to }) => from === newest && to === id))
+          : outlook.kind !== "stalemate" || able.length === 0;
+      return (
+        holds &&
+        reaches &&
+        stays &&
+        (fact.kind !== "fault" || occurred({ done: { action: fact.action } }))
+      );
     }
     case "campaign":
       return (
@@ -168,6 +208,7 @@ function isTrue(fact: Fact, world: Simulation): unknown {
       return at(fact.candidate).role !== "follower" && !hasQuorum(fact.candidate);
     case "vote":
       return (
+        !(newest && at(newest).term >= fact.term) &&
         fact.voters.every(votedFor(fact.candidate, fact.term)) &&
         same(fact.tallies, [{ count: at(fact.candidate).votes.length, needed: majority }])
       );

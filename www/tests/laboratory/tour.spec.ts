@@ -32,14 +32,18 @@ function begin(lab: Laboratory, scenario = "first-election"): void {
 /** Plays to the end of the tour, and returns the wall time of each sentence. */
 function watch(lab: Laboratory): Map<string, number> {
   const times = new Map<string, number>();
-  for (let frame = 0; lab.controller.tour.pacer; frame += 1) {
-    expect(frame, "the tour ends").toBeLessThan(1000);
+  let text: string | undefined;
+  for (let frame = 0; lab.controller.tour.pacer && frame < 1000; frame += 1) {
+    const { tour } = lab.controller.state;
     lab.drawFrame(50);
-    const [text] = textsIn(lab.render(RaftTour), "p");
+    if (frame === 0 || tour !== lab.controller.state.tour) {
+      [text] = textsIn(lab.render(RaftTour), "p");
+    }
     if (text) {
       times.set(text, (times.get(text) ?? 0) + 50);
     }
   }
+  expect(lab.controller.tour.pacer, "the tour ends").toBeUndefined();
   return times;
 }
 
@@ -63,6 +67,18 @@ test("a put takes at most 12 seconds, and then the speed returns", ({ lab }) => 
   expect([...times.values()].reduce((sum, ms) => sum + ms)).toBeLessThan(12_000);
   expect(lab.answer).toBe("Saved x = 1");
   expectUsualSpeed(lab);
+});
+
+test("a put takes 7 to 8 seconds in RaftScope's scenario, and at a link's speed", ({ lab }) => {
+  for (const source of [lab.simulation.link({ speed_ppm: 100_000 }).fragment ?? "", "raftscope"]) {
+    lab.open(source, 500_000);
+    lab.controller.requests.aimAtLeader();
+    lab.controller.play();
+    lab.submit(PUT);
+    const times = [...watch(lab).values()];
+    expect(times).toHaveLength(HOPS_OF_PUT.length);
+    expect(times.reduce((sum, ms) => sum + ms) / 1000).toBeCloseTo(7.5, 0);
+  }
 });
 
 test("the request's messages are lit, and the heartbeats beside them are faint", ({ lab }) => {

@@ -1,5 +1,5 @@
 /** A visitor acts at random. After each action, the page's sentences are compared with the core's own record. */
-import { MessageField, type Notice, type Operation } from "../../pkg/raftarium.js";
+import { type Action, MessageField, type Notice, type Operation } from "../../pkg/raftarium.js";
 import { noticeText, noticeWeight } from "../../src/base/text/events/notices.js";
 import { RaftNow } from "../../src/cluster/panels/now.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
@@ -9,7 +9,7 @@ import { expect } from "../cluster.js";
 import { textIn, textsIn } from "../rendered.js";
 import { seeds } from "../wide.js";
 import { type Laboratory, test } from "./model.js";
-import { expectTrueFact, read } from "./reader.js";
+import { expectCompleteAccount, expectTrueFact, read } from "./reader.js";
 
 /** Returns a function that draws whole numbers below a limit. */
 function generator(seed: number): (limit: number) => number {
@@ -90,7 +90,7 @@ function trueAnswer(lab: Laboratory, notices: readonly Notice[]): RegExp {
     ({ what }) => "answered" in what || ("done" in what && "request" in what.done.action),
   )?.what;
   if (!what || !("answered" in what)) {
-    return what ? /^Sent x = direct / : /^$/;
+    return what ? /^(Sent|Committed) x = direct/ : /^$/;
   }
   const last = what.answered;
   if (typeof last.answer === "object" && "value" in last.answer) {
@@ -152,6 +152,39 @@ test("the narration and the form are true after each action", { tag: "@wide" }, 
       expect(lab.answer, trail).toMatch(trueAnswer(lab, notices));
       // During a replay, the line describes the replay.
       expectTrueNarration(lab, lab.controller.shown.run?.simulation.journal(10_000) ?? [], trail);
+    }
+  }
+});
+
+test("every fault gets a consequence or a reason", { tag: "@wide" }, ({ lab }) => {
+  const { controller } = lab;
+  controller.pace.speed = 1 / 2;
+  for (const seed of seeds(4, 1)) {
+    lab.open("first-election", 400_000);
+    const below = generator(seed);
+    let trail = `seed ${seed}:`;
+    for (let left = 8; left > 0; left -= 1) {
+      const { leader = 1, replicas, now_us } = lab.view;
+      const replica = 1 + below(5);
+      const choices: Action[][] = [
+        [{ crash: { replica } }],
+        [{ crash: { replica: leader } }],
+        [{ isolate: { replica } }],
+        [{ cut: { from: replica, to: 1 + below(5), both: below(2) === 0 } }],
+        replicas.map(({ id }) => ({ cut: { from: id, to: leader, both: false } })),
+        replicas.map(({ id }) => ({ cut: { from: leader, to: id, both: false } })),
+        replicas
+          .filter(({ status }) => status === "crashed")
+          .map(({ id }) => ({ restart: { replica: id } })),
+        [{ restart: { replica } }],
+        [{ heal_all: {} }],
+      ];
+      const done = choices[below(choices.length)]?.filter((action) => controller.attempt(action));
+      if (done?.length) {
+        trail += ` ${JSON.stringify(done)}`;
+        controller.say("");
+        expectCompleteAccount(lab, read(lab, undefined, 1200, trail), now_us, trail);
+      }
     }
   }
 });

@@ -190,7 +190,9 @@ export class RaftCluster extends anyDocument(LitElement) {
     this.#early.speed = speed;
     this.#call(({ controller, given }) => {
       controller.speed = speed;
-      controller.pace.isSpeedGiven ||= speed > 0;
+      if (speed > 0) {
+        controller.pace.speedFrom = "host";
+      }
       given.note({ speed: speed > 0 });
     });
   }

@@ -87,22 +87,14 @@ export function withRemedy(slowTimers: string): string {
   return slowTimers && joined("sentences", [slowTimers, words.time_out_by_hand]);
 }
 
-/** An entry that the leader cannot commit yet. */
-export interface Wait {
-  /** The entry's name, such as “x = 3” or “entry 8”. */
-  readonly entry: string;
-  /** The number of followers that must still accept the entry. */
-  readonly missing: number;
-}
-
 /** A longer assignment does not fit into the sentence, which then gives the entry's index. */
 const ASSIGNMENT_MAX = 20;
 
-/** Returns the entry for which a leader collects answers, if one number says how many it needs. */
+/** Names the entry for which a leader awaits one majority, as “x = 3” or “entry 8”. */
 export function waitOf(
   world: Pick<Simulation, "entry" | "replica">,
   leader: ReplicaView,
-): Wait | undefined {
+): string | undefined {
   const { id, term, commit_index, log, membership } = leader;
   const [half, otherHalf] = halvesOf(membership);
   if (!half || otherHalf || log.last_index <= commit_index) {
@@ -120,7 +112,7 @@ export function waitOf(
     .followers.filter(({ match_index }) => match_index >= entry.index);
   const missing =
     half.needed - [leader, ...accepted].filter((holder) => half.voters.includes(holder.id)).length;
-  return missing > 0 ? { entry: entryName(entry), missing } : undefined;
+  return missing > 0 ? entryName(entry) : undefined;
 }
 
 function entryName({ index, command }: EntryView): string {

@@ -8,6 +8,7 @@ import { answerText, datum, operationText, replicaName } from "../../base/text/n
 import { counted, joined, say, shown } from "../../base/text/say.js";
 import { obstacleOf } from "../../base/text/waiting.js";
 import { PERSON } from "../../base/wasm/person.js";
+import { hasCommitted } from "../../model/core/direct-answers.js";
 import type { Frame } from "../../model/core/session.js";
 import type { State } from "../../model/core/state.js";
 import { copiesOf, isMajority } from "../../model/core/tour/hops.js";
@@ -33,7 +34,7 @@ export function requestState(
 ): RequestState | undefined {
   // A tour counts the copies itself.
   const underWay = frame && run && waiting(frame, playing, run, !shownTour);
-  return underWay ?? (unsent && sent(unsent)) ?? (ending && ended(ending));
+  return underWay ?? (unsent && sent(unsent)) ?? (ending && ended(ending, run));
 }
 
 /** Describes a request that has just been handed to the client. */
@@ -110,10 +111,13 @@ function copiesState(run: RunningWorld, view: View, sequence: number) {
 }
 
 /** Describes a request that was answered, given up, or handed directly to a replica. */
-function ended(ending: Notice): RequestState {
+function ended(ending: Notice, run: RunningWorld | undefined): RequestState {
   const put = directPutIn(ending);
   if (put) {
     const pair = bold(put.key, put.value);
+    if (run?.look((world) => hasCommitted(world, world.view(), put.client))) {
+      return { state: "sent", text: shown(words.handed_over_committed, { pair }) };
+    }
     return {
       state: "sent",
       text: shown(words.handed_over, { pair }),

@@ -3,7 +3,6 @@ import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/situation.json" with { type: "json" };
 import tour from "../../../../src/text/en/tour.json" with { type: "json" };
 import type { View } from "../../../pkg/raftarium.js";
-import { formFor } from "../../base/text/language.js";
 import { replicaName, replicaNames, seconds } from "../../base/text/names.js";
 import { joined, say, shown } from "../../base/text/say.js";
 import { situationOf, slowTimersText, unawareText, waitOf } from "../../base/text/situation.js";
@@ -84,8 +83,8 @@ export class RaftSituation extends Part {
       return undefined;
     }
     const leading = html`<b>${say(words.leading, { leader: replicaName(leader.id), term: leader.term })}</b>`;
-    const entry = html`<b>${wait.entry}</b>`;
-    return shown(formFor(words.needs_yeses, wait.missing), { leading, entry, count: wait.missing });
+    const entry = html`<b>${wait}</b>`;
+    return shown(words.awaits_majority, { leading, entry });
   }
 }
 

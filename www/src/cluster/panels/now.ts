@@ -12,12 +12,14 @@ import { readingMs } from "../../base/text/reading.js";
 import { joined, say, translated } from "../../base/text/say.js";
 import { PERSON } from "../../base/wasm/person.js";
 import { shownJournal } from "../../model/core/shown.js";
+import { hasteAt, isSlowMotion } from "../../model/core/speed.js";
 import { FIRST_SCENARIO, type State, type Tab } from "../../model/core/state.js";
 import {
   firstCurrentStep,
   mayNarrateRecording,
   narrationNow,
   narrationSeed,
+  pastUsOf,
 } from "../../model/core/time/narration.js";
 import { factText } from "../../model/core/tour/sentences.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
@@ -47,7 +49,7 @@ export class RaftNow extends Part {
 
   #hasOpenedMenu = false;
   /** The narration's step that was shown last, and the wall time at which it appeared. */
-  #last = { step: -1, sinceMs: 0 };
+  #last: { run: RunningWorld; step: number; sinceMs: number; isPaced: boolean } | undefined;
 
   static override styles = [
     shared,
@@ -163,8 +165,8 @@ export class RaftNow extends Part {
   #narration() {
     const { state } = this.controller;
     const caption = state.caption && factText(state.caption);
-    const news = caption ?? newsText(state);
     const step = this.#step();
+    const news = caption ?? newsText(state, step);
     const text = this.tabbed && (news ?? scenarioText(state, step));
     if (!text) {
       return nothing;
@@ -182,22 +184,28 @@ export class RaftNow extends Part {
     </p>`;
   }
 
-  /** Returns the narration's step to show. Steps of the same moment take turns, even if time does not wait for them. */
+  /** Returns the narration's step to show. If time does not wait for the reader, the steps fall behind the run. */
   #step(): number | undefined {
     const { state, platform } = this.controller;
-    const narration = state.shown.run && narrationNow(state.shown.run, state.branches?.shown);
+    const { run } = state.shown;
+    const narration = run && narrationNow(run, state.branches?.shown);
     if (!narration) {
       return undefined;
     }
     const { steps, came, moments } = narration;
-    const last = this.#last;
+    const last = this.#last?.run === run ? this.#last : undefined;
     const nowMs = platform.nowMs();
-    const isRead = nowMs - last.sinceMs >= readingMs(translated(steps[last.step]?.say ?? ""));
-    const due = Math.max(firstCurrentStep(moments.slice(0, came)), last.step + (isRead ? 1 : 0));
-    const step = state.caption?.step ?? Math.min(came - 1, state.playing ? due : Infinity);
-    if (step !== last.step) {
-      this.#last = { step, sinceMs: nowMs };
+    let due = firstCurrentStep(moments.slice(0, came));
+    if (!state.playing || !isSlowMotion(state.speed) || last?.isPaced) {
+      // A tour that has ended has shown its captions, or was skipped.
+      due = came - 1;
+    } else if (last) {
+      const neededMs = readingMs(translated(steps[last.step]?.say ?? "")) / hasteAt(state.speed);
+      due = last.step + (last.step < 0 || nowMs - last.sinceMs >= neededMs ? 1 : 0);
     }
+    const step = state.caption?.step ?? Math.min(came - 1, due);
+    const sinceMs = step === last?.step ? last.sinceMs : nowMs;
+    this.#last = { run, step, sinceMs, isPaced: state.caption !== undefined };
     return step;
   }
 
@@ -224,7 +232,7 @@ export class RaftNow extends Part {
 }
 
 /** Returns the latest event once the reader has acted, in this visit or before a link was made. */
-function newsText(state: State): string | undefined {
+function newsText(state: State, step: number | undefined): string | undefined {
   const { branches } = state;
   const { run, frame } = state.shown;
   const done = (frame && run?.interventionsUntil(frame.view.events)) ?? [];
@@ -248,7 +256,7 @@ function newsText(state: State): string | undefined {
     typeof run.scenario.story !== "string" &&
     run.scenario.actions.some(({ at_us }) => at_us > last.at_us && at_us <= frame.nowUs);
   const latest = resumes
-    ? scenarioText(state)
+    ? scenarioText(state, step)
     : (conclusionText(state, last) ??
       shownJournal(state).findLast(({ weight, isCommit }) => weight > 0 && !isCommit)?.text);
   const warning = overwriteText(run, done, frame.nowUs);
@@ -274,11 +282,9 @@ function conclusionText(
 }
 
 /** Returns the current step of the scenario's own narration. */
-function scenarioText({ shown: { run }, branches }: State, step?: number): string | undefined {
+function scenarioText({ shown: { run }, branches }: State, step = 0): string | undefined {
   const narration = run && narrationNow(run, branches?.shown);
-  const text = narration
-    ? (narration.steps[step ?? narration.came - 1]?.say ?? run.scenario.title)
-    : run?.scenario.story;
+  const text = narration ? (narration.steps[step]?.say ?? run.scenario.title) : run?.scenario.story;
   if (!run || typeof text !== "string" || text === "") {
     return undefined;
   }
@@ -286,7 +292,10 @@ function scenarioText({ shown: { run }, branches }: State, step?: number): strin
   if (seed !== undefined) {
     return say(words.other_seed_below, { written: seed, seed: run.seed });
   }
-  return translated(text);
+  const pastUs = narration && pastUsOf(narration.moments.slice(0, narration.came), step);
+  return pastUs === undefined
+    ? translated(text)
+    : factText({ kind: "caption", step, text, pastUs });
 }
 
 /** Names the scenario's write that will replace, or has replaced, the user's latest one. */

@@ -9,6 +9,7 @@ import type { Action, Answer, Operation, ReadMode } from "../../../pkg/raftarium
 import type { Subject } from "../../picture/scene/subject.js";
 import { Actions } from "./actions.js";
 import type { By } from "./activity.js";
+import { announceDirectAnswers } from "./direct-answers.js";
 import { LogScroller } from "./log-window.js";
 import type { GuideListener, Live } from "./modules.js";
 import { Pace } from "./pace.js";
@@ -109,6 +110,7 @@ export class Controller extends Store {
     this.#selection = new Selection({ store, live, guide, status, display, pace });
     this.sharing = new Sharing({ store, live, status, pace, time }, () => this.showPanel("docked"));
     this.logs = new LogScroller({ store, live });
+    announceDirectAnswers({ store, live, status });
     announceNewBranches({ store, status }, () => this.hasExplain);
   }
 
@@ -148,7 +150,9 @@ export class Controller extends Store {
   set speed(speed: number) {
     this.pace.speed = speed;
     // The user's own controls set the pace's speed directly.
-    this.pace.isSpeedGiven ||= speed > 0 && speed !== FIRST_SPEED;
+    if (speed > 0 && speed !== FIRST_SPEED) {
+      this.pace.speedFrom = "host";
+    }
   }
 
   get halted(): boolean {

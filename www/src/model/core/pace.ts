@@ -7,7 +7,6 @@ import type { Uses } from "./modules.js";
 import type { Frame } from "./session.js";
 import { SPEED_MAX, SPEED_MIN } from "./speed.js";
 import { restMs } from "./world/quiet.js";
-import type { RunningWorld } from "./world/running-world.js";
 
 /** A reason for virtual time to depart from the chosen speed. It changes when events are seen, never which occur. */
 export interface Flow {
@@ -18,10 +17,12 @@ export interface Flow {
   after(us: number, elapsedMs: number, speed: number): number | undefined;
   /** Sees each frame of the live run before it is drawn, also while paused. If it changes the state, the panels update too. */
   observe?(frame: Frame, notices: readonly Notice[]): void;
+  /** True while the flow shows a text that the message about a halt must not cover. */
+  readonly delaysHalt?: boolean;
   /** Called when a single step or an action changes the live run. */
   changed?(): void;
-  /** Called after the flow was removed: by its owner, a seek, a failed frame or the end of the run. */
-  ended?(): void;
+  /** Called after the flow was removed: by its owner, or else (`isMoved`) by a seek, a failed frame or the end of the run. */
+  ended?(isMoved: boolean): void;
 }
 
 /** A flow with a planned end, such as a lesson's step. It may also be faster than the chosen speed. */
@@ -36,10 +37,10 @@ export class Pace {
   halted = false;
   /** True if the user prefers reduced motion and has not pressed “Play” yet. */
   isStill: boolean;
-  /** True if a host or a link has set the speed, and expects it to be kept. Setting the speed resets this. */
-  isSpeedGiven = false;
-  /** The run whose link has set the speed. Even at the usual speed, its captions do not hold it back. */
-  linkedRun: RunningWorld | undefined;
+  /** The party that has set the speed. A host and a link expect their timing to be kept. */
+  speedFrom: "user" | "host" | "link" = "user";
+  /** True while the run stands at a harm, and its halt waits for a flow's text. */
+  isHalting = false;
   /** The ratio of virtual time to wall time during a stretch. */
   tempo: number | undefined;
   readonly #uses: Needs;
@@ -77,7 +78,7 @@ export class Pace {
   set speed(speed: number) {
     // NaN and non-positive speeds are ignored.
     if (speed > 0) {
-      this.isSpeedGiven = false;
+      this.speedFrom = "user";
       this.#uses.store.set({ speed: Math.min(Math.max(speed, SPEED_MIN), SPEED_MAX) });
     }
   }
@@ -103,9 +104,9 @@ export class Pace {
     this.#uses.live.loop?.redraw();
   }
 
-  remove(flow: Flow): void {
+  remove(flow: Flow, isMoved = false): void {
     if (this.#flows.delete(flow)) {
-      flow.ended?.();
+      flow.ended?.(isMoved);
       this.#uses.live.loop?.redraw();
     }
   }
@@ -128,6 +129,10 @@ export class Pace {
     return this.playing || this.#stretch !== undefined;
   }
 
+  get delaysHalt(): boolean {
+    return this.playing && [...this.#flows].some((flow) => flow.delaysHalt);
+  }
+
   /** The wall time for which a running cluster needs no new frame. */
   get restMs(): number {
     const { frame } = this.#uses.live;
@@ -145,7 +150,7 @@ export class Pace {
       return untilUs;
     }
     const limits = [...this.#flows].map((flow) => flow.after(us, elapsedMs, speed));
-    return limits.every((limit) => limit !== undefined)
+    return !this.isHalting && limits.every((limit) => limit !== undefined)
       ? Math.min(us + elapsedMs * 1000 * speed, ...limits)
       : undefined;
   }
@@ -171,8 +176,9 @@ export class Pace {
 
   /** Removes the added flows, whose reasons belong to the moment that the run has left. */
   moved(): void {
+    this.isHalting = false;
     for (const flow of [...this.#flows]) {
-      this.remove(flow);
+      this.remove(flow, true);
     }
   }
 

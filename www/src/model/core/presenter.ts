@@ -31,6 +31,11 @@ const PANELS_MS = 125;
 /** The interval while the side panel is closed and the cluster is quiet, so that only the time changes. */
 const QUIET_PANELS_MS = 400;
 
+interface Harm {
+  readonly text: () => string;
+  readonly end: "has_stopped" | "is_paused";
+}
+
 type Needs = Uses<"store" | "live" | "guide" | "status" | "display" | "pace">;
 
 export class Presenter implements FrameSink {
@@ -46,6 +51,8 @@ export class Presenter implements FrameSink {
    * a seek.
    */
   #moves = 0;
+  /** The harm at which the run stands. It is kept while `Pace.isHalting`. */
+  #harm: Harm | undefined;
   /** The error of the last frame that could not be shown. */
   #lastError: string | undefined;
 
@@ -73,14 +80,14 @@ export class Presenter implements FrameSink {
     if (pace.playing) {
       this.#leaveHarm();
     }
-    this.#haltAtHarm(frame.view, notices);
-    if (!this.#isLive) {
-      return;
-    }
     const unobserved = store.state;
     pace.observe(frame, notices);
     // The panels must agree with a flow's new sentence.
     const hasNews = unobserved !== store.state;
+    this.#haltAtHarm(frame.view, notices);
+    if (!this.#isLive) {
+      return;
+    }
     for (const observer of store.observers) {
       observer.drawFrame?.(display.shown.frame ?? frame, notices);
     }
@@ -187,39 +194,44 @@ export class Presenter implements FrameSink {
 
   #haltAtHarm(view: View, notices: readonly Notice[]): void {
     const { store, status, pace } = this.#uses;
-    const { violation } = view;
-    const halt = (harm: () => string, end: "has_stopped" | "is_paused") => {
+    if (!pace.isHalting) {
+      this.#harm = pace.playing ? this.#harmIn(view, notices) : undefined;
+    }
+    const harm = this.#harm;
+    pace.isHalting = harm !== undefined && pace.delaysHalt;
+    if (harm && !pace.isHalting) {
       const message = () => {
         const flaws = flawsText(view, this.#run);
-        return joined("sentences", [harm(), flaws && sentence(flaws), words[end]]);
+        return joined("sentences", [harm.text(), flaws && sentence(flaws), words[harm.end]]);
       };
       pace.halt();
       status.clear();
-      store.fail({ message, code: "stopped" }, harm);
-    };
-    if (violation && pace.playing) {
+      store.fail({ message, code: "stopped" }, harm.text);
+    }
+  }
+
+  #harmIn(view: View, notices: readonly Notice[]): Harm | undefined {
+    const { violation } = view;
+    if (violation) {
       const loss = () =>
         lossText(violation, view, (id, index) => this.#run.call("entry", id, index));
-      halt(
-        () => joined("sentences", [loss(), violationText(violation), diskFaultText(view)]),
-        "has_stopped",
-      );
+      const text = () =>
+        joined("sentences", [loss(), violationText(violation), diskFaultText(view)]);
+      return { text, end: "has_stopped" };
     }
     // Pause at an alarming event, such as a stale read, but only if a Raft rule is deliberately
     // broken to demonstrate it. Correct Raft can cause such events too: it may serve stale reads on
     // request, and may be stuck for a while. Violations are excluded here, because the world stops
     // at them by itself unless its scenario lets it continue.
     const alarm = notices.findLast((notice) => isAlarming(notice) && !("violated" in notice.what));
-    if (alarm && hasBug(view) && this.#isLive && pace.playing) {
-      // Remove the notice's remark that some rule is broken, because `halt` goes on to name the
-      // rule.
-      halt(
-        () =>
-          "stale_read" in alarm.what && tagOf(alarm.what.stale_read.voided_by) === "flaw"
-            ? staleReadText(alarm.what.stale_read)
-            : noticeText(alarm),
-        "is_paused",
-      );
+    if (!alarm || !hasBug(view)) {
+      return undefined;
     }
+    // Remove the notice's remark that some rule is broken, because the message goes on to name the rule.
+    const text = () =>
+      "stale_read" in alarm.what && tagOf(alarm.what.stale_read.voided_by) === "flaw"
+        ? staleReadText(alarm.what.stale_read)
+        : noticeText(alarm);
+    return { text, end: "is_paused" };
   }
 }

@@ -3,7 +3,7 @@ import words from "../../../../src/text/en/status.json" with { type: "json" };
 import type { Answer, Operation, ReadMode, ReplicaView, View } from "../../../pkg/raftarium.js";
 import { directPutText, RESERVED } from "../../base/text/events/direct-puts.js";
 import { shownError } from "../../base/text/failures.js";
-import { operationText, withoutStop } from "../../base/text/names.js";
+import { answerText, operationText, withoutStop } from "../../base/text/names.js";
 import { say } from "../../base/text/say.js";
 import { reachesMajority } from "../../base/text/waiting.js";
 import { errorText, NoWorldError } from "../../base/wasm/errors.js";
@@ -82,10 +82,10 @@ export class Requests {
   async submit(
     operation: Operation,
     { target, reads, hasStage = true }: Choices = {},
-  ): Promise<void> {
+  ): Promise<Answer | undefined> {
     const { actions, tour } = this.#uses;
     if ("put" in operation && this.putBesideWaiting(operation, target)) {
-      return;
+      return undefined;
     }
     if (target !== undefined) {
       actions.attempt({ mislead: { client: PERSON, replica: target } });
@@ -93,7 +93,7 @@ export class Requests {
       this.aimAtLeader();
     }
     const send = () => this.ask(operation, reads);
-    await (hasStage ? tour.follow(PERSON, send) : send());
+    return hasStage ? tour.follow(PERSON, send) : send();
   }
 
   /** Sends the form's put to a replica. A leader also takes it while the user waits, so that its log can get several entries. */
@@ -108,7 +108,7 @@ export class Requests {
     }
     const { role, status } = view.replicas[replica - 1] ?? {};
     const leads = role === "leader" && status === "running";
-    // Without a form, there is no place for the answer.
+    // Labs count entries, so their puts are appended at once, and never retried.
     if (leads && (!put || store.state.source === RAFTSCOPE)) {
       this.#requestAt(replica, put);
     } else if (leads && put && isBusy(view)) {
@@ -193,12 +193,20 @@ export class Requests {
       this.form.send(operation, target);
       return;
     }
-    this.submit(operation, { target }).catch((error) => {
-      // A move in time or to another run abandons the request, which is no failure.
-      if (!(error instanceof NoWorldError)) {
-        this.#uses.status.show(shownError(error));
-      }
-    });
+    const { status } = this.#uses;
+    this.submit(operation, { target }).then(
+      (answer) => {
+        if (answer) {
+          status.show(`${operationText(operation)} → ${answerText(answer)}`);
+        }
+      },
+      (error) => {
+        // A move in time or to another run abandons the request, which is no failure.
+        if (!(error instanceof NoWorldError)) {
+          status.show(shownError(error));
+        }
+      },
+    );
   }
 
   #putByOther(replica: number, put: Operation): void {

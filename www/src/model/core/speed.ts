@@ -35,6 +35,11 @@ export function isSlowMotion(speed: number): boolean {
   return speed < 1;
 }
 
+/** Returns the factor by which a speed shortens the time for reading. A slower speed leaves that time as it is. */
+export function hasteAt(speed: number): number {
+  return Math.max(1, speed / FIRST_SPEED);
+}
+
 /** True if messages stay in flight for more than a few frames at this speed. */
 export function isFollowable(speed: number): boolean {
   return speed <= 1 / 4;

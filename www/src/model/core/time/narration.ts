@@ -60,6 +60,14 @@ export function mayNarrateRecording({ run, shipped }: State): boolean {
   );
 }
 
+/** Returns the time of a step that is no longer current. */
+export function pastUsOf(
+  reached: readonly (StoryMoment | undefined)[],
+  step: number,
+): number | undefined {
+  return step < firstCurrentStep(reached) ? reached[step]?.at_us : undefined;
+}
+
 /** Returns the first of the steps that were reached together with the last one. All of them are still current. */
 export function firstCurrentStep(reached: readonly (StoryMoment | undefined)[]): number {
   return Math.max(

@@ -42,6 +42,8 @@ export class Sharing {
   base: string | undefined;
   /** The contents of the element's tag, until the first world has opened. */
   written: Written = {};
+  /** A link that only restores the user's own run, as after a reload. Its speed is still the user's choice. @internal */
+  ownLink: string | undefined;
   /** Returns a picture of the stage as it is shown, or of the logs alone. The element supplies it. */
   picture: (subject: "stage" | "logs") => Still | undefined = () => undefined;
   /** Returns true if the side panel fits beside the stage. The element supplies it. */
@@ -59,8 +61,11 @@ export class Sharing {
    * no world.
    */
   address(): Address | undefined {
-    const { store, live } = this.#uses;
-    const view = viewOf(store.state);
+    const { store, live, pace } = this.#uses;
+    // A link's speed fixes its timing, so the link names none unless one was chosen.
+    const isChosen = pace.speed !== FIRST_SPEED || pace.speedFrom !== "user";
+    const speed = isChosen ? { speed_ppm: Math.round(pace.speed * 1e6) } : {};
+    const view = { ...viewOf(store.state), ...speed };
     return live.run?.look((world) => world.link(view));
   }
 
@@ -78,6 +83,10 @@ export class Sharing {
     const written = this.#writtenBeside(source);
     this.written = {};
     if (!shared) {
+      // The usual speed is fixed only for the run of the link that names it.
+      if (pace.speedFrom === "link" && pace.speed === FIRST_SPEED) {
+        pace.speedFrom = "user";
+      }
       return false;
     }
     const view = shared.view ?? {};
@@ -85,9 +94,9 @@ export class Sharing {
     store.set({ source: shared.shipped ?? shared.recording.scenario });
     if (typeof view.speed_ppm === "number" && !written.speed) {
       pace.speed = Math.max(SPEED_MIN, view.speed_ppm / 1e6);
-      // Every link has a speed, even if its author chose none.
-      pace.isSpeedGiven = pace.speed !== FIRST_SPEED;
-      pace.linkedRun = this.#uses.live.run;
+      pace.speedFrom = source === this.ownLink ? "user" : "link";
+    } else if (pace.speedFrom !== "host") {
+      pace.speed = FIRST_SPEED;
     }
     // If the link has no display settings, the host decides whether the world plays.
     const { isHeavy } = time;
@@ -293,22 +302,11 @@ function happenedOf({ at, sought, sort }: EventFilter): SharedHappened {
 }
 
 function viewOf(state: State): SharedView {
-  const {
-    playing,
-    speed,
-    tab,
-    inspected,
-    span,
-    comparison,
-    branches,
-    logs,
-    stageMode,
-    eventFilter,
-  } = state;
+  const { playing, tab, inspected, span, comparison, branches, logs, stageMode, eventFilter } =
+    state;
   const compared = branches?.branches.findIndex(({ id }) => id === comparison?.b) ?? -1;
   return {
     paused: !playing,
-    speed_ppm: Math.round(speed * 1e6),
     ...(state.panel === "closed" ? {} : { tab }),
     ...(inspected ? { selection: selectionOf(inspected) } : {}),
     ...(span ? { span: { from_us: span.from_us, to_us: span.to_us } } : {}),

@@ -1,5 +1,6 @@
 /** Reports the steps of a scenario's narration as the run reaches them, so that each gets its reading time. */
 import type { StoryStep } from "../../../../pkg/raftarium.js";
+import { pastUsOf } from "../time/narration.js";
 import { type Caption, type Change, type Reporter, timeoutsUs } from "./facts.js";
 import { captionParts } from "./sentences.js";
 
@@ -22,10 +23,12 @@ export class CaptionReporter implements Reporter {
 
   report({ world, view }: Change): Caption[] {
     const first = this.#next;
-    this.#next = Math.max(first, world.story().length);
+    const reached = world.story();
+    this.#next = Math.max(first, reached.length);
     this.stopsUs = [...timeoutsUs(view), this.#steps[this.#next]?.at_us ?? Infinity];
     return this.#steps.slice(first, this.#next).flatMap(({ say: text }, at) => {
-      const caption = { kind: "caption", step: first + at, text } as const;
+      const step = first + at;
+      const caption = { kind: "caption", step, text, pastUs: pastUsOf(reached, step) } as const;
       return this.#isNarrow()
         ? captionParts(text).map((_, part) => ({ ...caption, part }))
         : caption;

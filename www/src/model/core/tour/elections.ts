@@ -1,6 +1,5 @@
 /** Reports elections: whose timer runs out, the votes and refusals, the winner, and who steps down. */
 import type { Notice, ReplicaView, View } from "../../../../pkg/raftarium.js";
-import { tagOf } from "../../../base/wasm/match.js";
 import { talliesOf } from "../../../base/wasm/membership.js";
 import {
   type Campaign,
@@ -8,6 +7,7 @@ import {
   type Carrier,
   type Change,
   type ElectionFact,
+  examplesIn,
   isOutsider,
   isViable,
   leadersIn,
@@ -15,21 +15,15 @@ import {
 } from "./facts.js";
 import { isMajority } from "./hops.js";
 
-/** After this many terms, only the next winner is reported. */
-const TERMS_MAX = 3;
-/** A large cluster has too many candidates, votes and refusals in a term to report more than this many of each. */
-const PER_TERM_MAX = 4;
-
 export class Elections {
   carriers: readonly Carrier[] = [];
-  /** True once elections have gone on for so long that no more is reported. */
+  /** True once a replica has won twice. The leaders then keep deposing each other, and no more is reported. */
   isExhausted = false;
   readonly #mentions = new Mentions();
-  readonly #terms = new Set<number>();
   /** The term of each candidate whose election is being reported. */
   readonly #followed = new Map<number, number>();
-  /** True once only the next winner is reported. */
-  #isRepeating = false;
+  /** The candidates whose next round would repeat their last one, so that only a victory is reported. */
+  readonly #repeaters = new Set<number>();
   /** The term of each candidate that had no answers to await when the reports began. */
   readonly #stalled = new Map<number, number>();
   #flight: readonly Carrier[] = [];
@@ -53,14 +47,14 @@ export class Elections {
     const candidates = view.replicas.filter(
       (it) => isCampaigning(it) && this.#followed.get(it.id) === it.term && isViable(view, it.id),
     );
+    const open = candidates.filter((it) => !hasWinner(it, view));
     const facts = [
       ...roles,
       ...resumed,
-      ...this.#refusals(candidates, change),
-      ...candidates.flatMap((candidate) => this.#votes(candidate, change)),
+      ...this.#refusals(open, change),
+      ...open.flatMap((candidate) => this.#votes(candidate, change)),
     ];
     this.#flight = flight;
-    const open = candidates.filter((it) => !hasWinner(it, view));
     this.carriers = flight.filter(
       (message) => !message.held && open.some((it) => isBallotOf(it, message)),
     );
@@ -76,7 +70,7 @@ export class Elections {
       if (role === "candidate" && asks && isViable(view, candidate)) {
         this.#stalled.delete(candidate);
         this.#followed.set(candidate, term);
-        if (this.#mentions.admits(["asks_again"], PER_TERM_MAX)) {
+        if (this.#mentions.admits(["asks_again"], examplesIn(view))) {
           facts.push({ kind: "asks_again", candidate, term });
         }
       }
@@ -124,41 +118,50 @@ export class Elections {
         : [];
     }
     if (view.replicas[candidate - 1]?.role === "pre_candidate") {
-      if (!mentions.admits(["pre_vote", candidate]) || !mentions.admits(["pre_votes"], TERMS_MAX)) {
+      if (
+        !mentions.admits(["pre_vote", candidate]) ||
+        !mentions.admits(["pre_votes"], examplesIn(view))
+      ) {
         return [];
       }
       this.#followed.set(candidate, term);
       return [{ kind: "pre_vote", candidate }];
     }
-    this.#terms.add(term);
-    this.#isRepeating ||= this.#terms.size > TERMS_MAX;
-    if (this.#isRepeating) {
-      return this.#repetition();
-    }
     const rivals = view.replicas
       .filter((it) => it.role === "candidate" && it.term === term)
       .map(({ id }) => id)
       .filter((id) => this.#followed.get(id) === term && isViable(view, id));
+    // After a split vote, a second round may well end differently. A rival belongs to a round that is being reported.
+    const isRepeat = this.#repeaters.has(candidate) || !mentions.admits(["rounds", candidate], 2);
+    if (isRepeat && rivals.length === 0) {
+      return mentions.admits(["more_elections"]) ? [{ kind: "more_elections" }] : [];
+    }
     this.#followed.set(candidate, term);
-    return mentions.admits(["campaign", term], PER_TERM_MAX)
+    return mentions.admits(["campaign", term], examplesIn(view))
       ? [{ kind: "campaign", candidate, term, cause, rivals }]
       : [];
   }
 
   #victory(campaign: Campaign, atUs: number, { before, view }: Change): ElectionFact[] {
     const { candidate, term } = campaign;
-    this.isExhausted = this.#isRepeating;
+    this.isExhausted = !this.#mentions.admits(["victory", candidate]);
+    this.#repeaters.add(candidate);
     // A leader no longer lists its votes, so the last ones are taken from the messages that have just arrived.
     const { votes = [], membership } = before.replicas[candidate - 1] ?? {};
     const last = this.#flight
       .filter((it) => it.kind === "vote_granted" && it.to === candidate && it.term === term)
       .filter((it) => !it.held && it.view.lost_us === undefined && it.view.arrive_us <= atUs)
       .map(({ from }) => from);
-    const voters = [...new Set(last)].filter((id) => !votes.includes(id));
+    const counted = this.#followed.get(candidate) === term ? votes : [];
+    const voters = [...new Set([...votes, ...last])].filter((id) => !counted.includes(id));
     const isKnown = membership && isMajority(talliesOf(membership, [...votes, ...voters]));
     const outdated = leadersIn(view).filter((it) => it.term < term);
     return [
-      { kind: "elected", ...campaign, voters: isKnown ? voters : [] },
+      {
+        kind: "elected",
+        ...campaign,
+        voters: isKnown && voters.length <= examplesIn(view) ? voters : [],
+      },
       ...(isViable(view, candidate) ? [] : [{ kind: "powerless", candidate } as const]),
       ...outdated.map(({ id }) => ({ kind: "outdated_leader", replica: id, term }) as const),
     ];
@@ -175,11 +178,9 @@ export class Elections {
         const { candidate, term, decision: reason } = decision.vote;
         if (
           reason !== "granted" &&
-          candidates.some(
-            (it) => it.id === candidate && it.term === term && !hasWinner(it, view),
-          ) &&
-          this.#mentions.admits(["refusal", voter, candidate, tagOf(reason)]) &&
-          this.#mentions.admits(["refusals", term], PER_TERM_MAX)
+          candidates.some((it) => it.id === candidate && it.term === term) &&
+          this.#mentions.admits(["refusal", voter, candidate, term]) &&
+          this.#mentions.admits(["refusals", term], examplesIn(view))
         ) {
           facts.push({ kind: "refusal", voter, candidate, term, reason });
         }
@@ -188,12 +189,15 @@ export class Elections {
     return facts;
   }
 
-  #votes({ id, role, term, votes, membership }: ReplicaView, { before }: Change): ElectionFact[] {
+  #votes(
+    { id, role, term, votes, membership }: ReplicaView,
+    { before, view }: Change,
+  ): ElectionFact[] {
     const was = before.replicas[id - 1];
     const known = was?.term === term ? was.votes : [];
     const voters = votes.filter((voter) => voter !== id && !known.includes(voter));
     const tallies = talliesOf(membership, votes);
-    const isClose = tallies.every(({ count, needed }) => needed - count < PER_TERM_MAX);
+    const isClose = tallies.every(({ count, needed }) => needed - count < examplesIn(view));
     return role === "candidate" && voters.length > 0 && isClose
       ? [{ kind: "vote", candidate: id, term, voters, tallies }]
       : [];
@@ -214,15 +218,14 @@ export class Elections {
     }
     // Pre-votes bind no replica, so they cannot be split.
     const candidates = losers.filter(({ role }) => role === "candidate").map(({ id }) => id);
-    if (candidates.length === 0) {
+    const [first, rival] = candidates;
+    if (first === undefined) {
       return [];
     }
-    this.#isRepeating ||= !this.#mentions.admits(["no_winner", ...candidates]);
-    return this.#isRepeating ? this.#repetition() : [{ kind: "no_winner", candidates, term }];
-  }
-
-  #repetition(): ElectionFact[] {
-    return this.#mentions.admits(["more_elections"]) ? [{ kind: "more_elections" }] : [];
+    if (rival === undefined) {
+      this.#repeaters.add(first);
+    }
+    return [{ kind: "no_winner", candidates, term }];
   }
 }
 

@@ -18,6 +18,11 @@ import type { Hop } from "./hops.js";
 /** The number of messages in flight that are searched. A healthy cluster has far fewer. */
 const MESSAGES_MAX = 1024;
 
+/** The largest cluster in which every vote, refusal and repair is reported. */
+const COMPLETE_UP_TO = 9;
+/** A larger cluster has so many of these that only this number of each is reported. */
+const EXAMPLES = 4;
+
 export type Fact = Caption | RequestFact | ElectionFact | FaultFact;
 
 /** A step of the scenario's narration, in English. A narrow line shows one `part` at a time. */
@@ -26,6 +31,8 @@ export interface Caption {
   readonly step: number;
   readonly text: string;
   readonly part?: number;
+  /** The time of the step, if the run has already reached a later one. */
+  readonly pastUs?: number | undefined;
 }
 
 export type RequestStep =
@@ -63,12 +70,16 @@ export type ElectionFact =
 /** The state in which a fault or a repair leaves the cluster. */
 export type Outlook =
   | { kind: "keeps_majority" | "has_majority" | "lacks_majority"; leader: number }
+  /** The leader lacks a majority, and stays: its heartbeats still arrive, or no other replica has a majority either. */
+  | { kind: "unheard" | "stalemate"; leader: number }
   | { kind: "reaches" | "loses"; leader: number; replicas: number[] }
   | ({ kind: "electing" } & Campaign)
   | { kind: "needs_election" | "no_majority" };
 
 export type FaultFact =
   | { kind: "fault"; action: Action; outlook: Outlook }
+  /** The reason why a fault has had no consequences, if its own sentence gave none. */
+  | { kind: "unchanged"; outlook: Outlook }
   | { kind: "mismatch" | "sends"; replica: number; leader: number }
   /** `leader` is the replica whose log differs, if that is known to be the reason. `lost` was in the first entry. */
   | {
@@ -134,6 +145,11 @@ export function isOutsider(view: View, id: number): boolean {
 /** Returns the times at which the election timers will run out. */
 export function timeoutsUs({ replicas }: View): number[] {
   return replicas.flatMap(({ role, timer }) => (timer && role !== "leader" ? timer.due_us : []));
+}
+
+/** Returns the number of similar facts that are reported about one election or repair. */
+export function examplesIn({ replicas }: View): number {
+  return replicas.length > COMPLETE_UP_TO ? EXAMPLES : Infinity;
 }
 
 /** Counts how often each subject has been reported, so that a round that repeats is reported once. */

@@ -35,6 +35,14 @@ const CAUSE_ELECTIONS: readonly Tag<Action>[] = ["time_out", "transfer_leadershi
 /** The cluster has settled after this many election timeouts without news. A leader may need two to miss its quorum. */
 const QUIET_TIMEOUTS = 3;
 
+/** These outlooks already say why no election follows. */
+const REASONS: readonly Outlook["kind"][] = [
+  "keeps_majority",
+  "no_majority",
+  "unheard",
+  "stalemate",
+];
+
 export function hasConsequences(action: Action | undefined): boolean {
   return action !== undefined && [...FAULTS, ...CAUSE_ELECTIONS].includes(tagOf(action));
 }
@@ -47,6 +55,8 @@ export class FaultReporter implements Reporter {
   readonly #repairs = new Repairs();
   #elections: Elections | undefined;
   #settledUs = 0;
+  /** True while the latest fault has neither a consequence, nor a reason why it has none. */
+  #owesReason = false;
 
   constructor(tickUs: number) {
     this.#tickUs = tickUs;
@@ -64,17 +74,23 @@ export class FaultReporter implements Reporter {
     if (action) {
       const outlook = outlookOf(change, this.#repairs.noteReturns(change));
       facts.push({ kind: "fault", action, outlook });
+      this.#owesReason = !REASONS.includes(outlook.kind);
     }
     facts.push(...this.#elections.report(change), ...this.#repairs.report(change));
 
+    this.#owesReason &&= facts.every(({ kind }) => kind === "fault");
     if (facts.length + actions.length + this.#repairs.carriers.length > 0) {
       const timeoutUs = (view.timing.election_timeout_ticks_max ?? 0) * this.#tickUs;
       this.#settledUs = view.now_us + QUIET_TIMEOUTS * timeoutUs;
     }
     const awaitsLeader = view.leader === undefined && canElect(view);
     this.isOver = view.now_us >= this.#settledUs && (!awaitsLeader || this.#elections.isExhausted);
+    if (this.isOver && this.#owesReason) {
+      this.#owesReason = false;
+      facts.push({ kind: "unchanged", outlook: reasonForCalm(view) });
+    }
     this.carriers = [...this.#elections.carriers, ...this.#repairs.carriers];
-    this.stopsUs = timeoutsUs(view);
+    this.stopsUs = [...timeoutsUs(view), this.#settledUs];
     return facts;
   }
 }
@@ -90,7 +106,10 @@ function outlookOf(change: Change, returned: number[]): Outlook {
     return { kind: canElect(view) ? "needs_election" : "no_majority" };
   }
   if (!isViable(view, leader)) {
-    return { kind: "lacks_majority", leader };
+    if (holdsOffElections(view, leader)) {
+      return { kind: "unheard", leader };
+    }
+    return { kind: canElect(view) ? "lacks_majority" : "stalemate", leader };
   }
   if (!isViable(before, leader)) {
     return { kind: "has_majority", leader };
@@ -99,13 +118,41 @@ function outlookOf(change: Change, returned: number[]): Outlook {
     return { kind: "reaches", leader, replicas: returned };
   }
   // These followers will start elections, although the leader can go on without them.
-  const blocked = [...view.cuts, ...view.clogs].filter(({ from }) => from === leader);
-  const replicas = view.replicas
-    .filter(({ id, status }) => status === "running" && blocked.some(({ to }) => to === id))
-    .map(({ id }) => id);
+  const replicas = missedBy(view, leader);
   return replicas.length > 0
     ? { kind: "loses", leader, replicas }
     : { kind: "keeps_majority", leader };
+}
+
+/** Returns the reason why a cluster that has settled holds no election. */
+function reasonForCalm(view: View): Outlook {
+  const { leader } = view;
+  if (leader === undefined) {
+    return { kind: "no_majority" };
+  }
+  if (isViable(view, leader)) {
+    return { kind: "keeps_majority", leader };
+  }
+  return { kind: canElect(view) ? "unheard" : "stalemate", leader };
+}
+
+/** True if all other running replicas follow a leader and get its heartbeats, and it will not step down by itself. */
+function holdsOffElections(view: View, leader: number): boolean {
+  const others = view.replicas.filter(({ id, status }) => id !== leader && status === "running");
+  return (
+    !view.protocol.check_quorum &&
+    others.length > 0 &&
+    others.every((it) => it.leader === leader) &&
+    missedBy(view, leader).length === 0
+  );
+}
+
+/** Returns the running replicas at which a leader's heartbeats do not arrive. */
+function missedBy({ replicas, cuts, clogs }: View, leader: number): number[] {
+  const blocked = [...cuts, ...clogs].filter(({ from }) => from === leader);
+  return replicas
+    .filter(({ id, status }) => status === "running" && blocked.some(({ to }) => to === id))
+    .map(({ id }) => id);
 }
 
 function canElect(view: View): boolean {

@@ -9,7 +9,7 @@ import type {
 } from "../../../../pkg/raftarium.js";
 import { talliesOf } from "../../../base/wasm/membership.js";
 import type { Tally } from "../../../picture/scene/scene.js";
-import { type Carrier, leadersIn } from "./facts.js";
+import { type Carrier, isViable, leadersIn } from "./facts.js";
 
 /** The number of entries at the end of a log that are searched for a request. */
 const ENTRIES_BACK = 64;
@@ -180,11 +180,26 @@ export class HopFinder {
         status === "running" && term === leader.term && writing && log.last_index >= index,
     );
     if (carriers.every(({ held }) => held) && !isWriting) {
+      // A new leader sends the entry only after the followers have accepted its earlier ones.
+      const earlier = ofTerm.filter(
+        (it) =>
+          !it.held &&
+          (it.from === leader.id
+            ? it.entries.length > 0
+            : followers.some(
+                ({ id, match_index }) =>
+                  id === it.from && match_index < (acceptanceIn(it)?.match_index ?? 0),
+              )),
+      );
+      if (earlier.length > 0 && isViable(view, leader.id)) {
+        return { hop: { kind: "entry", ...copies }, carriers: earlier };
+      }
       return isMajority(copies.tallies)
         ? NOWHERE
         : { hop: { kind: "lacks_copies", ...copies }, carriers: [] };
     }
-    const hasReplies = replies.length > 0 || awaited.length < followers.length;
+    const hasReplies =
+      replies.some((it) => it.view.lost_us === undefined) || awaited.length < followers.length;
     return { hop: { kind: hasReplies ? "replies" : "entry", ...copies }, carriers };
   }
 

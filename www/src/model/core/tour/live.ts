@@ -1,6 +1,7 @@
 /** The flow of a tour through the live run. It lasts until its reporters are done, and their last sentence is read. */
 import type { Notice, View } from "../../../../pkg/raftarium.js";
 import { readingMs } from "../../../base/text/reading.js";
+import type { When } from "../events.js";
 import type { Uses } from "../modules.js";
 import type { Flow } from "../pace.js";
 import type { Frame } from "../session.js";
@@ -9,6 +10,7 @@ import type { Fact } from "./facts.js";
 import type { FaultReporter } from "./faults.js";
 import { isRecount, Pacer } from "./pacer.js";
 import type { RequestReporter } from "./request.js";
+import { Rerun } from "./rerun.js";
 
 /** The number of sentences that can be read again. */
 const TOLD_MAX = 100;
@@ -26,6 +28,8 @@ export interface Told {
   readonly events: number;
   readonly atUs: number;
   readonly leader: number | undefined;
+  /** The messages that were stressed. */
+  readonly carrierIds?: readonly number[];
 }
 
 type Needs = Uses<"store" | "live" | "status" | "pace">;
@@ -34,21 +38,57 @@ export class LiveTour implements Flow {
   captions: CaptionReporter | undefined;
   faults: FaultReporter | undefined;
   request: RequestReporter | undefined;
-  readonly pacer: Pacer;
-  readonly ended: () => void;
+  /** True if the tour shows only the hops of a request, with short and fixed rests. */
+  readonly isBrisk: boolean;
+  readonly ended: (isMoved: boolean) => void;
   readonly #uses: Needs;
+  readonly #pacer: Pacer;
+  /** The number of events before the tour began. */
+  readonly #firstEvents: number;
+  /** The latest moment that the reporters have seen. They wait there during a rerun. */
+  #reached: When | undefined;
+  #rerun: Rerun | undefined;
   #shown: Fact | undefined;
 
-  constructor(uses: Needs, ended: () => void) {
+  constructor(uses: Needs, isBrisk: boolean, ended: (isMoved: boolean) => void) {
+    const before = uses.live.frame?.view;
     this.#uses = uses;
+    this.isBrisk = isBrisk;
     this.ended = ended;
-    this.pacer = new Pacer(uses.live.frame?.view);
+    this.#pacer = new Pacer(before, isBrisk);
+    this.#firstEvents = before?.events ?? 0;
+  }
+
+  get pacer(): Pacer {
+    return this.#rerun?.pacer ?? this.#pacer;
+  }
+
+  get isRerun(): boolean {
+    return this.#rerun !== undefined;
+  }
+
+  get delaysHalt(): boolean {
+    return this.captions !== undefined && !this.pacer.isRead;
+  }
+
+  /** Prepares to go on from an earlier event of the same branch. Returns false if the tour has not reached that event. */
+  rewindTo(events: number): boolean {
+    if (!this.#reached || events > this.#reached.events) {
+      return false;
+    }
+    const { told = [] } = this.#uses.store.state;
+    const end = this.#reached;
+    const own = told.filter((it) => it.events > this.#firstEvents && it.events <= end.events);
+    this.#rerun = new Rerun(own, events, end);
+    this.#shown = undefined;
+    this.#pacer.dismiss();
+    return true;
   }
 
   after(us: number, elapsedMs: number, speed: number): number | undefined {
     const { store, status } = this.#uses;
     const { statusLine } = store.state;
-    if (statusLine && statusLine.kind !== "moment" && !this.pacer.isRead) {
+    if (statusLine && statusLine.kind !== "moment" && !this.pacer.isRead && !this.isBrisk) {
       // A message covers the tour's sentence on a small screen, so it is read first.
       if (store.platform.nowMs() - status.sinceMs < readingMs(statusLine.text)) {
         return undefined;
@@ -62,7 +102,7 @@ export class LiveTour implements Flow {
     const { store, live } = this.#uses;
     const dropped = this.pacer.interrupt().filter(({ kind }) => kind !== "caption");
     // These facts were true in the last frame, so they can still be read under “Narration”.
-    if (live.frame && dropped.length > 0) {
+    if (live.frame && dropped.length > 0 && !this.#rerun) {
       const { events, now_us: atUs, leader } = live.frame.view;
       const missed = dropped.map((fact) => ({ fact, events, atUs, leader }));
       store.set({ told: [...(store.state.told ?? []), ...missed].slice(-TOLD_MAX) });
@@ -71,11 +111,23 @@ export class LiveTour implements Flow {
 
   observe({ view }: Frame, notices: readonly Notice[]): void {
     const { live, pace } = this.#uses;
+    const rerun = this.#rerun;
+    if (rerun) {
+      live.run?.enter((world) => rerun.pacer.observe(world, view, notices, [rerun]));
+      if (!rerun.isOver || !rerun.pacer.isRead) {
+        this.#show(rerun.pacer.isIdle ? undefined : rerun.pacer.fact, view);
+        return;
+      }
+      this.#rerun = undefined;
+    }
     const { pacer } = this;
+    const news = notices.filter(({ event }) => !rerun || event > (this.#reached?.events ?? 0));
+    this.#reached = { events: view.events, at_us: view.now_us };
     const reporters = [this.captions, this.faults, this.request].flatMap((it) => it ?? []);
-    live.run?.enter((world) => pacer.observe(world, view, notices, reporters));
+    live.run?.enter((world) => pacer.observe(world, view, news, reporters));
     // Where faults are not reported, a request is not followed through them either.
-    if (this.request?.isOver || (this.request?.isWaiting && !this.faults)) {
+    const isTroubled = this.request?.isWaiting || pacer.fact?.kind === "still_travels";
+    if (this.request?.isOver || (isTroubled && this.isBrisk)) {
       this.request = undefined;
     }
     if (!this.request && pacer.isRead && pacer.fact && "operation" in pacer.fact) {
@@ -85,7 +137,7 @@ export class LiveTour implements Flow {
     const isOver = !this.request && pacer.isRead && reporters.every((it) => it.isOver);
     const seemsOver = !this.request && pacer.isRead && FINAL.includes(pacer.fact?.kind);
     this.#show(isOver || seemsOver || pacer.isIdle ? undefined : pacer.fact, view);
-    if (isOver || view.violation) {
+    if (isOver || (view.violation && !this.delaysHalt)) {
       pace.remove(this);
     }
   }
@@ -107,12 +159,15 @@ export class LiveTour implements Flow {
       // Each vote names another voter, so only the other counts replace their line.
       const replaces =
         told.at(-1)?.fact === fact || (isRecount(before, fact) && fact.kind !== "vote");
+      const carrierIds = this.pacer.carriers.map(({ id }) => id);
       const kept = replaces ? told.slice(0, -1) : told;
       store.set({
         tour: { fact, isReplay: false, isSeeking: false },
         caption: undefined,
         conclusion: undefined,
-        told: [...kept, { fact, events, atUs, leader }].slice(-TOLD_MAX),
+        told: this.#rerun
+          ? told
+          : [...kept, { fact, events, atUs, leader, carrierIds }].slice(-TOLD_MAX),
       });
     }
   }

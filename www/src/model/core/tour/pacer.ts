@@ -4,18 +4,30 @@
  */
 import type { Notice, Simulation, View } from "../../../../pkg/raftarium.js";
 import { readingMs } from "../../../base/text/reading.js";
-import { FIRST_SPEED, FLIGHT_MS, USUAL_LATENCY_US } from "../speed.js";
+import { FLIGHT_MS, hasteAt, USUAL_LATENCY_US } from "../speed.js";
 import { type Carrier, type Change, type Fact, flightIn, type Reporter } from "./facts.js";
 import { factText } from "./sentences.js";
 
 /** The wall time for which the picture rests when a count changes. */
-const COUNT_MS = 400;
+const COUNT_MS = 500;
 /** A further vote also changes the voter's name. */
 const VOTE_MS = 1200;
 /** After a sentence has been read, its messages stay slow for at most this long, */
 const SLOW_MS_MAX = 3000;
 /** and the sentence stays for at most this long. */
 const LINGER_MS = 6000;
+
+/** A brisk tour shows these facts for a fixed time, and rests for `BRISK_HOP_MS` at any other. */
+const BRISK_MS: Partial<Record<Fact["kind"], number>> = {
+  replies: 0,
+  confirmations: 0,
+  commit: 1500,
+  may_read: 1500,
+  lacks_copies: 4000,
+  lacks_confirmations: 4000,
+  unanswered: 0,
+};
+const BRISK_HOP_MS = 350;
 
 /** These sentences describe messages, which move while the sentence is read. For the others, the picture rests. */
 const MOVING: readonly Fact["kind"][] = [
@@ -54,9 +66,11 @@ export class Pacer {
   #view: View | undefined;
   /** True if the reporters have not seen the latest action yet. */
   #isBehind = true;
+  readonly #isBrisk: boolean;
 
-  /** `before` is the cluster before the action with which the tour begins. */
-  constructor(before?: View) {
+  /** `before` is the cluster before the action with which the tour begins. A brisk pacer does not wait for the reader. */
+  constructor(before?: View, isBrisk = false) {
+    this.#isBrisk = isBrisk;
     this.#view = before;
   }
 
@@ -95,7 +109,13 @@ export class Pacer {
 
   /** Drops the sentences that wait, and the one that is shown. */
   clear(): void {
-    this.interrupt();
+    this.#queue.length = 0;
+    this.dismiss();
+  }
+
+  /** Drops only the sentence that is shown. */
+  dismiss(): void {
+    this.#isBehind = true;
     this.fact = undefined;
     this.#unreadMs = -Infinity;
   }
@@ -109,8 +129,7 @@ export class Pacer {
 
   /** Returns the virtual time to show `elapsedMs` after `us`. Time never runs faster than `speed`. */
   after(us: number, elapsedMs: number, speed: number): number {
-    // A faster speed shortens the rests, and a slower one leaves them as they are.
-    const spentMs = elapsedMs * Math.max(1, speed / FIRST_SPEED);
+    const spentMs = elapsedMs * hasteAt(speed);
     const unreadMs = this.#unreadMs;
     this.#unreadMs -= spentMs;
     if (this.#queue.length > 0 || this.#isBehind) {
@@ -126,7 +145,7 @@ export class Pacer {
     } else if (unreadMs > -SLOW_MS_MAX && this.#isWriting) {
       limitsUs.push(us + (USUAL_LATENCY_US * spentMs) / FLIGHT_MS);
     }
-    if (unreadMs > spentMs) {
+    if (unreadMs > spentMs && this.#limitUs < Infinity) {
       limitsUs.push(us + (Math.max(0, this.#limitUs - 1 - us) * spentMs) / unreadMs);
     }
     return Math.min(...limitsUs);
@@ -146,7 +165,9 @@ export class Pacer {
     const next = this.#unreadMs <= 0 ? this.#queue.shift() : undefined;
     if (next) {
       this.fact = next;
-      this.#unreadMs = readingMs(factText(next));
+      this.#unreadMs = this.#isBrisk
+        ? (BRISK_MS[next.kind] ?? BRISK_HOP_MS)
+        : readingMs(factText(next));
     }
     const active = reporters.filter(({ isOver }) => !isOver);
     this.#carriers = active.flatMap(({ carriers }) => carriers);
@@ -158,8 +179,12 @@ export class Pacer {
 
   #limitOf({ view, flight }: Change): number {
     const { fact } = this;
+    if (this.#isBrisk) {
+      // Time goes on while a request waits.
+      return fact?.kind === "lacks_copies" || fact?.kind === "lacks_confirmations" ? Infinity : 0;
+    }
     let awaited = this.#carriers;
-    if (fact?.kind === "caption") {
+    if (fact?.kind === "caption" && fact.pastUs === undefined) {
       // A caption may describe any message.
       awaited = flight.filter(({ held }) => !held);
     } else if (!fact || !MOVING.includes(fact.kind) || (awaited.length === 0 && !this.#isWriting)) {

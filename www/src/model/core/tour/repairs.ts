@@ -3,10 +3,17 @@ import type { EntryView, Notice, ReplicaView, View } from "../../../../pkg/rafta
 import { IS_REPLY } from "../../../base/text/messages.js";
 import { standingIn } from "../../../base/wasm/membership.js";
 import { hasBug } from "../../../base/wasm/rules.js";
-import { type Carrier, type Change, type FaultFact, leadersIn, Mentions } from "./facts.js";
+import {
+  type Carrier,
+  type Change,
+  examplesIn,
+  type FaultFact,
+  leadersIn,
+  Mentions,
+} from "./facts.js";
 
-/** A large cluster has too many repairs to report more than this many of each kind. */
-const REPAIRS_MAX = 4;
+/** Leaders that keep deposing each other may replace the entries of one replica again and again. */
+const REPLACEMENTS_MAX = 2;
 
 export class Repairs {
   carriers: readonly Carrier[] = [];
@@ -83,10 +90,18 @@ export class Repairs {
   }
 
   #logChange({ what }: Notice, { before, view }: Change): FaultFact[] {
-    if ("snapshot_installed" in what && this.#mentions.admits(["snapshot"], REPAIRS_MAX)) {
+    if (
+      "snapshot_installed" in what &&
+      this.#mentions.admits(["snapshot", what.snapshot_installed.replica]) &&
+      this.#mentions.admits(["snapshot"], examplesIn(view))
+    ) {
       return [{ kind: "snapshot", ...what.snapshot_installed }];
     }
-    if ("log_truncated" in what && this.#mentions.admits(["replaced"], REPAIRS_MAX)) {
+    if (
+      "log_truncated" in what &&
+      this.#mentions.admits(["replaced", what.log_truncated.replica], REPLACEMENTS_MAX) &&
+      this.#mentions.admits(["replaced"], examplesIn(view))
+    ) {
       const { replica, last_index: kept } = what.log_truncated;
       const last = before.replicas[replica - 1]?.log.last_index ?? 0;
       // With a bug or a faulty disk, a replica may delete entries that are committed.

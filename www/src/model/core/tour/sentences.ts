@@ -1,7 +1,13 @@
 /** Makes the sentence for each fact of a tour. */
 import words from "../../../../../src/text/en/tour.json" with { type: "json" };
 import { actionText } from "../../../base/text/actions.js";
-import { keepPairs, operationText, replicaName, replicaNames } from "../../../base/text/names.js";
+import {
+  keepPairs,
+  operationText,
+  replicaName,
+  replicaNames,
+  seconds,
+} from "../../../base/text/names.js";
 import { partsOf } from "../../../base/text/reading.js";
 import { joined, say, translated } from "../../../base/text/say.js";
 import { match, tagOf } from "../../../base/wasm/match.js";
@@ -19,9 +25,15 @@ export function factText(fact: Fact): string {
   const replica = "replica" in fact ? replicaName(fact.replica) : "";
   const leader = "leader" in fact && fact.leader !== undefined ? replicaName(fact.leader) : "";
   switch (fact.kind) {
-    case "caption":
+    case "caption": {
       // Another language may have fewer parts.
-      return keepPairs(captionParts(fact.text)[fact.part ?? -1] ?? translated(fact.text));
+      const caption = keepPairs(captionParts(fact.text)[fact.part ?? -1] ?? translated(fact.text));
+      return fact.pastUs === undefined
+        ? caption
+        : say(words.earlier, { time: seconds(fact.pastUs), caption });
+    }
+    case "unchanged":
+      return outlookText(fact.outlook);
     case "fault":
       return joined("sentences", [actionText(fact.action), outlookText(fact.outlook)]);
     case "mismatch":
@@ -96,7 +108,7 @@ function electionText(fact: ElectionFact): string {
     case "asks_again":
       return say(words.asks_again, { candidate, term });
     case "powerless":
-      return say(words.lacks_majority, { leader: candidate });
+      return say(words.powerless, { leader: candidate });
     case "pre_vote":
     case "hopeless":
       return say(words[fact.kind], { candidate });

@@ -9,9 +9,9 @@ import { PERSON } from "../../../base/wasm/person.js";
 import type { By } from "../activity.js";
 import type { Uses } from "../modules.js";
 import type { Flow } from "../pace.js";
-import { isSlowMotion } from "../speed.js";
+import { FIRST_SPEED, isSlowMotion } from "../speed.js";
 import { RAFTSCOPE, type State } from "../state.js";
-import { firstCurrentStep, mayNarrateRecording, narrationSeed } from "../time/narration.js";
+import { mayNarrateRecording, narrationSeed } from "../time/narration.js";
 import type { RunningWorld } from "../world/running-world.js";
 import { CaptionReporter } from "./captions.js";
 import type { Fact } from "./facts.js";
@@ -48,6 +48,8 @@ export class Tour {
   line: TourLine | undefined;
   readonly #uses: Needs;
   #live: LiveTour | undefined;
+  /** The tour that a move in time has interrupted. It goes on if the move has led back on the same branch. */
+  #left: LiveTour | undefined;
   #replay: { replay: Replay; flow: Flow } | undefined;
   /** False once the run's captions were skipped, or an action may have made them untrue. */
   #wantsCaptions = true;
@@ -105,7 +107,7 @@ export class Tour {
 
   /** Takes note of an action that has been applied. */
   acted(action: Action, by: By): void {
-    const { store, live } = this.#uses;
+    const { live } = this.#uses;
     if (by !== "person") {
       this.#forgetFuture();
       this.end();
@@ -119,7 +121,7 @@ export class Tour {
     if (this.#live?.captions) {
       this.#stop();
     }
-    if (live.run && hasConsequences(action) && this.#isWanted && store.state.source !== RAFTSCOPE) {
+    if (live.run && hasConsequences(action) && this.#isWanted && !this.#isBrisk) {
       const tour = this.#interrupt(live.run);
       tour.request ??= reporterOf(live.run, PERSON);
     }
@@ -150,12 +152,18 @@ export class Tour {
     }
   }
 
+  /** True if the timing is fixed, so that only requests are shown, and no sentence waits for its reader. */
+  get #isBrisk(): boolean {
+    const { store, pace } = this.#uses;
+    return store.state.source === RAFTSCOPE || pace.speedFrom === "link";
+  }
+
   get #isWanted(): boolean {
     const { platform, state } = this.#uses.store;
     return Boolean(
       this.line &&
-        isSlowMotion(state.speed) &&
-        !this.#uses.pace.isSpeedGiven &&
+        (this.#isBrisk ? state.speed === FIRST_SPEED : isSlowMotion(state.speed)) &&
+        this.#uses.pace.speedFrom !== "host" &&
         !state.failure &&
         platform.wantsTours?.() &&
         !platform.prefersStillness(),
@@ -170,6 +178,9 @@ export class Tour {
   /** An action after going back in time abandons the future, and so its sentences. */
   #forgetFuture(): void {
     const { store, live } = this.#uses;
+    if (this.#left || this.#live?.isRerun) {
+      this.#stop();
+    }
     const events = live.frame?.view.events ?? 0;
     store.set({ told: store.state.told?.filter((it) => it.events <= events) });
   }
@@ -178,24 +189,29 @@ export class Tour {
   #interrupt(run: RunningWorld): LiveTour {
     const tour = this.#live ?? this.#begin();
     const { fact, isRead } = tour.pacer;
-    if (tour.captions) {
-      this.#unreadStep = fact?.kind === "caption" && !isRead ? fact.step : run.call("story").length;
-    }
+    this.#unreadStep ??= fact?.kind === "caption" && !isRead ? fact.step : run.call("story").length;
     tour.pacer.clear();
     tour.captions = undefined;
-    if (this.#uses.store.state.source !== RAFTSCOPE) {
+    if (!tour.isBrisk) {
       tour.faults ??= new FaultReporter(run.scenario.timing.tick_us);
     }
     return tour;
   }
 
   #begin(): LiveTour {
-    this.#live = new LiveTour(this.#uses, () => this.#forget());
+    this.#live = new LiveTour(this.#uses, this.#isBrisk, (isMoved) => {
+      this.#left = isMoved && this.#live?.faults ? this.#live : undefined;
+      if (isMoved) {
+        this.#unreadStep = undefined;
+      }
+      this.#forget();
+    });
     this.#uses.pace.add(this.#live);
     return this.#live;
   }
 
   #stop(): void {
+    this.#left = undefined;
     const flow = this.#replay?.flow ?? this.#live;
     if (flow) {
       this.#uses.pace.remove(flow);
@@ -211,7 +227,10 @@ export class Tour {
 
   #drawn(): void {
     const { state } = this.#uses.store;
-    if (this.#live && !this.#isWanted) {
+    if (!state.seeking) {
+      this.#resume();
+    }
+    if (this.#live && (!this.#isWanted || this.#areCaptionsDue(this.#live))) {
       this.#stop();
     }
     const isWatched = this.hasReader && this.line?.hasCaptions && state.playing && !state.seeking;
@@ -221,13 +240,30 @@ export class Tour {
     }
   }
 
+  #resume(): void {
+    const { live, pace } = this.#uses;
+    if (live.frame && this.#left?.rewindTo(live.frame.view.events)) {
+      this.#live = this.#left;
+      pace.add(this.#live);
+    }
+    this.#left = undefined;
+  }
+
+  /** True if a request is over, and the captions that it has covered should not wait until the cluster settles. */
+  #areCaptionsDue({ request, pacer }: LiveTour): boolean {
+    const unread = this.#unreadStep;
+    const isFree = this.#wantsCaptions && this.line?.hasCaptions && !request && pacer.isRead;
+    return Boolean(
+      isFree && unread !== undefined && unread < (this.#uses.live.run?.call("story").length ?? 0),
+    );
+  }
+
   #beginCaptions(): void {
     const { state } = this.#uses.store;
     const { run } = this.#uses.live;
     const unread = this.#unreadStep ?? Infinity;
     this.#unreadStep = undefined;
-    const isFree = run !== this.#uses.pace.linkedRun && this.#wantsCaptions;
-    if (!run || !isFree || !this.#isWanted || state.source === RAFTSCOPE) {
+    if (!run || !this.#wantsCaptions || !this.#isWanted || this.#isBrisk) {
       return;
     }
     const steps = run.scenario.story;
@@ -235,9 +271,7 @@ export class Tour {
       narrationSeed(run) === undefined &&
       (mayNarrateRecording(state) || !isChanged(run.interventionsUntil(Infinity)));
     // In the middle of a run, the current captions have been on screen already, unless a request covered them.
-    const reached = run.call("story");
-    const resumed = Math.min(reached.length, Math.max(unread, firstCurrentStep(reached)));
-    const next = run.now.at_us === 0 ? 0 : resumed;
+    const next = run.now.at_us === 0 ? 0 : Math.min(run.call("story").length, unread);
     if (isTrue && typeof steps !== "string" && next < steps.length) {
       this.#begin().captions = new CaptionReporter(steps, next, () => Boolean(this.line?.isNarrow));
     }
@@ -285,6 +319,10 @@ export class Tour {
     const isElsewhere =
       branch !== before.branches?.shown &&
       before.branches?.branches.some(({ id }) => id === branch);
+    if (changes("run") || isElsewhere) {
+      this.#left = undefined;
+      this.#unreadStep = undefined;
+    }
     if (after.told && (changes("run") || isElsewhere)) {
       store.set({ told: undefined, conclusion: undefined });
     }

@@ -1,5 +1,5 @@
 /** Finds the outcome of a client's request among the notices. */
-import type { Notice, Operation } from "../../../../pkg/raftarium.js";
+import type { Notice } from "../../../../pkg/raftarium.js";
 import { RESERVED } from "../../../base/text/events/direct-puts.js";
 import { PERSON } from "../../../base/wasm/person.js";
 
@@ -19,10 +19,10 @@ export function ownEndingIn(notices: readonly Notice[]): Notice | undefined {
 
 export function directPutIn({
   what,
-}: Notice): Extract<Operation, { put: unknown }>["put"] | undefined {
+}: Notice): { client: number; key: string; value: string } | undefined {
   if (!("done" in what && "request" in what.done.action)) {
     return undefined;
   }
   const { client = PERSON, operation } = what.done.action.request;
-  return client > RESERVED && "put" in operation ? operation.put : undefined;
+  return client > RESERVED && "put" in operation ? { client, ...operation.put } : undefined;
 }
