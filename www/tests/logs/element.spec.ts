@@ -123,7 +123,7 @@ test("a quiz shows its answers last, and they print and save", async ({ sharedPa
     await button(table, name).click();
   }
   await expect(table.locator(".finding strong")).toHaveText(["Correct.", "Correct.", "Not quite."]);
-  await expect(button(table, "Lose entry 1")).toBeVisible();
+  await expect(button(table, "Lose entry 1 of a")).toBeVisible();
   for (const [name, hasAnswers] of [
     ["Save as SVG", true],
     ["Save as SVG without answers", false],

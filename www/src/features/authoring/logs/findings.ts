@@ -112,7 +112,7 @@ function aboutEntry(given: Given, cell: FigureCell): Pick<Finding, "reason" | "d
   const [{ index }, name] = [cell, given.name(cell.row)];
   const loss = runnable(given, [
     {
-      label: say(words.run_loss, { index }),
+      label: say(words.run_loss, { index, name }),
       get title() {
         return say(words.title_loss, { index, name });
       },
