@@ -41,6 +41,7 @@ pub(super) fn ask_reader(director: &mut Director, question: &Question) -> Outcom
 /// Checks a question's claim, and returns the question with its answer.
 fn answer(director: &mut Director, question: &Question) -> StoryQuestion {
     doubts::doubt_claim(director, &question.claim);
+    doubts::doubt_inherited_commit(director, &question.claim);
     let findings = claims::check(director, &question.claim);
     // A claim must hold for each named replica. So if only B leads, `B C lead` and `B C do not lead` are both false,
     // which would confuse the reader. The second is therefore asked about at least one of them, unless the author has

@@ -264,11 +264,11 @@ fn an_error_names_its_line_and_its_cause() {
         ("A wins; put x=1 at A; A has 2", "have the terms 1."),
         (
             "A wins; put x=1 at A; entry 1 is committed",
-            "No entry is committed",
+            "A knows of only 1 of the 2 copies",
         ),
         (
             "A wins; put x=1 at A; A -> B; B stores x=1",
-            "B stores no x",
+            "B does not know that entry 1 is committed",
         ),
         (
             "A wins; get x at A; the read returns nothing",

@@ -145,13 +145,11 @@ fn an_answer_about_a_commit_is_about_the_entry_in_question() {
     let older = "A wins; put x=1 at A; A reboots; A wins; A -> B";
     assert_answer(
         "A wins; put x=1 at A; B wins with C; put x=2 at B; B -> C; ? A stores x=1",
-        "No. A stores no x, and its commit index is 0. x=1 is entry 1 of A. A different entry 1, from term 2, is committed.",
+        "No. x=1 is entry 1 of A. A different entry 1, from term 2, is committed.",
     );
     assert_answer(
         &format!("{older}; ? entry 1 is committed at A"),
-        "No. The commit index of A is 0. A and B have entry 1. A does not commit entry 1 by counting its copies, \
-        because it is from the older term 1. An entry counts as committed once a leader knows that a majority has \
-        stored both it and an entry of that leader's term.",
+        "No. A does not commit entry 1 by counting its copies, because it is from the older term 1.",
     );
     assert_answer(
         &format!("{older}; A appends; A -> B; ? entry 1 is committed"),
@@ -161,6 +159,43 @@ fn an_answer_about_a_commit_is_about_the_entry_in_question() {
         &format!("bug: commits-older-term; {older}; ? entry 1 is committed"),
         "Yes. A committed entry 1 as the leader of term 2. The bug let A count",
     );
+}
+
+#[test]
+fn an_older_term_is_the_only_reason_even_if_copies_are_missing_too() {
+    let story = played(
+        "S1: 1 2 4, leader; S2: 1 2; S3: 1; S4: 1; S5: 1 3; S1 sends entry 2 to S3; ? entry 2 is committed",
+    );
+    assert_eq!(
+        story.steps[0].questions[0].explanation().english(),
+        "No. S1 does not commit entry 2 by counting its copies, because it is from the older term 2. \
+        S1 needs a majority for entry 3, which is from its own term."
+    );
+}
+
+#[test]
+fn an_answer_that_a_table_leaves_open_says_so_to_the_reader_and_the_author() {
+    for (lines, answer, is_open) in [
+        ("? entry 2 is committed at A", false, true),
+        ("? entry 2 is committed at B", true, true),
+        ("? entry 2 is committed", true, true),
+        ("B reboots; ? entry 2 is committed at B", false, false),
+        (
+            "B wins; B appends; B -> all; ? entry 2 is committed at A",
+            true,
+            false,
+        ),
+    ] {
+        let story = played(&format!("A: 1 1; B: 1 1; C: 1 1; {lines}"));
+        let question = &story.steps[0].questions[0];
+        assert_eq!(question.answer, answer, "{lines}");
+        assert_eq!(
+            question.reason.english().contains("run that was chosen"),
+            is_open,
+            "{lines}"
+        );
+        assert_eq!(story.doubts.len(), usize::from(is_open), "{lines}");
+    }
 }
 
 #[test]
@@ -274,11 +309,11 @@ fn a_reaction_names_the_fact_that_decided_it() {
 fn an_answer_names_the_missing_copies_the_refusal_or_the_lost_disk() {
     assert_answer(
         "A wins; put x=1 at A; A -> B; A crashes; B restarts with an empty disk; C wins; put y=2 at C; ? y=2 is committed",
-        "No. No leader has committed y=2. y=2 is entry 1 of C. C has the entry 1 from term 2. C knows of only 1",
+        "No. y=2 is entry 1 of C. C knows of only 1",
     );
     assert_answer(
         "A wins; A hands over to B, lost; put x=1 at A; ? x=1 is committed",
-        "No. No leader has committed x=1. No log has x=1. This happened to the request: A refuses",
+        "No. No log has x=1. This happened to the request: A refuses",
     );
     assert_answer(
         "A wins; B loses its disk; ? B has voted for A",

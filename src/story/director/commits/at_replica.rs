@@ -1,13 +1,12 @@
 //! Checks a story's claims about one replica's commit index and its key-value store.
 //!
-//! Each answer states a fact, and a “no” goes on to its cause. If the leader has committed x=1 but has not told B yet,
-//! the answer to `B stores x=1` has three parts:
+//! A “no” begins with its cause. If the leader has committed x=1 but has not told B yet, the answer to `B stores x=1`
+//! has two parts:
 //!
-//! 1. [`check_store`]: “B stores no x, and its commit index is 0.”
-//! 2. [`why_not_stored`]: “x=1 is entry 1 of B.”
-//! 3. [`why_unapplied`]: “B does not know that entry 1 is committed.”
+//! 1. [`why_not_stored`]: “x=1 is entry 1 of B.”
+//! 2. [`why_unapplied`]: “B does not know that entry 1 is committed.”
 
-use raftarium_sentence::{Text, sentence};
+use raftarium_sentence::{Join, Text, sentence};
 
 use super::logs;
 use super::uncommitted::{why_leader_waits, why_uncommitted};
@@ -25,10 +24,13 @@ pub(crate) fn check_entry_at(director: &Director, id: ReplicaId, index: u64) -> 
         return Finding::no(sentence!(crash_forgets_commits, name));
     }
     let fact = sentence!(commit_index, name, index = cluster.commit_index(id));
-    if index <= cluster.commit_index(id) {
+    let holds = index <= cluster.commit_index(id);
+    if director.ledger.history_decides(cluster, id, index) {
+        Finding::new(holds, fact.then(sentence!(commit_index_is_set_up)))
+    } else if holds {
         Finding::yes(fact)
     } else {
-        Finding::no(fact.then(why_unapplied(director, id, index)))
+        Finding::no(why_unapplied(director, id, index))
     }
 }
 
@@ -44,7 +46,7 @@ pub(crate) fn check_store(director: &Director, id: ReplicaId, key: &str, claimed
     let stored = pairs.iter().find(|pair| pair.key == key);
     let fact = match stored {
         Some(pair) => sentence!(stores, name, key, value = pair.value, index = applied),
-        None => sentence!(stores_nothing, name, key, index = applied),
+        None => Text::default(),
     };
     if stored.is_some_and(|pair| pair.value == claimed) {
         return Finding::yes(fact);
@@ -54,7 +56,10 @@ pub(crate) fn check_store(director: &Director, id: ReplicaId, key: &str, claimed
         key: key.into(),
         value: claimed.into(),
     };
-    Finding::no(fact.then(why_not_stored(director, id, &put)))
+    Finding::no(Text::list(
+        Join::Sentences,
+        [why_not_stored(director, id, &put), fact],
+    ))
 }
 
 /// Explains why a replica's store does not have the value of this put.

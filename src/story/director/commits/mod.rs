@@ -8,7 +8,6 @@
 //! | `B stores x=1` | the present store of B | [`check_store`] |
 //!
 //! Replicas forget commits when they crash, so the first two use `director.ledger`, which records every commit.
-//! Sentences are joined with `then`: “No entry is committed. No log has an entry 2.”
 
 mod at_replica;
 mod committed;
@@ -34,20 +33,19 @@ pub(super) fn check_entry(director: &Director, index: u64) -> Finding {
         let reasons = commits.iter().map(|commit| how_committed(director, commit));
         return Finding::yes(Text::list(Join::Sentences, reasons));
     }
-    let last = director.ledger.last_index();
-    let fact = match last {
-        Some(index) => sentence!(committed_through, index),
-        None => sentence!(nothing_committed),
-    };
     // A commit covers all earlier indexes, even those for which the ledger has no entry.
-    if index <= last.unwrap_or(0) {
-        return Finding::yes(fact);
+    match director.ledger.last_index() {
+        Some(last) if index <= last => {
+            return Finding::yes(sentence!(committed_through, index = last));
+        }
+        None if index == 0 => return Finding::yes(sentence!(nothing_committed)),
+        _ => {}
     }
     let reason = match logs::holder_of_index(director, index) {
         Some(holder) => why_uncommitted(director, holder, index),
         None => sentence!(in_no_log, index),
     };
-    Finding::no(fact.then(reason))
+    Finding::no(reason)
 }
 
 /// Checks that some leader has committed this put, even if a bug or a lost disk has erased the entry since.
@@ -63,8 +61,7 @@ pub(super) fn check_put(director: &Director, put: &Operation) -> Finding {
     if director.requests.was_answered(put) || applied.any(|entry| has_operation(&entry, put)) {
         return Finding::yes(sentence!(put_applied, command));
     }
-    let fact = sentence!(put_not_committed, command);
-    Finding::no(fact.then(why_put_is_uncommitted(director, put)))
+    Finding::no(why_put_is_uncommitted(director, put))
 }
 
 fn why_put_is_uncommitted(director: &Director, put: &Operation) -> Text {

@@ -4,10 +4,12 @@
 //! |---|---|
 //! | another entry has taken its index | “A different entry 2, from term 3, is committed.” |
 //! | no holder leads | “No leader has committed it, and no replica that has it leads now.” |
-//! | too few followers have confirmed it | “A knows of only 2 of the 3 copies that it needs.” |
 //! | it is from an older term (paper §5.4.2) | “A does not commit entry 2 by counting its copies, …” |
+//! | too few followers have confirmed it | “A knows of only 2 of the 3 copies that it needs.” |
+//!
+//! The first case that applies is the only reason given.
 
-use raftarium_sentence::{Join, Text, sentence};
+use raftarium_sentence::{Text, sentence};
 
 use super::logs;
 use crate::flaw::Flaw;
@@ -30,11 +32,19 @@ pub(super) fn why_uncommitted(director: &Director, holder: ReplicaId, index: u64
             return sentence!(other_entry_committed, index, term = other_commit.entry.term);
         }
     }
-    let reason = match leader {
-        Some(leader) => why_leader_waits(director, leader, index),
-        None => sentence!(no_leader_holds).then(definition_of_committed()),
+    let copies = who_holds(director, &holders, index, entry);
+    let Some(leader) = leader else {
+        return copies.then(sentence!(no_leader_holds));
     };
-    who_holds(director, &holders, index, entry).then(reason)
+    let reason = why_leader_waits(director, leader, index);
+    // The picture shows the copies. They need words only if the leader's count decides, and differs from the picture.
+    if forbidding_term(director, leader, index).is_none()
+        && cluster.copies(leader, index).count != holders.len()
+    {
+        copies.then(reason)
+    } else {
+        reason
+    }
 }
 
 fn latest_leader_among(cluster: &Cluster, ids: &[ReplicaId]) -> Option<ReplicaId> {
@@ -67,42 +77,34 @@ fn who_holds(
 pub(super) fn why_leader_waits(director: &Director, leader: ReplicaId, index: u64) -> Text {
     let cluster = &director.cluster;
     let name = cluster.name(leader);
+    let own_index = logs::first_of_own_term(director, leader, index);
     // Only a bug stops a leader once an entry of its own term has enough copies.
-    if let Some(own_index) = logs::first_of_own_term(director, leader, index)
-        && cluster.copies(leader, own_index).is_enough()
+    if let Some(index) = own_index
+        && cluster.copies(leader, index).is_enough()
     {
-        return sentence!(harm_not_committed, name, index = own_index);
+        return sentence!(harm_not_committed, name, index);
     }
-
-    let mut reasons = Vec::new();
-    reasons.extend(too_few_copies(cluster, leader, index));
-    let obeys_rule_on_terms = !cluster.flaws(leader).has(Flaw::CommitsOlderTerm);
-    if obeys_rule_on_terms {
-        reasons.extend(from_older_term(director, leader, index));
-        reasons.push(definition_of_committed());
+    // A count of this entry's copies would suggest that one more commits it, which is the mistake of Figure 8.
+    if let Some(term) = forbidding_term(director, leader, index) {
+        let reason = sentence!(older_term, name, index, term);
+        return match own_index {
+            Some(index) => reason.then(sentence!(awaits_own_entry, name, index)),
+            None => reason,
+        };
     }
-    Text::list(Join::Sentences, reasons)
-}
-
-fn too_few_copies(cluster: &Cluster, leader: ReplicaId, index: u64) -> Option<Text> {
     let copies = cluster.copies(leader, index);
     if copies.is_enough() {
-        return None;
+        return sentence!(commit_index, name, index = cluster.commit_index(leader));
     }
-    let name = cluster.name(leader);
     let count = copies.count;
     let majority = copies.majority;
-    Some(copies.explained(sentence!(knows_copies, name, count, majority)))
+    copies.explained(sentence!(knows_copies, name, count, majority))
 }
 
-fn from_older_term(director: &Director, leader: ReplicaId, index: u64) -> Option<Text> {
-    let name = director.cluster.name(leader);
+/// Returns the term of a leader's entry, if the leader may not commit an entry of that term by counting its copies.
+fn forbidding_term(director: &Director, leader: ReplicaId, index: u64) -> Option<u64> {
+    let cluster = &director.cluster;
     let term = logs::term_at(director, leader, index)?;
-    let is_older = term < director.cluster.term(leader);
-    is_older.then(|| sentence!(older_term, name, index, term))
-}
-
-/// Returns “An entry counts as committed once a leader knows that a majority …”.
-fn definition_of_committed() -> Text {
-    sentence!(committed_means)
+    let obeys_rule = !cluster.flaws(leader).has(Flaw::CommitsOlderTerm);
+    (obeys_rule && term < cluster.term(leader)).then_some(term)
 }

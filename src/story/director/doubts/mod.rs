@@ -23,6 +23,31 @@ pub(super) fn doubt_claim(director: &mut Director, claim: &Claim) {
     }
 }
 
+/// Warns of a question about a commit that no line has decided. A reader could only guess the answer.
+pub(super) fn doubt_inherited_commit(director: &mut Director, claim: &Claim) {
+    let Claim::EntryCommitted { index, at, .. } = claim else {
+        return;
+    };
+    let Director {
+        cluster, ledger, ..
+    } = &*director;
+    let is_inherited = match at {
+        Some(named) => cluster
+            .named_or_running(Named::of(named))
+            .into_iter()
+            .any(|id| ledger.history_decides(cluster, id, *index)),
+        None => ledger
+            .at(*index)
+            .iter()
+            .any(|commit| commit.is_from_history),
+    };
+    if is_inherited {
+        director
+            .transcript
+            .warn_author(&sentence!(doubt_inherited_commit));
+    }
+}
+
 fn warning_about(director: &Director, claim: &Claim) -> Option<Text> {
     match claim {
         Claim::PutCommitted { operation, .. } if !director.requests.was_requested(operation) => {

@@ -123,7 +123,7 @@ fn play_history(director: &mut Director, history: &[Line], flaws: &[Flaw]) -> Ou
     director.pending.forget_history();
     director.cluster.world.advance(Rules::STORY_US);
     director.ballots.end_history();
-    director.ledger.end_history();
+    director.ledger.end_history(&director.cluster);
     director.is_playing_history = false;
     let protocol = director.protocol();
     if protocol != director.cluster.world.scenario().protocol {

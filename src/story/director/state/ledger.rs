@@ -17,6 +17,8 @@ pub(crate) struct Ledger {
     commits: BTreeMap<u64, Vec<Commit>>,
     /// The commit index that each leader has reached in each of its terms.
     reached: BTreeMap<(ReplicaId, u64), u64>,
+    /// Each replica's commit index at the end of the history.
+    inherited: Vec<(ReplicaId, u64)>,
 }
 
 /// The commit of one entry, with the facts that decided it.
@@ -64,10 +66,26 @@ impl Ledger {
     }
 
     /// Marks all commits so far as part of the history.
-    pub(crate) fn end_history(&mut self) {
+    pub(crate) fn end_history(&mut self, cluster: &Cluster) {
+        self.inherited = cluster
+            .all()
+            .map(|id| (id, cluster.commit_index(id)))
+            .collect();
         for commit in self.commits.values_mut().flatten() {
             commit.is_from_history = true;
         }
+    }
+
+    /// True if the history has committed a replica's entry, and the replica has the commit index that it got there.
+    pub(crate) fn history_decides(&self, cluster: &Cluster, id: ReplicaId, index: u64) -> bool {
+        let own = cluster.entry(id, index);
+        let is_inherited =
+            |commit: &Commit| commit.is_from_history && own.as_ref() == Some(&commit.entry);
+        // A leader that does not know of the commit has a reason of its own, such as the entry's term.
+        cluster.is_running(id)
+            && !cluster.leads(id)
+            && self.at(index).iter().any(is_inherited)
+            && self.inherited.contains(&(id, cluster.commit_index(id)))
     }
 
     /// Returns the commits at an index, the oldest first. A correct cluster has at most one.
