@@ -57,9 +57,9 @@ pub use painter::{
     ScreenStep, Slide, SlideArea, SlidePaging, SlideWarning, Slides, StoryView, UnansweredStep,
 };
 pub use performance::{
-    Mark, MessageFate, Origin, PerformedEvent, PerformedStep, QuestionSubject, ReplicaChange,
-    RetoldLine, Seat, StoryEntry, StoryError, StoryMessage, StoryPerformance, StoryQuestion,
-    StoryRule,
+    Mark, MessageFate, Origin, PerformedEvent, PerformedStep, Premises, QuestionSubject,
+    ReplicaChange, RetoldLine, Seat, StoryEntry, StoryError, StoryMessage, StoryPerformance,
+    StoryQuestion, StoryRule,
 };
 pub use performing::perform;
 pub use recordings::{recording, take_over};

@@ -46,6 +46,7 @@ mod messages;
 mod named;
 mod notices;
 mod opening;
+mod premises;
 mod preparation;
 mod questions;
 mod reactions;

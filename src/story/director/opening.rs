@@ -12,7 +12,7 @@
 
 use std::mem::take;
 
-use raftarium_sentence::{Join, Text, sentence};
+use raftarium_sentence::sentence;
 
 use super::Director;
 use super::state::RequestState;
@@ -80,13 +80,7 @@ fn open_with_present_state(director: &mut Director) {
         ..PerformedEvent::default()
     };
     // Lines are retold only if a question follows. Its answer may depend on facts that no picture shows, such as votes.
-    if !retold_lines.is_empty() {
-        let lines = Text::list(
-            Join::Sentences,
-            retold_lines.iter().map(|line| &line.sentence),
-        );
-        performance.set_up = sentence!(given_set_up, lines);
-    }
+    performance.set_up = retold_lines;
 }
 
 /// Returns the messages that these events have delayed, and have not delivered since.

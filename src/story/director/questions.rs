@@ -10,7 +10,7 @@ use raftarium_sentence::{Join, Text, sentence};
 
 use super::finding::Finding;
 use super::state::Cluster;
-use super::{Director, Named, Outcome, claims, doubts};
+use super::{Director, Named, Outcome, claims, doubts, premises};
 use crate::story::grammar::{Claim, Statement};
 use crate::story::question::Question;
 use crate::story::script::Line;
@@ -35,6 +35,7 @@ pub(super) fn ask_reader(director: &mut Director, question: &Question) -> Outcom
     let step = director.transcript.extend_last_step();
     step.lines.extend(idle_lines);
     step.questions.push(answered);
+    director.transcript.extend_last_step().premises = premises::of_last_step(director);
     Ok(())
 }
 
@@ -70,7 +71,7 @@ fn answer(director: &mut Director, question: &Question) -> StoryQuestion {
     }
 }
 
-/// Adds the present line to the premises of the questions that follow it.
+/// Puts the present line into words, for the questions that follow it.
 pub(super) fn retell(director: &mut Director, line: &Line) {
     let transcript = &mut director.transcript;
     let names_messages = matches!(line.statement, Statement::Ask(_) | Statement::Send(_));
@@ -85,9 +86,13 @@ pub(super) fn retell(director: &mut Director, line: &Line) {
     } else {
         retelling::line(director.script, line)
     };
+    let cluster = &director.cluster;
     transcript.step.lines.push(RetoldLine {
         number: line.number,
         sentence,
+        is_evident: premises::is_evident(director.script, line),
+        last_index: director.shown.longest as u64,
+        highest_term: cluster.all().map(|id| cluster.term(id)).max().unwrap_or(0),
     });
 }
 

@@ -19,7 +19,7 @@ use std::mem::take;
 use super::{Director, answers, doubts, opening, questions};
 use crate::story::grammar::Statement;
 use crate::story::script::Line;
-use crate::story::{PerformedStep, StoryError, StoryPerformance};
+use crate::story::{PerformedStep, Premises, StoryError, StoryPerformance};
 
 impl Director<'_> {
     /// Performs the script, but at most `steps_max` steps of it.
@@ -84,6 +84,7 @@ impl Director<'_> {
             waiting: answers::waiting_requests(self),
             marks: take(&mut self.transcript.step.marks),
             questions: Vec::new(),
+            premises: Premises::default(),
             lines: take(&mut self.transcript.step.lines),
             events: take(&mut self.transcript.step.events),
         };

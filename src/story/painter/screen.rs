@@ -78,7 +78,7 @@ pub struct UnansweredStep {
     pub step: Box<ScreenStep>,
     /// The legend, as HTML.
     pub legend: String,
-    /// The sentences of each event that has some.
+    /// The settings and the set-up, and then the sentences of each event that has some.
     pub narration: Vec<String>,
 }
 

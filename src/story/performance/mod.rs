@@ -19,7 +19,7 @@ pub(super) use events::CLIENT;
 pub use events::{MessageFate, Origin, PerformedEvent, StoryMessage};
 pub(super) use replicas::ReplicaState;
 pub use replicas::{ReplicaChange, Seat, StoryEntry};
-pub use steps::{Mark, PerformedStep, QuestionSubject, RetoldLine, StoryQuestion};
+pub use steps::{Mark, PerformedStep, Premises, QuestionSubject, RetoldLine, StoryQuestion};
 
 /// A story, performed to its end or to the first line that cannot happen.
 #[derive(Clone, Debug, Default, Serialize)]
@@ -38,7 +38,7 @@ pub struct StoryPerformance {
     pub settings: Text,
     /// The lines before `begin here` in words, if the story has a question.
     #[serde(skip)]
-    pub set_up: Text,
+    pub set_up: Vec<RetoldLine>,
     /// The doubts about lines that may not mean what they say.
     #[cfg_attr(target_family = "wasm", tsify(type = "Text[]"))]
     pub doubts: Vec<StoryDoubt>,
@@ -70,19 +70,6 @@ impl StoryPerformance {
     fn outline(&self) -> impl Iterator<Item = (&[Text], &[ReplicaChange])> {
         let events = self.steps.iter().flat_map(|step| &step.events);
         events.map(|event| (&event.sentences[..], &event.changes[..]))
-    }
-
-    /// Returns the facts that go with the questions of this step: the settings and, the first time, the set-up.
-    /// The reader does not see the questions before `first_shown`.
-    pub(super) fn background_of_questions(&self, step: usize, first_shown: usize) -> Text {
-        let is_first = self.steps[first_shown.min(step)..step]
-            .iter()
-            .all(|earlier| earlier.questions.is_empty());
-        if is_first && !self.set_up.is_empty() {
-            self.settings.clone().then(self.set_up.clone())
-        } else {
-            self.settings.clone()
-        }
     }
 
     /// Returns a sentence for each rule, and the doubts.

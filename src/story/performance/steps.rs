@@ -37,6 +37,9 @@ pub struct PerformedStep {
     /// The questions about the end of the step.
     #[serde(skip)]
     pub questions: Vec<StoryQuestion>,
+    /// The facts on which the answers can depend.
+    #[serde(skip)]
+    pub premises: Premises,
     /// The step's event lines, if a question follows in this step or a later one.
     #[serde(skip)]
     pub lines: Vec<RetoldLine>,
@@ -96,6 +99,21 @@ pub struct RetoldLine {
     pub number: usize,
     /// The sentence.
     pub sentence: Text,
+    /// True if the line's first arrows and its label say as much as the sentence.
+    pub is_evident: bool,
+    /// The greatest index that any log has reached, up to and including this line.
+    pub last_index: u64,
+    /// The highest term after this line.
+    pub highest_term: u64,
+}
+
+/// The facts on which the answers to a step's questions can depend, apart from the roles, terms and logs.
+#[derive(Clone, Debug, Default)]
+pub struct Premises {
+    /// The switches in words.
+    pub settings: Text,
+    /// The numbers of the lines, in ascending order.
+    pub lines: Vec<usize>,
 }
 
 /// A claim that the reader is to judge.

@@ -66,6 +66,7 @@ fn open_step(step: &PerformedStep, replicas_before: Vec<ReplicaState>) -> Perfor
         first_line: step.first_line,
         last_line: step.last_line,
         questions: step.questions.clone(),
+        premises: step.premises.clone(),
         lines: step.lines.clone(),
         events: visible_events(step, replicas_before),
         waiting: Vec::new(),

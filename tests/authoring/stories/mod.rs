@@ -10,6 +10,7 @@ mod members;
 mod omissions;
 mod picture;
 mod pointing;
+mod premises;
 mod properties;
 mod questions;
 mod random;

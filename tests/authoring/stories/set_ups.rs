@@ -70,16 +70,16 @@ fn a_question_a_mark_or_a_harm_in_a_set_up_gets_a_doubt() {
 #[test]
 fn a_later_question_gives_the_set_up_in_words() {
     let story = played("replicas: A B C; A wins with B; begin here; ? B has voted for A");
-    assert_eq!(
-        story.set_up.english(),
-        "Before the first step: A asks B, and wins an election."
+    assert!(
+        picture::file(&story, 760)
+            .contains(">Before the first step: A asks B, and wins an election.<")
     );
 }
 
 #[test]
 fn only_the_first_shown_question_gives_the_set_up() {
     let story = played(&format!(
-        "{SET_UP}; B crashes; ? A leads; A crashes; ? C leads"
+        "{SET_UP}; B crashes; ? x=1 is committed; A crashes; ? C stores x=1"
     ));
     for range in [None, Some((2, 2))] {
         let options = PictureOptions {

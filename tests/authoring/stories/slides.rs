@@ -316,13 +316,13 @@ fn long_logs_captions_and_marks_lose_no_words_in_any_area() {
 
 #[test]
 fn a_question_with_long_premises_keeps_its_picture() {
-    let set_up = "A appends 1 entry; A sends to all; ".repeat(14);
+    let set_up = "A appends 1 entry; A sends to all; ".repeat(40);
     let slides = split(&format!(
-        "{FIVE}; {set_up}begin here; A crashes; ? B can win"
+        "{FIVE}; {set_up}begin here; A crashes; ? entry 1 is committed > Safe?"
     ));
     let question = texts(slides.iter().rfind(|slide| slide.is_unanswered).unwrap());
     assert!(
-        question.contains("B can win") && question.contains("|index|"),
+        question.contains("Safe?") && question.contains("|index|"),
         "{question}"
     );
 }

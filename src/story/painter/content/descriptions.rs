@@ -10,7 +10,7 @@ use raftarium_sentence::{Join, Text, sentence};
 use super::exchange::Exchange;
 use super::logs::TrackedLogs;
 use super::replica::{RoleLabel, StoreLabel};
-use super::{PictureSource, marks, prose, voters};
+use super::{PictureSource, marks, prose, recital, voters};
 use crate::story::performance::ReplicaState;
 use crate::story::{StoryEntry, StoryMessage, StoryRule};
 
@@ -45,14 +45,14 @@ pub(crate) fn of_state(source: &PictureSource, step: usize, logs: &TrackedLogs) 
     source.words(&Text::list(Join::Sentences, sentences))
 }
 
-/// Returns the sentences of each event of a step that has some.
+/// Returns the sentences of each event of a step that has some, after the background of its questions.
 pub(crate) fn of_events(source: &PictureSource, step: usize) -> Vec<String> {
-    source.story.steps[step]
-        .events
-        .iter()
-        .filter(|event| !event.sentences.is_empty())
-        .map(|event| source.words(&Text::list(Join::Sentences, &event.sentences)))
-        .collect()
+    let mut texts = vec![recital::background(source, step)];
+    for event in &source.story.steps[step].events {
+        texts.push(Text::list(Join::Sentences, &event.sentences));
+    }
+    texts.retain(|text| !text.is_empty());
+    texts.iter().map(|text| source.words(text)).collect()
 }
 
 /// Returns the alternative text of each step's panel.
@@ -84,7 +84,7 @@ fn spoken_step(source: &PictureSource, position: usize, shows_answers: bool) -> 
         sentences.extend(marks::spoken(source, position));
         sentences.extend(step.harm_sentences());
     }
-    sentences.push(prose::premises(source, position));
+    sentences.push(recital::complete(source, position));
     for question in &step.questions {
         sentences.push(Text::Plain(prose::prompt(source, question).plain()));
         if shows_answers {

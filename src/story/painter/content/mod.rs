@@ -31,7 +31,7 @@
 //! | `column`, with `heading`, `arrows`, `notes`, `signs` and `network` | the contents of one column |
 //! | `state`, with `row`, `logs`, `indexes`, `replica` and `voters` | the roles, logs and stores |
 //! | `marks` | the author's rings and their words |
-//! | `prose`, with `styled`, `markdown` and `subscripts` | captions, warnings and questions |
+//! | `prose`, with `recital`, `styled`, `markdown` and `subscripts` | captions, warnings and questions |
 //! | `descriptions` | the texts for tooltips and screen readers |
 //! | `brief`, `abridged` and `sentences` | the fewer details and sentences of a slide |
 //! | `legend`, with `lifeline_keys` and `log_keys` | the keys to the signs that occur |
@@ -57,6 +57,7 @@ pub(super) mod network;
 pub(super) mod notes;
 pub(super) mod outline;
 pub(super) mod prose;
+mod recital;
 pub(super) mod replica;
 pub(super) mod row;
 pub(super) mod sentences;
@@ -69,7 +70,7 @@ pub(super) mod voters;
 
 use raftarium_sentence::Text;
 
-use crate::story::{Hidden, PictureOptions, StoryPerformance, posing};
+use crate::story::{Hidden, PictureOptions, StoryPerformance, StoryView, posing};
 use crate::svg::Translate;
 use timeline::StoryTimeline;
 
@@ -80,6 +81,8 @@ pub(crate) struct PictureSource<'a> {
     pub translate: Translate<'a>,
     /// The parts that the author leaves out.
     pub hidden: Hidden,
+    /// False if the author's view has only the logs.
+    pub has_lifelines: bool,
     /// The step at which the author's `range` begins.
     pub first_step: usize,
     /// The step whose questions the reader has not answered yet. If there is one, `story` comes from
@@ -99,6 +102,7 @@ impl<'a> PictureSource<'a> {
             timeline: StoryTimeline::of(story),
             translate,
             hidden: options.hide,
+            has_lifelines: options.view == StoryView::Lifelines,
             first_step: options
                 .range
                 .map_or(0, |(first, _)| first.saturating_sub(1)),

@@ -1,13 +1,13 @@
 //! Chooses the sentences around a picture: the changed rules, the caption, the warnings and the questions.
 //!
-//! The *premises* of a question are the facts from which the reader can answer it: the story's settings, and its lines
-//! retold without their results. A step is *open* while its questions are unanswered.
+//! The *premises* of a question are the facts from which the reader can answer it, which `recital` words. A step is
+//! *open* while its questions are unanswered.
 
 use raftarium_sentence::{Join, Text, sentence};
 
 use super::styled::{StyledText, TextStyle};
-use super::{PictureSource, markdown, network};
-use crate::story::{PerformedStep, StoryQuestion, posing};
+use super::{PictureSource, markdown, network, recital};
+use crate::story::{PerformedStep, StoryQuestion};
 
 /// The number of sentences that stand in for a missing caption. The picture shows the rest.
 const CAPTION_SENTENCES_MAX: usize = 3;
@@ -17,7 +17,7 @@ pub(crate) struct PanelProse {
     pub rules: Vec<RuleNote>,
     pub caption: StyledText,
     pub warnings: Vec<String>,
-    /// The step's lines in words, if a question depends on them.
+    /// The facts that a question depends on, and that the picture does not show.
     pub premises: Option<String>,
     pub questions: Vec<PrintedQuestion>,
 }
@@ -57,7 +57,7 @@ pub(crate) fn of_panel(
         prompt: prompt(source, question),
         answer: shows_answers.then(|| source.words(&question.explanation())),
     });
-    let premises = premises(source, step);
+    let premises = recital::beside_picture(source, step);
     PanelProse {
         rules: rules.collect(),
         caption: caption(source, step).with_prefix(prefix),
@@ -81,7 +81,7 @@ pub(crate) fn caption(source: &PictureSource, step: usize) -> StyledText {
 
 /// Describes the last line of a step that has no caption. The first case that applies decides:
 ///
-/// 1. This step asks a question. The caption is empty, because the premises describe the step.
+/// 1. This step asks a question. The caption is empty, because the question takes its place.
 /// 2. A later step asks one, so `step.lines` is filled. The last line is retold without its results, which might give
 ///    the answer away.
 /// 3. Otherwise the caption has the first sentences about the last line's events, including their results.
@@ -126,34 +126,9 @@ pub(crate) fn prompt(source: &PictureSource, question: &StoryQuestion) -> Styled
 pub(crate) fn warning_paragraph(source: &PictureSource, step: usize) -> String {
     let mut sentences = warnings(source, step);
     if source.open_step == Some(step) {
-        sentences.push(premises(source, step));
+        sentences.push(recital::beside_picture(source, step));
     }
     source.words(&Text::list(Join::Sentences, sentences))
-}
-
-/// Returns what a reader must know about a step to answer a question: its lines and, beside the question, the settings.
-pub(super) fn premises(source: &PictureSource, position: usize) -> Text {
-    let step = &source.story.steps[position];
-    let mut sentences = Vec::new();
-    if !step.questions.is_empty() {
-        sentences.push(
-            source
-                .story
-                .background_of_questions(position, source.first_step),
-        );
-    }
-    if !step.lines.is_empty() {
-        let lines = Text::list(
-            Join::Sentences,
-            step.lines.iter().map(|line| &line.sentence),
-        );
-        sentences.push(sentence!(given_lines, lines));
-        // A question about roles, terms or logs leaves them drawn as they were before the step. The reader must be told.
-        if source.open_step == Some(position) && posing::shows_only_causes(step) {
-            sentences.push(sentence!(shown_before));
-        }
-    }
-    Text::list(Join::Sentences, sentences)
 }
 
 /// Returns the reason why the story stops early, if it does.
