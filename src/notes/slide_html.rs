@@ -32,10 +32,8 @@ pub(super) fn draw(
     locale: Locale,
 ) -> Result<StoryHtml, Text> {
     let area = area_of(options);
-    let mut picture = options.for_painter(area.width, locale);
+    let mut picture = options.for_painter(area.width, locale).for_deck();
     picture.colours = page_colours();
-    // The painter then draws a step with questions both without and with its answers.
-    picture.answers = true;
     let painted = Painter::slides(
         story,
         &picture,
@@ -47,9 +45,6 @@ pub(super) fn draw(
     let mut slides = painted.slides;
     // The reason why a story stops takes no press of its own. It goes below the last step.
     slides.retain(|slide| slide.step < story.steps.len());
-    if options.shows_answers() {
-        slides.retain(|slide| !slide.is_unanswered);
-    }
     let stop = reason_for_stop(story, text, locale);
     let html = Element::new("div")
         .class("raft-screen")

@@ -128,27 +128,21 @@ impl Block<'_> {
     /// first.
     fn story_slides(
         &mut self,
-        mut options: PictureOptions,
+        options: PictureOptions,
         area: SlideArea,
         locale: Locale,
     ) -> Option<Vec<Image>> {
         let Some(BlockContent::Story(story)) = &self.content else {
             return None;
         };
-        // The painter then goes on past each question, and draws both of its slides.
-        options.answers = true;
+        let options = options.for_deck();
         let deck = Painter::slides(story, &options, locale.translate, area, SlidePaging::Split);
         // A warning about a step is reported at that step's last line in the story's text.
         let last_lines: Vec<usize> = story.steps.iter().map(|step| step.last_line).collect();
-        let mut deck = self.note_if_failed(deck)?;
+        let deck = self.note_if_failed(deck)?;
         for warning in deck.warnings {
             let line = last_lines.get(warning.step).copied();
             self.note(line, Severity::Warning, &warning.text.english());
-        }
-        if self.options.shows_answers() {
-            deck.slides.retain(|slide| !slide.is_unanswered);
-        } else {
-            deck.slides.retain(|slide| !slide.is_replay);
         }
         let slides = deck.slides.into_iter();
         Some(slides.map(|slide| image::of_slide(slide, area)).collect())

@@ -32,7 +32,7 @@ pub(super) fn draw(
         if choices.has_width {
             area.width = choices.picture.width;
         }
-        let mut deck = Painter::slides(
+        let deck = Painter::slides(
             story,
             &choices.picture,
             &translate,
@@ -40,7 +40,6 @@ pub(super) fn draw(
             SlidePaging::Split,
         )
         .map_err(undrawable)?;
-        deck.slides.retain(|slide| !slide.is_replay);
         write_slides(options, &deck.slides, out)?;
         for warning in deck.warnings {
             writeln!(io::stderr(), "warning: {}", warning.text.english())?;

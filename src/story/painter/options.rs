@@ -19,6 +19,9 @@ pub struct PictureOptions {
     pub hide: Hidden,
     /// False for a file that ends with its first question, and hides the answer.
     pub answers: bool,
+    /// False if slides show the answers at once, without a slide that asks.
+    #[serde(skip)]
+    pub asks_first: bool,
     /// The colours.
     pub colours: Colours,
     /// The code of the texts' language.
@@ -63,6 +66,16 @@ impl PictureOptions {
     pub const WIDTH_MIN: i32 = 280;
     /// The greatest width. A larger one counts as this.
     pub const WIDTH_MAX: i32 = 4_000;
+
+    /// Returns the options for a deck, which goes on past each question. Its author's `answers` only skips the asking.
+    #[must_use]
+    pub fn for_deck(self) -> Self {
+        Self {
+            asks_first: !self.answers,
+            answers: true,
+            ..self
+        }
+    }
 }
 
 impl Default for PictureOptions {
@@ -73,6 +86,7 @@ impl Default for PictureOptions {
             view: StoryView::Lifelines,
             hide: Hidden::default(),
             answers: true,
+            asks_first: true,
             colours: Colours::of(false),
             language: "en".into(),
         }

@@ -213,7 +213,7 @@ pub fn story_legend_before(
     })
 }
 
-/// Returns a slide of this size for each step, and two for a step with questions.
+/// Returns a slide of this size for each step. A step with questions has two, unless the options have `answers`.
 ///
 /// # Errors
 /// If the options are malformed, or the pictures would be too large.
@@ -231,7 +231,7 @@ pub fn story_slides(
     let area = SlideArea { width, height };
     let painted = Painter::slides(
         &story,
-        &take(options)?,
+        &take::<PictureOptions>(options)?.for_deck(),
         &translate,
         area,
         SlidePaging::OnePerStep,

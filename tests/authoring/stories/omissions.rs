@@ -35,6 +35,16 @@ pub(super) fn assert_traced(story: &StoryPerformance, slides: &[Slide], context:
             assert!(drawn.is_empty(), "{context}");
             continue;
         }
+        // An answer counts each journey that its question has hidden. A delayed message has two, with one ID.
+        if !step.questions.is_empty() {
+            let delayed = sent().filter(|message| message.is_late).count();
+            let least = missing().count();
+            assert!(
+                (least..=least + delayed).contains(&counted(&trace, " further")),
+                "{context}"
+            );
+            continue;
+        }
         // A request and its reply count as one.
         let refused = missing()
             .filter(|message| message.refusal.is_some())

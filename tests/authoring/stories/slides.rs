@@ -328,27 +328,63 @@ fn a_question_with_long_premises_keeps_its_picture() {
 }
 
 #[test]
-fn a_long_step_is_played_again_only_if_its_question_has_hidden_messages() {
-    let restarts = "B crashes; B restarts; ".repeat(10);
-    for (question, is_replay) in [("? B can win", true), ("B wins; ? B leads", false)] {
-        let slides = split(&format!("{FIVE}; begin here; {restarts}{question}"));
-        let after_question = slides.iter().find(|slide| !slide.is_unanswered).unwrap();
-        assert_eq!(after_question.is_replay, is_replay, "{question}");
-        assert!(!slides.last().unwrap().is_replay);
+fn an_answer_takes_one_slide_however_long_its_step_is() {
+    let restarts = "E crashes; E restarts; ".repeat(10);
+    for lines in [
+        "? B can win",
+        "B wins; ? B leads",
+        "A appends; A -> all; ? entry 1 is committed",
+    ] {
+        let story = played(&format!("{FIVE}; begin here; {restarts}{lines}"));
+        let Slides {
+            mut slides,
+            warnings,
+        } = with_options(&story, &PictureOptions::default());
+        omissions::assert_traced(&story, &slides, lines);
+        let answer = texts(&slides.pop().unwrap());
+        assert!(
+            answer.contains("|Yes. ") && answer.contains("|leader|"),
+            "{answer}"
+        );
+        assert!(slides.len() > 1 && slides.iter().all(|slide| slide.is_unanswered));
+        assert!(warnings.is_empty(), "{warnings:?}");
+
+        // Without the asking slides, the answered ones must show the step.
+        let slides = with_options(&story, &PictureOptions::default().for_deck()).slides;
+        assert!(!slides[0].is_unanswered && texts(&slides[0]).contains("|crash|"));
     }
 }
 
 #[test]
-fn the_answer_to_a_long_step_shows_the_commit_that_its_question_has_hidden() {
-    let restarts = "E crashes; E restarts; ".repeat(10);
-    let slides = split(&format!(
-        "replicas: A B C D E; A wins; begin here; A appends; A sends to B C; {restarts}? entry 1 is committed"
+fn a_question_shrinks_a_little_to_stay_below_its_messages() {
+    let story = played(&format!(
+        "{FIVE}; begin here; put x=1 at A; A -> B; > One copy is sent.; ? B has 1"
     ));
-    let with_commit = slides
-        .iter()
-        .find(|slide| texts(slide).contains("|commit 1|"))
-        .unwrap();
-    assert!(!with_commit.is_unanswered && !with_commit.is_replay);
+    let slides = deck(&story, SlideArea::POWERPOINT, SlidePaging::Split).slides;
+    let asking = texts(&slides[0]);
+    assert_eq!(slides.len(), 2);
+    assert!(
+        asking.contains("|AppendEntries|") && asking.contains("B has 1"),
+        "{asking}"
+    );
+}
+
+#[test]
+fn a_lecturers_question_takes_two_slides_in_powerpoint() {
+    let mut slides = deck(
+        &played(super::premises::NEWCOMER),
+        SlideArea::POWERPOINT,
+        SlidePaging::Split,
+    )
+    .slides;
+    slides.retain(|slide| slide.step == 1);
+    assert_eq!(slides.len(), 2);
+    assert!(texts(&slides[0]).contains("|AppendEntries|"));
+    assert!(
+        slides[1]
+            .alt
+            .ends_with("No. x=1 is entry 3 of A. A knows of only 2 of the 3 copies that it needs.")
+    );
 }
 
 #[test]

@@ -96,7 +96,7 @@ fn count_refused(messages: &[StoryMessage]) -> usize {
 }
 
 /// Returns a step's columns with their positions in the story, except those in which a leader only appends.
-fn without_appends(source: &PictureSource, step: usize) -> Vec<(usize, BriefColumn)> {
+pub(crate) fn without_appends(source: &PictureSource, step: usize) -> Vec<(usize, BriefColumn)> {
     let mut kept = Vec::new();
     let is_explained = source.story.steps[step]
         .marks

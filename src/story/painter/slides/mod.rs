@@ -41,7 +41,7 @@ pub enum SlidePaging {
 /// A story as slides.
 #[derive(Debug, Default)]
 pub struct Slides {
-    /// The slides in order. A step with questions occurs first without its answers, and then with them.
+    /// The slides in order. A step with questions occurs first without its answers, and then one slide gives them.
     pub slides: Vec<Slide>,
     /// The warnings for the author, about slides that are hard to read or incomplete.
     pub warnings: Vec<SlideWarning>,
@@ -54,9 +54,6 @@ pub struct Slide {
     pub step: usize,
     /// True if the slide hides the answers to its step's questions.
     pub is_unanswered: bool,
-    /// True if the slide comes between a question and its answer, and only repeats the question's messages.
-    /// A deck that asks the question leaves it out.
-    pub is_replay: bool,
     /// A complete SVG file, which has the size of the area.
     pub svg: String,
     /// The words for readers who can't see the picture.

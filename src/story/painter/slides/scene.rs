@@ -3,13 +3,14 @@
 //! A *scene* is one press of the clicker. A step is one scene, or two if it has questions: first without the answers,
 //! and then with them. An error is a last scene, which has no picture.
 
-use std::{iter, mem};
+use std::mem;
 
 use raftarium_sentence::{Text, sentence};
 
 use super::SlidePaging;
 use super::zoom::Ruler;
-use crate::story::painter::content::column::{self, Column, CrossSection};
+use crate::story::PerformedStep;
+use crate::story::painter::content::column::{self, CrossSection};
 use crate::story::painter::content::sentences::{self, SlideParagraph};
 use crate::story::painter::content::{PictureSource, abridged, brief, prose};
 use crate::story::painter::drawing::Ink;
@@ -17,7 +18,6 @@ use crate::story::painter::layout::slide::canvas::Canvas;
 use crate::story::painter::layout::slide::columns::{self, SlideColumn};
 use crate::story::painter::layout::slide::pages::{self, Page};
 use crate::story::painter::{Painter, StoryView};
-use crate::story::{PerformedStep, posing};
 
 /// A step with room to spare keeps notes up to this width in one line, where no lifeline divides them.
 const UNBROKEN_NOTE_WIDTH: i32 = 140;
@@ -26,8 +26,8 @@ pub(super) struct Scene {
     /// The step, from 0. An error comes after the story's last step.
     pub step: usize,
     pub is_unanswered: bool,
-    /// If the scene answers a question, this many of its first columns show nothing that the question has hidden.
-    pub repeated_columns: usize,
+    /// If the scene answers the one before it, the number of messages that the question has hidden.
+    pub hidden_messages: Option<usize>,
     /// The exchanges of messages.
     pub columns: Vec<SlideColumn>,
     /// The look of the replicas' lines at the end of the step. An error has none.
@@ -43,7 +43,7 @@ impl Scene {
         let mut scene = Self {
             step,
             is_unanswered: source.open_step.is_some(),
-            repeated_columns: 0,
+            hidden_messages: None,
             columns: Vec::new(),
             end: Some(column::after_step(source, step)),
             paragraphs: sentences::of_step(source, step, painter.chosen_steps().start),
@@ -72,6 +72,10 @@ impl Scene {
         }
         // The answer to a question may depend on any message.
         if !source.story.steps[step].questions.is_empty() {
+            let kept = abridged::without_appends(source, step)
+                .into_iter()
+                .map(|(_, brief)| brief);
+            self.columns = columns::measure(&grid, kept.collect());
             return;
         }
         let canvas = ruler.canvas(ruler.least_zoom());
@@ -95,6 +99,13 @@ impl Scene {
         let step = source.story.steps.get(self.step);
         if step.is_some_and(|step| step.events.iter().any(|event| !event.messages.is_empty())) {
             self.set_trace(source, Some(sentence!(omitted_all_messages)));
+        }
+    }
+
+    /// Says how many messages the audience misses if this answer shows only the logs.
+    pub(super) fn admit_hidden_messages(&mut self, source: &PictureSource) {
+        if let Some(count @ 1..) = self.hidden_messages {
+            self.set_trace(source, Some(sentence!(omitted_results, count)));
         }
     }
 
@@ -130,10 +141,11 @@ pub(super) fn all(painter: &Painter, ruler: &Ruler) -> Vec<Scene> {
     let mut scenes = Vec::new();
     for step in painter.chosen_steps() {
         let scene_of = |painter: &Painter| Scene::of_step(painter, ruler, step);
-        let mut repeated_columns = 0;
-        if !story.steps[step].questions.is_empty() {
+        let mut hidden_messages = None;
+        if painter.options.asks_first && !story.steps[step].questions.is_empty() {
             painter.with_answers_hidden(step, |hiding| {
-                repeated_columns = count_repeated_columns(&hiding.source, &painter.source, step);
+                let shown = count_messages(&hiding.source.story.steps[step]);
+                hidden_messages = Some(count_messages(&story.steps[step]) - shown);
                 scenes.push(scene_of(hiding));
             });
         }
@@ -142,7 +154,7 @@ pub(super) fn all(painter: &Painter, ruler: &Ruler) -> Vec<Scene> {
             return scenes;
         }
         scenes.push(Scene {
-            repeated_columns,
+            hidden_messages,
             ..scene_of(painter)
         });
     }
@@ -150,7 +162,7 @@ pub(super) fn all(painter: &Painter, ruler: &Ruler) -> Vec<Scene> {
         scenes.push(Scene {
             step: story.steps.len(),
             is_unanswered: false,
-            repeated_columns: 0,
+            hidden_messages: None,
             columns: Vec::new(),
             end: None,
             paragraphs: vec![SlideParagraph::aside(&error, Ink::Danger)],
@@ -160,31 +172,6 @@ pub(super) fn all(painter: &Painter, ruler: &Ruler) -> Vec<Scene> {
     scenes
 }
 
-/// Counts a step's columns before the first one in which its questions hide something, such as the note `commit 1`.
-fn count_repeated_columns(
-    unanswered: &PictureSource,
-    answered: &PictureSource,
-    step: usize,
-) -> usize {
-    if !shows_all_messages(&unanswered.story.steps[step], &answered.story.steps[step]) {
-        return 0;
-    }
-    let pairs = iter::zip(
-        brief::columns(unanswered, step),
-        brief::columns(answered, step),
-    );
-    pairs
-        .take_while(|(before, after)| notes_in(&before.column).eq(notes_in(&after.column)))
-        .count()
-}
-
-fn notes_in(column: &Column) -> impl Iterator<Item = &str> {
-    let notes = column.annotations.iter().flat_map(|row| &row.notes);
-    notes.map(|note| note.words.as_str())
-}
-
-/// True if a step's questions hide none of its messages.
-fn shows_all_messages(unanswered: &PerformedStep, answered: &PerformedStep) -> bool {
-    let count = |step: &PerformedStep| step.events.iter().flat_map(|event| &event.messages).count();
-    !posing::shows_only_causes(answered) && count(unanswered) == count(answered)
+fn count_messages(step: &PerformedStep) -> usize {
+    step.events.iter().map(|event| event.messages.len()).sum()
 }

@@ -13,7 +13,7 @@ use crate::story::painter::content::state::StateBlock;
 use crate::story::painter::content::{PictureSource, brief, descriptions, sentences};
 use crate::story::painter::drawing::Drawing;
 use crate::story::painter::layout::slide::canvas::Canvas;
-use crate::story::painter::layout::slide::pages::{Page, PageKind};
+use crate::story::painter::layout::slide::pages::Page;
 use crate::story::painter::layout::slide::place::{self, SlidePicture};
 use crate::story::painter::markup::{self, Theme};
 use crate::svg::{Colours, Svg};
@@ -89,12 +89,9 @@ impl<'a> SlideWriter<'a> {
             }
             let paragraphs = &scene.paragraphs[page.paragraphs.clone()];
             place::add_paragraphs(&mut drawing, canvas, page.kind, paragraphs);
-            let is_midway = page.kind == PageKind::Columns
-                || (!page.columns.is_empty() && page.columns.end < scene.columns.len());
             slides.push(Slide {
                 step: scene.step,
                 is_unanswered: scene.is_unanswered,
-                is_replay: is_midway && page.columns.end <= scene.repeated_columns,
                 svg: self.file(canvas, &drawing, &alt),
                 alt: alt.clone(),
             });

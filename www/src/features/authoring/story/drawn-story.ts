@@ -127,8 +127,7 @@ export class DrawnStory {
       const isRepeated = (this.#host.getRootNode() as Partial<ShadowRoot>).host?.closest(
         ".pdf-page, [data-marpit-svg]",
       );
-      const shown = this.slides.filter((slide) => !(slide.is_unanswered && this.options.answers));
-      return isRepeated ? [] : shown.map(({ svg }) => svg);
+      return isRepeated ? [] : this.slides.map(({ svg }) => svg);
     }
     // A figure in a narrow column has no more room on paper.
     const width = this.#host.clientWidth || this.options.width;

@@ -45,7 +45,8 @@ export function slidesOf(
   theme: Theme,
   { width, height }: SlideArea,
 ) {
-  return storySlides(text, isMended, forScreen(options, theme), translate, width, height);
+  const chosen = { ...forScreen(options, theme), answers: options.answers ?? false };
+  return storySlides(text, isMended, chosen, translate, width, height);
 }
 
 export function panelsOf(text: string, isMended: boolean, options: Options): string[] {
