@@ -51,15 +51,17 @@ impl Appearance {
         let mut choices = Choices::default();
         let flags = flags.iter().copied().chain([("theme", &self.theme)]);
         let flags = flags.filter_map(|(name, value)| Some((name, value.clone()?)));
-        for (name, value) in attributes(text).into_iter().chain(flags) {
+        let written: Vec<_> = attributes(text).into_iter().chain(flags).collect();
+        for (name, value) in &written {
             // The line is also a comment, which never makes a text wrong.
-            if let Err(advice) = choices.set(name, &value) {
+            if let Err(advice) = choices.set(name, value) {
                 writeln!(
                     io::stderr(),
                     "warning: {name}={value:?} in the first line is ignored: {advice}"
                 )?;
             }
         }
+        choices.picture.suit_story(text, &written);
         choices.language = self.lang.unwrap_or(choices.language);
         choices.picture.language = choices.language.code.into();
         Ok(choices)

@@ -13,7 +13,7 @@ const WITH_VALUE: [&str; 10] = [
     "hide", "id", "lang", "layout", "print", "range", "step", "theme", "view", "width",
 ];
 /// The words that `hide=` can list.
-const HIDDEN_PARTS: [&str; 3] = ["legend", "store", "voters"];
+const HIDDEN_PARTS: [&str; 4] = ["commits", "legend", "store", "voters"];
 
 /// Returns the name and the value of each option. The value of a flag is empty.
 pub fn options(text: &str) -> Vec<(&str, String)> {

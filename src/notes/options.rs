@@ -63,12 +63,13 @@ impl BlockOptions {
             written.push((name, value.trim().into()));
         }
         let mut options = Self::default();
-        for (name, value) in written {
-            if let Err(advice) = options.set(name, &value) {
+        for (name, value) in &written {
+            if let Err(advice) = options.set(name, value) {
                 let warning = format!("{name}={value} is ignored: {advice}.");
                 options.warnings.push(warning);
             }
         }
+        options.picture.suit_story(text, &written);
         options
     }
 

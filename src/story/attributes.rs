@@ -3,6 +3,8 @@
 
 use std::str::FromStr;
 
+use super::grammar::Statement;
+use super::script::Script;
 use super::{Hidden, Layout, PictureOptions, StoryView};
 use crate::figure::first_line;
 use crate::svg::Colours;
@@ -46,6 +48,30 @@ impl PictureOptions {
         }
         Ok(())
     }
+
+    /// Leaves out the parts of a picture that the story has not written, unless its author asks for them. Call this
+    /// after [`Self::set`], with the names and values of all options.
+    pub fn suit_story(&mut self, text: &str, written: &[(&str, String)]) {
+        let Ok(script) = Script::read(text) else {
+            return;
+        };
+        if script.table.is_none() || script.has(Statement::is_event) {
+            return;
+        }
+        let last = |option: &str| {
+            let found = written
+                .iter()
+                .rfind(|(name, value)| *name == option && !value.is_empty());
+            found.map_or("", |(_, value)| value.as_str())
+        };
+        // The lifelines would be empty.
+        self.view = last("view").parse().unwrap_or(StoryView::Logs);
+        // The commits, and so the stores, would be those of the run that we have chosen for the table.
+        if !last("hide").split([',', ' ']).any(|part| part == "none") {
+            self.hide.commits = true;
+            self.hide.store = true;
+        }
+    }
 }
 
 impl FromStr for StoryView {
@@ -80,12 +106,13 @@ impl FromStr for Hidden {
         let mut hidden = Self::default();
         for part in text.split([',', ' ']) {
             match part {
+                "commits" => hidden.commits = true,
                 "legend" => hidden.legend = true,
                 "store" => hidden.store = true,
                 "voters" => hidden.voters = true,
                 // With `none`, a flag or an attribute can overrule the first line.
                 "" | "none" => {}
-                _ => return Err("write legend, store or voters, or several with commas"),
+                _ => return Err("write commits, legend, store or voters, or several with commas"),
             }
         }
         Ok(hidden)

@@ -72,3 +72,21 @@ fn a_width_may_have_any_of_its_units() {
         assert!(picture(&format!("width={width}")) == in_pixels, "{width}");
     }
 }
+
+#[test]
+fn a_block_can_hide_its_commits_or_ask_for_those_of_its_table() {
+    let folder = tempfile::tempdir().expect("a folder can be made");
+    fs::copy(
+        format!("{SAVED}/0.8.0/hidden-commits.md"),
+        folder.path().join("page.md"),
+    )
+    .unwrap();
+    publish(folder.path());
+    let has_commits = [1, 2].map(|number| {
+        let file = folder
+            .path()
+            .join(format!("published/raft-page.md-{number}.svg"));
+        fs::read_to_string(file).unwrap().contains(">committed<")
+    });
+    assert_eq!(has_commits, [false, true]);
+}

@@ -42,7 +42,7 @@ pub(super) struct Options {
     /// Draw one picture, or a file for each slide: a-1.svg, a-2.svg and so on for --out a.svg [default: page].
     #[arg(long, value_parser = ["page", "slide"], requires = "svg", conflicts_with_all = ["json", "link"])]
     layout: Option<String>,
-    /// Leave out some of legend, store and voters, as in --hide legend,store.
+    /// Leave out some of commits, legend, store and voters, as in --hide legend,store.
     #[arg(long, value_name = "PARTS", value_parser = checked("hide"), requires = "svg", conflicts_with_all = ["json", "link"])]
     hide: Option<String>,
     /// End the picture with its first question, and hide the answer.

@@ -155,8 +155,20 @@ impl FromStr for Reading {
         if let Ok(reading) = &mut result {
             reading.doubts.extend(super::first_line::doubt(&text));
         }
-        result
+        result.map_err(|mistake| match text.split('\n').nth(mistake.line - 1) {
+            Some(line) if is_mark_of_story(line) => error(mistake.line, sentence!(mark_in_table)),
+            _ => mistake,
+        })
     }
+}
+
+/// True for a line such as `mark entry 2`, but not for `Mark 1 1`, which is meant as a log.
+fn is_mark_of_story(line: &str) -> bool {
+    line.trim_start()
+        .split_once(' ')
+        .is_some_and(|(verb, rest)| {
+            verb.eq_ignore_ascii_case("mark") && rest.starts_with(char::is_alphabetic)
+        })
 }
 
 /// True if a name might be read as something else without quotation marks.

@@ -42,7 +42,14 @@ pub enum StoryView {
 /// The parts of a picture that an author leaves out, as with `hide=legend,store`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]
 #[cfg_attr(target_family = "wasm", derive(tsify::Tsify))]
+#[expect(
+    clippy::struct_excessive_bools,
+    reason = "an author may hide any combination of the parts"
+)]
 pub struct Hidden {
+    /// True to draw committed and uncommitted entries alike.
+    #[serde(default)]
+    pub commits: bool,
     /// True to leave out the explanation of the signs.
     pub legend: bool,
     /// True to leave out each replica's keys and values.

@@ -3,6 +3,7 @@
 mod captions;
 mod compact;
 mod emphasis;
+mod hidden_commits;
 mod layout;
 mod marks;
 mod meaning;

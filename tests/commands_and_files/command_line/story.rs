@@ -176,9 +176,17 @@ fn a_refused_picture_writes_no_file() {
 #[test]
 fn hide_and_print_mean_the_same_as_flags_and_in_the_first_line() {
     let picture = |text: &str, flags: &str| draw(text, flags).1.stdout;
-    for option in ["hide=legend,store", "print=logs"] {
+    for option in ["hide=legend,store", "hide=legend,commits", "print=logs"] {
         let flagged = picture(TWO_STEPS, &format!("- --{option}"));
         assert!(flagged == picture(&format!("# {option}\n{TWO_STEPS}"), "-"));
         assert!(flagged != picture(TWO_STEPS, "-"));
     }
+}
+
+#[test]
+fn a_marked_table_has_commits_and_lifelines_only_if_a_flag_asks() {
+    let picture = |flags: &str| draw("A: 1 1\nB: 1 1\nC: 1\nmark C\n", flags).1.stdout;
+    let plain = picture("-");
+    assert!(plain == picture("- --view logs --hide none,commits"));
+    assert!(plain != picture("- --hide none") && plain != picture("- --view lifelines"));
 }

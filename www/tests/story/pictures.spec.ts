@@ -69,6 +69,11 @@ test("a finished step keeps its RPCs and its refusal, and an election has no emp
 
 test("the first line gives the options, and a bad value is ignored with a warning", () => {
   perform(FAULTS);
+  expect(optionsOf("# hide=legend,commits\n", 1).hide.commits).toBe(true);
+  expect(optionsOf("A: 1\nB: 1\nmark A", 1)).toMatchObject({
+    view: "logs",
+    hide: { commits: true },
+  });
   expect(optionsOf("# range=2-9 width=12cm view=logs theme=dark step=3\n", 5)).toEqual({
     ...DEFAULT_OPTIONS,
     range: [2, 5],

@@ -29,7 +29,7 @@ pub(super) fn explain_cells(list: &mut KeyList, scope: &LegendScope) {
         list.add_cell(CellStyle::Snapshot, &sentence!(legend_snapshot));
     }
     let last_step = scope.steps.end - 1;
-    if list.source.hides_commits(last_step) {
+    if list.source.keeps_commits_secret(last_step) {
         list.add_cell(CellStyle::Pale, &sentence!(legend_hidden));
     }
 }

@@ -118,8 +118,13 @@ impl<'a> PictureSource<'a> {
         }
     }
 
-    /// True if an open question keeps the commits and stores of this step secret.
+    /// True if the author or an open question makes committed and uncommitted entries look alike in this step.
     fn hides_commits(&self, step: usize) -> bool {
+        self.hidden.commits || self.keeps_commits_secret(step)
+    }
+
+    /// True if an open question keeps the commits and stores of this step secret.
+    fn keeps_commits_secret(&self, step: usize) -> bool {
         self.open_step == Some(step) && posing::hides_commits(&self.story.steps[step])
     }
 

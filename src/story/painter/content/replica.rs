@@ -53,7 +53,7 @@ impl StoreLabel {
         step: usize,
         replica: &ReplicaChange,
     ) -> Option<Self> {
-        if source.hidden.store || source.hides_commits(step) {
+        if source.hidden.store || source.keeps_commits_secret(step) {
             return None;
         }
         Self::of(replica)

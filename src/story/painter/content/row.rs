@@ -107,7 +107,6 @@ fn style(source: &PictureSource, step: usize, log: &TrackedLog, index: u64) -> C
     if index <= log.replica.latest.snapshot {
         CellStyle::Snapshot
     } else if source.hides_commits(step) {
-        // The reader is being asked which entries are committed, so all look alike.
         CellStyle::Pale
     } else if index <= log.replica.latest.commit {
         CellStyle::Solid

@@ -19,7 +19,7 @@ const WITH_VALUE = [
   "view",
   "width",
 ];
-const HIDDEN_PARTS = ["legend", "store", "voters"];
+const HIDDEN_PARTS = ["commits", "legend", "store", "voters"];
 
 /** Returns the options as a tag's attributes. A line that has any other word is only a comment. */
 export function attributesIn(text: string): Map<string, string> {

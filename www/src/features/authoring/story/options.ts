@@ -3,7 +3,7 @@ import { type StoryOptions, storyOptions } from "../../../base/wasm/stories.js";
 
 export const DEFAULT_OPTIONS: StoryOptions = {
   view: "lifelines",
-  hide: { legend: false, store: false, voters: false },
+  hide: { commits: false, legend: false, store: false, voters: false },
   is_slide: false,
   answers: false,
   warnings: [],

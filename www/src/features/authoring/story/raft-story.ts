@@ -99,7 +99,7 @@ export class RaftStory extends anyDocument(LitElement) {
   declare layout: "page" | "slide" | undefined;
   /** The view on paper alone. */
   declare print: "lifelines" | "logs" | undefined;
-  /** The parts that are left out, such as `legend,store,voters`. */
+  /** The parts that are left out, such as `commits,legend,store,voters`. */
   declare hide: string | undefined;
   /** True to show the answers to the story's questions without asking. */
   declare answers: boolean | undefined;
