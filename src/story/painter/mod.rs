@@ -182,15 +182,21 @@ impl<'a> Painter<'a> {
 
     /// Returns the steps that the author has chosen, counted from 0.
     fn chosen_steps(&self) -> Range<usize> {
-        let count = self.source.story.steps.len();
-        let (first, last) = self.options.range.unwrap_or((1, count));
-        let end = last.min(count);
-        let start = first.saturating_sub(1).min(end);
+        let end = self.end_of_range();
+        let start = self.source.first_step.min(end);
         // A step after an open question would give the answer away.
         match (start..end).find(|&step| self.has_open_question(step)) {
             Some(asking) => start..asking + 1,
             None => start..end,
         }
+    }
+
+    /// Returns the number of the last step in the author's range, even if an open question hides that step.
+    fn end_of_range(&self) -> usize {
+        let count = self.source.story.steps.len();
+        self.options
+            .range
+            .map_or(count, |(_, last)| last.min(count))
     }
 
     /// True if a step has a question, and the author hides the answers.

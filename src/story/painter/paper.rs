@@ -28,7 +28,11 @@ pub(super) fn panels(
         .chosen_steps()
         .find(|&step| painter.has_open_question(step));
     Ok(match open_step {
-        Some(open) => painter.with_answers_hidden(open, |hiding| draw(&mut measured_again(hiding))),
+        Some(open) => painter.with_answers_hidden(open, |hiding| {
+            let mut printing = measured_again(hiding);
+            printing.source.is_cut_short = open + 1 < painter.end_of_range();
+            draw(&mut printing)
+        }),
         None => draw(painter),
     })
 }

@@ -226,3 +226,31 @@ fn a_claim_is_translated_and_stays_as_written_in_english() {
         "B DID NOT VOTE FOR C, IN TERM 1"
     );
 }
+
+#[test]
+fn paper_says_that_it_leaves_out_the_steps_after_a_question() {
+    let story = played("replicas: A B C; A wins; ? B can win; A crashes; ? C can win");
+    for (answers, range, count) in [
+        (false, None, 1),
+        (true, None, 0),
+        (false, Some((1, 1)), 0),
+        (false, Some((2, 9)), 0),
+    ] {
+        let options = PictureOptions {
+            range,
+            answers,
+            ..PictureOptions::default()
+        };
+        let painter = || Painter::new(&story, &options, &Text::english);
+        for file in [
+            painter().panels().unwrap().concat(),
+            painter().compact_file().unwrap(),
+        ] {
+            assert_eq!(
+                file.matches("The story goes on.").count(),
+                count,
+                "{range:?}"
+            );
+        }
+    }
+}

@@ -88,6 +88,8 @@ pub(crate) struct PictureSource<'a> {
     /// The step whose questions the reader has not answered yet. If there is one, `story` comes from
     /// `posing::until_question`, which has already removed the events and fields that give the answers away.
     pub open_step: Option<usize>,
+    /// True if a picture for paper leaves out the steps after `open_step`.
+    pub is_cut_short: bool,
 }
 
 impl<'a> PictureSource<'a> {
@@ -107,6 +109,7 @@ impl<'a> PictureSource<'a> {
                 .range
                 .map_or(0, |(first, _)| first.saturating_sub(1)),
             open_step: None,
+            is_cut_short: false,
         }
     }
 

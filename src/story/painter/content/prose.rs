@@ -20,6 +20,8 @@ pub(crate) struct PanelProse {
     /// The facts that a question depends on, and that the picture does not show.
     pub premises: Option<String>,
     pub questions: Vec<PrintedQuestion>,
+    /// The remark that the steps after these questions are left out.
+    pub omission: Option<String>,
 }
 
 impl PanelProse {
@@ -58,6 +60,7 @@ pub(crate) fn of_panel(
         answer: shows_answers.then(|| source.words(&question.explanation())),
     });
     let premises = recital::beside_picture(source, step);
+    let omits_steps = source.is_cut_short && source.open_step == Some(step);
     PanelProse {
         rules: rules.collect(),
         caption: caption(source, step).with_prefix(prefix),
@@ -67,6 +70,7 @@ pub(crate) fn of_panel(
             .collect(),
         premises: (!premises.is_empty()).then(|| source.words(&premises)),
         questions: printed.collect(),
+        omission: omits_steps.then(|| source.words(&sentence!(steps_omitted))),
     }
 }
 

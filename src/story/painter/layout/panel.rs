@@ -117,6 +117,9 @@ impl<'a> PanelStack<'a> {
                 self.add_remark(answer, Ink::Normal);
             }
         }
+        if let Some(omission) = &prose.omission {
+            self.add_remark(omission, Ink::Muted);
+        }
     }
 
     fn text_width(&self) -> i32 {
