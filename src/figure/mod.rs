@@ -51,5 +51,5 @@ pub(crate) use parse::half_width;
 pub use parse::{Doubt, DoubtKind, Reading, TEXT_BYTES_MAX, TableError};
 pub(crate) use run::RUN_FIRST_INDEX_MAX;
 pub use run::{RunError, RunRequest};
-pub use svg::{SizedSvg, sized_svg, svg};
+pub use svg::{Findings, SizedSvg, sized_svg, svg};
 pub use table::{Entry, Row, Table};

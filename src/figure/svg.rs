@@ -37,7 +37,16 @@ pub fn svg(
     language: &str,
     translate: Translate,
 ) -> String {
-    sized_svg(table, answers, colours, language, translate).svg
+    sized_svg(table, answers, Findings::All, colours, language, translate).svg
+}
+
+/// The sentences below a table with answers.
+#[doc(hidden)]
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Findings {
+    All,
+    /// Only whether the logs can occur, and who can win. A slide needs the room for the rows, which show the fates too.
+    Brief,
 }
 
 /// An SVG file with its size in CSS pixels.
@@ -53,6 +62,7 @@ pub struct SizedSvg {
 pub fn sized_svg(
     table: &Table,
     answers: Option<&Answers>,
+    findings: Findings,
     colours: &Colours,
     language: &str,
     translate: Translate,
@@ -75,7 +85,14 @@ pub fn sized_svg(
     let mut sentences: Vec<String> = table.term.map(highest_term).iter().map(translate).collect();
     width = width.max(PROSE.width(&sentences.concat()) + 2 * MARGIN);
     if let Some(answers) = answers {
-        width = width.max(ANSWERS_WIDTH);
+        let mut paragraphs = words::paragraphs(table, answers).to_vec();
+        let mut fates = FATES.to_vec();
+        if findings == Findings::Brief {
+            paragraphs.truncate(2);
+            fates.retain(|fate| answers.fates.iter().any(|row| row.contains(fate)));
+        } else {
+            width = width.max(ANSWERS_WIDTH);
+        }
         for cell in &answers.marked {
             logs.alarm(
                 &mut svg,
@@ -85,10 +102,11 @@ pub fn sized_svg(
         }
         // Logs that cannot occur have no fates to explain.
         if answers.safe_through.is_some() {
-            legend(&mut svg, colours, y, translate);
+            let right = legend(&mut svg, &fates, colours, y, translate);
+            width = width.max(right);
             y += LINE;
         }
-        sentences.extend(words::paragraphs(table, answers).iter().map(translate));
+        sentences.extend(paragraphs.iter().map(translate));
     }
     for line in sentences
         .iter()
@@ -170,15 +188,17 @@ pub(super) fn draw_row(svg: &mut Svg, logs: &LogPainter, row: &Row, top: i32, fa
     }
 }
 
-fn legend(svg: &mut Svg, colours: &Colours, top: i32, translate: Translate) {
+/// Draws the keys to these fates in one line, and returns its right edge.
+fn legend(svg: &mut Svg, fates: &[Fate], colours: &Colours, top: i32, translate: Translate) -> i32 {
     let mut x = MARGIN;
-    for fate in FATES {
+    for &fate in fates {
         let label = translate(&fate_label(fate));
         swatch(svg, colours, x, top, style_of(fate));
         svg.text(x + LINE, top + SWATCH - 3, Font::SMALL, &label)
             .fill(&colours.muted);
         x += LINE + Font::SMALL.width(&label) + GAP;
     }
+    x
 }
 
 pub(super) fn style_of(fate: Fate) -> CellStyle {

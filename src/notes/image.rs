@@ -9,7 +9,7 @@ use raftarium_sentence::{Join, Text, sentence};
 
 use super::Locale;
 use super::html::{Element, Html};
-use crate::figure::{self, Answers, Table, words};
+use crate::figure::{self, Answers, Findings, Table, words};
 use crate::story::{FigurePart, Painter, PictureOptions, Slide, SlideArea, StoryPerformance};
 use crate::svg::Colours;
 use crate::text::printable::one_line;
@@ -144,6 +144,7 @@ pub(super) fn of_slide(slide: Slide, area: SlideArea) -> Image {
 pub(super) fn of_table(
     table: &Table,
     answers: &Answers,
+    findings: Findings,
     options: &PictureOptions,
     locale: Locale,
 ) -> Image {
@@ -151,13 +152,14 @@ pub(super) fn of_table(
     let mut shown_answers = None;
     if options.answers {
         // The description repeats the paragraphs below the picture, except the last, which lists the assumptions.
-        let [findings @ .., _assumptions] = words::paragraphs(table, answers);
-        description = description.then(Text::list(Join::Sentences, findings));
+        let [spoken @ .., _assumptions] = words::paragraphs(table, answers);
+        description = description.then(Text::list(Join::Sentences, spoken));
         shown_answers = Some(answers);
     }
     let picture = figure::sized_svg(
         table,
         shown_answers,
+        findings,
         &options.colours,
         locale.code,
         locale.translate,

@@ -14,7 +14,11 @@
 use super::block::BlockContent;
 use super::image::{self, Image};
 use super::{Block, Locale, Severity};
+use crate::figure::Findings;
 use crate::story::{Layout, Painter, PictureOptions, SlideArea, SlidePaging, StoryView};
+
+/// A table's sentences have 12 pixels. A slide must enlarge them to this share at least, or the author is warned.
+const TABLE_PERCENT_MIN: i32 = 115;
 
 /// The room for a picture on a sheet of paper, in the picture's own pixels.
 #[derive(Clone, Copy)]
@@ -54,9 +58,13 @@ impl Block<'_> {
         }
         let image = match self.content.as_ref()? {
             BlockContent::Story(story) => image::of_story(story, &options, locale),
-            BlockContent::Table(table, answers) => {
-                Ok(image::of_table(table, answers, &options, locale))
-            }
+            BlockContent::Table(table, answers) => Ok(image::of_table(
+                table,
+                answers,
+                Findings::All,
+                &options,
+                locale,
+            )),
         };
         self.warn_of_omitted_steps();
         let mut image = self.note_if_failed(image)?;
@@ -90,11 +98,14 @@ impl Block<'_> {
             area.width = area.width.min(width);
         }
         let options = self.options.for_painter(area.width, locale);
-        let is_story = matches!(self.content, Some(BlockContent::Story(_)));
-        let mut images = if is_story && self.layout() == Layout::Slide {
-            self.story_slides(options, area, locale)?
-        } else {
-            self.parts(&options, area.height, locale)?
+        let mut images = match (self.layout(), self.content.as_ref()?) {
+            (Layout::Page, _) => self.parts(&options, area.height, locale)?,
+            (Layout::Slide, BlockContent::Story(_)) => self.story_slides(options, area, locale)?,
+            (Layout::Slide, BlockContent::Table(table, answers)) => {
+                let image = image::of_table(table, answers, Findings::Brief, &options, locale);
+                self.warn_of_small_answers(&image, area);
+                vec![image]
+            }
         };
         // An id must be unique, so links lead to the first slide.
         images.first_mut()?.id.clone_from(&self.options.id);
@@ -111,7 +122,13 @@ impl Block<'_> {
         let painter = match self.content.as_ref()? {
             BlockContent::Story(story) => Painter::new(story, options, locale.translate),
             BlockContent::Table(table, answers) => {
-                return Some(vec![image::of_table(table, answers, options, locale)]);
+                return Some(vec![image::of_table(
+                    table,
+                    answers,
+                    Findings::All,
+                    options,
+                    locale,
+                )]);
             }
         };
         let parts = match options.view {
@@ -146,6 +163,14 @@ impl Block<'_> {
         }
         let slides = deck.slides.into_iter();
         Some(slides.map(|slide| image::of_slide(slide, area)).collect())
+    }
+
+    fn warn_of_small_answers(&mut self, table: &Image, area: SlideArea) {
+        let percent = (100 * area.width / table.width).min(100 * area.height / table.height);
+        if self.options.shows_answers() && percent < TABLE_PERCENT_MIN {
+            let message = "The answers of this table are too small for a lecture hall. Give it a slide of its own, use fewer replicas, or leave out `answers`.";
+            self.note(None, Severity::Warning, message);
+        }
     }
 
     fn warn_of_slide_layout(&mut self) {

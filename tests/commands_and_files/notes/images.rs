@@ -126,3 +126,16 @@ fn each_step_gets_a_slide_below_its_heading() {
         assert_eq!(deck(written), expected);
     }
 }
+
+#[test]
+fn a_table_on_a_slide_has_brief_answers_and_a_warning_if_they_are_small() {
+    let five = "# answers\nA: 1 1 4 4\nB: 1 1 4\nC: 1 1 4\nD: 1 2\nE: 1 1 3\n";
+    for (more_rows, is_small) in [("", false), ("F: 1\nG: 1\nH: 1\nI: 1\nJ: 1\nK: 1\n", true)] {
+        let notes = Notes::with("a.md", table(&format!("{five}{more_rows}")));
+        let output = notes.run("a.md --out out --layout slide", 0);
+        assert_eq!(stdout(&output).contains("too small"), is_small);
+        let svg = notes.read("out/raft-a.md-1.svg");
+        assert!(svg.contains("can occur") && svg.contains("can win"));
+        assert!(!svg.contains("Safe:") && !svg.contains("Figure 2"));
+    }
+}
