@@ -174,16 +174,24 @@ test("a block's options apply to the screen and the file", async ({ page }) => {
   expect(lightFile).not.toBe(file);
 });
 
-test("a phone shows all of a long step, with the roles beside its end", async ({ page }) => {
+test("a phone shows all of a long step, with the roles beside its end, and “Next” in sight", async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 360, height: 1200 });
   const text =
-    "replicas: A B C D\nB times out\nD times out\nB asks C\nD asks A\nB asks A D\nD asks B C\n> Two votes each.";
+    "replicas: A B C D\nB times out\nD times out\nB asks C\nD asks A\nB asks A D\nD asks B C\n> Two votes each.\nA crashes\n> Later.";
   const story = await notes(page, `<raft-story>${text}</raft-story>`);
   await story.locator(".picture.beside .continuation").first().waitFor();
   for (const area of await story.locator(".area").all()) {
     await expect(area).toBeInViewport({ ratio: 0.99 });
   }
   expect((await story.locator(".state").boundingBox())?.x).toBeGreaterThan(240);
+  await page.setViewportSize({ width: 360, height: 300 });
+  await expect(button(story, "Next")).toBeInViewport();
+  await story.locator(".current").evaluate((caption) => caption.scrollIntoView());
+  await expect(button(story, "Next")).toBeInViewport();
+  await button(story, "Next").click();
+  await expect(story.locator(".exchange")).toBeInViewport();
 });
 
 test("a set-up is not counted, a mark is drawn, and `hide` and `print` apply", async ({ page }) => {

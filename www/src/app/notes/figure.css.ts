@@ -3,15 +3,13 @@
  * class wins over a host's rules.
  */
 import { colourVariables } from "../../cluster/ui/styles/colours.css.js";
-import { controlsStyle } from "../../features/authoring/story/controls.css.js";
+import { controlsStyle, stickyControls } from "../../features/authoring/story/controls.css.js";
 import { stepperStyle } from "../../features/authoring/story/stepper.css.js";
 import { defaultTheme } from "../../picture/canvas/palette.js";
 import { fitStyle } from "../embed/slides/fit.css.js";
 
 /** A deck prints a figure as it shows it, and `deck.ts` repeats the slide for each frame. */
 const IN_NOTES = "&:not(.reveal *, [data-marpit-svg] *, [data-layout=slide])";
-
-const BUTTONS_ABOVE = ".raft-frames { order: 1; } .raft-controls { padding-block: 0.625em 0; }";
 
 /** The outline colour of each term, which the tag reads from the same theme. */
 const termEdges = defaultTheme("light").terms.map(({ edge }, at) => {
@@ -21,6 +19,13 @@ const termEdges = defaultTheme("light").terms.map(({ edge }, at) => {
 
 export const figureStyle = `
 ${fitStyle}
+/* Nothing sticks inside mdBook's scrolling column. Its paragraphs take over the scrolling of wide formulas. */
+@media (width < 40em) {
+  .page > .content:has(> main .raft-figure .continuation) {
+    overflow: visible;
+    main > :is(p, ul, ol, blockquote, .katex-display):not(:has(.raft-figure)) { overflow: auto hidden; }
+  }
+}
 .raft-figure.raft-figure {
   ${colourVariables}
   ${termEdges.join("")}
@@ -61,7 +66,7 @@ ${fitStyle}
     print-color-adjust: exact;
     forced-color-adjust: none;
   }
-  .raft-screen { display: flex; flex-direction: column; border-radius: inherit; }
+  .raft-screen { display: flex; flex-direction: column; border-radius: inherit; scroll-margin-top: 4em; }
   .raft-paper, .raft-script { display: none; }
 
   /* The pictures are 43 and 20.5 em wide. */
@@ -108,9 +113,15 @@ ${fitStyle}
   [data-do=mend] { color: var(--_ink); }
   .raft-unseen { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
   /* A step that wraps may be higher than the screen, so the buttons go where it begins. */
-  .raft-screen:has(.raft-wide .continuation) { ${BUTTONS_ABOVE} }
+  @container raft-figure (width >= 35em) {
+    .raft-screen:has(.raft-wide .continuation) {
+      .raft-frames { order: 1; }
+      .raft-controls { padding-block: 0.625em 0; }
+    }
+  }
+  /* On a phone it may take several screens, so the buttons follow the reader. A host's own bar is usually at the top. */
   @container raft-figure (width < 35em) {
-    .raft-screen:has(.continuation) { ${BUTTONS_ABOVE} }
+    .raft-screen:has(.continuation) .raft-controls { ${stickyControls} }
   }
 
   &[data-layout=slide] {

@@ -99,6 +99,8 @@ export const controlsStyle = `
   }
   .raft-choices [data-do] {
     min-width: 4.57em;
+    /* A focused choice must clear any buttons that stick to the bottom of the screen. */
+    scroll-margin-bottom: 9em;
   }
   /* The versions of an answer lie on top of one another, so they keep the room of the longest. */
   .raft-answers {
@@ -142,4 +144,14 @@ export const controlsStyle = `
     display: block;
     max-width: 100%;
   }
+`;
+
+/** The declarations that keep a row of buttons at the bottom of the screen, while its story is in sight. */
+export const stickyControls = `
+  position: sticky;
+  bottom: 0;
+  padding-block: 0.5em;
+  border-top: 1px solid var(--_line);
+  border-radius: 0 0 1em 1em;
+  background: var(--_backdrop);
 `;

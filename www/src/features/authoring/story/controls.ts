@@ -31,7 +31,7 @@ export function pressButton(event: MouseEvent, story: StoryActions, stepper: Ste
   switch (action) {
     case "back":
     case "next":
-      story.move(action === "next" ? 1 : -1);
+      moveByButton(event, story, action === "next" ? 1 : -1);
       break;
     case "play":
       if (stepper.motion === "playing") {
@@ -56,6 +56,18 @@ export function pressButton(event: MouseEvent, story: StoryActions, stepper: Ste
       const position = questions.findIndex((question) => question.contains(button));
       story.guess(position, action);
     }
+  }
+}
+
+/** Buttons that stick to the screen can be pressed far below the start of the new step, which must then come into sight. */
+function moveByButton(event: MouseEvent, story: StoryActions, by: 1 | -1): void {
+  const figure = event.currentTarget as Element;
+  const row = (event.target as Element).closest(".controls, .raft-controls");
+  const sticks = row && getComputedStyle(row).position === "sticky";
+  const revealsAnswer =
+    by > 0 && figure.querySelector(":is(.current, .raft-current) .raft-choices");
+  if (story.move(by) && sticks && !revealsAnswer && figure.getBoundingClientRect().top < 0) {
+    figure.scrollIntoView();
   }
 }
 

@@ -1,5 +1,6 @@
 /** The style of a story's player. */
-import { css } from "lit";
+import { css, unsafeCSS } from "lit";
+import { stickyControls } from "./controls.css.js";
 
 export const playerStyle = css`
   :host {
@@ -10,6 +11,7 @@ export const playerStyle = css`
   .story {
     position: relative;
     border-radius: 1rem;
+    scroll-margin-top: 4rem;
   }
   .figure {
     border-radius: inherit;
@@ -152,6 +154,13 @@ export const playerStyle = css`
     font-size: inherit;
   }
   @container (width < 30rem) {
+    /* On a phone, a step may take several screens, so the buttons follow the reader. */
+    .wraps > .controls {
+      order: 2;
+      margin: 0 0 -0.75rem;
+      padding-inline: 0.75rem;
+      ${unsafeCSS(stickyControls)}
+    }
     .caption {
       font-size: 1rem;
     }
