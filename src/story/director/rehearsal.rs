@@ -38,7 +38,10 @@ fn try_election(director: &Director, candidate: ReplicaId) -> Outcome<Text> {
         term: None,
         must_win: true,
     };
-    perform(&mut rehearsal, Statement::Elect(election))?;
+    rehearsal.transcript.step.events.clear();
+    if let Err(reason) = perform(&mut rehearsal, Statement::Elect(election)) {
+        return Err(grouped_refusals(&rehearsal, candidate).unwrap_or(reason));
+    }
 
     let cluster = &rehearsal.cluster;
     let term = cluster.term(candidate);
@@ -53,6 +56,42 @@ fn try_election(director: &Director, candidate: ReplicaId) -> Outcome<Text> {
         term,
         names = cluster.names(&voters)
     ))
+}
+
+/// Sums up an election that several voters have refused, with one sentence for each reason in place of one for each voter.
+fn grouped_refusals(rehearsal: &Director, candidate: ReplicaId) -> Option<Text> {
+    let cluster = &rehearsal.cluster;
+    let mut rounds = rehearsal
+        .transcript
+        .step
+        .events
+        .iter()
+        .map(|event| &event.messages);
+    let requests = rounds.rfind(|round| round.iter().any(|message| message.from == candidate.0))?;
+    let reasons: Vec<&Text> = requests
+        .iter()
+        .filter_map(|request| request.refusal.as_ref())
+        .collect();
+    // Only the narration says why a voter has not replied.
+    if reasons.len() < 2 || requests.iter().any(|request| request.reply.is_none()) {
+        return None;
+    }
+    let mut summary = cluster.vote_count(candidate)?;
+    for (position, &reason) in reasons.iter().enumerate() {
+        if !reasons[..position].contains(&reason) {
+            let voters = cluster.replicas_where(&|id| {
+                requests
+                    .iter()
+                    .any(|request| request.to == id.0 && request.refusal.as_ref() == Some(reason))
+            });
+            summary = summary.then(sentence!(
+                refused_by,
+                names = cluster.names(&voters),
+                reason
+            ));
+        }
+    }
+    Some(summary)
 }
 
 /// Returns a second director, which has performed the events before the present line.

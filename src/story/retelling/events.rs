@@ -66,7 +66,11 @@ fn timeouts(script: &Script, replicas: &Selection, repeat: Repeat) -> Text {
 fn asks(script: &Script, request: &VoteRequest) -> Text {
     let name = script.name(request.candidate);
     let names = receivers(script, request.candidate, &request.voters);
-    sentence!(given_asks, name, names)
+    if script.has_pre_vote {
+        sentence!(given_asks, name, names)
+    } else {
+        sentence!(given_asks_vote, name, names)
+    }
 }
 
 fn wins_or_loses(script: &Script, election: &Election) -> Text {
