@@ -159,23 +159,26 @@ impl Chosen {
         let Some(rule) = flaw else {
             return Ok(self);
         };
-        let recording = self.document.clone().into_recording();
-        let recording = recording.map_err(|error| self.error(error))?;
+        if self.is_story {
+            return Err(
+                self.error("--flaw needs a scenario; a story names its flaw in a line `bug: NAME`")
+            );
+        }
         // A recorded action may name a message or a leader, which need not exist under other rules.
-        if !recording.is_untouched() {
+        if !self.shared(None)?.recording.is_untouched() {
             return Err(self.error(
                 "--flaw needs a scenario; recorded actions make sense only with their original rules",
             ));
         }
-        let mut scenario = recording.scenario;
-        scenario.seed = Some(recording.seed);
-        match rule {
-            RuleName::Flaw(flaw) if scenario.flaw.is_none_or(|own| own == flaw) => {
+        // A scenario has room for one flaw. With it there, `shrink` can still write a plain scenario.
+        match (rule, &mut self.document) {
+            (RuleName::Flaw(flaw), Document::Scenario(scenario))
+                if scenario.flaw.is_none_or(|own| own == flaw) =>
+            {
                 scenario.flaw = Some(flaw);
             }
             _ => self.rules = self.rules.with(rule, None),
         }
-        self.document = Document::Scenario(Box::new(scenario));
         Ok(self)
     }
 

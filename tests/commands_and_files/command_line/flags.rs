@@ -105,8 +105,22 @@ fn flaw_acts_like_the_field_of_a_scenario() {
 
     let both = run(&folder, "run votes-twice --flaw keeps-conflicts", 1);
     assert_eq!(stdout(&both).matches("FLAWED, ").count(), 2);
-    let recorded = run(&folder, "run story.txt --flaw votes-twice", 2);
-    assert!(stderr(&recorded).contains("--flaw needs a scenario"));
+    for input in ["story.txt", "logs.txt"] {
+        let refused = run(&folder, &format!("run {input} --flaw votes-twice"), 2);
+        assert!(stderr(&refused).contains("--flaw needs a scenario"));
+    }
+}
+
+#[test]
+fn flaw_keeps_the_end_of_a_saved_run() {
+    let folder = folder();
+    run(&folder, "replay leader-crash --out saved.json", 0);
+    let end_us = |flags| {
+        let output = run(&folder, &format!("run saved.json --quiet --json{flags}"), 0);
+        let last: Value = stdout(&output).lines().last().unwrap().parse().unwrap();
+        last["view"]["now_us"].as_u64().unwrap()
+    };
+    assert_eq!(end_us(" --flaw backs-up-by-one"), end_us(""));
 }
 
 #[test]
