@@ -216,3 +216,14 @@ fn a_range_that_fits_in_no_case_keeps_its_ends_and_the_roles() {
         }
     }
 }
+
+#[test]
+fn the_narrowest_pictures_show_four_marked_commands() {
+    let puts = "put x=1 at A; ".repeat(7);
+    let text = format!(
+        "replicas: A B C; A wins; {puts}split A; B wins; mark entries 1-4 > lost; mark B > new; mark C > voter; > End"
+    );
+    for picture in every_picture(&text) {
+        assert_legible_with_marks(&picture, &played(&text).steps, &text);
+    }
+}

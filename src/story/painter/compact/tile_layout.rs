@@ -80,8 +80,10 @@ fn has_lane_at_other_ring(marks: &[ShownMark]) -> bool {
 
 fn slots_for_marks(sizes: &Sizes, outline: &Outline, room: i32) -> usize {
     let narrowest = widest_cell(sizes, outline).min(sizes.state.command_cell_width_min);
-    let capacity = fitting(room_for_cells(outline, room), narrowest + sizes.cell.gap);
-    outline.marked_slots.within(capacity)
+    // Marked entries may take the room of the notes.
+    let for_cells = room_for_cells(outline, room) + TYPE.font.width(&outline.highest_term_label);
+    let capacity = fitting(for_cells, narrowest + sizes.cell.gap);
+    outline.marked_slots.within(capacity).min(capacity)
 }
 
 fn room_for_cells(outline: &Outline, room: i32) -> i32 {
@@ -109,7 +111,9 @@ pub(super) fn slot_count(sizes: &Sizes, outline: &Outline, room: i32) -> usize {
     if outline.index_count <= fitting_slots {
         outline.index_count
     } else {
-        fitting_slots.min(SHORTENED_SLOTS_MAX.max(slots_for_marks(sizes, outline, room)))
+        fitting_slots
+            .min(SHORTENED_SLOTS_MAX)
+            .max(slots_for_marks(sizes, outline, room))
     }
 }
 
@@ -142,6 +146,11 @@ impl<'a> MeasuredTile<'a> {
         let rails = pointers::rails_width(&content.marks);
         let mut rows_width = x - sizes.cell.gap;
         for row in content.rows.iter_mut().filter(|row| !row.note.is_empty()) {
+            if room - rails - x < TYPE.font.size {
+                // Not even `…` fits.
+                row.note.clear();
+                continue;
+            }
             row.note = TYPE.font.fit(&row.note, room - rails - x);
             rows_width = rows_width.max(x + TYPE.font.width(&row.note));
         }
