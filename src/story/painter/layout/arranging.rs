@@ -68,8 +68,7 @@ fn state_at_full_width(grid: &Grid) -> StateWidths {
             return state;
         }
     }
-    let barest = ideal.without_store().with_role_signs();
-    barest.squeezed(&grid.sizes, room, marked)
+    ideal.barest().squeezed(&grid.sizes, room, marked)
 }
 
 fn slots_for_marks(grid: &Grid) -> usize {

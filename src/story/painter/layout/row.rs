@@ -99,10 +99,16 @@ pub(crate) fn add_cell(drawing: &mut Drawing, sizes: &Sizes, rect: Rect, cell: &
             drawing.centred_label(at, font, Ink::Muted, "…");
         }
         LogCell::Entry(entry) => {
+            let mut command = entry.command.clone();
+            let needed = sizes.cell.label_font.width(&command) + sizes.cell.padding;
+            if rect.width < needed.min(sizes.state.command_cell_width_min) {
+                // Little more than `…` would remain of it.
+                command.clear();
+            }
             drawing.add(Shape::Entry {
                 rect,
                 term: entry.term,
-                command: entry.command.clone(),
+                command,
                 style: entry.style,
             });
             if entry.is_new {

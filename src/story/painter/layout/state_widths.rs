@@ -43,8 +43,10 @@ pub(super) struct StateWidths {
     /// The number of cells that the author's marks need.
     pub marked_slots: MarkedSlots,
     pub cell: i32,
-    /// The width below which a term or an index would not fit into its cell.
+    /// The least width of a cell, which leaves room for a short command if the story has any.
     cell_min: i32,
+    /// The width below which a term or an index would not fit into its cell.
+    bare_cell_min: i32,
     /// The number of columns for overwritten entries, after the log. The grid adds them if it has room to spare.
     pub old_column_count: usize,
     /// The width of each of those columns, with the gap before it.
@@ -61,7 +63,12 @@ impl StateWidths {
     pub(super) fn ideal(sizes: &Sizes, outline: &Outline, labels: &FixedLabels) -> Self {
         let for_commands = sizes.cell.label_font.widest(&outline.commands) + sizes.cell.padding;
         let cell = for_commands.clamp(sizes.state.cell_width, sizes.state.cell_width_max);
-        let cell_min = least_cell_width(sizes, outline);
+        let bare_cell_min = least_cell_width(sizes, outline);
+        let cell_min = if outline.commands.iter().all(String::is_empty) {
+            bare_cell_min
+        } else {
+            bare_cell_min.max(sizes.state.command_cell_width_min)
+        };
         let old_heading = sizes.label.font.width(&outline.old_entry_label);
         let rails = outline
             .footnotes
@@ -76,6 +83,7 @@ impl StateWidths {
             marked_slots: outline.marked_slots,
             cell: cell.max(cell_min),
             cell_min,
+            bare_cell_min,
             old_column_count: 0,
             old_column: sizes.large_gap + cell.max(cell_min).max(old_heading),
             store: ideal_store_width(sizes, outline, labels),
@@ -108,15 +116,20 @@ impl StateWidths {
         self
     }
 
+    /// Returns the widths that leave the most room for entries, whose cells may become too narrow for their commands.
+    pub(super) fn barest(mut self) -> Self {
+        self.cell_min = self.bare_cell_min;
+        self.without_voters_column()
+            .without_store()
+            .with_role_signs()
+    }
+
     /// Returns the number of cells that the marks need, in a picture that has at most this room for the state.
     pub(super) fn slots_for_marks(&self, sizes: &Sizes, room: i32) -> usize {
-        let barest = self
-            .without_voters_column()
-            .without_store()
-            .with_role_signs();
+        let barest = self.barest();
         let for_log = room - barest.total_without_log(sizes);
         self.marked_slots
-            .within(fitting(for_log, self.cell_min + sizes.cell.gap))
+            .within(fitting(for_log, barest.cell_min + sizes.cell.gap))
     }
 
     /// Returns widths for this much room. It narrows the store, then the cells, and at last omits entries. Commands
@@ -218,12 +231,7 @@ fn least_cell_width(sizes: &Sizes, outline: &Outline) -> i32 {
         .width(&outline.highest_term.to_string())
         + sizes.cell.padding;
     let for_index = sizes.label.font.width(&outline.last_index.to_string()) + sizes.tiny_gap;
-    let least = if outline.commands.iter().all(String::is_empty) {
-        sizes.state.bare_cell_width_min
-    } else {
-        sizes.state.command_cell_width_min
-    };
-    least.max(for_term).max(for_index)
+    sizes.state.bare_cell_width_min.max(for_term).max(for_index)
 }
 
 fn ideal_store_width(sizes: &Sizes, outline: &Outline, labels: &FixedLabels) -> i32 {
