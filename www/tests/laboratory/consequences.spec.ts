@@ -172,13 +172,14 @@ test("the account ends although no replica runs", ({ lab }) => {
   expect(lab.controller.tour.pacer).toBeUndefined();
 });
 
-test("every refusal of a split vote is reported", ({ lab }) => {
+test("each replica of a split vote says once why it refuses", ({ lab }) => {
   begin(lab);
   lab.apply(CRASH);
-  for (const replica of [1, 3, 4, 5]) {
+  lab.apply({ restart: { replica: 2 } });
+  for (const replica of [1, 2, 3, 4, 5]) {
     lab.controller.apply({ time_out: { replica } });
   }
-  expect(kinds(read(lab, "no_winner")).match(/refusal/g)).toHaveLength(4 * 3);
+  expect(kinds(read(lab, "no_winner")).match(/refusal/g)).toHaveLength(5);
 });
 
 test("a leader that hears no follower keeps them from an election", ({ lab }) => {
@@ -187,6 +188,27 @@ test("a leader that hears no follower keeps them from an election", ({ lab }) =>
     lab.controller.apply({ cut: { from, to: 2, both: false } });
   }
   expect(read(lab)).toMatchObject([{ fact: { outlook: { kind: "unheard" } } }]);
+  for (const [replica, kind] of [
+    [5, "unheard"],
+    [4, "stalemate"],
+  ] as const) {
+    lab.controller.apply({ isolate: { replica } });
+    expect(read(lab, "fault")).toMatchObject([{ fact: { outlook: { kind } } }]);
+  }
+});
+
+test("elections that only an outdated replica could win are given up", ({ lab }) => {
+  begin(lab);
+  lab.apply({ crash: { replica: 1 } });
+  put(lab);
+  lab.goTo(700_000);
+  lab.controller.pace.speed = 1 / 2;
+  lab.apply(CRASH);
+  lab.apply({ crash: { replica: 3 } });
+  lab.apply({ cut: { from: 4, to: 5, both: true } });
+  lab.controller.apply({ restart: { replica: 1 } });
+  expect(read(lab).at(-1)?.fact).toMatchObject({ outlook: { kind: "futile" } });
+  expect(lab.controller.tour.pacer).toBeUndefined();
 });
 
 test("the user's own link keeps the rests, even after a link with a speed", ({ lab }) => {
@@ -250,7 +272,9 @@ test("a put in a minority is saved by its retry, and healing replaces its first 
   expect(after(lab, { heal_all: {} }, "caught_up")).toBe(
     "fault sends deposed replaced replaced caught_up",
   );
-  expect(textIn(lab.render(RaftNarrationPanel))).toContain("R2's old entry 2 (put x = 1)");
+  expect(textIn(lab.render(RaftNarrationPanel))).toContain(
+    "R2's entry 2, an uncommitted attempt to put x = 1",
+  );
 });
 
 test("a fault without consequences has one sentence, and hopeless elections have one more", ({

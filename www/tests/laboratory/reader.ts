@@ -178,15 +178,16 @@ function isTrue(fact: Fact, world: Simulation): unknown {
         "leader" in outlook
           ? outlook.leader === newest &&
             hasQuorum(newest) !== ["lacks_majority", "unheard", "stalemate"].includes(outlook.kind)
-          : !newest && ids.some(hasQuorum) === (outlook.kind === "needs_election");
+          : !newest && ids.some(hasQuorum) === (outlook.kind !== "no_majority");
       const reaches =
         !("replicas" in outlook) ||
         outlook.replicas.every((id) => linked(id, outlook.leader) === (outlook.kind === "reaches"));
       const able = ids.filter(hasQuorum);
       const stays =
         outlook.kind === "unheard"
-          ? able.every((id) => !cuts.some(({ from, to }) => from === newest && to === id))
-          : outlook.kind !== "stalemate" || able.length === 0;
+          ? able.length > 0 &&
+            able.every((id) => !cuts.some(({ from, to }) => from === newest && to === id))
+          : (able.length === 0) === ["stalemate", "no_majority"].includes(outlook.kind);
       return (
         holds &&
         reaches &&

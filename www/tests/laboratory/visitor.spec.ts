@@ -90,7 +90,14 @@ function trueAnswer(lab: Laboratory, notices: readonly Notice[]): RegExp {
     ({ what }) => "answered" in what || ("done" in what && "request" in what.done.action),
   )?.what;
   if (!what || !("answered" in what)) {
-    return what ? /^(Sent|Committed) x = direct/ : /^$/;
+    const client =
+      what && "done" in what && "request" in what.done.action && what.done.action.request.client;
+    const isCommitted = lab.view.replicas.some(({ id, commit_index }) =>
+      lab.simulation
+        .replica(id, 1000)
+        .entries.some(({ index, command }) => index <= commit_index && command?.client === client),
+    );
+    return what ? new RegExp(`^${isCommitted ? "Committed" : "Sent"} x = direct`) : /^$/;
   }
   const last = what.answered;
   if (typeof last.answer === "object" && "value" in last.answer) {
@@ -177,6 +184,9 @@ test("every fault gets a consequence or a reason", { tag: "@wide" }, ({ lab }) =
           .filter(({ status }) => status === "crashed")
           .map(({ id }) => ({ restart: { replica: id } })),
         [{ restart: { replica } }],
+        [{ partition: { groups: [[...new Set([replica, leader])]] } }],
+        [{ pause: { replica } }],
+        [{ resume: { replica } }],
         [{ heal_all: {} }],
       ];
       const done = choices[below(choices.length)]?.filter((action) => controller.attempt(action));

@@ -217,11 +217,19 @@ export class RaftClientForm extends Part {
       </div>
       <hr />
       <label class="setting">
-        <input type="checkbox" .checked=${live(wantsTours())} @change=${this.#toursChosen} />${tour.setting}
+        <input type="checkbox" .checked=${live(wantsTours() && !this.#hasLinkTiming)} .indeterminate=${live(wantsTours() && this.#hasLinkTiming)} @change=${this.#toursChosen} />${tour.setting}
       </label>`;
   }
 
+  /** True if a link's speed overrides most of the setting, until the user chooses the setting again. */
+  get #hasLinkTiming(): boolean {
+    return this.controller.pace.speedFrom === "link";
+  }
+
   #toursChosen({ target }: Event) {
+    if (this.#hasLinkTiming) {
+      this.controller.pace.speedFrom = "user";
+    }
     chooseTours((target as HTMLInputElement).checked);
     this.controller.tour.end();
   }

@@ -49,7 +49,9 @@ export class RaftNow extends Part {
 
   #hasOpenedMenu = false;
   /** The narration's step that was shown last, and the wall time at which it appeared. */
-  #last: { run: RunningWorld; step: number; sinceMs: number; isPaced: boolean } | undefined;
+  #last:
+    | { run: RunningWorld; came: number; step: number; sinceMs: number; isPaced: boolean }
+    | undefined;
 
   static override styles = [
     shared,
@@ -147,6 +149,10 @@ export class RaftNow extends Part {
 
   override stateChanged(before: State, after: State): void {
     this.#hasOpenedMenu ||= after.opened !== undefined;
+    // After a seek or a step, the line describes the new moment.
+    if (before.statusLine !== after.statusLine && after.statusLine && !after.playing) {
+      this.#last = undefined;
+    }
     super.stateChanged(before, after);
   }
 
@@ -196,16 +202,19 @@ export class RaftNow extends Part {
     const last = this.#last?.run === run ? this.#last : undefined;
     const nowMs = platform.nowMs();
     let due = firstCurrentStep(moments.slice(0, came));
-    if (!state.playing || !isSlowMotion(state.speed) || last?.isPaced) {
+    const isMovedOn = !state.playing && (came !== last?.came || this.controller.halted);
+    if (isMovedOn || !isSlowMotion(state.speed) || last?.isPaced) {
       // A tour that has ended has shown its captions, or was skipped.
       due = came - 1;
+    } else if (last && !state.playing) {
+      due = last.step;
     } else if (last) {
       const neededMs = readingMs(translated(steps[last.step]?.say ?? "")) / hasteAt(state.speed);
       due = last.step + (last.step < 0 || nowMs - last.sinceMs >= neededMs ? 1 : 0);
     }
     const step = state.caption?.step ?? Math.min(came - 1, due);
     const sinceMs = step === last?.step ? last.sinceMs : nowMs;
-    this.#last = { run, step, sinceMs, isPaced: state.caption !== undefined };
+    this.#last = { run, came, step, sinceMs, isPaced: state.caption !== undefined };
     return step;
   }
 

@@ -27,7 +27,9 @@ export function announceDirectAnswers({
         if (!reply || !request) {
           continue;
         }
-        const isCommitted = Boolean(live.run?.look((world) => hasCommitted(world, view, client)));
+        const isCommitted =
+          reply.kind === "client_answer" &&
+          Boolean(live.run?.look((world) => hasCommitted(world, view, client)));
         // Entries often commit together, and their replies must not displace each other.
         const earlier =
           last?.isCommitted === isCommitted && last.line === store.state.statusLine

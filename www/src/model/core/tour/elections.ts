@@ -179,7 +179,8 @@ export class Elections {
         if (
           reason !== "granted" &&
           candidates.some((it) => it.id === candidate && it.term === term) &&
-          this.#mentions.admits(["refusal", voter, candidate, term]) &&
+          // One sentence covers all the candidates that a voter refuses because it has voted.
+          this.#mentions.admits(["refusal", voter, term, "already_voted" in reason || candidate]) &&
           this.#mentions.admits(["refusals", term], examplesIn(view))
         ) {
           facts.push({ kind: "refusal", voter, candidate, term, reason });

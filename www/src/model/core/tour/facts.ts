@@ -74,7 +74,7 @@ export type Outlook =
   | { kind: "unheard" | "stalemate"; leader: number }
   | { kind: "reaches" | "loses"; leader: number; replicas: number[] }
   | ({ kind: "electing" } & Campaign)
-  | { kind: "needs_election" | "no_majority" };
+  | { kind: "needs_election" | "no_majority" | "futile" };
 
 export type FaultFact =
   | { kind: "fault"; action: Action; outlook: Outlook }

@@ -34,6 +34,8 @@ const CAUSE_ELECTIONS: readonly Tag<Action>[] = ["time_out", "transfer_leadershi
 
 /** The cluster has settled after this many election timeouts without news. A leader may need two to miss its quorum. */
 const QUIET_TIMEOUTS = 3;
+/** A winner is awaited for this many more. None may come, if only an outdated replica reaches a majority. */
+const ELECTION_TIMEOUTS = 7;
 
 /** These outlooks already say why no election follows. */
 const REASONS: readonly Outlook["kind"][] = [
@@ -57,6 +59,8 @@ export class FaultReporter implements Reporter {
   #settledUs = 0;
   /** True while the latest fault has neither a consequence, nor a reason why it has none. */
   #owesReason = false;
+  /** True if the last report still expected a winner. */
+  #wasAwaiting = false;
 
   constructor(tickUs: number) {
     this.#tickUs = tickUs;
@@ -79,16 +83,19 @@ export class FaultReporter implements Reporter {
     facts.push(...this.#elections.report(change), ...this.#repairs.report(change));
 
     this.#owesReason &&= facts.every(({ kind }) => kind === "fault");
+    const timeoutUs = (view.timing.election_timeout_ticks_max ?? 0) * this.#tickUs;
     if (facts.length + actions.length + this.#repairs.carriers.length > 0) {
-      const timeoutUs = (view.timing.election_timeout_ticks_max ?? 0) * this.#tickUs;
       this.#settledUs = view.now_us + QUIET_TIMEOUTS * timeoutUs;
     }
-    const awaitsLeader = view.leader === undefined && canElect(view);
-    this.isOver = view.now_us >= this.#settledUs && (!awaitsLeader || this.#elections.isExhausted);
-    if (this.isOver && this.#owesReason) {
+    const awaitsLeader =
+      view.leader === undefined && canElect(view) && !this.#elections.isExhausted;
+    this.isOver =
+      view.now_us >= this.#settledUs + (awaitsLeader ? ELECTION_TIMEOUTS * timeoutUs : 0);
+    if (this.isOver && (this.#owesReason || (awaitsLeader && this.#wasAwaiting))) {
       this.#owesReason = false;
       facts.push({ kind: "unchanged", outlook: reasonForCalm(view) });
     }
+    this.#wasAwaiting = awaitsLeader && !this.isOver;
     this.carriers = [...this.#elections.carriers, ...this.#repairs.carriers];
     this.stopsUs = [...timeoutsUs(view), this.#settledUs];
     return facts;
@@ -106,10 +113,10 @@ function outlookOf(change: Change, returned: number[]): Outlook {
     return { kind: canElect(view) ? "needs_election" : "no_majority" };
   }
   if (!isViable(view, leader)) {
-    if (holdsOffElections(view, leader)) {
-      return { kind: "unheard", leader };
+    if (!canElect(view)) {
+      return { kind: "stalemate", leader };
     }
-    return { kind: canElect(view) ? "lacks_majority" : "stalemate", leader };
+    return { kind: holdsOffElections(view, leader) ? "unheard" : "lacks_majority", leader };
   }
   if (!isViable(before, leader)) {
     return { kind: "has_majority", leader };
@@ -124,11 +131,11 @@ function outlookOf(change: Change, returned: number[]): Outlook {
     : { kind: "keeps_majority", leader };
 }
 
-/** Returns the reason why a cluster that has settled holds no election. */
+/** Returns the reason why a cluster that has settled gets no new leader. */
 function reasonForCalm(view: View): Outlook {
   const { leader } = view;
   if (leader === undefined) {
-    return { kind: "no_majority" };
+    return { kind: canElect(view) ? "futile" : "no_majority" };
   }
   if (isViable(view, leader)) {
     return { kind: "keeps_majority", leader };
@@ -136,14 +143,18 @@ function reasonForCalm(view: View): Outlook {
   return { kind: canElect(view) ? "unheard" : "stalemate", leader };
 }
 
-/** True if all other running replicas follow a leader and get its heartbeats, and it will not step down by itself. */
+/** True if a leader will not step down by itself, and its heartbeats arrive at every replica that could depose it. */
 function holdsOffElections(view: View, leader: number): boolean {
-  const others = view.replicas.filter(({ id, status }) => id !== leader && status === "running");
+  const { replicas, cuts, protocol } = view;
+  const able = replicas.filter(({ id }) => id === leader || isViable(view, id));
+  const isHeard = (id: number) =>
+    able.some((it) => !cuts.some(({ from, to }) => from === id && to === it.id));
+  const missed = missedBy(view, leader);
+  const others = replicas.filter(
+    ({ id, status }) => id !== leader && status === "running" && isHeard(id),
+  );
   return (
-    !view.protocol.check_quorum &&
-    others.length > 0 &&
-    others.every((it) => it.leader === leader) &&
-    missedBy(view, leader).length === 0
+    !protocol.check_quorum && others.every((it) => it.leader === leader && !missed.includes(it.id))
   );
 }
 
