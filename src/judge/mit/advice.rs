@@ -89,11 +89,7 @@ impl Watch {
             problem,
         });
         failure.clues.clear();
-        failure.causes = vec![if reason.contains("out of range") {
-            Cause::IndexOutOfRange
-        } else {
-            Cause::Panic
-        }];
+        failure.causes = causes_of_panic(&reason);
         if let Some(step) = failure.steps.last_mut() {
             step.text.clone_from(&failure.what);
         }
@@ -127,6 +123,15 @@ impl Watch {
                 failure.causes = vec![Cause::NeverApplies];
             }
         }
+    }
+}
+
+/// Returns the causes that fit Go's message. A run without snapshots later loses the cause that needs one.
+pub(super) fn causes_of_panic(message: &str) -> Vec<Cause> {
+    if message.contains("out of range") {
+        vec![Cause::IndexOutOfRange, Cause::SnapshotOffset]
+    } else {
+        vec![Cause::Panic]
     }
 }
 

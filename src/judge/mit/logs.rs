@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use super::When;
 use super::replies::Meaning;
-use super::rpc::{Append, Request};
+use super::rpc::{Append, Request, Vote};
 use crate::data::keys::EntryId;
 
 const EMPTY: EntryId<i64> = EntryId { term: 0, index: 0 };
@@ -103,6 +103,12 @@ impl Logs {
 
     pub(super) fn end_of(&self, node: usize) -> End {
         self.peers[node].end
+    }
+
+    /// Returns the last entry that a candidate had when it made this request, if that is known.
+    pub(super) fn end_before(&self, node: usize, vote: &Vote) -> Option<EntryId<i64>> {
+        let Peer { end, term, .. } = self.peers[node];
+        (end.is_current && vote.is_binding && vote.term > term).then_some(end.entry)
     }
 
     pub(super) fn ending(&self, end: End) -> ImpliedLog<'_> {

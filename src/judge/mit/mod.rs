@@ -149,6 +149,7 @@ pub struct Watch {
     /// The last call into a solution that was reported as slow, but not yet as hanging. It helps to explain a
     /// cluster that goes silent.
     stuck: Option<Stuck>,
+    misreport: Option<report::Misreport>,
     warnings: Vec<LabWarning>,
     failure: Option<Failure>,
     /// The reason why the run can have no verdict.
@@ -179,6 +180,7 @@ impl Watch {
             test: settings.test,
             stopped_until_us: 0,
             stuck: None,
+            misreport: None,
             warnings: Vec::new(),
             failure: None,
             doubt: None,
@@ -351,6 +353,9 @@ impl Watch {
         let body = &message.body;
         if let Some(id) = body.msg_id {
             let request = self.read_request(body, when.at_us);
+            if let Request::Vote(vote) = &request {
+                self.note_misreport(when, vote);
+            }
             self.logs.note_request(when, &request);
             self.views.note_request(when.node, &request);
             self.calls.open(when, id, peer, request.clone());

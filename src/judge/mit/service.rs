@@ -16,6 +16,9 @@ use crate::data::failure::{
 use crate::data::run::FaultKind;
 use crate::data::script::{Condition, Step};
 
+/// In virtual time, other goroutines delay a call by at most this long.
+const CALL_US_MAX: u64 = 2_000;
+
 #[derive(Debug, Default)]
 pub(super) struct Service {
     /// The calls of `Snapshot`, each with its index.
@@ -99,8 +102,12 @@ impl Watch {
 
     /// Blames a call of `Snapshot` that came after a newer `InstallSnapshot`, if the failure shows that it did harm.
     fn explain_late_snapshot_call(&self, failure: &mut Failure) {
-        let is_own =
-            |(when, _): &&(When, i64)| Some(&self.names[when.node]) == failure.node.as_ref();
+        let is_own = |(when, _): &&(When, i64)| {
+            failure
+                .node
+                .as_ref()
+                .is_none_or(|node| *node == self.names[when.node])
+        };
         let Some(&(when, index)) = self.service.snapshots.iter().rfind(is_own) else {
             return;
         };
@@ -128,6 +135,10 @@ impl Watch {
                 } => (saved, applied) == (index, end + 1),
                 _ => false,
             },
+            // A panic under the lab's tester names no peer or function, so only its time can point to the call.
+            None => {
+                failure.may_be(Cause::IndexOutOfRange) && failure.at_us <= when.at_us + CALL_US_MAX
+            }
             _ => false,
         };
         if did_harm {
@@ -135,7 +146,10 @@ impl Watch {
             failure
                 .clues
                 .push(Clue::Fact(sentence!(late_snapshot_call, at, index, end)));
-            failure.causes = vec![Cause::LateSnapshotCall];
+            if failure.symptom.is_some() {
+                failure.causes.clear();
+            }
+            failure.causes.insert(0, Cause::LateSnapshotCall);
         }
     }
 

@@ -92,6 +92,18 @@ impl Votes {
         self.campaigns.get(&campaign).copied()
     }
 
+    /// True if another replica may have voted for this candidate.
+    pub(super) fn has_votes(&self, campaign: NodeInTerm<i64>) -> bool {
+        self.voters.contains_key(&campaign)
+    }
+
+    /// Returns each term that is known to have a leader, with the first sight of that leader.
+    pub(super) fn reigns(&self) -> impl Iterator<Item = (i64, When)> {
+        self.leaders
+            .iter()
+            .map(|(&term, leader)| (term, leader.when))
+    }
+
     /// Returns the highest term that is known to have a leader.
     pub(super) fn last_led_term(&self) -> Option<i64> {
         self.leaders.keys().next_back().copied()
@@ -167,8 +179,11 @@ impl Watch {
         let EntryId { term, index } = log_end;
         let did = LabAct::AskedForVotes { index, term };
         let (breach, causes) = match self.restart_since(when.node, floor.since_us) {
-            Some(_) => (Breach::ForgetsCommitted, &[Cause::LogUnsaved]),
-            None => (Breach::LosesCommitted, &[Cause::LogCut]),
+            Some(_) => (
+                Breach::ForgetsCommitted,
+                &[Cause::LogUnsaved, Cause::VoteFields],
+            ),
+            None => (Breach::LosesCommitted, &[Cause::LogCut, Cause::VoteFields]),
         };
         let earlier = When {
             at_us: floor.since_us,

@@ -148,6 +148,7 @@ pub(super) fn general(cause: Cause) -> &'static str {
         // MIT's lab.
         Cause::VoteUnsaved => text!(vote_unsaved),
         Cause::LogUnsaved => text!(log_unsaved),
+        Cause::VoteFields => text!(vote_fields),
         Cause::GetStateUnlocked => text!(get_state_unlocked),
         Cause::StartIndex => text!(start_index),
         Cause::IndexReused => text!(index_reused),
@@ -168,6 +169,7 @@ pub(super) fn general(cause: Cause) -> &'static str {
         Cause::SnapshotIgnored => text!(snapshot_ignored),
         Cause::SendUnderLock => text!(send_under_lock),
         Cause::CallUnderLock => text!(call_under_lock),
+        Cause::WaitsForCall => text!(waits_for_call),
         Cause::Panic => text!(panic),
         Cause::IndexOutOfRange => text!(index_out_of_range),
         // The networks course.

@@ -1,5 +1,8 @@
 //! The explanations of recordings, which are written here as data.
 
+mod silences;
+mod vote_fields;
+
 use raftarium::judge::failure::{Cause, Failure};
 use raftarium::judge::mit::Lab;
 use raftarium::judge::mit::recorded::{Ending, Recording};
@@ -108,6 +111,13 @@ impl Scene {
             "apply",
             &json!({ "command": command, "index": index }),
         );
+    }
+
+    /// Sends a `RequestVote` to n0, which does not arrive.
+    fn campaign(&mut self, node: usize, term: i64, last_index: i64, last_term: i64) {
+        let args = json!({ "Term": term, "LastLogIndex": last_index, "LastLogTerm": last_term });
+        let fields = json!({ "id": self.now_us, "to": 0, "method": "RequestVote", "args": args });
+        self.add(node, "request", &fields);
     }
 
     fn end(self, ending: &Ending) -> Failure {
@@ -307,7 +317,7 @@ fn refusals_are_counted_among_the_replies_that_came_in_time() {
 #[test]
 fn a_panic_names_its_rpc_and_may_precede_the_network() {
     let ending = Ending::Panicked("panic".into());
-    assert_eq!(Scene::unconnected().end(&ending).causes, []);
+    assert_eq!(Scene::unconnected().end(&ending).causes, [Cause::Panic]);
     let (mut scene, args) = (Scene::led(), json!({ "Term": 1 }));
     let id = scene.request(2, "InstallSnapshot", &args);
     scene.add(2, "panicked", &json!({ "id": id, "args": args }));
@@ -349,7 +359,7 @@ fn votes_for_a_later_term_do_not_explain_a_leader_of_an_earlier_one() {
 
 #[test]
 fn an_index_that_a_former_leader_reused_is_a_cause_only_if_it_was_copied() {
-    for (is_copied, causes) in [(true, &[Cause::IndexReused][..]), (false, &[])] {
+    for (is_copied, causes) in [(true, [Cause::IndexReused]), (false, [Cause::Panic])] {
         let mut scene = Scene::led();
         scene.start(100, 1);
         scene.start(101, 1);
@@ -383,4 +393,57 @@ fn a_wrong_last_term_does_not_prove_that_an_entry_is_lost() {
     );
     let failure = scene.end(&Ending::Failed("no agreement".into()));
     assert_eq!(failure.title, "n1 lost or misreported a committed entry");
+}
+
+#[test]
+fn an_index_out_of_range_may_lack_an_offset_only_after_a_snapshot() {
+    for (has_snapshot, causes) in [
+        (false, &[Cause::IndexOutOfRange][..]),
+        (true, &[Cause::IndexOutOfRange, Cause::SnapshotOffset]),
+    ] {
+        let mut scene = Scene::replicated();
+        scene.apply(0, 100, 1);
+        if has_snapshot {
+            let event = json!({ "snapshot": { "index": 1, "state_bytes": 0 } });
+            scene.add(0, "event", &event);
+        }
+        let message = "panic: runtime error: index out of range [1] with length 1";
+        assert_eq!(scene.end(&Ending::Panicked(message.into())).causes, causes);
+    }
+}
+
+#[test]
+fn a_command_is_a_no_op_unless_the_tester_gave_it_to_start() {
+    for (command, is_own, words) in [
+        (json!(7), Some(false), "no agreement []"),
+        (json!(7), Some(true), "no-op"),
+        (Value::Null, None, "no-op"),
+    ] {
+        let mut scene = Scene::led();
+        if let Some(is_own) = is_own {
+            scene.add(0, "offered", &json!({ "command": command }));
+            let fields = json!({ "command": command, "index": 1, "term": 1, "is_own": is_own });
+            scene.add(0, "start", &fields);
+        }
+        scene.add(0, "apply", &json!({ "command": command, "index": 1 }));
+        scene.fails(words, &[]);
+    }
+}
+
+#[test]
+fn a_panic_right_after_a_late_call_of_snapshot_points_to_that_call() {
+    for (delay_us, cause) in [
+        (0, Cause::LateSnapshotCall),
+        (50_000, Cause::IndexOutOfRange),
+    ] {
+        let mut scene = Scene::replicated();
+        scene.apply(1, 100, 1);
+        let args = json!({ "Term": 1, "LastIncludedIndex": 9, "LastIncludedTerm": 1 });
+        scene.broadcast("InstallSnapshot", &args, &json!({ "Term": 1 }));
+        let event = json!({ "snapshot": { "index": 1, "state_bytes": 0 } });
+        scene.add(1, "event", &event);
+        scene.now_us += delay_us;
+        let failure = scene.end(&Ending::Panicked("slice bounds out of range".into()));
+        assert_eq!(failure.causes[0], cause);
+    }
 }

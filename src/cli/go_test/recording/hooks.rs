@@ -92,6 +92,7 @@ pub(super) fn add_to_raft(
     let name = tester.package().to_owned();
 
     let mut raft = Package { files, folder };
+    let tester_files = raft.tester_files();
     raft.watch_locks(&name);
     raft.wrap(&SOLUTION)?;
     raft.replace(
@@ -117,9 +118,10 @@ pub(super) fn add_to_raft(
     // The edited files may not import `labrpc` themselves.
     let aliases = "var _recorded, _recordBoot, _recordsSnapshots = labrpc.Recorded, labrpc.RecordBoot, &labrpc.RecordsSnapshots
         var _recordWanted, _recordTaken = labrpc.RecordWanted, labrpc.RecordTaken";
+    let init = format!("func init() {{ labrpc.RecordedTester = {tester_files} }}");
     raft.add(
         "recording",
-        &format!("package {name}\nimport \"{import}\"\n{aliases}\n"),
+        &format!("package {name}\nimport \"{import}\"\n{aliases}\n{init}\n"),
     );
     Ok(Lab {
         ignores_old_commands: is_of_2021,
@@ -195,6 +197,24 @@ impl Package<'_> {
         functions.iter().try_for_each(|(receiver, name, body)| {
             self.edit(name, |code| code.wrap(receiver, name, body))
         })
+    }
+
+    /// Returns the names of the tester's files, as a set in Go. They import `testing`, or read `applyCh`.
+    fn tester_files(&self) -> String {
+        let own = self
+            .files
+            .iter()
+            .filter(|(path, _)| path.parent() == Some(self.folder));
+        let entries = own.filter_map(|(path, text)| {
+            let code = Code::new(text.as_ref()?);
+            let name = serde_json::Value::from(path.file_name()?.to_str()?);
+            (code.imports().contains(&"testing") || code.contains(APPLY_LOOP))
+                .then(|| format!("{name}: true"))
+        });
+        format!(
+            "map[string]bool{{{}}}",
+            entries.collect::<Vec<_>>().join(", ")
+        )
     }
 
     fn watch_locks(&mut self, package: &str) {

@@ -312,6 +312,8 @@ causes! {
     VoteUnsaved,
     /// The log is not persisted.
     LogUnsaved,
+    /// A `RequestVote` does not describe the candidate's last entry.
+    VoteFields,
     /// `GetState` mixes two states.
     GetStateUnlocked,
     /// `Start` returns the wrong index.
@@ -352,6 +354,8 @@ causes! {
     SendUnderLock,
     /// A goroutine makes an RPC while it holds the lock.
     CallUnderLock,
+    /// A leader sends nothing more until a `Call` has returned.
+    WaitsForCall,
     /// The solution panics.
     Panic,
     /// The solution uses an index outside its log.

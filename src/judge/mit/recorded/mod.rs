@@ -4,6 +4,7 @@
 
 mod commands;
 mod replay;
+mod silence;
 mod standstill;
 mod starts;
 
@@ -115,6 +116,9 @@ enum Fact {
         command: Json,
         index: i64,
         term: i64,
+        /// True if the solution itself has made the call, and not the tester.
+        #[serde(default)]
+        is_own: bool,
     },
     Apply {
         command: Json,

@@ -5,12 +5,14 @@ use std::collections::BTreeMap;
 use raftarium_sentence::sentence;
 use serde_json::Value as Json;
 
+use super::silence::Silences;
 use super::standstill::{self, OVERDUE_US};
 use super::starts::{Accepted, Starts};
 use super::{Commands, Contention, Ending, Fact, Record};
 use crate::checks::inferred;
 use crate::data::failure::{Breach, Cause, Clue, Failure, Kind, LabAct, LabWarning, Seconds};
 use crate::data::run::{Clock, FaultKind, Lost, Message, Step};
+use crate::mit::advice::causes_of_panic;
 use crate::mit::event::Event;
 use crate::mit::{Watch, When};
 use crate::{Recorder, Run, Said, seconds};
@@ -36,6 +38,7 @@ pub(super) struct Replay {
     /// The locks for which a goroutine still waits at the end of the recording.
     locks: BTreeMap<usize, Contention>,
     starts: Starts,
+    silences: Silences,
     /// For each call of `Snapshot`: true if the persisted state has shrunk.
     trims: Vec<bool>,
     /// The RPC whose handler has panicked.
@@ -56,6 +59,7 @@ impl Replay {
             handlers: BTreeMap::new(),
             locks,
             starts: Starts::default(),
+            silences: Silences::default(),
             trims: Vec::new(),
             panic: None,
             claims_us: BTreeMap::new(),
@@ -114,7 +118,14 @@ impl Replay {
                 command,
                 index,
                 term,
-            } => self.start(when, command, index, term),
+                is_own,
+            } => self.start(Accepted {
+                when,
+                value: command,
+                index,
+                term,
+                is_own,
+            }),
             Fact::Apply { command, index } => self.apply(when, &command, index),
             Fact::Event(event) => self.event(when, event),
             Fact::Request {
@@ -122,13 +133,13 @@ impl Replay {
                 to,
                 method,
                 args,
-            } => self.send(
-                id,
-                node,
-                to,
-                &method,
-                &format!(r#""msg_id":{id},"args":{args}"#),
-            ),
+            } => {
+                let fields = format!(r#""msg_id":{id},"args":{args}"#);
+                self.send(id, node, to, &method, &fields);
+                if let Some(&request) = self.latest.get(&id) {
+                    self.silences.note_call(id, request);
+                }
+            }
             Fact::Arrived { id } => {
                 self.handlers.insert(id, when);
                 self.settle(id, true);
@@ -146,7 +157,10 @@ impl Replay {
                     );
                 }
             }
-            Fact::Returned { id, is_answered } => self.settle(id, is_answered),
+            Fact::Returned { id, is_answered } => {
+                self.silences.note_return(id, at_us);
+                self.settle(id, is_answered);
+            }
         }
     }
 
@@ -180,14 +194,20 @@ impl Replay {
             let mut failure = Failure::new(Kind::Test, "The test failed".into(), text.clone());
             if matches!(ending, Ending::Panicked(_)) {
                 failure.steps.extend(self.panic.take());
+                failure.causes = causes_of_panic(text);
             } else if !is_partial {
                 self.explain(&mut failure, ending);
             }
             self.recorder.fail(None, self.now_us, failure);
         }
-        let leaderless_us = self
-            .leaderless_since()
-            .filter(|_| !is_partial && matches!(ending, Ending::Failed(_)));
+        let (leaderless_us, silence) = if !is_partial && matches!(ending, Ending::Failed(_)) {
+            let silence = self
+                .silences
+                .find(&self.watch, &self.recorder.run, self.now_us);
+            (self.leaderless_since(), silence)
+        } else {
+            (None, None)
+        };
         let mut run = self.recorder.finish(self.now_us);
         name_losses(&mut run);
         run.faults.retain(|fault| {
@@ -212,20 +232,18 @@ impl Replay {
             run.note(&format!("Some rules were not checked: {obstacle}."));
         }
         self.watch.finish(&mut run);
+        if let Some((silence, failure)) = silence.zip(run.failure.as_mut()) {
+            silence.add_to(failure, &run.nodes);
+        }
         run
     }
 
-    fn start(&mut self, when: When, value: Json, index: i64, term: i64) {
-        let command = commands(&self.watch).at(&value, index);
-        self.starts.add(
-            &self.watch,
-            Accepted {
-                when,
-                value,
-                index,
-                term,
-            },
-        );
+    fn start(&mut self, call: Accepted) {
+        let Accepted {
+            when, index, term, ..
+        } = call;
+        let command = commands(&self.watch).at(&call.value, index);
+        self.starts.add(&self.watch, call);
         self.event(
             when,
             Event::Start {
@@ -237,6 +255,9 @@ impl Replay {
     }
 
     fn apply(&mut self, when: When, value: &Json, index: i64) {
+        if index > self.watch.applies.highest() {
+            self.silences.progress_us = when.at_us;
+        }
         let commands = commands(&self.watch);
         let command = commands.at(value, index);
         let verdict = self

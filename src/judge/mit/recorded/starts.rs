@@ -17,6 +17,8 @@ pub(super) struct Accepted {
     pub(super) value: Json,
     pub(super) index: i64,
     pub(super) term: i64,
+    /// True if the solution itself has made the call, as for a no-op.
+    pub(super) is_own: bool,
 }
 
 #[derive(Default)]
@@ -25,7 +27,7 @@ pub(super) struct Starts {
     pub(super) pending: Vec<Accepted>,
     /// By term: the first index that its leader has returned for two commands.
     reuses: BTreeMap<i64, (i64, Failure)>,
-    /// The first applied index whose command was never given to `Start`.
+    /// The first applied index whose command the tester never gave to `Start`.
     pub(super) own_index: Option<i64>,
     /// The latest command by term and index.
     values: BTreeMap<(i64, i64), (When, Json)>,
@@ -87,13 +89,16 @@ impl Starts {
                 .iter()
                 .position(|call| call.index == index && call.value == *value);
             if let Some(place) = place.filter(|_| is_new) {
-                self.pending.remove(place);
+                let call = self.pending.remove(place);
+                if call.is_own {
+                    self.own_index.get_or_insert(index);
+                }
             }
             return Ok(());
         }
         let command = commands.at(value, index);
         // No RPC can have changed the log of a peer that still leads.
-        let is_own = |call: &Accepted| {
+        let still_leads = |call: &Accepted| {
             call.when.node == when.node && watch.votes.last_led_term() == Some(call.term)
         };
         let may_be_no_op = value.is_null() || *value == 0;
@@ -102,8 +107,8 @@ impl Starts {
             .iter()
             .filter(|call| call.value == *value && !may_be_no_op);
         if let Some(call) = same
-            .min_by_key(|call| !is_own(call))
-            .filter(|call| is_new || is_own(call))
+            .min_by_key(|call| !still_leads(call))
+            .filter(|call| is_new || still_leads(call))
         {
             let did = LabAct::Promised {
                 index: call.index,
@@ -111,7 +116,7 @@ impl Starts {
                 applier: watch.names[when.node].clone(),
                 applied: index,
             };
-            let causes: &[Cause] = if is_own(call) {
+            let causes: &[Cause] = if still_leads(call) {
                 &[Cause::StartIndex]
             } else {
                 &[Cause::StartIndex, Cause::EntryMisplaced]
@@ -134,7 +139,7 @@ impl Starts {
         if let Some(call) = self
             .pending
             .iter()
-            .find(|call| call.index == index && is_own(call) && !call.value.is_null())
+            .find(|call| call.index == index && still_leads(call) && !call.value.is_null())
             && watch.tally.obstacles.commits.is_none()
         {
             let did = LabAct::Applied { command, index };

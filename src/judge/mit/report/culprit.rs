@@ -149,6 +149,10 @@ impl Watch {
 
     /// Explains why a peer no longer has the entry at `index`. `log_end` is where its log is known to end now.
     fn lost_entry(&self, when: When, index: i64, log_end: Option<i64>) -> Option<RpcSteps> {
+        // That end comes from a `RequestVote`. If its fields are in doubt, the peer may have lost nothing.
+        if log_end.is_some() && self.misreport.is_some() {
+            return None;
+        }
         let mut accepted = self.handled_by(when);
         accepted.retain(|call| !call.says(Meaning::No) && call.end().is_some());
         let last = accepted.iter().rposition(|call| call.end() >= Some(index));
@@ -210,9 +214,13 @@ impl Watch {
         let steps = RpcSteps::of(cut.request_step(&event)?)
             .after(stored)
             .about(end + 1);
+        // A heartbeat may end by chance at an index that a candidate sends by mistake.
+        let mut causes = vec![Cause::LogCut];
+        causes.extend((log_end.is_some() && !is_explained).then_some(Cause::VoteFields));
         Some(RpcSteps {
             cut: Some(end),
-            ..steps.because(Cause::LogCut)
+            causes,
+            ..steps
         })
     }
 

@@ -4,16 +4,18 @@
 //! therefore starts from the broken rule and searches the calls for the one that did the damage, with the help of
 //! `elections`, `commits` and `stalls`. If it finds none, the failure stays as it is. `picture` labels the messages and
 //! adds the implied logs, and `warnings` finds habits that are safe but too slow for the lab's tests.
-//! `premises` removes the advice that the run does not support.
+//! `misreports` doubts the fields of a `RequestVote`, and `premises` removes the advice that the run does not support.
 
 mod commits;
 mod culprit;
 mod elections;
+mod misreports;
 mod picture;
 mod premises;
 mod stalls;
 mod warnings;
 
+pub(super) use misreports::Misreport;
 pub(super) use warnings::Sighting;
 
 use super::Watch;
@@ -28,6 +30,7 @@ impl Watch {
         run.part = run.stage.and_then(|stage| self.lab.part(stage));
         if let Some(failure) = &mut run.failure {
             self.add_culprit(failure);
+            self.add_misreport(failure);
         }
         self.label_messages(run);
         if self.tally.obstacles.commits.is_none() {

@@ -90,6 +90,7 @@ impl Watch {
             // The tester repeats its values, so in its runs a broken rule alone may be about another entry.
             Premise::Damage => {
                 failure.steps.iter().any(|step| step.is_culprit)
+                    || breach == Some(&Breach::LosesCommitted)
                     || self.given.is_none() && failure.kind == Kind::Raft
             }
             _ => return None,

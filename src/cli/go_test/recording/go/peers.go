@@ -6,7 +6,9 @@ import (
 	"fmt"
 	"hash/fnv"
 	"os"
+	"path"
 	"reflect"
+	"runtime"
 	"time"
 )
 
@@ -27,6 +29,8 @@ type RecordedPeer struct {
 var (
 	// RecordsSnapshots is true if the test takes snapshots.
 	RecordsSnapshots bool
+	// RecordedTester holds the names of the tester's files, which share their package with the solution.
+	RecordedTester map[string]bool
 
 	recordedOutput, recordedStart = os.Stdout, time.Now()
 	// The latest life of each peer, and all lives by the addresses of their handles.
@@ -80,9 +84,12 @@ func (peer *RecordedPeer) Offered(command interface{}) {
 	}
 }
 
+// Started follows Start. A solution may call Start itself, to add a no-op.
 func (peer *RecordedPeer) Started(command interface{}, index, term int, isLeader bool) (int, int, bool) {
 	if isLeader {
-		peer.record(`"start":{"command":%s,"index":%d,"term":%d}`, Render(reflect.ValueOf(command)), index, term)
+		_, caller, _, _ := runtime.Caller(2)
+		isOwn := !RecordedTester[path.Base(caller)]
+		peer.record(`"start":{"command":%s,"index":%d,"term":%d,"is_own":%t}`, Render(reflect.ValueOf(command)), index, term, isOwn)
 	} else {
 		peer.record(`"refused":{"command":%s}`, Render(reflect.ValueOf(command)))
 	}
