@@ -58,13 +58,6 @@ pub(super) fn of(run: &Run, runner: &Runner) -> Vec<String> {
         None => {}
     }
     lines.extend((!run.races.is_empty()).then_some(races));
-    if run.has_lost_files {
-        lines.push(
-            "The files that the test wrote were removed. Repeating the run with `--seed` keeps \
-             them."
-                .into(),
-        );
-    }
     lines
 }
 

@@ -68,8 +68,6 @@ pub(super) struct Run {
     pub(super) races: Vec<Race>,
     /// The panic, or else the last lines before the test failed or ended.
     pub(super) excerpt: Vec<String>,
-    /// True if the run has not passed, and the files that it wrote were removed.
-    pub(super) has_lost_files: bool,
     /// The run's working folder, if its output was shown and it wrote files.
     pub(super) kept: Option<PathBuf>,
 }
@@ -190,9 +188,8 @@ impl Runner<'_> {
             report.distortion = Some(Distortion::SlowMachine);
         }
         let races = sharing::settle(&mut report, &self.random_variables, reader);
-        // Comparing the files takes time, and nobody hears about those of a run that passes unseen.
-        let has_written = (keeps_files || !status.success()) && self.contents.was_changed(&working);
-        folder.disable_cleanup(keeps_files && has_written);
+        let is_kept = keeps_files && self.contents.was_changed(&working);
+        folder.disable_cleanup(is_kept);
         Ok(Run {
             seed,
             slowdown: self.machine.slowdown,
@@ -200,8 +197,7 @@ impl Runner<'_> {
             status,
             races,
             excerpt: excerpt.lines(&self.paths, &working.to_string_lossy()),
-            has_lost_files: has_written && !keeps_files,
-            kept: (keeps_files && has_written).then_some(working),
+            kept: is_kept.then_some(working),
         })
     }
 }

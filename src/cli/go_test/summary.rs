@@ -34,6 +34,9 @@ pub(super) struct Summary {
     /// True if the package is a solution of the Raft lab.
     #[serde(skip)]
     pub(super) is_raft: bool,
+    /// True if a signal has kept a failure from being explained.
+    #[serde(skip)]
+    pub(super) lacks_diagnosis: bool,
 }
 
 /// A data race, with the first run that has it.

@@ -76,6 +76,7 @@ pub(super) fn print(summary: &Summary, out: &mut impl Write) -> io::Result<()> {
         }
         if let Some(diagnosis) = &example.diagnosis {
             recording::text::print(diagnosis, &earlier, out)?;
+            recording::text::print_next(diagnosis, example.stop, &judge_command(summary), out)?;
             earlier.push((name.as_str(), diagnosis));
         }
         writeln!(out)?;
@@ -102,10 +103,12 @@ pub(super) fn print(summary: &Summary, out: &mut impl Write) -> io::Result<()> {
         .map(|(_, _, example)| &*example.command)
         .collect();
     if !commands.is_empty() {
-        writeln!(
-            out,
+        let heading = if summary.lacks_diagnosis {
+            "The search for causes was interrupted. Each of these commands repeats one run, and looks for its cause:"
+        } else {
             "Repeat a run with its output, also after you add print statements:"
-        )?;
+        };
+        writeln!(out, "{heading}")?;
         writeln!(out, "    {}", commands.join("\n    "))?;
     }
     Ok(())
@@ -204,14 +207,19 @@ fn print_remarks(summary: &Summary, out: &mut impl Write) -> io::Result<()> {
             "`--seeds {more}` looks for rarer failures. {races} Unlike `go test`, this has not run `go vet`."
         )?;
         if summary.is_raft {
-            let package = quoted(&[summary.package.as_str().into()]);
+            let command = judge_command(summary);
             writeln!(
                 out,
-                "The lab's tests miss some bugs. For further tests, run: raftarium judge --protocol mit {package}"
+                "The lab's tests miss some bugs. For further tests, run: {command}"
             )?;
         }
     }
     Ok(())
+}
+
+fn judge_command(summary: &Summary) -> String {
+    let package = quoted(&[summary.package.as_str().into()]);
+    format!("raftarium judge --protocol mit {package}")
 }
 
 fn print_table(summary: &Summary, out: &mut impl Write) -> io::Result<()> {

@@ -48,7 +48,9 @@ enum RecordingError {
     NoCluster,
     #[error("the test ended without calling Make")]
     NoPeer,
-    #[error("Raftarium's checker found no contradicting operations; see the lab's visualization")]
+    #[error(
+        "Raftarium's checker found no contradicting operations; `--seed` keeps the lab's visualization"
+    )]
     NoContradiction,
 }
 
@@ -83,6 +85,7 @@ pub(super) fn explain(
         .take(file.map_or(EXAMPLES_MAX, |_| usize::MAX))
         .collect();
     if chosen.is_empty() || signals::was_interrupted() {
+        summary.lacks_diagnosis = !chosen.is_empty();
         return;
     }
     // `--fail-fast` has only stopped the search.
@@ -114,7 +117,8 @@ pub(super) fn explain(
             Err(error) => Err(error.clone()),
         };
         if runner.is_stopped() {
-            return;
+            summary.lacks_diagnosis = true;
+            break;
         }
         example.diagnosis = Some(result.unwrap_or_else(|error| Diagnosis::Unexplained {
             reason: error.to_string(),

@@ -8,6 +8,10 @@ use raftarium::judge::wording::possibilities;
 
 use super::Diagnosis;
 use crate::cli::terminal::{LABEL, Text};
+use crate::cli::virtual_time::Stop;
+
+/// This clue says how to read the indices. It is no finding, and holds for every test.
+const NUMBERING: Clue = Clue::Warning(LabWarning::CountsFromZero);
 
 /// Prints a diagnosis. It refers to the test in `earlier` that has the same advice, if there is one.
 pub(in crate::cli::go_test) fn print(
@@ -23,11 +27,11 @@ pub(in crate::cli::go_test) fn print(
                 &format!("the first broken rule, at {}:", seconds(failure.at_us)),
                 &failure.what,
             );
-            add_evidence(text, Some(failure), notes);
+            add_evidence(text, Some(failure), notes, earlier);
         }
         Diagnosis::Unbroken { failure, notes } => {
             text.line("  The recorded RPCs show no broken safety rule.");
-            add_evidence(text, failure.as_deref(), notes);
+            add_evidence(text, failure.as_deref(), notes, earlier);
         }
         Diagnosis::Contradiction { operations } => {
             labelled(
@@ -47,6 +51,40 @@ pub(in crate::cli::go_test) fn print(
     text.print(out)
 }
 
+/// Names the judge's `command` after a failure that has got no advice, and says so if nothing at all was found.
+pub(in crate::cli::go_test) fn print_next(
+    diagnosis: &Diagnosis,
+    stop: Option<Stop>,
+    command: &str,
+    out: &mut impl Write,
+) -> io::Result<()> {
+    let Some(failure) = diagnosis.failure() else {
+        return Ok(());
+    };
+    let names_cause = |clue: &Clue| {
+        matches!(
+            clue,
+            Clue::Warning(
+                LabWarning::OwnCommand(_)
+                    | LabWarning::SlowBackup { .. }
+                    | LabWarning::PostponedElection { .. }
+            )
+        )
+    };
+    if !failure.named_causes().is_empty() || failure.clues.iter().any(names_cause) {
+        return Ok(());
+    }
+    // A run that was stopped has already listed the lines at which its goroutines wait.
+    if matches!(diagnosis, Diagnosis::Unbroken { notes, .. } if notes.is_empty())
+        && stop.is_none()
+        && failure.clues.iter().all(|clue| *clue == NUMBERING)
+        && failure.steps.iter().all(|step| !step.is_culprit)
+    {
+        writeln!(out, "  The recording does not show the cause.")?;
+    }
+    writeln!(out, "  Further tests may show more: {command}")
+}
+
 impl Diagnosis {
     fn failure(&self) -> Option<&Failure> {
         match self {
@@ -57,7 +95,12 @@ impl Diagnosis {
     }
 }
 
-fn add_evidence(text: &mut Text, failure: Option<&Failure>, notes: &[String]) {
+fn add_evidence(
+    text: &mut Text,
+    failure: Option<&Failure>,
+    notes: &[String],
+    earlier: &[(&str, &Diagnosis)],
+) {
     if let Some(step) =
         failure.and_then(|failure| failure.steps.iter().find(|step| step.is_culprit))
     {
@@ -67,7 +110,16 @@ fn add_evidence(text: &mut Text, failure: Option<&Failure>, notes: &[String]) {
             &step.text,
         );
     }
-    for note in failure.map(Failure::hints).iter().flatten().chain(notes) {
+    let mut earlier = earlier.iter().filter_map(|(_, other)| other.failure());
+    let knows_numbering = earlier.any(|other| other.clues.contains(&NUMBERING));
+    if let Some(failure) = failure {
+        for (clue, hint) in failure.clues.iter().zip(failure.hints()) {
+            if !(knows_numbering && *clue == NUMBERING) {
+                labelled(text, "note:", &hint);
+            }
+        }
+    }
+    for note in notes {
         labelled(text, "note:", note);
     }
 }
@@ -78,11 +130,8 @@ fn add_advice(text: &mut Text, failure: &Failure, earlier: &[(&str, &Diagnosis)]
             .failure()
             .is_some_and(|other| other.causes == failure.causes)
     });
-    let is_no_op = |clue: &Clue| matches!(clue, Clue::Warning(LabWarning::OwnCommand(_)));
     match (&failure.advice()[..], same) {
-        // That note has already named a possible cause.
-        ([], _) if failure.clues.iter().any(is_no_op) => {}
-        ([], _) => text.line("  The recording does not show the cause."),
+        ([], _) => {}
         (_, Some((title, _))) => {
             labelled(text, "what to check:", &format!("the same as for {title}."));
         }
@@ -98,4 +147,76 @@ fn add_advice(text: &mut Text, failure: &Failure, earlier: &[(&str, &Diagnosis)]
 
 fn labelled(text: &mut Text, label: &str, words: &str) {
     text.wrap(4, &format!("  {} {words}", text.paint(LABEL, label)));
+}
+
+#[cfg(test)]
+mod tests {
+    use raftarium::judge::failure::{Cause, Seconds};
+
+    use super::*;
+
+    fn unbroken(clues: &[Clue], causes: &[Cause]) -> Diagnosis {
+        let failure = Failure {
+            clues: clues.into(),
+            causes: causes.into(),
+            ..Failure::default()
+        };
+        Diagnosis::Unbroken {
+            failure: Some(failure.into()),
+            notes: Vec::new(),
+        }
+    }
+
+    fn printed(
+        diagnosis: &Diagnosis,
+        stop: Option<Stop>,
+        earlier: &[(&str, &Diagnosis)],
+    ) -> String {
+        let mut out = Vec::new();
+        print(diagnosis, earlier, &mut out).unwrap();
+        print_next(diagnosis, stop, "COMMAND", &mut out).unwrap();
+        String::from_utf8(out).unwrap()
+    }
+
+    #[test]
+    fn a_cause_is_denied_only_if_nothing_was_found_and_a_command_replaces_missing_advice() {
+        let broken = Diagnosis::Broken {
+            failure: Box::default(),
+            notes: Vec::new(),
+        };
+        let warned = |warning| unbroken(&[Clue::Warning(warning)], &[]);
+        let slow = LabWarning::SlowBackup {
+            leader: "n0".into(),
+            follower: "n1".into(),
+            rejections: 50,
+            from: 51,
+            to: 1,
+            since: Seconds(0),
+            took: Seconds(5_000_000),
+        };
+        for (diagnosis, stop, is_denied, has_command) in [
+            (unbroken(&[], &[]), None, true, true),
+            (unbroken(&[NUMBERING], &[]), None, true, true),
+            (unbroken(&[], &[]), Some(Stop::Deadlock), false, true),
+            (broken, None, false, true),
+            (warned(LabWarning::Resumes), None, false, true),
+            (warned(slow), None, false, false),
+            (warned(LabWarning::OwnCommand(1)), None, false, false),
+            (unbroken(&[], &[Cause::Panic]), None, false, false),
+        ] {
+            let text = printed(&diagnosis, stop, &[]);
+            assert_eq!(text.contains("not show the cause"), is_denied, "{text}");
+            assert_eq!(text.ends_with("COMMAND\n"), has_command, "{text}");
+        }
+    }
+
+    #[test]
+    fn the_numbering_is_explained_once() {
+        let diagnosis = unbroken(&[NUMBERING, Clue::Warning(LabWarning::Resumes)], &[]);
+        for (earlier, notes) in [(&unbroken(&[], &[]), 2), (&diagnosis, 1)] {
+            let text = printed(&diagnosis, None, &[("TestA", earlier)]);
+            assert_eq!(text.matches("note:").count(), notes, "{text}");
+            assert!(text.contains("restart"), "{text}");
+        }
+    }
 }

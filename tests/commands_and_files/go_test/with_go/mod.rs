@@ -171,7 +171,6 @@ fn deadlocks_and_crashes_fail_with_their_lines() {
         ("Panic", "index out of range".into()),
         ("Unlock", "unlock of unlocked mutex".into()),
         ("Exit", "apply out of order, see $TMPDIR".into()),
-        ("Exit", "`--seed` keeps them".into()),
     ] {
         let row = row(&summary, &format!("TestFail{test}"));
         assert!(
@@ -180,6 +179,9 @@ fn deadlocks_and_crashes_fail_with_their_lines() {
         );
         assert_eq!(row["failures"], 2);
     }
+    // This test also writes a file, which is no part of its failure.
+    let lines = &row(&summary, "TestFailExit")["first_failure"]["explanation"];
+    assert_eq!(lines.as_array().map(Vec::len), Some(1), "{lines}");
 }
 
 #[test]

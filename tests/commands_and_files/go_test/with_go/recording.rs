@@ -1,7 +1,9 @@
 //! Explanations from recorded runs. The folder `recorded` is our stand-in for the lab's tester.
 
 use std::fs;
+use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
+use std::process::Stdio;
 
 use serde_json::{Value, json};
 
@@ -209,17 +211,18 @@ fn a_second_cluster_is_not_taken_for_a_restart() {
 
 #[test]
 #[ignore = "needs Go 1.22 or later"]
-fn a_no_op_is_noted_but_breaks_no_rule() {
+fn a_no_op_through_start_is_noted_but_breaks_no_rule() {
+    // Index 1 has the tester's command, which must not be noted.
     let edit = (
         "lead() {",
-        "lead() { rf.Log = append(rf.Log, Entry{Term: rf.Term})",
+        "lead() { if rf.last() > 0 { go rf.Start(\"nothing\") }",
     );
     let found = diagnosis(&lab_with("recorded no-op", &[edit]), "Restarts");
     assert_eq!(found["result"], "unbroken");
     assert!(
         found["failure"]["hints"]
             .to_string()
-            .contains("Index 1 has a command that the tester never gave"),
+            .contains("Index 2 has a command that the tester never gave"),
         "{found}"
     );
 }
@@ -316,4 +319,28 @@ fn a_lost_call_that_overtakes_an_equal_one_hides_no_reply() {
         summary["tests"][0]["first_passed"]["diagnosis"],
         json!({ "result": "unbroken", "failure": null, "notes": [] })
     );
+}
+
+#[test]
+#[ignore = "needs Go 1.22 or later"]
+fn an_interruption_names_the_command_that_explains_a_failure() {
+    let edits = [
+        ("exercise(&config{T: t})", "t.Fail()"),
+        (
+            "exercise(&config{T: t, takesSnapshots: true})",
+            "for { println() }",
+        ),
+    ];
+    let lab = lab_with("recorded interruption", &edits);
+    let mut command = go_test(&lab, "--seed 1 --timeout 1000000");
+    let mut child = command.stdout(Stdio::piped()).spawn().unwrap();
+    let mut lines = BufReader::new(child.stdout.take().unwrap())
+        .lines()
+        .map_while(Result::ok);
+    assert!(lines.any(|line| line == "=== RUN   TestSnapshots"));
+    let process = rustix::process::Pid::from_child(&child);
+    rustix::process::kill_process(process, rustix::process::Signal::INT).unwrap();
+    let mut lines = lines.skip_while(|line| !line.ends_with("looks for its cause:"));
+    assert!(lines.nth(1).unwrap().contains("'^TestRestarts$' --seed 1"));
+    assert_eq!(child.wait().unwrap().code(), Some(1));
 }
