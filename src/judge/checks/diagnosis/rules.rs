@@ -106,6 +106,10 @@ fn has_given_up(run: &Run, at_us: u64, failed_us: u64) -> Option<bool> {
 
 /// Puts the causes first that the test was written to provoke, as far as they fit the evidence.
 pub(crate) fn favour(test: &Test, failure: &mut Failure) {
+    // The lab's watch puts this cause first only if it has seen the wrong fields, which outweighs a test's aim.
+    if failure.causes.first() == Some(&VoteFields) {
+        return;
+    }
     let is_possible = match failure.kind {
         Kind::Linearizability => test.is_of_lab() || IN_STORE.contains(&test.cause),
         // A crash has its own line to go by. Only a wrong index commonly ends in one.
@@ -222,5 +226,26 @@ fn mistakes_against(rule: Rule) -> &'static [Cause] {
         Rule::InstallSnapshot => &[SnapshotContents, SessionsNotInSnapshot, CommitBehindSnapshot, RefusesLoggedWrite],
         Rule::LogAfterSnapshot => &[SuffixDropped, SuffixKept],
         Rule::OfLab => &[],
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::data::stage::Stage;
+    use crate::stages::named::lab;
+
+    #[test]
+    fn the_aim_of_a_test_does_not_overtake_wrong_fields_that_were_seen() {
+        let tests = lab::tests(Stage::Repair);
+        let test = tests.iter().find(|test| test.cause == LogCut).unwrap();
+        for (first, expected) in [(VoteFields, VoteFields), (LogUnsaved, LogCut)] {
+            let mut failure = Failure {
+                causes: vec![first, LogCut],
+                ..Failure::default()
+            };
+            favour(test, &mut failure);
+            assert_eq!(failure.causes[0], expected);
+        }
     }
 }

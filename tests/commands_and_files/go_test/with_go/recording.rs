@@ -217,7 +217,8 @@ fn a_no_op_through_start_is_noted_but_breaks_no_rule() {
         "lead() {",
         "lead() { if rf.last() > 0 { go rf.Start(\"nothing\") }",
     );
-    let found = diagnosis(&lab_with("recorded no-op", &[edit]), "Restarts");
+    let no_kill = ("c.start(old)", "");
+    let found = diagnosis(&lab_with("recorded no-op", &[edit, no_kill]), "Restarts");
     assert_eq!(found["result"], "unbroken");
     assert!(
         found["failure"]["hints"]
