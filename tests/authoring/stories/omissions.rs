@@ -145,3 +145,11 @@ fn a_slide_that_has_room_only_for_the_logs_says_so() {
     assert!(words.contains("|Not drawn: the messages of this step.|"));
     assert_eq!(words.matches("Not drawn").count(), 1);
 }
+
+#[test]
+fn each_cross_of_a_series_has_its_own_number() {
+    let text = "rule: backs-up-by-one; A: 1 1 1 1 1 1; B: 1; C: 1; A wins; begin here; A sends to all; > End";
+    let words = shown(text, SlideArea::FULL, SlidePaging::Split);
+    assert!(words.contains("|10 refusals|"), "{words}");
+    assert_eq!(words.matches("|5 times").count(), 2, "{words}");
+}

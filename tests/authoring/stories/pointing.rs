@@ -69,6 +69,18 @@ fn starts_of_lines(words: Node) -> Vec<[f64; 2]> {
         .collect()
 }
 
+/// True if two lines meet, although they have different words and lanes. Words that share a lane name their rings.
+fn cross(one: &[[f64; 2]; 5], other: &[[f64; 2]; 5]) -> bool {
+    let is_level = |corner: usize| (one[corner][1] - other[corner][1]).abs() < 0.5;
+    let area = |piece: &[[f64; 2]]| grown(between(piece[0], piece[1]), 0.4);
+    let meets = |piece| {
+        other
+            .windows(2)
+            .any(|theirs| !are_apart(area(piece), area(theirs)))
+    };
+    !is_level(1) && !is_level(4) && one.windows(2).any(meets)
+}
+
 /// Checks that all words of marks have a line, which begins on a ring and crosses none of the picture's `texts`.
 pub(super) fn assert_connected(picture: Node, texts: &[(Edges, String)], context: &str) {
     for words in with_class(picture, "ring-words") {
@@ -78,7 +90,12 @@ pub(super) fn assert_connected(picture: Node, texts: &[(Edges, String)], context
             content(words)
         );
     }
-    for line in with_class(picture, "ring-line").map(corners) {
+    let lines: Vec<_> = with_class(picture, "ring-line").map(corners).collect();
+    for line in &lines {
+        assert!(
+            !lines.iter().any(|other| cross(line, other)),
+            "two lines cross in {context}"
+        );
         assert!(
             rings(picture).iter().any(|&ring| is_on(ring, line[0])),
             "{context}"
@@ -180,7 +197,7 @@ fn a_column_of_a_slide_shows_all_five_entries() {
     )
     .unwrap();
     let slide = &deck.slides[0];
-    for words in ["|1|2|3|4|5|", "|S1, S2, S3: both safe|"] {
+    for words in ["|1|2|3|4|5|", "|entries 3 to 4 at S1, S2,"] {
         assert!(texts(slide).contains(words), "{}", texts(slide));
     }
     assert_legible_with_marks(&slide.svg, &story.steps, "a column");
@@ -225,5 +242,13 @@ fn the_narrowest_pictures_show_four_marked_commands() {
     );
     for picture in every_picture(&text) {
         assert_legible_with_marks(&picture, &played(&text).steps, &text);
+    }
+}
+
+#[test]
+fn rings_on_both_sides_of_another_mark_repeat_their_words() {
+    let text = "A: 1 1 2; B: 1 1 3; C: 1 1 2; D: 1 1; E: 1 1; mark entry 3 at A C > alike; mark entry 3 at B > differs; > End";
+    for picture in every_picture(text) {
+        assert_eq!(picture.matches("alike<").count(), 2);
     }
 }

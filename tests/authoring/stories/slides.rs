@@ -86,8 +86,14 @@ pub(super) fn check(text: &str, story: &StoryPerformance) {
     let paging = [SlidePaging::Split, SlidePaging::OnePerStep][text.len() / AREAS.len() % 2];
     let context = format!("{paging:?} in {area:?} of\n{text}");
     let Slides { slides, warnings } = deck(story, area, paging);
+    // A split step has its marks only at its end.
+    let has_rings = |slide: &Slide| slide.svg.contains("class=\"ring\"");
+    for (position, step) in story.steps.iter().enumerate() {
+        let mut own = slides.iter().filter(|slide| slide.step == position);
+        assert_eq!(own.any(has_rings), !step.marks.is_empty(), "{context}");
+    }
     for slide in &slides {
-        if slide.svg.contains("class=\"ring\"") {
+        if has_rings(slide) {
             pointing::assert_legible_with_marks(
                 &slide.svg,
                 &story.steps[slide.step..=slide.step],

@@ -18,9 +18,9 @@
 
 use raftarium_sentence::{Join, Text, sentence};
 
-use super::PictureSource;
 use super::brief::{self, BriefColumn};
-use super::notes::Tone;
+use super::notes::{LifelineNote, Tone};
+use super::{PictureSource, row_of};
 use crate::sim::view::RoleKind;
 use crate::story::{MessageFate, Origin, StoryMessage};
 
@@ -42,9 +42,17 @@ pub(crate) fn folded(source: &PictureSource, step: usize) -> Vec<BriefColumn> {
             count += refusals;
             series.played = brief.played;
             series.column.label = source.words(&sentence!(label_refusals, count));
-            // Each try has a reason of its own.
+            // Each try has a reason of its own, so a cross gets only the number of its tries.
             for annotation in &mut series.column.annotations {
                 annotation.notes.clear();
+            }
+            for message in messages {
+                series.column.annotations[row_of(message.to)]
+                    .notes
+                    .push(LifelineNote {
+                        words: source.words(&sentence!(label_times, count = count / refusals)),
+                        tone: Tone::Plain,
+                    });
             }
         } else {
             count = refusals;

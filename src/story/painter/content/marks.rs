@@ -28,7 +28,7 @@ pub(crate) struct ShownMark {
     pub target: MarkTarget,
     /// The author's words, which may be empty.
     pub words: StyledText,
-    /// The words for a place below the last row, which name the replicas if that row is not marked: `A, B: 2 of 3`.
+    /// The words for a place below the last row, where other entries are nearer: `entry 2 at A, B: 2 of 3`.
     pub words_below: StyledText,
 }
 
@@ -47,12 +47,12 @@ pub(crate) enum MarkTarget {
 
 /// Returns the marks of a step whose logs show these slots.
 pub(super) fn of_step(source: &PictureSource, step: usize, slots: &[Slot]) -> Vec<ShownMark> {
-    let marks = &source.story.steps[step].marks;
+    let marks = without_crossings(&source.story.steps[step].marks);
     let walls = network::walls(source.timeline.after_step(step));
     let mut taken = Vec::new();
     let mut shares_lane = false;
     let mut shown = Vec::new();
-    for mark in marks {
+    for mark in &marks {
         let target = match mark.entries {
             Some((first, last)) => {
                 MarkTarget::Slots(slot_of(first, slots)..slot_of(last, slots) + 1)
@@ -80,21 +80,33 @@ pub(super) fn of_step(source: &PictureSource, step: usize, slots: &[Slot]) -> Ve
         if shown.words.is_empty() {
             continue;
         }
-        let named = |name: Text| {
-            shown
-                .words
-                .with_prefix(&format!("{}: ", source.words(&name)))
-        };
-        let row_count = source.story.names.len();
+        let name = source.words(&full_name(source, mark));
+        shown.words_below = shown.words.with_prefix(&format!("{name}: "));
         if shares_lane {
             // Lines that run together don't show which words belong to which ring.
-            shown.words = named(full_name(source, mark));
-            shown.words_below = shown.words.clone();
-        } else if shown.rings.iter().all(|ring| ring.rows.end < row_count) {
-            shown.words_below = named(replica_names(source, mark));
+            shown.words = shown.words_below.clone();
         }
     }
     shown
+}
+
+/// Gives each ring its own copy of the words, if several marks have words. A line that joins two rings might cross the
+/// line of another mark, and the crossing would look like a junction.
+fn without_crossings(marks: &[Mark]) -> Vec<Mark> {
+    let is_alone = marks.iter().filter(|mark| !mark.words.is_empty()).count() == 1;
+    let mut parts = Vec::new();
+    for mark in marks {
+        for replicas in mark
+            .replicas
+            .chunk_by(|upper, lower| is_alone || upper + 1 == *lower)
+        {
+            parts.push(Mark {
+                replicas: replicas.to_vec(),
+                ..mark.clone()
+            });
+        }
+    }
+    parts
 }
 
 /// Returns a sentence for each mark of a step, for readers who can't see the rings.
@@ -135,14 +147,10 @@ fn best_lane(rows: &Range<usize>, taken: &[usize], walls: &[usize]) -> usize {
 
 /// Names everything that a mark rings, such as `entry 2 at A, B`.
 fn full_name(source: &PictureSource, mark: &Mark) -> Text {
-    let names = replica_names(source, mark);
+    let names = Text::list(Join::Items, mark.replicas.iter().map(|&id| source.name(id)));
     let Some((first, last)) = mark.entries else {
         return names;
     };
     let entries = crate::figure::labels::entries(first, last);
     sentence!(label_entries_at, entries, names)
-}
-
-fn replica_names(source: &PictureSource, mark: &Mark) -> Text {
-    Text::list(Join::Items, mark.replicas.iter().map(|&id| source.name(id)))
 }

@@ -63,7 +63,9 @@ pub(crate) fn add_beside(
     size: TypeSize,
     column: Rect,
 ) {
-    let mut rail = column.left - WORDS_DISTANCE;
+    // Lines that go down take the rails from the right, and those that go up from the left, so that none cross.
+    let mut down_rail = column.left - WORDS_DISTANCE;
+    let mut up_rail = down_rail - rails_width(marks);
     let mut free_top = column.top;
     let mut remaining = words_height(marks, size, column.width);
     for pointers in leave_rings(rows, marks) {
@@ -72,15 +74,14 @@ pub(crate) fn add_beside(
         let words = paragraph::place(&pointers.mark.words, size, Ink::Accent, width);
         let level = pointers.words_y - words.height / 2;
         let top = level.min(column.bottom() - remaining).max(free_top);
-        pointers.finish(
-            drawing,
-            rail,
-            point(column.left - END_GAP, top + words.height / 2),
-        );
+        let end = point(column.left - END_GAP, top + words.height / 2);
+        let goes_up = end.y < pointers.exits[0].y;
+        pointers.finish(drawing, if goes_up { up_rail } else { down_rail }, end);
         drawing.group_at(point(column.left, top), GroupKind::Mark, words.drawing);
         free_top = top + words.height + WORDS_GAP;
         remaining -= words.height + WORDS_GAP;
-        rail -= RAIL_DISTANCE;
+        down_rail -= RAIL_DISTANCE;
+        up_rail += RAIL_DISTANCE;
     }
 }
 
