@@ -4,13 +4,12 @@
 //! file      passed  messages             failures       duplicates     median latency
 //! simple-1  yes     1530 partial credit  0 full credit  0 full credit  0.412 ms
 //!     a better grade needs messages < 1200
-//! crash-1   NO
 //! ```
 //!
 //! A *figure* is one of the four measured numbers, and has a `Cell`. Its grade is a `Tier`, whose bounds the test file
 //! sets.
 
-use raftarium::course::{Cell, Row, Tier, formats};
+use raftarium::course::{Cell, Row, Standing, Tier, formats};
 use raftarium::judge::short;
 
 use super::results::FileResults;
@@ -51,10 +50,14 @@ fn add_rows(rows: &[Row], text: &mut Text) {
     let lines = formats::lines(rows, with_credit);
     let (heading, row_lines) = lines.split_first().expect("a table has a heading");
     let shared = shared_remarks(rows);
+    // Grades can wait until no file fails.
+    let has_failure = rows.iter().any(|row| row.standing == Standing::Failed);
     text.line(heading);
     for (row, line) in rows.iter().zip(row_lines) {
         text.line(line);
-        add_better_grades(row, text);
+        if !has_failure {
+            add_better_grades(row, text);
+        }
         for remark in row.remarks.iter().filter(|remark| !shared.contains(remark)) {
             add_below_row(&printable(remark), text);
         }
@@ -159,5 +162,10 @@ mod tests {
             .map(|part| text.matches(part).count());
         assert_eq!(counts, [60, 1, 2, 2], "{text}");
         assert!(text.lines().all(|line| line.len() <= 100), "{text}");
+
+        rows[1].standing = Standing::Failed;
+        let mut text = Text::plain();
+        add_rows(&rows, &mut text);
+        assert!(!text.to_string().contains("a better grade"));
     }
 }
