@@ -381,7 +381,10 @@ test("possible causes have a line each, and a doubt is a sentence", async ({ pag
 
 /** Returns a long run, and an outage whose second clue describes its message 40. */
 function outage() {
-  const run = longRun(400);
+  const run = longRun(400, 5, 8);
+  Object.assign(run.messages[40] ?? {}, { kind: "the_vote" });
+  // Only a highlighted message is drawn with both its kind and its label.
+  Object.assign(run.messages[39] ?? {}, { kind: "the_request", label: "vote?" });
   const { to: lane = 0, arrived_us: at_us = 0, text = "" } = run.messages[40] ?? {};
   run.lines = [
     { lane, at_us: 0, text: "too early" },
@@ -396,6 +399,7 @@ function outage() {
     operations: [],
     contradicting: [],
     steps: [
+      { at_us, lane, text: "the request arrives", message: 39 },
       { at_us, lane, text: "the vote arrives", message: 40 },
       { at_us: run.end_us, text: "nothing was stored" },
     ],
@@ -410,7 +414,14 @@ test("a report opens at its clue's message, with the replica's prints and the fi
   page,
 }) => {
   const { run, failure, text } = outage();
+  await page.setViewportSize({ width: 1366, height: 700 });
   await open(page, { ...run, failure });
+  await seen(page, /^n4$/);
+  await seen(page, /^the_vote$/);
+  expect(
+    await page.evaluate(() => drawn.texts.filter(({ text }) => /^↓|^the_request/.test(text))),
+  ).toEqual([]);
+  await expect(page.getByText("majority was ignored")).toHaveCount(1);
   const evidence = page.locator(".evidence");
   await expect(evidence.locator("pre")).toHaveText([text, /with its end$/]);
   await expect(evidence).toBeInViewport({ ratio: 0.99 });
@@ -427,8 +438,14 @@ test("the warning of a pass opens at its clue's step, and the run stays passed",
   page,
 }) => {
   const { run, failure, text, clue_step } = outage();
-  await open(page, { ...run, warning: { ...failure, steps: [], clue_step } });
+  Object.assign(run.messages[45] ?? {}, { kind: "the_lost_one" });
+  const warning = { ...failure, steps: [], clue_step, hint_messages: [null, 45] };
+  await open(page, { ...run, warning });
   await expect(page.locator(".source .passed")).toHaveText("Passed, with a warning");
-  await expect(page.locator(".step")).toContainText("No replica led.");
+  await expect(page.locator(".at-clue")).toContainText("No replica led.");
+  await expect(page.getByText("No replica led.")).toHaveCount(1);
   await expect(page.locator(".evidence")).toContainText(text);
+  // A clue's message is highlighted even if it never arrived.
+  await button(page, "Next").click();
+  await seen(page, /^the_lost_one: cut$/);
 });

@@ -181,6 +181,7 @@ export const style = css`
   .guesses {
     font-size: 0.8125rem;
   }
+  /* This is the height of five replicas and one row of clients. */
   raft-report-diagram {
     flex: 1 0 19rem;
   }
@@ -191,9 +192,6 @@ export const style = css`
     flex: 0.3 0 15rem;
     min-height: 0;
   }
-  raft-report-diagram:has(~ .evidence) {
-    flex-basis: 15rem;
-  }
   .drawer.evidence {
     display: flex;
     flex: none;
@@ -203,6 +201,10 @@ export const style = css`
   }
   .at-clue {
     flex: 1 1 100%;
+    box-sizing: border-box;
+    /* Long advice must leave room for the message in a low window. */
+    max-height: max(7.25rem, 100dvh - 37rem);
+    overflow-y: auto;
     padding: 0.375rem 0.75rem;
     border-radius: 12px;
     background: var(--_tint);
@@ -210,7 +212,7 @@ export const style = css`
   .evidence > div {
     flex: 1 1 16rem;
     box-sizing: border-box;
-    height: 7.5rem;
+    height: 7rem;
     padding: 0.5rem 0.75rem;
     overflow-y: auto;
     border-radius: 12px;
@@ -324,8 +326,8 @@ export const style = css`
       flex: none;
       height: 26rem;
     }
-    raft-report-diagram:has(~ .evidence) {
-      flex-basis: auto;
+    .at-clue {
+      max-height: none;
     }
     .evidence > div {
       height: auto;

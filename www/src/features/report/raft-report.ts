@@ -24,7 +24,7 @@ import { findingsStyle } from "./findings.js";
 import { inspector } from "./inspector.js";
 import { type Listed, ReportList } from "./list.js";
 import { Causes } from "./model/causes.js";
-import { explained, openingClueStep } from "./model/clues.js";
+import { cluesOfStep, explained, openingClueStep } from "./model/clues.js";
 import { guessesText, thingText } from "./model/descriptions.js";
 import { Lanes } from "./model/lanes.js";
 import { failureSpan, viewOfCulprit, viewOfStep, wholeSpan } from "./model/spans.js";
@@ -149,13 +149,14 @@ export class RaftReport extends LitElement {
     const { look } = this;
     const { picked, causes, step } = look;
     const lookAt = this.#lookAt;
+    const inDrawer = this.drawer === "step" ? cluesOfStep(lanes.run, step ?? -1) : [];
     const guesses = lanes.run.part ? words.labels_about : guessesText(lanes);
     return html`<div class="report" @keydown=${this.#key}>
       <div class="column" tabindex="0">
         ${guard([], () => this.run && verdict(this.run))}
-        ${guard([step], () => steps(lanes, step, lookAt))}
+        ${guard([step, this.drawer], () => steps(lanes, step, lookAt, inDrawer))}
         <div class="advice">
-          ${guard([], () => advice(lanes, this.#show))}
+          ${guard([step, this.drawer], () => advice(lanes, this.#show, inDrawer))}
           <p ?hidden=${this.isSaved}>
             <button @click=${this.save}>${saveIcon}${words.save}</button>
             <output>${this.status}</output>
@@ -165,8 +166,8 @@ export class RaftReport extends LitElement {
       <div class="pictures">
         <raft-report-diagram .lanes=${lanes} .look=${look} .lookAt=${lookAt}></raft-report-diagram>
         <raft-report-overview .lanes=${lanes} .look=${look} .lookAt=${lookAt}></raft-report-overview>
-        ${guesses ? html`<p class="guesses muted">${guesses}</p>` : nothing}
         ${[this.#tools(lanes), this.#drawer(lanes)]}
+        ${guesses ? html`<p class="guesses muted">${guesses}</p>` : nothing}
         ${
           lanes.run.campaign.length > 1
             ? html`<raft-report-campaign .lanes=${lanes} .lookAt=${lookAt}

@@ -3,7 +3,7 @@ import { html, nothing } from "lit";
 import words from "../../../../src/text/en/report.json" with { type: "json" };
 import { say } from "../../base/text/say.js";
 import { withCode } from "./code-spans.js";
-import { stepOfClue } from "./model/clues.js";
+import { cluesOfStep } from "./model/clues.js";
 import { fateText } from "./model/descriptions.js";
 import type { Lanes } from "./model/lanes.js";
 import type { Message, Run, Step } from "./run.js";
@@ -31,13 +31,13 @@ export function stepEvidence(lanes: Lanes, place: number) {
 }
 
 /** Renders the clues that describe a step, and the first advice. In the text column, a long verdict pushes them out of sight. */
-function cluesAt({ failure }: Run, place: number) {
-  const own = failure?.hints?.filter((_, clue) => stepOfClue(failure, clue) === place) ?? [];
+function cluesAt(run: Run, place: number) {
+  const own = cluesOfStep(run, place);
   if (own.length === 0) {
     return nothing;
   }
-  const first = failure?.advice?.[0];
-  return html`<section class="at-clue">
+  const first = run.failure?.advice?.[0];
+  return html`<section class="at-clue" tabindex="0">
     ${own.map((hint) => html`<p><b>${words.clue}</b> ${withCode(hint)}</p>`)}
     ${first && html`<p><b>${words.check_first}</b> ${withCode(first)}</p>`}
   </section>`;

@@ -3,6 +3,7 @@
  * run.
  */
 import { html, nothing } from "lit";
+import { guard } from "lit/directives/guard.js";
 import laneWords from "../../../../src/text/en/lanes.json" with { type: "json" };
 import words from "../../../../src/text/en/report.json" with { type: "json" };
 import { sentenceCase } from "../../base/text/names.js";
@@ -118,7 +119,8 @@ export function testAndRule({ claim, rule, status, rule_broke }: TestResult) {
   </div>`;
 }
 
-export function steps(lanes: Lanes, step: number | undefined, lookAt: LookAt) {
+/** Renders the current step and its buttons. `inDrawer` has the clues that the drawer shows. */
+export function steps(lanes: Lanes, step: number | undefined, lookAt: LookAt, inDrawer: string[]) {
   const all = lanes.run.failure?.steps ?? [];
   // The last step is the failure itself, which the verdict already shows.
   if (all.length < 2 && openingClueStep(lanes.run) === undefined) {
@@ -148,7 +150,7 @@ export function steps(lanes: Lanes, step: number | undefined, lookAt: LookAt) {
         html`<p class="card step ${current.is_culprit ? "culprit" : ""}">
         ${current.is_culprit ? html`<b>${words.culprit}</b>` : nothing}
         <b>${say(words.step_of, { step: now + 1, steps: all.length, time: lanes.time(current.at_us) })}</b>
-        ${withCode(stopped(current.text, lanes.run))}
+        ${inDrawer.includes(current.text) ? words.clue_in_drawer : withCode(stopped(current.text, lanes.run))}
       </p>`
       }
     </div>
@@ -159,20 +161,20 @@ export function steps(lanes: Lanes, step: number | undefined, lookAt: LookAt) {
  * Renders the part of the text column after the steps: the contradiction, advice, summary and
  * notes.
  */
-export function advice(lanes: Lanes, lookAt: LookAt) {
+export function advice(lanes: Lanes, lookAt: LookAt, inDrawer: string[]) {
   const { run } = lanes;
   const { failure, again } = run;
   const notes = run.notes.slice(run.caveat_count);
   return html`${contradiction(lanes, lookAt)}
-    ${clues(run, lookAt)}
+    ${clues(run, lookAt, inDrawer)}
     ${failure?.check && html`<div class="card check"><h3>${words.what_to_check}</h3>${withCode(stopped(failure.check, run))}</div>`}
     ${again && command(again)}
-    <div class="summary">${leaders(lanes, lookAt)}${unanswered(lanes, lookAt)}${losses(lanes, lookAt)}${faults(lanes, lookAt)}${answers(lanes, lookAt)}</div>
+    <div class="summary">${guard([], () => [leaders, unanswered, losses, faults, answers].map((part) => part(lanes, lookAt)))}</div>
     ${notes.length > 0 ? html`<div class="notes"><h3>${words.notes}</h3>${notes.map((note) => html`<p class="muted">${stopped(note, run)}</p>`)}</div>` : nothing}`;
 }
 
 /** Shows the hints of a failure. They may be wrong, so they are set apart from the verdict. */
-function clues(run: Run, lookAt: LookAt) {
+function clues(run: Run, lookAt: LookAt, inDrawer: string[]) {
   const hints = run.failure?.hints ?? [];
   const link = (clue: number) => {
     const step = run.failure && stepOfClue(run.failure, clue);
@@ -183,7 +185,7 @@ function clues(run: Run, lookAt: LookAt) {
   return hints.length > 0
     ? html`<div class="clues">
         <h3>${words.clues} <span class="muted">${words.clues_about}</span></h3>
-        <ul>${hints.map((hint, clue) => html`<li>${withCode(hint)}${link(clue)}</li>`)}</ul>
+        <ul>${hints.map((hint, clue) => html`<li>${inDrawer.includes(hint) ? words.clue_in_drawer : withCode(hint)}${link(clue)}</li>`)}</ul>
       </div>`
     : nothing;
 }

@@ -171,20 +171,32 @@ export class MessagesInSight {
     }
   }
 
-  /** Draws the messages of the failure's steps in bold, with their labels. Returns their indices. */
+  /**
+   * Draws the current step's message in bold, with its label, or else the messages of all the
+   * failure's steps. Returns their indices.
+   */
   #drawSteps(): number[] {
     const pen = this.#pen;
-    const { theme, lanes } = pen;
-    const marks = (lanes.run.failure?.steps ?? []).flatMap(({ message: at = -1, is_culprit }) => {
-      const message = lanes.run.messages[at];
-      const isInSight =
-        message &&
-        pen.stretch(message.sent_us, message.arrived_us ?? 0, 0, 0) &&
-        endInSight(pen, message) !== "neither";
-      return isInSight
-        ? { at, message, way: wayOf(pen, message), paint: is_culprit ? theme.danger : theme.accent }
-        : [];
-    });
+    const { theme, lanes, look } = pen;
+    const steps = lanes.run.failure?.steps ?? [];
+    const current = steps[look.step ?? -1];
+    const marks = (current?.message === undefined ? steps : [current]).flatMap(
+      ({ message: at = -1, is_culprit }) => {
+        const message = lanes.run.messages[at];
+        const isInSight =
+          message &&
+          pen.stretch(message.sent_us, message.arrived_us ?? message.sent_us, 0, 0) &&
+          endInSight(pen, message) !== "neither";
+        return isInSight
+          ? {
+              at,
+              message,
+              way: wayOf(pen, message),
+              paint: is_culprit ? theme.danger : theme.accent,
+            }
+          : [];
+      },
+    );
     for (const { way, paint } of marks) {
       const { x, y, w, h } = way;
       pen.line(x, y, x + w, y + h, theme.ground, 7);
@@ -194,16 +206,17 @@ export class MessagesInSight {
     pen.font(13, 700);
     for (const { at, message, way, paint } of marks.toReversed()) {
       const short = labelOf(pen, message);
-      const full = message.label ? `${message.kind}: ${short}` : short;
+      const full = message.label || message.lost ? `${message.kind}: ${short}` : short;
       const text = pen.width(full) < (pen.right - pen.left) / 2 ? full : short;
       const width = pen.width(text);
       // Beside a short line, which the label would hide, and otherwise on it.
       const aside = way.w < width / 3 ? width + 12 : width / 2;
-      const places = [0.5, 0.7, 0.3, 0.85, 0.15].map((share) => {
+      const places = [0.5, 0.7, 0.3, 0.85, 0.15, 0.6, 0.4, 0.95, 0.05].map((share) => {
         const x = Math.min(way.x + share * way.w - aside, pen.right - width - 4);
         return [Math.max(pen.left + 4, x), way.y + share * way.h] as const;
       });
-      const place = places.find((it) => pen.isFree(text, ...it)) ?? places[0];
+      const place =
+        places.find((it) => pen.isFree(text, ...it)) ?? (marks.length === 1 && places[0]);
       if (place) {
         pen.note({ kind: "message", at }, pen.label(text, ...place, paint.ink, paint.fill));
       }

@@ -44,8 +44,9 @@ export function paint(pen: Pen): void {
     drawLines(pen, row, lane);
   }
   nameFaults?.();
+  const nameFailure = drawMoments(pen);
   messages.drawWords();
-  drawMoments(pen);
+  nameFailure?.();
   drawContradiction(pen);
   const isCrowded = !look.hidesOrder && pen.rows.between > 0 && drawOrder(pen);
   drawStep(pen);
@@ -124,8 +125,11 @@ function drawCauses(pen: Pen, row: Row, lane: number): void {
   }
 }
 
-/** Draws the cursor, and marks the failure unless contradicting operations already show it. */
-function drawMoments(pen: Pen): void {
+/**
+ * Draws the cursor, and marks the failure unless contradicting operations already show it. Returns
+ * a function that draws the failure's label, whose place is reserved until then.
+ */
+function drawMoments(pen: Pen): (() => void) | undefined {
   const { theme, lanes, look, rows } = pen;
   const { failure } = lanes.run;
   const cursor = pen.x(look.cursorUs);
@@ -135,7 +139,7 @@ function drawMoments(pen: Pen): void {
     failure.contradicting.length > 0 ||
     !pen.stretch(failure.at_us, failure.at_us, 0, 0)
   ) {
-    return;
+    return undefined;
   }
   const x = pen.x(failure.at_us);
   const row = rows.byLane[lanes.run.nodes.indexOf(failure.node ?? "")];
@@ -155,9 +159,12 @@ function drawMoments(pen: Pen): void {
   if (row) {
     pen.dot(x, row.y - BAND / 2, 5, theme.danger.fill);
   }
-  pen.box(box, theme.danger.fill);
-  pen.within(box, [text], theme.danger.ink);
   pen.take(box);
+  return () => {
+    pen.font(13, 700);
+    pen.box(box, theme.danger.fill);
+    pen.within(box, [text], theme.danger.ink);
+  };
 }
 
 /** Draws the number of the failure's current step at that step's time and lane. */

@@ -65,9 +65,9 @@ export function hidesClients(run: Run): boolean {
   return run.part !== undefined && contradicting(run).length === 0;
 }
 
-/** True if some clients have no row of their own in the default view, where “all clients” is switched off. */
+/** True if some clients may have no row of their own in the default view, where “all clients” is switched off. */
 export function hasCrowd(lanes: Lanes): boolean {
-  return clientGroups(lanes, false).some((row) => row.length > 1 || hidesClients(lanes.run));
+  return clientGroups(lanes, false, 1).some((row) => row.length > 1 || hidesClients(lanes.run));
 }
 
 /**
@@ -78,7 +78,6 @@ export function planRows(lanes: Lanes, room: number, look: Look): Rows {
   const { run, nodes, unownedLane } = lanes;
   const { byKey, clientsOnly = false, allClients = clientsOnly } = look;
   const strips = clientsOnly ? stripRows(lanes) : [];
-  const clients = byKey ? keyRows(lanes) : clientRows(lanes, allClients);
   const below = clientsOnly
     ? []
     : lanes.of(unownedLane).lines.length > 0
@@ -86,6 +85,11 @@ export function planRows(lanes: Lanes, room: number, look: Look): Rows {
       : nodes;
   const heading = clientsOnly ? 4 : HEADING;
   const strip = !clientsOnly && run.faults.some((it) => it.nodes.length === 0) ? STRIP : 0;
+  // The clients share rows before any replica is pushed out of view.
+  const spare = room - strip - 2 * heading - NODE.least * below.length;
+  const wanted = isBetweenReplicas(run, look.step) ? 1 : CLIENTS_MAX;
+  const rowsMax = Math.max(1, Math.min(wanted, Math.floor(spare / CLIENT.least)));
+  const clients = byKey ? keyRows(lanes) : clientRows(lanes, allClients, rowsMax);
   const sections = [strips, clients, below].filter(({ length }) => length > 0).length;
   const free = room - strip - heading * sections - CLIENT.least * strips.length;
   const within = (least: number, it: number, most: number) =>
@@ -94,7 +98,10 @@ export function planRows(lanes: Lanes, room: number, look: Look): Rows {
   const write = clients.flatMap((row) => row.lanes).some((lane) => lanes.of(lane).lines.length > 0);
   const client = within(
     CLIENT.least,
-    free / (clients.length + (write ? 1 : 2.5) * below.length),
+    Math.min(
+      free / (clients.length + (write ? 1 : 2.5) * below.length),
+      (free - NODE.least * below.length) / Math.max(1, clients.length),
+    ),
     (write ? NODE : CLIENT).most,
   );
   const node = within(
@@ -150,6 +157,12 @@ export function planRows(lanes: Lanes, room: number, look: Look): Rows {
   };
 }
 
+/** True if the failure's step is about a message from one replica to another. */
+function isBetweenReplicas({ failure, messages, nodes }: Run, step = -1): boolean {
+  const message = messages[failure?.steps[step]?.message ?? -1];
+  return message !== undefined && Math.max(message.from, message.to) < nodes.length;
+}
+
 function stripRows({ reigns, run }: Lanes): Content[] {
   const leaders = onTracks(reigns, TRACKS_MAX.strip, (reign) => reign);
   const numbered = run.faults.map((fault, at) => ({ at, fault }));
@@ -190,20 +203,20 @@ function keyRows({ run }: Lanes): Content[] {
     );
 }
 
-function clientRows(lanes: Lanes, allClients: boolean): Content[] {
+function clientRows(lanes: Lanes, allClients: boolean, rowsMax: number): Content[] {
   if (hidesClients(lanes.run) && !allClients) {
     return [];
   }
   const { operations } = lanes.run;
   const asked = grouped(operations.keys(), (at) => operations[at]?.client);
-  return clientGroups(lanes, allClients).map((group, _, { length }) => ({
+  return clientGroups(lanes, allClients, rowsMax).map((group, _, { length }) => ({
     name: group.length === 1 ? lanes.name(group[0]) : length > 1 ? `+${group.length}` : words.all,
     lanes: group,
     operations: group.flatMap((lane) => asked.get(lane) ?? []).sort((a, b) => a - b),
   }));
 }
 
-function clientGroups(lanes: Lanes, allClients: boolean): number[][] {
+function clientGroups(lanes: Lanes, allClients: boolean, rowsMax: number): number[][] {
   const { run } = lanes;
   const asking = new Set(run.operations.map((it) => it.client));
   // A client that only sends `init` gets no row.
@@ -221,7 +234,9 @@ function clientGroups(lanes: Lanes, allClients: boolean): number[][] {
     ...clients.filter((it) => !involved.has(it)),
   ];
   const wanted =
-    involved.size > 1 || run.failure?.kind === "raft" ? involved.size : CLIENTS_MAX - 1;
+    involved.size > 1 || run.failure?.kind === "raft"
+      ? involved.size
+      : Math.max(involved.size, rowsMax - 1);
   const alone = allClients || run.nodes.length === 0 ? sorted.length : wanted;
   if (alone + 1 >= clients.length) {
     return (clients.length > CLIENTS_MAX ? sorted : clients).map((lane) => [lane]);

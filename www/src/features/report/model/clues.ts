@@ -31,7 +31,10 @@ function momentOf(
   }
   const message = hint_messages?.[clue] ?? -1;
   const named = run.messages[message];
-  return named && { at_us: named.arrived_us ?? named.sent_us, lane: named.to, message };
+  if (named?.arrived_us === undefined) {
+    return named && { at_us: named.sent_us, lane: named.from, message };
+  }
+  return { at_us: named.arrived_us, lane: named.to, message };
 }
 
 /** Returns the index of the step that the clue with this index describes. */
@@ -45,6 +48,11 @@ export function stepOfClue(
       ? steps.findIndex(({ lane, at_us }) => lane === clue_step.node && at_us === clue_step.at_us)
       : steps.findIndex((step) => message !== undefined && step.message === message);
   return step < 0 ? undefined : step;
+}
+
+/** Returns the clues that describe a step. */
+export function cluesOfStep({ failure }: Run, step: number): string[] {
+  return failure?.hints?.filter((_, clue) => stepOfClue(failure, clue) === step) ?? [];
 }
 
 /** Returns the step at which a report opens for a clue. A culprit or a wrong answer says more than any clue. */
