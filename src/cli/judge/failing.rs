@@ -241,7 +241,8 @@ impl Failing {
         self.print_evidence(last_line, text);
         // A run of the course goes on after a fault, so its last lines are far from the moment of an excerpt.
         let is_course = failure.audience.setup == Setup::NetworksCourse;
-        if !is_course || self.excerpts.is_empty() || !self.tracebacks.is_empty() {
+        let is_crash = failure.kind == Kind::Ended;
+        if !is_course || is_crash || self.excerpts.is_empty() || !self.tracebacks.is_empty() {
             self.print_logs(last_line, text);
         }
         text.append(end);
@@ -268,8 +269,14 @@ impl Failing {
                     excerpt.add_prints(&mut part);
                 }
             }
-            // The first hint and the first message are the most telling, so they are always shown.
-            if place == 0 || is_first_quoted || text.height() + part.height() <= last_line {
+            // The first hint and the first message are the most telling, and a pair shows a mistake of its own.
+            let is_of_pair =
+                matches!(&self.failure.clues[place], Clue::Course(clue, _) if clue.is_of_pair());
+            if place == 0
+                || is_first_quoted
+                || is_of_pair
+                || text.height() + part.height() <= last_line
+            {
                 text.append(part);
             }
         }

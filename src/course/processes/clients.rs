@@ -1,12 +1,13 @@
 //! The clients for real processes: they send requests as datagrams and evaluate the answers.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use serde_json::json;
 use xxhash_rust::xxh64::xxh64;
 
 use super::datagram::{BROADCAST, Datagram};
 use super::journeys::Journey;
+use super::pairs::Duplicate;
 use super::{Command, Simulator};
 use crate::history;
 use crate::judge::run::{Operation, Outcome};
@@ -27,8 +28,10 @@ pub(super) struct Requests {
     pub(super) all: Vec<Request>,
     /// The indexes of the requests that await an answer, by `MID`.
     pub(super) open: BTreeMap<String, usize>,
-    /// The ids that were answered `ok`.
-    completed: BTreeSet<String>,
+    /// The ids that were answered `ok`, each with the index of that message if it was recorded.
+    completed: BTreeMap<String, Option<usize>>,
+    /// The recorded answers to such ids.
+    pub(super) duplicates: Vec<Duplicate>,
     /// For each key, the index in `all` of the put that was acknowledged last.
     acknowledged: BTreeMap<String, usize>,
     /// A histogram of latencies: the number of answers for each latency in microseconds.
@@ -188,8 +191,11 @@ impl Simulator {
             return Err("an answer whose `type` is not ok, fail or redirect".into());
         }
         // The course counts a second answer as a harmless duplicate only after an `ok`.
-        if self.requests.completed.contains(mid) {
+        if let Some(&ok) = self.requests.completed.get(mid) {
             self.tally.duplicates += 1;
+            if let Some((first, second)) = ok.zip(recorded) {
+                self.requests.duplicates.push(Duplicate { first, second });
+            }
             return Ok(());
         }
         let place = place.ok_or(
@@ -208,7 +214,7 @@ impl Simulator {
             .hear(client, self.replica(&answer.leader).map(id_of));
         self.follow_answer(place, from, answer, recorded);
         if kind == "ok" {
-            self.requests.completed.insert(mid.clone());
+            self.requests.completed.insert(mid.clone(), recorded);
             return self.complete(place, from, answer.value.as_deref());
         }
         self.tally.redirects += 1;

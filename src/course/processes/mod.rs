@@ -22,6 +22,7 @@ mod escape;
 mod journeys;
 pub mod lock_step;
 mod notes;
+mod pairs;
 mod retries;
 mod shortfalls;
 #[cfg(test)]

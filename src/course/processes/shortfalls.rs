@@ -178,7 +178,11 @@ impl Simulator {
             main_outage(run).and_then(|outage| inferred::explain(run, outage.start, outage.end));
         let never_led =
             diagnosis.as_ref().is_some_and(Diagnosis::lacks_leader) && run.reigns().is_empty();
+        let may_have_won = diagnosis
+            .as_ref()
+            .is_some_and(|diagnosis| diagnosis.causes.contains(&Cause::WinnerSilent));
         let criterion = match fault {
+            Fault::NothingStored if never_led && may_have_won => Criterion::Announcement,
             Fault::NothingStored if never_led => Criterion::Leader,
             Fault::NothingStored => Criterion::Stored,
             _ => Criterion::Answers,
@@ -295,7 +299,7 @@ fn outweighs(group: &Group, diagnosis: &Diagnosis) -> bool {
 }
 
 /// Returns a failure or a warning with its usual cause, and without evidence.
-fn problem(criterion: Criterion, figures: String, at_us: u64, cause: Cause) -> Failure {
+pub(super) fn problem(criterion: Criterion, figures: String, at_us: u64, cause: Cause) -> Failure {
     Failure {
         at_us,
         steps: vec![Step::new(at_us, None, figures.clone())],

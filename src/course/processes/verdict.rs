@@ -63,6 +63,7 @@ impl Simulator {
         }
         traceback::mention(&mut run);
         notes::explain_crash(&mut run, self.unread_after.as_deref());
+        self.warn_of_pairs(&mut run);
         if let Some(problem) = run.failure.as_mut().or(run.warning.as_mut()) {
             problem.audience.setup = Setup::NetworksCourse;
             notes::add_cited_steps(problem, &run.messages, &self.ids);

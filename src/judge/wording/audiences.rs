@@ -95,6 +95,7 @@ pub(super) fn networks_course(cause: Cause) -> Option<&'static str> {
         Cause::InitUnanswered => text!(course_init_unanswered),
         Cause::NotAMessage => text!(course_not_a_message),
         Cause::Ended => text!(course_ended),
+        Cause::KeepsLeading => text!(course_keeps_leading),
         Cause::AnswersEarly => text!(course_answers_early),
         Cause::Flood => text!(course_flood),
         _ => return None,

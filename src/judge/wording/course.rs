@@ -61,6 +61,37 @@ impl fmt::Display for CourseClue {
                     "{from} sent a message to {to} at {at}, but {to} had not said `hello` yet."
                 )
             }
+            Self::SecondLeader {
+                node,
+                term,
+                won_term,
+            } => {
+                write!(
+                    out,
+                    "{node} seems to be one of two leaders of term {term}. "
+                )?;
+                match won_term {
+                    Some(won) => write!(
+                        out,
+                        "It led term {won}, and has not asked for votes since. Does a leader step \
+                         down when it sees a higher term?"
+                    ),
+                    None => {
+                        out.write_str("Can it act as the leader without a majority of its own?")
+                    }
+                }
+            }
+            Self::OtherLeader { node, term } => {
+                write!(out, "{node} seems to be the other leader of term {term}.")
+            }
+            Self::SecondAnswer { node, at } => write!(
+                out,
+                "At {at}, {node} answered a request that already had its `ok`."
+            ),
+            Self::FirstAnswer { node, at } => write!(
+                out,
+                "{node} had sent the first answer with that `MID` at {at}."
+            ),
         }
     }
 }

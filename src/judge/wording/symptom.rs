@@ -107,6 +107,7 @@ impl fmt::Display for Criterion {
         match self {
             Self::Hello => write!(out, "A message came before its receiver's `hello`"),
             Self::Leader => write!(out, "No leader was elected"),
+            Self::Announcement => write!(out, "No leader announced itself"),
             Self::Stored => write!(out, "Nothing was stored"),
             Self::Messages => write!(out, "Too few messages between the replicas"),
             Self::FirstPuts => write!(out, "The first puts took too long"),
@@ -114,6 +115,8 @@ impl fmt::Display for Criterion {
             Self::Availability => write!(out, "The cluster had a long outage"),
             Self::StableLeader => write!(out, "There were many elections without a fault"),
             Self::AllAnswers => write!(out, "Many requests were never answered"),
+            Self::OneLeader => write!(out, "Two replicas seem to lead the same term"),
+            Self::OneAnswer => write!(out, "Requests were answered more than once"),
         }
     }
 }

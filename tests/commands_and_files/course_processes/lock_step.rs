@@ -191,7 +191,7 @@ mod with_python {
     fn the_last_screen_has_the_cause_with_its_message_the_count_and_one_report() {
         let parts = [
             "one NO two NO",
-            "No leader was elected (also in two)",
+            "No leader announced itself (also in two)",
             r#""type": "vote_response", "term": 1,"#,
             "printed: got vote_response of term 1 ",
         ];
@@ -305,7 +305,7 @@ mod with_python {
             "--protocol course --lock-step --seed 1 one.json -- ",
         ];
         let said = says(&mut flawed("votes", "--seeds 2"), 1, &parts);
-        assert_eq!(said.matches("Are votes counted?").count(), 1, "{said}");
+        assert_eq!(said.matches("Are votes counted").count(), 1, "{said}");
     }
 
     #[test]
@@ -316,8 +316,8 @@ mod with_python {
             0,
             &[
                 "No put was acknowledged from 5.",
-                "Are votes counted?",
-                "what to check: A candidate counts",
+                "Are votes counted",
+                "1. A candidate counts",
                 "Open the report of one",
             ],
         );
@@ -353,6 +353,7 @@ mod with_python {
             let output = flawed(flaw, "--json").output().expect("it can be started");
             let result: Value = serde_json::from_slice(&output.stdout).expect("it is JSON");
             assert_eq!(result["failures"][0]["causes"], causes, "{result}");
+            assert!(!stdout(&output).contains("JSON omits"), "{result}");
         }
     }
 

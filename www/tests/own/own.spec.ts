@@ -117,7 +117,9 @@ test("a replica that saves and reports nothing is advised in the workbench's wor
 
   await link(page, "Workbench").click();
   await write(page, quiet.replace("votes.add(from).size", "votes.size"));
-  expect(await run(page)).toMatch(/Clue: No replica ever led.*Are votes counted\?.*Details/s);
+  expect(await run(page)).toMatch(
+    /Clue: The judge recognised no heartbeat.*Are votes counted.*Details/s,
+  );
 });
 
 for (const [name, verdict, tag] of [

@@ -10,12 +10,14 @@ mod names;
 mod outage;
 #[cfg(test)]
 mod outage_tests;
+mod rivals;
 mod roles;
 mod rpc;
 #[cfg(test)]
 mod tests;
 
 pub use outage::{Diagnosis, Unrest, diagnose, explain, unrest, with_majority_us};
+pub use rivals::{Rival, rivals};
 pub use roles::Evidence;
 use roles::Named;
 use rpc::Body;

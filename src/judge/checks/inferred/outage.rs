@@ -170,7 +170,7 @@ impl Diagnosis {
         matches!(self.hints[..], [Clue::NoLeader(_), ..])
     }
 
-    /// True if a majority answered a candidate that then did not lead.
+    /// True if a majority answered a candidate that was then not seen to lead.
     pub fn ignores_majority(&self) -> bool {
         self.causes.contains(&Cause::VotesNotCounted)
     }
@@ -293,7 +293,17 @@ impl<'a> Outage<'a> {
             return Some(diagnosis);
         }
         let (from, until, caveat) = (run.at(from_us), run.at(self.until_us), self.caveat());
-        let mut headline = if !has_ever_led {
+        let mut diagnosis = if elections.len() > 0 {
+            elections.diagnose()?
+        } else {
+            self.without_requests(from_us, is_readable)
+        };
+        let may_have_led = diagnosis.causes.contains(&Cause::WinnerSilent);
+        let mut headline = if may_have_led && has_ever_led {
+            sentence!(no_heartbeats, from, until)
+        } else if may_have_led {
+            sentence!(never_heartbeats)
+        } else if !has_ever_led {
             sentence!(never_led, caveat)
         } else if self.harmed.is_empty() {
             sentence!(leaderless, from, until, caveat)
@@ -303,11 +313,6 @@ impl<'a> Outage<'a> {
         if never_named {
             headline = headline.then(sentence!(no_leader_named));
         }
-        let mut diagnosis = if elections.len() > 0 {
-            elections.diagnose()?
-        } else {
-            self.without_requests(from_us, is_readable)
-        };
         diagnosis.hints.insert(0, Clue::NoLeader(headline));
         Some(diagnosis)
     }

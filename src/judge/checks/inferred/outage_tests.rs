@@ -32,9 +32,10 @@ fn a_majority_of_votes_without_a_leader_is_shown_step_by_step() {
     assert_eq!(
         failure.hints(),
         [
-            "No replica ever led, as far as the messages show.",
+            "The judge recognised no heartbeat from any leader.",
             "n1 asked for votes in term 1 and got 1 reply within 2 ms, then started another \
-             election. With its own vote it had 2 of 3, a majority. Are votes counted?",
+             election. With its own vote it had 2 of 3, a majority. Are votes counted, and does \
+             the winner announce itself?",
             "4 of 4 elections ended in this way.",
         ]
     );
@@ -48,7 +49,7 @@ fn a_majority_of_votes_without_a_leader_is_shown_step_by_step() {
             "silence"
         ]
     );
-    assert!(failure.check().unwrap().starts_with("A candidate counts"));
+    assert!(failure.advice()[0].starts_with("A candidate counts"));
 }
 
 #[test]
@@ -80,7 +81,7 @@ fn failed_elections_are_distinguished() {
         ("@300 n2 n1 request_vote term: @", "it got no reply"),
         (
             "@001 n2 n3 vote_ok\n@001 n2 n1 vote_ok",
-            "a majority. Are votes counted?",
+            "a majority. Are votes counted",
         ),
     ] {
         let hints = hints(silent(
@@ -228,7 +229,7 @@ fn a_few_won_elections_outweigh_many_later_ones_without_a_reply() {
         &(1..=22).map(election).collect::<Vec<_>>().join("\n"),
         "",
     ));
-    assert!(hints.contains("Are votes counted?"), "{hints}");
+    assert!(hints.contains("Are votes counted"), "{hints}");
 }
 
 #[test]
@@ -242,7 +243,10 @@ fn one_ignored_majority_outweighs_many_split_votes_also_before_a_fault() {
         }
         read(&mut run);
         let failure = run.failure.unwrap();
-        assert_eq!(failure.causes, [Cause::VotesNotCounted]);
+        assert_eq!(
+            failure.causes,
+            [Cause::VotesNotCounted, Cause::WinnerSilent]
+        );
         let cited = failure.clues[1].citation().unwrap();
         assert_eq!(run.messages[cited.message].kind, "vote");
         assert_eq!(run.nodes[cited.node], "n1");
@@ -258,4 +262,40 @@ fn a_winner_with_a_late_first_heartbeat_has_not_ignored_its_majority() {
         let diagnosis = super::explain(&run, 0, 3_499_999).unwrap_or_default();
         assert_eq!(diagnosis.ignores_majority(), is_ignored, "{diagnosis:?}");
     }
+}
+
+#[test]
+fn a_silent_winner_is_not_said_to_have_lost() {
+    use Cause::{VotesNotCounted, WinnerSilent};
+
+    let won = "100 n1 n2 request_vote term: 1\n110 n2 n1 vote term: 1, granted: true";
+    let unknown = [VotesNotCounted, WinnerSilent];
+    for (more, seen, causes) in [
+        ("", "but sent no heartbeat", unknown),
+        ("120 n1 n2 hail", "recognised no heartbeat from it", unknown),
+        (
+            "105 n1 c1 redirect leader: n1",
+            "but sent no heartbeat",
+            unknown,
+        ),
+        (
+            "441 n1 c1 redirect leader: n1",
+            "itself as `leader` at 0.441 s",
+            [WinnerSilent, VotesNotCounted],
+        ),
+    ] {
+        let mut run = silent(&format!("{won}\n{more}"), "");
+        read(&mut run);
+        let failure = run.failure.unwrap();
+        let hints = failure.hints().join(" ");
+        assert!(hints.contains(seen) && !hints.contains(" led"), "{hints}");
+        assert_eq!(failure.causes, causes, "{more}");
+    }
+    let mut reported = silent(won, "");
+    reported.states.push(State {
+        role: Role::Candidate,
+        ..State::default()
+    });
+    read(&mut reported);
+    assert_eq!(reported.failure.unwrap().causes, [VotesNotCounted]);
 }

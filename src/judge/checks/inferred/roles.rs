@@ -226,6 +226,8 @@ impl Replica {
         let may_have_won = self.has_campaigned || names_itself && survey.candidates.is_empty();
         if sent.is_append(node) && !survey.doubtful.contains(sent.kind) {
             return match sent.rpc.term {
+                // A leader that fails to step down goes on naming itself, in a term that it has not won.
+                Some(_) if names_itself && self.claim == Some(sent.named) => true,
                 Some(term) => survey.may_lead(node, term),
                 None => may_have_won && (names_itself || survey.has_terms_in(sent.kind)),
             };

@@ -167,3 +167,14 @@ fn a_reign_follows_the_leader_field_around_its_entries() {
         50 n1 n3 vote leader: FFFF");
     assert_eq!(reigns(run), [(1, 1, 20, Some(50))]);
 }
+
+#[test]
+fn a_leader_that_names_itself_in_a_higher_term_still_leads() {
+    let run = run("10 n1 n2 request_vote term: 1
+        11 n2 n1 vote term: 1
+        20 n1 n2 append term: 1, leader: n1
+        30 n2 n1 request_vote term: 2
+        40 n2 n1 append term: 2, leader: n2
+        50 n1 n2 append term: 2, leader: n1");
+    assert_eq!(reigns(run)[1..], [(2, 2, 40, None), (1, 2, 50, None)]);
+}

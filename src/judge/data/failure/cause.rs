@@ -108,6 +108,8 @@ causes! {
     OwnVoteUnrecorded,
     /// A candidate does not notice its majority.
     VotesNotCounted,
+    /// The winner of an election sends no heartbeat.
+    WinnerSilent,
     /// A candidate counts only when a reply arrives.
     OwnVoteNotCounted,
     /// A candidate counts more votes than it has.
@@ -380,6 +382,10 @@ causes! {
     ForwardedRequestLost,
     /// A leader answers only some of the puts that it commits.
     PutSkipped,
+    /// A replica answers a request that it has answered before.
+    AnswersAgain,
+    /// A replica answers a request that another replica has answered.
+    AnswersForAnother,
     /// A leader that is deposed or cut off keeps its requests.
     RequestsKeptByOldLeader,
     /// A replica sends to another that may not have started.

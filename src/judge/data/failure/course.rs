@@ -53,6 +53,37 @@ pub enum CourseClue {
         to: String,
         at: Seconds,
     },
+    /// `won_term` is the earlier term that the replica had won, if it has not asked for votes since.
+    SecondLeader {
+        node: String,
+        term: u64,
+        won_term: Option<u64>,
+    },
+    OtherLeader {
+        node: String,
+        term: u64,
+    },
+    SecondAnswer {
+        node: String,
+        at: Seconds,
+    },
+    FirstAnswer {
+        node: String,
+        at: Seconds,
+    },
+}
+
+impl CourseClue {
+    /// True if the clue cites one of two messages that show a mistake only together.
+    pub fn is_of_pair(&self) -> bool {
+        matches!(
+            self,
+            Self::SecondLeader { .. }
+                | Self::OtherLeader { .. }
+                | Self::SecondAnswer { .. }
+                | Self::FirstAnswer { .. }
+        )
+    }
 }
 
 /// The furthest point that an unanswered request reached.

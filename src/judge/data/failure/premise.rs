@@ -89,7 +89,7 @@ impl Cause {
             TermLowered | VoteCleared | VoteUnreported => &[BrokenRule],
             OldMessageAccepted | VoteKept | OldVoteCounted | VotersKept => &[SecondElection, Exchange],
             KeepsLeading => &[Leader],
-            DoesNotFollow => &[Election],
+            DoesNotFollow | WinnerSilent => &[Election],
             TermNotRaised | VotesNotRequested | OwnVoteUnrecorded | VotesTwice | VotesNotCounted => &[Election],
             VoteUnanswered | VoteMisaddressed | VoteRefused | LogComparison => &[Election, Exchange],
             MinorityElects => &[Leader],
@@ -144,6 +144,7 @@ impl Cause {
             RequestsUnanswered | FirstPutsLate | TooFewMessages | GetBeforePutAnswered | GetAnsweredLate | ValueChanged
             | RequestTypeIgnored | LeaderDropsRequests | RequestsNotRedirected | LeaderMisnamed | RequestsFailed
             | AnswerMisaddressed | ForwardedRequestLost | PutSkipped | RequestsKeptByOldLeader | SendsBeforeHello
+            | AnswersAgain | AnswersForAnother
             | ValuesNotSent | PutNotApplied | EntriesNotApplied | DatagramTooLong | UnixSockets | Imported(_) => &[Observed],
         }
     }

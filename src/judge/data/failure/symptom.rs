@@ -66,11 +66,12 @@ pub enum Symptom {
     },
 }
 
-/// A criterion of a test file of the networks course. The last three give only a warning.
+/// A criterion of a test file of the networks course. Those from `Availability` on give only a warning.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Criterion {
     Hello,
     Leader,
+    Announcement,
     Stored,
     Messages,
     FirstPuts,
@@ -78,6 +79,8 @@ pub enum Criterion {
     Availability,
     StableLeader,
     AllAnswers,
+    OneLeader,
+    OneAnswer,
 }
 
 /// The way in which a get differs from what the networks course expects.

@@ -17,7 +17,7 @@ use std::path::PathBuf;
 
 use raftarium::course::FileRuns;
 use raftarium::judge::Run;
-use raftarium::judge::failure::Doubt;
+use raftarium::judge::failure::{Cause, Doubt};
 
 use super::commands;
 use super::ending::Finished;
@@ -30,6 +30,8 @@ use report::{Report, Severity};
 use row::SeedNotes;
 
 const UNREPEATABLE: &str = "the seed did not repeat, so the replica depends on something outside virtual time. Judge it without --lock-step";
+const GO_JSON: &str =
+    "If the replica is in Go: its JSON omits fields whose names begin in lower case.";
 
 /// A test file and the results of its runs so far.
 pub(super) struct FileResults {
@@ -85,6 +87,13 @@ impl FileResults {
         // Say where the run comes from, and how the user can see it again.
         run.source = format!("{}, {}", quoted(&options.program), self.graded.name);
         run.again = Some(commands::to_repeat(&self.path, seed, options));
+        if let Some(failure) = &run.failure
+            && failure.may_be(Cause::ValuesNotSent)
+            && !options.lock_step
+            && !commands::seems_python(&options.program)
+        {
+            run.note(GO_JSON);
+        }
         self.notes.add(seed, &run.notes);
 
         if let Some(busy_machine) = finished.doubt {

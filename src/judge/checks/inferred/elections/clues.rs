@@ -3,9 +3,11 @@
 use raftarium_sentence::{Text, sentence};
 
 use super::{Election, Elections, Ending};
+use crate::checks::inferred::is_client_request;
 use crate::checks::inferred::outage::Diagnosis;
+use crate::checks::inferred::rpc::{Body, RpcKind};
 use crate::data::failure::{Cause, Citation, Clue, Length, Names};
-use crate::data::run::Step;
+use crate::data::run::{Message, Step};
 
 impl Elections<'_> {
     pub(super) fn describe(&self, election: &Election, result: Ending) -> Diagnosis {
@@ -32,12 +34,63 @@ impl Elections<'_> {
         if result == Ending::Answered {
             diagnosis.causes.push(Cause::VoteRefused);
         }
+        // Without state reports, a winner that sends nothing looks like a candidate that does not count.
+        if cause == Cause::VotesNotCounted && !self.outage.is_reported {
+            if let Some(claim) = self.claim(election) {
+                diagnosis.hints.push(claim);
+                diagnosis.causes.insert(0, Cause::WinnerSilent);
+            } else {
+                diagnosis.causes.push(Cause::WinnerSilent);
+            }
+        }
         self.add_replies(election, &mut diagnosis);
         if let Some(ended_us) = election.ended_us.filter(|_| election.is_repeated) {
             let event = sentence!(repeated_election, node = name);
             diagnosis.steps.push(Step::of(ended_us, lane, &event));
         }
         diagnosis
+    }
+
+    /// Returns a clue if the candidate began to name itself as `leader` between the replies and its next election.
+    fn claim(&self, election: &Election) -> Option<Clue> {
+        let run = self.outage.run;
+        let node = election.candidate;
+        let names_itself = |message: &Message| {
+            message.from == node
+                && !is_client_request(message)
+                && Body::of(&message.text).leader() == Some(run.name(node))
+        };
+        let mut later = self.all.iter().filter(|other| other.at_us > election.at_us);
+        let next = later.find(|other| other.candidate == node);
+        let until_us = next.map_or(self.outage.until_us, |next| next.at_us);
+        let message = (election.request..run.messages.len())
+            .take_while(|&index| run.messages[index].sent_us <= until_us)
+            .find(|&index| names_itself(&run.messages[index]))?;
+        let at = run.at(run.messages[message].sent_us);
+        let text = sentence!(named_itself, node = run.name(node), at);
+        // Some candidates name themselves before they have won.
+        let replies = election.timely().filter(|reply| reply.index < message);
+        (replies.count() >= run.nodes.len() / 2)
+            .then_some(Clue::OfMessage(text, Citation { message, node }))
+    }
+
+    /// Returns the words for what the candidate was seen to do after the replies.
+    fn sequel(&self, election: &Election) -> Text {
+        let during_us = election.at_us..election.ended_us.unwrap_or(u64::MAX);
+        let sent_more = self.outage.messages.iter().any(|sent| {
+            sent.message.from == election.candidate
+                && during_us.contains(&sent.message.sent_us)
+                && !matches!(sent.rpc.kind, RpcKind::VoteRequest | RpcKind::VoteReply)
+        });
+        if election.is_repeated {
+            sentence!(then_repeated)
+        } else if self.outage.is_reported {
+            sentence!(did_not_lead)
+        } else if sent_more {
+            sentence!(no_heartbeat_recognised)
+        } else {
+            sentence!(sent_no_heartbeat)
+        }
     }
 
     /// Returns the message that shows the election's result best.
@@ -69,10 +122,11 @@ impl Elections<'_> {
     /// Returns the facts of the election's result, and its likely cause.
     fn explain(&self, election: &Election, request: &Text, result: Ending) -> (Text, Cause) {
         let run = self.outage.run;
-        let sequel = if election.is_repeated {
-            sentence!(then_repeated)
+        let sequel = self.sequel(election);
+        let question = if self.outage.is_reported {
+            sentence!(are_votes_counted)
         } else {
-            sentence!(did_not_lead)
+            sentence!(is_winner_silent)
         };
         let last_us = election.timely().filter_map(|reply| reply.arrived_us).max();
         let within = Length(last_us.unwrap_or(election.at_us) - election.at_us);
@@ -84,12 +138,12 @@ impl Elections<'_> {
                     .filter(|reply| reply.rpc.accepted == Some(true));
                 let (count, all) = (granted.count() + 1, run.nodes.len());
                 (
-                    sentence!(election_won, request, replies, sequel, count, all),
+                    sentence!(election_won, request, replies, sequel, count, all, question),
                     Cause::VotesNotCounted,
                 )
             }
             Ending::Answered => (
-                sentence!(election_answered, request, replies, sequel),
+                sentence!(election_answered, request, replies, sequel, question),
                 Cause::VotesNotCounted,
             ),
             Ending::Refused => self.explain_refusal(election, request, &replies),
