@@ -178,6 +178,10 @@ export const style = css`
     padding: 1rem 1.5rem 0.75rem;
     overflow-y: auto;
   }
+  /* On a laptop, a second line of buttons would push the step's message out of sight. */
+  .tools button {
+    padding-inline: 0.3125rem;
+  }
   .guesses {
     font-size: 0.8125rem;
   }
