@@ -103,11 +103,11 @@ impl Silences {
             caller = run.name(request.from),
             receiver = run.name(request.to),
             method = request.kind,
-            wait = Length(until_us(open) - request.sent_us)
+            since = Seconds(request.sent_us)
         );
         Some(Step {
             is_culprit: true,
-            ..Step::of(request.sent_us, Some(request.from), &event).citing(Some(open.request))
+            ..Step::of(until_us(open), Some(request.from), &event).citing(Some(open.request))
         })
     }
 }
