@@ -6,12 +6,13 @@ import { originOf, writesOf } from "../../src/model/describe/key-writes.js";
 import { entryReader, sceneOf } from "../../src/model/describe/simulated.js";
 import { boxAround, type Size } from "../../src/picture/paint/layout.js";
 import { EVERY_CASE, seeds } from "../wide.js";
-import { isIn, middleOf } from "./ink.js";
+import { isIn, isText, middleOf } from "./ink.js";
 import { illegible } from "./legibility.js";
 import { inStoreList, listedRows } from "./listed.js";
 import { followersOf, leaderOf, runFor, started, withValues } from "./moments.js";
 import {
   ARRANGEMENTS,
+  type Drawn,
   draw,
   expectNoFaults,
   inBothLanguages,
@@ -204,6 +205,21 @@ const VALUES = [
 /** Matches the long keys and values, and any request in a disc, a card or an entry. */
 const MAY_BE_CUT = /WWW|很长|=|✓/;
 
+/** A disc puts a long value on the line below its key. Returns a picture in which a cut there is a cut of `key=value`. */
+function withJoinedPairs({ sketch, inks }: Drawn) {
+  const joined = inks.map((ink, at) => {
+    const above = inks[at - 1];
+    const key = above && isText(above) ? (above.mark.whole ?? above.mark.text) : "";
+    return key.endsWith("=") && isText(ink) && ink.mark.whole !== undefined
+      ? { ...ink, mark: { ...ink.mark, whole: key + ink.mark.whole } }
+      : ink;
+  });
+  return { sketch, inks: joined };
+}
+
+/** With this seed, a disc has no room for a short value, which the list must still show in full. */
+const VALUE_CUT_IN_DISC = 702_013_052;
+
 /** Fills a store, and then cuts off or crashes one follower after another while it changes. */
 function randomWorld(seed: number): Simulation {
   let state = seed + 1;
@@ -236,7 +252,7 @@ function randomWorld(seed: number): Simulation {
 test("random stores under partitions are legible, and the rows equal the stores", {
   tag: "@wide",
 }, async () => {
-  for (const seed of seeds(EVERY_CASE ? 70 : 7, 0)) {
+  for (const seed of [...seeds(EVERY_CASE ? 70 : 7, 0), VALUE_CUT_IN_DISC]) {
     const world = randomWorld(seed);
     const state = stateOf(world);
     const needsList = state.replicas.some(({ store }) => store.size > 2);
@@ -244,7 +260,7 @@ test("random stores under partitions are legible, and the rows equal the stores"
     await inBothLanguages(() => {
       const pictures = inEverySize(`seed ${seed}`, ARRANGEMENTS.ring, ...pictureOf(world), stages);
       expectNoFaults(pictures, (picture) => [
-        ...illegible(picture, MAY_BE_CUT),
+        ...illegible(withJoinedPairs(picture), MAY_BE_CUT),
         ...inStoreList(picture, state),
         ...(Boolean(picture.storeList) === needsList ? [] : ["the list is missing or needless"]),
       ]);
