@@ -27,10 +27,10 @@ async function rehost(page: Page, body: string): Promise<Locator> {
 const CLUSTER = `<raft-cluster instruments paused scenario="stale-lease"></raft-cluster>`;
 
 /** Opens each instrument, waits for its result, and passes its element to `look`. */
-async function visitAll(cluster: Locator, look?: (part: Locator) => Promise<void>): Promise<void> {
+async function visitAll(cluster: Locator, look: (part: Locator) => Promise<void>): Promise<void> {
   const visit = async (name: string, text: string | RegExp) => {
     await expect(cluster.locator(name)).toContainText(text);
-    await look?.(cluster.locator(name));
+    await look(cluster.locator(name));
   };
   await use(cluster, "Clients");
   await visit("raft-clients", "R1 gave an old answer.");
@@ -65,7 +65,9 @@ function textSizes(part: Locator, rootSizes: string[]): Promise<number[][]> {
   }, rootSizes);
 }
 
-test("the instruments download no wasm", async ({ page }) => {
+test("the instruments download no wasm, and keep their sizes under a root of 62.5 %", async ({
+  page,
+}) => {
   const modules: string[] = [];
   page.context().on("request", (request) => {
     modules.push(...(/\/(\w+)-[^/]*\.wasm$/.exec(request.url())?.slice(1) ?? []));
@@ -74,9 +76,12 @@ test("the instruments download no wasm", async ({ page }) => {
   page.on("worker", () => {
     workers += 1;
   });
-  const cluster = await openPage(page, "?scenario=stale-lease");
-  await goTo(cluster, 3_000_000);
-  await visitAll(cluster);
+  await openPage(page);
+  await visitAll(await rehost(page, CLUSTER), async (part) => {
+    const [usual = [], small] = await textSizes(part, ["100%", "62.5%"]);
+    expect(usual.length).toBeGreaterThan(0);
+    expect(small).toEqual(usual);
+  });
   expect(workers).toBe(4);
   expect(modules).toEqual(["player_bg", "raftarium_bg"]);
 });
@@ -121,15 +126,6 @@ test("removing the attribute ends a search and its worker", async ({ page }) => 
   await call(cluster, (element) => element.removeAttribute("instruments"));
   // The search of a correct cluster would go on for longer than this test may take.
   await expect.poll(() => page.workers()).toHaveLength(0);
-});
-
-test("the instruments keep their sizes under a root of 62.5 %", async ({ page }) => {
-  await openPage(page);
-  await visitAll(await rehost(page, CLUSTER), async (part) => {
-    const [usual = [], small] = await textSizes(part, ["100%", "62.5%"]);
-    expect(usual.length).toBeGreaterThan(0);
-    expect(small).toEqual(usual);
-  });
 });
 
 test("a button that leads to the stage scrolls to the cluster, not to the page's top", async ({
