@@ -9,6 +9,7 @@ import { fileURLToPath } from "node:url";
 import { launch } from "puppeteer-core";
 import { preview } from "vite";
 import { anyHost } from "./element/any-host.mjs";
+import { FEW_FRAMES_IN_FIREFOX } from "./fixture/frames.mjs";
 import { useStoreExample } from "./store-example.mjs";
 
 /** @typedef {import("../src/app/element/raft-cluster.js").RaftCluster} RaftCluster what the page's tag is */
@@ -35,6 +36,7 @@ before(async () => {
   browser = await launch({
     browser: "firefox",
     executablePath: env.RAFTARIUM_FIREFOX,
+    extraPrefsFirefox: FEW_FRAMES_IN_FIREFOX,
     headless: true,
     timeout: TIMEOUT_MS,
   });
