@@ -1,5 +1,6 @@
 //! Writes the solution in `tests/mit` into a folder, in one of the lab's layouts.
 
+use super::build_folder::BuildFolder;
 use crate::program::files_in;
 use std::collections::BTreeMap;
 use std::fs;
@@ -19,7 +20,7 @@ pub(super) enum Layout {
 
 /// A folder with a lab.
 pub(super) struct Lab {
-    pub(super) folder: PathBuf,
+    pub(super) folder: BuildFolder,
     /// The path and the text of the solution's file.
     pub(super) solution: (PathBuf, String),
 }
@@ -72,6 +73,8 @@ impl Lab {
             .join("mit")
             .join(name);
         let _ = fs::remove_dir_all(&folder);
+        fs::create_dir_all(&folder).expect("a folder can be made");
+        let folder = BuildFolder::moved_from(folder);
         let mut written = Vec::new();
         for (name, text) in files {
             let path = folder.join("my lab/src").join(name);

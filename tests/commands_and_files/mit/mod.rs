@@ -1,5 +1,6 @@
 //! `raftarium judge --protocol mit`, with the solution in `tests/mit`.
 
+mod build_folder;
 #[cfg_attr(not(unix), allow(dead_code, reason = "virtual time uses the rest"))]
 mod lab;
 // Windows has no virtual time.
