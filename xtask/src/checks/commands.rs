@@ -134,11 +134,17 @@ pub(super) fn native() -> Command {
 
 /// Chooses whole test programs, because most take longer to compile than to run.
 pub(super) fn native_short() -> Vec<Command> {
+    // With the default features, Cargo would also build the command line, which none of these tests starts. The other
+    // packages keep theirs, so that `cargo test` reuses them.
+    const LIBRARY: &str =
+        "--no-default-features --features raftarium-history/default,raftarium-import/default";
     let selections = [
-        "--test golden --test replicas --test node --test costs --test simulator",
-        "--test worlds -- campaign:: digests:: node:: timeline::",
+        format!(
+            "{LIBRARY} --test golden --test replicas --test node --test costs --test simulator"
+        ),
+        format!("{LIBRARY} --test worlds -- campaign:: digests:: node:: timeline::"),
         // xtask has no library, but gives the dependencies the features with which they are already compiled.
-        "--lib --package raftarium-raft --package xtask",
+        "--lib --package raftarium-raft --package xtask".to_owned(),
     ];
     let tests = selections.map(|selection| {
         let mut cargo = cargo_with(&format!("test --locked --no-fail-fast {selection}"));
