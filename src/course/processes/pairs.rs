@@ -17,12 +17,18 @@ pub(super) struct Duplicate {
 }
 
 impl Simulator {
-    /// Adds these warnings. A run shows one problem, so a run that has one already gets only their clues.
+    /// Adds these warnings. A run shows one problem, so a run that has one already gets their clues.
     pub(super) fn warn_of_pairs(&self, run: &mut Run) {
         let warnings = [two_leaders(run), self.duplicate_answers(run)];
         for warning in warnings.into_iter().flatten() {
             match run.failure.as_mut().or(run.warning.as_mut()) {
-                Some(problem) => problem.clues.extend(warning.clues),
+                Some(problem) => {
+                    problem.clues.extend(warning.clues);
+                    // A crash without a known cause may be the replica's own assertion against a second leader.
+                    if problem.causes == [Cause::Ended] {
+                        problem.causes.extend(warning.causes.into_iter().take(2));
+                    }
+                }
                 None => run.warning = Some(warning),
             }
         }
@@ -34,6 +40,7 @@ impl Simulator {
             self.tally.grades(&self.file).iter().any(|grade| {
                 grade.figure == Figure::Duplicates && grade.tier >= Some(Tier::Partial)
             });
+        // A failed run has no grades.
         if run.failure.is_some() || !costs_credit {
             return None;
         }

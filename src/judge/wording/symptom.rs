@@ -107,7 +107,7 @@ impl fmt::Display for Criterion {
         match self {
             Self::Hello => write!(out, "A message came before its receiver's `hello`"),
             Self::Leader => write!(out, "No leader was elected"),
-            Self::Announcement => write!(out, "No leader announced itself"),
+            Self::Announcement => write!(out, "No leader's heartbeat was recognised"),
             Self::Stored => write!(out, "Nothing was stored"),
             Self::Messages => write!(out, "Too few messages between the replicas"),
             Self::FirstPuts => write!(out, "The first puts took too long"),

@@ -191,7 +191,7 @@ mod with_python {
     fn the_last_screen_has_the_cause_with_its_message_the_count_and_one_report() {
         let parts = [
             "one NO two NO",
-            "No leader announced itself (also in two)",
+            "No leader's heartbeat was recognised (also in two)",
             r#""type": "vote_response", "term": 1,"#,
             "printed: got vote_response of term 1 ",
         ];

@@ -421,7 +421,7 @@ test("a report opens at its clue's message, with the replica's prints and the fi
   const texts = await page.evaluate(() => drawn.texts.map(({ text }) => text));
   expect(texts).not.toContain("the_request: vote?");
   const lastFrame = texts.slice(texts.lastIndexOf("the_vote")).join(" ");
-  expect(lastFrame).toMatch(/all n0 n1 n2 n3 n4 [^↓]*$/);
+  expect(lastFrame).toMatch(/n0 n1 n2 n3 n4 [^↓]*$/);
   await expect(page.getByText("majority was ignored")).toHaveCount(1);
   const evidence = page.locator(".evidence");
   await expect(evidence.locator("pre")).toHaveText([text, /with its end$/]);

@@ -68,6 +68,6 @@ fn two_leaders_of_a_term_are_quoted_in_a_pass_and_in_a_failure() {
         assert_eq!(run.failure.is_some(), crashes);
         let problem = run.failure.as_ref().or(run.warning.as_ref()).unwrap();
         assert!(quoted(&run, problem).ends_with(&sent[3..]));
-        assert_eq!(problem.may_be(Cause::KeepsLeading), !crashes);
+        assert!(problem.named_causes().contains(&Cause::KeepsLeading));
     }
 }

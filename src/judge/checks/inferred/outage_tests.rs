@@ -274,7 +274,7 @@ fn a_silent_winner_is_not_said_to_have_lost() {
         ("", "but sent no heartbeat", unknown),
         ("120 n1 n2 hail", "recognised no heartbeat from it", unknown),
         (
-            "105 n1 c1 redirect leader: n1",
+            "110 n1 c1 redirect leader: n1",
             "but sent no heartbeat",
             unknown,
         ),

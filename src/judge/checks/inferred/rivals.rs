@@ -46,23 +46,23 @@ pub fn rivals(run: &Run) -> Option<[Rival; 2]> {
 
 /// The facts that a replica's messages have shown so far.
 #[derive(Clone, Default)]
-struct Sender {
+struct Sender<'a> {
     term: u64,
     /// The term of its latest request for votes.
     campaign: Option<u64>,
     /// True if it has sent entries or heartbeats in that term.
     has_won: bool,
-    /// True if it has ever sent entries or heartbeats with itself as `leader`.
-    has_named_itself: bool,
-    /// The beginning of its first reign, by the run's states.
-    first_led_us: Option<u64>,
+    /// The terms that it led, by the run's states.
+    led_terms: BTreeSet<u64>,
+    /// The types of message that it sent in such a term, or with itself as `leader`.
+    leaders_types: BTreeSet<&'a str>,
 }
 
 /// Returns the entries and heartbeats that replicas sent as leaders, in order.
 fn appends(run: &Run) -> Vec<Rival> {
     let mut senders = vec![Sender::default(); run.nodes.len()];
     for state in run.states.iter().filter(|state| state.role == Role::Leader) {
-        senders[state.node].first_led_us.get_or_insert(state.at_us);
+        senders[state.node].led_terms.insert(state.term);
     }
     let mut found = Vec::new();
     let mut followers_types = BTreeSet::new();
@@ -83,9 +83,9 @@ fn appends(run: &Run) -> Vec<Rival> {
             sender.has_won = false;
         } else if rpc.kind == RpcKind::Append {
             let names_itself = body.leader() == Some(run.name(message.from));
-            sender.has_named_itself |= names_itself;
-            let has_led = sender.first_led_us.is_some_and(|us| us <= message.sent_us);
-            if !sender.has_named_itself && !has_led {
+            if names_itself || sender.led_terms.contains(&term) {
+                sender.leaders_types.insert(&message.kind);
+            } else if !sender.leaders_types.contains(&*message.kind) {
                 followers_types.insert(&message.kind);
                 continue;
             }
@@ -149,6 +149,8 @@ mod tests {
             "50 n1 all append term: 1, leader: n1",
             // It replies with the request's type, before it updates `leader`.
             "50 n1 n2 append term: 2, leader: n1",
+            // It asks all others for the entries that it lacks.
+            "50 n1 all request_append term: 2, leader: n2",
             // All followers broadcast their replies.
             "50 n1 all append term: 2, leader: n2\n51 n3 all append term: 2, leader: n2",
             // The field has the term of an old entry.

@@ -48,6 +48,7 @@ enum Event<'a> {
 #[derive(Clone, Copy, Debug)]
 struct Sent<'a> {
     kind: &'a str,
+    to: usize,
     rpc: Rpc,
     named: Named,
     is_to_client: bool,
@@ -106,6 +107,7 @@ impl<'a> Evidence<'a> {
     ) {
         let sent = Sent {
             kind: &message.kind,
+            to: message.to,
             rpc,
             named,
             is_to_client,
@@ -227,7 +229,13 @@ impl Replica {
         if sent.is_append(node) && !survey.doubtful.contains(sent.kind) {
             return match sent.rpc.term {
                 // A leader that fails to step down goes on naming itself, in a term that it has not won.
-                Some(_) if names_itself && self.claim == Some(sent.named) => true,
+                Some(term)
+                    if names_itself
+                        && self.claim == Some(sent.named)
+                        && survey.receivers[&NodeInTerm { term, node }].len() > 1 =>
+                {
+                    true
+                }
                 Some(term) => survey.may_lead(node, term),
                 None => may_have_won && (names_itself || survey.has_terms_in(sent.kind)),
             };
@@ -265,6 +273,8 @@ struct Survey<'a> {
     senders: BTreeMap<&'a str, BTreeMap<u64, BTreeSet<usize>>>,
     /// The time at which a replica last sent entries or a heartbeat, by replica and term.
     last_appends: BTreeMap<NodeInTerm, u64>,
+    /// The receivers of those messages. A reply may look like them, but has only one.
+    receivers: BTreeMap<NodeInTerm, BTreeSet<usize>>,
     /// The message types that look like a leader's, but that followers usually send too.
     doubtful: BTreeSet<&'a str>,
     has_appends: bool,
@@ -300,6 +310,8 @@ impl<'a> Survey<'a> {
                     let terms = survey.senders.entry(sent.kind).or_default();
                     terms.entry(term).or_default().insert(node);
                     survey.last_appends.insert(NodeInTerm { term, node }, at_us);
+                    let receivers = survey.receivers.entry(NodeInTerm { term, node });
+                    receivers.or_default().insert(sent.to);
                 }
                 _ => {}
             }

@@ -170,11 +170,16 @@ fn a_reign_follows_the_leader_field_around_its_entries() {
 
 #[test]
 fn a_leader_that_names_itself_in_a_higher_term_still_leads() {
-    let run = run("10 n1 n2 request_vote term: 1
+    let reply = "10 n1 n2 request_vote term: 1
         11 n2 n1 vote term: 1
         20 n1 n2 append term: 1, leader: n1
         30 n2 n1 request_vote term: 2
         40 n2 n1 append term: 2, leader: n2
-        50 n1 n2 append term: 2, leader: n1");
-    assert_eq!(reigns(run)[1..], [(2, 2, 40, None), (1, 2, 50, None)]);
+        50 n1 n2 append term: 2, leader: n1";
+    assert_eq!(reigns(run(reply))[1..], [(2, 2, 40, None)]);
+    let broadcast = format!("{reply}\n50 n1 n3 append term: 2, leader: n1");
+    assert_eq!(
+        reigns(run(&broadcast))[1..],
+        [(2, 2, 40, None), (1, 2, 50, None)]
+    );
 }

@@ -87,13 +87,7 @@ impl FileResults {
         // Say where the run comes from, and how the user can see it again.
         run.source = format!("{}, {}", quoted(&options.program), self.graded.name);
         run.again = Some(commands::to_repeat(&self.path, seed, options));
-        if let Some(failure) = &run.failure
-            && failure.may_be(Cause::ValuesNotSent)
-            && !options.lock_step
-            && !commands::seems_python(&options.program)
-        {
-            run.note(GO_JSON);
-        }
+        note_go_json(&mut run, options);
         self.notes.add(seed, &run.notes);
 
         if let Some(busy_machine) = finished.doubt {
@@ -147,5 +141,45 @@ impl FileResults {
 
     fn planned_runs(&self) -> u64 {
         self.graded.runs
+    }
+}
+
+/// Names Go's usual reason for missing values, unless the replica is in Python. Only Python runs in lock-step.
+fn note_go_json(run: &mut Run, options: &Options) {
+    if let Some(failure) = &run.failure
+        && failure.may_be(Cause::ValuesNotSent)
+        && !options.lock_step
+        && !commands::seems_python(&options.program)
+    {
+        run.note(GO_JSON);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use clap::{Args, Command, FromArgMatches};
+    use raftarium::judge::failure::Failure;
+
+    use super::*;
+
+    #[test]
+    fn a_python_replica_gets_no_note_about_go() {
+        for (line, notes) in [
+            ("judge -- ./kvstore", 1),
+            ("judge -- python3 kvstore", 0),
+            ("judge --lock-step -- ./kvstore", 0),
+        ] {
+            let matches =
+                Options::augment_args(Command::new("judge")).get_matches_from(line.split(' '));
+            let mut run = Run {
+                failure: Some(Failure {
+                    causes: vec![Cause::ValuesNotSent],
+                    ..Failure::default()
+                }),
+                ..Run::default()
+            };
+            note_go_json(&mut run, &Options::from_arg_matches(&matches).unwrap());
+            assert_eq!(run.notes.len(), notes, "{line}");
+        }
     }
 }

@@ -66,10 +66,15 @@ impl Elections<'_> {
         let message = (election.request..run.messages.len())
             .take_while(|&index| run.messages[index].sent_us <= until_us)
             .find(|&index| names_itself(&run.messages[index]))?;
-        let at = run.at(run.messages[message].sent_us);
+        let sent_us = run.messages[message].sent_us;
+        let at = run.at(sent_us);
         let text = sentence!(named_itself, node = run.name(node), at);
         // Some candidates name themselves before they have won.
-        let replies = election.timely().filter(|reply| reply.index < message);
+        let replies = election.timely().filter(|reply| {
+            reply.index < message
+                && reply.arrived_us <= Some(sent_us)
+                && reply.rpc.accepted != Some(false)
+        });
         (replies.count() >= run.nodes.len() / 2)
             .then_some(Clue::OfMessage(text, Citation { message, node }))
     }

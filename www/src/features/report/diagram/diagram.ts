@@ -65,16 +65,13 @@ export class ReportDiagram extends Drawn {
     const { lanes, look, clientHeight } = this;
     const before: Look | undefined = changed.has("look") ? changed.get("look") : look;
     const isResized = clientHeight !== this.#height;
-    const isRegrouped =
-      before?.allClients !== look.allClients ||
-      before?.byKey !== look.byKey ||
-      before?.step !== look.step;
+    const isRegrouped = before?.allClients !== look.allClients || before?.byKey !== look.byKey;
     if (isRegrouped || isResized || changed.has("lanes")) {
       this.#height = clientHeight;
       this.#rows = planRows(lanes, clientHeight - AXIS, look);
     }
     const { failure } = lanes.run;
-    if (isResized || isRegrouped || before?.picked !== look.picked) {
+    if (isResized || isRegrouped || before?.picked !== look.picked || before?.step !== look.step) {
       // After a resize, scroll to the lane of the failure's last step. That is unnecessary if the
       // failure has contradicting operations, since their rows are at the top.
       const step = look.step ?? (isResized && failure?.contradicting.length === 0 ? -1 : undefined);

@@ -87,8 +87,7 @@ export function planRows(lanes: Lanes, room: number, look: Look): Rows {
   const strip = !clientsOnly && run.faults.some((it) => it.nodes.length === 0) ? STRIP : 0;
   // The clients share rows before any replica is pushed out of view.
   const spare = room - strip - 2 * heading - NODE.least * below.length;
-  const wanted = isBetweenReplicas(run, look.step) ? 1 : CLIENTS_MAX;
-  const rowsMax = Math.max(1, Math.min(wanted, Math.floor(spare / CLIENT.least)));
+  const rowsMax = Math.max(1, Math.min(CLIENTS_MAX, Math.floor(spare / CLIENT.least)));
   const clients = byKey ? keyRows(lanes) : clientRows(lanes, allClients, rowsMax);
   const sections = [strips, clients, below].filter(({ length }) => length > 0).length;
   const free = room - strip - heading * sections - CLIENT.least * strips.length;
@@ -155,12 +154,6 @@ export function planRows(lanes: Lanes, room: number, look: Look): Rows {
     between,
     height: top,
   };
-}
-
-/** True if the failure's step is about a message from one replica to another. */
-function isBetweenReplicas({ failure, messages, nodes }: Run, step = -1): boolean {
-  const message = messages[failure?.steps[step]?.message ?? -1];
-  return message !== undefined && Math.max(message.from, message.to) < nodes.length;
 }
 
 function stripRows({ reigns, run }: Lanes): Content[] {
