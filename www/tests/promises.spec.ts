@@ -146,7 +146,7 @@ test("a kept test still finds its bug, and passes without it", async ({ page }) 
 test("a kept test still performs its timeout, faults and requests", async ({ page }) => {
   await fillStorage(page, "../0.6.0/kept-test.json");
   await open(page, "disk", solution("disk"));
-  await runTests(page);
+  await button(page, "Run the tests").click();
   await expect(page.locator(".kept.passed")).toHaveText(/Time n3 out, drop vote to n1/);
 });
 

@@ -3,7 +3,7 @@
  * shipped files.
  */
 import type { Locator, Page } from "@playwright/test";
-import { call, expect, goTo, openPage, ready, test } from "../cluster.js";
+import { call, expect, goTo, laidOut, openPage, ready, test } from "../cluster.js";
 import { allowLongSearches, askSinceWhen, breakIt, showTab, use } from "../menus.mjs";
 
 const button = (within: Locator, name: string) => within.getByRole("button", { name, exact: true });
@@ -65,7 +65,8 @@ function textSizes(part: Locator, rootSizes: string[]): Promise<number[][]> {
   }, rootSizes);
 }
 
-test("the instruments download no wasm, and keep their sizes under a root of 62.5 %", async ({
+// These claims share a test, because each would wait for the same long search.
+test("the instruments download no wasm, keep their sizes under a root of 62.5 %, and scroll to the cluster", async ({
   page,
 }) => {
   const modules: string[] = [];
@@ -77,13 +78,24 @@ test("the instruments download no wasm, and keep their sizes under a root of 62.
     workers += 1;
   });
   await openPage(page);
-  await visitAll(await rehost(page, CLUSTER), async (part) => {
+  const cluster = await rehost(page, `<h1 style="height: 3000px">A lecture</h1>${CLUSTER}`);
+  await visitAll(cluster, async (part) => {
     const [usual = [], small] = await textSizes(part, ["100%", "62.5%"]);
     expect(usual.length).toBeGreaterThan(0);
     expect(small).toEqual(usual);
   });
   expect(workers).toBe(4);
   expect(modules).toEqual(["player_bg", "raftarium_bg"]);
+
+  // A button that leads to the stage must not scroll to the page's top.
+  await page.setViewportSize({ width: 360, height: 640 });
+  await laidOut(cluster);
+  const go = cluster.locator("raft-search .buttons .primary").first();
+  await go.evaluate((button) => button.scrollIntoView());
+  await expect(cluster.locator(".top")).not.toBeInViewport();
+  await go.click();
+  await expect(cluster.locator(".top")).toBeInViewport();
+  await expect(cluster.locator("raft-stage")).toBeInViewport();
 });
 
 test("without the attribute the element starts no worker", async ({ page }) => {
@@ -126,22 +138,6 @@ test("removing the attribute ends a search and its worker", async ({ page }) => 
   await call(cluster, (element) => element.removeAttribute("instruments"));
   // The search of a correct cluster would go on for longer than this test may take.
   await expect.poll(() => page.workers()).toHaveLength(0);
-});
-
-test("a button that leads to the stage scrolls to the cluster, not to the page's top", async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 360, height: 640 });
-  await openPage(page);
-  const cluster = await rehost(page, `<h1 style="height: 3000px">A lecture</h1>${CLUSTER}`);
-  await askSinceWhen(cluster);
-  const go = cluster.locator("raft-search .buttons .primary").first();
-  await expect(cluster.locator("raft-search .verdict")).toContainText("Certain");
-  await go.scrollIntoViewIfNeeded();
-  await expect(cluster.locator(".top")).not.toBeInViewport();
-  await go.click();
-  await expect(cluster.locator(".top")).toBeInViewport();
-  await expect(cluster.locator("raft-stage")).toBeInViewport();
 });
 
 test("where a policy forbids workers, each instrument says so", async ({ page, complaints }) => {
