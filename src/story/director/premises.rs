@@ -36,7 +36,9 @@ pub(super) fn of_last_step(director: &Director) -> Premises {
     for retold in performance.set_up.iter().chain(shown) {
         let line = &lines[lines.partition_point(|line| line.number < retold.number)];
         let is_hidden = needs.hides_results && line.number >= step.first_line;
-        if is_hidden || needs.include(line, retold) {
+        // The logs show each entry, but not whether it was written before or after a message.
+        let is_first_entry = numbers.is_empty() && writes_entry(&line.statement);
+        if is_hidden || (needs.include(line, retold) && !is_first_entry) {
             numbers.push(line.number);
         }
     }
@@ -63,6 +65,26 @@ pub(super) fn is_evident(script: &Script, line: &Line) -> bool {
             sending.through.is_none() && !goes_on
         }
         _ => true,
+    }
+}
+
+/// True if the drawn state shows all that a line has done, so that only its order among other lines needs words.
+pub(super) fn shows_in_state(statement: &Statement) -> bool {
+    writes_entry(statement)
+        || matches!(
+            statement,
+            Statement::Crash(_)
+                | Statement::Split(_)
+                | Statement::Heal
+                | Statement::Links(_)
+                | Statement::Snapshot(_)
+        )
+}
+
+fn writes_entry(statement: &Statement) -> bool {
+    match statement {
+        Statement::Request { operation, .. } => matches!(operation, Operation::Put { .. }),
+        _ => matches!(statement, Statement::Append(_) | Statement::Change(_)),
     }
 }
 
@@ -161,15 +183,6 @@ impl<'a> Needs<'a> {
             retold.last_index >= self.first_index || line.number > self.replication_after;
         let for_votes = retold.highest_term >= self.first_term && may_affect_votes(&line.statement);
         let is_unfinished = match line.statement {
-            // The logs and roles show all that these lines leave behind.
-            Statement::Request {
-                operation: Operation::Put { .. },
-                ..
-            }
-            | Statement::Append(_)
-            | Statement::Change(_)
-            | Statement::Snapshot(_)
-            | Statement::Crash(_) => return false,
             Statement::Send(_) | Statement::Restart(_) | Statement::Reboot(_)
                 if self.has_trust && is_recent =>
             {

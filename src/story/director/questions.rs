@@ -91,6 +91,7 @@ pub(super) fn retell(director: &mut Director, line: &Line) {
         number: line.number,
         sentence,
         is_evident: premises::is_evident(director.script, line),
+        shows_in_state: premises::shows_in_state(&line.statement),
         last_index: director.shown.longest as u64,
         highest_term: cluster.all().map(|id| cluster.term(id)).max().unwrap_or(0),
     });

@@ -101,6 +101,8 @@ pub struct RetoldLine {
     pub sentence: Text,
     /// True if the line's first arrows and its label say as much as the sentence.
     pub is_evident: bool,
+    /// True if the roles, logs and faults after the line show all that it has done.
+    pub shows_in_state: bool,
     /// The greatest index that any log has reached, up to and including this line.
     pub last_index: u64,
     /// The highest term after this line.

@@ -81,3 +81,32 @@ fn a_picture_without_lifelines_states_the_messages() {
         "In this step: A sends to B. Any reply to that is lost."
     );
 }
+
+#[test]
+fn an_entry_or_a_crash_between_stated_messages_is_stated_too() {
+    let start = "replicas: A B C; A wins; put x=1 at A; A -> B";
+    for (lines, expected) in [
+        (
+            "put x=2 at A; A -> B; A -> B",
+            "A client sends x=2 to A. A sends to B. A sends to B.",
+        ),
+        (
+            "A -> B; put x=2 at A; A -> B",
+            "A sends to B. A client sends x=2 to A. A sends to B.",
+        ),
+        (
+            "B crashes; A -> all; B restarts",
+            "B crashes. A sends to all. B restarts.",
+        ),
+        ("A -> C; A appends; split C; A crashes", "A sends to C."),
+    ] {
+        let open = open_step(
+            &format!("{start}; {lines}; begin here; ? B stores x=1"),
+            StoryView::Lifelines,
+        );
+        assert_eq!(
+            open.step.warning,
+            format!("Before the first step: A sends to B. {expected}")
+        );
+    }
+}

@@ -7,7 +7,7 @@ use raftarium::raft::variant::Variant;
 use raftarium::rng::Pcg32;
 use raftarium::sim::view::{MessageKind, RoleKind};
 use raftarium::story::{
-    Bugs, MessageFate, Painter, PictureOptions, StoryPerformance, StoryQuestion, perform,
+    Bugs, MessageFate, Origin, Painter, PictureOptions, StoryPerformance, StoryQuestion, perform,
 };
 use raftarium_sentence::Text;
 
@@ -282,10 +282,25 @@ fn an_open_question_draws_or_states_every_line_and_hides_nothing_of_earlier_step
                 .filter_map(|node| node.text())
                 .flat_map(str::split_whitespace)
                 .collect();
+            let drawn = super::picture::message_ids(panel);
             for line in &step.lines {
                 let is_stated = words.contains(&line.sentence.english().replace(' ', ""));
-                let hides_results = claim == "A leads" && !step.questions.is_empty();
-                assert!(is_stated || line.is_evident || !hides_results, "{text}");
+                let own = step.events.iter().filter(|event| event.line == line.number);
+                let causes = own.filter(|event| matches!(event.origin, Origin::Cause { .. }));
+                let is_drawn = causes
+                    .flat_map(|event| &event.messages)
+                    .all(|message| drawn.contains(&message.id));
+                // An open question about a role draws neither replies nor the results of elections.
+                let written = &random.lines[line.number - 1];
+                let needs_words = claim == "A leads"
+                    && !step.questions.is_empty()
+                    && ["reply lost", "reply delayed", "once", " wins"]
+                        .iter()
+                        .any(|word| written.contains(word));
+                assert!(
+                    is_stated || (is_drawn && !needs_words),
+                    "{written} in {text}"
+                );
                 shown += 1;
             }
         }

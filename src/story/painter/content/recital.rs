@@ -18,11 +18,14 @@ pub(super) fn beside_picture(source: &PictureSource, position: usize) -> Text {
     let is_needed = |line: &RetoldLine| is_premise(line, &steps[position..=position]);
     let is_new =
         |line: &RetoldLine| is_needed(line) && !is_premise(line, shown_before(source, position));
-    if !step.questions.is_empty() && source.story.set_up.iter().any(is_new) {
-        sentences.push(sentence!(
-            given_set_up,
-            lines = listed(&source.story.set_up, &is_needed)
-        ));
+    // The opening picture shows the effects of the set-up's last entries and faults.
+    let set_up = &source.story.set_up;
+    let last = set_up
+        .iter()
+        .rposition(|line| is_needed(line) && !line.shows_in_state);
+    let set_up = &set_up[..last.map_or(0, |last| last + 1)];
+    if set_up.iter().any(is_new) {
+        sentences.push(sentence!(given_set_up, lines = listed(set_up, &is_needed)));
     }
     let lines = listed(&step.lines, &|line| {
         let is_drawn = source.has_lifelines && (line.is_evident || !hides_results);
