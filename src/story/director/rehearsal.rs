@@ -40,7 +40,7 @@ fn try_election(director: &Director, candidate: ReplicaId) -> Outcome<Text> {
     };
     rehearsal.transcript.step.events.clear();
     if let Err(reason) = perform(&mut rehearsal, Statement::Elect(election)) {
-        return Err(grouped_refusals(&rehearsal, candidate).unwrap_or(reason));
+        return Err(summary_of_loss(&rehearsal, candidate).unwrap_or(reason));
     }
 
     let cluster = &rehearsal.cluster;
@@ -58,8 +58,8 @@ fn try_election(director: &Director, candidate: ReplicaId) -> Outcome<Text> {
     ))
 }
 
-/// Sums up an election that several voters have refused, with one sentence for each reason in place of one for each voter.
-fn grouped_refusals(rehearsal: &Director, candidate: ReplicaId) -> Option<Text> {
+/// Sums up a lost election, with one sentence for each reason in place of one for each voter.
+fn summary_of_loss(rehearsal: &Director, candidate: ReplicaId) -> Option<Text> {
     let cluster = &rehearsal.cluster;
     let mut rounds = rehearsal
         .transcript
@@ -73,7 +73,7 @@ fn grouped_refusals(rehearsal: &Director, candidate: ReplicaId) -> Option<Text> 
         .filter_map(|request| request.refusal.as_ref())
         .collect();
     // Only the narration says why a voter has not replied.
-    if reasons.len() < 2 || requests.iter().any(|request| request.reply.is_none()) {
+    if requests.iter().any(|request| request.reply.is_none()) {
         return None;
     }
     let mut summary = cluster.vote_count(candidate)?;
@@ -86,10 +86,19 @@ fn grouped_refusals(rehearsal: &Director, candidate: ReplicaId) -> Option<Text> 
             });
             summary = summary.then(sentence!(
                 refused_by,
+                count = voters.len(),
                 names = cluster.names(&voters),
                 reason
             ));
         }
+    }
+    let absent = cluster.replicas_where(&|id| {
+        id != candidate
+            && cluster.configuration(candidate).votes(id)
+            && !cluster.world.can_talk(candidate, id)
+    });
+    if !absent.is_empty() {
+        summary = summary.then(sentence!(voters_absent, names = cluster.names(&absent)));
     }
     Some(summary)
 }

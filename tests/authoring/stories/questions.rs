@@ -194,7 +194,7 @@ fn a_replica_can_win_if_its_election_could_be_the_next_line() {
         ("? A can win", "Yes. A would win term 2"),
         (
             "? C can win",
-            "No. Suppose that C tries now. C has 1 of the 2 votes that it needs. It is refused by A and B (“has a newer log”).",
+            "No. Suppose that C tries now. C has 1 of the 2 votes that it needs. Each of A and B has a newer log, and refuses.",
         ),
         ("? C cannot win", "Yes."),
         ("bug: ignores-older-log; ? C can win", "Yes."),

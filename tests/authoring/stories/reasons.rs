@@ -390,3 +390,29 @@ fn a_change_is_drawn_as_only_beginning() {
             .any(|(_, words)| words.english() == "begins a change")
     );
 }
+
+#[test]
+fn an_answer_names_the_lost_reply_the_restart_or_the_split() {
+    for (lines, ending) in [
+        (
+            "A reboots; A wins; A -> B C; A appends; A -> B C, reply lost; ? entry 1 is committed",
+            "but too few replies have told A so.",
+        ),
+        (
+            "A -> all; B reboots; ? entry 1 is committed at B",
+            "when it restarted.",
+        ),
+        (
+            "A -> B; split A B; ? B can win",
+            "keeps C, D and E from replying.",
+        ),
+        (
+            "A -> B; C D E crash; ? B can win",
+            "keeps C, D and E from replying.",
+        ),
+    ] {
+        let story = played(&format!("replicas: A B C D E; A wins; A appends; {lines}"));
+        let reason = story.steps[0].questions[0].reason.english();
+        assert!(reason.ends_with(ending), "{reason}");
+    }
+}

@@ -8,6 +8,7 @@
 
 use raftarium_sentence::{Join, Text, sentence};
 
+use super::committed::story_has_bug;
 use super::logs;
 use super::uncommitted::{why_leader_waits, why_uncommitted};
 use crate::kv::Operation;
@@ -91,7 +92,20 @@ fn why_unapplied(director: &Director, id: ReplicaId, index: u64) -> Text {
     let unaware = sentence!(commit_unknown, name, index);
     if director.cluster.leads(id) {
         unaware.then(why_leader_waits(director, id, index))
+    } else if has_known_commit(director, id, index) && !story_has_bug(director) {
+        unaware.then(sentence!(commit_forgotten, name))
     } else {
         unaware
     }
+}
+
+/// True if the reader has seen a replica's commit index at this index or beyond. Without a bug, only a restart lowers it.
+fn has_known_commit(director: &Director, id: ReplicaId, index: u64) -> bool {
+    let performance = &director.transcript.performance;
+    let events = performance.steps.iter().flat_map(|step| &step.events);
+    let mut states = performance
+        .opening
+        .iter()
+        .chain(events.flat_map(|event| &event.changes));
+    states.any(|state| state.id == id.0 && state.commit >= index)
 }

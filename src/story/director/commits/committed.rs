@@ -41,7 +41,7 @@ fn how_counted(director: &Director, commit: &Commit) -> Text {
 }
 
 /// True if the story has a line such as `bug: votes-twice`, and that bug is switched on.
-fn story_has_bug(director: &Director) -> bool {
+pub(super) fn story_has_bug(director: &Director) -> bool {
     let rules = &director.transcript.performance.rules;
     rules.iter().any(|rule| rule.is_bug && rule.applies)
 }

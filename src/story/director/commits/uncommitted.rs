@@ -3,7 +3,7 @@
 //! | case | explanation |
 //! |---|---|
 //! | another entry has taken its index | “A different entry 2, from term 3, is committed.” |
-//! | no holder leads | “No leader has committed it, and no replica that has it leads now.” |
+//! | no holder leads | “No leader has counted a majority for it …” |
 //! | it is from an older term (paper §5.4.2) | “A does not commit entry 2 by counting its copies, …” |
 //! | too few followers have confirmed it | “A knows of only 2 of the 3 copies that it needs.” |
 //!
@@ -88,7 +88,7 @@ pub(super) fn why_leader_waits(director: &Director, leader: ReplicaId, index: u6
     if let Some(term) = forbidding_term(director, leader, index) {
         let reason = sentence!(older_term, name, index, term);
         return match own_index {
-            Some(index) => reason.then(sentence!(awaits_own_entry, name, index)),
+            Some(index) => reason.then(why_own_entry_waits(director, leader, index)),
             None => reason,
         };
     }
@@ -99,6 +99,18 @@ pub(super) fn why_leader_waits(director: &Director, leader: ReplicaId, index: u6
     let count = copies.count;
     let majority = copies.majority;
     copies.explained(sentence!(knows_copies, name, count, majority))
+}
+
+/// Names the entry of a leader's own term that would commit the older ones.
+fn why_own_entry_waits(director: &Director, leader: ReplicaId, index: u64) -> Text {
+    let cluster = &director.cluster;
+    let name = cluster.name(leader);
+    let is_holder = |id| logs::entry(director, id, index) == logs::entry(director, leader, index);
+    if cluster.tally(leader, &is_holder).is_enough() {
+        sentence!(own_entry_unconfirmed, name, index)
+    } else {
+        sentence!(awaits_own_entry, name, index)
+    }
 }
 
 /// Returns the term of a leader's entry, if the leader may not commit an entry of that term by counting its copies.
