@@ -36,7 +36,7 @@ pub(super) fn assert_traced(story: &StoryPerformance, slides: &[Slide], context:
             continue;
         }
         // An answer counts each journey that its question has hidden. A delayed message has two, with one ID.
-        if !step.questions.is_empty() {
+        if !step.questions.is_empty() && !trace.is_empty() {
             let delayed = sent().filter(|message| message.is_late).count();
             let least = missing().count();
             assert!(
@@ -152,4 +152,11 @@ fn each_cross_of_a_series_has_its_own_number() {
     let words = shown(text, SlideArea::FULL, SlidePaging::Split);
     assert!(words.contains("|10 refusals|"), "{words}");
     assert_eq!(words.matches("|5 times").count(), 2, "{words}");
+}
+
+#[test]
+fn an_answer_shows_the_refusals_that_its_question_has_hidden() {
+    let text = format!("{REPAIR}; A sends to B; ? B has 1 1 2 2 3 3");
+    let words = shown(&text, SlideArea::POWERPOINT, SlidePaging::Split);
+    assert!(words.contains("|4 refusals|"), "{words}");
 }

@@ -71,7 +71,7 @@ impl Scene {
             }
         }
         // The answer to a question may depend on any message.
-        if !source.story.steps[step].questions.is_empty() {
+        if self.is_unanswered {
             let kept = abridged::without_appends(source, step)
                 .into_iter()
                 .map(|(_, brief)| brief);
@@ -80,7 +80,8 @@ impl Scene {
         }
         let canvas = ruler.canvas(ruler.least_zoom());
         self.columns = columns::measure(&grid, abridged::folded(source, step));
-        if columns::fit_on_one_slide(&canvas.grid, &self.columns) {
+        let is_answer = !source.story.steps[step].questions.is_empty();
+        if is_answer || columns::fit_on_one_slide(&canvas.grid, &self.columns) {
             return;
         }
         let (shortest, trace) = abridged::shortest(source, step);
