@@ -61,7 +61,7 @@ impl Appearance {
                 )?;
             }
         }
-        choices.picture.suit_story(text, &written);
+        choices.picture.default_to_plain_logs(text, &written);
         choices.language = self.lang.unwrap_or(choices.language);
         choices.picture.language = choices.language.code.into();
         Ok(choices)

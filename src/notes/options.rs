@@ -69,7 +69,7 @@ impl BlockOptions {
                 options.warnings.push(warning);
             }
         }
-        options.picture.suit_story(text, &written);
+        options.picture.default_to_plain_logs(text, &written);
         options
     }
 

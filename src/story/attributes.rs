@@ -51,7 +51,7 @@ impl PictureOptions {
 
     /// Leaves out the parts of a picture that the story has not written, unless its author asks for them. Call this
     /// after [`Self::set`], with the names and values of all options.
-    pub fn suit_story(&mut self, text: &str, written: &[(&str, String)]) {
+    pub fn default_to_plain_logs(&mut self, text: &str, written: &[(&str, String)]) {
         let Ok(script) = Script::read(text) else {
             return;
         };
