@@ -133,6 +133,23 @@ test("captions take turns, even if time does not wait", ({ lab }) => {
   }
 });
 
+test("a pause keeps a caption that has fallen behind, and a seek replaces it", ({ lab }) => {
+  const { controller } = lab;
+  begin(lab, "first-election", 0);
+  controller.showPanel();
+  controller.play();
+  const line = Object.assign(new RaftNow(), { controller, tabbed: true });
+  controller.observe(line);
+  line.render();
+  read(lab, undefined, 40);
+  const behind = textIn(line.render());
+  expect(behind).toMatch(/^Earlier/);
+  controller.pause();
+  expect(textIn(line.render())).toBe(behind);
+  lab.goTo(900_000);
+  expect(textIn(line.render())).toContain("never has two leaders");
+});
+
 test("after steps back, the account repeats from there and goes on", ({ lab }) => {
   const [straight, stepped] = [0, 12].map((steps) => {
     begin(lab);

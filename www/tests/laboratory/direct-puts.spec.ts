@@ -1,4 +1,5 @@
 /** A put that is handed to a replica is one event, wherever the page shows it. */
+import { readFileSync } from "node:fs";
 import { branchNameOf } from "../../src/base/text/branches.js";
 import { RaftNarrationPanel } from "../../src/cluster/panels/narration.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
@@ -79,4 +80,32 @@ test("the replies to direct puts are shown, and only a committed put is called s
   lab.playUntil(() => lab.view.now_us > 1_800_000);
   expect(status()).toContain("without confirming put n = 3");
   expect(lab.answer).toMatch(/^Sent n = 3/);
+});
+
+test("a deposed leader does not confirm a put that its successor has committed", ({ lab }) => {
+  lab.goTo(500_000);
+  lab.controller.requests.putHere(2);
+  lab.goTo(516_000);
+  lab.apply({ isolate: { replica: 2 } });
+  lab.goTo(1_500_000);
+  // From a follower, R2 learns of the newer term, but not of the commit.
+  lab.apply({ heal: { from: 2, to: lab.view.leader === 1 ? 3 : 1, both: true } });
+  lab.playUntil(() => lab.controller.state.statusLine?.kind === "remark");
+  expect(lab.controller.state.status).toContain("without confirming");
+  expect(lab.answer).toBe("Committed n = 1");
+  lab.apply({ set_workload: { workload: { clients: 20, operations_per_second: 400 } } });
+  lab.playUntil(() => lab.view.counters.committed_entries > 80);
+  expect(lab.answer).toBe("Committed n = 1");
+});
+
+test("a link of version 0.8.0 keeps its requests at chosen replicas, and fixes no speed", ({
+  lab,
+}) => {
+  const file = new URL("../../../tests/promises/saved/0.8.0/ask-here.link", import.meta.url);
+  lab.controller.pace.speed = 1 / 10;
+  expect(lab.controller.open(readFileSync(file, "utf8"))).toBe(true);
+  lab.drawFrame();
+  expect(lab.digest).toBe("abcb258230a115dc");
+  expect(lab.answer).toBe("Answer: x = 7");
+  expect(lab.controller.pace.speedFrom).toBe("user");
 });

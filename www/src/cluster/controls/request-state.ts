@@ -17,6 +17,9 @@ import { directPutIn } from "../../model/core/world/details.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { endOf } from "../../picture/scene/scene.js";
 
+/** The direct puts that were seen committed, since a busy log soon hides their entries. A seek makes new notices. */
+const committedPuts = new WeakSet<Notice>();
+
 export interface RequestState {
   readonly state: "waiting" | "answered" | "sent" | "failed";
   readonly text: unknown;
@@ -115,7 +118,11 @@ function ended(ending: Notice, run: RunningWorld | undefined): RequestState {
   const put = directPutIn(ending);
   if (put) {
     const pair = bold(put.key, put.value);
-    if (run?.look((world) => hasCommitted(world, world.view(), put.client))) {
+    if (
+      committedPuts.has(ending) ||
+      run?.look((world) => hasCommitted(world, world.view(), put.client))
+    ) {
+      committedPuts.add(ending);
       return { state: "sent", text: shown(words.handed_over_committed, { pair }) };
     }
     return {
