@@ -76,7 +76,9 @@ pub(super) fn print(summary: &Summary, out: &mut impl Write) -> io::Result<()> {
         }
         if let Some(diagnosis) = &example.diagnosis {
             recording::text::print(diagnosis, &earlier, out)?;
-            recording::text::print_next(diagnosis, example.stop, &judge_command(summary), out)?;
+            if summary.is_raft {
+                recording::text::print_next(diagnosis, example.stop, &judge_command(summary), out)?;
+            }
             earlier.push((name.as_str(), diagnosis));
         }
         writeln!(out)?;

@@ -111,6 +111,12 @@ impl Logs {
         (end.is_current && vote.is_binding && vote.term > term).then_some(end.entry)
     }
 
+    /// Returns the entry that a `RequestVote` means. Some solutions send a length, or count from 0.
+    pub(super) fn meant_by(&self, sent: EntryId<i64>) -> EntryId<i64> {
+        let index = sent.index - self.empty_index.unwrap_or(0);
+        EntryId { index, ..sent }
+    }
+
     pub(super) fn ending(&self, end: End) -> ImpliedLog<'_> {
         ImpliedLog {
             end,

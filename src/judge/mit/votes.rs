@@ -14,6 +14,8 @@ use crate::data::keys::{EntryId, NodeInTerm};
 #[derive(Debug, Default)]
 pub(super) struct Votes {
     pub(super) replies: Replies,
+    /// True once a `RequestVote` has correctly described a log with entries.
+    pub(super) fills_fields: bool,
     /// For each term, the first replica that was seen to lead it.
     leaders: BTreeMap<i64, Leader>,
     /// The time of each candidate's first request for a vote in a term. Possible pre-votes do not count.

@@ -58,20 +58,17 @@ pub(in crate::cli::go_test) fn print_next(
     command: &str,
     out: &mut impl Write,
 ) -> io::Result<()> {
+    let next = format!("  Further tests may show more: {command}");
     let Some(failure) = diagnosis.failure() else {
-        return Ok(());
+        return writeln!(out, "{next}");
     };
-    let names_cause = |clue: &Clue| {
+    let has_advice = |clue: &Clue| {
         matches!(
             clue,
-            Clue::Warning(
-                LabWarning::OwnCommand(_)
-                    | LabWarning::SlowBackup { .. }
-                    | LabWarning::PostponedElection { .. }
-            )
+            Clue::Warning(LabWarning::SlowBackup { .. } | LabWarning::PostponedElection { .. })
         )
     };
-    if !failure.named_causes().is_empty() || failure.clues.iter().any(names_cause) {
+    if !failure.named_causes().is_empty() || failure.clues.iter().any(has_advice) {
         return Ok(());
     }
     // A run that was stopped has already listed the lines at which its goroutines wait.
@@ -82,7 +79,7 @@ pub(in crate::cli::go_test) fn print_next(
     {
         writeln!(out, "  The recording does not show the cause.")?;
     }
-    writeln!(out, "  Further tests may show more: {command}")
+    writeln!(out, "{next}")
 }
 
 impl Diagnosis {
@@ -184,6 +181,9 @@ mod tests {
             failure: Box::default(),
             notes: Vec::new(),
         };
+        let unexplained = Diagnosis::Unexplained {
+            reason: String::new(),
+        };
         let warned = |warning| unbroken(&[Clue::Warning(warning)], &[]);
         let slow = LabWarning::SlowBackup {
             leader: "n0".into(),
@@ -201,7 +201,8 @@ mod tests {
             (broken, None, false, true),
             (warned(LabWarning::Resumes), None, false, true),
             (warned(slow), None, false, false),
-            (warned(LabWarning::OwnCommand(1)), None, false, false),
+            (warned(LabWarning::OwnCommand(1)), None, false, true),
+            (unexplained, None, false, true),
             (unbroken(&[], &[Cause::Panic]), None, false, false),
         ] {
             let text = printed(&diagnosis, stop, &[]);

@@ -17,6 +17,8 @@ use crate::mit::{Watch, When};
 
 /// The paper's shortest election timeout (§5.2). An earlier election points to the follower's timer.
 const TIMEOUT_US_MIN: u64 = 150_000;
+/// A correct leader may leave this much time between heartbeats, so a shorter silence may be its usual one.
+const HEARTBEAT_US_MAX: u64 = 300_000;
 /// The tester waits this long for an agreement, so an older silence has not failed the test.
 const RECENT_US: u64 = 10_000_000;
 
@@ -41,10 +43,11 @@ pub(super) struct Silence {
     leader: usize,
     follower: usize,
     term: i64,
+    elected_us: u64,
     during: Range<u64>,
     /// True if the follower has handled the last call, and has then started an election.
     has_timed_out: bool,
-    /// The leader's call that was open meanwhile.
+    /// The leader's call that was open meanwhile. It is the culprit if the leader seems to have waited for it.
     open: Option<Step>,
 }
 
@@ -63,7 +66,7 @@ impl Silences {
         }
     }
 
-    /// Returns the first silence since the last progress, and prefers one with an open call.
+    /// Returns the first silence since the last progress, and prefers one in which the leader seems to wait.
     pub(super) fn find(&self, watch: &Watch, run: &Run, now_us: u64) -> Option<Silence> {
         let since_us = self.progress_us.max(now_us.saturating_sub(RECENT_US));
         let reigns = watch.votes.reigns();
@@ -75,7 +78,7 @@ impl Silences {
                 ..silence
             })
             .filter(|silence| silence.has_timed_out || silence.open.is_some())
-            .min_by_key(|silence| (silence.open.is_none(), silence.during.end))
+            .min_by_key(|silence| (!silence.has_culprit(), silence.during.end))
     }
 
     /// Returns the leader's latest call that was open for most of a silence.
@@ -94,10 +97,21 @@ impl Silences {
         let request = request_of(open);
         // A leader that goes on calling that peer does not wait for it.
         let later = start.midpoint(end)..until_us(open);
-        let mut others = own.map(request_of);
-        if others.any(|other| other.to == request.to && later.contains(&other.sent_us)) {
+        let mut others =
+            own.filter(|other| other.request != open.request && request_of(other).to == request.to);
+        if others
+            .clone()
+            .any(|other| later.contains(&request_of(other).sent_us))
+        {
             return None;
         }
+        // Some call to a disconnected peer is nearly always open. Overlapping calls speak against a wait, but don't
+        // exclude it, because `Start` may send beside a loop that waits.
+        let overlaps = others.any(|other| {
+            request_of(other).kind == request.kind
+                && (silence.elected_us..until_us(open)).contains(&request_of(other).sent_us)
+                && until_us(other) > request.sent_us
+        });
         let event = sentence!(
             open_call,
             caller = run.name(request.from),
@@ -106,7 +120,7 @@ impl Silences {
             since = Seconds(request.sent_us)
         );
         Some(Step {
-            is_culprit: true,
+            is_culprit: !overlaps && end <= until_us(open) + HEARTBEAT_US_MAX,
             ..Step::of(until_us(open), Some(request.from), &event).citing(Some(open.request))
         })
     }
@@ -116,7 +130,7 @@ impl Silence {
     /// Adds the silence to a stall, unless the stall has a better explanation.
     pub(super) fn add_to(self, failure: &mut Failure, names: &[String]) {
         let is_explained = failure.steps.iter().any(|step| step.is_culprit)
-            || self.open.is_none() && !failure.causes.is_empty();
+            || !self.has_culprit() && !failure.causes.is_empty();
         if !failure.is_outage() || is_explained {
             return;
         }
@@ -131,12 +145,27 @@ impl Silence {
         if failure.causes.is_empty() {
             failure.causes.push(Cause::RareHeartbeats);
         }
+        if self.has_timed_out
+            && length.0 < HEARTBEAT_US_MAX
+            && !failure.may_be(Cause::TimerNotRestarted)
+        {
+            failure.causes.push(Cause::TimerNotRestarted);
+        }
         if let Some(step) = self.open {
+            let place = if step.is_culprit {
+                0
+            } else {
+                failure.causes.len()
+            };
+            failure.causes.insert(place, Cause::WaitsForCall);
             failure.steps.insert(0, step);
             failure.steps.sort_by_key(|step| step.at_us);
-            failure.causes.insert(0, Cause::WaitsForCall);
-            failure.causes.truncate(CAUSES_MAX);
         }
+        failure.causes.truncate(CAUSES_MAX);
+    }
+
+    fn has_culprit(&self) -> bool {
+        self.open.as_ref().is_some_and(|step| step.is_culprit)
     }
 
     /// True if both peers were in a connected majority throughout. Otherwise a correct leader may step down.
@@ -181,6 +210,7 @@ fn gaps(watch: &Watch, term: i64, elected: When, now_us: u64) -> Vec<Silence> {
                     leader,
                     follower,
                     term,
+                    elected_us: elected.at_us,
                     during,
                     has_timed_out,
                     open: None,

@@ -26,6 +26,12 @@ impl Watch {
         if self.misreport.is_some() || held.index == 0 || !self.understands_entries() {
             return;
         }
+        let claimed = self.logs.meant_by(claimed);
+        self.votes.fills_fields |= claimed == held;
+        // If the solution is known to fill the fields, the log may really be empty.
+        if self.votes.fills_fields && claimed.term <= 0 && claimed.index <= 0 {
+            return;
+        }
         // Some solutions count the last index from 0.
         let is_unset = claimed.term <= 0 || claimed.index <= 0 && held.index > 1;
         // A leader may have appended an entry of its own that no RPC has carried.
@@ -56,9 +62,9 @@ impl Watch {
         let Some(call) = call.filter(|call| call.out.sent_us <= failure.at_us) else {
             return;
         };
-        let place = match failure.causes[..] {
+        let is_first = match failure.causes[..] {
             // The voter was wrong even by the fields that it got.
-            [.., Cause::VotesForOlderLog] => failure.causes.len(),
+            [.., Cause::VotesForOlderLog] => false,
             [.., Cause::VoteFields]
             | [
                 Cause::IncompleteLeader
@@ -66,15 +72,15 @@ impl Watch {
                 | Cause::LogComparison
                 | Cause::VoteRefused,
                 ..,
-            ] => 0,
+            ] => true,
             // A log that seems too new may win an election, and the followers then refuse to give up committed entries.
-            _ if failure.is_outage() && claimed.term > held.term => 0,
-            _ if failure.is_outage() => failure.causes.len(),
+            _ if failure.is_outage() => claimed.term > held.term,
             _ => return,
         };
         failure.causes.retain(|&cause| cause != Cause::VoteFields);
+        failure.causes.truncate(CAUSES_MAX - 1);
+        let place = if is_first { 0 } else { failure.causes.len() };
         failure.causes.insert(place, Cause::VoteFields);
-        failure.causes.truncate(CAUSES_MAX);
         let node = call.caller;
         let text = sentence!(
             misreport,

@@ -91,3 +91,21 @@ fn a_silence_that_was_short_or_was_followed_by_progress_explains_nothing() {
     scene.apply(0, 100, 1);
     scene.fails("no agreement []", &[]);
 }
+
+#[test]
+fn a_leader_whose_calls_overlap_is_first_asked_about_its_heartbeats() {
+    let (mut scene, _) = calling();
+    call_in_vain(&mut scene, 2);
+    time_out(&mut scene);
+    let failure = scene.end(&Ending::Failed("no agreement".into()));
+    assert_eq!(failure.causes, [Cause::RareHeartbeats, Cause::WaitsForCall]);
+    assert!(failure.steps.iter().all(|step| !step.is_culprit));
+}
+
+#[test]
+fn an_early_election_may_be_the_fault_of_the_followers_timer() {
+    let mut scene = Scene::replicated();
+    scene.now_us += 60_000;
+    scene.campaign(1, 2, 1, 1);
+    scene.fails("161 ms", &[Cause::RareHeartbeats, Cause::TimerNotRestarted]);
+}

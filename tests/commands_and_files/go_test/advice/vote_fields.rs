@@ -64,3 +64,32 @@ fn a_term_that_is_too_high_comes_before_the_advice_on_rejections() {
     (0..20).for_each(|_| scene.append(5, &[], 0, false));
     scene.fails("LastLogTerm 2", &[Cause::VoteFields, Cause::LogNotRepaired]);
 }
+
+#[test]
+fn an_empty_log_is_believed_once_the_fields_have_been_correct() {
+    let mut scene = committed();
+    scene.append(0, &[], 0, true);
+    scene.campaign(2, 2, 3, 1);
+    scene.campaign(1, 2, 0, 0);
+    let failure = scene.end(&Ending::Failed("no agreement".into()));
+    assert_eq!(failure.causes, [Cause::LogCut, Cause::VoteFields]);
+    assert!(failure.steps.iter().any(|step| step.is_culprit));
+}
+
+#[test]
+fn a_length_or_an_index_from_zero_is_not_shown_as_a_wrong_index() {
+    for empty in [-1, 1] {
+        let mut scene = Scene::connected();
+        let args = json!({ "Term": 1, "LastLogIndex": empty, "LastLogTerm": 0 });
+        scene.broadcast(
+            "RequestVote",
+            &args,
+            &json!({ "Term": 1, "VoteGranted": true }),
+        );
+        scene.start(100, 1);
+        scene.append(0, &[100], 0, true);
+        scene.apply(0, 100, 1);
+        scene.campaign(1, 2, empty + 1, 2);
+        scene.fails("ends at index 1, with LastLogTerm 2", &[Cause::VoteFields]);
+    }
+}
