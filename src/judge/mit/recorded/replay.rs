@@ -137,7 +137,7 @@ impl Replay {
                 let fields = format!(r#""msg_id":{id},"args":{args}"#);
                 self.send(id, node, to, &method, &fields);
                 if let Some(&request) = self.latest.get(&id) {
-                    self.silences.note_call(id, request);
+                    self.silences.note_call(id, request, at_us);
                 }
             }
             Fact::Arrived { id } => {
@@ -243,6 +243,7 @@ impl Replay {
             when, index, term, ..
         } = call;
         let command = commands(&self.watch).at(&call.value, index);
+        self.silences.start_us = when.at_us;
         self.starts.add(&self.watch, call);
         self.event(
             when,

@@ -19,6 +19,8 @@ use crate::mit::{Watch, When};
 const TIMEOUT_US_MIN: u64 = 150_000;
 /// A correct leader may leave this much time between heartbeats, so a shorter silence may be its usual one.
 const HEARTBEAT_US_MAX: u64 = 300_000;
+/// A call that follows an event within this time is taken for its effect.
+const PROMPT_US: u64 = 5_000;
 /// The tester waits this long for an agreement, so an older silence has not failed the test.
 const RECENT_US: u64 = 10_000_000;
 
@@ -29,12 +31,15 @@ pub(super) struct Silences {
     calls: BTreeMap<u64, Wait>,
     /// The last time at which a new index was applied. The cluster has survived every earlier silence.
     pub(super) progress_us: u64,
+    /// The last time at which `Start` accepted a command.
+    pub(super) start_us: u64,
 }
 
 /// A `Call` as its caller sees it. In the lab, it blocks even if its request is lost.
 struct Wait {
     /// The index of the request in the run's `messages`.
     request: usize,
+    follows_start: bool,
     returned_us: Option<u64>,
 }
 
@@ -52,9 +57,10 @@ pub(super) struct Silence {
 }
 
 impl Silences {
-    pub(super) fn note_call(&mut self, id: u64, request: usize) {
+    pub(super) fn note_call(&mut self, id: u64, request: usize, at_us: u64) {
         let wait = Wait {
             request,
+            follows_start: at_us <= self.start_us + PROMPT_US,
             returned_us: None,
         };
         self.calls.insert(id, wait);
@@ -105,13 +111,18 @@ impl Silences {
         {
             return None;
         }
-        // Some call to a disconnected peer is nearly always open. Overlapping calls speak against a wait, but don't
-        // exclude it, because `Start` may send beside a loop that waits.
-        let overlaps = others.any(|other| {
-            request_of(other).kind == request.kind
-                && (silence.elected_us..until_us(open)).contains(&request_of(other).sent_us)
-                && until_us(other) > request.sent_us
-        });
+        // Some call to a disconnected peer is nearly always open, so overlapping heartbeats speak against a wait.
+        // `Start` and a won election may send beside a loop that waits.
+        let is_heartbeat = |wait: &Wait| {
+            !wait.follows_start && request_of(wait).sent_us > silence.elected_us + PROMPT_US
+        };
+        let overlaps = is_heartbeat(open)
+            && others.any(|other| {
+                is_heartbeat(other)
+                    && request_of(other).kind == request.kind
+                    && request_of(other).sent_us < until_us(open)
+                    && until_us(other) > request.sent_us
+            });
         let event = sentence!(
             open_call,
             caller = run.name(request.from),

@@ -109,3 +109,12 @@ fn an_early_election_may_be_the_fault_of_the_followers_timer() {
     scene.campaign(1, 2, 1, 1);
     scene.fails("161 ms", &[Cause::RareHeartbeats, Cause::TimerNotRestarted]);
 }
+
+#[test]
+fn a_call_from_start_does_not_excuse_a_loop_that_waits() {
+    let (mut scene, _) = calling();
+    scene.start(101, 2);
+    call_in_vain(&mut scene, 2);
+    time_out(&mut scene);
+    scene.fails("was silent", WAITS);
+}
