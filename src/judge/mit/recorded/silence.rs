@@ -91,11 +91,11 @@ impl Silences {
     fn open_call(&self, watch: &Watch, run: &Run, silence: &Silence) -> Option<Step> {
         let Range { start, end } = silence.during;
         let mut boots_us = watch.boots_us[silence.leader].iter();
-        let boot_us = *boots_us.rfind(|&&us| us <= start)?;
+        let up_since_us = *boots_us.rfind(|&&us| us <= start)?;
         let request_of = |wait: &Wait| &run.messages[wait.request];
         let until_us = |wait: &Wait| wait.returned_us.map_or(end, |us| us.min(end));
         let own = self.calls.values().filter(|wait| {
-            request_of(wait).from == silence.leader && request_of(wait).sent_us >= boot_us
+            request_of(wait).from == silence.leader && request_of(wait).sent_us >= up_since_us
         });
         let open = own.clone().rfind(|wait| {
             until_us(wait) > request_of(wait).sent_us.max(start) + (end - start) / 2
