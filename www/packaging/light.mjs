@@ -54,7 +54,7 @@ export async function putLight(folder, isSplit = true) {
 }
 
 /**
- * Returns a function that puts the code of a first visit into six files. The bundler would make thirty, one for each
+ * Returns a function that puts the code of a first visit into seven files. The bundler would make thirty, one for each
  * combination of later parts that share some of it.
  *
  * @returns {import("vite").Rolldown.CodeSplittingNameFunction}
@@ -74,7 +74,9 @@ function chunkNames() {
     });
     const [inTags, inTable, inCluster, inStory] = closures.map((closure) => closure.has(id));
     if (inTags) return "light";
-    if (inTable) return inCluster || inStory ? "drawing" : "table";
+    // Rust draws a story, which so needs only a part of the code that tables share with clusters.
+    if (inTable && inStory) return "figures";
+    if (inTable) return inCluster ? "drawing" : "table";
     if (inStory) return inCluster ? "painters" : "story";
     return inCluster ? "cluster" : null;
   };
