@@ -44,14 +44,16 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
 
 /// Prints a link. The new fragment replaces any that the page's address has.
 pub(super) fn print(page: Option<&str>, fragment: &str, out: &mut impl Write) -> io::Result<()> {
-    if page.is_none() {
-        writeln!(
+    let page = page.and_then(|page| page.split('#').next());
+    writeln!(out, "{}#{fragment}", page.unwrap_or_default())?;
+    // A hint never changes the exit status. A failed write is reported when the output is flushed again.
+    if page.is_none() && out.flush().is_ok() {
+        let _ = writeln!(
             io::stderr(),
             "raftarium: this is the end of a link; put your site's address before it, or add --page ADDRESS"
-        )?;
+        );
     }
-    let page = page.and_then(|page| page.split('#').next());
-    writeln!(out, "{}#{fragment}", page.unwrap_or_default())
+    Ok(())
 }
 
 /// Returns the fragment for any input. Stories and tables get the links of their own commands. Logs that no run

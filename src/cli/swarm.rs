@@ -1,7 +1,7 @@
 //! `raftarium swarm`: tests the simulated Raft with random faults for many seeds, on all cores.
 
 use std::collections::BTreeMap;
-use std::io::Write;
+use std::io::{self, Write};
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -114,10 +114,10 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     if let Some(error) = unsaved {
         return Err(error);
     }
-    if !summary.clean && summary.campaign.failures.is_empty() {
-        // The hint follows the summary. A failed write is reported when the output is flushed again.
-        let _ = out.flush();
-        eprintln!(
+    if !summary.clean && summary.campaign.failures.is_empty() && out.flush().is_ok() {
+        // A hint never changes the exit status.
+        let _ = writeln!(
+            io::stderr(),
             "raftarium: no run failed; the status is 1 only because some coverage goals were not reached. \
              Run more seeds"
         );
