@@ -193,7 +193,9 @@ class Warnings(DocumentTest):
         ]:
             with self.subTest(slide):
                 html = self.pandoc(f"## T\n\n{slide}", "--to", "revealjs").stdout
-                self.assertEqual(re.findall(r'class="column"\s+style="width:(\d+)%', html), expected)
+                self.assertEqual(
+                    re.findall(r'class="column"\s+style="width:(\d+)%', html), expected
+                )
 
     def test_a_table_with_tabs_names_the_flag_that_keeps_them(self):
         table = "```raft-logs\n\t1\t2\nServer 1\t1\t1\nServer 2\t1\t\n```\n"
