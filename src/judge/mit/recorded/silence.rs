@@ -145,7 +145,9 @@ impl Silence {
         if !failure.is_outage() || is_explained {
             return;
         }
-        let (leader, follower, term) = (&names[self.leader], &names[self.follower], self.term);
+        let leader = &names[self.leader];
+        let follower = &names[self.follower];
+        let term = self.term;
         let since = Seconds(self.during.start);
         let length = Length(self.during.end - self.during.start);
         let mut text = sentence!(silent_leader, leader, follower, term, since, length);
