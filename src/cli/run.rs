@@ -85,6 +85,12 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
                 "VARIANT"
             };
             writeln!(out, "{label}, {rule}: {}", rule.name.story())?;
+            if let RuleName::Flaw(flaw) = rule.name
+                && recording.is_untouched()
+                && let Some(why) = recording.beginning().ok().and_then(|it| it.why_idle(flaw))
+            {
+                writeln!(out, "It makes no difference with these settings: {why}.")?;
+            }
         }
     }
     // A world checks only some of the properties itself. So replay the case on another thread, which checks

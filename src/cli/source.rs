@@ -164,17 +164,19 @@ impl Chosen {
                 self.error("--flaw needs a scenario; a story names its flaw in a line `bug: NAME`")
             );
         }
+        let recording = self.shared(None)?.recording;
         // A recorded action may name a message or a leader, which need not exist under other rules.
-        if !self.shared(None)?.recording.is_untouched() {
+        if !recording.is_untouched() {
             return Err(self.error(
                 "--flaw needs a scenario; recorded actions make sense only with their original rules",
             ));
         }
+        if recording.scenario.flaw.map(RuleName::Flaw) == Some(rule) {
+            return Ok(self);
+        }
         // A scenario has room for one flaw. With it there, `shrink` can still write a plain scenario.
         match (rule, &mut self.document) {
-            (RuleName::Flaw(flaw), Document::Scenario(scenario))
-                if scenario.flaw.is_none_or(|own| own == flaw) =>
-            {
+            (RuleName::Flaw(flaw), Document::Scenario(scenario)) if scenario.flaw.is_none() => {
                 scenario.flaw = Some(flaw);
             }
             _ => self.rules = self.rules.with(rule, None),

@@ -124,6 +124,22 @@ fn flaw_keeps_the_end_of_a_saved_run() {
 }
 
 #[test]
+fn a_flaw_without_effect_is_pointed_out_once_for_any_input() {
+    let folder = folder();
+    let flaw = "--flaw lease-ignores-drift";
+    let link = run(&folder, "link leader-crash", 0);
+    fs::write(folder.path().join("link.txt"), link.stdout).unwrap();
+    run(&folder, &format!("replay leader-crash {flaw} --out own"), 0);
+    run(&folder, &format!("replay link.txt {flaw} --out added"), 0);
+    for input in ["leader-crash", "link.txt", "own", "added"] {
+        let output = run(&folder, &format!("run {input} {flaw} --quiet"), 0);
+        for words in ["FLAWED, ", "It makes no difference"] {
+            assert_eq!(stdout(&output).matches(words).count(), 1, "{input}");
+        }
+    }
+}
+
+#[test]
 fn a_confusing_result_gets_a_hint_on_the_standard_error() {
     let folder = folder();
     for (line, status, hint) in [
