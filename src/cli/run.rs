@@ -13,7 +13,7 @@ use raftarium::kv::Answer;
 use raftarium::raft::{Membership, NUMBER_MAX, ReplicaId, Term};
 use raftarium::sim::action::Action;
 use raftarium::sim::notice::TraceEvent;
-use raftarium::sim::scenario::RuleName;
+use raftarium::sim::scenario::{RuleName, Rules};
 use raftarium::sim::view::RoleKind;
 use raftarium::sim::{CandidateFetch, Recording, Timeline, World};
 use raftarium::text::seconds;
@@ -66,32 +66,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     let (scenario, seed) = (&recording.scenario, recording.seed);
     if !options.json {
         writeln!(out, "{} (seed {seed})", scenario.title)?;
-        for flaw in recording.flaws() {
-            // The paper requires no opening no-op, and the title of a figure's run says that it has none.
-            if scenario.flaw == Some(flaw) && raftarium::figure::omits_no_ops(scenario) {
-                continue;
-            }
-            writeln!(out, "FLAWED, {}: {}", flaw.name(), flaw.story())?;
-            if scenario.flaw == Some(flaw)
-                && let Some(why) = recording.beginning().ok().and_then(|it| it.idle_flaw())
-            {
-                writeln!(out, "It makes no difference with these settings: {why}.")?;
-            }
-        }
-        for rule in chosen.rules.shown() {
-            let label = if rule.name.is_bug() {
-                "FLAWED"
-            } else {
-                "VARIANT"
-            };
-            writeln!(out, "{label}, {rule}: {}", rule.name.story())?;
-            if let RuleName::Flaw(flaw) = rule.name
-                && recording.is_untouched()
-                && let Some(why) = recording.beginning().ok().and_then(|it| it.why_idle(flaw))
-            {
-                writeln!(out, "It makes no difference with these settings: {why}.")?;
-            }
-        }
+        print_changed_rules(&recording, &chosen.rules, out)?;
     }
     // A world checks only some of the properties itself. So replay the case on another thread, which checks
     // all of them as `replay` does, while this thread prints the events.
@@ -154,6 +129,42 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
         }
     }
     Ok(Exit::after(failure.as_ref(), world))
+}
+
+/// Prints each bug and variant of a run once, even if both the recording and the further rules name it.
+fn print_changed_rules(
+    recording: &Recording,
+    further: &Rules,
+    out: &mut impl Write,
+) -> Result<(), CliError> {
+    let scenario = &recording.scenario;
+    let mut rules = Rules::default();
+    for flaw in recording.flaws() {
+        // The paper requires no opening no-op, and the title of a figure's run says that it has none.
+        if scenario.flaw == Some(flaw) && raftarium::figure::omits_no_ops(scenario) {
+            continue;
+        }
+        rules = rules.with(RuleName::Flaw(flaw), None);
+    }
+    for rule in further.shown() {
+        rules = rules.with(rule.name, rule.replica);
+    }
+    for rule in rules.iter() {
+        let label = if rule.name.is_bug() {
+            "FLAWED"
+        } else {
+            "VARIANT"
+        };
+        writeln!(out, "{label}, {rule}: {}", rule.name.story())?;
+        // A recorded action may change the settings, so the initial ones decide only if there is none.
+        if let RuleName::Flaw(flaw) = rule.name
+            && recording.is_untouched()
+            && let Some(why) = recording.beginning().ok().and_then(|it| it.why_idle(flaw))
+        {
+            writeln!(out, "It makes no difference with these settings: {why}.")?;
+        }
+    }
+    Ok(())
 }
 
 /// The run to simulate.

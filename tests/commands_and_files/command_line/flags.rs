@@ -4,7 +4,7 @@ use std::fs;
 use std::process::Output;
 
 use raftarium::sim::scenario::demonstrations;
-use serde_json::Value;
+use serde_json::{Value, json};
 use tempfile::TempDir;
 
 use crate::program::{raftarium_in, stderr, stdout};
@@ -131,12 +131,30 @@ fn a_flaw_without_effect_is_pointed_out_once_for_any_input() {
     fs::write(folder.path().join("link.txt"), link.stdout).unwrap();
     run(&folder, &format!("replay leader-crash {flaw} --out own"), 0);
     run(&folder, &format!("replay link.txt {flaw} --out added"), 0);
-    for input in ["leader-crash", "link.txt", "own", "added"] {
+    let scenario = r#"{"rules": ["lease-ignores-drift"]}"#;
+    fs::write(folder.path().join("listed"), scenario).unwrap();
+    for input in ["leader-crash", "link.txt", "own", "added", "listed"] {
         let output = run(&folder, &format!("run {input} {flaw} --quiet"), 0);
         for words in ["FLAWED, ", "It makes no difference"] {
             assert_eq!(stdout(&output).matches(words).count(), 1, "{input}");
         }
     }
+}
+
+#[test]
+fn a_flaw_may_have_an_effect_once_a_recorded_action_changes_the_settings() {
+    let folder = folder();
+    let save = "replay leader-crash --flaw pre-vote-resets-timer --out saved.json";
+    run(&folder, save, 0);
+    let printed = || stdout(&run(&folder, "run saved.json --quiet", 0)).to_owned();
+    assert!(printed().contains("It makes no difference"));
+
+    let mut saved: Value = read(&folder, "saved.json").parse().unwrap();
+    let action = json!({"set_protocol": {"protocol": {"pre_vote": true}}});
+    saved["recording"]["interventions"] =
+        json!([{"after_events": 0, "at_us": 0, "action": action}]);
+    fs::write(folder.path().join("saved.json"), saved.to_string()).unwrap();
+    assert!(!printed().contains("It makes no difference"));
 }
 
 #[test]
