@@ -131,7 +131,7 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<Exit, CliEr
     Ok(Exit::after(failure.as_ref(), world))
 }
 
-/// Prints each bug and variant of a run once, even if both the recording and the further rules name it.
+/// Prints the bugs and variants of a run. A rule that is in both `recording` and `further` appears once.
 fn print_changed_rules(
     recording: &Recording,
     further: &Rules,
@@ -156,7 +156,7 @@ fn print_changed_rules(
             "VARIANT"
         };
         writeln!(out, "{label}, {rule}: {}", rule.name.story())?;
-        // A recorded action may change the settings, so the initial ones decide only if there is none.
+        // A recorded action may change the settings, so only a run without any gets this hint.
         if let RuleName::Flaw(flaw) = rule.name
             && recording.is_untouched()
             && let Some(why) = recording.beginning().ok().and_then(|it| it.why_idle(flaw))
