@@ -132,8 +132,8 @@ impl Node {
     ///
     /// # Errors
     /// Returns an error if the voters are invalid, or if the leader cannot take the request yet. That includes
-    /// voters whose majority would need a member that has been silent for the shortest election timeout, or
-    /// since this leader's election.
+    /// voters whose majority would need a member that is [stranded](super::FollowerStatus::stranded), or has been
+    /// silent for the shortest election timeout or since this leader's election.
     pub fn change_members(
         &mut self,
         voters: impl IntoIterator<Item = ReplicaId>,
@@ -244,7 +244,7 @@ impl Node {
         }
     }
 
-    /// False if the members that are known to be silent deny these voters a majority. A configuration is in force
+    /// False if the silent and the stranded members deny these voters a majority. A configuration is in force
     /// as soon as it is appended (§6), so the cluster could then neither commit the change nor undo it.
     ///
     /// A voter that has never answered this leader counts as silent, or a refused change would pass after the next
@@ -253,6 +253,7 @@ impl Node {
         let timeout = self.replica.config().settings.election_timeout_ticks_min;
         self.replica.leadership().is_some_and(|leader| {
             membership.is_quorum(|id| match leader.followers.get(id) {
+                Some(progress) if progress.stranded_at().is_some() => false,
                 Some(progress) if progress.round == 0 => !self.replica.membership().votes(id),
                 Some(progress) => progress.unheard_ticks < timeout,
                 None => true,

@@ -1,4 +1,4 @@
-//! Tests of a leader whose followers don't answer.
+//! Tests of a leader whose followers don't answer, or have lost their logs.
 
 use raftarium_raft::Membership;
 use raftarium_raft::kv::node::{NodeError, Outcome};
@@ -185,4 +185,24 @@ fn a_change_may_be_repeated_while_its_new_node_has_not_started() {
         cluster.run(100);
     }
     assert_eq!(cluster.request(leader, &put(1, "x", "1")), WRITTEN);
+}
+
+#[test]
+fn a_change_cannot_count_on_a_stranded_follower_but_can_remove_it() {
+    for seed in seeds(0..10) {
+        let (mut cluster, leader) = Cluster::of_size(3, seed, |_| {});
+        let [stranded, healthy] = [1, 2].map(|step| (leader + step) % 3);
+        cluster.disks[stranded].clear();
+        cluster.restart(stranded);
+        cluster.run(100);
+
+        let node = &mut cluster.nodes[leader];
+        let result = node.change_members([leader, stranded].map(id));
+        assert_eq!(result, Err(NodeError::ChangeTooEarly), "seed {seed}");
+        node.change_members([leader, healthy].map(id)).unwrap();
+        cluster.run(50);
+        let reply = cluster.replies.pop().unwrap();
+        assert_eq!(reply.outcome, Outcome::MembersChanged, "seed {seed}");
+        assert_eq!(cluster.request(leader, &put(1, "x", "1")), WRITTEN);
+    }
 }
