@@ -46,10 +46,11 @@ pub enum NodeError {
     Busy,
     /// The members can't be changed yet, because the leader must first commit an earlier change or the first
     /// entry of its term, or is transferring its leadership. Or the requested voters would have no majority
-    /// without members that are [silent](super::FollowerStatus::silent_ticks). The caller may try again later.
+    /// without members that are [silent](super::FollowerStatus::silent_ticks) or
+    /// [stranded](super::FollowerStatus::stranded). The caller may try again later.
     #[error(
-        "the leader cannot change the members yet: too many of these voters are silent (see silent_ticks \
-         in the status), or a change of members or of the leader is in progress; try again later"
+        "the leader cannot change the members yet: too many of these voters are silent or stranded (see \
+         followers in the status), or a change of members or of the leader is in progress; try again later"
     )]
     ChangeTooEarly,
     /// The driver called `confirm_write` without a write from `take_write` in progress.
@@ -107,7 +108,10 @@ pub enum BytesError {
     #[error("belongs to another node, {0}")]
     OtherNode(ReplicaId),
     /// The record does not follow the record before it.
-    #[error("is out of order, or the record before it is missing")]
+    #[error(
+        "is out of order, or the record before it is missing; two running nodes may have shared this disk, \
+         for example in two tabs"
+    )]
     OutOfOrder,
 }
 

@@ -151,6 +151,16 @@ fn a_disk_of_another_cluster_is_refused_with_the_field_that_differs() {
 }
 
 #[test]
+fn a_disk_that_two_nodes_have_shared_is_refused_with_that_cause() {
+    let (mut cluster, leader) = Cluster::start(|_| {});
+    let mut second = Node::start(&config(0), 1, &cluster.disks[0].concat()).unwrap();
+    cluster.disks[0] = vec![second.take_write().unwrap().bytes];
+    cluster.request(leader, &put(1, "x", "1"));
+    let error = Node::start(&config(0), 1, &cluster.disks[0].concat()).unwrap_err();
+    assert!(error.to_string().contains("two running nodes"), "{error}");
+}
+
+#[test]
 fn missing_and_foreign_records_are_refused() {
     let records = records();
     for missing in 0..records.len() - 1 {
