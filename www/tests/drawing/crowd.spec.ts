@@ -1,6 +1,6 @@
 /** The stage with many replicas. */
 import { call, expect, goTo, leaderOf, openPage, test } from "../cluster.js";
-import { boxOf, textsOf } from "../looks.js";
+import { textsOf } from "../looks.js";
 
 test("the logs of a crowd share rows, which stay as they are while requests come", async ({
   sharedPage: page,
@@ -42,7 +42,7 @@ test("the logs of a crowd share rows, which stay as they are while requests come
   await expect(entry.first()).toBeAttached();
 });
 
-test("of a crowd's logs those that there was no room for are one press, or a turn of the wheel, away", async ({
+test("of a crowd's logs those that there was no room for are one press away", async ({
   sharedPage: page,
 }) => {
   await page.setViewportSize({ width: 360, height: 740 });
@@ -87,10 +87,4 @@ test("of a crowd's logs those that there was no room for are one press, or a tur
   // After the third and last page of rows, the button returns to the first.
   await cluster.getByRole("button", { name: "Other logs" }).click();
   await expect.poll(labels).toEqual(before);
-
-  const canvas = cluster.locator("raft-stage canvas.front");
-  const { x, y } = await boxOf(canvas);
-  await page.mouse.move(x + 150, y + 320);
-  await page.mouse.wheel(0, 40);
-  await expect.poll(labels).not.toEqual(before);
 });

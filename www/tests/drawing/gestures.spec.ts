@@ -108,7 +108,7 @@ for (const [name, open] of Object.entries({ live: openLive, report: openReport }
   });
 }
 
-test("the wheel zooms the timeline only with Ctrl or the focus", async ({ page }) => {
+test("the wheel zooms the timeline only with Ctrl, even if it has the focus", async ({ page }) => {
   const cluster = await openPage(page);
   await goTo(cluster, 500_000);
   const slider = cluster.locator("raft-scrubber").getByRole("slider");
@@ -118,13 +118,11 @@ test("the wheel zooms the timeline only with Ctrl or the focus", async ({ page }
       return to_us - from_us;
     });
   const wholeUs = await lengthUs();
+  await slider.focus();
   await slider.hover();
   await page.mouse.wheel(0, -120);
   await page.keyboard.down("Control");
   await page.mouse.wheel(0, -120);
   await page.keyboard.up("Control");
   await expect.poll(lengthUs).toBeCloseTo(wholeUs / 1.5, -1);
-  await slider.focus();
-  await page.mouse.wheel(0, -120);
-  await expect.poll(lengthUs).toBeCloseTo(wholeUs / 1.5 ** 2, -1);
 });

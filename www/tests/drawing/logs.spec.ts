@@ -118,7 +118,7 @@ test("the logs are pulled, wheeled and moved by keys, stay there, and follow aga
   // A drag does not count as a click.
   await expect(cluster.locator("raft-action-menu")).toHaveCount(0);
 
-  await page.mouse.wheel(0, -400);
+  await page.mouse.wheel(-400, 0);
   await expect.poll(() => pin(cluster)).toBeLessThan(pulled ?? 0);
   // Each key press scrolls from the position in the last frame.
   for (let first = await pin(cluster); first !== 1; first = await pin(cluster)) {

@@ -28,12 +28,6 @@ export const sidesLayout = css`
   [data-panel="closed"] > raft-branches {
     display: none;
   }
-  /* The wheel stops at the end of the list, but touch scrolling continues with the page. */
-  @media (hover: hover) {
-    raft-event-list {
-      overscroll-behavior: contain;
-    }
-  }
 
   @media screen {
     raft-event-list {

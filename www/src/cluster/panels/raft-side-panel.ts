@@ -87,12 +87,6 @@ export class RaftSidePanel extends Part {
           display: none;
         }
       }
-      /* Wheel scrolling stops at the panel's end, but touch scrolling continues with the page. */
-      @media (hover: hover) {
-        [role="tabpanel"] {
-          overscroll-behavior: contain;
-        }
-      }
     `,
   ];
 

@@ -3,6 +3,7 @@
  * their map (the one-line overview below them).
  */
 import type { LogScroller } from "../../model/core/log-window.js";
+import { hasMovedSideways } from "../../picture/canvas/gestures.js";
 import type { Stage } from "../../picture/paint/stage.js";
 
 /** The number of wheel pixels that scroll the logs by one entry. */
@@ -25,14 +26,16 @@ export class LogDrag {
    * visible index at its start.
    */
   #held: { kind: "entry" | "map"; x: number; first: number; moved: boolean } | undefined;
+  /** The press of a finger or a pen, until it turns out to be a tap, a drag or a scroll. */
+  #touch: PointerEvent | undefined;
 
   constructor(host: LogHost) {
     this.#host = host;
   }
 
   /**
-   * Starts a drag on the logs or their map. Returns true for a press on the map, which scrolls the
-   * logs at once.
+   * Starts a drag on the logs or their map. Returns true for a press on the map, where a mouse
+   * scrolls the logs at once.
    */
   take(event: PointerEvent): boolean {
     const [logs, stage] = [this.#host.logs(), this.#host.stage()];
@@ -43,7 +46,8 @@ export class LogDrag {
     }
     const { first, columns } = logs.inSight;
     this.#held = { kind: at.kind, x, first, moved: false };
-    if (at.kind === "map") {
+    this.#touch = event.pointerType === "mouse" ? undefined : event;
+    if (at.kind === "map" && !this.#touch) {
       this.#host.capture(event.pointerId);
       logs.pin(at.index - columns / 2);
     }
@@ -59,6 +63,10 @@ export class LogDrag {
       this.#held = undefined;
       return false;
     }
+    if (this.#touch && !hasMovedSideways(this.#touch, event)) {
+      return false;
+    }
+    this.#touch = undefined;
     const { x, y } = this.#host.onCanvas(event);
     if (held.kind === "map") {
       const map = grid.map;
@@ -79,13 +87,19 @@ export class LogDrag {
     return true;
   }
 
-  letGo(): void {
+  /** Ends a drag. A tap on the map scrolls the logs only now. */
+  letGo(event?: PointerEvent): void {
+    const tap = event?.type === "pointerup" ? this.#touch : undefined;
+    this.#touch = undefined;
+    if (tap && this.#held?.kind === "map") {
+      this.pull(tap);
+    }
     this.#held = undefined;
   }
 
   /**
-   * Scrolls the logs when the wheel turns over them, or zooms them if Ctrl is held. If some rows
-   * are hidden, a vertical turn without Shift scrolls the rows instead of the entries.
+   * Scrolls the logs when the wheel turns sideways or with Shift, and zooms them with Ctrl. Any other
+   * turn scrolls the page.
    */
   wheel(event: WheelEvent): void {
     const [logs, stage] = [this.#host.logs(), this.#host.stage()];
@@ -93,19 +107,16 @@ export class LogDrag {
     if (!stage?.grid || !stage.atLogs(x, y)) {
       return;
     }
-    const { first, columns, last, rowsAway } = logs.inSight;
+    const { first, columns, last } = logs.inSight;
     if (event.ctrlKey) {
       event.preventDefault();
       logs.zoom(event.deltaY < 0 ? 1.1 : 1 / 1.1);
       return;
     }
-    if (rowsAway > 0 && event.deltaX === 0 && !event.shiftKey) {
-      if (logs.scroll(Math.sign(event.deltaY))) {
-        event.preventDefault();
-      }
+    if (!event.shiftKey && Math.abs(event.deltaX) <= Math.abs(event.deltaY)) {
       return;
     }
-    const by = event.deltaX === 0 ? event.deltaY : event.deltaX;
+    const by = event.deltaX || event.deltaY;
     const canMove = by < 0 ? first > 1 : first + columns <= last;
     if (canMove) {
       event.preventDefault();

@@ -494,8 +494,8 @@ export class RaftStage extends Part {
     });
   }
 
-  #endPress() {
-    this.#logDrag.letGo();
+  #endPress(event?: PointerEvent) {
+    this.#logDrag.letGo(event);
     this.#press.end();
   }
 

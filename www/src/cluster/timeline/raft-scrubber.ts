@@ -14,7 +14,7 @@ import type { Frame } from "../../model/core/session.js";
 import type { State } from "../../model/core/state.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { Axis } from "../../picture/canvas/axis.js";
-import { Gestures } from "../../picture/canvas/gestures.js";
+import { Gestures, hasMovedSideways } from "../../picture/canvas/gestures.js";
 import { Surface } from "../../picture/canvas/surface.js";
 import {
   bucketsOf,
@@ -64,6 +64,8 @@ export class RaftScrubber extends Part {
   #seen = "";
   #seenMs = 0;
   #dragging = false;
+  /** The press of a finger or a pen, until it turns out to be a tap, a drag or a scroll. */
+  #touch: PointerEvent | undefined;
   /** The target time of the seek in progress, if any. */
   #wantedUs: number | undefined;
   /** The time resolution of the run's statistics. A longer run has a coarser resolution. */
@@ -352,13 +354,25 @@ export class RaftScrubber extends Part {
       return;
     }
     (event.currentTarget as HTMLElement).setPointerCapture(event.pointerId);
-    this.#dragging = true;
     this.pointed = undefined;
+    if (event.pointerType === "mouse") {
+      this.#dragging = true;
+      this.#seekAt(event);
+    } else {
+      this.#touch = event;
+    }
+  }
+
+  #seekAt(event: PointerEvent) {
     // A press near a pin goes to the pin's exact time, because fingers are imprecise.
     this.#want(this.#pinUnder(event)?.at_us ?? this.#timeAt(this.#surface.pointOf(event).x));
   }
 
   #move(event: PointerEvent) {
+    if (this.#touch && hasMovedSideways(this.#touch, event)) {
+      this.#touch = undefined;
+      this.#dragging = true;
+    }
     if (this.#dragging) {
       this.#want(this.#timeAt(this.#surface.pointOf(event).x));
     } else if (event.pointerType === "mouse") {
@@ -372,7 +386,12 @@ export class RaftScrubber extends Part {
     return amongPins ? pinAt(this.#marks, this.#axis(), x) : undefined;
   }
 
-  #release() {
+  #release(event: PointerEvent) {
+    // The browser cancels a pointer that scrolls the page.
+    if (this.#touch && event.type === "pointerup") {
+      this.#seekAt(event);
+    }
+    this.#touch = undefined;
     this.#dragging = false;
   }
 

@@ -22,6 +22,12 @@ const WHEEL_STEP = 40;
 /** The number of pixels per line, for a wheel that reports its movement in lines. */
 const WHEEL_LINE = 30;
 
+/** True if a pointer has moved sideways since its press. Until then, a finger may be about to scroll the page. */
+export function hasMovedSideways(press: PointerEvent, now: PointerEvent): boolean {
+  const across = Math.abs(now.clientX - press.clientX);
+  return across >= SLACK && across > Math.abs(now.clientY - press.clientY);
+}
+
 interface Actions {
   /** Pans the view. A positive `pixels` shows later times. */
   pan(pixels: number): void;
@@ -85,17 +91,14 @@ export class Gestures {
 
   /**
    * Pans if the wheel moves mostly sideways or Shift is held. Otherwise zooms if Ctrl or Meta is
-   * held or the canvas has the focus. In all other cases, lets the page scroll.
+   * held. In all other cases, lets the page scroll.
    */
   #wheel(event: WheelEvent, x: number): void {
     const unit = event.deltaMode === WheelEvent.DOM_DELTA_PIXEL ? 1 : WHEEL_LINE;
     const [across, down] = [event.deltaX * unit, event.deltaY * unit];
-    // In a report, the focus is on the scrollable box around the canvas and not on the canvas
-    // itself. The wheel therefore scrolls that box instead of zooming.
-    const hasFocus = (event.currentTarget as Element).matches(":focus");
     if (event.shiftKey || Math.abs(across) > Math.abs(down)) {
       this.#actions.pan(across || down);
-    } else if (event.ctrlKey || event.metaKey || hasFocus) {
+    } else if (event.ctrlKey || event.metaKey) {
       this.#actions.zoom(ZOOM_STEP ** -Math.max(-1, Math.min(1, down / WHEEL_STEP)), x);
     } else {
       return;
