@@ -9,7 +9,7 @@ import { RaftStageA11y } from "../../cluster/stage/raft-stage-a11y.js";
 import { defineParts, type Elements } from "../../cluster/ui/define.js";
 import { submitByScript } from "../../cluster/ui/forms.js";
 import { shieldComposition } from "../../cluster/ui/keys.js";
-import { isExercise } from "../../features/guide/exercise/exercise.js";
+import { isExercise, isLesson } from "../../features/guide/exercise/exercise.js";
 import { Controller } from "../../model/core/controller.js";
 import type { State } from "../../model/core/state.js";
 import { Resolution } from "../../picture/canvas/repaint.js";
@@ -18,6 +18,7 @@ import { hasExplain, laboratory, stageParts, tourLine } from "./arrangements.js"
 import { Figure } from "./figure.js";
 import { GivenSource } from "./given-source.js";
 import { instrumentsFor } from "./instruments.js";
+import { Mistakes } from "./mistakes.js";
 import { controlsIn, layoutIn, namesPanel, partsIn } from "./options.js";
 import { Downloads } from "./parts/downloads.js";
 import { GUIDE } from "./parts/groups.js";
@@ -60,11 +61,14 @@ export class ClusterView implements ReactiveController {
   static isIncluded = false;
   readonly controller: Controller;
   readonly given: GivenSource;
+  readonly mistakes: Mistakes;
   readonly #host: RaftCluster;
   readonly #downloads: Downloads;
   readonly #figure: Figure;
   readonly #width: Width;
   #dropZone: HTMLElement | null = null;
+  /** The lesson that the reader has left for the laboratory. */
+  #explored: State["source"] | undefined;
 
   constructor(host: RaftCluster) {
     defineParts(PARTS);
@@ -74,6 +78,8 @@ export class ClusterView implements ReactiveController {
     this.#host = host;
     this.#downloads = new Downloads(host, controller, ClusterView.isIncluded);
     this.given = new GivenSource(controller, this.#downloads);
+    this.mistakes = new Mistakes(host);
+    controller.session.adviceOn = (source) => this.mistakes.adviceOn(source);
     this.#figure = new Figure(host, controller, (stageMode) =>
       stageParts(partsIn(host.parts, "all"), stageMode),
     );
@@ -97,6 +103,7 @@ export class ClusterView implements ReactiveController {
   attach(): void {
     this.given.note({ layout: layoutIn(this.#host.layout) !== undefined });
     this.given.endTag();
+    this.mistakes.reveal();
     const language = loadLanguage(this.#host, "all");
     if (language) {
       this.controller.session.waitFor(language);
@@ -118,6 +125,12 @@ export class ClusterView implements ReactiveController {
   }
 
   follow(changed: PropertyValues): void {
+    for (const name of ["level", "controls", "parts", "layout", "theme", "lang"] as const) {
+      this.mistakes.check(name, this.#host[name]);
+    }
+    for (const name of ["paused", "instruments"]) {
+      this.mistakes.check(name, this.#host.getAttribute(name));
+    }
     if (changed.has("parts") && namesPanel(this.#host.parts)) {
       this.controller.showPanel("docked");
     }
@@ -147,13 +160,19 @@ export class ClusterView implements ReactiveController {
     const controls = controlsIn(host.level ?? host.controls);
     const parts = partsIn(host.parts, controls);
     // Show a lesson or an exercise in the guide, unless the host has chosen other `parts`.
-    const isLesson = this.given.isGuided || isExercise(controller.state.source);
-    const isGuided = parts.has("guide") || (host.parts === null && isLesson);
+    const isGuided = parts.has("guide") || (host.parts === null && this.#hasLesson);
     this.#downloads.isLaboratory = !isGuided;
     const options = { controls, parts, width: this.#width.kind };
     controller.tour.line = isGuided ? undefined : tourLine(options, controller.state.stageMode);
     controller.hasExplain = !isGuided && hasExplain(options);
     return isGuided ? this.#guided() : laboratory(controller, options);
+  }
+
+  get #hasLesson(): boolean {
+    const { source, sharing } = this.controller;
+    // Only our own site offers links. There, the reader's section chooses between the guide and the laboratory.
+    const isHosts = sharing.base === undefined && source !== this.#explored && isLesson(source);
+    return this.given.isGuided || isExercise(source) || isHosts;
   }
 
   #guided() {
@@ -180,6 +199,7 @@ export class ClusterView implements ReactiveController {
       )
     ) {
       this.given.isGuided = false;
+      this.#explored = this.controller.source;
       this.#host.parts = null;
       this.#host.requestUpdate();
     }

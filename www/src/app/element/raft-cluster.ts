@@ -2,7 +2,7 @@
  * `<raft-cluster>`: an interactive Raft cluster.
  *
  * ```html
- * <raft-cluster scenario="leader-crash" seed="7" speed="0.1"></raft-cluster>
+ * <raft-cluster scenario="failover" seed="7" speed="0.1"></raft-cluster>
  * ```
  *
  * Attributes and properties: `scenario` (the name of a shipped scenario, or the JSON text of a
@@ -108,9 +108,9 @@ export class RaftCluster extends anyDocument(LitElement) {
   #failure: string | undefined;
   /** The sentence that the host last put into the status line. */
   #said = "";
-  readonly #internals = this.attachInternals();
+  readonly #states = statesOf(this);
   readonly #scheme = new PageScheme(this, (scheme) => {
-    const { states } = this.#internals;
+    const states = this.#states;
     states.delete(scheme === "dark" ? "light" : "dark");
     states.add(scheme);
     this.refreshTheme();
@@ -187,6 +187,9 @@ export class RaftCluster extends anyDocument(LitElement) {
   }
 
   set speed(speed: number) {
+    // The attribute has the text that could not be read as a number.
+    const written = Number.isNaN(speed) ? (this.getAttribute("speed") ?? speed) : speed;
+    this.#call(({ mistakes }) => mistakes.check("speed", written));
     this.#early.speed = speed;
     this.#call(({ controller, given }) => {
       controller.speed = speed;
@@ -495,7 +498,7 @@ export class RaftCluster extends anyDocument(LitElement) {
     // Moving the element during the download starts a second call of this method.
     if (!this.#view) {
       this.#begin(new ClusterView(this));
-      this.controller.observe(new HeldHeight(this, this.#internals.states));
+      this.controller.observe(new HeldHeight(this, this.#states));
     }
   }
 
@@ -511,6 +514,18 @@ export class RaftCluster extends anyDocument(LitElement) {
       }
     }
     this.requestUpdate();
+  }
+}
+
+/**
+ * Returns an element's custom states. It has none if its tag has the attribute `is`, as when an apostrophe has cut
+ * off a sentence in `scenario`. The element must still start, to report that mistake.
+ */
+function statesOf(element: HTMLElement): CustomStateSet {
+  try {
+    return element.attachInternals().states;
+  } catch {
+    return new Set<string>();
   }
 }
 

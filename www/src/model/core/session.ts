@@ -57,6 +57,8 @@ export class Session implements Resident {
   #awake = false;
   /** True if another world has been requested but has not yet replaced the running one. */
   #stale = false;
+  /** Returns advice on a source that can't be opened. The element supplies it. @internal */
+  adviceOn: (source: WorldSource) => string | undefined = () => undefined;
   /** The number of times that a scenario or a seed was requested. */
   #openRequests = 0;
   /** The checkpoint of the world that was freed when the session went to sleep. */
@@ -419,7 +421,9 @@ export class Session implements Resident {
       if (!(error instanceof CoreError && live.run)) {
         const failure = failureOf(error);
         const key = failure.path === "link" ? "link_not_opened" : "not_runnable";
-        const message = () => say(words[key], { reason: shownError(error).replace(/^link: /, "") });
+        const advice = this.adviceOn(source);
+        const reason = () => advice ?? shownError(error).replace(/^link: /, "");
+        const message = () => say(words[key], { reason: reason() });
         store.fail({ ...failure, message });
       }
       return false;

@@ -1,0 +1,101 @@
+/**
+ * Tells an author of the mistakes in a tag. The messages stay in English, so that people can search for them.
+ * `src/adapters/pages/cluster_attributes.rs` finds the same mistakes during a build.
+ */
+import { CODES } from "../../base/languages/language-files.js";
+import { givenTranslations, matching } from "../../base/languages/translations.js";
+import { SPEED_MAX, SPEED_MIN } from "../../model/core/speed.js";
+import { LAYOUTS } from "../../model/core/state.js";
+import type { WorldSource } from "../../model/core/world/running-world.js";
+import { CONTROLS, LABORATORY } from "./options.js";
+
+const CUT_OFF =
+  "A quotation mark or an apostrophe has cut off the JSON in `scenario`. Write scenario='…', and each apostrophe inside it as &#39;.";
+
+export class Mistakes {
+  readonly #host: HTMLElement;
+  readonly #reported = new Set<string>();
+
+  constructor(host: HTMLElement) {
+    this.#host = host;
+  }
+
+  /** Warns of a value that the element does not take as it is written. An empty value selects the default. */
+  check(name: string, value: unknown): void {
+    const text = String(value ?? "");
+    const allowed = text && allowedInstead(name, text);
+    if (allowed) {
+      this.#warn(`${name}="${text}" is not valid. Allowed: ${allowed}.`);
+    }
+  }
+
+  /** Returns and logs advice on a source that can't be opened, if the core's own error would mislead. */
+  adviceOn(source: WorldSource): string | undefined {
+    if (typeof source !== "string") {
+      return undefined;
+    }
+    if (source === this.#host.getAttribute("scenario") && isCutOff(this.#host)) {
+      return this.#warn(CUT_OFF);
+    }
+    if (!/[{[<#\n]|%23/.test(source) && /\/|\.json/i.test(source)) {
+      return this.#warn(
+        `\`scenario\` can't load the file \`${source}\`. Paste the file's text there, or drop the file on the site and use “Embed”.`,
+      );
+    }
+    return undefined;
+  }
+
+  /** Keeps the advice visible if a word of cut-off JSON has become the attribute `hidden`. */
+  reveal(): void {
+    if (isCutOff(this.#host)) {
+      this.#host.hidden = false;
+    }
+  }
+
+  #warn(message: string): string {
+    if (!this.#reported.has(message)) {
+      this.#reported.add(message);
+      console.warn(`<raft-cluster> ${message}`, this.#host);
+    }
+    return message;
+  }
+}
+
+/** True if the rest of a scenario's JSON has turned into further attributes. */
+function isCutOff(host: HTMLElement): boolean {
+  const isJson = host.getAttribute("scenario")?.includes("{") ?? false;
+  return isJson && host.getAttributeNames().some((name) => /["']/.test(name));
+}
+
+/** Describes the allowed values of an attribute, unless it has one of them. */
+function allowedInstead(name: string, value: string): string | false {
+  const word = value.trim().toLowerCase();
+  const lacks = (list: readonly string[], item: string) => !list.includes(item) && list.join(", ");
+  switch (name) {
+    case "level":
+    case "controls":
+      // `full` is the older name of `all`. XHTML writes a bare `controls` with its name as its value.
+      return word !== "full" && word !== "controls" && lacks(CONTROLS, word);
+    case "layout":
+      return lacks(LAYOUTS, word);
+    case "theme":
+      return lacks(["light", "dark"], value);
+    case "parts": {
+      const hasOther = word.split(/[\s,]+/).some((part) => part && lacks(LABORATORY, part));
+      return hasOther && word !== "guide" && `${LABORATORY.join(", ")}; or guide alone`;
+    }
+    case "speed": {
+      const isInRange = Number(value) >= SPEED_MIN && Number(value) <= SPEED_MAX;
+      return !isInRange && `a number from ${SPEED_MIN} to ${SPEED_MAX}`;
+    }
+    case "paused":
+    case "instruments":
+      return /^(false|no|off|0)$/.test(word) && "no value; remove the attribute to turn it off";
+    case "lang": {
+      const codes = [...new Set(["en", ...CODES, ...Object.keys(givenTranslations())])];
+      return !matching(value, codes) && codes.join(", ");
+    }
+    default:
+      return false;
+  }
+}
