@@ -402,7 +402,9 @@ test("what is set before the element is known is kept", async ({ page }) => {
   ).toEqual({ seed: 77, speed: 2, controls: "play", playing: false, replicas: 3 });
 });
 
-test("“Embed this moment” gives what shows this very moment elsewhere", async ({ page }) => {
+test("“At this moment” in “Embed” gives what shows this very moment elsewhere", async ({
+  page,
+}) => {
   const cluster = await openPage(page, "?scenario=replicated-put");
   await call(cluster, async (element) => {
     element.pause();
@@ -411,7 +413,8 @@ test("“Embed this moment” gives what shows this very moment elsewhere", asyn
     await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
   });
   await use(cluster, "Embed");
-  const dialog = cluster.getByRole("dialog", { name: "Embed this moment" });
+  const dialog = cluster.getByRole("dialog", { name: "Embed this run" });
+  await dialog.getByLabel("At this moment").check();
   const area = dialog.getByLabel("Code");
   const system = dialog.getByLabel("For");
   for (const name of ["Sphinx", "Jupyter", "pandoc, R Markdown"]) {
@@ -424,7 +427,7 @@ test("“Embed this moment” gives what shows this very moment elsewhere", asyn
   await system.selectOption("iframe sandbox");
   await expect(area).toHaveValue(/src="http:[^"]+\/embed\.html\?.* sandbox="allow-scripts/);
   await system.selectOption("Hugo, Jekyll");
-  await expect(area).toHaveValue(/raftarium\.mjs/);
+  await expect(area).toHaveValue(/raftarium-light\.js/);
   await expect(dialog.getByRole("link")).toHaveAttribute("href", /raftarium-light\.zip$/);
   await system.selectOption("HTML");
   await expect(area).not.toHaveValue(/<svg/);

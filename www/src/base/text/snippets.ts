@@ -1,8 +1,9 @@
 /**
- * Generates the markup that embeds a moment in a page, for each publishing system.
+ * Generates the markup that embeds a run in a page, for each publishing system.
  * `docs/src/publishing.md` says where the files go.
  */
 import words from "../../../../src/text/en/controls.json" with { type: "json" };
+import type { Step } from "../../../pkg/raftarium.js";
 
 /** The menu label of each publishing system. */
 export const SYSTEMS = {
@@ -25,11 +26,20 @@ export type System = keyof typeof SYSTEMS;
 
 export const LIGHT_ARCHIVE = "raftarium-light.zip";
 
+/** The characters that could end an attribute or a line, or that a generator's templates read even inside a tag. */
+const IN_ATTRIBUTE = /[&'<>{}`$\u2028\u2029]/g;
+/** Between tags, some generators also read Markdown. */
+const MARKUP = /[&"<>{}`$\u2028\u2029\n\r*_[\]\\~^@]/g;
+
 export interface Embedding {
   /** The link's fragment, including the `#`. */
   readonly link: string;
+  /** The title and the steps, if the linked run is to be shown as a lesson. */
+  readonly lesson?: { readonly title: string; readonly steps: readonly Step[] };
+  /** A description of the run, for print and for a browser without scripts. */
+  readonly about?: string | undefined;
   /**
-   * An SVG of the moment, shown where the cluster cannot run. Without it, a sentence is shown
+   * An SVG of the moment, shown where the cluster cannot run. Without it, the description is shown
    * instead.
    */
   readonly picture?: string | undefined;
@@ -39,27 +49,38 @@ export interface Embedding {
   readonly script?: string | undefined;
 }
 
-export function snippet(system: System, moment: Embedding): string {
-  const { link, picture, site, script = "raftarium.js" } = moment;
+export function snippet(system: System, embedding: Embedding): string {
+  const { link, lesson, picture, site, script = "raftarium.js" } = embedding;
+  const about = escaped(embedding.about || words.embed_absent, MARKUP);
   const loader = `<script src="${script}" defer></script>`;
-  const tag = (inner: string, attributes = "paused") =>
-    `<raft-cluster link="${link}" level="steps" ${attributes}>\n${inner}\n</raft-cluster>`;
-  const element = tag(picture ?? `<p>${words.embed_absent}</p>`);
+  const tag = (inner = `<p>${about}</p>`, paused = "paused") => {
+    const attributes = lesson
+      ? `parts="guide" scenario='${lessonAttribute(link, lesson)}'`
+      : `link="${link}" level="steps" ${paused}`;
+    const markup = `<raft-cluster ${attributes}>\n${inner}\n</raft-cluster>`;
+    // Without the `div`, MkDocs puts each tag into a paragraph, and the fallback ends up outside. Any Markdown
+    // does so with a tag of several lines.
+    const needsBlock = lesson || system === "markdown" || system === "mdbook";
+    return needsBlock ? `<div>\n${markup}\n</div>` : markup;
+  };
+  const element = tag(picture);
+  const scenario = lesson && { ...lesson, recording: link };
+  const query = scenario
+    ? `?${new URLSearchParams({ parts: "guide", scenario: JSON.stringify(scenario) })}`
+    : `?level=steps${link}`;
   const iframe = (file: string, attributes = "") =>
-    `<iframe src="${site ? new URL(file, site) : file}?level=steps${link}" title="A Raft cluster" width="100%" height="560" allow="clipboard-write"${attributes}></iframe>\n`;
+    `<iframe src="${site ? new URL(file, site) : file}${query.replace("&", "&amp;")}" title="A Raft cluster" width="100%" height="560" allow="clipboard-write"${attributes}></iframe>\n`;
   switch (system) {
     case "html":
       return `${loader}\n${element}\n`;
     case "hugo":
-      return `<script type="module" src="/raftarium.mjs"></script>\n${element}\n`;
+      return `<script type="module" src="/raftarium-light.js"></script>\n${element}\n`;
     case "mdbook":
     case "markdown":
-      // Without the `div`, MkDocs puts each tag into a paragraph, and the fallback ends up outside.
-      return `<div>\n${element}\n</div>\n`;
     case "reveal":
       return `${element}\n`;
     case "mdx":
-      return `${tag(picture === undefined ? `<p>${words.embed_absent}</p>` : image(picture), 'paused=""')}\n`;
+      return `${tag(picture && image(picture, about), 'paused=""')}\n`;
     case "asciidoctor":
       return `++++\n${loader}\n${element}\n++++\n`;
     case "sphinx":
@@ -67,14 +88,18 @@ export function snippet(system: System, moment: Embedding): string {
     case "pandoc":
       return `\`\`\`{=html}\n${loader}\n${element}\n\`\`\`\n`;
     case "jupyter":
-      return `from IPython.display import IFrame\n\nIFrame("frame.html?level=steps${link}", width="100%", height=560)\n`;
+      return `from IPython.display import IFrame\n\nIFrame("frame.html${query}", width="100%", height=560)\n`;
     case "iframe":
       // Each query makes `frame.html` a new download, but only that file opens from a disk.
       return iframe(site ? "player.html" : "frame.html");
     case "sandbox":
       return iframe("embed.html", ' sandbox="allow-scripts allow-downloads"');
-    case "npm":
-      return `import "raftarium";\n\nconst cluster = document.createElement("raft-cluster");\ncluster.link = "${link}";\ncluster.level = "steps";\ndocument.body.append(cluster);\n`;
+    case "npm": {
+      const settings = scenario
+        ? `cluster.parts = "guide";\ncluster.scenario = ${JSON.stringify(scenario, null, 2).replaceAll("<", "\\u003c")};`
+        : `cluster.link = "${link}";\ncluster.level = "steps";`;
+      return `import "raftarium";\n\nconst cluster = document.createElement("raft-cluster");\n${settings}\ndocument.body.append(cluster);\n`;
+    }
   }
 }
 
@@ -108,8 +133,22 @@ export function takesPicture(system: System): boolean {
  * Wraps an SVG in an `<img>` with a data URL, because JSX uses other names for the attributes of an
  * inline SVG.
  */
-function image(picture: string): string {
-  return `<img src="data:image/svg+xml,${encodeURIComponent(picture)}" alt="${words.embed_absent}" />`;
+function image(picture: string, about: string): string {
+  return `<img src="data:image/svg+xml,${encodeURIComponent(picture)}" alt="${about}" />`;
+}
+
+/** Writes a lesson for an attribute in single quotes, with a line for each step so that its author can edit it. */
+function lessonAttribute(link: string, { title, steps }: NonNullable<Embedding["lesson"]>): string {
+  // Only the texts are escaped, and not the JSON around them.
+  const json = (value: unknown) =>
+    JSON.stringify(value, (_, field) =>
+      typeof field === "string" ? escaped(field, IN_ATTRIBUTE) : field,
+    );
+  return `{"title":${json(title)},\n"recording":"${link}",\n"steps":[\n${steps.map(json).join(",\n")}\n]}`;
+}
+
+function escaped(text: string, characters: RegExp): string {
+  return text.replaceAll(characters, (character) => `&#${character.charCodeAt(0)};`);
 }
 
 function indented(lines: string): string {

@@ -1,10 +1,12 @@
 /**
- * Shows the code that embeds a moment or an exercise in another page, for each publishing system.
+ * Shows the code that embeds a run or an exercise in another page, for each publishing system.
  */
 import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/controls.json" with { type: "json" };
+import embed from "../../../../src/text/en/embed.json" with { type: "json" };
 import { shown } from "../../base/text/say.js";
 import {
+  type Embedding,
   filesFor,
   LIGHT_ARCHIVE,
   SYSTEMS,
@@ -12,6 +14,7 @@ import {
   snippet,
   takesPicture,
 } from "../../base/text/snippets.js";
+import type { Controller } from "../../model/core/controller.js";
 import { copyText } from "../ui/clipboard.js";
 import { choicesOf, select } from "../ui/fields.js";
 import { download } from "../ui/files/download.js";
@@ -19,18 +22,18 @@ import { saveIcon } from "../ui/icons.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/styles/shared.css.js";
 
+/** nginx and Apache refuse a request for an address of more than about this many characters. */
+const ADDRESS_MAX = 8000;
+
+/** The author's publishing system, which stays the same for everything that is embedded. */
+const systems = new WeakMap<Controller, System>();
+
 export class RaftSnippet extends Part {
   static override properties = {
-    link: { attribute: false },
-    picture: { attribute: false },
-    system: { state: true },
+    embedding: { attribute: false },
     pictured: { state: true },
   };
-  /** The fragment of the link to embed, including its `#`. */
-  declare link: string;
-  /** A picture of the embedded moment, as SVG. */
-  declare picture: string;
-  declare private system: System;
+  declare embedding: Embedding;
   /** True if the embedding code includes the picture. */
   declare private pictured: boolean;
 
@@ -67,19 +70,25 @@ export class RaftSnippet extends Part {
 
   constructor() {
     super();
-    this.system = "html";
     this.pictured = false;
   }
 
   override render() {
-    const { link, picture, pictured, system } = this;
+    const { embedding, pictured } = this;
+    const system = systems.get(this.controller) ?? "html";
     const { base } = this.controller.sharing;
     const site = base?.startsWith("http") ? base : undefined;
+    const picture = pictured ? embedding.picture : undefined;
+    const code = snippet(system, { ...embedding, site, picture });
+    // A frame has a lesson in its query, which goes to the server.
+    const isFrame = ["iframe", "sandbox", "jupyter"].includes(system);
+    const isTooLong = isFrame && embedding.lesson && code.length > ADDRESS_MAX;
     return html`<div class="buttons">
         <label>
           ${words.for}
           ${select(system, choicesOf(SYSTEMS), (system) => {
-            this.system = system;
+            systems.set(this.controller, system);
+            this.requestUpdate();
           })}
         </label>
         <button @click=${this.#copy}>${words.copy}</button>
@@ -98,9 +107,10 @@ export class RaftSnippet extends Part {
         readonly
         spellcheck="false"
         aria-label=${words.code}
-        .value=${snippet(system, { link, site, picture: pictured ? picture : undefined })}
+        .value=${code}
         @focus=${(event: Event) => (event.target as HTMLTextAreaElement).select()}
       ></textarea>
+      ${isTooLong ? html`<p role="alert">${embed.long_address}</p>` : nothing}
       <p class="muted">
         ${advice(system, site)} ${system === "hugo" ? words.embed_hugo : nothing}
       </p>`;
@@ -117,7 +127,7 @@ export class RaftSnippet extends Part {
   };
 
   readonly #save = () => {
-    this.controller.say(download("moment.svg", "image/svg+xml", this.picture));
+    this.controller.say(download("moment.svg", "image/svg+xml", this.embedding.picture ?? ""));
   };
 }
 

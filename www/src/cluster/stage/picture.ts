@@ -38,9 +38,14 @@ export function stillOfRun(run: RunningWorld, state: State, options: Options): S
   return stillOf(caption, { ...scene, flashes: [] }, look, options);
 }
 
+/** Returns the stage's layout, unless another view has taken its place. */
+export function layoutOf({ stageMode }: State) {
+  return LAYOUTS.find((name) => name === stageMode);
+}
+
 /** Returns the SVG that stands for an embedded cluster where it cannot run. */
 export function fallbackPicture(run: RunningWorld, state: State, title?: string): string {
-  const layout = LAYOUTS.find((name) => name === state.stageMode);
+  const layout = layoutOf(state);
   const parts = { ring: true, logs: layout !== "regions", stores: true, layout };
   return asSvgText(
     stillOfRun(run, state, { parts, title, width: COLUMN_WIDTH, theme: defaultTheme("light") }),

@@ -55,8 +55,7 @@ export function handOut(controller: Controller, exercise: Finished) {
           ? nothing
           : html`<raft-snippet
               .controller=${controller}
-              .link=${`#${fragment}`}
-              .picture=${run ? fallbackPicture(run, controller.state, title) : ""}
+              .embedding=${{ link: `#${fragment}`, about: title, picture: run && fallbackPicture(run, controller.state, title) }}
             ></raft-snippet>`
       }
     </details>`;

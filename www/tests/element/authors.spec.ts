@@ -1,0 +1,131 @@
+/** Tests an author's way from a run to a page, and what the author learns of a mistake in the tag. */
+import type { Locator, Page } from "@playwright/test";
+import { marked } from "marked";
+import { type System, snippet } from "../../src/base/text/snippets.js";
+import { call, expect, goTo, leaderOf, openPage, test, view } from "../cluster.js";
+import { use } from "../menus.mjs";
+import { host, rehost } from "./host-page.js";
+
+const ODD = `It's "cut" & <b>is</b> {{ x }} {% y %} \`z\` *a* $1 \\n &amp; 领导者`;
+
+/** Crashes the leader right after a single step, and opens the dialog. */
+async function actAndEmbed(page: Page) {
+  const cluster = await openPage(page);
+  await goTo(cluster, 500_000);
+  const leader = await leaderOf(cluster);
+  await call(cluster, (element) => element.stepOverTicks());
+  await call(cluster, (element) =>
+    element.apply({ crash: { replica: element.snapshot?.view.leader ?? 0 } }),
+  );
+  await use(cluster, "Embed");
+  return { cluster, leader, dialog: cluster.getByRole("dialog", { name: "Embed this run" }) };
+}
+
+async function paste(page: Page, dialog: Locator): Promise<Locator> {
+  await dialog.getByRole("combobox").selectOption("mdBook");
+  await expect(dialog.getByLabel("Code")).toHaveValue(/^<div>/);
+  return rehost(page, await marked.parse(await dialog.getByLabel("Code").inputValue()));
+}
+
+const statusOf = async (cluster: Locator, id: number) =>
+  (await view(cluster)).replicas[id - 1]?.status;
+
+test("the default tag plays the author's run from its start", async ({ page }) => {
+  const { dialog, leader } = await actAndEmbed(page);
+  const figure = await paste(page, dialog);
+  expect((await view(figure)).events).toBe(0);
+  await goTo(figure, 700_000);
+  expect(await statusOf(figure, leader)).toBe("crashed");
+});
+
+test("captions outlive the dialog, and each appears at its moment", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  const { cluster, dialog, leader } = await actAndEmbed(page);
+  expect(await page.evaluate(() => customElements.get("raft-captions")?.name)).toBeUndefined();
+  await dialog.getByLabel("With my own captions").check();
+  const fields = dialog.getByLabel(/^Caption/);
+  // The start, a leader, the crash, the next leader and the end.
+  await expect(fields).toHaveCount(5);
+  await fields.nth(2).fill(ODD);
+  await dialog.getByRole("button", { name: "Remove" }).first().click();
+  await dialog.getByRole("button", { name: "Close" }).click();
+  // The narrow arrangement has another dialog. The end is now too distant for the guide to play up to it.
+  await page.setViewportSize({ width: 700, height: 800 });
+  await goTo(cluster, 70_000_000);
+  await use(cluster, "Embed");
+  await dialog.getByLabel("With my own captions").check();
+  await expect(fields.nth(2)).toHaveValue(ODD);
+
+  const figure = await paste(page, dialog);
+  const next = figure.getByRole("button", { name: "Next" });
+  await expect.poll(() => leaderOf(figure)).toBe(leader);
+  await next.click();
+  await expect(figure.locator("raft-guide")).toContainText(ODD);
+  await expect.poll(() => statusOf(figure, leader)).toBe("crashed");
+  await next.click();
+  await expect.poll(async () => (await view(figure)).leader ?? leader).not.toBe(leader);
+  await next.click();
+  await expect.poll(async () => (await view(figure)).now_us).toBeGreaterThan(69_000_000);
+});
+
+test("any caption survives Markdown, templates and a frame's address", async ({ page }) => {
+  const text = `${ODD}\n\n# '></raft-cluster>\u2028\`\`\``;
+  const lesson = { title: text, steps: [{ say: text }] };
+  for (const system of ["html", "hugo", "markdown", "mdx", "iframe"] satisfies System[]) {
+    const code = snippet(system, { link: "#run.1.A_A_", lesson, about: text });
+    expect(code, system).not.toMatch(/\{[{%#]|`|\n\n/);
+    const scenario = await page.evaluate(
+      (markup) => {
+        const parsed = new DOMParser().parseFromString(markup, "text/html");
+        const query = parsed.querySelector("iframe")?.getAttribute("src")?.split("?")[1];
+        return (
+          parsed.querySelector("raft-cluster")?.getAttribute("scenario") ??
+          new URLSearchParams(query).get("scenario")
+        );
+      },
+      await marked.parse(code),
+    );
+    expect(JSON.parse(scenario ?? ""), system).toEqual({ ...lesson, recording: "#run.1.A_A_" });
+  }
+});
+
+test("a lesson without a task opens as a guide", async ({ sharedPage: page }) => {
+  const lesson = { title: "Mine", recording: { scenario: {}, seed: 1 }, steps: [{ say: "Look." }] };
+  const cluster = await host(
+    page,
+    `<raft-cluster scenario='${JSON.stringify(lesson)}'></raft-cluster>`,
+  );
+  await expect(cluster.locator("raft-guide")).toContainText("Look.");
+});
+
+test("a mistake in a tag is named once", async ({ page }) => {
+  const warnings: string[] = [];
+  page.on("console", (message) => {
+    if (message.text().startsWith("<raft-cluster>")) {
+      warnings.push(message.text());
+    }
+  });
+  await host(
+    page,
+    `<raft-cluster level="Steps" controls speed=".5" parts="ring, logs" lang="en-GB" paused></raft-cluster>`,
+  );
+  expect(warnings).toEqual([]);
+
+  const wrong =
+    'lang="cn" layout="row" level="step" parts="log" paused="false" speed="1/2" theme="Dark"';
+  const cluster = await rehost(page, `<raft-cluster ${wrong}></raft-cluster>`);
+  expect(warnings.map((warning) => warning.split(" ")[1]).sort()).toEqual(wrong.split(" "));
+  expect(warnings.join()).toContain("none, play, steps, all");
+  expect(await call(cluster, ({ speed, paused }) => [speed, paused])).toEqual([0.1, true]);
+
+  for (const [attributes, advice] of [
+    ['scenario="my-run.json"', "file's text"],
+    [`scenario='{"story": "R1's log is hidden from us."}'`, "&#39;"],
+    [`parts="guide" scenario='{"steps": [{"say": "R1's log is long."}]}'`, "&#39;"],
+  ] as const) {
+    warnings.length = 0;
+    const cluster = await rehost(page, `<raft-cluster ${attributes}></raft-cluster>`);
+    await expect(cluster.getByText(advice).first()).toBeVisible();
+    expect(warnings).toEqual([expect.stringContaining(advice)]);
+  }
+});
