@@ -18,8 +18,9 @@ const inCheckout = (/** @type {string} */ path) => fileURLToPath(new URL(`../../
  */
 export function checkStore(site, run) {
   const examples = join(site, "node_modules/raftarium/examples");
-  const lines = readFileSync(join(examples, "store/store.js"), "utf8").trimEnd().split("\n");
-  assert.ok(lines.length <= 200, "the page's script has at most 200 lines");
+  const lines = readFileSync(join(examples, "store/driver.js"), "utf8").trimEnd().split("\n");
+  assert.ok(lines.length <= 200, "the page's driver has at most 200 lines");
+  assert.doesNotMatch(readFileSync(join(examples, "store/index.html"), "utf8"), /href="\.\./, "no link needs the site");
   run(site, execPath, "api.test.mjs");
   run(site, execPath, "--conditions=core", "api.test.mjs");
   run(site, execPath, "isolation.test.mjs");
@@ -35,8 +36,8 @@ export function checkStore(site, run) {
   for (const script of ["manual.mjs", bundleWithEsbuild(site, run, program)]) {
     assert.equal(execFileSync(execPath, [script], { cwd: site, encoding: "utf8", timeout: 120_000 }), "ok\ntrue\n2\n");
   }
-  writeFileSync(join(site, "readme.mjs"), blockWith("../../README.md", "new Node"));
-  const printed = execFileSync(execPath, ["readme.mjs"], { cwd: site, encoding: "utf8", timeout: 120_000 });
+  writeFileSync(join(site, "elect.mjs"), blockWith("../../README.md", "new Node"));
+  const printed = execFileSync(execPath, ["elect.mjs"], { cwd: site, encoding: "utf8", timeout: 120_000 });
   assert.match(printed, /^Node [012] is the leader/);
 
   cpSync(join(examples, "replica.mjs"), join(site, "replica.mjs"));

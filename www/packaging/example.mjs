@@ -1,18 +1,27 @@
 // Puts `raftarium/core`, `raftarium/node` and `examples/store` into the site and into the npm package.
-// Both have the same layout, so the example is copied unchanged.
+// Both have the same layout, but only the site has the pages that the example's `<nav>` links.
 
 import { copyFileSync, cpSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { script, wasmBeside } from "./script.mjs";
 import { putStore } from "./store.mjs";
 
 const EXAMPLE = new URL("../../examples/store/", import.meta.url);
 
+const read = (/** @type {string} */ name) => readFileSync(new URL(name, EXAMPLE), "utf8");
+
+/** Writes the npm package's copy. @param {string} folder */
+export async function putCoreAndExample(folder) {
+  await putFiles(folder, true);
+  const page = read("index.html").replace(/\s*<nav>.*<\/nav>/s, "");
+  writeFileSync(join(folder, "examples/store/index.html"), page);
+}
+
 /**
  * @param {string} folder
  * @param {boolean} isSplit False to use the core for the store too, as `cargo xtask serve` builds no other module.
  */
-export async function putCoreAndExample(folder, isSplit = true) {
+async function putFiles(folder, isSplit) {
   await script("src/app/embed/core.ts", "core.js", "es", [wasmBeside()], folder);
   const wasm = "raftarium_bg.wasm";
   copyFileSync(new URL(`../pkg/${wasm}`, import.meta.url), join(folder, wasm));
@@ -25,7 +34,7 @@ export async function putCoreAndExample(folder, isSplit = true) {
 export function examplePage(isSplit = true) {
   return {
     name: "raftarium:example-page",
-    writeBundle: ({ dir }) => putCoreAndExample(dir ?? "dist", isSplit),
+    writeBundle: ({ dir }) => putFiles(dir ?? "dist", isSplit),
     configureServer({ middlewares }) {
       middlewares.use(serveExample);
     },
@@ -38,11 +47,11 @@ export function examplePage(isSplit = true) {
  * @type {import("vite").Connect.NextHandleFunction}
  */
 function serveExample({ url = "" }, response, next) {
-  const read = (/** @type {string} */ name) => readFileSync(new URL(name, EXAMPLE), "utf8");
   const send = (/** @type {string} */ type, /** @type {string} */ text) => {
     response.writeHead(200, { "content-type": `${type}; charset=utf-8` }).end(text);
   };
-  switch (url.split("?")[0]) {
+  const [path = ""] = url.split("?");
+  switch (path) {
     case "/examples/store":
       response.writeHead(302, { location: "/examples/store/" }).end();
       return;
@@ -53,8 +62,10 @@ function serveExample({ url = "" }, response, next) {
         "text/html",
         read("index.html").replace("../../raftarium-node.js", "/src/app/embed/node.ts"),
       );
+    case "/examples/store/drawing.js":
+    case "/examples/store/driver.js":
     case "/examples/store/store.js":
-      return send("text/javascript", read("store.js"));
+      return send("text/javascript", read(basename(path)));
     default:
       return next();
   }

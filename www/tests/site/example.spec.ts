@@ -1,28 +1,170 @@
-/** `examples/store` under `cargo xtask serve`. `tests/embeds` uses all its controls, in the npm package. */
+/** `examples/store`, and the guide's code for a page. `tests/embeds` runs the example in the npm package. */
+import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import type { Page } from "@playwright/test";
 import { createServer } from "vite";
 import { examplePage } from "../../packaging/example.mjs";
 import { expect, test } from "../cluster.js";
 
-// The development server has a port of its own.
-test.use({ baseURL: "http://127.0.0.1", freshContext: true });
+const CHECKOUT = new URL("../../../", import.meta.url);
 
-test("the example's nodes start in the development server", async ({ page }, info) => {
-  const server = await createServer({
-    root: fileURLToPath(new URL("../..", import.meta.url)),
-    configFile: false,
-    cacheDir: info.outputPath("cache"),
-    logLevel: "warn",
-    plugins: [examplePage()],
-    optimizeDeps: { noDiscovery: true },
-    server: { host: "127.0.0.1", port: 0, watch: null },
+test.use({ freshContext: true });
+
+/** Opens the example with a clock and a network that are three times as fast. */
+async function openExample(page: Page): Promise<void> {
+  await page.addInitScript(() => {
+    for (const name of ["setTimeout", "setInterval"] as const) {
+      const real: Window["setTimeout"] = window[name];
+      const faster: typeof real = (call, ms = 0, ...rest) => real(call, ms / 3, ...rest);
+      Object.assign(window, { [name]: faster });
+    }
   });
-  try {
-    await server.listen();
-    await page.goto(`${server.resolvedUrls?.local[0]}examples/store`);
-    await expect(page.getByRole("img")).toHaveAccessibleName(/R\d follower/);
-  } finally {
-    await page.close();
-    await server.close();
+  await page.goto("examples/store/");
+}
+
+/** Puts a value, and returns the id of the node that has committed it. */
+async function put(page: Page, key: string, value: string): Promise<string | undefined> {
+  await page.locator("[name=key]").fill(key);
+  await page.locator("[name=value]").fill(value);
+  await page.locator("#put").click();
+  await page.getByText(`committed ${key} = ${value}`).waitFor();
+  return (await page.getByRole("status").innerText()).match(/R(\d) has committed/)?.[1];
+}
+
+/** Returns the texts that the next frame draws. */
+function drawnTexts(page: Page): Promise<string[]> {
+  return page.evaluate(async () => {
+    await new Promise(requestAnimationFrame);
+    const texts: string[] = [];
+    CanvasRenderingContext2D.prototype.fillText = (text) => texts.push(text);
+    await new Promise(requestAnimationFrame);
+    return texts;
+  });
+}
+
+test("a put at a cut-off leader stays uncommitted, and is then replaced", async ({ page }) => {
+  await openExample(page);
+  const leader = await put(page, "x", "1");
+  // Both clicks are in one task, so that the leader cannot step down between them.
+  await page.locator("[name=value]").evaluate((input: HTMLInputElement, leader) => {
+    input.value = "2";
+    for (const id of [`link-${leader}`, "put"]) document.getElementById(id)?.click();
+  }, leader);
+  await page.getByText("committed x = 2").waitFor();
+  const inLog = (pattern: string) => new RegExp(`Log of R${leader}:[^;]*${pattern}`);
+  const picture = page.getByRole("img");
+  await expect(picture).toHaveAccessibleName(inLog("x=2 \\(uncommitted"));
+  await expect(picture).toHaveAccessibleName(/cut off: x = 1/);
+  await page.locator(`#link-${leader}`).click();
+  await expect(picture).toHaveAccessibleName(inLog("x=2, term \\d+\\) was replaced"));
+  await expect(picture).not.toHaveAccessibleName(/uncommitted|x = 1/);
+});
+
+test("every store shows the key last used, until the visitor starts afresh", async ({ page }) => {
+  await openExample(page);
+  for (const key of "abcdx") await put(page, key, "1");
+  const copies = async () => (await drawnTexts(page)).filter((text) => text === "x = 1");
+  await expect.poll(copies).toHaveLength(3);
+  await Promise.all([page.waitForEvent("load"), page.locator("#afresh").click()]);
+  await page.locator("#get").click();
+  await expect(page.getByRole("status")).toContainText("x has no value");
+});
+
+test("a failed write crashes its node, which can restart", async ({ page, complaints }) => {
+  await openExample(page);
+  await put(page, "x", "1");
+  await page.evaluate(() => {
+    const { add } = IDBObjectStore.prototype;
+    IDBObjectStore.prototype.add = function (record) {
+      const request = add.call(this, record);
+      if (this.name === "2") {
+        IDBObjectStore.prototype.add = add;
+        this.transaction.abort();
+      }
+      return request;
+    };
+  });
+  await put(page, "x", "2");
+  await expect(page.getByRole("img")).toHaveAccessibleName(/R2 crashed/);
+  await expect(page.getByRole("alert")).toContainText(/R2.*AbortError/);
+  await page.getByRole("button", { name: "Restart R2" }).click();
+  await expect(page.getByRole("img")).toHaveAccessibleName(/R2 \w+: x = 2/);
+  expect(complaints.splice(0)).toEqual([expect.stringContaining("AbortError")]);
+});
+
+test("the example says why it does not start", async ({ context, page: second }) => {
+  // This tab's errors are expected, so it is not the fixture's page.
+  const page = await context.newPage();
+  await page.goto(new URL("examples/store/index.html", CHECKOUT).href);
+  await expect(page.getByRole("alert")).toContainText("web server");
+  for (const missing of ["raftarium-node.js", "_bg.wasm"]) {
+    await page.route(`**/*${missing}`, (route) => route.fulfill({ status: 404 }));
+    await page.goto("examples/store/");
+    await expect(page.getByRole("alert")).toContainText(missing);
+    await expect(page.getByRole("status")).toBeEmpty();
+    await page.unrouteAll();
   }
+
+  await second.goto("examples/store/");
+  await expect(second.getByRole("status")).toContainText("Another tab");
+  await expect(second.locator("#afresh")).toBeDisabled();
+  await page.close();
+  await expect(second.locator("#put")).toBeEnabled();
+});
+
+test("the guide's store keeps the puts of two tabs", async ({ context, page: second }) => {
+  const blocks = readFileSync(new URL("docs/src/library.md", CHECKOUT), "utf8").split(/```\w*/);
+  const blockWith = (words: string) => blocks.find((block) => block.includes(words)) ?? "";
+  const program = blockWith("function ask")
+    .replace("raftarium/node", "./raftarium-node.js")
+    .replace(/const nodes.*\nconst disks.*/, blockWith("localStorage"))
+    .replace(/.*confirmWrite/, "save(id);$&")
+    .replaceAll(/console.log.*/g, "");
+  const body = `<link rel="icon" href="data:,"><script type="module">${program} window.ask = ask;</script>`;
+  await context.route("**/guide", (route) => route.fulfill({ contentType: "text/html", body }));
+  const ask = async (tab: Page, request: object) => {
+    await tab.waitForFunction("window.ask");
+    return tab.evaluate(`ask(${JSON.stringify(request)})`);
+  };
+  const write = (tab: Page, key: string, sequence: number) =>
+    ask(tab, { type: "put", key, value: key, client: 1, sequence });
+
+  const first = await context.newPage();
+  await first.goto("guide");
+  await write(first, "a", 1);
+  await second.goto("guide");
+  const locks = () => second.evaluate(() => navigator.locks.query());
+  await expect.poll(locks).toMatchObject({ pending: [{ name: "demo" }] });
+  await write(first, "b", 2);
+  await first.close();
+  await write(second, "c", 3);
+  await second.reload();
+  for (const key of "abc") {
+    expect(await ask(second, { type: "get", key })).toMatchObject({ value: key });
+  }
+});
+
+test.describe(() => {
+  // The development server has a port of its own.
+  test.use({ baseURL: "http://127.0.0.1" });
+
+  test("the example's nodes start in the development server", async ({ page }, info) => {
+    const server = await createServer({
+      root: fileURLToPath(new URL("../..", import.meta.url)),
+      configFile: false,
+      cacheDir: info.outputPath("cache"),
+      logLevel: "warn",
+      plugins: [examplePage()],
+      optimizeDeps: { noDiscovery: true },
+      server: { host: "127.0.0.1", port: 0, watch: null },
+    });
+    try {
+      await server.listen();
+      await page.goto(`${server.resolvedUrls?.local[0]}examples/store`);
+      await expect(page.getByRole("img")).toHaveAccessibleName(/R\d follower/);
+    } finally {
+      await page.close();
+      await server.close();
+    }
+  });
 });
