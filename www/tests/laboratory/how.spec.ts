@@ -82,7 +82,7 @@ test("the keyboard goes through the list, and on to what it leads to", async ({ 
   await expect(cluster.getByRole("tab", { name: "Cause faults" })).toBeFocused();
   await page.keyboard.press("Shift+Tab");
   await page.keyboard.press("Shift+Tab");
-  await expect(cluster.locator("raft-help button").last()).toBeFocused();
+  await expect(cluster.locator('raft-help a[href="examples/store/"]')).toBeFocused();
   for (const key of ["Tab", "Tab", "Tab", "ArrowDown", "Tab", "Enter"]) {
     await page.keyboard.press(key);
   }

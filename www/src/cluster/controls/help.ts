@@ -10,6 +10,7 @@ import { type DemonstrationName, perform } from "../../model/core/demonstrations
 import { clusterRoot } from "../ui/cluster-root.js";
 import { dialogHeader } from "../ui/dialog.js";
 import { itemAfter, PANELS_KEY } from "../ui/keys.js";
+import { siteLink } from "../ui/manual.js";
 import { Part } from "../ui/part.js";
 import { dialog } from "../ui/styles/dialog.css.js";
 import { shared } from "../ui/styles/shared.css.js";
@@ -101,6 +102,12 @@ export class RaftHelp extends Part {
         overflow: auto;
         outline-offset: -2px;
         scrollbar-width: thin;
+      }
+      a {
+        display: block;
+        width: fit-content;
+        margin-block-start: 0.5rem;
+        color: var(--_accent);
       }
       dl {
         display: grid;
@@ -200,7 +207,8 @@ export class RaftHelp extends Part {
       }}
     >${words[`topic_${topic}`]}</button>`;
     return html`<div role="tablist" aria-label=${COMMANDS.help.label()}>${lists.map(tab)}${tab("legend")}${tab("keys")}</div>
-      <div role="tabpanel" aria-labelledby=${shown} tabindex=${shown in DEMONSTRATIONS ? nothing : 0}>${this.#content(shown)}</div>`;
+      <div role="tabpanel" aria-labelledby=${shown} tabindex=${shown in DEMONSTRATIONS ? nothing : 0}>${this.#content(shown)}</div>
+      ${siteLink("examples/store/", words.store_example)}`;
   }
 
   #demonstrations(topic: DemonstrationTopic): DemonstrationName[] {
@@ -251,7 +259,7 @@ export class RaftHelp extends Part {
     const isTopic = target.matches("[role=tab]");
     let next: HTMLElement | undefined;
     if (key === "Tab") {
-      const stops = all('[popover] :is(button:not([role]), [tabindex="0"], raft-legend)');
+      const stops = all('[popover] :is(a, button:not([role]), [tabindex="0"], raft-legend)');
       next = target === stops.at(shiftKey ? 0 : -1) ? stops.at(shiftKey ? -1 : 0) : undefined;
     } else if (isTopic || target.matches(".list button")) {
       const items = all(isTopic ? "[role=tab]" : ".list button");

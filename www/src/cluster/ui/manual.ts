@@ -6,6 +6,10 @@ import { html, nothing } from "lit";
  */
 export function manual(place: string, label: string) {
   const [page, section] = place.split("#");
-  const address = section ? `docs/${page}.html#${section}` : `docs/${page}.html`;
-  return document.querySelector("[data-manual]") ? html`<a href=${address}>${label}</a>` : nothing;
+  return siteLink(section ? `docs/${page}.html#${section}` : `docs/${page}.html`, label);
+}
+
+/** Renders a link to another page of the site, or nothing outside the site. */
+export function siteLink(address: string, label: string) {
+  return document.querySelector("a[data-manual]") ? html`<a href=${address}>${label}</a>` : nothing;
 }
