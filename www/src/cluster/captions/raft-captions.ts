@@ -58,7 +58,7 @@ class RaftCaptions extends Part {
         color: var(--_muted);
         text-decoration: line-through;
       }
-      @media (width < 30rem) {
+      @media (width < 480px) {
         .row > :first-child {
           grid-column: 1 / -1;
         }
