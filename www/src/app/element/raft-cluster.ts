@@ -14,7 +14,7 @@
  * children are shown without JavaScript, without WebAssembly, and in print (see `figure.ts`).
  *
  * This file holds the element's public interface and its custom element lifecycle. Everything else
- * is in `cluster-view.ts`, which `raftarium.mjs` downloads when the first element enters a page. Calls
+ * is in `cluster-view.ts`, which `raftarium-light.js` downloads when the first element enters a page. Calls
  * wait in a queue until then. Two elements on a page share only the compiled core.
  */
 
@@ -89,7 +89,7 @@ export class RaftCluster extends anyDocument(LitElement) {
   readonly languagePart = "all";
 
   /**
-   * The controller that all parts of the element share. With `raftarium.mjs` it may be missing before
+   * The controller that all parts of the element share. With `raftarium-light.js` it may be missing before
    * `raft-ready`, and has a guide only for a lesson.
    */
   declare readonly controller: GuidedController;

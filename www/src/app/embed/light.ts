@@ -1,5 +1,5 @@
 /**
- * The entry point of `raftarium.mjs`. It registers the three tags, which download their own
+ * The entry point of `raftarium-light.js`. It registers the three tags, which download their own
  * code. If a page loads two of our scripts, the first one is used.
  */
 import "./stand-ins.js";

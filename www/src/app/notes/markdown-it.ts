@@ -20,7 +20,7 @@ export interface BuildOptions {
   /** `"slide"` fits each step of a story to a slide, as for Marp, unless a block names its own layout. */
   layout?: "page" | "slide";
   /**
-   * The address of `raftarium.mjs` or `raftarium.js`. A page fetches it when its reader first needs a cluster.
+   * The address of `raftarium-light.js` or `raftarium.js`. A page fetches it when its reader first needs a cluster.
    * In VitePress, the plugin supplies a script by default, which `""` turns off.
    */
   script?: string;
@@ -44,7 +44,7 @@ const OPTIONS = ["lang", "layout", "script"];
 const TAG_ADVICE =
   'Put raftarium.js beside the page, and give the plugin `script: "raftarium.js"`.';
 const TAG_ADVICE_FOR_VUE =
-  "Add raftarium.mjs to the site's `head`, and name the tag in Vue's `isCustomElement`.";
+  "Add raftarium-light.js to the site's `head`, and name the tag in Vue's `isCustomElement`.";
 
 /** Turns each code block that is marked `raft-story` or `raft-logs` into a figure. An error in one fails the build. */
 export default function raftarium({ renderer }: MarkdownIt, options: BuildOptions = {}): void {

@@ -1,5 +1,5 @@
 /**
- * Notices that a site was published anew. `raftarium.mjs` and `player.html` keep their names, so a cached copy may
+ * Notices that a site was published anew. `raftarium-light.js` and `player.html` keep their names, so a cached copy may
  * name parts that the server has deleted. Even a reload uses that copy until it expires.
  */
 

@@ -1,6 +1,6 @@
 /**
  * The compiled WebAssembly modules. Here the complete core does every job. The site and
- * `raftarium.mjs` use `packaging/split/modules.ts` instead, which has a file for each.
+ * `raftarium-light.js` use `packaging/split/modules.ts` instead, which has a file for each.
  */
 import { Lazy } from "../loading/lazy.js";
 import { compile } from "./compile.js";
