@@ -12,6 +12,8 @@
 //! Gets rely on the leader's lease, so an overdue tick always comes before a message. A request that arrives without
 //! a leader waits for one. A process that is killed never comes back, so nothing is written to a disk.
 
+#![cfg_attr(target_family = "wasm", no_main, cfg(false))]
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::error::Error;
 use std::net::UdpSocket;

@@ -43,6 +43,7 @@
 //! The feature `cli`, on by default, adds the command line and its dependencies. A crate that needs only the
 //! library sets `default-features = false`. The page's wasm modules are packages of their own, in `src/wasm`.
 
+#![cfg(not(all(test, target_family = "wasm")))]
 #![cfg_attr(not(target_family = "wasm"), forbid(unsafe_code))]
 
 #[cfg(feature = "adapters")]

@@ -1,7 +1,6 @@
 //! The native command line. It is empty in a wasm build.
 
-#![cfg_attr(target_family = "wasm", no_main)]
-#![cfg(not(target_family = "wasm"))]
+#![cfg_attr(target_family = "wasm", no_main, cfg(false))]
 #![forbid(unsafe_code)]
 
 mod cli;

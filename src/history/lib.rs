@@ -115,6 +115,7 @@
 //! there (`"swapped": false`, `"existed": true`), and appends mixed with writes. Many compare-and-sets among
 //! few values are hard in any history.
 
+#![cfg(not(all(test, target_family = "wasm")))]
 #![forbid(unsafe_code)]
 
 mod check;

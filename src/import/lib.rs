@@ -11,6 +11,7 @@
 //! The package has no I/O: the command line and the page pass in bytes. Its Rust interface serves those two,
 //! and may change.
 
+#![cfg(not(all(test, target_family = "wasm")))]
 #![forbid(unsafe_code)]
 
 mod advice;

@@ -44,6 +44,7 @@
 //!
 //! The Rust interface serves Raftarium's own programs, and may change. The protocols and the JSON of a [`Run`] stay.
 
+#![cfg(not(all(test, target_family = "wasm")))]
 #![forbid(unsafe_code)]
 
 mod checks;

@@ -136,6 +136,7 @@
 //! Version)", 2014; a section (§) or figure without a source refers to that paper. The thesis is D. Ongaro,
 //! "Consensus: Bridging Theory and Practice", 2014.
 
+#![cfg(not(all(test, target_family = "wasm")))]
 #![cfg_attr(not(target_family = "wasm"), forbid(unsafe_code))]
 
 #[doc(hidden)]

@@ -119,6 +119,7 @@
 //! link without reordering, a lost message does not block later ones, as it would with TCP. Clients leave and
 //! return, but never lose their state.
 
+#![cfg(not(all(test, target_family = "wasm")))]
 #![cfg_attr(not(target_family = "wasm"), forbid(unsafe_code))]
 
 pub mod causality;

@@ -1,5 +1,7 @@
 //! Tests the two languages that authors write in their notes: stories and tables of logs.
 
+#![cfg(not(target_family = "wasm"))]
+
 #[path = "../support/pins.rs"]
 mod pins;
 #[path = "../../src/raft/tests/support/seeds.rs"]

@@ -1,5 +1,7 @@
 //! Tests the external interfaces: files, links, exports and the command line.
 
+#![cfg(not(target_family = "wasm"))]
+
 mod adversary;
 mod bad_input;
 mod command_line;

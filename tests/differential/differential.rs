@@ -12,6 +12,8 @@
 //! cargo xtask test wide-protocol
 //! ```
 
+#![cfg(not(target_family = "wasm"))]
+
 mod bridge;
 mod disk;
 mod host;

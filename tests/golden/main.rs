@@ -9,6 +9,8 @@
 //! UPDATE_PINS=1 cargo test --test golden
 //! ```
 
+#![cfg_attr(target_family = "wasm", no_main, cfg(false))]
+
 mod cluster;
 mod collect;
 mod commands;

@@ -2,6 +2,8 @@
 //! every later one. No promise in this folder is ever changed or dropped. `cargo xtask test embeds` compiles and
 //! runs those in TypeScript.
 
+#![cfg(not(target_family = "wasm"))]
+
 #[cfg(feature = "cli")]
 mod answers;
 mod catching_up;

@@ -1,4 +1,4 @@
-//! Tests the JavaScript bindings in a real browser: `wasm-pack test --headless --chrome tests/wasm` (or `--firefox`).
+//! Tests the JavaScript bindings in a real browser: `wasm-pack test --headless --chrome` (or `--firefox`).
 //! Native builds have no bindings, and skip this file.
 
 #![cfg(target_family = "wasm")]
@@ -12,6 +12,7 @@ mod hostile;
 mod lesson;
 mod links;
 mod memory;
+mod node;
 #[rustfmt::skip]
 #[path = "../promises/rust/pins_in_wasm.rs"]
 mod pins;

@@ -1,5 +1,7 @@
 //! Tests whole worlds: their events, the explanations of those events, and determinism.
 
+#![cfg(not(target_family = "wasm"))]
+
 mod campaign;
 mod causality;
 mod digests;

@@ -7,6 +7,8 @@
 //! This file starts the processes. In each of them, `http` turns requests into operations, and `driver` gives the
 //! `Node` a clock, a UDP socket and a `disk`.
 
+#![cfg_attr(target_family = "wasm", no_main, cfg(false))]
+
 mod disk;
 mod driver;
 mod http;

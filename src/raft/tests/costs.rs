@@ -1,6 +1,8 @@
 //! Tests the cost of a commit, in counts that are the same on every machine: messages, entries sent, and
 //! memory allocated.
 
+#![cfg(not(target_family = "wasm"))]
+
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::cell::Cell;
 use std::collections::VecDeque;

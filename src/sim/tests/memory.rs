@@ -9,6 +9,7 @@
 //! EVENTS=10000000 cargo test --release --package raftarium-sim --test memory -- --nocapture
 //! ```
 
+#![cfg(not(target_family = "wasm"))]
 #![cfg(target_os = "linux")]
 
 use std::process::Command;

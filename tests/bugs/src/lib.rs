@@ -9,6 +9,7 @@
 //! | `bugs-run` | judges the node within one process, over a range of seeds |
 //! | `bugs-score` | times the command line on each bug, and prints the score's tables |
 
+#![cfg(not(target_family = "wasm"))]
 #![forbid(unsafe_code)]
 
 mod cluster;

@@ -1,6 +1,8 @@
 //! Scripted runs, without the judge, for the bugs that need a rare order of events. Each script does harm if its bug
 //! is switched on, and none to the correct node. So a bug that the judge misses is not masked by the node.
 
+#![cfg(not(target_family = "wasm"))]
+
 #[path = "harm/retries_and_snapshots.rs"]
 mod retries_and_snapshots;
 #[path = "harm/terms_and_restarts.rs"]

@@ -1,5 +1,7 @@
 //! The named tests pass the correct node, and catch each bug in its stage.
 
+#![cfg(not(target_family = "wasm"))]
+
 use bugs::{Bug, Variant};
 use raftarium_judge::stages::named::Test;
 

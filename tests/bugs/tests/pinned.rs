@@ -1,5 +1,7 @@
 //! The judge finds each bug at its pinned seed, and raises no alarm about the correct node.
 
+#![cfg(not(target_family = "wasm"))]
+
 use std::collections::BTreeSet;
 
 use bugs::{Bug, Variant};

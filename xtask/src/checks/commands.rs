@@ -88,13 +88,18 @@ pub(super) fn lint() -> Commands {
 pub(super) fn lint_wasm() -> Commands {
     setup::component("clippy", "clippy")?;
     setup::wasm_target()?;
-    // `lint` covers the other packages, which hardly differ for wasm.
+    // These targets include all that `wasm-pack test` builds at the root.
     let mut cargo = cargo_with("clippy --locked --no-deps --target");
     cargo.arg(setup::WASM).args(build::shipped_options()?);
-    for package in ["", "-in-browsers", "-wasm-core", "-wasm-judge"] {
-        cargo.arg("--package").arg(format!("raftarium{package}"));
-    }
-    cargo.args(["--lib", "--test", "wasm", "--", "-D", "warnings"]);
+    cargo.args([
+        "--lib",
+        "--bins",
+        "--tests",
+        "--examples",
+        "--",
+        "-D",
+        "warnings",
+    ]);
     // This module needs the root package without its bindings. Naming the judge keeps the features of all other crates.
     let mut notes = cargo_with("clippy --locked --no-deps --target");
     notes.arg(setup::WASM).args(build::shipped_options()?);

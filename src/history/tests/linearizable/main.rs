@@ -1,6 +1,8 @@
 //! Tests the linearizability checker on hand-written histories, against a checker that tries every order, and
 //! on big histories.
 
+#![cfg(not(target_family = "wasm"))]
+
 mod big;
 mod brute;
 mod formats;

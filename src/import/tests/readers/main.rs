@@ -1,6 +1,8 @@
 //! Tests of the importers. The files are our own, in the formats that other tools write. The journal's bytes
 //! come from Clojure's Fressian library.
 
+#![cfg(not(target_family = "wasm"))]
+
 mod beside;
 mod dialects;
 mod etcd;

@@ -1,5 +1,7 @@
 //! Tests of `kv::Node` through its public interface.
 
+#![cfg(not(target_family = "wasm"))]
+
 #[path = "../support/seeds.rs"]
 mod seeds;
 

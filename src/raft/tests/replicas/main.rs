@@ -1,5 +1,7 @@
 //! Tests of bare replicas, without the simulator.
 
+#![cfg(not(target_family = "wasm"))]
+
 #[path = "../support/mod.rs"]
 mod support;
 

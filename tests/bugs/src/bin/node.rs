@@ -1,5 +1,7 @@
 //! The node as a process. It speaks only the lock-step protocol.
 
+#![cfg_attr(target_family = "wasm", no_main, cfg(false))]
+
 use std::error::Error;
 use std::io::{self, BufRead, Write};
 use std::process::ExitCode;

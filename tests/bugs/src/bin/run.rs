@@ -1,5 +1,7 @@
 //! Judges the node within one process, which is quicker than the command line.
 
+#![cfg_attr(target_family = "wasm", no_main, cfg(false))]
+
 use std::ops::Range;
 
 use bugs::{Bug, Variant};

@@ -1,5 +1,7 @@
 //! Scores the judge on the list of bugs, and prints the results as tables. `cargo xtask score` runs it.
 
+#![cfg_attr(target_family = "wasm", no_main, cfg(false))]
+
 mod stages;
 mod strict;
 
