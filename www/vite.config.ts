@@ -1,5 +1,5 @@
 import { defineConfig, type Plugin } from "vite";
-import { CONSTANTS } from "./packaging/constants.mjs";
+import { BUNDLER_CHECKS, CONSTANTS } from "./packaging/constants.mjs";
 import { examplePage } from "./packaging/example.mjs";
 import { firstPicture } from "./packaging/first-picture.mjs";
 import { languages } from "./packaging/languages/plugin.mjs";
@@ -55,11 +55,11 @@ export default defineConfig(({ mode }) => ({
   build: {
     // The one entry needs no preloading, so the site does without its polyfill.
     modulePreload: { polyfill: false },
-    // In kB. The workbench is one piece, and comes only to those who write.
-    chunkSizeWarningLimit: 700,
+    // The check `size` enforces `packaging/limits.json` instead.
+    chunkSizeWarningLimit: Number.POSITIVE_INFINITY,
     rolldownOptions: {
       // `src/app/element/included.ts` puts code into the first script that other pages load later.
-      checks: { ineffectiveDynamicImport: false },
+      checks: { ...BUNDLER_CHECKS, ineffectiveDynamicImport: false },
       output: { codeSplitting: { groups: [{ name: "first", tags: ["$initial"] }] } },
     },
   },

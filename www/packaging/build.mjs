@@ -9,7 +9,7 @@ import { argv, env } from "node:process";
 import { fileURLToPath } from "node:url";
 import { build } from "vite";
 import { repositoryFields } from "./archives/repository.mjs";
-import { BYTE_ORDER_MARK, CONSTANTS } from "./constants.mjs";
+import { BUNDLER_CHECKS, BYTE_ORDER_MARK, CONSTANTS } from "./constants.mjs";
 import { portableDeclarations } from "./declarations.mjs";
 import { putCoreAndExample } from "./example.mjs";
 import { firstPicture } from "./first-picture.mjs";
@@ -18,7 +18,7 @@ import { languageFile, languages } from "./languages/plugin.mjs";
 import { putLight } from "./light.mjs";
 import { putNodeTools } from "./node-tools.mjs";
 import { oneFile, wasmGiven, wasmInside, workersInside } from "./plugins.mjs";
-import { script, wasmBeside } from "./script.mjs";
+import { script, standaloneScript, wasmBeside } from "./script.mjs";
 import { putOtherStoreEntries } from "./store.mjs";
 import { words } from "./words.mjs";
 
@@ -31,7 +31,7 @@ rmSync(folder, { recursive: true, force: true });
 mkdirSync(npm, { recursive: true });
 
 await putLight(folder);
-await script("src/app/embed/script.ts", "raftarium.js", "iife", [wasmInside()], folder);
+await standaloneScript(folder);
 writeFileSync(
   join(folder, "raftarium.more.js"),
   `${BYTE_ORDER_MARK}// Empty: raftarium.js has everything. This file is for pages that name it.\n`,
@@ -69,8 +69,13 @@ await build({
     copyPublicDir: false,
     modulePreload: false,
     cssCodeSplit: false,
+    // The page is meant to be one large file.
+    chunkSizeWarningLimit: Number.POSITIVE_INFINITY,
     assetsInlineLimit: 100_000_000,
-    rolldownOptions: { output: { codeSplitting: false } },
+    rolldownOptions: {
+      checks: BUNDLER_CHECKS,
+      output: { codeSplitting: false },
+    },
   },
 });
 

@@ -21,3 +21,6 @@ export const CONSTANTS = {
 
 /** Without this mark, a browser reads a classic script in the encoding of its page or server. Modules are always UTF-8. */
 export const BYTE_ORDER_MARK = "\ufeff";
+
+/** Rolldown would warn about our plugins' share of the time whenever the machine is slow. */
+export const BUNDLER_CHECKS = { bundlerTimings: false };

@@ -3,6 +3,7 @@
 
 import { resolve } from "node:path";
 import { build } from "vite";
+import { BUNDLER_CHECKS } from "./constants.mjs";
 import { compile, languageCodes } from "./languages/catalogue.mjs";
 import { SECTIONS, sectionOf } from "./languages/parts.mjs";
 import { languages } from "./languages/plugin.mjs";
@@ -66,6 +67,7 @@ async function earlyScript(/** @type {boolean} */ inline) {
       // Browsers that can't parse the main script must still run this one, which says so.
       target: "es2015",
       write: false,
+      rolldownOptions: { checks: BUNDLER_CHECKS },
       lib: {
         entry: resolve(ROOT, "www/src/app/site/first-picture/early.ts"),
         formats: ["iife"],

@@ -3,7 +3,7 @@
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build, normalizePath } from "vite";
-import { CONSTANTS } from "./constants.mjs";
+import { BUNDLER_CHECKS, CONSTANTS } from "./constants.mjs";
 import { languages } from "./languages/plugin.mjs";
 import { wasmGiven, workersInside } from "./plugins.mjs";
 import { OLDEST_PARSER } from "./script.mjs";
@@ -40,6 +40,7 @@ export async function putLight(folder, isSplit = true) {
       copyPublicDir: false,
       modulePreload: { polyfill: false },
       rolldownOptions: {
+        checks: BUNDLER_CHECKS,
         preserveEntrySignatures: "allow-extension",
         input: { light: join(www, "src/app/embed/light.ts"), player: join(www, "player.html") },
         output: {

@@ -3,9 +3,9 @@
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "vite";
-import { BYTE_ORDER_MARK, CONSTANTS } from "./constants.mjs";
+import { BUNDLER_CHECKS, BYTE_ORDER_MARK, CONSTANTS } from "./constants.mjs";
 import { languages } from "./languages/plugin.mjs";
-import { wasmGiven, workersInside } from "./plugins.mjs";
+import { wasmGiven, wasmInside, workersInside } from "./plugins.mjs";
 import { words } from "./words.mjs";
 
 const www = fileURLToPath(new URL("..", import.meta.url));
@@ -45,11 +45,17 @@ export async function script(entry, file, format, plugins, into) {
       assetsInlineLimit: 0,
       lib: { entry: join(www, entry), formats: [format], fileName: () => file, name: "raftarium" },
       rolldownOptions: {
+        checks: BUNDLER_CHECKS,
         external: format === "es" ? [/^lit($|\/)/, /^node:/, /raftarium(-node)?_bg\.wasm/] : [],
         output: { codeSplitting: false },
       },
     },
   });
+}
+
+/** Bundles `raftarium.js`, which holds all code and the core, into the folder `into`. */
+export function standaloneScript(/** @type {string} */ into) {
+  return script("src/app/embed/script.ts", "raftarium.js", "iife", [wasmInside()], into);
 }
 
 /** Returns a plugin that begins each script with the byte order mark. @returns {import("vite").Plugin} */

@@ -19,13 +19,32 @@ pub(crate) fn site() -> Outcome {
     page()?;
     // This must follow the page's build, because Vite empties the folder.
     package::into_site()?;
-    docs::book()
+    docs::book()?;
+    eprintln!("Built the site in www/dist, with raftarium.js, raftarium.html and raftarium.tgz.");
+    Ok(())
+}
+
+/// Builds only `www/dist/raftarium.js`, which needs no module but the core.
+pub(crate) fn script() -> Outcome {
+    setup::node_packages()?;
+    compile(&[&CORE], &SHIPPED)?;
+    finish(&CORE, &SHIPPED)?;
+    step("bundling raftarium.js");
+    run(command("node").arg("www/packaging/only-script.mjs"))?;
+    eprintln!("Built www/dist/raftarium.js.");
+    Ok(())
+}
+
+/// Prints the step of a build that begins now.
+pub(crate) fn step(name: &str) {
+    eprintln!("  build: {name}");
 }
 
 /// Builds the page alone into `www/dist`.
 pub(crate) fn page() -> Outcome {
     wasm()?;
-    run(node_tool("vite").arg("build"))
+    step("bundling the page");
+    run(node_tool("vite").args(["build", "--logLevel", "warn"]))
 }
 
 /// Returns the command that builds the report viewer. The viewer needs no wasm.
@@ -58,7 +77,7 @@ pub(crate) fn development_wasm() -> Outcome {
 
 /// Builds only the core of those modules, and marks the judge as unfinished, since it may be out of date.
 pub(crate) fn development_core() -> Outcome {
-    run(&mut compile(&[&CORE], &QUICK)?)?;
+    compile(&[&CORE], &QUICK)?;
     let _ = fs::remove_file(fingerprint_file(&JUDGE));
     finish(&CORE, &QUICK)
 }
@@ -155,7 +174,7 @@ impl Build {
 }
 
 fn make(build: &Build) -> Outcome {
-    run(&mut compile(&[&CORE, &JUDGE], build)?)?;
+    compile(&[&CORE, &JUDGE], build)?;
     thread::scope(|scope| {
         let core = scope.spawn(|| finish(&CORE, build));
         finish(&JUDGE, build)?;
@@ -163,7 +182,7 @@ fn make(build: &Build) -> Outcome {
         if build.is_shipped {
             // The judge is already built. Naming it keeps the features of all other crates, so they are reused.
             let modules = [&PLAYER, &STORIES, &TABLES, &NODE, &NOTES, &JUDGE];
-            run(&mut compile(&modules, build)?)?;
+            compile(&modules, build)?;
             finish(&NOTES, build)?;
             finish(&NODE, build)?;
             finish(&TABLES, build)?;
@@ -176,12 +195,19 @@ fn make(build: &Build) -> Outcome {
 
 /// Returns the command that compiles the shipped core.
 pub(crate) fn shipped_core() -> Result<Command, Failure> {
-    compile(&[&CORE, &JUDGE], &SHIPPED)
+    compile_command(&[&CORE, &JUDGE], &SHIPPED)
+}
+
+fn compile(modules: &[&Module], build: &Build) -> Outcome {
+    let mut cargo = compile_command(modules, build)?;
+    let names: Vec<&str> = modules.iter().map(|module| module.name).collect();
+    step(&format!("compiling to wasm: {}", names.join(", ")));
+    run(&mut cargo)
 }
 
 /// Returns the command that compiles modules. One call of cargo gives their dependencies one set of features, so no
 /// crate is compiled twice.
-fn compile(modules: &[&Module], build: &Build) -> Result<Command, Failure> {
+fn compile_command(modules: &[&Module], build: &Build) -> Result<Command, Failure> {
     setup::wasm_target()?;
     let mut cargo = cargo();
     cargo.args(["build", "--target", setup::WASM]);
@@ -215,9 +241,11 @@ fn finish(module: &Module, build: &Build) -> Outcome {
 
     // The fingerprint file is written last, so that an interrupted build is redone.
     let _ = fs::remove_file(&mark);
+    step(&format!("writing www/pkg/{}.js", module.name));
     bind(module, build, raw, &package)?;
     let wasm = package.join(format!("{}_bg.wasm", module.name));
     if build.is_shipped && module.draws_pages() {
+        step(&format!("optimising www/pkg/{}_bg.wasm", module.name));
         // `-Oz` takes three times as long. Its modules are no faster, and are larger after compression.
         // Functions with similar names have similar code, which compresses better side by side.
         run(node_tool("wasm-opt")
@@ -289,6 +317,7 @@ fn same_paths() -> Result<String, Failure> {
 
 /// Writes an xz-compressed copy beside the core, for the scripts that embed the core.
 pub(crate) fn pack_core(build: &Build) -> Outcome {
+    step(&format!("compressing www/pkg/{}_bg.wasm", CORE.name));
     let preset = if build.is_shipped { "9" } else { "0" };
     run(cargo()
         .args(["run", "--quiet", "--locked", "--package", "xtask-xz"])

@@ -24,6 +24,7 @@ const BESIDE_THE_BOOK: &[&str] = &[
 
 /// Checks the manual and builds it into `www/dist/docs`.
 pub(crate) fn book() -> Outcome {
+    build::step("building the manual, and the program that draws its figures");
     run(&mut commands()?)
 }
 

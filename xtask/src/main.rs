@@ -4,6 +4,7 @@
 //! Each command installs what it lacks, or names the programs that only root can install. Anything already
 //! installed is left alone.
 
+#![cfg_attr(target_family = "wasm", no_main, cfg(false))]
 #![forbid(unsafe_code)]
 
 mod build;
@@ -47,6 +48,9 @@ enum Command {
     },
     /// Build the static site into www/dist, with the manual
     Build {
+        /// Build only this part
+        #[arg(long, value_name = "PART")]
+        only: Option<SitePart>,
         #[command(flatten)]
         words: Words,
     },
@@ -83,6 +87,12 @@ enum Command {
     Test(checks::choice::Options),
     #[command(hide = true)]
     Check(checks::single::Options),
+}
+
+#[derive(Clone, Copy, clap::ValueEnum)]
+enum SitePart {
+    /// www/dist/raftarium.js, which puts a cluster into your own page
+    Script,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, clap::ValueEnum)]
@@ -132,14 +142,17 @@ fn main() -> ExitCode {
 }
 
 fn run(command: Option<Command>) -> Outcome {
-    if let Some(Command::Serve { words, .. } | Command::Build { words }) = &command
+    if let Some(Command::Serve { words, .. } | Command::Build { words, .. }) = &command
         && let Some(language) = &words.language
     {
         process::LANGUAGE.get_or_init(|| language.clone());
     }
     match command {
         Some(Command::Serve { port, .. }) => serve::serve(port),
-        Some(Command::Build { .. }) => build::site(),
+        Some(Command::Build { only, .. }) => match only {
+            Some(SitePart::Script) => build::script(),
+            None => build::site(),
+        },
         Some(Command::Package { only, target }) => {
             if only != Some(Part::Program) {
                 package::package_with_site()?;
@@ -147,6 +160,10 @@ fn run(command: Option<Command>) -> Outcome {
             if only != Some(Part::Pages) {
                 package::program::release(target.as_deref())?;
             }
+            eprintln!(
+                "Built the release files in {}.",
+                package::folder().display()
+            );
             Ok(())
         }
         Some(Command::Docs) => docs::book(),

@@ -43,9 +43,9 @@ pub(crate) fn folder() -> PathBuf {
     target().join("shipped")
 }
 
-/// Rebuilds all files for embedding in pages.
+/// Rebuilds all files for embedding in pages, from the shipped modules that are already in `www/pkg`.
 pub(crate) fn package() -> Outcome {
-    build::wasm()?;
+    build::step("bundling the files for embedding, and the npm package");
     let folder = folder();
     let npm = folder.join("npm");
     run(script("packaging/build.mjs").arg(&folder))?;

@@ -15,8 +15,8 @@ use std::fs;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-use crate::package;
 use crate::process::{Failure, Outcome, cargo, command, outcome, root};
+use crate::{build, package};
 use blocks::Blocks;
 use rustdoc::Library;
 
@@ -38,6 +38,7 @@ struct Update {
 
 /// Adds the missing pins to their files, and prints their names.
 pub(crate) fn add() -> Outcome {
+    build::wasm()?;
     package::package()?;
     for Update { file, text, added } in updates()? {
         println!("{file}: {} new", added.len());

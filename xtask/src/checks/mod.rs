@@ -18,7 +18,7 @@ use std::process::Command;
 use self::changed::Input;
 use self::choice::{Choice, Options};
 use self::list::{CHECKS, FOR_PINNED_RUST};
-use crate::process::{Failure, Outcome};
+use crate::process::{Failure, Outcome, target};
 use crate::programs::{self, CHROMEDRIVER, CHROMIUM, NODE, NPM, Program};
 use crate::{chromium, toolchain};
 
@@ -90,6 +90,10 @@ pub(crate) fn run(options: &Options) -> Outcome {
     let mut finished = if choice.is_by_name() {
         queue::run(&chosen, &missing, 1, single::spawn_openly)
     } else {
+        println!(
+            "The checks may take minutes. Their output goes to {}.\n",
+            target().join("checks").display()
+        );
         queue::run(&chosen, &missing, queue::WORKERS, single::spawn_quietly)
     };
     if !toolchain::is_pinned() {

@@ -51,7 +51,7 @@ pub(crate) fn release(system: Option<&str>) -> Outcome {
 /// Builds the debug binary that the native tests use, and returns its path.
 pub(crate) fn build_for_tests() -> Result<PathBuf, Failure> {
     // Building an example makes cargo choose the same features as for the tests, so nothing is recompiled.
-    run(cargo().args(["build", "--quiet", "--locked"]).args([
+    run(cargo().args(["build", "--locked"]).args([
         "--bin",
         "raftarium",
         "--example",
