@@ -16,22 +16,22 @@ jobs:
       - uses: actions/checkout@v6
       - uses: ./.github/actions/set-up
       - run: bash .ci/run
-  # The README's command on other systems, and with the Rust that a newcomer installs today.
+  # The README's command on other systems, and with the Node.js and the Rust that a newcomer installs today.
   first-tier:
     strategy:
       fail-fast: false
       matrix:
         include:
-          - { runner: macos-15, driver: chromedriver }
-          - { runner: windows-2025, driver: chromedriver.exe }
-          - { runner: ubuntu-24.04, driver: chromedriver, rust: stable }
+          - { runner: macos-15 }
+          - { runner: windows-2025 }
+          - { runner: ubuntu-24.04, rust: stable }
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: lts/*
           cache: npm
           cache-dependency-path: www/package-lock.json
       - uses: dtolnay/rust-toolchain@v1
@@ -44,12 +44,11 @@ jobs:
           key: ${{ hashFiles('xtask/src/tools.rs') }}
           # Otherwise a first run that fails would compile everything again next time.
           cache-on-failure: true
-      - name: Use the driver that matches the runner's Chrome
-        run: echo "CHROMEDRIVER=$CHROMEWEBDRIVER/${{ matrix.driver }}" >> "$GITHUB_ENV"
+      - name: Remove the runner's ChromeDriver and the cached one, since a newcomer has neither
+        run: |
+          rm -rf ~/.cargo/raftarium-tools/chrome-*
+          while driver=$(type -P chromedriver); do rm "$driver" || sudo rm "$driver"; done
         shell: bash
-      - name: Use that Chrome instead of the runner's Chromium
-        if: runner.os == 'Linux'
-        run: echo "RAFTARIUM_CHROMIUM=/usr/bin/google-chrome" >> "$GITHUB_ENV"
       - run: cargo xtask test
       # The first tier leaves out the command line, which differs most between systems.
       - run: cargo test --locked --no-fail-fast

@@ -34,6 +34,11 @@ jobs:
       - run: cargo install --locked cargo-audit
       # Only tests/differential uses protobuf 2, through the crate `raft`, and parses only its own messages.
       - run: cargo audit --ignore RUSTSEC-2024-0437
-      - run: npm audit
+      # npm has no option to ignore a package. extract-zip has no fixed release, and unpacks only the browser that the
+      # tests then run anyway. The releases of Puppeteer that do without it no longer support Node.js 20.
+      - name: Run npm audit, and ignore extract-zip
+        run: |
+          npm audit --json > audit.json || cat audit.json
+          jq --exit-status '[.vulnerabilities[].via[] | objects | select(.name != "extract-zip")] == []' audit.json
         if: ${{ !cancelled() }}
         working-directory: www

@@ -5,12 +5,15 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readFileSync, renameSync, rmSync } from "node:fs";
+import os from "node:os";
 import { join } from "node:path";
 import { env, exit, stderr } from "node:process";
 import { createInterface } from "node:readline";
 import { parseArgs } from "node:util";
 
 const START_MS_MAX = 120_000;
+/** The systems for which the library fetches a fitting build. On any other Linux, it would fetch the one for x64. */
+const DOWNLOADABLE = /^(linux on x64|darwin|win32)/;
 
 /** @typedef {{ browser?: string, driver?: string }} Pair */
 
@@ -104,6 +107,11 @@ const text = /** @type {const} */ ({ type: "string" });
 const { values } = parseArgs({ options: { browser: text, driver: text, "fetch-into": text } });
 if (!(await offer(values))) {
   if (!values["fetch-into"]) exit(1);
+  const system = `${os.platform()} on ${os.arch()}`;
+  if (!DOWNLOADABLE.test(system)) {
+    console.error(`  setup: no browser can be fetched for ${system}`);
+    exit(1);
+  }
   const fetched = await chromeForTesting(values["fetch-into"]).catch((error) => {
     console.error(`  setup: the download failed. ${error.message}`);
     exit(1);

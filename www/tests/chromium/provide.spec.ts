@@ -1,5 +1,6 @@
 /** The set-up of the browser and its driver, with stand-ins for both and for their download. */
 import { execFile } from "node:child_process";
+import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import { createServer } from "node:http";
@@ -25,21 +26,30 @@ const server = createServer(async (request, response) => {
 test("a pair is fetched only if the system's does not work, and again after a failed download", async () => {
   test.skip(platform === "win32", "the stand-ins are scripts");
   const fetched: string[] = [];
+  // With Node.js 26, yauzl 2 stalls on all but tiny files. So package.json overrides its version.
+  const resources = strToU8(randomBytes(2_000_000).toString("hex"));
   let hasDriver = false;
   const mirror = createServer(({ url = "" }, response) => {
     const folder = basename(url, ".zip");
     const name = folder.startsWith("chromedriver") ? "chromedriver" : "chrome-headless-shell";
     fetched.push(name);
     const file = strToU8(name === "chromedriver" ? DRIVER : "matching");
-    const zip = zipSync({ [`${folder}/${name}`]: [file, { os: 3, attrs: 0o755 << 16 }] });
+    const zip = zipSync({
+      [`${folder}/resources.pak`]: [resources, { level: 1 }],
+      [`${folder}/${name}`]: [file, { os: 3, attrs: 0o755 << 16 }],
+    });
     response.end(name === "chromedriver" && !hasDriver ? zip.subarray(0, 50) : zip);
   }).listen(0, "127.0.0.1");
   await once(mirror, "listening");
   const RAFTARIUM_CHROME_MIRROR = `http://127.0.0.1:${(mirror.address() as AddressInfo).port}`;
+  // The stand-ins run on any processor, so the test chooses the system that the script sees.
+  let arch = "x64";
+  const pretend = () =>
+    `data:text/javascript,import os from "node:os"; os.platform = () => "linux"; os.arch = () => "${arch}";`;
   const provide = (...options: string[]) =>
     promisify(execFile)(
       execPath,
-      [fileURLToPath(new URL("provide.mjs", import.meta.url)), ...options],
+      ["--import", pretend(), fileURLToPath(new URL("provide.mjs", import.meta.url)), ...options],
       {
         env: { PATH: env.PATH, RAFTARIUM_CHROME_MIRROR },
       },
@@ -58,6 +68,9 @@ test("a pair is fetched only if the system's does not work, and again after a fa
 
     writeFileSync(browser, "updated");
     await expect(provide(...system)).rejects.toThrow("another version");
+    arch = "arm64";
+    await expect(provide("--fetch-into", tools)).rejects.toThrow("linux on arm64");
+    arch = "x64";
     expect(fetched).toEqual([]);
     await expect(provide("--fetch-into", tools)).rejects.toThrow("the download failed");
 
