@@ -16,6 +16,7 @@ const topics = (): readonly Topic[] => [
   {
     title: words.when_something_fails,
     names: [
+      "failover",
       "minority-partition",
       "majority-partition",
       "lost-majority",
