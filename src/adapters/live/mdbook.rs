@@ -2,7 +2,7 @@
 //!
 //! ```toml
 //! [preprocessor.raftarium]
-//! script = "raftarium.mjs"          # a file in `src`, which a page fetches when it needs it
+//! script = "raftarium-light.js"     # a file in `src`, which a page fetches when it needs it
 //!
 //! [output.html]
 //! additional-js = ["raftarium.js"]  # a file beside book.toml, which every page loads
@@ -22,7 +22,12 @@ use crate::adapters::report::NotesReport;
 pub(crate) const ADVICE: &str = "Put raftarium.js among the chapters, and write `script = \"raftarium.js\"` under [preprocessor.raftarium].";
 /// The files of a theme into which an author may have put a script.
 const TEMPLATES: [&str; 3] = ["head.hbs", "header.hbs", "index.hbs"];
-const SCRIPTS: [&str; 3] = ["raftarium.js", "raftarium.mjs", "/standalone.js"];
+const SCRIPTS: [&str; 4] = [
+    "raftarium.js",
+    "raftarium-light.js",
+    "raftarium.mjs",
+    "/standalone.js",
+];
 
 /// The live script of one book.
 pub(crate) struct BookScript<'a> {

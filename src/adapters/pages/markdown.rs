@@ -55,7 +55,34 @@ pub(crate) fn read(text: String) -> NotesPage {
 /// Returns the page for a parser of HTML: it has the same lines, but only real tags begin with `<`.
 pub(super) fn as_html(text: &str) -> String {
     let events = parse(text, front_matter::body_start(text));
-    String::from_utf8_lossy(&with_only_real_tags(text, &events)).into_owned()
+    let mut page = with_only_real_tags(text, &events);
+    unmask_broken_clusters(&mut page, text, &events);
+    String::from_utf8_lossy(&page).into_owned()
+}
+
+/// Restores each `<raft-cluster scenario=…` that Markdown reads as prose, as it does after a stray apostrophe.
+fn unmask_broken_clusters(page: &mut [u8], text: &str, events: &[MarkdownEvent]) {
+    let mut is_code = false;
+    for MarkdownEvent { event, range } in events {
+        match event {
+            Event::Start(Tag::CodeBlock(_)) => is_code = true,
+            Event::End(TagEnd::CodeBlock) => is_code = false,
+            Event::Text(_) if !is_code => {
+                // The parser begins a new text at each `<`.
+                let (before, rest) = text.split_at(range.start);
+                if let Some(rest) = rest.strip_prefix("<raft-cluster")
+                    && !before.ends_with('\\')
+                    && let Some((attributes, _)) = rest.split_once(['{', '<', '>'])
+                    && ["scenario='", "scenario=\""]
+                        .iter()
+                        .any(|end| attributes.trim_end().ends_with(end))
+                {
+                    page[range.start] = b'<';
+                }
+            }
+            _ => {}
+        }
+    }
 }
 
 /// Parses the text after the front matter. The ranges refer to the whole text.

@@ -10,8 +10,9 @@
 //! | `html`, `html_code`, `html_tokens`, `html_text` | find the blocks in HTML |
 //! | `page` | holds a page's blocks, and replaces them |
 //! | `tags` | finds the tags that need a script in the browser |
-//! | `tag_mistakes` | finds unclosed tags and unknown scenarios |
+//! | `tag_mistakes`, `cluster_attributes` | find unclosed tags and invalid attributes |
 
+pub(super) mod cluster_attributes;
 pub(super) mod dialects;
 pub(super) mod encoding;
 pub(super) mod fence_info;

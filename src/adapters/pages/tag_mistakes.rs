@@ -1,16 +1,10 @@
-//! Finds the mistakes in our tags that a reader would otherwise be the first to see: a missing end tag, and a scenario
-//! that does not exist.
+//! Finds the mistakes in our tags that a reader would otherwise be the first to see: a missing end tag, and an
+//! invalid attribute.
 
-use raftarium_input::link::{EXERCISE, RUN, is_link_of};
-use raftarium_input::plain::echo;
-
+use super::cluster_attributes;
 use super::html_tokens::{HtmlKind, StartTag, tokens};
 use super::page::{LineIndex, NotesPage};
 use super::tags::{CLUSTER, NAMES, html_of, may_have_tag};
-use crate::sim::scenario::{Shipped, demonstrations, shipped};
-use crate::story::typos::nearest;
-
-const LESSON_COUNT: usize = 10;
 
 /// The language in which a page's tags are read.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -67,7 +61,8 @@ pub(crate) fn check_html(html: &str, syntax: TagSyntax) -> CheckedTags {
             let mistake = |message| TagMistake { line, message };
             if tag.name == CLUSTER {
                 checked.cluster_count += 1;
-                checked.mistakes.extend(scenario_warning(tag).map(mistake));
+                let warnings = cluster_attributes::warnings(tag, syntax);
+                checked.mistakes.extend(warnings.into_iter().map(mistake));
             }
             if !tag.is_self_closing || syntax == TagSyntax::Html {
                 unclosed[position].push(mistake(unclosed_warning(tag)));
@@ -87,30 +82,4 @@ fn unclosed_warning(tag: &StartTag) -> String {
         ""
     };
     format!("<{name}> is never closed, and may hide the text after it. Add </{name}>{reason}.")
-}
-
-fn scenario_warning(tag: &StartTag) -> Option<String> {
-    let name = tag.attributes.get("scenario")?;
-    // These signs belong to JSON, to a link, or to a placeholder that a generator fills in.
-    let is_no_name =
-        name.contains(['{', '#', '$', '<']) || is_link_of(RUN, name) || is_link_of(EXERCISE, name);
-    if is_no_name || Shipped::by_name(name).is_some() || is_lesson(name.trim()) {
-        return None;
-    }
-    let all = shipped().iter().chain(demonstrations());
-    let known: Vec<&str> = all.map(|scenario| scenario.name).collect();
-    let advice = match nearest(name, &known) {
-        Some(meant) => format!("Did you mean `{meant}`?"),
-        None => "The site's “Embed” writes the tag for any scenario.".into(),
-    };
-    Some(format!("There is no scenario `{}`. {advice}", echo(name)))
-}
-
-/// True for a name such as `lesson-3.2`, as `destinationIn` in the page's `course.ts` reads it. The part is not checked.
-fn is_lesson(name: &str) -> bool {
-    let chapter = name.split('.').next().unwrap_or_default();
-    match chapter.strip_prefix("lesson-") {
-        Some(number) => matches!(number.parse(), Ok(1..=LESSON_COUNT)),
-        None => matches!(chapter, "exam-before" | "exam-after"),
-    }
 }

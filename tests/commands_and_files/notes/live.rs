@@ -127,7 +127,7 @@ fn only_a_scenario_that_the_element_would_refuse_gets_a_warning() {
         "lesson-3.2",
         "exam-before",
         "#learn.rules",
-        "run.1.AAAA",
+        include_str!("../links/v1/own-scenario.link").trim(),
         "{\"replicas\": 3}",
         "{{ page.scenario }}",
     ];
@@ -138,6 +138,39 @@ fn only_a_scenario_that_the_element_would_refuse_gets_a_warning() {
         findings("a.html", tags.join("\n"), 0),
         ["1 warning", "2 warning", "3 warning"]
     );
+}
+
+#[test]
+fn each_invalid_attribute_gets_one_warning_with_its_own_advice() {
+    for (attribute, advice) in [
+        ("level=step", "none, play, steps, all"),
+        ("speed='1/2'", "0.01 to 100"),
+        ("theme=Dark", "light, dark"),
+        ("layout=row", "rows"),
+        ("parts='ring log'", "logs"),
+        ("seed=-1", "integer"),
+        ("paused=false", "remove"),
+        ("lang=cn", "zh-Hans"),
+        ("scenario=mine.json", "file's text"),
+        (r#"scenario='{"replica": 3}'"#, "`replicas`"),
+        (r#"scenario='{"story": "R1's log is long."}'"#, "&#39;"),
+        (r#"scenario="{"replicas": 3}""#, "&#39;"),
+        ("link='#run.1.AXEA'", "can't be opened"),
+        ("link='https://example.edu/'", "#run."),
+    ] {
+        let page = format!("See <raft-cluster {attribute}></raft-cluster>");
+        let output = Notes::with("a.md", page).run("a.md", 0);
+        let said = stdout(&output);
+        assert_eq!(said.matches("warning: ").count(), 1, "{attribute}: {said}");
+        assert!(said.contains(advice), "{said}");
+    }
+    let valid = r#"<raft-cluster level=Steps controls speed=.5 seed={seed} parts="ring, logs" paused="" lang=zh-CN
+scenario='{"story": "R1&#39;s log"}'></raft-cluster>
+
+```html
+<raft-cluster scenario='{"story": "R1's log"}'>
+```"#;
+    assert_eq!(findings("a.mdx", valid, 0), [""; 0]);
 }
 
 #[test]

@@ -1,0 +1,158 @@
+//! Finds the attributes of `<raft-cluster>` that the element would refuse or ignore. In a browser,
+//! `www/src/app/element/mistakes.ts` warns of the same values.
+
+use raftarium_input::link::{EXERCISE, RUN, fragment, is_link_of};
+use raftarium_input::plain::echo;
+
+use super::html_tokens::StartTag;
+use super::tag_mistakes::TagSyntax;
+use crate::document::Document;
+use crate::raft::NUMBER_MAX;
+use crate::sim::scenario::{Shipped, demonstrations, shipped};
+use crate::story::typos::nearest;
+use crate::text::translation::Language;
+
+const LESSON_COUNT: usize = 10;
+const LEVELS: &str = "none, play, steps, all";
+const LAYOUTS: &str = "ring, rows, disk, regions";
+const THEMES: &str = "light, dark";
+const PARTS: &str = "ring, logs, stores, story, narration, form";
+
+const CUT_OFF: &str = "A quotation mark or an apostrophe has cut off the JSON in `scenario`. \
+    Write scenario='…', and each apostrophe inside it as &#39;.";
+
+pub(super) fn warnings(tag: &StartTag, syntax: TagSyntax) -> Vec<String> {
+    let mut warnings = Vec::new();
+    for (name, value) in &tag.attributes {
+        if is_placeholder(value, syntax) {
+            continue;
+        }
+        warnings.extend(match name.as_str() {
+            "scenario" if is_cut_off(value, tag) => Some(CUT_OFF.into()),
+            "scenario" => scenario_warning(value),
+            // An empty value selects the default.
+            _ if value.is_empty() => None,
+            "link" => link_warning(value),
+            _ => allowed_instead(name, value).map(|allowed| {
+                let value = echo(value);
+                format!("{name}=\"{value}\" is not valid. Allowed: {allowed}.")
+            }),
+        });
+    }
+    warnings
+}
+
+/// True for a value that a generator fills in.
+fn is_placeholder(value: &str, syntax: TagSyntax) -> bool {
+    let marks = ["{{", "{%", "${", "<%", "<?"];
+    if marks.iter().any(|mark| value.contains(mark)) {
+        return true;
+    }
+    if is_json(value) {
+        // MDX writes an expression in braces.
+        syntax == TagSyntax::SelfClosing && !value.contains("\":")
+    } else {
+        value.contains(['{', '$', '<'])
+    }
+}
+
+fn is_json(value: &str) -> bool {
+    let text = value.trim_start();
+    text.starts_with('{') || text.starts_with("/*") || text.starts_with("// ")
+}
+
+/// True if the rest of the JSON has turned into further attributes.
+fn is_cut_off(scenario: &str, tag: &StartTag) -> bool {
+    let mut names = tag.attributes.keys();
+    is_json(scenario) && names.any(|name| name.contains(['"', '\'']))
+}
+
+/// Describes the allowed values of an attribute, unless it has one of them.
+fn allowed_instead(name: &str, value: &str) -> Option<String> {
+    let is_among = |word: &str, list: &str| list.split(", ").any(|known| known == word);
+    let word = value.trim().to_lowercase();
+    let (is_valid, allowed) = match name {
+        // `full` is the older name of `all`. XHTML writes a bare `controls` with its name as its value.
+        "level" | "controls" => (
+            is_among(&word, LEVELS) || is_among(&word, "full, controls"),
+            LEVELS.into(),
+        ),
+        "layout" => (is_among(&word, LAYOUTS), LAYOUTS.into()),
+        "theme" => (is_among(value, THEMES), THEMES.into()),
+        "parts" => {
+            let mut parts = word.split(',').flat_map(str::split_whitespace);
+            let is_valid = word == "guide" || parts.all(|part| is_among(part, PARTS));
+            (is_valid, format!("{PARTS}; or guide alone"))
+        }
+        "speed" => (
+            matches!(word.parse::<f64>(), Ok(0.01..=100.0)),
+            "a number from 0.01 to 100".into(),
+        ),
+        "seed" => (
+            matches!(word.parse(), Ok(0..=NUMBER_MAX)),
+            format!("an integer from 0 to {NUMBER_MAX}"),
+        ),
+        "paused" | "instruments" => (
+            !is_among(&word, "false, no, off, 0"),
+            "no value; remove the attribute to turn it off".into(),
+        ),
+        "lang" => {
+            let codes: Vec<_> = Language::all().map(|language| language.code).collect();
+            (Language::find(value).is_some(), codes.join(", "))
+        }
+        _ => return None,
+    };
+    (!is_valid).then_some(allowed)
+}
+
+fn scenario_warning(value: &str) -> Option<String> {
+    if is_json(value) {
+        let error = Document::read_with_rules(value).err()?;
+        return Some(format!("This scenario can't be run: {error}"));
+    }
+    if value.contains('#') || is_link(value) {
+        return link_warning(value);
+    }
+    if Shipped::by_name(value).is_some() || is_lesson(value.trim()) {
+        return None;
+    }
+    let name = echo(value);
+    if value.contains('/') || value.to_lowercase().contains(".json") {
+        return Some(format!(
+            "`scenario` can't load the file `{name}`. Paste the file's text there, or drop the file on the site and use “Embed”."
+        ));
+    }
+    let all = shipped().iter().chain(demonstrations());
+    let known: Vec<&str> = all.map(|scenario| scenario.name).collect();
+    let advice = match nearest(value, &known) {
+        Some(meant) => format!("Did you mean `{meant}`?"),
+        None => "The site's “Embed” writes the tag for any scenario.".into(),
+    };
+    Some(format!("There is no scenario `{name}`. {advice}"))
+}
+
+fn is_link(value: &str) -> bool {
+    is_link_of(RUN, value) || is_link_of(EXERCISE, value)
+}
+
+fn link_warning(value: &str) -> Option<String> {
+    // Only the page knows the parts and pages of the lessons.
+    if fragment(value).starts_with("learn.") {
+        return None;
+    }
+    let reason = if is_link(value) {
+        Document::read_with_rules(value).err()?.fault
+    } else {
+        "it has no `#run.`, `#exercise.` or `#learn.`".into()
+    };
+    Some(format!("The link can't be opened: {reason}."))
+}
+
+/// True for a name such as `lesson-3.2`, as `destinationIn` in the page's `course.ts` reads it. The part is not checked.
+fn is_lesson(name: &str) -> bool {
+    let chapter = name.split('.').next().unwrap_or_default();
+    match chapter.strip_prefix("lesson-") {
+        Some(number) => matches!(number.parse(), Ok(1..=LESSON_COUNT)),
+        None => matches!(chapter, "exam-before" | "exam-after"),
+    }
+}
