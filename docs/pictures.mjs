@@ -69,7 +69,7 @@ async function showCluster(page) {
   return page;
 }
 
-/** Opens the first example of the manual's page about embedding, 1.2 s into the run. */
+/** Opens the first example of the manual's page about embedding, 1.5 s into the run. */
 async function showEmbed(page) {
   await page.setViewportSize({ width: 800, height: 600 });
   await page.goto(`${url}#laboratory`);
@@ -80,7 +80,7 @@ async function showEmbed(page) {
     document.head.querySelector("link[rel=stylesheet]")?.remove();
     document.body.replaceWith(document.adoptNode(body));
   }, html);
-  await goTo(page, 1_200_000);
+  await goTo(page, 1_500_000);
   return { screenshot: () => page.screenshot({ fullPage: true }) };
 }
 

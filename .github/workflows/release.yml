@@ -73,7 +73,7 @@ jobs:
       - uses: dtolnay/rust-toolchain@v1
         with:
           toolchain: ${{ env.RUST_VERSION }}
-      - run: cargo xtask package --only pages && rm -r target/shipped/{npm,raftarium-parts,raftarium.mjs,player.html}
+      - run: cargo xtask package --only pages && rm -r target/shipped/{npm,raftarium-parts,raftarium-light.js,raftarium.mjs,player.html}
       - uses: actions/upload-artifact@v7
         with:
           name: pages

@@ -16,7 +16,7 @@ const MARKUP = String.raw`Markup stays text: <b>x</b> & {{ 1 + 1 }} \input{x} 50
 /** `tools` has the functions of `run.mjs`, and its folders `work` and `shipped`. */
 export async function buildsInMdBook(browser, tools) {
   const site = copyOf("mdbook", tools);
-  appendFileSync(join(site, "book.toml"), 'script = "raftarium.mjs"\n');
+  appendFileSync(join(site, "book.toml"), 'script = "raftarium-light.js"\n');
   const build = (text) => {
     writeFileSync(join(site, "src/lecture.md"), text);
     tools.run(site, "mdbook", "build");

@@ -50,6 +50,12 @@ export function guardsOutputs(/** @type {string} */ program, /** @type {string} 
     const { status, stderr } = run(line);
     assert.ok(status === 0 || status === 1, `${line}: ${stderr}`);
   }
+  for (const { line, writes, reports } of CASES.regraded) {
+    fill(folder);
+    const { after, stderr } = run(line);
+    for (const part of writes) assert.ok(after?.replaceAll(CASES.code, "CODE").includes(part), `${line}: ${after}`);
+    for (const part of reports) assert.ok(stderr.includes(part), `${line}: ${stderr}`);
+  }
   for (const line of gradings(CASES.printed)) {
     const { stdout, after } = run(line, "-");
     assert.equal(stdout, run(line, "out").after, line);

@@ -104,14 +104,14 @@ const SYSTEMS = {
       await isAFigure(browser, address, site);
     },
   },
-  // The same pages with `raftarium.mjs` and `player.html`.
+  // The same pages with `raftarium-light.js` and `player.html`.
   light: {
     from: "plain",
     fences: { source: "table.html", page: "table.html" },
     build(site) {
       for (const name of readdirSync(site)) {
         const page = readFileSync(join(site, name), "utf8")
-          .replace('src="raftarium.js"', 'type="module" src="raftarium.mjs"')
+          .replace('src="raftarium.js"', 'type="module" src="raftarium-light.js"')
           .replace("embed.html", "player.html");
         writeFileSync(join(site, name), page);
       }
@@ -898,7 +898,7 @@ for (const [name, system] of wanted) {
     try {
       system.served?.(root, server.address);
       await checkPages(name, server.address, root);
-      const otherScript = withCors.address + (system.isLight ? "raftarium.js" : "raftarium.mjs");
+      const otherScript = withCors.address + (system.isLight ? "raftarium.js" : "raftarium-light.js");
       if (system.bothScripts) await checkPages(name, server.address, root, otherScript);
       await system.more?.(browser, server.address, root);
       if (system.firefox) await inFirefox(server.address + system.pages[0], name);

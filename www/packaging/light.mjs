@@ -1,4 +1,4 @@
-// Builds `raftarium.mjs`, `player.html` and the folder of their parts.
+// Builds `raftarium-light.js`, `player.html` and the folder of their parts.
 
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -7,7 +7,7 @@ import { BUNDLER_CHECKS, CONSTANTS } from "./constants.mjs";
 import { languages } from "./languages/plugin.mjs";
 import { wasmGiven, workersInside } from "./plugins.mjs";
 import { OLDEST_PARSER } from "./script.mjs";
-import { PARTS, splitCore } from "./split/plugin.mjs";
+import { LIGHT_SCRIPTS, PARTS, splitCore } from "./split/plugin.mjs";
 import { words } from "./words.mjs";
 
 const www = fileURLToPath(new URL("..", import.meta.url));
@@ -84,7 +84,7 @@ function chunkNames() {
 }
 
 /**
- * Writes `raftarium.mjs`, which only imports the real entry and gives it its address. The other parts import that
+ * Writes the light script, which only imports the real entry and gives it its address. The other parts import that
  * entry too, and would get a second copy of it if a page renamed it or added a query to its address.
  *
  * @returns {import("vite").Plugin}
@@ -94,10 +94,10 @@ function stableEntry() {
     name: "raftarium:stable-entry",
     generateBundle(_, bundle) {
       const entry = Object.values(bundle).find(({ name }) => name === "light");
-      if (!entry) throw new Error("the bundle lacks the entry of raftarium.mjs");
+      if (!entry) throw new Error("the bundle lacks the entry of the light script");
       const part = `"./${entry.fileName}"`;
       const source = `import { noteEntry } from ${part};\nnoteEntry(import.meta.url, ${part});\n`;
-      this.emitFile({ type: "asset", fileName: "raftarium.mjs", source });
+      for (const fileName of LIGHT_SCRIPTS) this.emitFile({ type: "asset", fileName, source });
     },
   };
 }

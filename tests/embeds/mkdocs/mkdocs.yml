@@ -6,7 +6,7 @@ theme:
   features:
     - navigation.instant
 extra_javascript:
-  - path: raftarium.mjs
+  - path: raftarium-light.js
     type: module
 markdown_extensions:
   - pymdownx.superfences:

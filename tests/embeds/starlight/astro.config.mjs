@@ -5,7 +5,7 @@ export default defineConfig({
   integrations: [
     starlight({
       title: "Distributed systems",
-      head: [{ tag: "script", attrs: { src: "/raftarium.mjs", type: "module" } }],
+      head: [{ tag: "script", attrs: { src: "/raftarium-light.js", type: "module" } }],
     }),
   ],
 });

@@ -1,13 +1,13 @@
-// `cargo xtask package` runs this script. It packs `raftarium.mjs` and `player.html` with everything that they fetch.
+// `cargo xtask package` runs this script. It packs the light script and `player.html` with everything that they fetch.
 //
 //     node packaging/archives/light.mjs FOLDER ARCHIVE
 
 import { argv } from "node:process";
-import { PARTS } from "../split/plugin.mjs";
+import { LIGHT_SCRIPTS, PARTS } from "../split/plugin.mjs";
 import { filesIn, writeZip } from "./zip.mjs";
 
 const [folder = "", archive = ""] = argv.slice(2);
-const names = ["raftarium.mjs", "player.html", PARTS];
+const names = [...LIGHT_SCRIPTS, "player.html", PARTS];
 writeZip(
   archive,
   filesIn(folder).filter(([path]) => names.includes(path.split("/")[0] ?? "")),

@@ -3,7 +3,9 @@
 import { fileURLToPath } from "node:url";
 import { normalizePath } from "vite";
 
-/** The folder that holds everything that `raftarium.mjs` and `player.html` fetch. */
+/** The light script, and its older name, which nginx's defaults do not send as JavaScript. */
+export const LIGHT_SCRIPTS = ["raftarium-light.js", "raftarium.mjs"];
+/** The folder that holds everything that the light script and `player.html` fetch. */
 export const PARTS = "raftarium-parts";
 
 const inWww = (/** @type {string} */ path) =>

@@ -1,4 +1,4 @@
-/** Tests `raftarium.mjs`: the files that a page fetches, its look meanwhile, and a page with many figures. */
+/** Tests `raftarium-light.js`: the files that a page fetches, its look meanwhile, and a page with many figures. */
 import type { Page } from "@playwright/test";
 import type { RaftCluster } from "../../src/app/element/raft-cluster.js";
 import { call, expect, goTo, nextFrames, ready, replica, test, view } from "../cluster.js";
@@ -13,7 +13,7 @@ async function openLight(page: Page, content: string): Promise<string[]> {
     parts.push(...(/raftarium-parts\/(.*)-.{8}\.\w+$/.exec(request.url())?.slice(1) ?? []));
   });
   const head =
-    '<link rel="icon" href="data:,"><script type="module" src="raftarium.mjs?v=2"></script>';
+    '<link rel="icon" href="data:,"><script type="module" src="raftarium-light.js?v=2"></script>';
   const body = `<!doctype html>${head}${content}`;
   await page.route("**/notes.html", (route) => route.fulfill({ contentType: "text/html", body }));
   await page.goto("notes.html", { waitUntil: "domcontentloaded" });

@@ -1,7 +1,7 @@
 import { RaftCluster } from "raftarium";
 
 const cluster = document.createElement("raft-cluster");
-cluster.scenario = "leader-crash";
+cluster.scenario = "failover";
 cluster.level = "steps";
 cluster.paused = true;
 document.body.append(cluster);
