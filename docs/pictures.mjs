@@ -136,7 +136,7 @@ async function filmFailover(page) {
   const filmTour = async () => {
     do {
       await shoot(FRAME_MS);
-    } while (await cluster.evaluate(({ controller }) => Boolean(controller.state.tour)));
+    } while (await cluster.evaluate(({ controller }) => Boolean(controller.state.line?.fact)));
     await shoot(REST_MS);
   };
 

@@ -25,3 +25,12 @@ function wholeNumber(variable: string): number | undefined {
   }
   return text ? Number(text) : undefined;
 }
+
+/** Returns a function that draws whole numbers below a limit. */
+export function generator(seed: number): (limit: number) => number {
+  let state = seed;
+  return (limit) => {
+    state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
+    return Math.floor((state / 2 ** 32) * limit);
+  };
+}

@@ -142,7 +142,7 @@ test("steps through links and messages", async ({ page }) => {
 test("the events that matter are announced, not all of them", async ({ sharedPage: page }) => {
   const cluster = await openPage(page, "?scenario=leader-crash");
   await goTo(cluster, 0);
-  const announced = cluster.locator("raft-event-list [role=status]");
+  const announced = cluster.locator(".voice");
   await announced.evaluate((region) => {
     Object.assign(window, { told_: [] });
     new MutationObserver(() => {

@@ -135,7 +135,7 @@ test("a new reader is invited to click, and hears of the result while the panel 
   await expect(invitation).toHaveCount(0);
   await speedUp(cluster);
   await button(cluster, "Play").click();
-  await expect(cluster.locator("raft-event-list").getByRole("status")).toContainText("term 2");
+  await expect(cluster.locator(".voice")).toContainText("term 2");
   await expect(cluster.locator("raft-situation p")).toHaveText(/leads term 2\. R2 has crashed\./);
   await expect(cluster.getByRole("tab")).toHaveCount(0);
 });

@@ -18,9 +18,8 @@ const CRASH = { crash: { replica: 2 } };
 const ELECTION = "campaign vote elected";
 
 function begin(lab: Laboratory, scenario = "first-election", us = 500_000): void {
-  lab.controller.tour.line = { hasCaptions: true, isNarrow: false };
   lab.open(scenario, us);
-  lab.controller.speed = FIRST_SPEED;
+  lab.controller.pace.speed = FIRST_SPEED;
 }
 
 function put(lab: Laboratory): void {
@@ -45,31 +44,24 @@ test("a text needs a quarter of a second for a word, and is divided only between
   ]);
 });
 
-for (const isNarrow of [false, true]) {
-  test(`a ${isNarrow ? "narrow" : "wide"} opening skips no caption, and has its leader within 20 s`, ({
-    lab,
-  }) => {
-    begin(lab, "first-election", 0);
-    lab.controller.tour.line = { hasCaptions: true, isNarrow };
-    COMMANDS.play.run(lab.controller);
-    const readings = read(lab);
-    const steps = lab.simulation.scenario().story as { say: string }[];
-    expect(textIn(readings.map(({ text }) => text).join(" "))).toBe(
-      steps.map(({ say }) => say).join(" "),
-    );
-    expect(totalMs(readings.filter(({ fact }) => "step" in fact && fact.step < 2))).toBeLessThan(
-      20_000,
-    );
-  });
-}
+test("a narrow line shows every caption, in parts", ({ lab }) => {
+  lab.controller.tour.room = { line: "reserved", isNarrow: true };
+  begin(lab, "split-vote", 0);
+  lab.controller.pace.speed = 1 / 2;
+  const texts = read(lab).map(({ text }) => text);
+  const steps = lab.simulation.scenario().story as { say: string }[];
+  expect(texts.length).toBeGreaterThan(steps.length);
+  expect(textIn(texts.join(" "))).toBe(steps.map(({ say }) => say).join(" "));
+});
 
 const stepsIn = (readings: Reading[]) =>
   readings.flatMap(({ fact }) => ("step" in fact ? fact.step : []));
 
 test("no built-in scenario skips a caption, even at its halt", { tag: "@wide" }, ({ lab }) => {
   const { controller } = lab;
-  controller.tour.hasReader = true;
-  const all = controller.state.shipped.map(({ name }) => name).filter((it) => it !== "raftscope");
+  const all = controller.state.shipped
+    .map(({ name }) => name)
+    .filter((it) => it !== "first-election");
   for (const name of EVERY_CASE ? all : ["ignores-older-log", "replicated-put", "figure-8"]) {
     begin(lab, name, 0);
     // This is nearly the fastest speed with rests, so it takes few frames.
@@ -92,62 +84,17 @@ test("no built-in scenario skips a caption, even at its halt", { tag: "@wide" },
 
 test("“Skip” and “Pause” do not wait for the captions before a halt", ({ lab }) => {
   const { controller } = lab;
-  controller.tour.hasReader = true;
-  for (const press of [() => controller.tour.end(), () => controller.pause()]) {
+  for (const press of [() => controller.tour.on("skip"), () => controller.pause()]) {
     begin(lab, "ignores-older-log", 910_000);
-    read(lab, "caption");
+    for (let left = 3; left > 0 && !lab.view.violation; left -= 1) {
+      read(lab, "caption");
+    }
     expect(lab.view.violation).toBeDefined();
     expect(controller.state.harm).toBeUndefined();
     press();
     lab.drawFrame();
     expect(controller.state.harm).toBeDefined();
   }
-});
-
-test("captions that a request covers are shown after it, and outdated ones have their time", ({
-  lab,
-}) => {
-  begin(lab, "first-election", 100_000);
-  COMMANDS.play.run(lab.controller);
-  lab.drawFrame();
-  put(lab);
-  read(lab, "answer");
-  const readings = read(lab);
-  expect(stepsIn(readings)).toEqual([1, 2, 3, 4]);
-  expect(readings[0]?.fact).toMatchObject({ pastUs: lab.simulation.story()[1]?.at_us });
-});
-
-test("captions take turns, even if time does not wait", ({ lab }) => {
-  begin(lab, "first-election", 0);
-  lab.controller.showPanel();
-  lab.controller.play();
-  const line = Object.assign(new RaftNow(), { controller: lab.controller, tabbed: true });
-  const texts = Array.from({ length: 90 }, () => {
-    lab.drawFrame(500);
-    return textIn(line.render());
-  });
-  for (const { say } of lab.simulation.scenario().story as { say: string }[]) {
-    expect(500 * texts.filter((text) => text.includes(say)).length, say).toBeGreaterThanOrEqual(
-      readingMs(say),
-    );
-  }
-});
-
-test("a pause keeps a caption that has fallen behind, and a seek replaces it", ({ lab }) => {
-  const { controller } = lab;
-  begin(lab, "first-election", 0);
-  controller.showPanel();
-  controller.play();
-  const line = Object.assign(new RaftNow(), { controller, tabbed: true });
-  controller.observe(line);
-  line.render();
-  read(lab, undefined, 40);
-  const behind = textIn(line.render());
-  expect(behind).toMatch(/^Earlier/);
-  controller.pause();
-  expect(textIn(line.render())).toBe(behind);
-  lab.goTo(900_000);
-  expect(textIn(line.render())).toContain("never has two leaders");
 });
 
 test("after steps back, the account repeats from there and goes on", ({ lab }) => {
@@ -163,14 +110,14 @@ test("after steps back, the account repeats from there and goes on", ({ lab }) =
     const rest = kinds(read(lab, "answer"));
     return { rest, told: lab.controller.state.told?.map(({ fact }) => fact) };
   });
-  expect(stepped?.rest).toBe(`${ELECTION} ${straight?.rest}`);
-  expect(stepped?.told).toEqual(straight?.told);
+  expect(stepped?.rest).toBe(`unanswered ${ELECTION} ${straight?.rest}`);
+  expect(stepped?.told?.filter(({ kind }) => kind === "elected")).toHaveLength(1);
 });
 
 test("a rival's late vote does not displace the winner", ({ lab }) => {
   begin(lab);
   lab.controller.apply(CRASH);
-  expect(after(lab, { restart: { replica: 2 } })).toMatch(/campaign campaign .* elected$/);
+  expect(after(lab, { restart: { replica: 2 } })).toMatch(/campaign campaign .* elected no_op$/);
 });
 
 test("a new leader is not said to lack copies that it has yet to send", ({ lab }) => {
@@ -228,21 +175,6 @@ test("elections that only an outdated replica could win are given up", ({ lab })
   expect(lab.controller.tour.pacer).toBeUndefined();
 });
 
-test("the user's own link keeps the rests, even after a link with a speed", ({ lab }) => {
-  const { controller } = lab;
-  for (const speed of [FIRST_SPEED, 1 / 5]) {
-    begin(lab);
-    controller.pace.speed = speed;
-    const link = controller.sharing.address()?.fragment ?? "";
-    controller.sharing.ownLink = speed === FIRST_SPEED ? undefined : link;
-    controller.open(lab.simulation.link({ speed_ppm: 50_000 }).fragment ?? "");
-    controller.open(link);
-    lab.drawFrame();
-    expect(controller.speed).toBe(speed);
-    expect(after(lab, CRASH, "campaign")).toBe("fault campaign");
-  }
-});
-
 test("a put is followed through its leader's crash, and can be read again", ({ lab }) => {
   begin(lab);
   put(lab);
@@ -284,10 +216,10 @@ test("a put in a minority is saved by its retry, and healing replaces its first 
   lab.apply({ partition: { groups: [[1, 2]] } });
   put(lab);
   expect(kinds(read(lab))).toBe(
-    `request entry replies lacks_copies ${ELECTION} outdated_leader retry entry replies commit answer`,
+    `request entry replies lacks_copies ${ELECTION} outdated_leader retry entry replies commit answer commit_spreads no_op`,
   );
   expect(after(lab, { heal_all: {} }, "caught_up")).toBe(
-    "fault sends deposed replaced replaced caught_up",
+    "fault conflict conflict sends deposed caught_up",
   );
   expect(textIn(lab.render(RaftNarrationPanel))).toContain(
     "R2's entry 2, an uncommitted attempt to put x = 1",
@@ -343,6 +275,7 @@ test("a removed replica's elections are no consequence of a fault", ({ lab }) =>
   lab.controller.play();
   lab.playUntil(() => !lab.controller.tour.pacer);
   expect(lab.controller.state.told).toMatchObject([
+    { fact: { kind: "configuration" } },
     { fact: { outlook: { kind: "keeps_majority" } } },
   ]);
 });
@@ -360,58 +293,13 @@ test("a slower speed shortens nothing, and a faster one shortens the rests", ({ 
     begin(lab);
     lab.controller.pace.speed = speed;
     put(lab);
-    const readings = read(lab);
+    const readings = read(lab).filter(({ fact }) => "operation" in fact);
     expect(kinds(readings)).toBe("request entry replies commit answer");
     return totalMs(readings);
   });
   expect(usual).toBeLessThanOrEqual(Math.min(slow, 12_000));
   expect(fast).toBeLessThan(usual / 2);
 });
-
-const UNPACED: Record<string, (lab: Laboratory) => void> = {
-  "an embedded cluster that plays by itself": (lab) => begin(lab, "first-election", 0),
-  "a link to the opening": (lab) => {
-    begin(lab, "first-election", 0);
-    lab.controller.tour.hasReader = true;
-    lab.controller.open(lab.simulation.link({ speed_ppm: 100_000 }).fragment ?? "");
-  },
-  "a script's fault": ({ controller }) => controller.apply(CRASH, "host"),
-  "a skipped fault": (lab) => {
-    lab.apply(CRASH);
-    lab.controller.tour.end();
-  },
-  "a fault at 1×": (lab) => {
-    lab.apply(CRASH);
-    lab.controller.pace.speed = 1;
-  },
-  "a fault at a link's speed": (lab) => {
-    lab.controller.open(lab.simulation.link({ speed_ppm: 50_000 }).fragment ?? "");
-    lab.apply(CRASH);
-  },
-  "a fault at a link's speed of 1/10×": (lab) => {
-    lab.controller.open(lab.simulation.link({ speed_ppm: 100_000 }).fragment ?? "");
-    lab.apply(CRASH);
-  },
-  "a fault in RaftScope's scenario": (lab) => {
-    begin(lab, "raftscope");
-    lab.apply(CRASH);
-  },
-  "a fault with the setting off": (lab) => {
-    lab.controller.platform.wantsTours = () => false;
-    lab.apply(CRASH);
-  },
-};
-for (const [name, prepare] of Object.entries(UNPACED)) {
-  test(`${name} has no rests`, ({ lab }) => {
-    begin(lab);
-    prepare(lab);
-    const beforeUs = lab.view.now_us;
-    // The first frame only starts the clock.
-    lab.controller.pause();
-    expect(read(lab, undefined, 5)).toEqual([]);
-    expect(lab.view.now_us - beforeUs).toBe(400_000 * lab.controller.speed);
-  });
-}
 
 test("under steady requests, the headline changes only with the leader", ({ lab }) => {
   begin(lab, "leader-crash", 800_000);
@@ -424,7 +312,7 @@ test("under steady requests, the headline changes only with the leader", ({ lab 
   expect([...headlines]).toHaveLength(3);
 });
 
-test("a phone shows the opening's captions, and the keyboard skips them", async ({ page }) => {
+test("a phone shows the opening's sentences, and the keyboard skips them", async ({ page }) => {
   await page.setViewportSize(SIZES.phone);
   const cluster = await openAsVisitor(page);
   await expect(cluster.locator("raft-now .paced")).toBeVisible();

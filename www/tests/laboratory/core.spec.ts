@@ -96,7 +96,7 @@ test("observers hear changes in order, and cannot cause them forever", ({
     stateChanged: (_, { speed }) => speed === 2 && controller.set({ speed: 5 }),
   });
   controller.observe({ stateChanged: (before, after) => heard.push([before.speed, after.speed]) });
-  controller.speed = 2;
+  controller.pace.speed = 2;
   expect(heard).toEqual([
     [1, 2],
     [2, 5],
@@ -105,7 +105,7 @@ test("observers hear changes in order, and cannot cause them forever", ({
   const leave = controller.observe({ stateChanged: () => controller.refreshTheme() });
   expect(() => controller.refreshTheme()).toThrow("keeps changing");
   leave();
-  controller.speed = 10;
+  controller.pace.speed = 10;
   expect(heard.at(-1)).toEqual([5, 10]);
 });
 

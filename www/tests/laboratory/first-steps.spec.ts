@@ -234,27 +234,3 @@ test("what is told stays as short, however much happens", () => {
   expect(lines.length).toBeLessThanOrEqual(300);
   expect(lines.at(-1)?.event).toBe(199_999);
 });
-
-test("of a burst only the latest is read out", async ({ sharedPage: page }) => {
-  const cluster = await openPage(page);
-  await call(cluster, (element) => element.pause());
-  await call(cluster, (element) => {
-    const eventList = element.renderRoot.querySelector("raft-event-list");
-    const { state } = element.controller;
-    const last = state.journal.at(-1)?.key ?? 0;
-    const burst = Array.from({ length: 500 }, (_, place) => {
-      const key = last + 1 + place;
-      return {
-        key,
-        event: key,
-        atUs: key,
-        text: `JournalLine ${place}.`,
-        weight: 2,
-        alarms: false,
-      } as const;
-    });
-    eventList?.stateChanged(state, { ...state, journal: [...state.journal, ...burst] });
-  });
-  const announced = cluster.locator("raft-event-list [role=status]");
-  await expect(announced).toHaveText("JournalLine 497. JournalLine 498. JournalLine 499.");
-});

@@ -111,8 +111,7 @@ export class Laboratory extends Driver {
 
   /** Sends a request as the form does. */
   submit(operation: Operation, reads?: ReadMode): void {
-    const { controller } = this;
-    void controller.tour.follow(1, () => controller.ask(operation, reads));
+    this.controller.requests.submit(operation, { reads }).catch(() => undefined);
   }
 
   /** Sends a request, plays until it is answered, and returns the form's sentence. */
@@ -128,8 +127,8 @@ export const test = base.extend<{ lab: Laboratory }>({
   lab: async ({}, use) => {
     const lab = new Laboratory();
     lab.controller.session.open(FIRST_SCENARIO, undefined);
-    lab.controller.speed = 1;
-    lab.controller.tour.line = { hasCaptions: false, isNarrow: false };
+    lab.controller.pace.speed = 1;
+    lab.controller.tour.room = { line: "reserved", isNarrow: false };
     await use(lab);
     lab.controller.session.detach();
   },

@@ -3,6 +3,7 @@ import type { Simulation, TraceEvent } from "../../pkg/raftarium.js";
 import { readMessages } from "../../src/base/wasm/in-flight.js";
 import type { Fact } from "../../src/model/core/tour/facts.js";
 import { factText } from "../../src/model/core/tour/sentences.js";
+import { endOf } from "../../src/picture/scene/scene.js";
 import { expect } from "../cluster.js";
 import type { Laboratory } from "./model.js";
 
@@ -17,7 +18,7 @@ export interface Reading {
 /** Plays until the tour ends, `until` is shown or the frames are used up. Returns the sentences that began meanwhile. */
 export function read(lab: Laboratory, until?: Fact["kind"], frames = 1200, trail = ""): Reading[] {
   const { controller } = lab;
-  const shown = () => controller.state.tour?.fact ?? controller.state.caption;
+  const shown = () => controller.state.line?.fact;
   const readings: Reading[] = [];
   let fact = shown();
   let current: Reading | undefined;
@@ -97,7 +98,7 @@ function expectTimeToRead(reading: Reading | undefined, speed: number, trail: st
 
 /** Checks the fact in the line. Call this in the frame in which it appears. */
 export function expectTrueFact({ controller }: Laboratory, trail: string): void {
-  const fact = controller.state.tour?.fact ?? controller.state.caption;
+  const fact = controller.state.line?.fact;
   const world = controller.shown.run?.simulation;
   if (fact && world) {
     expect(isTrue(fact, world), `${trail} ${JSON.stringify(fact)}`).toBeTruthy();
@@ -192,7 +193,7 @@ function isTrue(fact: Fact, world: Simulation): unknown {
         holds &&
         reaches &&
         stays &&
-        (fact.kind !== "fault" || occurred({ done: { action: fact.action } }))
+        (fact.kind !== "fault" || fact.actions.every((action) => occurred({ done: { action } })))
       );
     }
     case "campaign":
@@ -239,11 +240,51 @@ function isTrue(fact: Fact, world: Simulation): unknown {
     case "outdated_leader":
       return at(fact.replica).role === "leader" && at(fact.replica).term < fact.term;
     case "deposed":
+    case "retired":
     case "quorum_lost":
       return occurred({ stepped_down: { replica: fact.replica, term: fact.term } });
     case "mismatch":
       return !holders(fact.leader, at(fact.leader).log.last_index).includes(fact.replica);
-    case "replaced":
+    case "opening":
+      return replicas.every(({ term }) => term === 0);
+    case "too_early":
+      return request && !newest;
+    case "routine":
+      return newest && clients.some(({ current }) => same(current?.operation, fact.operation));
+    case "lost":
+      return world
+        .recent(0)
+        .some(
+          ({ what }) =>
+            "message_lost" in what &&
+            same(
+              [what.message_lost.from, what.message_lost.to].map(endOf).sort(),
+              [fact.replica, fact.leader ?? -1].sort(),
+            ),
+        );
+    case "no_op":
+      return world.logCommands(fact.leader, fact.index, 1)[0] === "no-op";
+    case "commit_spreads":
+      return ids.some((id) => runs(id) && at(id).commit_index < at(fact.leader).commit_index);
+    case "empty_store":
+      return runs(fact.replica) && world.store(fact.replica, 1).length === 0;
+    case "configuration":
+      return world.entry(fact.leader, fact.index)?.membership;
+    case "members":
+      return occurred(fact.notice.what);
+    case "removed":
+      return (
+        at(fact.candidate).membership.voters.includes(fact.candidate) &&
+        replicas.some(({ membership }) => !membership.voters.includes(fact.candidate))
+      );
+    case "conflict":
+      return [fact.first, fact.last].every(
+        (index) =>
+          world.entry(fact.replica, index) &&
+          at(fact.replica).commit_index < index &&
+          !holders(fact.leader, index).includes(fact.replica),
+      );
+    case "deleted":
       return occurred({ log_truncated: { replica: fact.replica, last_index: fact.first - 1 } });
     case "snapshot":
       return at(fact.replica).snapshot_index === fact.index;

@@ -37,14 +37,14 @@ async function readHops(cluster: RaftCluster, seed: number) {
   const stage = cluster.shadowRoot?.querySelector("raft-stage");
   controller.tour.startReplay();
   do {
-    const before = controller.state.tour;
+    const before = controller.state.line;
     drawFrame();
-    if (stage && controller.state.tour !== before) {
+    if (stage && controller.state.line !== before) {
       Object.assign(stage, { hovered: entry });
       await new Promise((resolve) => setTimeout(resolve));
       const labels = find("raft-stage", "raft-stage-a11y")?.shadowRoot?.querySelectorAll("button");
       hops.push({
-        kind: controller.state.tour?.fact?.kind,
+        kind: controller.state.line?.fact?.kind,
         canvas:
           stage.drawing?.scene.replicas.map(({ log }) => ({
             last: log?.last ?? 0,
@@ -61,7 +61,7 @@ async function readHops(cluster: RaftCluster, seed: number) {
         liveUs: cluster.simulation?.nowUs,
       });
     }
-  } while (controller.state.tour);
+  } while (controller.state.line?.kind === "replay");
   platform.nextFrame = nextFrame;
   drawFrame();
   return { entry, hops };

@@ -1,6 +1,6 @@
 /** The user's own request, shown hop by hop. */
 import type { Operation, ReadMode } from "../../pkg/raftarium.js";
-import { RaftTour } from "../../src/cluster/controls/tour.js";
+import { RaftNow } from "../../src/cluster/panels/now.js";
 import { menuFor } from "../../src/cluster/stage/menu-items.js";
 import { FIRST_SPEED } from "../../src/model/core/speed.js";
 import { tourPicture } from "../../src/model/describe/tour-picture.js";
@@ -24,21 +24,18 @@ const HOPS_OF_PUT = [
 
 function begin(lab: Laboratory, scenario = "first-election"): void {
   lab.open(scenario, 500_000);
-  lab.controller.speed = FIRST_SPEED;
+  lab.controller.pace.speed = FIRST_SPEED;
   lab.controller.requests.aimAtLeader();
   lab.controller.play();
 }
 
-/** Plays to the end of the tour, and returns the wall time of each sentence. */
+/** Plays to the end of the tour, and returns the wall time of each sentence about the request. */
 function watch(lab: Laboratory): Map<string, number> {
   const times = new Map<string, number>();
-  let text: string | undefined;
   for (let frame = 0; lab.controller.tour.pacer && frame < 1000; frame += 1) {
-    const { tour } = lab.controller.state;
     lab.drawFrame(50);
-    if (frame === 0 || tour !== lab.controller.state.tour) {
-      [text] = textsIn(lab.render(RaftTour), "p");
-    }
+    const fact = lab.controller.state.line?.fact;
+    const [text] = fact && "operation" in fact ? textsIn(lab.render(RaftNow), "p") : [];
     if (text) {
       times.set(text, (times.get(text) ?? 0) + 50);
     }
@@ -69,18 +66,6 @@ test("a put takes at most 12 seconds, and then the speed returns", ({ lab }) => 
   expectUsualSpeed(lab);
 });
 
-test("a put takes 7 to 8 seconds in RaftScope's scenario, and at a link's speed", ({ lab }) => {
-  for (const source of [lab.simulation.link({ speed_ppm: 100_000 }).fragment ?? "", "raftscope"]) {
-    lab.open(source, 500_000);
-    lab.controller.requests.aimAtLeader();
-    lab.controller.play();
-    lab.submit(PUT);
-    const times = [...watch(lab).values()];
-    expect(times).toHaveLength(HOPS_OF_PUT.length);
-    expect(times.reduce((sum, ms) => sum + ms) / 1000).toBeCloseTo(7.5, 0);
-  }
-});
-
 test("the request's messages are lit, and the heartbeats beside them are faint", ({ lab }) => {
   begin(lab);
   lab.submit(PUT);
@@ -101,7 +86,7 @@ test("the request's messages are lit, and the heartbeats beside them are faint",
 
 test("a get at a follower is redirected, and shows why the leader may answer", ({ lab }) => {
   begin(lab);
-  lab.controller.apply({ mislead: { client: 1, replica: 4 } });
+  lab.apply({ mislead: { client: 1, replica: 4 } });
   expect(hopsOf(lab, GET)).toEqual([
     "Your get travels to R4.",
     "R4 is not the leader, so it tells you to ask R2.",
@@ -141,7 +126,7 @@ test("a put in a minority says what it lacks, in the line or else in the form", 
     "R2 cannot commit entry 2: it counts only 2 of 3 needed copies.",
   );
   expect(lab.answer).not.toContain("copies");
-  lab.controller.tour.end();
+  lab.controller.tour.on("skip");
   expectUsualSpeed(lab);
   expect(lab.answer).toContain("R2 has 2 of 3 needed copies.");
 });
@@ -192,41 +177,6 @@ test("without a form, “Put here” is followed up to its commit, because its c
   lab.controller.requests.putHere(2);
   expect([...watch(lab).keys()]).toEqual(HOPS_OF_PUT.slice(1, -1));
 });
-
-const WITHOUT_TOUR: Record<string, (lab: Laboratory) => void> = {
-  "a host's speed": (lab) => {
-    lab.controller.speed = 1 / 20;
-    lab.submit(PUT);
-  },
-  "full speed that is chosen on the way": (lab) => {
-    lab.submit(PUT);
-    lab.controller.pace.speed = 1;
-  },
-  "reduced motion": (lab) => {
-    lab.controller.platform.prefersStillness = () => true;
-    lab.submit(PUT);
-  },
-  "a script's or a lesson's request": (lab) => void lab.controller.ask(PUT),
-  "a script's request behind the user's": (lab) => {
-    lab.submit(PUT);
-    void lab.controller.ask(GET, undefined, "host");
-  },
-  "a row of requests": (lab) => {
-    lab.submit(PUT);
-    lab.submit(PUT);
-    lab.playUntil(() => !lab.controller.session.awaited);
-    lab.controller.play();
-    lab.submit(PUT);
-  },
-};
-for (const [name, send] of Object.entries(WITHOUT_TOUR)) {
-  test(`${name} keeps the usual timing`, ({ lab }) => {
-    begin(lab);
-    send(lab);
-    expectUsualSpeed(lab);
-    expect(lab.controller.state.tour).toBeUndefined();
-  });
-}
 
 /** Collects the events that the host gets from now on. */
 function eventsOf({ controller }: Laboratory): unknown[] {
@@ -299,9 +249,9 @@ test("a replay skips a long wait, up to the repair", ({ lab }) => {
 test("a lost answer is named, and the replay commits the put only once", ({ lab }) => {
   begin(lab);
   lab.submit(PUT);
-  lab.playUntil(() => lab.controller.state.tour?.fact?.kind === "answer");
+  lab.playUntil(() => lab.controller.state.line?.fact?.kind === "answer");
   lab.controller.apply({ drop: { message: lab.controller.tour.pacer?.carriers[0]?.id ?? 0 } });
-  read(lab, "unanswered");
+  expect(read(lab, "lost").at(-1)?.fact).toMatchObject({ kind: "lost", replica: 2 });
   expect(lab.answer).toContain("A message was lost");
   lab.goTo(3_000_000);
   lab.controller.tour.startReplay();
@@ -310,7 +260,7 @@ test("a lost answer is named, and the replay commits the put only once", ({ lab 
 
 test("one press skips a tour, one replays it, and a setting turns it off", async ({ page }) => {
   const cluster = await embed(page, "phone");
-  const line = cluster.locator("raft-tour");
+  const line = cluster.locator("raft-now");
   const stage = await cluster.locator("raft-stage").boundingBox();
   await button(cluster, "Put").click();
   await expect(line).toContainText("Your put travels to R2");
@@ -323,13 +273,13 @@ test("one press skips a tour, one replays it, and a setting turns it off", async
   await expect(line).toContainText("Replay:");
   await button(cluster, "Pause").click();
 
-  await button(cluster, "More requests").click();
+  await button(cluster, "More controls").click();
   await cluster.getByRole("checkbox", { name: "Slow down and explain each step" }).uncheck();
-  await expect(line).toHaveText("");
+  await expect(button(cluster, "Skip")).toHaveCount(0);
   const later = await embed(page, "phone");
   await button(later, "Put").click();
   await nextFrames(page, 2);
-  await expect(later.locator("raft-tour")).toHaveText("");
+  await expect(button(later, "Skip")).toHaveCount(0);
 });
 
 test("“Put here” sends the form's key and value, and closes its menu", async ({
@@ -341,7 +291,7 @@ test("“Put here” sends the form's key and value, and closes its menu", async
   await clickOnStage(cluster, 2);
   await choose(cluster, "Put here");
   await expect(cluster.locator("raft-action-menu")).toHaveCount(0);
-  await expect(cluster.locator("raft-tour")).toContainText("Your put travels to R2");
+  await expect(cluster.locator("raft-now")).toContainText("Your put travels to R2");
   expect(await call(cluster, ({ controller }) => controller.state.inspected)).toBeUndefined();
   await runFor(cluster, 50_000);
   expect(await call(cluster, ({ simulation }) => simulation?.logCommands(2, 2, 1))).toEqual([

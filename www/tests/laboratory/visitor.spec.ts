@@ -1,24 +1,18 @@
 /** A visitor acts at random. After each action, the page's sentences are compared with the core's own record. */
 import { type Action, MessageField, type Notice, type Operation } from "../../pkg/raftarium.js";
+import { actionIn } from "../../src/base/text/events/journal.js";
 import { noticeText, noticeWeight } from "../../src/base/text/events/notices.js";
 import { RaftNow } from "../../src/cluster/panels/now.js";
 import { COMMANDS } from "../../src/model/core/commands.js";
 import { FIRST_SPEED } from "../../src/model/core/speed.js";
+import { hasConsequences } from "../../src/model/core/tour/faults.js";
+import { holdsTime } from "../../src/model/core/tour/line.js";
 import { factText } from "../../src/model/core/tour/sentences.js";
 import { expect } from "../cluster.js";
 import { textIn, textsIn } from "../rendered.js";
-import { seeds } from "../wide.js";
+import { generator, seeds } from "../wide.js";
 import { type Laboratory, test } from "./model.js";
 import { expectCompleteAccount, expectTrueFact, read } from "./reader.js";
-
-/** Returns a function that draws whole numbers below a limit. */
-function generator(seed: number): (limit: number) => number {
-  let state = seed;
-  return (limit) => {
-    state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
-    return Math.floor((state / 2 ** 32) * limit);
-  };
-}
 
 function actionsOf(
   lab: Laboratory,
@@ -36,6 +30,7 @@ function actionsOf(
     },
     get() {
       controller.attempt({ mislead: { client: 1, replica: replica() } });
+      lab.drawFrame(0);
       lab.submit({ get: { key: "x" } }, below(2) ? { read_index: { followers: true } } : undefined);
       play(below(90));
     },
@@ -74,7 +69,7 @@ function actionsOf(
     step: () => COMMANDS.nextChange.run(controller),
     stepBack: () => COMMANDS.previousChange.run(controller),
     seek: () => lab.goTo(Math.max(0, lab.view.now_us + below(1_500_000) - 300_000)),
-    skip: () => controller.tour.end(),
+    skip: () => controller.tour.on("skip"),
     replay: () => controller.tour.startReplay(),
     reload: () => lab.reload(),
   };
@@ -114,15 +109,15 @@ function expectTrueNarration(lab: Laboratory, notices: readonly Notice[], trail:
   );
   const latest = notable.filter(({ event }) => event === notable.at(-1)?.event);
   const actions = latest.flatMap(({ what }) => ("done" in what ? [what.done.action] : []));
-  const { conclusion } = lab.controller.state;
+  const conclusion = lab.controller.state.told?.at(-1);
   if (conclusion && line === textIn(factText(conclusion.fact))) {
     const later = notices.filter(({ event }) => event > conclusion.events);
     expect(
-      later.filter(({ what }) => "done" in what || "answered" in what),
+      later.filter((it) => hasConsequences(actionIn(it)) || "answered" in it.what),
       trail,
     ).toEqual([]);
-  } else if (!notices.some(({ what }) => "done" in what)) {
-    expect(JSON.stringify(lab.simulation.scenario().story), trail).toContain(line);
+  } else if (notable.length === 0) {
+    expect(line, trail).toBe(factText({ kind: "opening" }));
   } else if (actions.some((action) => "deliver" in action || "leave" in action)) {
     // The actions of “Put here” are one event for the reader.
     expect(line, trail).toContain("put x = direct");
@@ -135,7 +130,7 @@ function expectTrueNarration(lab: Laboratory, notices: readonly Notice[], trail:
 }
 
 test("the narration and the form are true after each action", { tag: "@wide" }, ({ lab }) => {
-  lab.controller.speed = FIRST_SPEED;
+  lab.controller.pace.speed = FIRST_SPEED;
   // With an open panel, the line holds only the narration.
   lab.controller.showPanel();
   for (const seed of seeds(10, 1)) {
@@ -149,16 +144,17 @@ test("the narration and the form are true after each action", { tag: "@wide" }, 
       trail += ` ${name}`;
       act?.();
       lab.controller.pause();
-      const { tour } = lab.controller.state;
+      const { line } = lab.controller.state;
       lab.drawFrame();
-      if (tour !== lab.controller.state.tour) {
+      if (line !== lab.controller.state.line) {
         expectTrueFact(lab, trail);
       }
       const notices = lab.simulation.journal(10_000);
       expect(lab.controller.state.failure, trail).toBeUndefined();
       expect(lab.answer, trail).toMatch(trueAnswer(lab, notices));
-      // During a replay, the line describes the replay.
-      expectTrueNarration(lab, lab.controller.shown.run?.simulation.journal(10_000) ?? [], trail);
+      if (!holdsTime(lab.controller.state.line)) {
+        expectTrueNarration(lab, notices, trail);
+      }
     }
   }
 });

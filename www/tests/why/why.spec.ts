@@ -257,7 +257,7 @@ test("a follower that has less than it acknowledged is explained until a new ter
 }) => {
   const file =
     "../../../tests/worlds/why/reports/etcd-10166-follower-loses-acknowledged-entries.json";
-  const note = () => textIn(lab.render(RaftNow));
+  const note = () => textIn(lab.render(RaftNow, { full: true }));
   lab.controller.showPanel();
   lab.open(readFileSync(new URL(file, import.meta.url), "utf8"), 900_000);
   expect(lab.simulation.scenario().title).toContain("etcd#10166");

@@ -16,7 +16,7 @@ import type { WidthKind } from "../../cluster/ui/styles/widths.css.js";
 import { COMMANDS } from "../../model/core/commands.js";
 import type { Controller } from "../../model/core/controller.js";
 import { isInstrument, type StageMode } from "../../model/core/state.js";
-import type { TourLine } from "../../model/core/tour/tour.js";
+import type { TourRoom } from "../../model/core/tour/tour.js";
 import type { StageParts } from "../../picture/paint/look.js";
 import { subjectParts } from "../../picture/paint/look.js";
 import { type Controls, hasPanel, hasStage, layoutIn, type PartName } from "./options.js";
@@ -74,14 +74,9 @@ export function laboratory(controller: Controller, options: Options) {
 }
 
 /** Returns the room that the laboratory has for a tour, which needs the stage. */
-export function tourLine(
-  { controls, parts, width }: Options,
-  stageMode: StageMode,
-): TourLine | undefined {
-  const full = controls === "all";
-  return hasStage(parts) && (!full || isOnStage(stageMode))
-    ? { hasCaptions: full && parts.has("story"), isNarrow: width !== "window" }
-    : undefined;
+export function tourRoom({ controls, parts, width }: Options): TourRoom {
+  const line = controls === "steps" || controls === "all" ? "reserved" : "on_demand";
+  return { line: hasStage(parts) ? line : "none", isNarrow: width !== "window" };
 }
 
 /** Returns the parts that the stage draws outside the guide. */
@@ -169,8 +164,8 @@ function stage(controller: Controller, { controls, parts, full, tabbed }: Plan) 
 
 /** Returns the form's row, and the line that shows the narration, the status or a failure. */
 function messageRows(controller: Controller, { controls, parts, full, tabbed, width }: Plan) {
-  const { failure, givenUp, stageMode } = controller.state;
-  const showsStage = tourLine({ controls, parts, width }, stageMode) !== undefined;
+  const { failure, givenUp, stageMode, spoken } = controller.state;
+  const showsStage = hasStage(parts) && (!full || isOnStage(stageMode));
   const search = tabbed ? controller.instruments?.search : undefined;
   return html`<div class="messages">
     <div class="requests">
@@ -180,8 +175,8 @@ function messageRows(controller: Controller, { controls, parts, full, tabbed, wi
     <div class="line">
       ${failure === undefined ? nothing : banner(failure, givenUp, controller, search)}
       ${statusLine(controller.state, controls !== "none")}
-      <raft-tour .controller=${controller}></raft-tour>
-      ${full ? html`<raft-now .controller=${controller} .tabbed=${tabbed}></raft-now>` : nothing}
+      <raft-now .controller=${controller} .tabbed=${tabbed} .full=${full}></raft-now>
+      <p class="unseen voice" aria-live="polite">${spoken}</p>
     </div>
   </div>`;
 }
@@ -190,7 +185,7 @@ function messageRows(controller: Controller, { controls, parts, full, tabbed, wi
 function timeRow(controller: Controller, plan: Plan) {
   const { controls, steps, tabbed, width } = plan;
   return html`<div class="time">
-    <raft-transport part="transport" .controller=${controller} .steps=${steps} .width=${width}></raft-transport>
+    <raft-transport part="transport" .controller=${controller} .steps=${steps} .width=${width} .hasSwitch=${controls === "all" && width === "window"}></raft-transport>
     ${steps ? html`<raft-timeline part="timeline" .controller=${controller} .reasons=${tabbed}></raft-timeline>` : nothing}
     ${controls === "steps" ? moreMenu(controller, plan) : nothing}
   </div>`;

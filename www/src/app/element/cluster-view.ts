@@ -14,7 +14,7 @@ import { Controller } from "../../model/core/controller.js";
 import type { State } from "../../model/core/state.js";
 import { Resolution } from "../../picture/canvas/repaint.js";
 import { absent, loading } from "./absent.js";
-import { hasExplain, laboratory, stageParts, tourLine } from "./arrangements.js";
+import { hasExplain, laboratory, stageParts, tourRoom } from "./arrangements.js";
 import { Figure } from "./figure.js";
 import { GivenSource } from "./given-source.js";
 import { instrumentsFor } from "./instruments.js";
@@ -47,6 +47,7 @@ const DRAWS: readonly (keyof State)[] = [
   "coursePage",
   "run",
   "statusLine",
+  "spoken",
   "failure",
   "givenUp",
   "unavailable",
@@ -163,7 +164,7 @@ export class ClusterView implements ReactiveController {
     const isGuided = parts.has("guide") || (host.parts === null && this.#hasLesson);
     this.#downloads.isLaboratory = !isGuided;
     const options = { controls, parts, width: this.#width.kind };
-    controller.tour.line = isGuided ? undefined : tourLine(options, controller.state.stageMode);
+    controller.tour.room = isGuided ? undefined : tourRoom(options);
     controller.hasExplain = !isGuided && hasExplain(options);
     return isGuided ? this.#guided() : laboratory(controller, options);
   }

@@ -118,7 +118,6 @@ export const laboratoryLayout = css`
     min-width: 0;
   }
   .status,
-  raft-tour,
   raft-now {
     min-height: var(--_line-row);
     padding-inline: 0.75em;
@@ -126,7 +125,7 @@ export const laboratoryLayout = css`
     font: inherit;
   }
   .status,
-  raft-tour {
+  raft-now[waits] {
     align-content: center;
     background: var(--_tint);
   }
@@ -139,8 +138,7 @@ export const laboratoryLayout = css`
     max-height: calc(var(--_line-row) + 2 * var(--_gap));
     overflow: auto;
   }
-  .line .status[data-quiet],
-  .line raft-tour:not([shown]) {
+  .line .status[data-quiet] {
     position: absolute;
     width: 1px;
     height: 1px;
@@ -149,8 +147,8 @@ export const laboratoryLayout = css`
     overflow: hidden;
     clip-path: inset(50%);
   }
-  :is(.banner, .status:not([data-quiet])) ~ :is(raft-tour, raft-now),
-  raft-tour[shown] + raft-now,
+  :is(.banner, .status:not([data-quiet])) ~ raft-now,
+  .laboratory:not(.steps) raft-now:not([waits]),
   [data-level="none"] .banner button:not(.retry) {
     display: none;
   }
@@ -273,11 +271,10 @@ export const laboratoryLayout = css`
       font-weight: 650;
     }
     .status,
-    raft-tour,
     raft-now {
       font-size: 0.875rem;
     }
-    raft-now {
+    .full raft-now:not([waits]) {
       background: var(--_panel);
     }
     /* The panel leaves room for the harm alone. The strip above names the broken rule. */
@@ -285,7 +282,7 @@ export const laboratoryLayout = css`
       display: none;
     }
     /* There is room for the narration beside a message. */
-    .line:not(:has(.banner)) .status:not([data-quiet]) ~ :is(raft-tour[shown], raft-tour:not([shown]) + raft-now) {
+    .steps .line:not(:has(.banner)) .status:not([data-quiet]) ~ raft-now {
       --_offer: none;
       display: flex;
       flex: 0.7;

@@ -193,9 +193,6 @@ export class RaftCluster extends anyDocument(LitElement) {
     this.#early.speed = speed;
     this.#call(({ controller, given }) => {
       controller.speed = speed;
-      if (speed > 0) {
-        controller.pace.speedFrom = "host";
-      }
       given.note({ speed: speed > 0 });
     });
   }

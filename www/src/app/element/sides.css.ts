@@ -59,14 +59,14 @@ export const sidesLayout = css`
       }
       /* On a short screen, the form and its line give way until the panel is closed. */
       @media (height < 800px) {
-        .laboratory.full.explaining:not(:has(.banner, raft-tour[shown])) {
+        .laboratory.full.explaining:not(:has(.banner, raft-now[waits])) {
           --_rows-above: 26.5rem;
         }
-        .explaining .messages:not(:has(.banner, raft-tour[shown])) :is(.requests, raft-now) {
+        .explaining .messages:not(:has(.banner, raft-now[waits])) :is(.requests, raft-now) {
           display: none;
         }
         /* Screen readers still get the status. */
-        .explaining .messages:not(:has(.banner, raft-tour[shown])) {
+        .explaining .messages:not(:has(.banner, raft-now[waits])) {
           position: absolute;
           clip-path: inset(50%);
         }

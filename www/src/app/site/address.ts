@@ -84,7 +84,6 @@ export class AddressBar {
     });
 
     dropPunctuation();
-    this.#noteOwnLink();
     if (isLinkText(location.hash)) {
       this.#written = location.hash;
       cluster.scenario = location.hash;
@@ -158,17 +157,9 @@ export class AddressBar {
     }
   }
 
-  /** A history entry keeps its state over a reload, but a link from elsewhere has none. */
-  #noteOwnLink(): void {
-    if (history.state?.speedFrom === "user" && isLinkText(location.hash)) {
-      this.#cluster.controller.sharing.ownLink = location.hash;
-    }
-  }
-
   /** Opens the view that the address names. */
   #follow(): void {
     dropPunctuation();
-    this.#noteOwnLink();
     const { hash } = location;
     const section = sectionOf(location);
     if ((hash === "#laboratory" || hash === "") && this.#places.hasOther(section)) {
@@ -244,8 +235,7 @@ export class AddressBar {
 
   #put(fragment: string, how = this.#next): void {
     this.#written = fragment;
-    const { speedFrom } = this.#cluster.controller.pace;
-    history[how]({ speedFrom }, "", `${bareAddress()}${fragment}`);
+    history[how](null, "", `${bareAddress()}${fragment}`);
     this.#next = "replaceState";
   }
 }

@@ -45,7 +45,7 @@ export function takeFiles(cluster: RaftCluster | null, show: (section: Section) 
   course?.addEventListener("raft-watch", ({ detail: recording }) => {
     if (cluster?.open(recording)) {
       show("laboratory");
-      cluster.speed = Math.max(cluster.speed, 1);
+      cluster.controller.pace.speed = Math.max(cluster.speed, 1);
       window.scrollTo(0, 0);
       stage?.focus({ preventScroll: true });
     }

@@ -78,8 +78,14 @@ if (cluster) {
   listenEverywhere(cluster);
   // The laboratory is one press away from every lesson, so fetch it once the visitor's first run is under way.
   const { controller } = cluster;
-  // The site has no other subject than its cluster, so captions wait for the reader from the start.
-  controller.tour.hasReader = true;
+  // On the site, every run is one that the reader has opened, so it is explained from its start.
+  controller.observe({
+    stateChanged(before, after) {
+      if (after.run && after.run !== before.run) {
+        controller.tour.on("act");
+      }
+    },
+  });
   const stopWatching = controller.observe({
     drawFrame() {
       if (document.body.dataset.section === "laboratory" || isPastFirstStep(controller.state)) {

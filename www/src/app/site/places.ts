@@ -38,11 +38,10 @@ export class Places {
 
   /** Shows a section with the current cluster. */
   show(section: Section): void {
-    const { run, sharing, pace } = this.#cluster.controller;
+    const { run, sharing } = this.#cluster.controller;
     if (section === "learn" && !this.#hasGuide) {
       const link = sharing.address();
       this.#run = link?.whole ? link.fragment : run?.look((world) => world.tree());
-      sharing.ownLink = pace.speedFrom === "user" ? link?.fragment : undefined;
       this.#lesson = undefined;
     }
     showSection(section, this.#cluster);

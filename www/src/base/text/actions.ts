@@ -33,7 +33,7 @@ import { counted, joined, say } from "./say.js";
 import { rangeOf } from "./timing.js";
 
 /**
- * The importance of an event: 2 is listed and announced to screen readers, 1 is only listed, and 0
+ * The importance of an event: 2 is listed and rare, 1 is listed but frequent, and 0
  * is listed only if the user asks for all events.
  */
 export type Weight = 0 | 1 | 2;

@@ -1,14 +1,7 @@
 /** Formats the texts of the timeline: the names of branches, marks and moments. */
 import counts from "../../../../src/text/en/counts.json" with { type: "json" };
 import words from "../../../../src/text/en/timeline.json" with { type: "json" };
-import type {
-  Action,
-  Branches,
-  BranchView,
-  Intervention,
-  MarkKind,
-  Moment,
-} from "../../../pkg/raftarium.js";
+import type { Action, Branches, BranchView, MarkKind, Moment } from "../../../pkg/raftarium.js";
 import { actionText, isRoutine } from "./actions.js";
 import { count, replicaName, seconds, withoutStop } from "./names.js";
 import { counted, joined, say, translated } from "./say.js";
@@ -88,9 +81,4 @@ export function actionPhrase(action: Action | undefined): string {
     return say(words.clock_ticks, { replica: replicaName(action.tick.replica) });
   }
   return isRoutine(action) ? words.something_else : withoutStop(actionText(action));
-}
-
-/** True if a scenario's narration may be false after these interventions. Routine ones, such as requests, do not count. */
-export function isChanged(interventions: readonly Intervention[]): boolean {
-  return interventions.some(({ action }) => !isRoutine(action));
 }

@@ -87,11 +87,6 @@ export const formStyle = css`
     display: block;
     padding-inline: 0.5rem;
   }
-  .menu .setting {
-    display: flex;
-    min-height: var(--_target);
-    color: var(--_ink);
-  }
   .menu :is(input, select) {
     color: var(--_ink);
   }

@@ -3,7 +3,6 @@
  * state. A menu holds the other operations and the options.
  */
 import { html, nothing } from "lit";
-import { live } from "lit/directives/live.js";
 import controls from "../../../../src/text/en/controls.json" with { type: "json" };
 import words from "../../../../src/text/en/form.json" with { type: "json" };
 import tour from "../../../../src/text/en/tour.json" with { type: "json" };
@@ -27,7 +26,6 @@ import { Part } from "../ui/part.js";
 import { scrollable } from "../ui/scrollable.js";
 import { menuStyle } from "../ui/styles/menu.css.js";
 import { shared } from "../ui/styles/shared.css.js";
-import { chooseTours, wantsTours } from "../ui/tour-setting.js";
 import { formStyle } from "./client-form.css.js";
 import { FormWrap } from "./form-wrap.js";
 import { type RequestState, requestState } from "./request-state.js";
@@ -45,9 +43,9 @@ export class RaftClientForm extends Part {
     unsent: { state: true },
     refusal: { state: true },
   };
-  static override readonly draws = ["playing", "run", "frame", "tour"] as const;
+  static override readonly draws = ["playing", "run", "frame", "line"] as const;
   static override styles = [shared, menuStyle, formStyle];
-  /** True if the stage is shown, without which a request cannot be followed. */
+  /** True if the stage is shown, without which a request cannot be replayed. */
   declare hasStage: boolean;
   declare key: string;
   /** The read mode for a get. */
@@ -137,7 +135,7 @@ export class RaftClientForm extends Part {
       <div class="answer">
         ${request ? nothing : html`<span class="hint">${words.hint}</span>`}
         ${request?.brief ? html`<span class="brief" aria-hidden="true">${request.brief}</span>` : nothing}
-        <output data-state=${request?.state ?? "none"} ${scrollable()}>${request?.text}</output>
+        <output aria-live="off" data-state=${request?.state ?? "none"} ${scrollable()}>${request?.text}</output>
         ${request?.state === "answered" ? this.#replayButton() : nothing}
       </div>
     </div>`;
@@ -214,24 +212,7 @@ export class RaftClientForm extends Part {
         ${choiceField(words.read_mode, this.reads, modes, (reads) => {
           this.reads = reads;
         })}
-      </div>
-      <hr />
-      <label class="setting">
-        <input type="checkbox" .checked=${live(wantsTours() && !this.#hasLinkTiming)} .indeterminate=${live(wantsTours() && this.#hasLinkTiming)} @change=${this.#toursChosen} />${tour.setting}
-      </label>`;
-  }
-
-  /** True if a link's speed overrides most of the setting, until the user chooses the setting again. */
-  get #hasLinkTiming(): boolean {
-    return this.controller.pace.speedFrom === "link";
-  }
-
-  #toursChosen({ target }: Event) {
-    if (this.#hasLinkTiming) {
-      this.controller.pace.speedFrom = "user";
-    }
-    chooseTours((target as HTMLInputElement).checked);
-    this.controller.tour.end();
+      </div>`;
   }
 
   #field(name: "key" | "value" | "expected"): HTMLInputElement {
@@ -269,15 +250,16 @@ export class RaftClientForm extends Part {
       return;
     }
     this.refusal = undefined;
-    const { controller, hasStage } = this;
+    const { controller } = this;
     const reads = "get" in operation ? this.chosenReads : undefined;
     this.unsent = operation;
     try {
-      await controller.requests.submit(operation, { target, reads, hasStage });
+      await controller.requests.submit(operation, { target, reads });
     } catch (error) {
       // After a move in time or to another run, the form shows that moment's request.
       if (!(error instanceof NoWorldError && controller.run)) {
         this.refusal = () => labelled(operationText(operation), shownError(error));
+        controller.tour.voice.say(shownError(error));
       }
     }
   }

@@ -1,13 +1,11 @@
 /**
- * The journal. It lists events as sentences, each with a button that goes back to its moment. A
- * live region announces the important events to a screen reader, at a limited rate.
+ * The journal. It lists events as sentences, each with a button that goes back to its moment.
  */
 
 import { css, html, nothing, type PropertyValues } from "lit";
 import { live } from "lit/directives/live.js";
 import words from "../../../../src/text/en/controls.json" with { type: "json" };
 import { HappeningField } from "../../../pkg/raftarium.js";
-import { inLanguageOf } from "../../base/languages/languages.js";
 import { happeningText } from "../../base/text/events/happenings.js";
 import { sortNames, sortOf } from "../../base/text/events/sorts.js";
 import { flawsText } from "../../base/text/flaws.js";
@@ -15,7 +13,7 @@ import { clientName, replicaName, seconds, sentenceCase } from "../../base/text/
 import { joined, say } from "../../base/text/say.js";
 import type { Frame } from "../../model/core/session.js";
 import { shownJournal } from "../../model/core/shown.js";
-import type { EventFilter, State } from "../../model/core/state.js";
+import type { EventFilter } from "../../model/core/state.js";
 import { Trace } from "../../model/core/time/trace.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { checkBox, choicesOf, select } from "../ui/fields.js";
@@ -27,8 +25,6 @@ import { panel } from "../ui/styles/panel.css.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { catchUpText } from "./catch-up.js";
 
-/** The minimum time between two announcements, which gives a screen reader time to speak. */
-const ANNOUNCE_MS = 2500;
 /**
  * The view “Everything” lists at most `LISTED_MAX` trace events. It examines only the newest
  * `SEARCHED_MAX` events for matches.
@@ -40,8 +36,6 @@ const SEARCHED_MAX = 6000;
  * three.
  */
 const SOUGHT_MAX = 21;
-/** An announcement has at most this many sentences, the latest. */
-const SENTENCES_MAX = 3;
 /** The list scrolls to new lines if it is within this distance of its end. */
 const NEAR_PX = 24;
 
@@ -49,28 +43,18 @@ const EVERYTHING: EventFilter = { at: undefined, sought: "", sort: undefined };
 
 export class RaftEventList extends Part {
   static override properties = {
-    announced: { state: true },
     folded: { type: Boolean },
   };
   static override readonly draws = ["journal", "shown", "eventFilter"] as const;
   /**
    * True while another tab of the panels is selected. The journal is then hidden on screen, but its
-   * events are still announced to screen readers and appear in a printout.
+   * events still appear in a printout.
    */
   declare folded: boolean | undefined;
 
   /** A cache of the sentence that describes each trace event, by the event's row in the trace. */
   #sentences = new Map<number, string>();
   #trace: Trace | undefined;
-  declare private announced: string;
-
-  /**
-   * The key of the last journal line that has been considered for announcement, whether or not it
-   * was important enough.
-   */
-  #heard = -1;
-  #unsaid: string[] = [];
-  #timer: ReturnType<typeof setTimeout> | undefined;
   #atEnd = true;
   /** The ID of the animation frame request that scrolls the list to its end. */
   #placed = 0;
@@ -84,7 +68,7 @@ export class RaftEventList extends Part {
         :host([folded]) {
           padding: 0;
         }
-        :host([folded]) > :not([role="status"]) {
+        :host([folded]) > * {
           display: none;
         }
       }
@@ -159,17 +143,9 @@ export class RaftEventList extends Part {
     `,
   ];
 
-  constructor() {
-    super();
-    this.announced = "";
-  }
-
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     cancelAnimationFrame(this.#placed);
-    clearTimeout(this.#timer);
-    this.#timer = undefined;
-    this.#unsaid = [];
   }
 
   /**
@@ -194,27 +170,8 @@ export class RaftEventList extends Part {
     }
   }
 
-  override stateChanged(before: State, after: State): void {
-    super.stateChanged(before, after);
-    if (before.journal === after.journal) {
-      return;
-    }
-    const latest = after.journal.filter(({ key }) => key > this.#heard);
-    this.#heard = after.journal.at(-1)?.key ?? this.#heard;
-    if (latest.length > 0) {
-      this.#unsaid.push(...latest.filter(({ weight }) => weight === 2).map(({ text }) => text));
-      this.#unsaid.splice(0, this.#unsaid.length - SENTENCES_MAX);
-      this.#announce();
-    } else {
-      // In another world, or at an earlier moment, the queued events have not happened.
-      this.#unsaid = [];
-    }
-  }
-
   languageChanged(): void {
     this.#sentences.clear();
-    this.#unsaid = [];
-    this.announced = "";
   }
 
   /**
@@ -278,7 +235,6 @@ export class RaftEventList extends Part {
         )}
       </ol>
       ${caughtUp ? html`<p class="muted">${joined("sentences", [caughtUp, words.caught_up_why])}</p>` : nothing}
-      <p class="unseen" role="status">${this.announced}</p>
     `;
   }
 
@@ -379,21 +335,5 @@ export class RaftEventList extends Part {
     }
     this.#sentences.set(row, text);
     return text;
-  }
-
-  /**
-   * Announces the queued sentences, as soon as `ANNOUNCE_MS` has passed since the last
-   * announcement.
-   */
-  #announce(): void {
-    if (this.#timer !== undefined || this.#unsaid.length === 0) {
-      return;
-    }
-    this.announced = inLanguageOf(this, () => joined("sentences", this.#unsaid));
-    this.#unsaid = [];
-    this.#timer = setTimeout(() => {
-      this.#timer = undefined;
-      this.#announce();
-    }, ANNOUNCE_MS);
   }
 }

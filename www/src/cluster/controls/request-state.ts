@@ -12,6 +12,7 @@ import { hasCommitted } from "../../model/core/direct-answers.js";
 import type { Frame } from "../../model/core/session.js";
 import type { State } from "../../model/core/state.js";
 import { copiesOf, isMajority } from "../../model/core/tour/hops.js";
+import { isGenerated } from "../../model/core/tour/line.js";
 import { copiesText, weakest } from "../../model/core/tour/sentences.js";
 import { directPutIn } from "../../model/core/world/details.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
@@ -32,11 +33,11 @@ export interface RequestState {
  * link. `unsent` is a request that no frame has shown yet.
  */
 export function requestState(
-  { frame, playing, run, ending, tour: shownTour }: State,
+  { frame, playing, run, ending, line }: State,
   unsent?: Operation,
 ): RequestState | undefined {
   // A tour counts the copies itself.
-  const underWay = frame && run && waiting(frame, playing, run, !shownTour);
+  const underWay = frame && run && waiting(frame, playing, run, !isGenerated(line));
   return underWay ?? (unsent && sent(unsent)) ?? (ending && ended(ending, run));
 }
 

@@ -8,6 +8,7 @@ import { joined, say, shown } from "../../base/text/say.js";
 import { situationOf, slowTimersText, unawareText, waitOf } from "../../base/text/situation.js";
 import { space } from "../../base/text/spacing.js";
 import { hasBug } from "../../base/wasm/rules.js";
+import { isGenerated } from "../../model/core/tour/line.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { COLUMN, WINDOW } from "../ui/styles/widths.css.js";
@@ -15,7 +16,7 @@ import { abandonedText } from "./abandoned.js";
 import { catchUpText } from "./catch-up.js";
 
 export class RaftSituation extends Part {
-  static override readonly draws = ["frame", "tour"] as const;
+  static override readonly draws = ["frame", "line"] as const;
 
   static override styles = [
     shared,
@@ -47,7 +48,7 @@ export class RaftSituation extends Part {
     if (!view) {
       return nothing;
     }
-    if (this.controller.state.tour?.isReplay) {
+    if (this.controller.state.line?.kind === "replay") {
       return html`<p>${say(tour.replaying, { time: seconds(view.now_us) })}</p>`;
     }
     const tickUs = this.controller.run?.scenario.timing.tick_us ?? 0;
@@ -60,7 +61,8 @@ export class RaftSituation extends Part {
     }
     // Entries commit before a sentence about them can be read, and a tour counts the copies itself.
     // With a broken rule, the leader may not count as Raft does.
-    const showsEntries = !more && !hasBug(view) && !playing && !this.controller.state.tour;
+    const showsEntries =
+      !more && !hasBug(view) && !playing && !isGenerated(this.controller.state.line);
     const waiting = showsEntries ? this.#waiting(view) : undefined;
     const news =
       more ||

@@ -10,12 +10,18 @@ import { shared } from "../ui/styles/shared.css.js";
 import { PHONE, type WidthKind } from "../ui/styles/widths.css.js";
 
 export class RaftTransport extends Part {
-  static override properties = { steps: { attribute: false }, width: { attribute: false } };
+  static override properties = {
+    steps: { attribute: false },
+    width: { attribute: false },
+    hasSwitch: { attribute: false },
+  };
   static override readonly draws = ["shown", "playing"] as const;
   /** True to offer single steps. */
   declare steps: boolean | undefined;
   /** A phone has no room for the time beside the timeline. */
   declare width: WidthKind | undefined;
+  /** True to show the narrator's switch beside the speed. */
+  declare hasSwitch: boolean | undefined;
 
   static override styles = [
     shared,
@@ -87,7 +93,7 @@ export class RaftTransport extends Part {
       <div class="buttons" role="group" aria-label=${words.run}>
         ${button(COMMANDS.previousChange, stepBackIcon)} ${play} ${button(COMMANDS.nextChange, stepIcon)}
       </div>
-      ${this.width !== "phone" ? html`<raft-time-menu class="pace" .controller=${controller}></raft-time-menu>` : nothing}
+      ${this.width !== "phone" ? html`<raft-time-menu class="pace" .controller=${controller} .hasSwitch=${this.hasSwitch}></raft-time-menu>` : nothing}
     `;
   }
 }

@@ -17,7 +17,7 @@ import { Part } from "../ui/part.js";
 import { menuStyle } from "../ui/styles/menu.css.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { scenarioTitle } from "./raft-scenario-picker.js";
-import { speedLine, TIME_FIELDS, timeLines, timeLinesStyle } from "./raft-time-menu.js";
+import { speedLine, TIME_FIELDS, timeLines, timeLinesStyle, tourSwitch } from "./raft-time-menu.js";
 import { viewLines } from "./raft-view-menu.js";
 import { type Equipment, toolLines } from "./tools-menu.js";
 
@@ -27,7 +27,7 @@ export class RaftMoreMenu extends Part {
     alone: { attribute: false },
     restarts: { attribute: false },
   };
-  static override readonly draws = ["run", "stageMode", "logs"] as const;
+  static override readonly draws = ["run", "stageMode", "logs", "speed", "hasHostSpeed"] as const;
   declare has: Equipment;
   /** True if this is the only menu, which then also stands for “Scenario”, “Explain” and the time. */
   declare alone: boolean;
@@ -60,11 +60,13 @@ export class RaftMoreMenu extends Part {
     const time = say(words.time_now, { time: seconds(controller.state.shown.frame?.nowUs ?? 0) });
     const hasTools = has.full || has.tabbed;
     const share = shareLines(controller);
+    const waits = tourSwitch(controller);
     const lines = html`
       ${alone && has.full ? this.#scenarios() : nothing}
       ${this.restarts ? commandLine(COMMANDS.restart, controller) : nothing}
-      ${alone ? [speedLine(controller), submenu(time, timeLines(controller))] : nothing}
-      ${alone || this.restarts ? html`<hr />` : nothing}
+      ${alone ? speedLine(controller) : nothing} ${waits}
+      ${alone ? submenu(time, timeLines(controller)) : nothing}
+      ${alone || this.restarts || waits !== nothing ? html`<hr />` : nothing}
       ${alone && has.full && has.tabbed ? this.#panels() : nothing}
       ${has.full ? submenu(words.view_short, viewLines(this, has.tabbed)) : nothing}
       ${hasTools ? submenu(words.tools, toolLines(this, has)) : nothing}

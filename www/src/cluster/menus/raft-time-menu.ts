@@ -1,19 +1,22 @@
 /** The speed and the time. The menu jumps to the next or previous event of a kind, and zooms the timeline. */
 import { css, html, nothing } from "lit";
+import { live } from "lit/directives/live.js";
 import controls from "../../../../src/text/en/controls.json" with { type: "json" };
 import words from "../../../../src/text/en/menus.json" with { type: "json" };
+import tour from "../../../../src/text/en/tour.json" with { type: "json" };
 import type { MarkKind } from "../../../pkg/raftarium.js";
 import { markNames } from "../../base/text/branches.js";
 import { count, seconds, sentenceCase, speedText } from "../../base/text/names.js";
 import { say } from "../../base/text/say.js";
 import { COMMANDS, type Command } from "../../model/core/commands.js";
 import type { Controller } from "../../model/core/controller.js";
-import { STOPS, stopOf } from "../../model/core/speed.js";
+import { isSlowMotion, STOPS, stopOf } from "../../model/core/speed.js";
 import { downIcon, nextMarkIcon, previousMarkIcon } from "../ui/icons.js";
 import { commandLine, menu, submenu } from "../ui/menu.js";
 import { Part } from "../ui/part.js";
 import { menuStyle } from "../ui/styles/menu.css.js";
 import { shared } from "../ui/styles/shared.css.js";
+import { chooseTours } from "../ui/tour-setting.js";
 
 /** The style of `speedLine` and `timeLines`. */
 export const timeLinesStyle = css`
@@ -41,6 +44,14 @@ export const timeLinesStyle = css`
     padding-inline: calc(0.5rem + 1px);
     white-space: nowrap;
   }
+  .switch {
+    display: flex;
+    min-height: var(--_target);
+    padding-inline: calc(0.5rem + 1px);
+  }
+  .switch input {
+    flex: none;
+  }
   .speed input {
     flex: 1;
     width: 4rem;
@@ -52,10 +63,20 @@ export const timeLinesStyle = css`
 `;
 
 /** The state fields that `speedLine` and `timeLines` show. */
-export const TIME_FIELDS = ["shown", "span", "markKind", "speed", "slipping"] as const;
+export const TIME_FIELDS = [
+  "shown",
+  "span",
+  "markKind",
+  "speed",
+  "slipping",
+  "hasHostSpeed",
+] as const;
 
 export class RaftTimeMenu extends Part {
+  static override properties = { hasSwitch: { attribute: false } };
   static override readonly draws = TIME_FIELDS;
+  /** True if the element has no menu “…”, which would hold the narrator's switch. */
+  declare hasSwitch: boolean | undefined;
 
   static override styles = [
     shared,
@@ -65,6 +86,13 @@ export class RaftTimeMenu extends Part {
       :host {
         display: flex;
         align-items: center;
+      }
+      .switch {
+        width: 9.5rem;
+        padding-inline: 0.25rem;
+        color: var(--_muted);
+        font-size: 0.75rem;
+        line-height: 1.15;
       }
       :host > .speed {
         flex-wrap: wrap;
@@ -102,8 +130,22 @@ export class RaftTimeMenu extends Part {
     const { controller } = this;
     const time = seconds(controller.state.shown.frame?.nowUs ?? 0);
     const face = html`<b>${time}</b>${downIcon}`;
-    return html`${speedLine(controller)}${menu(say(words.time_now, { time }), timeLines(controller), face)}`;
+    return html`${this.hasSwitch ? tourSwitch(controller) : nothing}${speedLine(controller)}${menu(say(words.time_now, { time }), timeLines(controller), face)}`;
   }
+}
+
+/** Renders the switch “Slow down and explain each step”, if the element has a line for the sentences. */
+export function tourSwitch(controller: Controller) {
+  const isSlow = isSlowMotion(controller.speed);
+  const choose = ({ target }: Event) => {
+    chooseTours((target as HTMLInputElement).checked);
+    controller.tour.switched();
+  };
+  return controller.tour.room?.line === "reserved"
+    ? html`<label class="switch" title=${isSlow ? nothing : tour.setting_too_fast}>
+        <input type="checkbox" .checked=${live(controller.tour.isOn)} ?disabled=${!isSlow} @change=${choose} />${tour.setting}
+      </label>`
+    : nothing;
 }
 
 export function speedLine(controller: Controller) {

@@ -4,18 +4,13 @@ import words from "../../../../src/text/en/panels.json" with { type: "json" };
 import tour from "../../../../src/text/en/tour.json" with { type: "json" };
 import type { Action } from "../../../pkg/raftarium.js";
 import { actionText, isRoutine } from "../../base/text/actions.js";
-import { isChanged } from "../../base/text/branches.js";
 import { directPutText, joinPuts } from "../../base/text/events/direct-puts.js";
 import { bugsAmong, flawText, ruleDescription, ruleText } from "../../base/text/flaws.js";
 import { keepPairs, seconds } from "../../base/text/names.js";
 import { say, translated } from "../../base/text/say.js";
 import { COMMANDS } from "../../model/core/commands.js";
 import type { State } from "../../model/core/state.js";
-import {
-  mayNarrateRecording,
-  narrationNow,
-  narrationSeed,
-} from "../../model/core/time/narration.js";
+import { leavesNarration, narrationNow, narrationSeed } from "../../model/core/time/narration.js";
 import { factText } from "../../model/core/tour/sentences.js";
 import type { RunningWorld } from "../../model/core/world/running-world.js";
 import { commandButton } from "../ui/command-button.js";
@@ -28,7 +23,7 @@ import { shared } from "../ui/styles/shared.css.js";
 const ACTIONS_MAX = 50;
 
 export class RaftNarrationPanel extends Part {
-  static override readonly draws = ["shown", "branches", "failure", "told", "caption"] as const;
+  static override readonly draws = ["shown", "branches", "failure", "told", "line"] as const;
 
   static override styles = [
     shared,
@@ -189,12 +184,9 @@ export class RaftNarrationPanel extends Part {
     return keepPairs(actionText(action, this.controller.state.shown.run?.scenario.timing?.tick_us));
   }
 
-  #isChanged(run: RunningWorld): boolean {
+  get #isChanged(): boolean {
     const { state } = this.controller;
-    return (
-      !mayNarrateRecording(state) &&
-      isChanged(run.interventionsUntil(state.shown.frame?.view.events ?? 0))
-    );
+    return leavesNarration(state, state.shown.frame?.view.events ?? 0);
   }
 
   /**
@@ -205,7 +197,7 @@ export class RaftNarrationPanel extends Part {
     const { controller } = this;
     const seed = narrationSeed(run);
     if (seed === undefined) {
-      return this.#isChanged(run)
+      return this.#isChanged
         ? html`<p class="seed" role="note">
             ${words.changed} ${commandButton(COMMANDS.restart, controller)}
           </p>`
@@ -230,10 +222,11 @@ export class RaftNarrationPanel extends Part {
     }
     const { steps, came, moments } = narration;
     // After the user has acted, the steps may not be true, so none is marked as reached.
-    const isAccurate = !this.#isChanged(run);
+    const isAccurate = !this.#isChanged;
+    const fact = this.controller.state.line?.fact;
     return html`<ol class="steps" aria-label=${words.step_by_step}>
       ${steps.map((step, at) => {
-        const now = isAccurate && at === (this.controller.state.caption?.step ?? came - 1);
+        const now = isAccurate && at === (fact?.kind === "caption" ? fact.step : came - 1);
         const moment = moments[at];
         const us = step.on === undefined ? (step.at_us ?? moment?.at_us) : moment?.at_us;
         return html`<li class=${now ? "now" : isAccurate && at < came ? "past" : "to-come"}>

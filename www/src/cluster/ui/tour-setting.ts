@@ -1,4 +1,4 @@
-/** The reader's choice of whether their own requests are shown hop by hop. It applies to every cluster of a page. */
+/** The reader's choice of whether time waits for the narrator. It applies to every cluster of a page. */
 import { stored } from "./storage.js";
 
 const KEY = "raftarium.tours";

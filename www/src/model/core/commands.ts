@@ -50,8 +50,10 @@ export const COMMANDS = {
         controller.say(words.play_stopped);
         return;
       }
-      controller.tour.hasReader = true;
       controller.playing = !controller.playing;
+      if (controller.playing) {
+        controller.tour.on("play");
+      }
     },
   },
   nextChange: {

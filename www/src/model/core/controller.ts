@@ -90,7 +90,7 @@ export class Controller extends Store {
       },
     );
     const actions = new Actions({ store, live, status, session }, (action, by) => {
-      this.tour.acted(action, by);
+      this.tour.acted(by);
       if (by === "person") {
         this.guide?.acted({ acted: { action } });
       }
@@ -150,8 +150,8 @@ export class Controller extends Store {
   set speed(speed: number) {
     this.pace.speed = speed;
     // The user's own controls set the pace's speed directly.
-    if (speed > 0 && speed !== FIRST_SPEED) {
-      this.pace.speedFrom = "host";
+    if (speed > 0) {
+      this.set({ hasHostSpeed: true });
     }
   }
 
@@ -312,6 +312,7 @@ export class Controller extends Store {
     }
     const opened = this.session.open(source, seed);
     if (opened) {
+      this.tour.on(by === "person" ? "act" : "move");
       this.#actions.report(by, { opened: { title: this.run?.scenario.title ?? "" } }, { done: {} });
     }
     return opened;

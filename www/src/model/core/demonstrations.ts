@@ -206,7 +206,7 @@ function nowUs({ run }: Controller): number {
  */
 function write(controller: Controller, leader: ReplicaView): string {
   const value = String(leader.log.last_index + 1);
-  void controller.ask({ put: { key: "x", value } });
+  controller.requests.submit({ put: { key: "x", value } }).catch(() => undefined);
   return value;
 }
 

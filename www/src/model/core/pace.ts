@@ -17,12 +17,18 @@ export interface Flow {
   after(us: number, elapsedMs: number, speed: number): number | undefined;
   /** Sees each frame of the live run before it is drawn, also while paused. If it changes the state, the panels update too. */
   observe?(frame: Frame, notices: readonly Notice[]): void;
+  /** True if the frame should end at the moment of this notice. That is exact only in slow motion. */
+  stopsAt?(notice: Notice): boolean;
+  /** The number of events at which a frame in slow motion must end, even if more are due at that moment. */
+  readonly eventsMax?: number;
+  /** True while the flow only watches for notices, so that a quiet cluster may skip frames. */
+  readonly isDormant?: boolean;
   /** True while the flow shows a text that the message about a halt must not cover. */
   readonly delaysHalt?: boolean;
   /** Called when a single step or an action changes the live run. */
   changed?(): void;
-  /** Called after the flow was removed: by its owner, or else (`isMoved`) by a seek, a failed frame or the end of the run. */
-  ended?(isMoved: boolean): void;
+  /** Called after the flow was removed: by its owner, a seek, a failed frame or the end of the run. */
+  ended?(): void;
 }
 
 /** A flow with a planned end, such as a lesson's step. It may also be faster than the chosen speed. */
@@ -37,8 +43,6 @@ export class Pace {
   halted = false;
   /** True if the user prefers reduced motion and has not pressed “Play” yet. */
   isStill: boolean;
-  /** The party that has set the speed. A host and a link expect their timing to be kept. */
-  speedFrom: "user" | "host" | "link" = "user";
   /** True while the run stands at a harm, and its halt waits for a flow's text. */
   isHalting = false;
   /** The ratio of virtual time to wall time during a stretch. */
@@ -78,7 +82,6 @@ export class Pace {
   set speed(speed: number) {
     // NaN and non-positive speeds are ignored.
     if (speed > 0) {
-      this.speedFrom = "user";
       this.#uses.store.set({ speed: Math.min(Math.max(speed, SPEED_MIN), SPEED_MAX) });
     }
   }
@@ -104,9 +107,9 @@ export class Pace {
     this.#uses.live.loop?.redraw();
   }
 
-  remove(flow: Flow, isMoved = false): void {
+  remove(flow: Flow): void {
     if (this.#flows.delete(flow)) {
-      flow.ended?.(isMoved);
+      flow.ended?.();
       this.#uses.live.loop?.redraw();
     }
   }
@@ -136,7 +139,8 @@ export class Pace {
   /** The wall time for which a running cluster needs no new frame. */
   get restMs(): number {
     const { frame } = this.#uses.live;
-    return frame && !this.#stretch && this.#flows.size === 0 ? restMs(frame, this.speed) : 0;
+    const isFree = !this.#stretch && [...this.#flows].every((flow) => flow.isDormant);
+    return frame && isFree ? restMs(frame, this.speed) : 0;
   }
 
   /** Returns the virtual time to show `elapsedMs` after `us`, or `undefined` if the live run stands still. */
@@ -153,6 +157,14 @@ export class Pace {
     return !this.isHalting && limits.every((limit) => limit !== undefined)
       ? Math.min(us + elapsedMs * 1000 * speed, ...limits)
       : undefined;
+  }
+
+  get eventsMax(): number {
+    return Math.min(...[...this.#flows].map((flow) => flow.eventsMax ?? Infinity));
+  }
+
+  stopsAt(notice: Notice): boolean {
+    return [...this.#flows].some((flow) => flow.stopsAt?.(notice));
   }
 
   observe(frame: Frame, notices: readonly Notice[]): void {
@@ -178,7 +190,7 @@ export class Pace {
   moved(): void {
     this.isHalting = false;
     for (const flow of [...this.#flows]) {
-      this.remove(flow, true);
+      this.remove(flow);
     }
   }
 

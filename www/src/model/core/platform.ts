@@ -2,7 +2,7 @@
 export interface Platform extends Clock {
   /** True if the user has asked for reduced motion. */
   prefersStillness(): boolean;
-  /** True if the user wants their own requests shown hop by hop. */
+  /** True if the user wants time to wait for the narrator. */
   wantsTours?(): boolean;
   /** Returns to the cluster's language after a wait, during which another figure may have run. */
   resumeLanguage?(): void;

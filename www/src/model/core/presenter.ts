@@ -145,6 +145,9 @@ export class Presenter implements FrameSink {
     // In a busy cluster, the journal omits some recent notices.
     const ending = ownEndingIn(this.#recent) ?? ownEndingIn(notices);
     store.set({ ...branchesNow(live.run, store.state), seeking: undefined, journal, ending });
+    for (const observer of store.observers) {
+      observer.moved?.();
+    }
     // The status belongs to the moment that the run has left.
     status.clear();
     if (found) {

@@ -24,8 +24,6 @@ interface Choices {
   /** The replica that gets the request. By default, the leader gets it. */
   readonly target?: number | undefined;
   readonly reads?: ReadMode | undefined;
-  /** False if the element has no stage on which to follow the request. */
-  readonly hasStage?: boolean;
 }
 
 export interface RequestForm {
@@ -55,9 +53,14 @@ export class Requests {
    * protocol's mode. Rejects with an error that can be shown to the user.
    */
   ask(operation: Operation, reads?: ReadMode, by: By = "person"): Promise<Answer> {
-    const { guide, status, session, actions, tour } = this.#uses;
+    // Only scripts and lessons ask directly. The reader's requests come through `submit`.
+    this.#uses.tour.acted("host");
+    return this.#ask(operation, reads, by);
+  }
+
+  #ask(operation: Operation, reads: ReadMode | undefined, by: By): Promise<Answer> {
+    const { guide, status, session, actions } = this.#uses;
     void session.wake();
-    tour.end();
     // The host may change its objects while the request waits for a world.
     const [what, how] = [plain(operation) as Operation, plain(reads) as ReadMode | undefined];
     const answer = session.isComing
@@ -79,10 +82,7 @@ export class Requests {
   }
 
   /** Sends the request of the user's form. Resolves when the form has nothing more to wait for, and rejects like `ask`. */
-  async submit(
-    operation: Operation,
-    { target, reads, hasStage = true }: Choices = {},
-  ): Promise<Answer | undefined> {
+  async submit(operation: Operation, { target, reads }: Choices = {}): Promise<Answer | undefined> {
     const { actions, tour } = this.#uses;
     if ("put" in operation && this.putBesideWaiting(operation, target)) {
       return undefined;
@@ -92,8 +92,9 @@ export class Requests {
     } else if (!this.misledTo) {
       this.aimAtLeader();
     }
-    const send = () => this.ask(operation, reads);
-    return hasStage ? tour.follow(PERSON, send) : send();
+    const answer = this.#ask(operation, reads, "person");
+    tour.acted("person");
+    return answer;
   }
 
   /** Sends the form's put to a replica. A leader also takes it while the user waits, so that its log can get several entries. */
@@ -234,7 +235,7 @@ export class Requests {
    * because a retry could append a second entry, or bring back one that was overwritten.
    */
   #requestAt(replica: number, put?: Operation): void {
-    const { actions, time, tour } = this.#uses;
+    const { actions, time } = this.#uses;
     actions.withWorld((run) => {
       const branch = run.call("branches").shown;
       const { clients, workload } = run.call("view");
@@ -249,12 +250,12 @@ export class Requests {
       }
       run.call("apply", aim);
       const operation = put ?? numberedPut(run);
-      const send = () => actions.attempt({ request: { client, operation } });
-      // A tour stays with the user's own request.
-      const isSent = isBusy({ clients }) ? send() : tour.follow(client, send);
+      const isSent = actions.attempt({ request: { client, operation } });
       if (isSent && actions.attemptQuietly({ leave: { client } })) {
         this.#deliverRequest(client, replica);
       }
+      // The next frame must find all these actions in the recording, to recognise them as one put.
+      run.checkpoint();
       // A new branch would be named after its first action, which only prepares the client.
       const { shown } = run.call("branches");
       if (shown !== branch) {

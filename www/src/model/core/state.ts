@@ -13,14 +13,13 @@ import type { Frame } from "./session.js";
 import type { Shown } from "./shown.js";
 import type { Status } from "./status.js";
 import { NO_TIME, type TimeState } from "./time/travel.js";
-import type { Caption } from "./tour/facts.js";
+import type { Line } from "./tour/line.js";
 import type { Told } from "./tour/live.js";
-import type { TourState } from "./tour/tour.js";
 import type { RunningWorld, WorldSource } from "./world/running-world.js";
 
 /** The scenario that runs by default. */
 export const FIRST_SCENARIO = "first-election";
-/** The scenario for labs that were written for RaftScope. Students race its timers, and count on its puts never being retried. */
+/** The scenario for labs that were written for RaftScope. Students count on its puts never being retried. */
 export const RAFTSCOPE = "raftscope";
 
 /** The arrangements of the stage. */
@@ -101,14 +100,14 @@ export interface State extends TimeState, OldFields {
   readonly journal: readonly JournalLine[];
   /** The notice with which the user's latest request ended, up to the shown moment. @internal */
   readonly ending?: Notice | undefined;
-  /** The step of the user's request or fault that a tour shows. @internal */
-  readonly tour?: TourState | undefined;
-  /** The scenario's caption for which a tour waits. @internal */
-  readonly caption?: Caption | undefined;
+  /** The narrator's line. @internal */
+  readonly line?: Line | undefined;
+  /** The text of the live region. @internal */
+  readonly spoken?: string | undefined;
+  /** True if the host has set a speed, which turns this element's waits off. @internal */
+  readonly hasHostSpeed?: boolean;
   /** The facts that tours have shown on this branch, oldest first. @internal */
   readonly told?: readonly Told[] | undefined;
-  /** The fact after which the latest tour had nothing more to say. @internal */
-  readonly conclusion?: Told | undefined;
   readonly playing: boolean;
   /** The ratio of virtual time to wall time. */
   readonly speed: number;

@@ -26,6 +26,8 @@ export interface Observer {
    * world.
    */
   leaving?(): void;
+  /** Called when a seek has arrived. @internal */
+  moved?(): void;
   /** Draws the shown frame. The notices describe the live run's events since the previous frame. */
   drawFrame?(frame: Frame, notices: readonly Notice[]): void;
 }

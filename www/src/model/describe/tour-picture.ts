@@ -1,25 +1,32 @@
 /** Makes the picture of a frame during a tour, with the signs that the lessons use. */
 import speech from "../../../../src/text/en/speech.json" with { type: "json" };
-import type { View } from "../../../pkg/raftarium.js";
+import type { StepSubject, View } from "../../../pkg/raftarium.js";
 import { fullWords } from "../../base/text/message-words.js";
 import type { Link, Message, Replica } from "../../picture/scene/scene.js";
 import { Spotlight } from "../../picture/scene/spotlight.js";
-import type { Uses } from "../core/modules.js";
+import type { Controller } from "../core/controller.js";
 import { FIRST_SPEED } from "../core/speed.js";
 import type { Carrier, Fact } from "../core/tour/facts.js";
+import { isGenerated } from "../core/tour/line.js";
 import type { Pacer } from "../core/tour/pacer.js";
 import { type DescribeFrame, framePicture } from "./frame-picture.js";
 
 /** The opacity of the messages that do not belong to the sentence. */
 const FAINT = 0.25;
 
-/** Lights single messages instead of links, since a heartbeat may share their link. */
+/** Lights single messages instead of links, since a heartbeat may share their link. The named entries stay readable. */
 class MessageSpotlight extends Spotlight {
   readonly #carriers: readonly Carrier[];
+  readonly #named: Spotlight;
 
-  constructor(carriers: readonly Carrier[]) {
+  constructor(carriers: readonly Carrier[], names: readonly StepSubject[] = []) {
     super();
+    this.#named = new Spotlight(names);
     this.#carriers = carriers;
+  }
+
+  override cells(replica?: number): number[] {
+    return this.#named.cells(replica);
   }
 
   override lights(link: Link): boolean {
@@ -28,11 +35,9 @@ class MessageSpotlight extends Spotlight {
 }
 
 /** Returns the way in which the shown frame is described. */
-export function pictureFor({ tour }: Uses<"tour">): DescribeFrame {
+export function pictureFor({ tour, state }: Pick<Controller, "tour" | "state">): DescribeFrame {
   const { pacer } = tour;
-  return pacer && !pacer.isIdle && pacer.fact?.kind !== "caption"
-    ? tourPicture(pacer)
-    : framePicture;
+  return pacer && !pacer.isIdle && isGenerated(state.line) ? tourPicture(pacer) : framePicture;
 }
 
 export function tourPicture(pacer: Pacer): DescribeFrame {
@@ -58,7 +63,7 @@ export function tourPicture(pacer: Pacer): DescribeFrame {
         messages: isWaiting ? scene.messages : scene.messages.map(stressed),
         replicas: scene.replicas.map((replica) => withTally(replica, fact)),
       },
-      look: { ...look, spotlight: new MessageSpotlight(carriers) },
+      look: { ...look, spotlight: new MessageSpotlight(carriers, state.line?.names) },
     };
   };
 }

@@ -6,7 +6,6 @@ import { RaftFlaw } from "../../../cluster/controls/flaw.js";
 import { RaftLinkField } from "../../../cluster/controls/link-field.js";
 import { RaftShare } from "../../../cluster/controls/share.js";
 import { RaftSituation } from "../../../cluster/controls/situation.js";
-import { RaftTour } from "../../../cluster/controls/tour.js";
 import { RaftTransport } from "../../../cluster/controls/transport.js";
 import { RaftMoreMenu } from "../../../cluster/menus/raft-more-menu.js";
 import { RaftScenarioPicker } from "../../../cluster/menus/raft-scenario-picker.js";
@@ -41,7 +40,6 @@ export const PARTS = {
   "raft-time-menu": RaftTimeMenu,
   "raft-timeline": RaftTimeline,
   "raft-tools-menu": RaftToolsMenu,
-  "raft-tour": RaftTour,
   "raft-transport": RaftTransport,
   "raft-view-menu": RaftViewMenu,
 };

@@ -6,7 +6,7 @@ import type { Weight } from "../actions.js";
 import { actionText } from "../actions.js";
 import { currentLanguage, type Language } from "../language.js";
 import { type DirectPut, directPutText, joinPuts } from "./direct-puts.js";
-import { isAlarming, noticeText, noticeWeight } from "./notices.js";
+import { isAlarming, isMilestone, noticeText, noticeWeight } from "./notices.js";
 
 /** The maximum number of journal lines that are kept for each level of importance. */
 const LINES_MAX = 100;
@@ -23,6 +23,8 @@ export interface JournalLine {
   alarms: boolean;
   /** True for a leader's commit, which follows most other events and must not displace them. @internal */
   isCommit?: boolean;
+  /** @internal */
+  isMilestone?: boolean;
   /** True for a direct put whose request has not been delivered yet. */
   awaitsDelivery?: boolean;
   /**
@@ -88,6 +90,7 @@ function lineOf(notice: Notice & { put?: DirectPut }, tickUs: number | undefined
     weight: noticeWeight(notice),
     alarms: isAlarming(notice),
     isCommit: "committed" in what,
+    isMilestone: isMilestone(notice),
     awaitsDelivery: put !== undefined && !isDelivery(notice),
     run: runOf(notice),
   };

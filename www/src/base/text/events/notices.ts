@@ -14,7 +14,7 @@ import type {
 } from "../../../../pkg/raftarium.js";
 import { type Cases, match, type Payload, type Tag, tagOf } from "../../wasm/match.js";
 import { PERSON } from "../../wasm/person.js";
-import { actionText, actionWeight, type Weight } from "../actions.js";
+import { actionText, actionWeight, isRoutine, type Weight } from "../actions.js";
 import { messageName } from "../messages.js";
 import {
   answerText,
@@ -157,7 +157,7 @@ const VOIDED: Cases<BrokenLease, string> = {
 };
 
 /**
- * The kinds of notice that appear in the list of events, but are not announced to screen readers.
+ * The kinds of notice that appear in the list of events, but are too frequent to displace the important ones.
  */
 const MINOR = new Set<Tag<TraceEvent>>([
   "election_started",
@@ -184,10 +184,20 @@ export function noticeWeight({ what }: Notice): Weight {
     return what.message_lost.cause === "hand" ? 1 : 0;
   }
   if ("answered" in what) {
-    // List the answers to the user, but do not announce them, because the request form does that.
     return what.answered.client === PERSON ? 1 : 0;
   }
   return MINOR.has(tagOf(what)) ? 1 : 2;
+}
+
+/** True for the end of the user's request, a fault or a repair, and a new leader. */
+export function isMilestone({ what }: Notice): boolean {
+  if ("done" in what) {
+    const { action } = what.done;
+    // A direct put also makes its client leave, and delivers its message.
+    return !isRoutine(action) && !("leave" in action || "deliver" in action);
+  }
+  const ending = "answered" in what ? what.answered : "gave_up" in what ? what.gave_up : undefined;
+  return ending?.client === PERSON || "leader_elected" in what;
 }
 
 /** True if the notice reports a stale read, a stuck cluster or a violation. */

@@ -119,7 +119,8 @@ export class RaftStartPanel extends Part {
   }
 
   #start(wanted: Scenario) {
-    this.controller.open(wanted, this.controller.seed);
+    // The narration names the replicas and times of its own settings.
+    this.controller.open({ ...wanted, story: "" }, this.controller.seed);
   }
 
   #forget() {

@@ -2,9 +2,10 @@
  * Tracks how far the narration has progressed, and when each step occurred. The moments of later steps
  * are known if the branch has reached them before.
  */
-import type { StoryMoment, StoryStep } from "../../../../pkg/raftarium.js";
+import type { Intervention, StoryMoment, StoryStep } from "../../../../pkg/raftarium.js";
+import { joinPuts } from "../../../base/text/events/direct-puts.js";
 import type { DeepRequired } from "../../../base/wasm/load.js";
-import type { State } from "../state.js";
+import { FIRST_SCENARIO, type State } from "../state.js";
 import type { RunningWorld } from "../world/running-world.js";
 
 type Step = DeepRequired<StoryStep>;
@@ -54,24 +55,37 @@ export function narrationNow(
 }
 
 /** True if the narration may have been written for the run's recorded actions. That of a built-in scenario was not. */
-export function mayNarrateRecording({ run, shipped }: State): boolean {
+function mayNarrateRecording({ run, shipped }: State): boolean {
   return (
     Boolean(run?.recorded.length) && !shipped.some(({ title }) => title === run?.scenario.title)
   );
 }
 
-/** Returns the time of a step that is no longer current. */
-export function pastUsOf(
-  reached: readonly (StoryMoment | undefined)[],
-  step: number,
-): number | undefined {
-  return step < firstCurrentStep(reached) ? reached[step]?.at_us : undefined;
+/** Returns the actions up to an event that the narration's author did not make. */
+export function readersActions(state: State, events: number): readonly Intervention[] {
+  const done = state.run?.interventionsUntil(events) ?? [];
+  return done.slice(mayNarrateRecording(state) ? state.run?.openedActionsKept : 0);
 }
 
-/** Returns the first of the steps that were reached together with the last one. All of them are still current. */
-export function firstCurrentStep(reached: readonly (StoryMoment | undefined)[]): number {
-  return Math.max(
-    0,
-    reached.findIndex((moment) => moment?.at_us === reached.at(-1)?.at_us),
+/** True if the reader has changed more than a few requests do, so that the narration may be untrue. */
+export function leavesNarration(state: State, events: number): boolean {
+  const { run } = state;
+  const own = joinPuts(readersActions(state, events), ({ action }) => action);
+  // Any action in the middle of an author's recording abandons the rest of it.
+  const isCutShort =
+    mayNarrateRecording(state) && run?.openedActionsKept !== run?.openedActions.length;
+  return own.some(
+    ({ action, put }) => isCutShort || !(put || "request" in action || "mislead" in action),
   );
+}
+
+/** Returns the author's captions, if they are still true at an event. The laboratory's opening uses generated sentences. */
+export function captionsAt(state: State, events: number): readonly Step[] {
+  const { run, source } = state;
+  if (!run || typeof run.scenario.story === "string" || source === FIRST_SCENARIO) {
+    return [];
+  }
+  return narrationSeed(run) !== undefined || leavesNarration(state, events)
+    ? []
+    : run.scenario.story;
 }

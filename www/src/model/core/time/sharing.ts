@@ -42,8 +42,6 @@ export class Sharing {
   base: string | undefined;
   /** The contents of the element's tag, until the first world has opened. */
   written: Written = {};
-  /** A link that only restores the user's own run, as after a reload. Its speed is still the user's choice. @internal */
-  ownLink: string | undefined;
   /** Returns a picture of the stage as it is shown, or of the logs alone. The element supplies it. */
   picture: (subject: "stage" | "logs") => Still | undefined = () => undefined;
   /** Returns true if the side panel fits beside the stage. The element supplies it. */
@@ -62,9 +60,7 @@ export class Sharing {
    */
   address(): Address | undefined {
     const { store, live, pace } = this.#uses;
-    // A link's speed fixes its timing, so the link names none unless one was chosen.
-    const isChosen = pace.speed !== FIRST_SPEED || pace.speedFrom !== "user";
-    const speed = isChosen ? { speed_ppm: Math.round(pace.speed * 1e6) } : {};
+    const speed = pace.speed === FIRST_SPEED ? {} : { speed_ppm: Math.round(pace.speed * 1e6) };
     const view = { ...viewOf(store.state), ...speed };
     return live.run?.look((world) => world.link(view));
   }
@@ -83,22 +79,16 @@ export class Sharing {
     const written = this.#writtenBeside(source);
     this.written = {};
     if (!shared) {
-      // The usual speed is fixed only for the run of the link that names it.
-      if (pace.speedFrom === "link" && pace.speed === FIRST_SPEED) {
-        pace.speedFrom = "user";
-      }
       return false;
     }
     const view = shared.view ?? {};
     // Restarting should run the scenario without the link's actions.
     store.set({ source: shared.shipped ?? shared.recording.scenario });
-    if (typeof view.speed_ppm === "number" && !written.speed) {
-      pace.speed = Math.max(SPEED_MIN, view.speed_ppm / 1e6);
-      pace.speedFrom = source === this.ownLink ? "user" : "link";
-    } else if (pace.speedFrom !== "host") {
-      pace.speed = FIRST_SPEED;
+    // If the link has no display settings, the host decides how fast the world plays, and whether it does.
+    if (shared.view && !written.speed) {
+      const { speed_ppm: ppm } = view;
+      pace.speed = typeof ppm === "number" ? Math.max(SPEED_MIN, ppm / 1e6) : FIRST_SPEED;
     }
-    // If the link has no display settings, the host decides whether the world plays.
     const { isHeavy } = time;
     pace.playing = (shared.view && !written.paused ? !view.paused : pace.playing) && !isHeavy;
     if (isHeavy) {

@@ -79,7 +79,7 @@ export class Elections {
   }
 
   #roleChange({ what, at_us }: Notice, change: Change): ElectionFact[] {
-    const { before, notices } = change;
+    const { before, view, notices } = change;
     if ("election_started" in what || "pre_vote_started" in what) {
       const { replica, term } =
         "election_started" in what ? what.election_started : what.pre_vote_started;
@@ -97,9 +97,14 @@ export class Elections {
       return [{ kind: "quorum_lost", ...what.quorum_lost }];
     }
     if ("stepped_down" in what) {
-      const was = before.replicas[what.stepped_down.replica - 1];
-      if (was?.role === "leader" && was.term < what.stepped_down.term) {
-        return [{ kind: "deposed", ...what.stepped_down }];
+      const { replica, term } = what.stepped_down;
+      const was = before.replicas[replica - 1];
+      const [first, second] = view.replicas.filter((it) => it.id !== replica && it.term >= term);
+      if (was?.role === "leader" && was.term < term) {
+        return [{ kind: "deposed", replica, term, by: second ? undefined : first?.id }];
+      }
+      if (was?.role === "leader" && !was.membership.voters.includes(replica)) {
+        return [{ kind: "retired", replica, term }];
       }
     }
     return [];
@@ -113,9 +118,8 @@ export class Elections {
     const mentions = this.#mentions;
     if (!isViable(view, candidate)) {
       const isNews = cause === "action" || before.replicas[candidate - 1]?.role === "follower";
-      return isNews && !isOutsider(view, candidate) && mentions.admits(["hopeless"])
-        ? [{ kind: "hopeless", candidate }]
-        : [];
+      const kind = isOutsider(view, candidate) ? "removed" : "hopeless";
+      return isNews && mentions.admits([kind]) ? [{ kind, candidate }] : [];
     }
     if (view.replicas[candidate - 1]?.role === "pre_candidate") {
       if (
@@ -251,7 +255,7 @@ export function contenderIn({ view, flight }: Change): ReplicaView | undefined {
     .find(mayWin);
 }
 
-function isCampaigning({ role }: ReplicaView): boolean {
+export function isCampaigning({ role }: ReplicaView): boolean {
   return role === "candidate" || role === "pre_candidate";
 }
 

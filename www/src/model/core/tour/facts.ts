@@ -1,11 +1,13 @@
 /** The facts that a tour can report. Each is true at the moment at which it is found; `sentences.ts` words it. */
 import type {
   Action,
+  MembershipView,
   MessageDetail,
   Notice,
   Operation,
   ReplicaView,
   Simulation,
+  StepSubject,
   View,
   VoteDecision,
 } from "../../../../pkg/raftarium.js";
@@ -23,7 +25,7 @@ const COMPLETE_UP_TO = 9;
 /** A larger cluster has so many of these that only this number of each is reported. */
 const EXAMPLES = 4;
 
-export type Fact = Caption | RequestFact | ElectionFact | FaultFact;
+export type Fact = Caption | RequestFact | ElectionFact | FaultFact | Note;
 
 /** A step of the scenario's narration, in English. A narrow line shows one `part` at a time. */
 export interface Caption {
@@ -31,15 +33,16 @@ export interface Caption {
   readonly step: number;
   readonly text: string;
   readonly part?: number;
-  /** The time of the step, if the run has already reached a later one. */
-  readonly pastUs?: number | undefined;
 }
 
 export type RequestStep =
   | Hop
   | { kind: "retry"; silent: number; replica: number }
   | { kind: "unanswered"; replica: number; isDown: boolean }
-  | { kind: "keeps_asking" }
+  /** `routine` stands for all the hops of a request like an earlier one. */
+  | { kind: "keeps_asking" | "too_early" | "routine" }
+  /** A message between this replica and the leader was lost. Without a leader, the other end is the client. */
+  | { kind: "lost"; replica: number; leader: number | undefined }
   /** The messages of a leader that has gone down carry the request on. */
   | { kind: "still_travels"; replica: number }
   /** A leader has committed the entry that an earlier leader appended. */
@@ -58,14 +61,16 @@ export type CampaignCause = "timer" | "action" | "message";
 export type ElectionFact =
   | ({ kind: "campaign"; cause: CampaignCause; rivals: number[] } & Campaign)
   | ({ kind: "asks_again" } & Campaign)
-  | { kind: "pre_vote" | "hopeless" | "powerless"; candidate: number }
+  | { kind: "pre_vote" | "hopeless" | "powerless" | "removed"; candidate: number }
   | ({ kind: "vote"; voters: number[]; tallies: readonly Tally[] } & Campaign)
   | ({ kind: "refusal"; voter: number; reason: Exclude<VoteDecision, "granted"> } & Campaign)
   | { kind: "no_winner"; candidates: number[]; term: number }
-  | { kind: "more_elections" }
+  | { kind: "opening" | "more_elections" }
   /** `voters` completed the majority. It is empty if they are unknown. */
   | ({ kind: "elected"; voters: number[] } & Campaign)
-  | { kind: "outdated_leader" | "deposed" | "quorum_lost"; replica: number; term: number };
+  /** `by` is the replica from which the newer term came, if that is certain. */
+  | { kind: "deposed"; replica: number; term: number; by: number | undefined }
+  | { kind: "outdated_leader" | "quorum_lost" | "retired"; replica: number; term: number };
 
 /** The state in which a fault or a repair leaves the cluster. */
 export type Outlook =
@@ -77,21 +82,30 @@ export type Outlook =
   | { kind: "needs_election" | "no_majority" | "futile" };
 
 export type FaultFact =
-  | { kind: "fault"; action: Action; outlook: Outlook }
+  /** The actions are all those of one moment. */
+  | { kind: "fault"; actions: Action[]; outlook: Outlook }
   /** The reason why a fault has had no consequences, if its own sentence gave none. */
   | { kind: "unchanged"; outlook: Outlook }
   | { kind: "mismatch" | "sends"; replica: number; leader: number }
-  /** `leader` is the replica whose log differs, if that is known to be the reason. `lost` was in the first entry. */
+  | { kind: "configuration"; leader: number; index: number; membership: MembershipView }
+  | { kind: "members"; notice: Notice }
+  | { kind: "deleted"; replica: number; first: number }
+  /** The replica still holds these entries, which the leader will replace. `lost` is in the first one. */
   | {
-      kind: "replaced";
+      kind: "conflict";
       replica: number;
       first: number;
       last: number;
-      leader: number | undefined;
+      leader: number;
       lost: Operation | undefined;
     }
   | { kind: "snapshot"; replica: number; index: number }
   | { kind: "caught_up" | "missed_nothing"; replicas: number[]; leader: number; index: number };
+
+export type Note =
+  | { kind: "no_op"; leader: number; index: number }
+  | { kind: "commit_spreads"; leader: number }
+  | { kind: "empty_store"; replica: number };
 
 export type Carrier = Omit<InFlight, "entries"> & MessageDetail;
 
@@ -113,6 +127,32 @@ export interface Reporter {
   /** The virtual times at which a new fact may arise, besides the arrivals of the carriers. */
   readonly stopsUs: readonly number[];
   readonly isOver: boolean;
+}
+
+/** Returns the replicas and the entries that a fact is about. */
+export function subjectsOf(fact: Fact): StepSubject[] {
+  // A field has the same meaning in every fact and action that has it.
+  const parts: object[] = fact.kind === "fault" ? fact.actions.flatMap(Object.values) : [fact];
+  const numbers = (...fields: string[]): number[] =>
+    fields.flatMap((name) => parts.flatMap((it) => Reflect.get(it, name))).filter(Number.isInteger);
+  const ids = numbers(
+    "replica",
+    "replicas",
+    "leader",
+    "candidate",
+    "candidates",
+    "voter",
+    "voters",
+  );
+  const indices = fact.kind === "deleted" ? [] : numbers("index", "first");
+  return [
+    ...ids.map((replica) => ({ replica })),
+    ...ids.slice(0, 1).flatMap((replica) => indices.map((index) => ({ cell: { replica, index } }))),
+  ];
+}
+
+export function awaitsFirstElection({ replicas }: View): boolean {
+  return replicas.every(({ term, role }) => term === 0 && role === "follower");
 }
 
 export function flightIn(world: Simulation): Carrier[] {

@@ -1,9 +1,10 @@
-/** Reports a fault or a repair, and its consequences until the cluster has settled. */
-import type { Action, View } from "../../../../pkg/raftarium.js";
+/** Reports faults, elections, repairs and changes of members, whatever has caused them. */
+import type { Action, Notice, TraceEvent, View } from "../../../../pkg/raftarium.js";
 import { actionIn } from "../../../base/text/events/journal.js";
 import { type Tag, tagOf } from "../../../base/wasm/match.js";
-import { contenderIn, Elections } from "./elections.js";
+import { contenderIn, Elections, isCampaigning } from "./elections.js";
 import {
+  awaitsFirstElection,
   type Carrier,
   type Change,
   type Fact,
@@ -12,6 +13,7 @@ import {
   type Reporter,
   timeoutsUs,
 } from "./facts.js";
+import { memberFacts } from "./members.js";
 import { Repairs } from "./repairs.js";
 
 /** The actions that change which replicas can reach each other. */
@@ -29,8 +31,22 @@ const FAULTS: readonly Tag<Action>[] = [
   "partition",
   "heal_all",
 ];
-/** These actions need no sentence of their own, because the election that they cause has one. */
-const CAUSE_ELECTIONS: readonly Tag<Action>[] = ["time_out", "transfer_leadership"];
+/** These actions need no sentence of their own, because their first effect has one. */
+const COMMANDS: readonly Tag<Action>[] = ["time_out", "transfer_leadership", "change_membership"];
+/** These notices may lead to a sentence. */
+const REPORTED: readonly Tag<TraceEvent>[] = [
+  "done",
+  "election_started",
+  "pre_vote_started",
+  "leader_elected",
+  "stepped_down",
+  "quorum_lost",
+  "log_truncated",
+  "snapshot_installed",
+  "membership_asked",
+  "membership_appended",
+  "membership_committed",
+];
 
 /** The cluster has settled after this many election timeouts without news. A leader may need two to miss its quorum. */
 const QUIET_TIMEOUTS = 3;
@@ -46,7 +62,11 @@ const REASONS: readonly Outlook["kind"][] = [
 ];
 
 export function hasConsequences(action: Action | undefined): boolean {
-  return action !== undefined && [...FAULTS, ...CAUSE_ELECTIONS].includes(tagOf(action));
+  return action !== undefined && [...FAULTS, ...COMMANDS].includes(tagOf(action));
+}
+
+export function isReported({ what }: Notice): boolean {
+  return REPORTED.includes(tagOf(what));
 }
 
 export class FaultReporter implements Reporter {
@@ -57,6 +77,10 @@ export class FaultReporter implements Reporter {
   readonly #repairs = new Repairs();
   #elections: Elections | undefined;
   #settledUs = 0;
+  /** The last time at which a replica that could win was a candidate. */
+  #campaignUs = 0;
+  /** The faults of the latest moment that had any, and the cluster before the first of them. */
+  #latest: { atUs: number; actions: Action[]; before: View } | undefined;
   /** True while the latest fault has neither a consequence, nor a reason why it has none. */
   #owesReason = false;
   /** True if the last report still expected a winner. */
@@ -66,24 +90,40 @@ export class FaultReporter implements Reporter {
     this.#tickUs = tickUs;
   }
 
+  get hasFault(): boolean {
+    return this.#latest !== undefined;
+  }
+
   report(change: Change): Fact[] {
-    const { before, view, notices, flight } = change;
+    const { world, before, view, notices, flight } = change;
+    const timeoutUs = (view.timing.election_timeout_ticks_max ?? 0) * this.#tickUs;
     const actions = notices.flatMap((notice) => actionIn(notice) ?? []).filter(hasConsequences);
-    // After a new fault, even an election like the last one is news.
-    if (!this.#elections || actions.length > 0) {
+    const facts = this.#faults(actions, change);
+    if (!this.#elections && view.events === before.events) {
+      // After a seek, the reports may begin in the middle of a repair.
+      const recent = world.recent(Math.max(0, view.now_us - timeoutUs));
+      if (recent.map(actionIn).some(hasConsequences)) {
+        this.#repairs.noteLaggards(view);
+      }
+    }
+    if (!this.#elections && facts.length === 0 && awaitsFirstElection(view)) {
+      facts.push({ kind: "opening" });
+    }
+    // After a new fault or a calm, even an election like the last one is news.
+    const hasCampaign = view.replicas.some((it) => isCampaigning(it) && isViable(view, it.id));
+    const endsCalm = hasCampaign && view.now_us > this.#campaignUs + QUIET_TIMEOUTS * timeoutUs;
+    this.#campaignUs = hasCampaign ? view.now_us : this.#campaignUs;
+    if (!this.#elections || actions.length > 0 || endsCalm) {
       this.#elections = new Elections(before, flight);
+      this.#repairs.renew();
     }
-    const facts: Fact[] = [];
-    const action = actions.findLast((it) => FAULTS.includes(tagOf(it)));
-    if (action) {
-      const outlook = outlookOf(change, this.#repairs.noteReturns(change));
-      facts.push({ kind: "fault", action, outlook });
-      this.#owesReason = !REASONS.includes(outlook.kind);
-    }
-    facts.push(...this.#elections.report(change), ...this.#repairs.report(change));
+    facts.push(
+      ...memberFacts(change),
+      ...this.#elections.report(change),
+      ...this.#repairs.report(change),
+    );
 
     this.#owesReason &&= facts.every(({ kind }) => kind === "fault");
-    const timeoutUs = (view.timing.election_timeout_ticks_max ?? 0) * this.#tickUs;
     if (facts.length + actions.length + this.#repairs.carriers.length > 0) {
       this.#settledUs = view.now_us + QUIET_TIMEOUTS * timeoutUs;
     }
@@ -99,6 +139,22 @@ export class FaultReporter implements Reporter {
     this.carriers = [...this.#elections.carriers, ...this.#repairs.carriers];
     this.stopsUs = [...timeoutsUs(view), this.#settledUs];
     return facts;
+  }
+
+  /** A link plays the faults of one moment together, so they share a sentence when they are made one by one too. */
+  #faults(done: readonly Action[], change: Change): Fact[] {
+    const added = done.filter((action) => FAULTS.includes(tagOf(action)));
+    if (added.length === 0) {
+      return [];
+    }
+    const atUs = change.view.now_us;
+    const earlier = this.#latest?.atUs === atUs ? this.#latest : undefined;
+    const actions = [...(earlier?.actions ?? []), ...added];
+    const whole = { ...change, before: earlier?.before ?? change.before };
+    this.#latest = { atUs, actions, before: whole.before };
+    const outlook = outlookOf(whole, this.#repairs.noteReturns(whole, actions));
+    this.#owesReason = !REASONS.includes(outlook.kind);
+    return [{ kind: "fault", actions, outlook }];
   }
 }
 

@@ -1,16 +1,27 @@
-/** The flow of a tour through the live run. It lasts until its reporters are done, and their last sentence is read. */
-import type { Notice, View } from "../../../../pkg/raftarium.js";
+/**
+ * The flow of a tour through the live run. It reads everything from the run itself, so an action is explained in the
+ * same way whether it is new, comes from a link, or is played again after a seek.
+ */
+import type { Notice, Simulation, View } from "../../../../pkg/raftarium.js";
+import { actionIn } from "../../../base/text/events/journal.js";
+import { isMilestone } from "../../../base/text/events/notices.js";
 import { readingMs } from "../../../base/text/reading.js";
-import type { When } from "../events.js";
+import { tagOf } from "../../../base/wasm/match.js";
+import { PERSON } from "../../../base/wasm/person.js";
 import type { Uses } from "../modules.js";
 import type { Flow } from "../pace.js";
 import type { Frame } from "../session.js";
-import type { CaptionReporter } from "./captions.js";
-import type { Fact } from "./facts.js";
-import type { FaultReporter } from "./faults.js";
+import { captionsAt, readersActions } from "../time/narration.js";
+import { directPutIn } from "../world/details.js";
+import type { RunningWorld } from "../world/running-world.js";
+import { CaptionReporter } from "./captions.js";
+import { type Fact, isViable } from "./facts.js";
+import { FaultReporter, hasConsequences, isReported } from "./faults.js";
+import { clientIn } from "./hops.js";
+import { notesAfter, type Topics } from "./notes.js";
 import { isRecount, Pacer } from "./pacer.js";
-import type { RequestReporter } from "./request.js";
-import { Rerun } from "./rerun.js";
+import { RequestReporter } from "./request.js";
+import type { TourRoom } from "./tour.js";
 
 /** The number of sentences that can be read again. */
 const TOLD_MAX = 100;
@@ -20,6 +31,8 @@ const FINAL: readonly (Fact["kind"] | undefined)[] = [
   "outdated_leader",
   "caught_up",
   "missed_nothing",
+  "no_op",
+  "commit_spreads",
 ];
 
 /** A fact that a tour has shown, and its moment. */
@@ -27,148 +40,224 @@ export interface Told {
   readonly fact: Fact;
   readonly events: number;
   readonly atUs: number;
-  readonly leader: number | undefined;
-  /** The messages that were stressed. */
-  readonly carrierIds?: readonly number[];
+}
+
+interface Owner {
+  room(): TourRoom | undefined;
+  /** Called when the sentence or `waits` has changed. */
+  changed(): void;
+  ended(): void;
 }
 
 type Needs = Uses<"store" | "live" | "status" | "pace">;
 
 export class LiveTour implements Flow {
-  captions: CaptionReporter | undefined;
-  faults: FaultReporter | undefined;
-  request: RequestReporter | undefined;
-  /** True if the tour shows only the hops of a request, with short and fixed rests. */
-  readonly isBrisk: boolean;
-  readonly ended: (isMoved: boolean) => void;
+  readonly pacer: Pacer;
+  /** True while the pacer's sentence holds time back, or another one is about to. */
+  waits = false;
+  isDormant = false;
   readonly #uses: Needs;
-  readonly #pacer: Pacer;
-  /** The number of events before the tour began. */
-  readonly #firstEvents: number;
-  /** The latest moment that the reporters have seen. They wait there during a rerun. */
-  #reached: When | undefined;
-  #rerun: Rerun | undefined;
-  #shown: Fact | undefined;
+  readonly #run: RunningWorld;
+  readonly #topics: Topics;
+  readonly #owner: Owner;
+  #captions: CaptionReporter | undefined;
+  #faults: FaultReporter | undefined;
+  #request: RequestReporter | undefined;
+  #hasBegun = false;
 
-  constructor(uses: Needs, isBrisk: boolean, ended: (isMoved: boolean) => void) {
-    const before = uses.live.frame?.view;
+  constructor(uses: Needs, run: RunningWorld, topics: Topics, owner: Owner) {
+    const drawn = uses.live.frame?.view;
     this.#uses = uses;
-    this.isBrisk = isBrisk;
-    this.ended = ended;
-    this.#pacer = new Pacer(before, isBrisk);
-    this.#firstEvents = before?.events ?? 0;
-  }
-
-  get pacer(): Pacer {
-    return this.#rerun?.pacer ?? this.#pacer;
-  }
-
-  get isRerun(): boolean {
-    return this.#rerun !== undefined;
+    this.#run = run;
+    this.#topics = topics;
+    this.#owner = owner;
+    // After a seek, the last frame may be of another moment.
+    const isCurrent = run.look((world) => world.nowUs === drawn?.now_us);
+    this.pacer = new Pacer(isCurrent ? drawn : undefined);
   }
 
   get delaysHalt(): boolean {
-    return this.captions !== undefined && !this.pacer.isRead;
+    return this.#captions !== undefined && !this.pacer.isRead;
   }
 
-  /** Prepares to go on from an earlier event of the same branch. Returns false if the tour has not reached that event. */
-  rewindTo(events: number): boolean {
-    if (!this.#reached || events > this.#reached.events) {
-      return false;
-    }
-    const { told = [] } = this.#uses.store.state;
-    const end = this.#reached;
-    const own = told.filter((it) => it.events > this.#firstEvents && it.events <= end.events);
-    this.#rerun = new Rerun(own, events, end);
-    this.#shown = undefined;
-    this.#pacer.dismiss();
-    return true;
+  /** A reader often acts while time stands at an event. That event must get its sentence before the recorded action. */
+  get eventsMax(): number {
+    const { events } = this.#run.now;
+    const starts = this.#run.interventionsUntil(Infinity).map(({ after_events }) => after_events);
+    return starts.find((start, at) => start > events && starts[at - 1] !== start - 1) ?? Infinity;
   }
 
   after(us: number, elapsedMs: number, speed: number): number | undefined {
     const { store, status } = this.#uses;
     const { statusLine } = store.state;
-    if (statusLine && statusLine.kind !== "moment" && !this.pacer.isRead && !this.isBrisk) {
+    const { isRead } = this.pacer;
+    if (statusLine && statusLine.kind !== "moment" && !isRead) {
       // A message covers the tour's sentence on a small screen, so it is read first.
-      if (store.platform.nowMs() - status.sinceMs < readingMs(statusLine.text)) {
+      const shownMs = store.platform.nowMs() - status.sinceMs;
+      if (statusLine.kind !== "start" && shownMs < readingMs(statusLine.text)) {
         return undefined;
       }
       status.clear();
     }
-    return this.pacer.after(us, elapsedMs, speed);
+    const untilUs = this.pacer.after(us, elapsedMs, speed);
+    // A recorded action must not cut a sentence short, as only the reader may.
+    return !isRead && untilUs >= this.#run.nextActionUs ? undefined : untilUs;
+  }
+
+  stopsAt(notice: Notice): boolean {
+    return isMilestone(notice) || isReported(notice) || Boolean(this.#captions?.awaits(notice));
   }
 
   changed(): void {
-    const { store, live } = this.#uses;
-    const dropped = this.pacer.interrupt().filter(({ kind }) => kind !== "caption");
+    const view = this.#uses.live.frame?.view;
     // These facts were true in the last frame, so they can still be read under “Narration”.
-    if (live.frame && dropped.length > 0 && !this.#rerun) {
-      const { events, now_us: atUs, leader } = live.frame.view;
-      const missed = dropped.map((fact) => ({ fact, events, atUs, leader }));
-      store.set({ told: [...(store.state.told ?? []), ...missed].slice(-TOLD_MAX) });
+    for (const fact of this.pacer.interrupt()) {
+      this.#record(fact, view);
     }
+    this.isDormant = false;
+  }
+
+  ended(): void {
+    this.#owner.ended();
   }
 
   observe({ view }: Frame, notices: readonly Notice[]): void {
-    const { live, pace } = this.#uses;
-    const rerun = this.#rerun;
-    if (rerun) {
-      live.run?.enter((world) => rerun.pacer.observe(world, view, notices, [rerun]));
-      if (!rerun.isOver || !rerun.pacer.isRead) {
-        this.#show(rerun.pacer.isIdle ? undefined : rerun.pacer.fact, view);
-        return;
-      }
-      this.#rerun = undefined;
+    const { pacer, waits } = this;
+    const { fact } = pacer;
+    if (this.isDormant && !notices.some((notice) => this.stopsAt(notice))) {
+      pacer.pass(view);
+      return;
     }
-    const { pacer } = this;
-    const news = notices.filter(({ event }) => !rerun || event > (this.#reached?.events ?? 0));
-    this.#reached = { events: view.events, at_us: view.now_us };
-    const reporters = [this.captions, this.faults, this.request].flatMap((it) => it ?? []);
-    live.run?.enter((world) => pacer.observe(world, view, news, reporters));
-    // Where faults are not reported, a request is not followed through them either.
-    const isTroubled = this.request?.isWaiting || pacer.fact?.kind === "still_travels";
-    if (this.request?.isOver || (isTroubled && this.isBrisk)) {
-      this.request = undefined;
+    this.#run.enter((world) =>
+      this.#advance(world, view, this.#hasBegun ? notices : noticesAtStart(world, notices)),
+    );
+    const isFree = !this.#request && pacer.isRead;
+    this.isDormant =
+      isFree &&
+      pacer.isUpToDate &&
+      this.#captions?.isOver !== false &&
+      this.#faults?.isOver !== false;
+    this.waits = !this.isDormant && !pacer.isIdle && !(isFree && FINAL.includes(pacer.fact?.kind));
+    if (pacer.fact && pacer.fact !== fact) {
+      this.#record(pacer.fact, view);
     }
-    if (!this.request && pacer.isRead && pacer.fact && "operation" in pacer.fact) {
-      // The form shows the answer now.
-      pacer.clear();
-    }
-    const isOver = !this.request && pacer.isRead && reporters.every((it) => it.isOver);
-    const seemsOver = !this.request && pacer.isRead && FINAL.includes(pacer.fact?.kind);
-    this.#show(isOver || seemsOver || pacer.isIdle ? undefined : pacer.fact, view);
-    if (isOver || (view.violation && !this.delaysHalt)) {
-      pace.remove(this);
+    if (view.violation && !this.delaysHalt) {
+      this.#uses.pace.remove(this);
+    } else if (pacer.fact !== fact || this.waits !== waits) {
+      this.#owner.changed();
     }
   }
 
-  #show(fact: Fact | undefined, { events, now_us: atUs, leader }: View): void {
-    const { store } = this.#uses;
-    const before = this.#shown;
-    if (fact === before) {
-      return;
+  #advance(world: Simulation, view: View, notices: readonly Notice[]): void {
+    const { pacer } = this;
+    if (!this.waits && notices.some((notice) => isMilestone(notice) || actionIn(notice))) {
+      // The last sentence has stayed as the outcome, and is now out of date.
+      pacer.dismiss();
     }
-    this.#shown = fact;
-    const { told = [] } = store.state;
-    if (!fact) {
-      const conclusion = told.findLast((it) => it.fact === this.pacer.fact);
-      store.set({ tour: undefined, caption: undefined, conclusion });
-    } else if (fact.kind === "caption") {
-      store.set({ tour: undefined, caption: fact, conclusion: undefined });
-    } else {
-      // Each vote names another voter, so only the other counts replace their line.
-      const replaces =
-        told.at(-1)?.fact === fact || (isRecount(before, fact) && fact.kind !== "vote");
-      const carrierIds = this.pacer.carriers.map(({ id }) => id);
-      const kept = replaces ? told.slice(0, -1) : told;
-      store.set({
-        tour: { fact, isReplay: false, isSeeking: false },
-        caption: undefined,
-        conclusion: undefined,
-        told: this.#rerun
-          ? told
-          : [...kept, { fact, events, atUs, leader, carrierIds }].slice(-TOLD_MAX),
-      });
+    this.#chooseCaptions(world, view);
+    this.#chooseRequest(view, notices);
+    this.#chooseFaults(view, notices);
+    this.#hasBegun = true;
+    const reporters = [this.#captions, this.#faults, this.#request].flatMap((it) => it ?? []);
+    pacer.observe(world, view, notices, reporters);
+    if (this.#request?.isOver) {
+      this.#request = undefined;
+    }
+    // A note must not delay an answer.
+    if (pacer.fact && pacer.isRead && !this.#request) {
+      const notes = this.#faults ? notesAfter(pacer.fact, world, view) : [];
+      const note = notes.find(({ kind }) => this.#topics.isNew(kind, view.events));
+      if (note) {
+        pacer.show(note);
+      } else if ("operation" in pacer.fact) {
+        pacer.dismiss();
+      }
     }
   }
+
+  #chooseCaptions(world: Simulation, view: View): void {
+    const { room } = this.#owner;
+    const steps =
+      room()?.line === "reserved" ? captionsAt(this.#uses.store.state, view.events) : [];
+    if (!this.#hasBegun) {
+      // In the middle of a run, the current caption has been on screen already.
+      const next = view.now_us === 0 ? 0 : world.story().length;
+      this.#captions = new CaptionReporter(steps, next, () => Boolean(room()?.isNarrow));
+    }
+    if (steps.length === 0) {
+      this.pacer.drop(({ kind }) => kind === "caption");
+    }
+    if (steps.length === 0 || (this.#captions?.isOver && this.pacer.isRead)) {
+      this.#captions = undefined;
+    }
+  }
+
+  /** Follows the user's own request, or else the latest put that was handed directly to a replica. */
+  #chooseRequest(view: View, notices: readonly Notice[]): void {
+    const own = clientIn(view, PERSON);
+    const direct = notices.map(directPutIn).findLast(Boolean);
+    const client = own?.current && !own.away ? own : direct && clientIn(view, direct.client);
+    const request = client?.current && { client: client.id, ...client.current };
+    if (!request) {
+      return;
+    }
+    const followed = this.#request?.follows(request) ? this.#request : undefined;
+    // A row of requests would build up a backlog, so only the last one is told, unless one is in trouble.
+    const isOvertaken = client.queued > 0 && isViable(view, view.leader) && !followed?.hasWaited;
+    if (this.#request && (isOvertaken || !followed)) {
+      this.#request = undefined;
+      this.pacer.drop((fact) => "operation" in fact);
+    }
+    if (followed || isOvertaken) {
+      return;
+    }
+    const sent = readersActions(this.#uses.store.state, view.events)
+      .flatMap(({ action }) => ("request" in action ? action.request : []))
+      .findLast(({ operation }) => JSON.stringify(operation) === JSON.stringify(request.operation));
+    // The captions describe their author's requests.
+    if (sent || !this.#captions) {
+      // Each way to read has steps of its own.
+      const topic =
+        "get" in request.operation ? tagOf(sent?.reads ?? view.protocol.reads ?? "log") : "write";
+      const isKnown = !this.#topics.isNew(topic, view.events);
+      const timeoutUs = this.#run.scenario.clients.request_timeout_us;
+      this.#request = new RequestReporter(request, timeoutUs, isKnown);
+    }
+  }
+
+  #chooseFaults(view: View, notices: readonly Notice[]): void {
+    const hasFault = this.#faults?.hasFault || notices.map(actionIn).some(hasConsequences);
+    // A reader who sends a request during the first election wants the answer.
+    const isImpatient = this.#request && view.counters.committed_entries === 0 && !hasFault;
+    if (this.#captions || isImpatient) {
+      this.#faults = undefined;
+    } else {
+      this.#faults ??= new FaultReporter(this.#run.scenario.timing.tick_us);
+    }
+  }
+
+  /** Keeps a fact for “Narration”, which lists the captions by itself. */
+  #record(fact: Fact, view: View | undefined): void {
+    const { store } = this.#uses;
+    if (!view || fact.kind === "caption") {
+      return;
+    }
+    const { events, now_us: atUs } = view;
+    // After a seek, the later facts are told anew.
+    const past = (store.state.told ?? []).filter((it) =>
+      it.events === events ? JSON.stringify(it.fact) !== JSON.stringify(fact) : it.events < events,
+    );
+    // Each vote names another voter, so only the other counts replace their line.
+    const replaces = isRecount(past.at(-1)?.fact, fact) && fact.kind !== "vote";
+    const told = [...(replaces ? past.slice(0, -1) : past), { fact, events, atUs }];
+    store.set({ told: told.slice(-TOLD_MAX) });
+  }
+}
+
+/** A tour may begin right after an event, as a link to the moment of a crash does. It then reports that event too. */
+function noticesAtStart(world: Simulation, unseen: readonly Notice[]): Notice[] {
+  const all = world.recent(world.nowUs);
+  // An action may have made the events before it untrue.
+  const from = unseen[0]?.event ?? all.findLast(actionIn)?.event ?? 0;
+  return all.filter((notice) => notice.event >= from || actionIn(notice));
 }

@@ -17,20 +17,12 @@ const SLOW_MS_MAX = 3000;
 /** and the sentence stays for at most this long. */
 const LINGER_MS = 6000;
 
-/** A brisk tour shows these facts for a fixed time, and rests for `BRISK_HOP_MS` at any other. */
-const BRISK_MS: Partial<Record<Fact["kind"], number>> = {
-  replies: 0,
-  confirmations: 0,
-  commit: 1500,
-  may_read: 1500,
-  lacks_copies: 4000,
-  lacks_confirmations: 4000,
-  unanswered: 0,
-};
-const BRISK_HOP_MS = 350;
+/** The four hops of a routine request take about three seconds. */
+const ROUTINE_FLIGHT_MS = 600;
 
 /** These sentences describe messages, which move while the sentence is read. For the others, the picture rests. */
 const MOVING: readonly Fact["kind"][] = [
+  "routine",
   "request",
   "retry",
   "redirect",
@@ -53,7 +45,7 @@ const MOVING: readonly Fact["kind"][] = [
 export class Pacer {
   /** The fact that was shown last. */
   fact: Fact | undefined;
-  readonly #queue: Fact[] = [];
+  #queue: Fact[] = [];
   /** The reading time that the sentence still needs, at the usual speed. It goes on falling below zero. */
   #unreadMs = -Infinity;
   #carriers: readonly Carrier[] = [];
@@ -66,16 +58,18 @@ export class Pacer {
   #view: View | undefined;
   /** True if the reporters have not seen the latest action yet. */
   #isBehind = true;
-  readonly #isBrisk: boolean;
 
-  /** `before` is the cluster before the action with which the tour begins. A brisk pacer does not wait for the reader. */
-  constructor(before?: View, isBrisk = false) {
-    this.#isBrisk = isBrisk;
+  /** `before` is the cluster before the action with which the tour begins. */
+  constructor(before?: View) {
     this.#view = before;
   }
 
   get isRead(): boolean {
     return this.#unreadMs <= 0 && this.#queue.length === 0;
+  }
+
+  get isUpToDate(): boolean {
+    return !this.#isBehind;
   }
 
   /** True if there has been nothing to say for a while. */
@@ -107,10 +101,24 @@ export class Pacer {
     }
   }
 
-  /** Drops the sentences that wait, and the one that is shown. */
-  clear(): void {
-    this.#queue.length = 0;
-    this.dismiss();
+  /** Takes note of a frame in which nothing of interest has occurred. */
+  pass(view: View): void {
+    this.#view = view;
+  }
+
+  /** Shows a fact at once. The picture rests, unless the next update finds messages for the sentence. */
+  show(fact: Fact): void {
+    this.fact = fact;
+    this.#unreadMs = readingMs(factText(fact));
+    this.#limitUs = 0;
+  }
+
+  /** Drops the stale sentences, whether they wait or are shown. */
+  drop(isStale: (fact: Fact) => boolean): void {
+    this.#queue = this.#queue.filter((fact) => !isStale(fact));
+    if (this.fact && isStale(this.fact)) {
+      this.dismiss();
+    }
   }
 
   /** Drops only the sentence that is shown. */
@@ -138,15 +146,16 @@ export class Pacer {
     // A frame ends at the next event of interest, so that none is missed, however slow the frames are.
     const stopsUs = [...this.#stopsUs, ...this.carriers.map(endUs)].filter((atUs) => atUs > us);
     const limitsUs = [us + elapsedMs * 1000 * speed, ...stopsUs];
+    const flightMs = this.fact?.kind === "routine" ? ROUTINE_FLIGHT_MS : FLIGHT_MS;
     if (this.carriers.length > 0) {
       // One slow link must not hurry the others.
       const latencyUs = Math.min(...this.carriers.map(({ view }) => view.arrive_us - view.sent_us));
-      limitsUs.push(us + (Math.max(1, latencyUs) * spentMs) / FLIGHT_MS);
+      limitsUs.push(us + (Math.max(1, latencyUs) * spentMs) / flightMs);
     } else if (unreadMs > -SLOW_MS_MAX && this.#isWriting) {
-      limitsUs.push(us + (USUAL_LATENCY_US * spentMs) / FLIGHT_MS);
+      limitsUs.push(us + (USUAL_LATENCY_US * spentMs) / flightMs);
     }
-    if (unreadMs > spentMs && this.#limitUs < Infinity) {
-      limitsUs.push(us + (Math.max(0, this.#limitUs - 1 - us) * spentMs) / unreadMs);
+    if (unreadMs > 0 && this.#limitUs < Infinity) {
+      limitsUs.push(us + Math.max(0, this.#limitUs - 1 - us) * Math.min(1, spentMs / unreadMs));
     }
     return Math.min(...limitsUs);
   }
@@ -164,10 +173,7 @@ export class Pacer {
     }
     const next = this.#unreadMs <= 0 ? this.#queue.shift() : undefined;
     if (next) {
-      this.fact = next;
-      this.#unreadMs = this.#isBrisk
-        ? (BRISK_MS[next.kind] ?? BRISK_HOP_MS)
-        : readingMs(factText(next));
+      this.show(next);
     }
     const active = reporters.filter(({ isOver }) => !isOver);
     this.#carriers = active.flatMap(({ carriers }) => carriers);
@@ -179,12 +185,11 @@ export class Pacer {
 
   #limitOf({ view, flight }: Change): number {
     const { fact } = this;
-    if (this.#isBrisk) {
-      // Time goes on while a request waits.
-      return fact?.kind === "lacks_copies" || fact?.kind === "lacks_confirmations" ? Infinity : 0;
+    if (fact?.kind === "routine") {
+      return Infinity;
     }
     let awaited = this.#carriers;
-    if (fact?.kind === "caption" && fact.pastUs === undefined) {
+    if (fact?.kind === "caption" || fact?.kind === "opening") {
       // A caption may describe any message.
       awaited = flight.filter(({ held }) => !held);
     } else if (!fact || !MOVING.includes(fact.kind) || (awaited.length === 0 && !this.#isWriting)) {

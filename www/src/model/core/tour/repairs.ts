@@ -1,5 +1,5 @@
 /** Reports how logs are repaired: which entries are replaced, and who catches up after a restart or a healed link. */
-import type { EntryView, Notice, ReplicaView, View } from "../../../../pkg/raftarium.js";
+import type { Action, Notice, ReplicaView, View } from "../../../../pkg/raftarium.js";
 import { IS_REPLY } from "../../../base/text/messages.js";
 import { standingIn } from "../../../base/wasm/membership.js";
 import { hasBug } from "../../../base/wasm/rules.js";
@@ -8,6 +8,7 @@ import {
   type Change,
   examplesIn,
   type FaultFact,
+  isOutsider,
   leadersIn,
   Mentions,
 } from "./facts.js";
@@ -20,17 +21,14 @@ export class Repairs {
   #mentions = new Mentions();
   /** The replicas that have returned and not caught up yet, each as it was before. */
   readonly #returned = new Map<number, ReplicaView>();
-  /** The last entry of each of them, which can no longer be read once it is replaced. */
-  readonly #lastEntries = new Map<number, EntryView | undefined>();
+  /** The replicas whose conflicting entries have been reported, and are not replaced yet. */
+  readonly #conflicting = new Set<number>();
   /** The index up to which they must catch up. Under steady requests, no follower has the leader's newest entry. */
   #index = 0;
 
   /** Starts to follow the replicas that an action has restarted or connected to the leader, and returns them. */
-  noteReturns({ world, before, view, notices }: Change): number[] {
-    const restarted = notices.map(
-      ({ what }) =>
-        "done" in what && "restart" in what.done.action && what.done.action.restart.replica,
-    );
+  noteReturns({ before, view }: Change, actions: readonly Action[]): number[] {
+    const restarted = actions.map((action) => "restart" in action && action.restart.replica);
     const reached = view.replicas.filter(({ id }) => {
       const leader = view.leader ?? id;
       const wasAway = !areLinked(before, id, leader) || restarted.includes(id);
@@ -44,11 +42,26 @@ export class Repairs {
     const returned = leading && behind.length < reached.length ? [leading, ...behind] : behind;
     for (const replica of returned) {
       this.#returned.set(replica.id, before.replicas[replica.id - 1] ?? replica);
-      this.#lastEntries.set(replica.id, world.replica(replica.id, 1).entries[0]);
     }
     this.#index = Math.max(...view.replicas.map(({ log }) => log.last_index));
-    this.#mentions = new Mentions();
     return reached.map(({ id }) => id);
+  }
+
+  /** Starts to follow the replicas that lack committed entries, if their return was not seen. */
+  noteLaggards(view: View): void {
+    this.#index = leadersIn(view)[0]?.commit_index ?? 0;
+    for (const replica of view.replicas) {
+      const isLinked = areLinked(view, replica.id, view.leader ?? replica.id);
+      if (isLinked && replica.log.last_index < this.#index) {
+        this.#returned.set(replica.id, replica);
+      }
+    }
+  }
+
+  /** Lets the repairs of a new situation be reported, even if they are like earlier ones. */
+  renew(): void {
+    this.#mentions = new Mentions();
+    this.#conflicting.clear();
   }
 
   report(change: Change): FaultFact[] {
@@ -59,6 +72,7 @@ export class Repairs {
     if (!leader) {
       return facts;
     }
+    facts.push(...view.replicas.flatMap((replica) => this.#conflict(replica, leader, change)));
     if (leader.term > (this.#returned.get(leader.id)?.term ?? 0)) {
       this.#returned.delete(leader.id);
     }
@@ -97,24 +111,56 @@ export class Repairs {
     ) {
       return [{ kind: "snapshot", ...what.snapshot_installed }];
     }
-    if (
-      "log_truncated" in what &&
-      this.#mentions.admits(["replaced", what.log_truncated.replica], REPLACEMENTS_MAX) &&
-      this.#mentions.admits(["replaced"], examplesIn(view))
-    ) {
+    if ("log_truncated" in what) {
       const { replica, last_index: kept } = what.log_truncated;
-      const last = before.replicas[replica - 1]?.log.last_index ?? 0;
-      // With a bug or a faulty disk, a replica may delete entries that are committed.
-      const isUnsafe = hasBug(view) || view.replicas.some(({ forgetful }) => forgetful);
-      const leader = isUnsafe ? undefined : view.replicas[replica - 1]?.leader;
-      const entry = this.#lastEntries.get(replica);
-      this.#lastEntries.delete(replica);
-      const lost = entry?.index === kept + 1 ? entry.command?.operation : undefined;
-      return last > kept
-        ? [{ kind: "replaced", replica, first: kept + 1, last, leader, lost }]
-        : [];
+      const hasLost = (before.replicas[replica - 1]?.log.last_index ?? 0) > kept;
+      if (!this.#conflicting.delete(replica) && hasLost && this.#mayReportLoss(replica, view)) {
+        return [{ kind: "deleted", replica, first: kept + 1 }];
+      }
     }
     return [];
+  }
+
+  /** Reports the entries that a leader is about to replace, while the reader can still see them. */
+  #conflict(
+    { id, log, term }: ReplicaView,
+    leader: ReplicaView,
+    { world, view }: Change,
+  ): FaultFact[] {
+    const isOutdated = term <= leader.term && (log.terms.at(-1) ?? Infinity) < leader.term;
+    if (!isOutdated || this.#conflicting.has(id) || !areLinked(view, id, leader.id)) {
+      return [];
+    }
+    // With a bug or a faulty disk, the entries may be committed, or may stay.
+    if (hasBug(view) || view.replicas.some(({ forgetful }) => forgetful) || isOutsider(view, id)) {
+      return [];
+    }
+    const differs = (index: number) => {
+      const entry = world.entry(id, index);
+      return (
+        entry && !world.isCommitted(id, index) && entry.term !== world.entry(leader.id, index)?.term
+      );
+    };
+    const last = log.last_index;
+    let first = last + 1;
+    while (first > 1 && differs(first - 1)) {
+      first -= 1;
+    }
+    if (first > last) {
+      return [];
+    }
+    this.#conflicting.add(id);
+    const lost = world.entry(id, first)?.command?.operation;
+    return this.#mayReportLoss(id, view)
+      ? [{ kind: "conflict", replica: id, first, last, leader: leader.id, lost }]
+      : [];
+  }
+
+  #mayReportLoss(replica: number, view: View): boolean {
+    return (
+      this.#mentions.admits(["replaced", replica], REPLACEMENTS_MAX) &&
+      this.#mentions.admits(["replaced"], examplesIn(view))
+    );
   }
 
   #mismatch(replica: number, { world, before }: Change): FaultFact[] {

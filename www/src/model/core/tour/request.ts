@@ -24,14 +24,29 @@ const WAITS: readonly RequestStep["kind"][] = [
   "lacks_confirmations",
   "unanswered",
   "keeps_asking",
+  "too_early",
+];
+
+/** The steps of a request that meets no obstacle. */
+const UNEVENTFUL: readonly RequestStep["kind"][] = [
+  "request",
+  "entry",
+  "replies",
+  "commit",
+  "round",
+  "confirmations",
+  "may_read",
+  "forward",
+  "read_index",
+  "answer",
 ];
 
 export class RequestReporter implements Reporter {
   carriers: readonly Carrier[] = [];
   stopsUs: readonly number[] = [];
   isOver = false;
-  /** True while the request makes no progress. */
-  isWaiting = false;
+  /** True once the request has had to wait. */
+  hasWaited = false;
   readonly #request: CommandView;
   readonly #timeoutUs: number;
   readonly #finder: HopFinder;
@@ -48,11 +63,22 @@ export class RequestReporter implements Reporter {
   #silent: number | undefined;
   /** The leaders that have been found to lack a majority for the request. */
   readonly #stuck = new Set<number>();
+  /** The latest message of this attempt that the network has lost. */
+  #lost: Carrier | undefined;
+  #isRoutine: boolean;
+  /** True while a request from before the first election has not found the leader. */
+  #isEarly = false;
 
-  constructor(request: CommandView, timeoutUs: number) {
+  /** A routine request gets one sentence for all its hops, until something unusual occurs. */
+  constructor(request: CommandView, timeoutUs: number, isRoutine = false) {
+    this.#isRoutine = isRoutine;
     this.#request = request;
     this.#timeoutUs = timeoutUs;
     this.#finder = new HopFinder(request);
+  }
+
+  follows({ client, sequence }: CommandView): boolean {
+    return client === this.#request.client && sequence === this.#request.sequence;
   }
 
   report(change: Change): RequestFact[] {
@@ -67,13 +93,52 @@ export class RequestReporter implements Reporter {
     const { hop, carriers } = this.#finder.locate(world, view, flight);
     const decisions = this.#decisions(current, change);
     const orphans = hop ? [] : this.#orphans(change);
-    const step = hop ? this.#stepAt(hop, current, change) : waitOf(current, view, orphans);
-    this.isWaiting = step !== undefined && WAITS.includes(step.kind);
-    this.carriers = this.isWaiting ? [] : [...carriers, ...orphans].filter(({ held }) => !held);
+    const found = hop ? this.#stepAt(hop, current, change) : waitOf(current, view, orphans);
+    // The search for the first leader has many turns, which teach little.
+    this.#isEarly = (this.#isEarly || view.counters.elections_won === 0) && seeksLeader(found);
+    const step = this.#isEarly ? ({ kind: "too_early" } as const) : found;
+    const isWaiting = step !== undefined && WAITS.includes(step.kind);
+    this.hasWaited ||= isWaiting;
+    this.#noteLoss(change);
+    this.carriers = isWaiting ? [] : [...carriers, ...orphans].filter(({ held }) => !held);
     // A client that has left gets no answer, and does not retry.
-    this.isOver = Boolean(away) && (this.isWaiting || decisions.length > 0);
+    this.isOver = Boolean(away) && (isWaiting || decisions.length > 0);
     const isNews = step && (hop || !away) && this.#isNews(step, current, view);
-    return [...decisions, ...(isNews ? [step] : [])].map((fact) => ({ ...fact, operation }));
+    const steps = [...decisions, ...(isNews ? this.#withCause(step, current, view) : [])];
+    this.#isRoutine &&=
+      isViable(view, view.leader) &&
+      isViable(view, current.asked) &&
+      steps.every(({ kind }) => UNEVENTFUL.includes(kind));
+    if (this.#isRoutine) {
+      return this.#mentions.admits(["routine"]) ? [{ kind: "routine", operation }] : [];
+    }
+    return steps.map((fact) => ({ ...fact, operation }));
+  }
+
+  #noteLoss({ notices }: Change): void {
+    for (const { what } of notices) {
+      // The loss at a cut link or a crashed replica is explained by that fault.
+      if ("message_lost" in what && ["chance", "hand"].includes(what.message_lost.cause)) {
+        this.#lost = this.carriers.find(({ id }) => id === what.message_lost.message) ?? this.#lost;
+      }
+    }
+  }
+
+  /** Replaces a wait with the lost message that causes it. Other losses cost no time, and get no sentence. */
+  #withCause(step: RequestStep, { attempts }: RequestView, view: View): RequestStep[] {
+    const ends = this.#lost ? [this.#lost.from, this.#lost.to] : [];
+    const leader = "leader" in step ? step.leader : undefined;
+    const replica = ends.find((end) => end > 0 && end !== leader);
+    const isCause =
+      step.kind === "unanswered"
+        ? ends.includes(-this.#request.client)
+        : WAITS.includes(step.kind) && isViable(view, leader);
+    if (!isCause || replica === undefined) {
+      return [step];
+    }
+    return this.#mentions.admits(["lost", attempts, leader])
+      ? [{ kind: "lost", replica, leader }]
+      : [];
   }
 
   #noteAttempt({ attempts, asked }: RequestView, { before, view, notices, flight }: Change): void {
@@ -85,6 +150,7 @@ export class RequestReporter implements Reporter {
       const wasRedirected = clientIn(view, client)?.believed_leader !== undefined;
       this.#silent = isLate && !wasRedirected ? was.asked : undefined;
       this.#deadlineUs = undefined;
+      this.#lost = undefined;
     }
     const sent = flight.findLast(({ from }) => from === -client);
     if (sent) {
@@ -96,6 +162,7 @@ export class RequestReporter implements Reporter {
     const isNewSituation = notices.some(
       (notice) => "leader_elected" in notice.what || hasConsequences(actionIn(notice)),
     );
+    this.#isRoutine &&= !isNewSituation;
     if (isNewSituation || this.#committed === undefined) {
       this.#attemptsBefore = attempts;
     }
@@ -190,6 +257,9 @@ export class RequestReporter implements Reporter {
 
   #isNews(step: RequestStep, { attempts }: RequestView, view: View): boolean {
     const { kind } = step;
+    if (kind === "too_early") {
+      return this.#mentions.admits([kind]);
+    }
     if (kind === "keeps_asking") {
       return this.#mentions.admits([kind, this.#attemptsBefore]);
     }
@@ -202,6 +272,12 @@ export class RequestReporter implements Reporter {
     const counts = "tallies" in step ? step.tallies.map(({ count }) => count) : [];
     return this.#mentions.admits([kind, ...subject, ...counts]);
   }
+}
+
+function seeksLeader(step: RequestStep | undefined): boolean {
+  return step?.kind === "request"
+    ? !step.leads
+    : !step || ["redirect", "unanswered", "keeps_asking"].includes(step.kind);
 }
 
 function waitOf(

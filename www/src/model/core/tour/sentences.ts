@@ -1,22 +1,26 @@
 /** Makes the sentence for each fact of a tour. */
 import words from "../../../../../src/text/en/tour.json" with { type: "json" };
 import { actionText } from "../../../base/text/actions.js";
+import { noticeText } from "../../../base/text/events/notices.js";
 import {
   keepPairs,
+  membershipText,
   operationText,
   replicaName,
   replicaNames,
-  seconds,
 } from "../../../base/text/names.js";
 import { partsOf } from "../../../base/text/reading.js";
 import { joined, say, translated } from "../../../base/text/say.js";
 import { match, tagOf } from "../../../base/wasm/match.js";
+import { isJoint } from "../../../base/wasm/membership.js";
 import type { Tally } from "../../../picture/scene/scene.js";
 import type { ElectionFact, Fact, Outlook, RequestFact } from "./facts.js";
 import { isMajority } from "./hops.js";
 
 /** A narrow line holds about this many words. */
 const NARROW_WORDS = 16;
+/** A line has room for this many faults. */
+const FAULTS_MAX = 3;
 
 export function factText(fact: Fact): string {
   if ("operation" in fact) {
@@ -25,27 +29,40 @@ export function factText(fact: Fact): string {
   const replica = "replica" in fact ? replicaName(fact.replica) : "";
   const leader = "leader" in fact && fact.leader !== undefined ? replicaName(fact.leader) : "";
   switch (fact.kind) {
-    case "caption": {
+    case "caption":
       // Another language may have fewer parts.
-      const caption = keepPairs(captionParts(fact.text)[fact.part ?? -1] ?? translated(fact.text));
-      return fact.pastUs === undefined
-        ? caption
-        : say(words.earlier, { time: seconds(fact.pastUs), caption });
-    }
+      return keepPairs(captionParts(fact.text)[fact.part ?? -1] ?? translated(fact.text));
+    case "no_op":
+      return say(words.no_op, { leader, index: fact.index });
+    case "commit_spreads":
+      return say(words.commit_spreads, { leader });
+    case "empty_store":
+      return say(words.empty_store, { replica });
+    case "configuration":
+      return isJoint(fact.membership)
+        ? say(words.joint_configuration, { leader })
+        : say(words.configuration, { leader, membership: membershipText(fact.membership) });
+    case "members":
+      return noticeText(fact.notice);
     case "unchanged":
       return outlookText(fact.outlook);
-    case "fault":
-      return joined("sentences", [actionText(fact.action), outlookText(fact.outlook)]);
+    case "fault": {
+      const { actions, outlook } = fact;
+      const texts =
+        actions.length > FAULTS_MAX
+          ? [say(words.many_faults, { number: actions.length })]
+          : actions.map((action) => actionText(action));
+      return joined("sentences", [...texts, outlookText(outlook)]);
+    }
     case "mismatch":
     case "sends":
       return say(words[fact.kind], { replica, leader });
-    case "replaced": {
+    case "deleted":
+      return say(words.deleted, { replica, first: fact.first });
+    case "conflict": {
       const { first, last } = fact;
-      if (!leader) {
-        return say(words.deleted, { replica, first });
-      }
       if (first === last && fact.lost) {
-        return say(words.replaced_request, {
+        return say(words.conflict_request, {
           replica,
           leader,
           first,
@@ -53,8 +70,8 @@ export function factText(fact: Fact): string {
         });
       }
       return first === last
-        ? say(words.replaced_one, { replica, leader, first })
-        : say(words.replaced_many, { replica, leader, first, last });
+        ? say(words.conflict_one, { replica, leader, first })
+        : say(words.conflict_many, { replica, leader, first, last });
     }
     case "snapshot":
       return say(words.snapshot, { replica, index: fact.index });
@@ -110,6 +127,7 @@ function electionText(fact: ElectionFact): string {
     case "powerless":
       return say(words.powerless, { leader: candidate });
     case "pre_vote":
+    case "removed":
     case "hopeless":
       return say(words[fact.kind], { candidate });
     case "vote": {
@@ -123,17 +141,24 @@ function electionText(fact: ElectionFact): string {
       const candidates = replicaNames(fact.candidates);
       return say(fact.candidates.length > 1 ? words.split : words.too_few, { candidates, term });
     }
+    case "opening":
     case "more_elections":
-      return words.more_elections;
+      return words[fact.kind];
     case "elected":
       return fact.voters.length > 0
         ? say(words.elected_by, { count: fact.voters.length, voters, candidate, term })
         : say(words.elected, { candidate, term });
     case "outdated_leader":
-    case "deposed":
-      return say(words[fact.kind], { replica: replicaName(fact.replica), term });
+      return say(words.outdated_leader, { replica: replicaName(fact.replica), term });
+    case "deposed": {
+      const replica = replicaName(fact.replica);
+      return fact.by === undefined
+        ? say(words.deposed, { replica, term })
+        : say(words.deposed_by, { replica, term, other: replicaName(fact.by) });
+    }
+    case "retired":
     case "quorum_lost":
-      return say(words.quorum_lost, { replica: replicaName(fact.replica) });
+      return say(words[fact.kind], { replica: replicaName(fact.replica) });
   }
 }
 
@@ -213,6 +238,11 @@ function requestText(hop: RequestFact): string {
       return say(hop.isDown ? words.unanswered_down : words.unanswered, { replica });
     case "still_travels":
       return say(words.still_travels, { replica });
+    case "routine":
+    case "too_early":
+      return say(words[hop.kind], { request });
+    case "lost":
+      return leader ? say(words.lost, { leader, replica }) : say(words.lost_yours, { replica });
     case "keeps_asking":
       return words.keeps_asking;
     case "inherited":

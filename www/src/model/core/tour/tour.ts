@@ -1,141 +1,117 @@
 /**
- * Decides when a tour begins and ends. A tour shows the scenario's captions, the user's requests, and the consequences of
- * the user's faults, one sentence at a time. It changes only the pace and what the stage stresses, so the run is the
- * same with and without it.
+ * Decides whether time waits for the narrator, and publishes the narrator's line. There is one rule: below 1×, time
+ * waits for the visible sentence while the switch is on, unless the reader has skipped. A tour changes only the pace
+ * and what the stage stresses, so the run is the same with and without it.
  */
-import type { Action } from "../../../../pkg/raftarium.js";
-import { isChanged } from "../../../base/text/branches.js";
-import { PERSON } from "../../../base/wasm/person.js";
+import type { Notice } from "../../../../pkg/raftarium.js";
 import type { By } from "../activity.js";
 import type { Uses } from "../modules.js";
 import type { Flow } from "../pace.js";
-import { FIRST_SPEED, isSlowMotion } from "../speed.js";
-import { RAFTSCOPE, type State } from "../state.js";
-import { mayNarrateRecording, narrationSeed } from "../time/narration.js";
-import type { RunningWorld } from "../world/running-world.js";
-import { CaptionReporter } from "./captions.js";
-import type { Fact } from "./facts.js";
-import { FaultReporter, hasConsequences } from "./faults.js";
-import { clientIn } from "./hops.js";
+import { isSlowMotion } from "../speed.js";
+import type { State } from "../state.js";
+import { lineOf } from "./line.js";
 import { LiveTour } from "./live.js";
+import { Topics } from "./notes.js";
 import type { Pacer } from "./pacer.js";
 import { Replay } from "./replay.js";
-import { RequestReporter } from "./request.js";
+import { Voice } from "./voice.js";
 
-/** Requests that follow each other within this wall time are sent in a row. */
-const IN_A_ROW_MS = 2000;
+type TourState = "unattended" | "explaining" | "skipped" | "moved" | "replaying";
 
-export interface TourState {
-  /** The fact in the line. Only a replay goes on without one. */
-  readonly fact: Fact | undefined;
-  readonly isReplay: boolean;
-  /** True while a replay is on its way to the request. */
-  readonly isSeeking: boolean;
-}
+/** The reader causes `play`, `act` and `replay`. A script's action counts as `skip`. A seek or a new run is a `move`. */
+type TourEvent = "play" | "act" | "skip" | "move" | "replay" | "replayed";
 
-/** The room that an element has for a tour's sentences. */
-export interface TourLine {
-  readonly hasCaptions: boolean;
+/** An event that a state does not list leaves that state unchanged. */
+const TRANSITIONS: Record<TourState, Partial<Record<TourEvent, TourState>>> = {
+  // An embedded cluster begins here. It keeps its host's timing, and is silent.
+  unattended: { play: "explaining", act: "explaining", replay: "replaying" },
+  explaining: { skip: "skipped", replay: "replaying" },
+  skipped: { act: "explaining", move: "moved", replay: "replaying" },
+  // A script may have made the move, so only the reader's “Play” brings the waits back.
+  moved: { play: "explaining", act: "explaining", skip: "skipped", replay: "replaying" },
+  replaying: { replayed: "explaining", act: "explaining", skip: "skipped" },
+};
+
+/** The room that an element has for the line. */
+export interface TourRoom {
+  /** A line that is not reserved moves the host's page, so it appears only for the reader's own actions. */
+  readonly line: "reserved" | "on_demand" | "none";
   readonly isNarrow: boolean;
 }
 
 type Needs = Uses<"store" | "live" | "status" | "display" | "pace" | "actions">;
 
 export class Tour {
-  /** True on the site, and once the reader of an embedded cluster has pressed “Play” or acted. */
-  hasReader = false;
-  /** It is undefined in a lesson, and while the element shows no stage. */
-  line: TourLine | undefined;
+  /** It is undefined in a lesson, whose guide does the explaining. */
+  room: TourRoom | undefined;
+  readonly voice: Voice;
   readonly #uses: Needs;
+  readonly #topics = new Topics();
+  #state: TourState = "unattended";
   #live: LiveTour | undefined;
-  /** The tour that a move in time has interrupted. It goes on if the move has led back on the same branch. */
-  #left: LiveTour | undefined;
   #replay: { replay: Replay; flow: Flow } | undefined;
-  /** False once the run's captions were skipped, or an action may have made them untrue. */
-  #wantsCaptions = true;
-  /** True if captions may have to begin. A cluster that plays for hours should not look for them in each frame. */
-  #seeksCaptions = true;
-  /** The first caption that had not been read when a request interrupted the captions. */
-  #unreadStep: number | undefined;
-  #isSending = false;
-  #requestMs = Number.NEGATIVE_INFINITY;
 
   constructor(uses: Needs) {
     this.#uses = uses;
+    this.voice = new Voice(uses);
     uses.store.observe({
       stateChanged: (before, after) => this.#stateChanged(before, after),
-      drawFrame: () => this.#drawn(),
+      drawFrame: (_frame, notices) => this.#drawn(notices),
+      moved: () => this.#moved(),
     });
   }
 
-  /** The pacer of the tour or of its replay. */
+  /** The pacer of the tour or of its replay, until nothing is left to explain. */
   get pacer(): Pacer | undefined {
-    return (this.#replay?.replay ?? this.#live)?.pacer;
+    return this.#replay?.replay.pacer ?? (this.#live?.isDormant ? undefined : this.#live?.pacer);
   }
 
-  /** Calls `send`, which makes a request as the given client, and follows it unless that would be in the way. */
-  follow<T>(client: number, send: () => T): T {
-    const { store, live, status } = this.#uses;
-    const nowMs = store.platform.nowMs();
-    const interrupts = this.#live?.request?.isWaiting === false;
-    const isInARow = interrupts || nowMs - this.#requestMs < IN_A_ROW_MS;
-    this.#requestMs = nowMs;
-    this.#noteReader();
-    this.#isSending = true;
-    let sent: T;
-    try {
-      sent = send();
-    } finally {
-      this.#isSending = false;
-    }
-    // Further requests must not cut the consequences of a fault short.
-    const isAfterFault = this.#live?.request?.isWaiting || this.#live?.faults?.isOver === false;
-    if (isInARow && !isAfterFault) {
-      this.end();
-    } else if (live.run && this.#isWanted) {
-      // A request that is queued behind a waiting one leaves the tour with the waiting one.
-      const isQueued = live.run.look((world) => clientIn(world.view(), client)?.queued);
-      const request = isQueued ? undefined : reporterOf(live.run, client);
-      if (request) {
-        this.#interrupt(live.run).request = request;
-        // The tour's sentence needs the line.
-        status.clear();
-      }
-    }
-    return sent;
+  /** The switch “Slow down and explain each step”. From 1× it has no effect, and so reads as off. */
+  get isOn(): boolean {
+    const { platform, state } = this.#uses.store;
+    return Boolean(platform.wantsTours?.()) && !state.hasHostSpeed && isSlowMotion(state.speed);
   }
 
-  /** Takes note of an action that has been applied. */
-  acted(action: Action, by: By): void {
-    const { live } = this.#uses;
-    if (by !== "person") {
-      this.#forgetFuture();
-      this.end();
-      return;
+  /** Takes note of the reader's choice with the switch, which overrides a host's speed. */
+  switched(): void {
+    this.#uses.store.set({ hasHostSpeed: false });
+    this.on("act");
+  }
+
+  on(event: TourEvent): void {
+    const next = TRANSITIONS[this.#state][event];
+    const lacksLine = next && event === "play" && this.room?.line !== "reserved";
+    this.#state = lacksLine ? "skipped" : (next ?? this.#state);
+    if (this.#replay && this.#state !== "replaying") {
+      this.#uses.pace.remove(this.#replay.flow);
     }
-    this.#noteReader();
-    if ("request" in action || "mislead" in action) {
-      return;
+    this.#applyRule();
+  }
+
+  /** Takes note of an action or a request that has been applied. */
+  acted(by: By): void {
+    const { store, live } = this.#uses;
+    // An action after going back in time abandons the future, and so its sentences.
+    const events = live.frame?.view.events ?? 0;
+    store.set({ told: store.state.told?.filter((it) => it.events <= events) });
+    if (by === "person") {
+      // The next frame must find the action in the recording, because it may end the captions.
+      live.run?.checkpoint();
     }
-    this.#wantsCaptions = false;
-    if (this.#live?.captions) {
-      this.#stop();
-    }
-    if (live.run && hasConsequences(action) && this.#isWanted && !this.#isBrisk) {
-      const tour = this.#interrupt(live.run);
-      tour.request ??= reporterOf(live.run, PERSON);
-    }
+    this.on(by === "person" ? "act" : "skip");
+    this.#applyRule(true);
   }
 
   /** Shows the user's latest answered request again. The cluster stands still meanwhile. */
   startReplay(): void {
     const { store, status, pace, actions } = this.#uses;
     const { ending } = store.state;
-    this.#stop();
+    this.on("replayed");
     actions.withWorld((run) => {
       if (ending && "answered" in ending.what) {
         const replay = new Replay(run, ending.at_us, ending.what.answered);
         this.#replay = { replay, flow: this.#replayFlow(replay) };
+        this.on("replay");
         pace.add(this.#replay.flow);
         status.clear();
         pace.play();
@@ -143,142 +119,54 @@ export class Tour {
     });
   }
 
-  /** Skips the tour or its replay, and the run's remaining captions. Time runs at the usual speed again. */
-  end(): void {
-    // Every request ends a tour, except the one that the tour is about to follow.
-    if (!this.#isSending) {
-      this.#wantsCaptions = false;
-      this.#stop();
-    }
-  }
-
-  /** True if the timing is fixed, so that only requests are shown, and no sentence waits for its reader. */
-  get #isBrisk(): boolean {
-    const { store, pace } = this.#uses;
-    return store.state.source === RAFTSCOPE || pace.speedFrom === "link";
-  }
-
-  get #isWanted(): boolean {
-    const { platform, state } = this.#uses.store;
-    return Boolean(
-      this.line &&
-        (this.#isBrisk ? state.speed === FIRST_SPEED : isSlowMotion(state.speed)) &&
-        this.#uses.pace.speedFrom !== "host" &&
-        !state.failure &&
-        platform.wantsTours?.() &&
-        !platform.prefersStillness(),
-    );
-  }
-
-  #noteReader(): void {
-    this.hasReader = true;
-    this.#forgetFuture();
-  }
-
-  /** An action after going back in time abandons the future, and so its sentences. */
-  #forgetFuture(): void {
-    const { store, live } = this.#uses;
-    if (this.#left || this.#live?.isRerun) {
-      this.#stop();
-    }
-    const events = live.frame?.view.events ?? 0;
-    store.set({ told: store.state.told?.filter((it) => it.events <= events) });
-  }
-
-  /** Returns the live tour without its sentences, which a new request or fault has made stale. */
-  #interrupt(run: RunningWorld): LiveTour {
-    const tour = this.#live ?? this.#begin();
-    const { fact, isRead } = tour.pacer;
-    this.#unreadStep ??= fact?.kind === "caption" && !isRead ? fact.step : run.call("story").length;
-    tour.pacer.clear();
-    tour.captions = undefined;
-    if (!tour.isBrisk) {
-      tour.faults ??= new FaultReporter(run.scenario.timing.tick_us);
-    }
-    return tour;
-  }
-
-  #begin(): LiveTour {
-    this.#live = new LiveTour(this.#uses, this.#isBrisk, (isMoved) => {
-      this.#left = isMoved && this.#live?.faults ? this.#live : undefined;
-      if (isMoved) {
-        this.#unreadStep = undefined;
-      }
-      this.#forget();
-    });
-    this.#uses.pace.add(this.#live);
-    return this.#live;
-  }
-
-  #stop(): void {
-    this.#left = undefined;
-    const flow = this.#replay?.flow ?? this.#live;
-    if (flow) {
-      this.#uses.pace.remove(flow);
-    }
-  }
-
-  #forget(): void {
-    this.#live = undefined;
-    this.#replay = undefined;
-    this.#seeksCaptions = true;
-    this.#uses.store.set({ tour: undefined, caption: undefined });
-  }
-
-  #drawn(): void {
-    const { state } = this.#uses.store;
-    if (!state.seeking) {
-      this.#resume();
-    }
-    if (this.#live && (!this.#isWanted || this.#areCaptionsDue(this.#live))) {
-      this.#stop();
-    }
-    const isWatched = this.hasReader && this.line?.hasCaptions && state.playing && !state.seeking;
-    if (this.#seeksCaptions && isWatched && !this.pacer) {
-      this.#seeksCaptions = false;
-      this.#beginCaptions();
-    }
-  }
-
-  #resume(): void {
-    const { live, pace } = this.#uses;
-    if (live.frame && this.#left?.rewindTo(live.frame.view.events)) {
-      this.#live = this.#left;
+  /** Begins or ends the live tour. A paused run has nothing to explain, unless the reader has just acted. */
+  #applyRule(hasNews = this.#uses.pace.playing): void {
+    const { store, live, pace } = this.#uses;
+    const { failure, seeking } = store.state;
+    // The message about a failure covers the line.
+    const isVisible = this.room !== undefined && this.room.line !== "none" && !failure;
+    const waits = this.#state === "explaining" && this.isOn && isVisible;
+    if (this.#live && !waits) {
+      pace.remove(this.#live);
+    } else if (!this.#live && waits && hasNews && live.run && !seeking) {
+      this.#live = new LiveTour(this.#uses, live.run, this.#topics, {
+        room: () => this.room,
+        changed: () => this.#publish(),
+        ended: () => {
+          this.#live = undefined;
+          this.#publish();
+        },
+      });
       pace.add(this.#live);
     }
-    this.#left = undefined;
   }
 
-  /** True if a request is over, and the captions that it has covered should not wait until the cluster settles. */
-  #areCaptionsDue({ request, pacer }: LiveTour): boolean {
-    const unread = this.#unreadStep;
-    const isFree = this.#wantsCaptions && this.line?.hasCaptions && !request && pacer.isRead;
-    return Boolean(
-      isFree && unread !== undefined && unread < (this.#uses.live.run?.call("story").length ?? 0),
-    );
+  #publish(): void {
+    const { store } = this.#uses;
+    const line = lineOf(store.state, this.room, this.#live, this.#replay?.replay);
+    if (line?.text !== store.state.line?.text || line?.kind !== store.state.line?.kind) {
+      store.set({ line });
+    }
   }
 
-  #beginCaptions(): void {
-    const { state } = this.#uses.store;
-    const { run } = this.#uses.live;
-    const unread = this.#unreadStep ?? Infinity;
-    this.#unreadStep = undefined;
-    if (!run || !this.#wantsCaptions || !this.#isWanted || this.#isBrisk) {
-      return;
+  #drawn(notices: readonly Notice[]): void {
+    if (this.room && this.#state !== "unattended") {
+      this.voice.follow(notices);
     }
-    const steps = run.scenario.story;
-    const isTrue =
-      narrationSeed(run) === undefined &&
-      (mayNarrateRecording(state) || !isChanged(run.interventionsUntil(Infinity)));
-    // In the middle of a run, the current captions have been on screen already, unless a request covered them.
-    const next = run.now.at_us === 0 ? 0 : Math.min(run.call("story").length, unread);
-    if (isTrue && typeof steps !== "string" && next < steps.length) {
-      this.#begin().captions = new CaptionReporter(steps, next, () => Boolean(this.line?.isNarrow));
+    if (this.room?.line === "on_demand" && this.#live?.isDormant) {
+      this.on("skip");
     }
+    this.#applyRule();
+  }
+
+  #moved(): void {
+    this.#topics.forgetFrom(this.#uses.live.run?.look((world) => world.events) ?? 0);
+    this.voice.clear();
+    this.on("move");
   }
 
   #replayFlow(replay: Replay): Flow {
-    const { store, display, pace } = this.#uses;
+    const { display, pace } = this.#uses;
     const wasPaused = !pace.playing;
     return {
       after: (_us, elapsedMs) => {
@@ -288,23 +176,16 @@ export class Tour {
         }
         return undefined;
       },
-      observe: () => {
-        const shown = store.state.tour;
-        const tour = { fact: replay.pacer.fact, isReplay: true, isSeeking: !replay.frame };
-        if (replay.isOver) {
-          this.#stop();
-        } else if (tour.fact !== shown?.fact || tour.isSeeking !== shown?.isSeeking) {
-          store.set({ tour });
-        }
-      },
-      changed: () => this.#stop(),
+      observe: () => (replay.isOver ? this.on("replayed") : this.#publish()),
+      changed: () => this.on("replayed"),
       ended: () => {
-        this.#forget();
+        this.#replay = undefined;
         display.endReplay();
         replay.free();
         if (wasPaused) {
           pace.pause();
         }
+        this.on("replayed");
       },
     };
   }
@@ -312,36 +193,31 @@ export class Tour {
   #stateChanged(before: State, after: State): void {
     const { store, status } = this.#uses;
     const changes = (...names: (keyof State)[]) => names.some((it) => before[it] !== after[it]);
-    this.#wantsCaptions ||= changes("run");
-    this.#seeksCaptions ||= changes("run", "playing", "speed");
     // The sentences belong to one branch. An action that starts a branch keeps those of its past.
     const branch = after.branches?.shown;
     const isElsewhere =
       branch !== before.branches?.shown &&
       before.branches?.branches.some(({ id }) => id === branch);
-    if (changes("run") || isElsewhere) {
-      this.#left = undefined;
-      this.#unreadStep = undefined;
-    }
     if (after.told && (changes("run") || isElsewhere)) {
-      store.set({ told: undefined, conclusion: undefined });
+      store.set({ told: undefined });
+    }
+    if (changes("run") && after.run) {
+      after.run.scripted = () => this.on("skip");
+    } else if (changes("run")) {
+      this.#moved();
     }
     // A message takes the line, and with it the button “Skip”. A menu acts on the present.
     const isCovered = after.playing && after.statusLine && changes("statusLine");
-    const isEnded = this.#replay
-      ? isCovered || after.opened || changes("speed", "stageMode", "failure")
-      : changes("speed", "failure") && !this.#isWanted;
-    if (isEnded) {
-      this.#stop();
+    if (this.#replay && (isCovered || after.opened || changes("speed", "stageMode", "failure"))) {
+      this.on("replayed");
     } else if (this.pacer && after.playing && !before.playing) {
       status.clear();
     }
+    if (changes("speed", "hasHostSpeed", "failure")) {
+      this.#applyRule();
+    }
+    if (changes("shown")) {
+      this.#publish();
+    }
   }
-}
-
-/** Returns a reporter for the request that a client is sending, if there is one. */
-function reporterOf(run: RunningWorld, client: number): RequestReporter | undefined {
-  const current = run.look((world) => clientIn(world.view(), client)?.current);
-  const timeoutUs = run.scenario.clients.request_timeout_us;
-  return current && new RequestReporter({ client, ...current }, timeoutUs);
 }

@@ -245,33 +245,37 @@ export class FrameLoop {
 
   /** Runs all events that are due by `untilUs`, as far as the frame's time budget allows. */
   #runTo(world: Simulation, untilUs: number, notices: Notice[]): void {
-    const until = Math.floor(untilUs);
     const deadlineMs = this.#run.clock.nowMs() + BUDGET_MS;
     const singly = isSlowMotion(this.#pace.speed);
     const most = EVENTS_BETWEEN_NOTICES;
+    const eventsMax = this.#pace.eventsMax - world.events;
+    let endUs = untilUs;
+    let events = 0;
     while (
-      (singly ? proceedSingly(world, until, most) : world.proceedUntil(until, most)) === most
+      singly
+        ? proceed(world, Math.floor(endUs)) !== Due.None
+        : world.proceedUntil(Math.floor(endUs), most) === most
     ) {
-      notices.push(...this.#run.takeNotices());
-      if (this.#run.clock.nowMs() > deadlineMs) {
-        this.#clockUs = Math.min(untilUs, world.dueAt() ?? untilUs);
+      const news = this.#run.takeNotices();
+      notices.push(...news);
+      if (news.some((notice) => this.#pace.stopsAt(notice))) {
+        endUs = world.nowUs;
+      }
+      events += singly ? 1 : most;
+      if (events === eventsMax) {
+        this.#clockUs = world.nowUs;
+        return;
+      }
+      if (events % most === 0 && this.#run.clock.nowMs() > deadlineMs) {
+        this.#clockUs = Math.min(endUs, world.dueAt() ?? endUs);
         this.#slipping = true;
         return;
       }
     }
-    world.advance(until);
-    this.#clockUs = untilUs;
+    world.advance(Math.floor(endUs));
+    this.#clockUs = endUs;
     this.#slipping = false;
   }
-}
-
-/** Like `Simulation.proceedUntil`, but triggers each tick and each delivery from JavaScript. */
-function proceedSingly(world: Simulation, untilUs: number, mostEvents: number): number {
-  let events = 0;
-  while (events < mostEvents && proceed(world, untilUs) !== Due.None) {
-    events += 1;
-  }
-  return events;
 }
 
 /** Runs the next event, if one is due by `untilUs`. */

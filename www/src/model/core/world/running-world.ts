@@ -22,6 +22,7 @@ import {
   omitsNoOps,
   plain,
 } from "../../../base/wasm/load.js";
+import { tagOf } from "../../../base/wasm/match.js";
 import { PERSON } from "../../../base/wasm/person.js";
 import type { When } from "../events.js";
 import type { Clock } from "../platform.js";
@@ -100,6 +101,10 @@ export class RunningWorld {
   trace: Trace | undefined;
   /** Called soon after any call detects that the core has failed. */
   broke: () => void = () => undefined;
+  /** Called when the host applies an action or sends a request through its handle. @internal */
+  scripted: () => void = () => undefined;
+  /** The interventions with which the world was opened. @internal */
+  readonly openedActions: Interventions;
   /** The error with which the core failed, if it failed during a call on this world. */
   cause: unknown;
 
@@ -111,7 +116,6 @@ export class RunningWorld {
   #seen: Checkpoint;
   /** The interventions on the displayed branch at the time of the latest recording. */
   #done: Interventions = [];
-  readonly #recorded: boolean;
   /**
    * The number of changes by the user or the host that the latest recording does not include yet.
    */
@@ -133,7 +137,7 @@ export class RunningWorld {
       this.scenario.flaw !== undefined && omitsNoOps({ ...this.scenario, rules: [] });
     this.seed = core.seed;
     this.#seen = { recording: this.#record(), events: core.events };
-    this.#recorded = this.#done.length > 0;
+    this.openedActions = this.#done;
   }
 
   /**
@@ -269,6 +273,24 @@ export class RunningWorld {
       .map(({ action }) => action);
   }
 
+  /** The number of `openedActions` with which the displayed branch still begins. @internal */
+  get openedActionsKept(): number {
+    const first = this.openedActions.findIndex(({ after_events, action }, at) => {
+      const done = this.#done[at];
+      return done?.after_events !== after_events || tagOf(done.action) !== tagOf(action);
+    });
+    return first < 0 ? this.openedActions.length : first;
+  }
+
+  /** The time of the next action of the scenario or of the displayed branch. @internal */
+  get nextActionUs(): number {
+    const { events, at_us: nowUs } = this.now;
+    return Math.min(
+      this.scenario.actions.find(({ at_us }) => at_us > nowUs)?.at_us ?? Infinity,
+      this.#done.find(({ after_events }) => after_events >= events)?.at_us ?? Infinity,
+    );
+  }
+
   /** Returns the interventions on the displayed branch, up to a number of events. @internal */
   interventionsUntil(events: number): Interventions {
     return this.#done.filter(({ after_events }) => after_events < events);
@@ -280,7 +302,7 @@ export class RunningWorld {
    * Empty for any other world.
    */
   get recorded(): Interventions {
-    return this.#recorded ? this.#done : [];
+    return this.openedActions.length > 0 ? this.#done : [];
   }
 
   /**
@@ -288,7 +310,7 @@ export class RunningWorld {
    * recording that had interventions; `recorded` has them in that case.
    */
   get done(): Interventions {
-    return this.#recorded ? [] : this.#done;
+    return this.openedActions.length > 0 ? [] : this.#done;
   }
 
   /**

@@ -29,7 +29,12 @@ export function handleOn(world: Simulation, run: RunningWorld): Simulation {
       }
       const inner: unknown = Reflect.get(world, name);
       if (typeof inner === "function" && !methods.has(inner)) {
-        methods.set(inner, (...args: []) => run.call(name as MethodName, ...args));
+        methods.set(inner, (...args: []) => {
+          if (name === "apply" || name === "request") {
+            run.scripted();
+          }
+          return run.call(name as MethodName, ...args);
+        });
       }
       return methods.get(inner) ?? inner;
     },

@@ -1,0 +1,129 @@
+/** Makes the narrator's line: the sentence for which time waits, or else the current caption or the latest outcome. */
+import panels from "../../../../../src/text/en/panels.json" with { type: "json" };
+import words from "../../../../../src/text/en/tour.json" with { type: "json" };
+import type { Action, Intervention, StepSubject, View } from "../../../../pkg/raftarium.js";
+import { RESERVED } from "../../../base/text/events/direct-puts.js";
+import { keepPairs, operationText, seconds } from "../../../base/text/names.js";
+import { joined, say, translated } from "../../../base/text/say.js";
+import { PERSON } from "../../../base/wasm/person.js";
+import type { State } from "../state.js";
+import { captionsAt, narrationSeed, readersActions } from "../time/narration.js";
+import type { RunningWorld } from "../world/running-world.js";
+import { awaitsFirstElection, type Fact, subjectsOf } from "./facts.js";
+import type { LiveTour } from "./live.js";
+import type { Replay } from "./replay.js";
+import { factText } from "./sentences.js";
+import type { TourRoom } from "./tour.js";
+
+export interface Line {
+  /**
+   * Time waits for a generated `step`, an author's `caption`, and the steps of a `replay`. It does not wait for the
+   * `outcome` of a run in which the reader has acted, nor for the `background` of any other run.
+   */
+  readonly kind: "step" | "caption" | "replay" | "outcome" | "background";
+  readonly text: string;
+  /** The replicas and entries that a generated sentence names. */
+  readonly names: readonly StepSubject[];
+  /** The fact from which the text was made, while time waits. */
+  readonly fact?: Fact | undefined;
+}
+
+/** True for a generated sentence for which time waits. */
+export function isGenerated(line: Line | undefined): boolean {
+  return line?.kind === "step" || line?.kind === "replay";
+}
+
+export function holdsTime(line: Line | undefined): boolean {
+  return isGenerated(line) || line?.kind === "caption";
+}
+
+export function lineOf(
+  state: State,
+  room: TourRoom | undefined,
+  tour: LiveTour | undefined,
+  replay: Replay | undefined,
+): Line | undefined {
+  const fact = (replay ?? tour)?.pacer.fact;
+  if (fact && (replay || tour?.waits)) {
+    const kind = replay ? "replay" : fact.kind === "caption" ? "caption" : "step";
+    return { kind, text: factText(fact), names: subjectsOf(fact), fact };
+  }
+  if (replay) {
+    return { kind: "replay", text: replay.frame ? words.waits : words.seeking, names: [] };
+  }
+  const { run, frame } = state;
+  if (!run || !frame || room?.line !== "reserved") {
+    return undefined;
+  }
+  const { view } = frame;
+  const done = run.interventionsUntil(view.events);
+  const latest =
+    authorsText(state, run, view) ??
+    (fact && fact.kind !== "caption" ? factText(fact) : undefined) ??
+    state.journal.findLast(({ weight, isCommit }) => weight > 0 && !isCommit)?.text ??
+    startText(run, view);
+  const text = keepPairs(joined("sentences", [latest, overwriteText(run, done, view.now_us)]));
+  return { kind: done.length > 0 ? "outcome" : "background", text, names: [] };
+}
+
+/** Returns the scenario's text or its current caption, unless the run has overtaken it. */
+function authorsText(state: State, run: RunningWorld, view: View): string | undefined {
+  const { story, title } = run.scenario;
+  if (typeof story === "string") {
+    const holds = run.interventionsUntil(view.events).length === 0;
+    return holds && story && narrationSeed(run) === undefined ? translated(story) : undefined;
+  }
+  const steps = captionsAt(state, view.events);
+  const reached = run.look((world) => world.story()) ?? [];
+  const since = reached.at(-1)?.events ?? 0;
+  // Until the last caption, the author chooses which of the run's own events are worth a sentence.
+  const isOvertaken =
+    readersActions(state, view.events).some(({ after_events }) => after_events >= since) ||
+    (reached.length === steps.length &&
+      state.journal.some(({ event, isMilestone }) => isMilestone && event > since));
+  if (steps.length === 0 || isOvertaken) {
+    return undefined;
+  }
+  const current = (view.events === 0 ? Math.min(1, reached.length) : reached.length) - 1;
+  return translated(steps[current]?.say ?? title);
+}
+
+function startText(run: RunningWorld, view: View): string | undefined {
+  const written = narrationSeed(run);
+  if (written !== undefined) {
+    return say(panels.other_seed_below, { written, seed: run.seed });
+  }
+  return awaitsFirstElection(view) ? words.opening : undefined;
+}
+
+/** Names the scenario's write that will replace, or has replaced, the user's latest one. */
+function overwriteText(
+  { scenario }: RunningWorld,
+  done: readonly Intervention[],
+  nowUs: number,
+): string | undefined {
+  const own = done.findLast(({ action }) => writeIn(action));
+  if (!own) {
+    return undefined;
+  }
+  const later = scenario.actions.flatMap(({ at_us, do: action }) => {
+    const write = at_us > own.at_us && writeIn(action);
+    return write && write.key === writeIn(own.action)?.key ? { ...write, at_us } : [];
+  });
+  const next = later.find(({ at_us }) => at_us > nowUs) ?? later.at(-1);
+  return (
+    next &&
+    say(panels.overwrites, { request: operationText(next.operation), time: seconds(next.at_us) })
+  );
+}
+
+/** Returns the write that an action sends in the user's name, if any. */
+function writeIn(action: Action) {
+  if (!("request" in action)) {
+    return undefined;
+  }
+  const { client = PERSON, operation } = action.request;
+  const [fields] = Object.values<{ key: string }>(operation);
+  const isOwn = client === PERSON || client > RESERVED;
+  return isOwn && !("get" in operation) ? { key: fields?.key, operation } : undefined;
+}

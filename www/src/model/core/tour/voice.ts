@@ -1,0 +1,63 @@
+/** Chooses the text of the cluster's live region, which a screen reader speaks. */
+import type { Notice } from "../../../../pkg/raftarium.js";
+import { isMilestone, noticeText } from "../../../base/text/events/notices.js";
+import { readingMs } from "../../../base/text/reading.js";
+import { joined } from "../../../base/text/say.js";
+import type { Uses } from "../modules.js";
+import { holdsTime, type Line } from "./line.js";
+import { isRecount } from "./pacer.js";
+
+/** If time does not wait, two announcements are at least this far apart, */
+const PAUSE_MS_MIN = 2500;
+/** and each has at most this many sentences, the latest. */
+const SENTENCES_MAX = 3;
+
+export class Voice {
+  readonly #uses: Uses<"store" | "live">;
+  #unsaid: Notice[] = [];
+  #line: Line | undefined;
+  /** The wall time at which the last announcement has been spoken. */
+  #freeMs = 0;
+  #cancelRedraw: (() => void) | undefined;
+
+  constructor(uses: Uses<"store" | "live">) {
+    this.#uses = uses;
+  }
+
+  /** Speaks each sentence for which time waits. Otherwise speaks only answers, faults and new leaders. */
+  follow(notices: readonly Notice[]): void {
+    const { store, live } = this.#uses;
+    const { line, statusLine } = store.state;
+    const isCount = line?.fact && isRecount(this.#line?.fact, line.fact);
+    const sentence = holdsTime(line) && line !== this.#line && !isCount ? line?.text : undefined;
+    this.#line = line;
+    // The status line announces a single step itself.
+    if (statusLine?.kind === "step_forwards") {
+      return;
+    }
+    // The sentences name the faults and the leaders, but not the content of an answer.
+    this.#unsaid = [...this.#unsaid, ...notices.filter(isMilestone)]
+      .filter(({ what }) => !holdsTime(line) || "answered" in what || "gave_up" in what)
+      .slice(-SENTENCES_MAX);
+    const busyMs = this.#freeMs - store.platform.nowMs();
+    this.#cancelRedraw?.();
+    if (sentence || (this.#unsaid.length > 0 && busyMs <= 0)) {
+      this.say(joined("sentences", [...this.#unsaid.splice(0).map(noticeText), sentence]));
+    } else if (this.#unsaid.length > 0) {
+      // A paused cluster draws no further frame by itself.
+      this.#cancelRedraw = store.platform.after(busyMs, () => live.loop?.redraw());
+    }
+  }
+
+  say(spoken: string): void {
+    const { store } = this.#uses;
+    this.#freeMs = store.platform.nowMs() + Math.max(PAUSE_MS_MIN, readingMs(spoken));
+    store.set({ spoken });
+  }
+
+  /** Forgets the events of a moment that the run has left. */
+  clear(): void {
+    this.#unsaid = [];
+    this.#uses.store.set({ spoken: undefined });
+  }
+}
