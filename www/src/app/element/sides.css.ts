@@ -18,7 +18,7 @@ export const sidesLayout = css`
     border-radius: 12px;
     background: var(--_surface);
   }
-  /* A closed panel stays in the page, because its list of events speaks to screen readers. */
+  /* A closed panel stays in the page, so that it opens at once. */
   .sides[data-panel="closed"] {
     position: absolute;
     width: 0;
@@ -31,8 +31,6 @@ export const sidesLayout = css`
 
   @media screen {
     raft-event-list {
-      /* Contain the hidden announcements, so that they do not lengthen the page. */
-      position: relative;
       max-height: var(--_events-height, 24rem);
     }
     raft-event-list:not([folded]),

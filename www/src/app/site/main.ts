@@ -79,13 +79,7 @@ if (cluster) {
   // The laboratory is one press away from every lesson, so fetch it once the visitor's first run is under way.
   const { controller } = cluster;
   // On the site, every run is one that the reader has opened, so it is explained from its start.
-  controller.observe({
-    stateChanged(before, after) {
-      if (after.run && after.run !== before.run) {
-        controller.tour.on("act");
-      }
-    },
-  });
+  cluster.addEventListener("raft-ready", () => controller.tour.on("act"));
   const stopWatching = controller.observe({
     drawFrame() {
       if (document.body.dataset.section === "laboratory" || isPastFirstStep(controller.state)) {

@@ -143,7 +143,7 @@ export function tourSwitch(controller: Controller) {
   };
   return controller.tour.room?.line === "reserved"
     ? html`<label class="switch" title=${isSlow ? nothing : tour.setting_too_fast}>
-        <input type="checkbox" .checked=${live(controller.tour.isOn)} ?disabled=${!isSlow} @change=${choose} />${tour.setting}
+        <input class="line" type="checkbox" .checked=${live(controller.tour.isOn)} ?disabled=${!isSlow} @change=${choose} />${tour.setting}
       </label>`
     : nothing;
 }

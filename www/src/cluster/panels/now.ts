@@ -101,7 +101,7 @@ export class RaftNow extends Part {
         .offer {
           --_lines: 1;
         }
-        .narration:is(.paced, :only-child) {
+        .narration:is(.paced, .alone) {
           --_lines: 2;
         }
       }
@@ -112,7 +112,7 @@ export class RaftNow extends Part {
         }
       }
       @container ${PHONE} {
-        .narration:is(.paced, .news, :only-child) {
+        .narration:is(.paced, .news, .alone) {
           --_lines: 3;
         }
         .narration:not(.news, .paced):has(+ button.offer),
@@ -163,7 +163,7 @@ export class RaftNow extends Part {
     const opener = this.tabbed
       ? html`<button aria-label=${words.read_the_narration} @click=${() => this.#show("story")}></button>`
       : nothing;
-    return html`<p class="narration ${holdsTime(line) ? "paced" : resting}" title=${line.text}>
+    return html`<p class="narration ${holdsTime(line) ? "paced" : resting} ${this.full ? "" : "alone"}" title=${line.text}>
       <span>${label}${line.text}</span>${opener}
     </p>`;
   }
