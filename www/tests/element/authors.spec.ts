@@ -1,8 +1,10 @@
 /** Tests an author's way from a run to a page, and what the author learns of a mistake in the tag. */
 import type { Locator, Page } from "@playwright/test";
 import { marked } from "marked";
+import failover from "../../../src/sim/scenario/shipped/330-failover.json" with { type: "json" };
 import { type System, snippet } from "../../src/base/text/snippets.js";
 import { call, expect, goTo, leaderOf, openPage, test, view } from "../cluster.js";
+import { boxOf } from "../looks.js";
 import { use } from "../menus.mjs";
 import { host, rehost } from "./host-page.js";
 
@@ -30,12 +32,47 @@ async function paste(page: Page, dialog: Locator): Promise<Locator> {
 const statusOf = async (cluster: Locator, id: number) =>
   (await view(cluster)).replicas[id - 1]?.status;
 
-test("the default tag plays the author's run from its start", async ({ page }) => {
+test("the default tag plays the author's run from its start, as often as its reader likes", async ({
+  page,
+}) => {
   const { dialog, leader } = await actAndEmbed(page);
   const figure = await paste(page, dialog);
-  expect((await view(figure)).events).toBe(0);
-  await goTo(figure, 700_000);
-  expect(await statusOf(figure, leader)).toBe("crashed");
+  await expect(figure.locator("raft-now")).toContainText(`R${leader} crashes`);
+  for (const level of ["steps", "play", "steps"]) {
+    await figure.evaluate((element, level) => element.setAttribute("level", level), level);
+    await expect.poll(async () => (await view(figure)).events).toBe(0);
+    await goTo(figure, 700_000);
+    const crashed = (await view(figure)).replicas.filter(({ status }) => status === "crashed");
+    expect(crashed.map(({ id }) => id)).toEqual([leader]);
+    // A fault of the reader's own is gone after the restart.
+    await call(figure, (element) => element.apply({ crash: { replica: "follower" } }));
+    await figure.getByRole("button", { name: "Start again" }).click();
+  }
+});
+
+test("the recommended tag shows its title and its captions in full, at one height", async ({
+  sharedPage: page,
+}) => {
+  for (const width of [700, 328]) {
+    const figure = await host(
+      page,
+      `<raft-cluster scenario="failover" level="steps" paused style="width: ${width}px"></raft-cluster>`,
+    );
+    const line = figure.locator("raft-now .narration span");
+    const { height } = await boxOf(figure);
+    for (const [us, text] of [
+      [0, failover.title],
+      [950_000, "You ask R3"],
+      [1_500_000, "x is 1"],
+    ] as const) {
+      if (us > 0) {
+        await goTo(figure, us);
+      }
+      await expect(line).toContainText(text);
+      expect(await line.evaluate((span) => span.scrollHeight - span.clientHeight)).toBeLessThan(4);
+      expect((await boxOf(figure)).height).toBe(height);
+    }
+  }
 });
 
 test("captions outlive the dialog, and each appears at its moment", async ({ page }) => {

@@ -13,7 +13,7 @@ import { panelIcon, restartIcon } from "../../cluster/ui/icons.js";
 import { placeholderText } from "../../cluster/ui/retry.js";
 import { scrollable } from "../../cluster/ui/scrollable.js";
 import type { WidthKind } from "../../cluster/ui/styles/widths.css.js";
-import { COMMANDS } from "../../model/core/commands.js";
+import { COMMANDS, RESTART_FIGURE } from "../../model/core/commands.js";
 import type { Controller } from "../../model/core/controller.js";
 import { isInstrument, type StageMode } from "../../model/core/state.js";
 import type { TourRoom } from "../../model/core/tour/tour.js";
@@ -76,7 +76,11 @@ export function laboratory(controller: Controller, options: Options) {
 /** Returns the room that the laboratory has for a tour, which needs the stage. */
 export function tourRoom({ controls, parts, width }: Options): TourRoom {
   const line = controls === "steps" || controls === "all" ? "reserved" : "on_demand";
-  return { line: hasStage(parts) ? line : "none", isNarrow: width !== "window" };
+  return {
+    line: hasStage(parts) ? line : "none",
+    isNarrow: width !== "window",
+    needsTitle: controls !== "all",
+  };
 }
 
 /** Returns the parts that the stage draws outside the guide. */
@@ -133,7 +137,7 @@ function helpButton(controller: Controller) {
 }
 
 function moreMenu(controller: Controller, { controls, full, tabbed, width }: Plan) {
-  return html`<raft-more-menu exportparts="scenario" .controller=${controller} .has=${stable({ full, tabbed })} .restarts=${controls === "all"} .alone=${width === "phone"}></raft-more-menu>`;
+  return html`<raft-more-menu exportparts="scenario" .controller=${controller} .has=${stable({ full, tabbed })} .restart=${controls === "all" ? COMMANDS.restart : RESTART_FIGURE} .alone=${width === "phone"}></raft-more-menu>`;
 }
 
 function isOnStage(stageMode: StageMode): boolean {
@@ -184,8 +188,10 @@ function messageRows(controller: Controller, { controls, parts, full, tabbed, wi
 /** Returns the playback buttons, the timeline and the time. */
 function timeRow(controller: Controller, plan: Plan) {
   const { controls, steps, tabbed, width } = plan;
+  // On a phone the timeline needs the room, and the menu has this command too.
+  const restarts = controls === "play" || (controls === "steps" && width !== "phone");
   return html`<div class="time">
-    <raft-transport part="transport" .controller=${controller} .steps=${steps} .width=${width} .hasSwitch=${controls === "all" && width === "window"}></raft-transport>
+    <raft-transport part="transport" .controller=${controller} .steps=${steps} .restarts=${restarts} .width=${width} .hasSwitch=${controls === "all" && width === "window"}></raft-transport>
     ${steps ? html`<raft-timeline part="timeline" .controller=${controller} .reasons=${tabbed}></raft-timeline>` : nothing}
     ${controls === "steps" ? moreMenu(controller, plan) : nothing}
   </div>`;

@@ -2,9 +2,9 @@
 import { css, html, nothing } from "lit";
 import words from "../../../../src/text/en/controls.json" with { type: "json" };
 import { seconds } from "../../base/text/names.js";
-import { COMMANDS, type Command } from "../../model/core/commands.js";
+import { COMMANDS, type Command, RESTART_FIGURE } from "../../model/core/commands.js";
 import { commandButton } from "../ui/command-button.js";
-import { pauseIcon, playIcon, stepBackIcon, stepIcon } from "../ui/icons.js";
+import { pauseIcon, playIcon, restartIcon, stepBackIcon, stepIcon } from "../ui/icons.js";
 import { Part } from "../ui/part.js";
 import { shared } from "../ui/styles/shared.css.js";
 import { PHONE, type WidthKind } from "../ui/styles/widths.css.js";
@@ -12,12 +12,15 @@ import { PHONE, type WidthKind } from "../ui/styles/widths.css.js";
 export class RaftTransport extends Part {
   static override properties = {
     steps: { attribute: false },
+    restarts: { attribute: false },
     width: { attribute: false },
     hasSwitch: { attribute: false },
   };
   static override readonly draws = ["shown", "playing"] as const;
   /** True to offer single steps. */
   declare steps: boolean | undefined;
+  /** True to offer “Start again”. */
+  declare restarts: boolean | undefined;
   /** A phone has no room for the time beside the timeline. */
   declare width: WidthKind | undefined;
   /** True to show the narrator's switch beside the speed. */
@@ -52,11 +55,11 @@ export class RaftTransport extends Part {
         button {
           --_target: 44px;
         }
-        .play:not(:only-child) {
+        .play:not(:first-child) {
           gap: 0;
           min-width: 60px;
         }
-        .play:not(:only-child) .word {
+        .play:not(:first-child) .word {
           position: absolute;
           clip-path: inset(50%);
         }
@@ -83,15 +86,16 @@ export class RaftTransport extends Part {
       icon: playing ? pauseIcon : playIcon,
       kind: "play primary",
     });
+    const restart = this.restarts ? button(RESTART_FIGURE, restartIcon) : nothing;
     if (!this.steps) {
       // The time is updated only a few times a second, like the panels, because text layout costs
       // more than drawing the stage.
-      return html`<div class="buttons">${play}</div>
+      return html`<div class="buttons">${play} ${restart}</div>
         <p class="pace"><span class="muted">${words.time}</span> <b>${seconds(frame?.nowUs ?? 0)}</b></p>`;
     }
     return html`
       <div class="buttons" role="group" aria-label=${words.run}>
-        ${button(COMMANDS.previousChange, stepBackIcon)} ${play} ${button(COMMANDS.nextChange, stepIcon)}
+        ${button(COMMANDS.previousChange, stepBackIcon)} ${play} ${button(COMMANDS.nextChange, stepIcon)} ${restart}
       </div>
       ${this.width !== "phone" ? html`<raft-time-menu class="pace" .controller=${controller} .hasSwitch=${this.hasSwitch}></raft-time-menu>` : nothing}
     `;

@@ -6,7 +6,7 @@ import panels from "../../../../src/text/en/panels.json" with { type: "json" };
 import timeline from "../../../../src/text/en/timeline.json" with { type: "json" };
 import { seconds } from "../../base/text/names.js";
 import { say } from "../../base/text/say.js";
-import { COMMANDS } from "../../model/core/commands.js";
+import { COMMANDS, type Command } from "../../model/core/commands.js";
 import type { State } from "../../model/core/state.js";
 import { shareLines } from "../controls/share.js";
 import { hasBranches } from "../timeline/raft-branches.js";
@@ -25,14 +25,14 @@ export class RaftMoreMenu extends Part {
   static override properties = {
     has: { attribute: false },
     alone: { attribute: false },
-    restarts: { attribute: false },
+    restart: { attribute: false },
   };
   static override readonly draws = ["run", "stageMode", "logs", "speed", "hasHostSpeed"] as const;
   declare has: Equipment;
   /** True if this is the only menu, which then also stands for “Scenario”, “Explain” and the time. */
   declare alone: boolean;
-  /** True if the reader may start the run again. */
-  declare restarts: boolean;
+  /** The command behind “Start again”. */
+  declare restart: Command;
 
   static override styles = [
     shared,
@@ -63,10 +63,10 @@ export class RaftMoreMenu extends Part {
     const waits = tourSwitch(controller);
     const lines = html`
       ${alone && has.full ? this.#scenarios() : nothing}
-      ${this.restarts ? commandLine(COMMANDS.restart, controller) : nothing}
+      ${commandLine(this.restart, controller)}
       ${alone ? speedLine(controller) : nothing} ${waits}
       ${alone ? submenu(time, timeLines(controller)) : nothing}
-      ${alone || this.restarts || waits !== nothing ? html`<hr />` : nothing}
+      <hr />
       ${alone && has.full && has.tabbed ? this.#panels() : nothing}
       ${has.full ? submenu(words.view_short, viewLines(this, has.tabbed)) : nothing}
       ${hasTools ? submenu(words.tools, toolLines(this, has)) : nothing}

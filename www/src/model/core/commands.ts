@@ -306,3 +306,20 @@ export function spokenKeys(): string {
   });
   return say(words.keys, { enter: words.open_menu, others: joined("clauses", descriptions) });
 }
+
+/** “Start again” below the level `all`. The actions in a link are the figure's content there, so they are kept. */
+export const RESTART_FIGURE: Command = {
+  ...COMMANDS.restart,
+  run: (controller) => {
+    const { sharing } = controller;
+    const link = sharing.openedLink;
+    if (link !== undefined) {
+      // The settings of the tag and of its reader still win over those of the link.
+      sharing.written = { link, paused: true, speed: true, layout: true };
+    }
+    controller.open(link ?? controller.source, controller.seed);
+    if (controller.playing) {
+      controller.tour.on("play");
+    }
+  },
+};

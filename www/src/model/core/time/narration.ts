@@ -55,7 +55,7 @@ export function narrationNow(
 }
 
 /** True if the narration may have been written for the run's recorded actions. That of a built-in scenario was not. */
-function mayNarrateRecording({ run, shipped }: State): boolean {
+export function mayNarrateRecording({ run, shipped }: State): boolean {
   return (
     Boolean(run?.recorded.length) && !shipped.some(({ title }) => title === run?.scenario.title)
   );

@@ -42,6 +42,8 @@ export class Sharing {
   base: string | undefined;
   /** The contents of the element's tag, until the first world has opened. */
   written: Written = {};
+  /** The link from which the running world was opened, if any. @internal */
+  openedLink: WorldSource | undefined;
   /** Returns a picture of the stage as it is shown, or of the logs alone. The element supplies it. */
   picture: (subject: "stage" | "logs") => Still | undefined = () => undefined;
   /** Returns true if the side panel fits beside the stage. The element supplies it. */
@@ -78,6 +80,7 @@ export class Sharing {
     const shared = sharedIn(source);
     const written = this.#writtenBeside(source);
     this.written = {};
+    this.openedLink = shared && source;
     if (!shared) {
       return false;
     }

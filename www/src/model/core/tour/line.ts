@@ -1,13 +1,20 @@
 /** Makes the narrator's line: the sentence for which time waits, or else the current caption or the latest outcome. */
+import actions from "../../../../../src/text/en/actions.json" with { type: "json" };
 import panels from "../../../../../src/text/en/panels.json" with { type: "json" };
 import words from "../../../../../src/text/en/tour.json" with { type: "json" };
 import type { Action, Intervention, StepSubject, View } from "../../../../pkg/raftarium.js";
 import { RESERVED } from "../../../base/text/events/direct-puts.js";
 import { keepPairs, operationText, seconds } from "../../../base/text/names.js";
+import { runSummary } from "../../../base/text/run-summary.js";
 import { joined, say, translated } from "../../../base/text/say.js";
 import { PERSON } from "../../../base/wasm/person.js";
 import type { State } from "../state.js";
-import { captionsAt, narrationSeed, readersActions } from "../time/narration.js";
+import {
+  captionsAt,
+  mayNarrateRecording,
+  narrationSeed,
+  readersActions,
+} from "../time/narration.js";
 import type { RunningWorld } from "../world/running-world.js";
 import { awaitsFirstElection, type Fact, subjectsOf } from "./facts.js";
 import type { LiveTour } from "./live.js";
@@ -58,12 +65,33 @@ export function lineOf(
   const { view } = frame;
   const done = run.interventionsUntil(view.events);
   const latest =
+    (view.events === 0 ? subjectText(state, run, view, room) : undefined) ??
     authorsText(state, run, view) ??
     (fact && fact.kind !== "caption" ? factText(fact) : undefined) ??
     state.journal.findLast(({ weight, isCommit }) => weight > 0 && !isCommit)?.text ??
     startText(run, view);
   const text = keepPairs(joined("sentences", [latest, overwriteText(run, done, view.now_us)]));
   return { kind: done.length > 0 ? "outcome" : "background", text, names: [] };
+}
+
+/** Says what a run is about, before it has begun. */
+function subjectText(
+  state: State,
+  run: RunningWorld,
+  view: View,
+  room: TourRoom,
+): string | undefined {
+  const { story, title, timing } = run.scenario;
+  // A run that was made by hand still has the title and the captions of the scenario with which it began.
+  if (run.recorded.length > 0 && !(story.length > 0 && mayNarrateRecording(state))) {
+    return runSummary(run.recorded, timing.tick_us);
+  }
+  if (!room.needsTitle || !title) {
+    return undefined;
+  }
+  const text = authorsText(state, run, view) ?? startText(run, view);
+  const heading = translated(title);
+  return text && text !== heading ? say(actions.titled, { title: heading, text }) : heading;
 }
 
 /** Returns the scenario's text or its current caption, unless the run has overtaken it. */

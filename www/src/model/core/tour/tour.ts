@@ -37,6 +37,8 @@ export interface TourRoom {
   /** A line that is not reserved moves the host's page, so it appears only for the reader's own actions. */
   readonly line: "reserved" | "on_demand" | "none";
   readonly isNarrow: boolean;
+  /** True if no other part shows the scenario's title. */
+  readonly needsTitle?: boolean;
 }
 
 type Needs = Uses<"store" | "live" | "status" | "display" | "pace" | "actions">;
