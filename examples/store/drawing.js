@@ -5,8 +5,8 @@ import { cutOff, IDS, inFlight, isLinked, LATENCY_MS, nodes } from "./driver.js"
 /** @import { NodeEntry, NodeMessageView, NodeView } from "raftarium/node" */
 
 const WIDTH = 360; // All lengths are in these units, whatever the size of the canvas.
-const CARD = { width: 144, height: 86, rows: 3, characters: 20 };
-const LOG = { top: 252, rowHeight: 66, cells: 5, cellWidth: 72, characters: 9 };
+const CARD = { width: 144, height: 98, rows: 3, characters: 20 };
+const LOG = { top: 274, rowHeight: 66, cells: 5, cellWidth: 72, characters: 9 };
 const TITLE = "600 13px system-ui";
 const SMALL = "11px system-ui";
 const CODE = "11px ui-monospace, monospace";
@@ -17,7 +17,12 @@ const style = getComputedStyle(canvas);
 
 /** Each node's log in the previous frame. @type {Map<number, NodeEntry[]>} */
 const previousLogs = new Map();
-/** The entry at which a leader last overwrote each node's log. @type {Map<number, NodeEntry>} */
+/** The term of each committed entry by index, which a snapshot hides. @type {Map<number, number>} */
+const committedTerms = new Map();
+/**
+ * The entry at which a leader last overwrote each node's log, and the highest index at that time.
+ * @type {Map<number, NodeEntry & { highestIndex: number }>}
+ */
 const replacedEntries = new Map();
 
 /** Draws one frame, and describes it for screen readers. @param {string | null} lastKey */
@@ -29,6 +34,9 @@ export function draw(lastKey) {
 
   const views = new Map([...nodes].map(([id, node]) => [id, node.view()]));
   const highestIndex = Math.max(...[...views.values()].map(lastIndex));
+  for (const { log, commit } of views.values()) {
+    for (const { index, term } of log) if (index <= commit) committedTerms.set(index, term);
+  }
   for (const id of IDS) drawLink(id, (id % IDS.length) + 1);
   for (const message of inFlight) drawMessage(message);
   const cards = IDS.map((id) => drawCard(id, views.get(id), lastKey));
@@ -40,7 +48,7 @@ export function draw(lastKey) {
 
 /** Returns the centre of a node's card. @param {number} id */
 function place(id) {
-  return id === 1 ? { x: 180, y: 44 } : { x: id === 2 ? 74 : 286, y: 186 };
+  return id === 1 ? { x: 180, y: 50 } : { x: id === 2 ? 74 : 286, y: 202 };
 }
 
 /** Returns the point at a fraction of a link. @param {number} from @param {number} to */
@@ -102,19 +110,12 @@ function drawCard(id, view, lastKey) {
     return title;
   }
   const network = cutOff.has(id) ? ", cut off" : "";
-  text(title, x, y - 25, leads ? "accent" : "ink", TITLE);
-  text(`term ${view.term}${network}`, x, y - 11, cutOff.has(id) ? "error" : "soft", SMALL);
+  text(title, x, y - 32, leads ? "accent" : "ink", TITLE);
+  text(`term ${view.term}${network}`, x, y - 18, cutOff.has(id) ? "error" : "soft", SMALL);
+  text("Store:", x, y - 1, "soft", `600 ${SMALL}`);
   const rows = storeRows(view.store, lastKey);
   for (const [row, words] of rows.entries()) {
-    text(
-      words,
-      x,
-      y + 21 + 13 * (row - (rows.length - 1) / 2),
-      "ink",
-      CODE,
-      "center",
-      CARD.width - 10,
-    );
+    text(words, x, y + 14 + 13 * row, "ink", CODE, "center", CARD.width - 10);
   }
   return `${title}${network}: ${view.store.map((pair) => pair.join(" = ")).join(", ")}`;
 }
@@ -160,17 +161,33 @@ function drawLog(id, view, highestIndex) {
   // Equal indexes line up, unless this node is so far behind that its row would be empty.
   const end = highestIndex - lastIndex(view) < LOG.cells ? highestIndex : lastIndex(view);
   const first = Math.max(1, end - LOG.cells + 1);
+  const centre = (/** @type {number} */ index) => LOG.cellWidth * (index - first + 0.5);
   const descriptions = [];
   for (let index = first; index <= lastIndex(view); index++) {
-    descriptions.push(drawEntry(view, index, LOG.cellWidth * (index - first + 0.5), y + 6));
+    descriptions.push(drawEntry(view, index, centre(index), y + 6));
   }
-  const replaced = findReplaced(view);
-  if (replaced && replaced.index >= first) {
-    const note = `#${replaced.index} (${label(replaced)}, term ${replaced.term}) was replaced`;
-    text(note, WIDTH - 2, y, "error", SMALL, "right", WIDTH - LOG.cellWidth);
-    descriptions.push(note);
+  const replaced = findReplaced(view, highestIndex);
+  if (replaced && replaced.highestIndex >= first) {
+    descriptions.push(drawReplaced(replaced, centre(replaced.index), y + 6));
   }
   return `${title}: ${descriptions.join(", ")}`;
+}
+
+/**
+ * Frames the cell of a replaced entry, or points left if the row begins later. Returns the note.
+ * @param {NodeEntry} entry @param {number} x @param {number} top
+ */
+function drawReplaced(entry, x, top) {
+  const note = `#${entry.index} (${label(entry)}, term ${entry.term}) was replaced`;
+  pen.font = SMALL;
+  const { width } = pen.measureText(note);
+  const left = Math.max(LOG.cellWidth, Math.min(x - width / 2, WIDTH - 2 - width));
+  text(x < 0 ? `← ${note}` : note, left, top - 6, "error", SMALL, "left", WIDTH - left);
+  pen.beginPath();
+  pen.roundRect(x - LOG.cellWidth / 2 + 1, top - 2, LOG.cellWidth - 2, 42, 7);
+  pen.roundRect(x - LOG.cellWidth / 2 + 3, top + 1, LOG.cellWidth - 6, 36, 5);
+  pen.fill("evenodd");
+  return note;
 }
 
 /** @param {NodeView} view @param {number} index @param {number} x @param {number} top */
@@ -189,13 +206,18 @@ function drawEntry(view, index, x, top) {
   return `${position} ${contents}${isCommitted ? "" : " (uncommitted)"}`;
 }
 
-/** Remembers an overwritten entry, because the change itself is easy to miss. @param {NodeView} view */
-function findReplaced({ id, log }) {
-  const replaced = previousLogs
-    .get(id)
-    ?.find((old) => log.some(({ index, term }) => index === old.index && term !== old.term));
+/**
+ * Remembers an overwritten entry, because the change itself is easy to miss.
+ * @param {NodeView} view @param {number} highestIndex
+ */
+function findReplaced(view, highestIndex) {
+  const { id, log, compacted } = view;
+  const replaced = previousLogs.get(id)?.find(({ index, term }) => {
+    const now = index <= compacted ? committedTerms.get(index) : log[index - compacted - 1]?.term;
+    return now !== undefined && now !== term;
+  });
   previousLogs.set(id, log);
-  if (replaced) replacedEntries.set(id, replaced);
+  if (replaced) replacedEntries.set(id, { ...replaced, highestIndex });
   return replacedEntries.get(id);
 }
 

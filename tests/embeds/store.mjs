@@ -20,7 +20,9 @@ export function checkStore(site, run) {
   const examples = join(site, "node_modules/raftarium/examples");
   const lines = readFileSync(join(examples, "store/driver.js"), "utf8").trimEnd().split("\n");
   assert.ok(lines.length <= 200, "the page's driver has at most 200 lines");
-  assert.doesNotMatch(readFileSync(join(examples, "store/index.html"), "utf8"), /href="\.\./, "no link needs the site");
+  const page = readFileSync(join(examples, "store/index.html"), "utf8");
+  assert.match(page, /laboratory.*guide/);
+  assert.doesNotMatch(page, /href="\.\./, "no link needs the site");
   run(site, execPath, "api.test.mjs");
   run(site, execPath, "--conditions=core", "api.test.mjs");
   run(site, execPath, "isolation.test.mjs");

@@ -8,12 +8,15 @@ import { putStore } from "./store.mjs";
 
 const EXAMPLE = new URL("../../examples/store/", import.meta.url);
 
+const WITHOUT_SITE = `<p>Raftarium's site has a laboratory, and the guide “Use the store as a library”.
+        In a checkout, run <code>cargo xtask serve</code>, and read <code>docs/src/library.md</code>.</p>`;
+
 const read = (/** @type {string} */ name) => readFileSync(new URL(name, EXAMPLE), "utf8");
 
 /** Writes the npm package's copy. @param {string} folder */
 export async function putCoreAndExample(folder) {
   await putFiles(folder, true);
-  const page = read("index.html").replace(/\s*<nav>.*<\/nav>/s, "");
+  const page = read("index.html").replace(/<nav>.*<\/nav>/s, WITHOUT_SITE);
   writeFileSync(join(folder, "examples/store/index.html"), page);
 }
 

@@ -42,22 +42,57 @@ function drawnTexts(page: Page): Promise<string[]> {
   });
 }
 
-test("a put at a cut-off leader stays uncommitted, and is then replaced", async ({ page }) => {
+// Later puts move the entry into a snapshot, and out of its row.
+for (const laterKeys of ["", "abcd"]) {
+  test(`a put at a cut-off leader is replaced, ${laterKeys.length} puts later`, async ({
+    page,
+  }) => {
+    await openExample(page);
+    const leader = await put(page, "x", "1");
+    // Both clicks are in one task, so that the leader cannot step down between them.
+    await page.locator("[name=value]").evaluate((input: HTMLInputElement, leader) => {
+      input.value = "2";
+      for (const id of [`link-${leader}`, "put"]) document.getElementById(id)?.click();
+    }, leader);
+    await page.getByText("committed x = 2").waitFor();
+    const inLog = (pattern: string) => new RegExp(`Log of R${leader}:[^;]*${pattern}`);
+    const picture = page.getByRole("img");
+    await expect(picture).toHaveAccessibleName(inLog("x=2 \\(uncommitted"));
+    await expect(picture).toHaveAccessibleName(/cut off: x = 1/);
+    for (const key of laterKeys) await put(page, key, "1");
+    await page.locator(`#link-${leader}`).click();
+    await expect(picture).toHaveAccessibleName(inLog("x=2, term \\d+\\) was replaced"));
+    await expect(picture).not.toHaveAccessibleName(/uncommitted|x = 1/);
+    if (laterKeys) await expect(picture).toHaveAccessibleName(inLog("snapshot"));
+    expect((await drawnTexts(page)).filter((text) => text.includes("replaced"))).toHaveLength(1);
+  });
+}
+
+test("each kind of message in the legend has its own look", async ({ page }) => {
   await openExample(page);
-  const leader = await put(page, "x", "1");
-  // Both clicks are in one task, so that the leader cannot step down between them.
-  await page.locator("[name=value]").evaluate((input: HTMLInputElement, leader) => {
-    input.value = "2";
-    for (const id of [`link-${leader}`, "put"]) document.getElementById(id)?.click();
-  }, leader);
-  await page.getByText("committed x = 2").waitFor();
-  const inLog = (pattern: string) => new RegExp(`Log of R${leader}:[^;]*${pattern}`);
-  const picture = page.getByRole("img");
-  await expect(picture).toHaveAccessibleName(inLog("x=2 \\(uncommitted"));
-  await expect(picture).toHaveAccessibleName(/cut off: x = 1/);
-  await page.locator(`#link-${leader}`).click();
-  await expect(picture).toHaveAccessibleName(inLog("x=2, term \\d+\\) was replaced"));
-  await expect(picture).not.toHaveAccessibleName(/uncommitted|x = 1/);
+  const messages = [
+    { kind: "request_vote" },
+    { kind: "vote", granted: true },
+    { kind: "append_entries", entries: [{ index: 1, term: 1 }] },
+    { kind: "append_entries" },
+    { kind: "append_accepted" },
+  ];
+  const looks = await page
+    .locator("canvas")
+    .evaluate(async (canvas: HTMLCanvasElement, messages) => {
+      const { inFlight } = await import(`${location.href}driver.js`);
+      const { draw } = await import(`${location.href}drawing.js`);
+      performance.now = () => 150; // Holds each message in the middle of its link.
+      // All frames are drawn in one task, so only the message differs. The last frame has none.
+      const frames = [...messages, null].map((message) => {
+        inFlight.clear();
+        if (message) inFlight.add({ from: 2, to: 3, entries: [], sentAt: 0, ...message });
+        draw(null);
+        return canvas.toDataURL();
+      });
+      return new Set(frames).size;
+    }, messages);
+  expect(looks).toBe(messages.length + 1);
 });
 
 test("every store shows the key last used, until the visitor starts afresh", async ({ page }) => {
@@ -65,6 +100,7 @@ test("every store shows the key last used, until the visitor starts afresh", asy
   for (const key of "abcdx") await put(page, key, "1");
   const copies = async () => (await drawnTexts(page)).filter((text) => text === "x = 1");
   await expect.poll(copies).toHaveLength(3);
+  expect(await drawnTexts(page)).toContain("Store:");
   await Promise.all([page.waitForEvent("load"), page.locator("#afresh").click()]);
   await page.locator("#get").click();
   await expect(page.getByRole("status")).toContainText("x has no value");
@@ -96,7 +132,7 @@ test("the example says why it does not start", async ({ context, page: second })
   // This tab's errors are expected, so it is not the fixture's page.
   const page = await context.newPage();
   await page.goto(new URL("examples/store/index.html", CHECKOUT).href);
-  await expect(page.getByRole("alert")).toContainText("web server");
+  await expect(page.getByRole("alert")).toContainText(/web server.*node_modules\/raftarium/);
   for (const missing of ["raftarium-node.js", "_bg.wasm"]) {
     await page.route(`**/*${missing}`, (route) => route.fulfill({ status: 404 }));
     await page.goto("examples/store/");
@@ -117,31 +153,43 @@ test("the guide's store keeps the puts of two tabs", async ({ context, page: sec
   const blockWith = (words: string) => blocks.find((block) => block.includes(words)) ?? "";
   const program = blockWith("function ask")
     .replace("raftarium/node", "./raftarium-node.js")
-    .replace(/const nodes.*\nconst disks.*/, blockWith("localStorage"))
+    .replace(
+      /const nodes.*\nconst disks.*/,
+      blockWith("const timeouts") + blockWith("localStorage"),
+    )
     .replace(/.*confirmWrite/, "save(id);$&")
-    .replaceAll(/console.log.*/g, "");
-  const body = `<link rel="icon" href="data:,"><script type="module">${program} window.ask = ask;</script>`;
+    .replaceAll(/sequence: \d/g, "sequence: nextSequence()")
+    .replaceAll("console.log", "printed.push");
+  expect(program).toContain("...timeouts");
+  const body = `<link rel="icon" href="data:,"><script type="module">
+    window.printed = []; ${program} Object.assign(window, { ask, nextSequence, disks });</script>`;
   await context.route("**/guide", (route) => route.fulfill({ contentType: "text/html", body }));
-  const ask = async (tab: Page, request: object) => {
+  const ask = async (tab: Page, request: string) => {
     await tab.waitForFunction("window.ask");
-    return tab.evaluate(`ask(${JSON.stringify(request)})`);
+    expect(await tab.evaluate("printed")).toEqual(["ok", true, "2"]);
+    return tab.evaluate(`ask(${request})`);
   };
-  const write = (tab: Page, key: string, sequence: number) =>
-    ask(tab, { type: "put", key, value: key, client: 1, sequence });
+  const write = (tab: Page, key: string) =>
+    ask(
+      tab,
+      `{ type: "put", key: "${key}", value: "${key}", client: 1, sequence: nextSequence() }`,
+    );
 
   const first = await context.newPage();
   await first.goto("guide");
-  await write(first, "a", 1);
+  await write(first, "a");
   await second.goto("guide");
   const locks = () => second.evaluate(() => navigator.locks.query());
   await expect.poll(locks).toMatchObject({ pending: [{ name: "demo" }] });
-  await write(first, "b", 2);
+  await write(first, "b");
   await first.close();
-  await write(second, "c", 3);
+  await write(second, "c");
   await second.reload();
-  for (const key of "abc") {
-    expect(await ask(second, { type: "get", key })).toMatchObject({ value: key });
+  await write(second, "d");
+  for (const key of "abcd") {
+    expect(await ask(second, `{ type: "get", key: "${key}" }`)).toMatchObject({ value: key });
   }
+  expect(await second.evaluate("disks.flat().map((record) => record.length)")).not.toContain(0);
 });
 
 test.describe(() => {
